@@ -70,7 +70,7 @@ export class LostEvents {
     if (telemetry.what === 'cleared') this.senders.delete(`${telemetry.kind}/${telemetry.id}`);
     else if (telemetry.what === 'state') {
       const { frames } = telemetry.state;
-      if (frames) this.senderOf(telemetry).frames = frameTotal(frames);
+      if (frames) noteFrames(this.senderOf(telemetry), frames);
     }
     // A member behind a gateway reorders and omits events by design, and counts those it omits.
     else if (telemetry.what === 'event' && telemetry.event.via === undefined)
@@ -179,8 +179,8 @@ function continuedBy(sequences: readonly Sequence[], { boot, seq }: TraceRecord)
 }
 
 /**
- * With `--trace-frames`, `seq` also counts each frame and each input, which are never published.
- * Such a member has more numbers than frames, and a gap before every step.
+ * With `--trace-frames`, releases up to 0.2.0 also number each frame and each input, which they
+ * never publish. Such a member has more numbers than frames, and a gap before every step.
  */
 function tracesFrames(sender: Sender): boolean {
   const { frames, seqExceedsFrames, stepsWithGap, stepsWithoutGap } = sender;
@@ -188,11 +188,13 @@ function tracesFrames(sender: Sender): boolean {
   return frames > 0 && seqExceedsFrames && stepsWithGap > 4 * stepsWithoutGap;
 }
 
-function frameTotal({ sent = {}, heard = {} }: FrameCounts): number {
+function noteFrames(sender: Sender, { sent = {}, heard = {} }: FrameCounts): void {
   let total = 0;
   for (const count of Object.values(sent)) total += count;
   for (const count of Object.values(heard)) total += count;
-  return total;
+  // After a restart, the first events were compared with the frames of the previous process.
+  if (total < sender.frames) sender.seqExceedsFrames = true;
+  sender.frames = total;
 }
 
 function describeLoss(events: number, inOutage: number, ids: readonly string[]): string {

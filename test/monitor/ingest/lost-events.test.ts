@@ -111,7 +111,7 @@ describe('the count', () => {
   });
 });
 
-describe('--trace-frames', () => {
+describe('--trace-frames of a released member', () => {
   it('causes gaps that are no loss', () => {
     const { send, frames, after } = stage();
     frames(100);
@@ -119,6 +119,14 @@ describe('--trace-frames', () => {
     send([291], { mono: 1.2 });
     frames(150);
     send([350, 352]);
+    expect(after()).toBe(0);
+  });
+
+  it('is recognized after a restart, when events precede the first state', () => {
+    const { send, frames, after } = stage();
+    frames(5000);
+    send([4, 9], { boot: 2 });
+    frames(3);
     expect(after()).toBe(0);
   });
 
