@@ -6,7 +6,7 @@
 import { plainLine } from '../../src/runtime/plain-text.ts';
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
-import { isKnownOver } from './evidence.ts';
+import { isKnownOver, isRecovering } from './evidence.ts';
 
 export interface Report {
   readonly event: 'raised' | 'cleared';
@@ -108,15 +108,18 @@ export class AlarmTracker {
       if (entry === null) continue;
       // Other alarms are frozen during an outage, and a stopping broker causes false ones.
       const isQuiet = isPlanned(cause) || (!view.broker.up && cause.kind !== 'broker-down');
+      const isEnding = view.broker.up && isRecovering(cause, view);
       if (isQuiet || !isNews(entry)) entry.waitMs = GROUP_WAIT_MS;
-      else {
+      else if (!isEnding) {
         entry.waitMs -= stepMs;
         candidates.push(entry);
       }
       for (const consequence of consequences) {
         const covered = this.see({ cause: consequence, consequences: [] }, nowMs);
         if (covered === null) continue;
-        covered.waitMs = entry.reported !== null || isQuiet ? ORPHAN_WAIT_MS : GROUP_WAIT_MS;
+        const isExplained = entry.reported !== null || isQuiet;
+        if (isEnding) covered.waitMs = Math.max(covered.waitMs - stepMs, GROUP_WAIT_MS);
+        else covered.waitMs = isExplained ? ORPHAN_WAIT_MS : GROUP_WAIT_MS;
       }
     }
     return candidates;

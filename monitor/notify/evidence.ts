@@ -10,6 +10,7 @@ const SELF_REPORTED: ReadonlySet<string> = new Set([
   'member-alarm',
   'robot-critical-waiting',
   'clock-drift',
+  'long-wait',
 ]);
 
 /**
@@ -20,12 +21,12 @@ export function isKnownOver(alarm: AlarmView, view: SwarmView, isSettled: boolea
   const { kind, zone } = alarm;
   if (kind === 'broker-down') return true;
   const isAboutMember = kind === 'member-silent' || SELF_REPORTED.has(kind);
-  const subject = memberOf(view, isAboutMember ? alarm.member : alarm.pad);
+  const subject = memberOf(view, isAboutMember ? (alarm.member ?? alarm.pad) : alarm.pad);
   if (subject !== undefined) {
     if (subject.looked || ('member' in subject && subject.member === false)) return true;
     return kind === 'member-silent'
       ? isHeard(subject, view)
-      : isSettled && subject.online !== false;
+      : isSettled && subject.online !== false && subject.unknown === undefined;
   }
   const isZoneKnown = zone !== null && Object.hasOwn(view.zones, zone);
   if (!isZoneKnown || (isAboutMember && alarm.member !== null)) return isSettled;
@@ -36,9 +37,14 @@ export function isKnownOver(alarm: AlarmView, view: SwarmView, isSettled: boolea
   return kind === 'member-silent' || isSettled;
 }
 
+/** A member or zone that is back keeps its alarm for a while, to group what it has caused. */
+export function isRecovering(alarm: AlarmView, view: SwarmView): boolean {
+  return alarm.kind === 'member-silent' && isKnownOver(alarm, view, false);
+}
+
 /** A retained `online` proves nothing, because a member can die together with its broker. */
 function isHeard({ online, heardAtMs }: MemberView, { broker }: SwarmView): boolean {
-  return online !== false && heardAtMs !== null && heardAtMs >= broker.sinceMs;
+  return online === true && heardAtMs !== null && heardAtMs >= broker.sinceMs;
 }
 
 export function memberOf({ robots, pads }: SwarmView, id: string | null): MemberView | undefined {

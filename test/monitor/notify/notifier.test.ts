@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
 import { HubStage } from '../hub/stage.ts';
-import { alarm, NotifierStage } from './stage.ts';
+import { alarm, BACK, NotifierStage } from './stage.ts';
 
 const MINUTE = 60;
 const HOUR = 3600;
@@ -68,6 +68,14 @@ describe('one cause', () => {
     expect(stage.target.received.map(({ priority }) => priority)).toEqual([3, 5]);
   });
 
+  it('is not news when its robot is back with a low battery', async () => {
+    const stage = new NotifierStage();
+    await stage.hold(MINUTE, { ...DEAD, severity: 'warning' });
+    await stage.hold(MINUTE, { ...DEAD, text: BACK }, CAUSED);
+    await stage.hold(35, STARVING);
+    expect(stage.target.lines).toEqual([...RAISED_AND_CLEARED, `raised ${STARVING.id}`]);
+  });
+
   it('is only logged if it lasts a few seconds, with harmless control characters', async () => {
     const stage = new NotifierStage();
     await stage.hold(5, { ...DEAD, text: 'a\u001b[2J\nb' });
@@ -124,16 +132,19 @@ describe('many alarms', () => {
 });
 
 describe('an alarm is not cleared', () => {
-  it('because its robot went offline', async () => {
-    const stage = new NotifierStage();
-    await stage.hold(MINUTE, STARVING);
-    stage.members.r2!.online = false;
-    await stage.hold(HOUR);
-    expect(stage.target.lines).toEqual([`raised ${STARVING.id}`]);
-    stage.members.r2!.looked = true;
-    await stage.hold(MINUTE);
-    expect(stage.target.received[1]!.message).toMatch(/Acknowledged.*r2/);
-  });
+  it.each([{ online: false }, { online: null, unknown: 'no-data' }])(
+    'because its robot is lost: %j',
+    async (lost) => {
+      const stage = new NotifierStage();
+      await stage.hold(MINUTE, STARVING);
+      Object.assign(stage.members.r2!, lost);
+      await stage.hold(HOUR);
+      expect(stage.target.lines).toEqual([`raised ${STARVING.id}`]);
+      stage.members.r2!.looked = true;
+      await stage.hold(MINUTE);
+      expect(stage.target.received[1]!.message).toMatch(/Acknowledged.*r2/);
+    },
+  );
 
   it('by a restart of the monitor, nor repeated', async () => {
     const stage = new NotifierStage();
@@ -192,6 +203,20 @@ describe('a planned shutdown', () => {
     await stage.hold(HOUR, ALL_SILENT);
     stage.broker.up = false;
     await stage.hold(HOUR, BROKER, ALL_SILENT);
+    expect(stage.target.lines).toEqual([]);
+  });
+
+  it('is followed by a quiet start', async () => {
+    const stage = new NotifierStage();
+    await shutDown(stage, ['r1', 'r2', 'r3', 'p1']);
+    await stage.hold(HOUR, ALL_SILENT);
+    Object.assign(stage.members.r1!, { online: true, boot: 2 });
+    await stage.hold(
+      MINUTE,
+      { ...ALL_SILENT, text: BACK },
+      { ...alarm('no-leader'), causedBy: ALL_SILENT.id },
+    );
+    await stage.hold(HOUR);
     expect(stage.target.lines).toEqual([]);
   });
 

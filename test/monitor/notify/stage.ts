@@ -5,6 +5,9 @@ import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.t
 import type { Failure, Target } from '../../../monitor/notify/outbox.ts';
 import type { AlarmView, MemberView, SwarmView } from '../../../monitor/view/view.ts';
 
+/** The text of an alarm whose member has returned. */
+export const BACK = 'is back online';
+
 export class FakeTarget implements Target {
   readonly label = 'the target';
   readonly received: Notification[] = [];
@@ -76,7 +79,14 @@ export class NotifierStage {
   }
 
   private view(): SwarmView {
-    const { p1, ...robots } = this.members;
+    // A member with a raised alarm about its silence is offline, unless the alarm says otherwise.
+    const silent = this.alarms.filter(
+      ({ kind, text }) => kind === 'member-silent' && text !== BACK,
+    );
+    const { p1, ...robots } = Object.fromEntries(
+      Object.entries(this.members).map(([id, one]) => [id, { ...one }]),
+    );
+    for (const { member } of silent) if (member !== null) (robots[member] ?? p1)!.online = false;
     const zones = { east: { id: 'east', leader: 'r3' } };
     return { atMs: this.nowMs, broker: this.broker, zones, robots, pads: { p1 } } as never;
   }

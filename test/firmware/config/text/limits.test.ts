@@ -49,7 +49,7 @@ test('what is too large is refused at once', async () => {
       "a part of a campaign: <scratch>/a.json: it is longer than 64 MB, the most that is read; look whether it is the file that you mean",
       "a line of a trace: this line has no end; give a file that was written by --trace",
       "a command over MQTT: the payload has 4097 bytes, over 4096; send {} or an object of texts: {"transaction":"any text","reason":"why","by":"who asks"}",
-      "a command over HTTP: 413 {"schemaVersion":1,"ok":false,"error":"more than 4096 bytes are no command"}",
+      "a command over HTTP: 413 {"schemaVersion":1,"ok":false,"error":"the request body exceeds 4096 bytes"}",
       "a message of VDA 5050: the message has 65537 bytes; 65536 are the most",
     ]
   `);
