@@ -125,7 +125,7 @@ function releaseText({ id, guard, corridor }: PadView, robot: string): CommandTe
   return {
     title: 'Release',
     button: `Release ${id} from ${robot}`,
-    does: `Revokes the lease of ${robot}${power}, so that ${id} can admit the next robot. First check that ${robot} is out of the way, or the next robot could collide with it.`,
+    does: `Stops renewing the lease of ${robot}${power}. The next robot is admitted when ${robot} has left or its lease has expired. First check that ${robot} is out of the way, or the next robot could collide with it.`,
     needsReason: true,
   };
 }

@@ -138,7 +138,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
           </span>
           <RobotShort id={occupant.robot} store={store} />
           <span class="occupant-since">
-            for <Age store={store} sinceMs={occupant.sinceMs} />
+            admitted <Age store={store} sinceMs={occupant.sinceMs} /> ago
           </span>
         </p>
       )}
