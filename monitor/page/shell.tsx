@@ -125,8 +125,7 @@ function ThemeButton({ theme }: { readonly theme: ThemeSwitch }) {
   const word = THEME_LABELS[theme.choice.value];
   return (
     <button type="button" class="quiet" onClick={() => theme.cycle()}>
-      <span class="wide">Theme: </span>
-      {word}
+      Theme<span class="wide">: {word}</span>
     </button>
   );
 }

@@ -61,7 +61,7 @@ export function BatteryChart({ robot, answer, lengthMs, nowMs }: Props) {
         </text>
       </svg>
       <figcaption>
-        Battery: min {lowest} %, max {highest} %.
+        Battery level, plotted between {lowest} % and {highest} %.
         {gaps !== '' && ' Dotted lines bridge gaps in the data.'}
       </figcaption>
     </figure>

@@ -21,7 +21,7 @@ interface CountProps {
 export function ChargeCount({ store, counts, fromMs, period }: CountProps) {
   const sinceMs = useView(store, (view) => view?.hub.historySinceMs ?? null);
   const sum = (outcome: keyof ChargeCounts) => counts.reduce((all, one) => all + one[outcome], 0);
-  const [interrupted, unknown, ongoing] = [sum('interrupted'), sum('unknown'), sum('ongoing')];
+  const [interrupted, unknown] = [sum('interrupted'), sum('unknown')];
   return (
     <p class="charge-count">
       {sinceMs !== null && sinceMs <= fromMs && `Charges in the last ${period}`}
@@ -30,10 +30,9 @@ export function ChargeCount({ store, counts, fromMs, period }: CountProps) {
           Charges since <Moment store={store} atMs={sinceMs} />
         </>
       )}
-      {sinceMs === null && 'Recorded charges'}: {sum('completed')} completed,{' '}
-      <span class={interrupted > 0 ? 'warn' : ''}>{interrupted} interrupted</span>
+      {sinceMs === null && 'Recorded charges'}: {sum('completed')}&nbsp;completed,{' '}
+      <span class={interrupted > 0 ? 'warn' : ''}>{interrupted}&nbsp;interrupted</span>
       {unknown > 0 && `, ${unknown} with unknown result`}
-      {ongoing > 0 && `, ${ongoing} in progress`}
     </p>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import type { ChargesAnswer } from '../../view/charges.ts';
 import type { SeriesAnswer } from '../../view/wire.ts';
 import type { Store } from '../store.ts';
+import { useView } from '../use-view.ts';
 import { BatteryChart } from './battery-chart.tsx';
 import { ChargeCount, ChargeList } from './charges.tsx';
 import { DAY_MS, useRecent } from './use-recent.ts';
@@ -56,7 +57,8 @@ function Records({
   const member = encodeURIComponent(id);
   const charges = useRecent<ChargesAnswer>(store, `charges?${kind}=${member}`, lengthMs);
   const series = kind === 'robot' ? `series?name=battery&member=${member}` : null;
-  const levels = useRecent<SeriesAnswer>(store, series, lengthMs);
+  const sinceMs = useView(store, (view) => view?.hub.historySinceMs ?? 0);
+  const levels = useRecent<SeriesAnswer>(store, series, lengthMs, sinceMs);
   const problem = charges.problem ?? levels.problem;
   if (problem !== null) return <p class="muted">Not available: {problem}.</p>;
   if (charges.answer === null) return <p class="muted">Loading...</p>;
@@ -67,7 +69,7 @@ function Records({
         <BatteryChart
           robot={id}
           answer={levels.answer}
-          lengthMs={lengthMs}
+          lengthMs={Math.min(lengthMs, store.nowMs.peek() - sinceMs)}
           nowMs={store.nowMs.peek()}
         />
       )}

@@ -39,7 +39,9 @@ export function MemberMarks({ member, store }: Props) {
       {!isAway && stale && <span class="mark warn">Stale data</span>}
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
-      {alarm !== null && alarm !== fault && <span class="mark warn">{`${prefix}${alarm}`}</span>}
+      {alarm !== null && alarm !== fault && (
+        <span class="mark warn reported">{`${prefix}${alarm}`}</span>
+      )}
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
       {!isPad && member.held && <span class="mark">On hold</span>}

@@ -36,7 +36,10 @@ test('the page names the cause first: a stuck robot, a dead pad, a lost broker',
     const [program, freed] = [join(swarm.folder, 'stuck.mjs'), join(swarm.folder, 'freed')];
     writeFileSync(program, STUCK_ROBOT);
     const board = JSON.stringify({ program: [process.execPath, program, freed], leaveMs: 1000 });
-    writeFileSync(swarm.file, readFileSync(swarm.file, 'utf8').replace(/\{ virtual: .*? \} \}/, board));
+    writeFileSync(
+      swarm.file,
+      readFileSync(swarm.file, 'utf8').replace(/\{ virtual: .*? \} \}/, board),
+    );
     const { page, problems, close } = await openPage(browser(), await startMonitor(swarm));
     swarm.defer(close);
     page.setDefaultTimeout(swarm.options.waitTimeoutMs);
@@ -87,7 +90,7 @@ async function deadPad(swarm: Swarm, page: Page): Promise<void> {
   await page.locator('.occupant', { hasText: 'Status unknown' }).waitFor();
   await expectFirst(page, 'dead-pad', /\bp1\b.*offline/, /\br[23]\b/);
   expect(await page.title()).toMatch(/^\(\d+\) .*\bp1\b/);
-  await page.locator('.pad .charge-count', { hasText: '1 completed, 1 interrupted' }).waitFor();
+  await page.locator('.pad .charge-count', { hasText: /1\scompleted, 1\sinterrupted/ }).waitFor();
 }
 
 async function lostBroker(swarm: Swarm, page: Page): Promise<void> {

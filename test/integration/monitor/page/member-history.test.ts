@@ -71,7 +71,7 @@ test('each pad card counts its own charges', async () => {
   const counts = opened.page.locator('.pad .charge-count');
   expect([await textOf(counts.nth(0)), await textOf(counts.nth(1))]).toMatchInlineSnapshot(`
     [
-      "Charges in the last 24 h: 300 completed, 2 interrupted, 1 with unknown result, 1 in progress",
+      "Charges in the last 24 h: 300 completed, 2 interrupted, 1 with unknown result",
       "Charges in the last 24 h: 0 completed, 0 interrupted",
     ]
   `);
@@ -99,7 +99,7 @@ test("a pad's panel lists its charges, and claims no more time than the history 
 
 test("a robot's panel draws its battery, and marks gaps in the data", async () => {
   const panel = await openPanel('r1');
-  expect(await textOf(panel.locator('figcaption'))).toMatchInlineSnapshot(`"Battery: min 20 %, max 90 %. Dotted lines bridge gaps in the data."`);
+  expect(await textOf(panel.locator('figcaption'))).toMatchInlineSnapshot(`"Battery level, plotted between 20 % and 90 %. Dotted lines bridge gaps in the data."`);
   const commands = async (name: string) =>
     (await panel.locator(name).getAttribute('d'))!.replace(/[^ML]/g, '');
   expect([await commands('.battery-line'), await commands('.battery-gaps')]).toEqual([
