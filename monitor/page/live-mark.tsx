@@ -54,7 +54,7 @@ export function LiveBanner({ store }: { readonly store: Store }) {
 function Ago({ store, sinceMs }: { readonly store: Store; readonly sinceMs: number }) {
   return (
     <p class="live-ago number" aria-live="off">
-      {formatDuration(store.nowMs.value - sinceMs)} ago
+      No updates for {formatDuration(store.nowMs.value - sinceMs)}
     </p>
   );
 }

@@ -83,7 +83,10 @@ function Alarm({ group, store }: GroupProps) {
         </p>
         <Consequences group={group} />
         <p class="alarm-mend">
-          <strong>What to do:</strong> {mend}
+          <strong>What to do:</strong> {/* Browsers would break a line inside an option's name. */}
+          {mend
+            .split(/(--[a-z-]+)/)
+            .map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
         </p>
       </div>
       <p class="alarm-when">

@@ -1,6 +1,7 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
 import { phaseLabel } from '../../view/format.ts';
+import { memberAlarmText } from '../../view/member-alarms.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
@@ -40,7 +41,7 @@ export function MemberMarks({ member, store }: Props) {
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
       {alarm !== null && alarm !== fault && (
-        <span class="mark warn reported">{`${prefix}${alarm}`}</span>
+        <span class="mark warn reported">{`${prefix}${memberAlarmText(member.id, alarm)}`}</span>
       )}
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}

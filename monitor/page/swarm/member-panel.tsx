@@ -103,7 +103,7 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
   return (
     <Facts>
       <Fact name="Status">
-        <RobotStatus robot={robot} />
+        <RobotStatus robot={robot} store={store} />
         {phaseSinceMs !== null && statusOf(robot) === robot.phase && (
           <>
             {' '}
@@ -113,7 +113,7 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       </Fact>
       <Fact name="Battery">
         <Battery percent={battery} />
-        {charging === true && isCurrent(robot) && ', charging'}
+        {charging === false && isCurrent(robot) && robot.place === 'docked' && ', not charging'}
       </Fact>
       {(wait ?? waiting) !== null && (
         <Fact name="Queue">

@@ -7,7 +7,7 @@ import { lookup } from '../lookup.ts';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
-import { Age, Expected } from './ages.tsx';
+import { Age, Expected, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
 import { ChargeCount } from './charges.tsx';
 import { MemberMarks } from './member-marks.tsx';
@@ -138,7 +138,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
           </span>
           <RobotShort id={occupant.robot} store={store} />
           <span class="occupant-since">
-            admitted <Age store={store} sinceMs={occupant.sinceMs} /> ago
+            admitted at <Moment store={store} atMs={occupant.sinceMs} />
           </span>
         </p>
       )}
@@ -166,7 +166,7 @@ function RobotShort({ id, store }: { readonly id: string; readonly store: Store 
   if (robot === null) return <span class="unknown">No data yet</span>;
   return (
     <>
-      <Phase robot={robot} />
+      <Phase robot={robot} store={store} />
       <Battery percent={robot.battery} />
     </>
   );
@@ -186,6 +186,7 @@ export function Queue({ pad, store, shown }: QueueProps) {
   const more = pad.queue.length - shown;
   return (
     <>
+      <Obstacle pad={pad} store={store} />
       <div class="scroll">
         <table class="queue">
           <caption class="visually-hidden">Queue of {pad.id}</caption>
@@ -219,10 +220,22 @@ export function Queue({ pad, store, shown }: QueueProps) {
   );
 }
 
+/** What keeps the first robot in the queue from the pad. The robot table has each robot's reason. */
+function Obstacle({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
+  const { robot } = pad.queue[0]!;
+  const waiting = useView(store, (view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
+  if (waiting?.pad !== pad.id || waiting.reason === 'queue') return null;
+  return (
+    <p>
+      {robot} reports:
+      <WaitReason waiting={waiting} />
+    </p>
+  );
+}
+
 function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: Store }) {
   const { robot, sinceMs, expectedMs } = wait;
   const battery = useView(store, (view) => lookup(view?.robots, robot)?.battery ?? null, [robot]);
-  const waiting = useView(store, (view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
   const status = useView(store, (view) => statusIn(view, robot), [robot]);
   const isAbsent = status === 'offline' || status === null;
   return (
@@ -235,7 +248,6 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
             <span class="mark">{statusLabel(status)}</span>
           </>
         )}
-        {waiting?.pad === wait.pad && <WaitReason waiting={waiting} />}
       </th>
       <td>
         <Battery percent={battery} />

@@ -1,6 +1,8 @@
 /** Shows a phase by icon, colour and label, each of which is sufficient. */
 import type { RobotView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
+import type { Store } from '../store.ts';
+import { useView } from '../use-view.ts';
 import { isCurrent, reportedStatusOf, statusLabel } from './status.ts';
 import './signs.css';
 
@@ -36,10 +38,16 @@ export function PhaseSign({ phase }: { readonly phase: string | null }) {
   );
 }
 
-/** The phase of a robot that is offline or stale is marked as its last report. */
-export function Phase({ robot }: { readonly robot: RobotView }) {
-  const phase = reportedStatusOf(robot);
-  if (phase !== null && !isCurrent(robot)) {
+/** A phase that may be out of date is marked as the robot's last report. */
+export function Phase({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
+  const { pad, charging } = robot;
+  const isPadDown = useView(store, (view) => lookup(view?.pads, pad ?? '')?.online === false, [
+    pad,
+  ]);
+  const reported = reportedStatusOf(robot);
+  // A robot that measures no current reports `charging` until its lease ends, even on a dead pad.
+  const phase = reported === 'charging' && charging === null && isPadDown ? 'docked' : reported;
+  if (phase !== null && !(isCurrent(robot) && store.live.value.up)) {
     return (
       <span class="phase" data-phase="unknown">
         Last report: {statusLabel(phase)}

@@ -158,7 +158,7 @@ function RobotRow({ id, store, zone }: RowProps) {
       </th>
       {zone && <td class="secondary">{robot.zone ?? <span class="unknown">not known</span>}</td>}
       <td>
-        <RobotStatus robot={robot} />
+        <RobotStatus robot={robot} store={store} />
       </td>
       <td>
         <Battery percent={robot.battery} />
@@ -178,10 +178,16 @@ function RobotRow({ id, store, zone }: RowProps) {
 }
 
 /** `Charging at p1`. A docking robot is not on its pad yet, so the word is "at". */
-export function RobotStatus({ robot }: { readonly robot: RobotView }) {
+export function RobotStatus({
+  robot,
+  store,
+}: {
+  readonly robot: RobotView;
+  readonly store: Store;
+}) {
   return (
     <>
-      <Phase robot={robot} />
+      <Phase robot={robot} store={store} />
       {robot.pad !== null && (
         <>
           {' '}

@@ -19,7 +19,7 @@ export function statusOf(robot: RobotView): string | null {
   return isCurrent(robot) ? reportedStatusOf(robot) : null;
 }
 
-/** The status according to the robot's last state, however old. */
+/** The status according to the robot's last state, however old. `docked` is without a current. */
 export function reportedStatusOf({ phase, standby, working, charging }: RobotView): string | null {
   if (working) return 'working';
   if (standby) return 'standby';
@@ -29,7 +29,7 @@ export function reportedStatusOf({ phase, standby, working, charging }: RobotVie
 const LABELS = new Map([
   ['offline', 'Offline'],
   ['standby', 'Standby'],
-  ['docked', 'Docked, no current'],
+  ['docked', 'Docked'],
 ]);
 
 export function statusLabel(status: string | null): string {

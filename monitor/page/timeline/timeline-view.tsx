@@ -32,6 +32,9 @@ import { type HistoryQuery, useHistoryQuery } from './use-history-query.ts';
 /** Frames are fetched only for ranges up to this length. */
 const CLOSE_MS = 60_000;
 
+/** Events and frames are deleted long before the charges and alarms of the same time. */
+type Detail = AroundAnswer & { readonly detailSinceMs?: number | null };
+
 export function TimelineView({ store }: ViewProps) {
   const [position, setPosition] = usePosition();
   const [lengthMs, setLengthMs] = useState(PRESETS[0]!.lengthMs);
@@ -53,7 +56,7 @@ export function TimelineView({ store }: ViewProps) {
   const { zone } = choice;
   const asked = useHistoryQuery<TimelineAnswer>(store, timelinePath(span, following, zone));
   const isClose = lengthOf(view) <= CLOSE_MS;
-  const askedClose = useHistoryQuery<AroundAnswer>(store, isClose ? aroundPath(view, zone) : null);
+  const askedClose = useHistoryQuery<Detail>(store, isClose ? aroundPath(view, zone) : null);
   const close = isClose ? askedClose.answer : null;
   const live = useLiveEvents(store);
   // Open intervals extend to now while following, and otherwise to the time of the response.
@@ -106,6 +109,9 @@ export function TimelineView({ store }: ViewProps) {
         <HistoryBegins store={store} span={span} />
         <State asked={asked} />
         {isClose && <State asked={askedClose} />}
+        {close?.detailSinceMs != null && close.detailSinceMs > view.toMs && (
+          <span class="tl-note">The history has no events or frames from this time.</span>
+        )}
       </p>
       {picture !== null && (
         <Viewer

@@ -30,8 +30,10 @@ setInterval(() => {
 `;
 
 test('the page names the cause first: a stuck robot, a dead pad, a lost broker', async () => {
-  // At this speed the other robots need the pad from the start, and charge for minutes.
-  const options = { robots: 3, speed: 5, battery: () => 30, telemetry: true, timing: PATIENT };
+  // The default docked lease would keep a new pad closed for three minutes.
+  const timing = PATIENT.replace(' }', ', dockedLeaseMs: 8000 }');
+  // The other robots need the pad from the start, and charge for minutes.
+  const options = { robots: 3, speed: 5, battery: () => 30, telemetry: true, timing };
   await withSwarm({ name: 'situations', ...options }, async (swarm) => {
     const [program, freed] = [join(swarm.folder, 'stuck.mjs'), join(swarm.folder, 'freed')];
     writeFileSync(program, STUCK_ROBOT);
@@ -60,7 +62,7 @@ test('the page names the cause first: a stuck robot, a dead pad, a lost broker',
 async function expectFirst(page: Page, name: string, cause: RegExp, consequences: RegExp) {
   const first = page.locator('.alarm').first();
   await first.locator('.alarm-text', { hasText: cause }).waitFor();
-  await first.locator('.consequences', { hasText: consequences }).waitFor();
+  await first.locator('.consequences li', { hasText: consequences }).first().waitFor();
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     const { y, height } = (await first.locator('.alarm-text').boundingBox())!;

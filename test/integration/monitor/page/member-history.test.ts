@@ -99,7 +99,9 @@ test("a pad's panel lists its charges, and claims no more time than the history 
 
 test("a robot's panel draws its battery, and marks gaps in the data", async () => {
   const panel = await openPanel('r1');
-  expect(await textOf(panel.locator('figcaption'))).toMatchInlineSnapshot(`"Battery level, plotted between 20 % and 90 %. Dotted lines bridge gaps in the data."`);
+  expect(await textOf(panel.locator('figcaption'))).toMatchInlineSnapshot(
+    `"Battery level, plotted between 20 % and 90 %. Dotted lines bridge gaps in the data."`,
+  );
   const commands = async (name: string) =>
     (await panel.locator(name).getAttribute('d'))!.replace(/[^ML]/g, '');
   expect([await commands('.battery-line'), await commands('.battery-gaps')]).toEqual([

@@ -103,7 +103,7 @@ describe('live or not', () => {
       `"Not live since <time>: <reason>. Robots and pads show their last known state. Charging does not depend on the monitor."`,
     );
     expect((await textOf(page.locator('.live-ago'))).replace(/\d+/, '<n>')).toMatchInlineSnapshot(
-      `"<n> s ago"`,
+      `"No updates for <n> s"`,
     );
     // What was known is still there, and no longer looks as if it were new.
     await page.getByRole('heading', { name: 'p1' }).waitFor();

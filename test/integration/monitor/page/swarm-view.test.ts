@@ -72,8 +72,8 @@ describe('shows', () => {
   test('who is on a pad and who waits in which order, and every robot; nothing of the protocol', async () => {
     await show(fakeSwarm({ robots: 6 }));
     const occupant = await textOf(card('p1').locator('.occupant'));
-    expect(occupant.replace(DURATION, '<duration>')).toMatchInlineSnapshot(
-      `"r1 Charging 61 % for <duration>"`,
+    expect(occupant.replace(/\d+ \w+, /, '')).toMatchInlineSnapshot(
+      `"r1 Charging 61 % admitted at <time>"`,
     );
     const queue = await texts('.queue tbody tr');
     expect(queue.map((text) => text.replace(/% .* (\d+ min)$/, '% ... $1'))).toEqual([
