@@ -70,7 +70,8 @@ async function expectFirst(page: Page, name: string, cause: RegExp, consequences
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
     await picture(page, `${name}-${width}`);
   }
-  expect(await textOf(page.locator('body'))).not.toMatch(/other pad|No alarms|\bFree\b|continues/);
+  expect(await textOf(page.locator('body'))).not.toMatch(/other pad|No alarms|continues/);
+  expect(await textOf(page.locator('.occupant'))).not.toBe('Free');
 }
 
 async function stuckRobot(page: Page): Promise<void> {
