@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { chromiumForFile, openPage, picture, textOf } from '../../support/browser.ts';
-import { startMonitor } from './monitored.ts';
+import { startMonitor, TOKEN } from './monitored.ts';
 import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
 
 const browser = chromiumForFile();
@@ -32,8 +32,8 @@ setInterval(() => {
 test('the page names the cause first: a stuck robot, a dead pad, a lost broker', async () => {
   // The default docked lease would keep a new pad closed for three minutes.
   const timing = PATIENT.replace(' }', ', dockedLeaseMs: 8000 }');
-  // The other robots need the pad from the start, and charge for minutes.
-  const options = { robots: 3, speed: 5, battery: () => 30, telemetry: true, timing };
+  // The other robots request the pad only when told to, and then charge for minutes.
+  const options = { robots: 3, speed: 5, battery: () => 60, telemetry: true, timing };
   await withSwarm({ name: 'situations', ...options }, async (swarm) => {
     const [program, freed] = [join(swarm.folder, 'stuck.mjs'), join(swarm.folder, 'freed')];
     writeFileSync(program, STUCK_ROBOT);
@@ -42,13 +42,14 @@ test('the page names the cause first: a stuck robot, a dead pad, a lost broker',
       swarm.file,
       readFileSync(swarm.file, 'utf8').replace(/\{ virtual: .*? \} \}/, board),
     );
-    const { page, problems, close } = await openPage(browser(), await startMonitor(swarm));
+    const url = await startMonitor(swarm);
+    const { page, problems, close } = await openPage(browser(), url);
     swarm.defer(close);
     page.setDefaultTimeout(swarm.options.waitTimeoutMs);
 
-    swarm.startAll(['p1', 'r1']);
+    swarm.startAll();
     await swarm.line('r1 enters', ({ event }) => event === 'enter', 0);
-    swarm.startAll(['r2', 'r3']);
+    for (const id of ['r2', 'r3']) await swarm.until(`${id} accepts`, () => sendToCharge(url, id));
     await stuckRobot(page);
     writeFileSync(freed, '');
     await completedCharge(page);
@@ -57,6 +58,15 @@ test('the page names the cause first: a stuck robot, a dead pad, a lost broker',
     expect(problems).toEqual([]);
   });
 });
+
+async function sendToCharge(url: string, member: string): Promise<boolean> {
+  const response = await fetch(`${url}/api/command`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', authorization: `Bearer ${TOKEN.secret}` },
+    body: JSON.stringify({ verb: 'charge', member }),
+  });
+  return ((await response.json()) as { ok: boolean }).ok;
+}
 
 /** Waits for the first alarm and its consequences, and checks it on a desktop and on a phone. */
 async function expectFirst(page: Page, name: string, cause: RegExp, consequences: RegExp) {
