@@ -63,7 +63,7 @@ function assignWaits(registry: Registry, pad: PadFacts, queue: readonly WaitView
   }
   for (const wait of queue) {
     const robot = registry.robots.get(wait.robot);
-    if (!robot || (robot.ask && robot.ask.pad !== pad.id)) continue;
+    if (!robot || (robot.ask && robot.ask.pad !== pad.id && robot.wait?.pad !== pad.id)) continue;
     robot.wait = wait;
     registry.touch(robot);
   }

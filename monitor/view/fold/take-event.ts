@@ -45,7 +45,7 @@ export function takeEvent(
       restart(registry, member, event);
       break;
     case 'alarm':
-      member.cried = { reason: String(event.reason), atMs };
+      member.cried = { reason: String(event.reason ?? 'an alarm without a reason'), atMs };
       if (member.kind === 'robots' && member.report?.role === 'low-battery')
         noteFailedTurn(member, readMemberAlarm(member.id, member.cried.reason));
       break;
@@ -110,7 +110,7 @@ function takeRobotEvent(
 }
 
 function restart(registry: Registry, member: RobotFacts | PadFacts, event: TraceRecord): void {
-  member.stopped = event.event === 'stop' ? String(event.reason) : null;
+  member.stopped = event.event === 'stop' ? String(event.reason ?? 'no reason given') : null;
   member.boot = event.boot;
   member.cried = null;
   setLeader(registry, member, null, 0, null);

@@ -45,7 +45,22 @@ const state: fc.Arbitrary<MemberState> = fc.record(
     phase,
     battery: fc.option(fc.integer({ min: 0, max: 100 })),
     fault: fc.option(fc.constant('stuck')),
-    alarm: fc.option(fc.constant('hot')),
+    alarm: fc.option(
+      fc.constantFrom(
+        'hot',
+        'r1 was told to leave, and still blocks p1',
+        'r2 cannot dock at p1: it misses the contacts',
+        'no charge flows on p1',
+        'something stands on the pad without a lease',
+        'a robot has the pad and does not come onto its contacts',
+        'redundancy lost: all links are down',
+      ),
+    ),
+    waiting: fc.record({
+      pad,
+      reason: fc.constantFrom('queue', 'pad-unreachable', 'no-majority'),
+      position: fc.constant(1),
+    }),
     boot: fc.nat({ max: 3 }),
     leader: fc.option(robot),
     epoch: fc.nat({ max: 3 }),
@@ -131,8 +146,9 @@ const deed: fc.Arbitrary<Deed> = fc.oneof(
 test('deltas add up to the view, and the view keeps its promises', () => {
   let occupied = 0;
   let queued = 0;
+  let grouped = 0;
   fc.assert(
-    fc.property(fc.array(deed, { maxLength: 60 }), (deeds) => {
+    fc.property(fc.array(deed, { maxLength: 60, size: 'max' }), (deeds) => {
       const fold = new SwarmFold(OPTIONS);
       let nowMs = START_MS;
       let copy = fold.view();
@@ -178,7 +194,15 @@ test('deltas add up to the view, and the view keeps its promises', () => {
       }
       for (const { id, wait } of Object.values(view.robots))
         if (wait) expect(view.pads[wait.pad]?.queue).toContainEqual({ ...wait, robot: id });
+      for (const [at, { causedBy, severity }] of view.alarms.entries()) {
+        if (causedBy === undefined) continue;
+        grouped += 1;
+        const cause = view.alarms.slice(0, at).findLast((one) => one.causedBy === undefined);
+        expect(cause?.id).toBe(causedBy);
+        if (severity === 'critical') expect(cause?.severity).toBe('critical');
+      }
       for (const { kind, text, mend } of view.alarms) {
+        expect(`${text} ${mend}`).not.toMatch(/undefined|null|NaN/);
         expect(ALARM_KINDS).toContain(kind);
         expect(text.length * mend.length).toBeGreaterThan(0);
       }
@@ -188,4 +212,5 @@ test('deltas add up to the view, and the view keeps its promises', () => {
   // Otherwise it has shown nothing.
   expect(occupied).toBeGreaterThan(10);
   expect(queued).toBeGreaterThan(10);
+  expect(grouped).toBeGreaterThan(0);
 });
