@@ -54,6 +54,8 @@ const BURST_REPORTS = 10;
 const REPORT_EVERY_MS = 60_000;
 /** A pause of the process does not count as time in which an alarm was present. */
 const MAX_STEP_MS = 2000;
+/** A consequence that stays is reported after its cause is cleared, not before. */
+const AFTER_CAUSE_MS = GROUP_WAIT_MS + MAX_STEP_MS;
 const MAX_ENTRIES = 20_000;
 
 export class AlarmTracker {
@@ -118,7 +120,7 @@ export class AlarmTracker {
         const covered = this.see({ cause: consequence, consequences: [] }, nowMs);
         if (covered === null) continue;
         const isExplained = entry.reported !== null || isQuiet;
-        if (isEnding) covered.waitMs = Math.max(covered.waitMs - stepMs, GROUP_WAIT_MS);
+        if (isEnding) covered.waitMs = Math.max(covered.waitMs - stepMs, AFTER_CAUSE_MS);
         else covered.waitMs = isExplained ? ORPHAN_WAIT_MS : GROUP_WAIT_MS;
       }
     }
