@@ -1,44 +1,7 @@
 /** Queries for charges: the stays on pads, with their outcomes and battery levels. */
 
+import type { ChargeCounts, ChargeOutcome, ChargesAnswer, HistoryCharge } from '../view/charges.ts';
 import type { Statements } from './rows.ts';
-
-/**
- * `completed`: the robot left as planned, or was already charged and on standby. `interrupted`: it
- * left for another reason, or died on the pad. `unknown`: the monitor missed the end.
- */
-export type ChargeOutcome = 'completed' | 'interrupted' | 'unknown' | 'ongoing';
-
-export interface HistoryCharge {
-  readonly pad: string;
-  readonly robot: string;
-  /** When the robot was admitted, or when the monitor first saw it on the pad. */
-  readonly fromMs: number;
-  /** Null while ongoing. If the robot reported no end, the last time it was heard on the pad. */
-  readonly untilMs: number | null;
-  /** Percentages, or null if not known. While ongoing, `batteryAfter` is the latest level. */
-  readonly batteryBefore: number | null;
-  readonly batteryAfter: number | null;
-  readonly outcome: ChargeOutcome;
-  /**
-   * The reason of the robot's `exit` event. Without that event: `offline` or `restarted` if the
-   * robot died on the pad, `lease-over` if it stopped renewing its lease, and otherwise null.
-   */
-  readonly reason: string | null;
-}
-
-export type ChargeCounts = Readonly<Record<ChargeOutcome, number>>;
-
-/** The charges that began in the range. */
-export interface ChargesAnswer {
-  readonly schemaVersion: 1;
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** By pad. Counts cover the whole range even if the list is truncated. */
-  readonly pads: Readonly<Record<string, ChargeCounts>>;
-  /** Newest first. */
-  readonly charges: readonly HistoryCharge[];
-  readonly truncated: boolean;
-}
 
 export interface ChargeFilter {
   readonly pad?: string | null;

@@ -21,7 +21,7 @@ import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
 import { TABLES, type Table } from './schema.ts';
 import { StayRecorder } from './stays.ts';
-import { expireStep, oldestMs, shrinkStep, usedBytes, vacuumStep } from './trim.ts';
+import { expireStep, firstId, oldestMs, shrinkStep, usedBytes, vacuumStep } from './trim.ts';
 
 export interface HistoryOptions {
   /** `:memory:` keeps the history in memory only. */
@@ -40,6 +40,7 @@ export interface HistoryOptions {
 
 export interface HistoryStatus {
   readonly bytes: number;
+  /** Where the history begins. Events and frames may begin later, but charges do not. */
   readonly sinceMs: number | null;
   /** Rows that were not written. */
   readonly lost: number;
@@ -54,6 +55,7 @@ const SHORT_LIVED: readonly Table[] = ['events', 'frames'];
 const SHORT_LIVED_MS = 7 * 86_400_000;
 /** Trimming keeps the file below `maxBytes`. At this multiple of it, SQLite refuses to write. */
 const HARD_LIMIT_FACTOR = 1.25;
+const FULL_SHARE = 0.9;
 
 const INSERTS = {
   events: insertInto('events', 'zone, member, event, pad, what'),
@@ -201,8 +203,12 @@ export class History {
     const { statements, writeError: trouble } = this;
     const { lost } = this.rows;
     try {
-      const sinceMs = oldestMs(statements, this.floorMs());
-      return { bytes: usedBytes(statements), sinceMs, lost, trouble };
+      const bytes = usedBytes(statements);
+      // Once the size limit deletes charges, a few older commands must not suggest otherwise.
+      const isFull = bytes > FULL_SHARE * (this.options.maxBytes - RESERVED_BYTES);
+      const tables =
+        isFull && (firstId(statements, 'stays') ?? 1) > 1 ? ['stays' as const] : TABLES;
+      return { bytes, sinceMs: oldestMs(statements, this.floorMs(), tables), lost, trouble };
     } catch {
       return { bytes: 0, sinceMs: null, lost, trouble };
     }

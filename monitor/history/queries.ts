@@ -3,6 +3,7 @@
  * truncation.
  */
 
+import type { ChargesAnswer } from '../view/charges.ts';
 import type {
   AroundAnswer,
   CommandsAnswer,
@@ -16,7 +17,7 @@ import type {
   SeriesName,
   TimelineAnswer,
 } from '../view/wire.ts';
-import { type ChargeFilter, type ChargesAnswer, charges } from './charges.ts';
+import { type ChargeFilter, charges } from './charges.ts';
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
 import { oldestMs } from './trim.ts';

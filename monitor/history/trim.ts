@@ -43,8 +43,7 @@ export function expireStep(statements: Statements, table: Table, expiry: Expiry)
   // Usually nothing has expired, which two index lookups can tell.
   const firstMs = oldestMs(statements, Number.MIN_SAFE_INTEGER, [table]);
   if (firstMs === null) return false;
-  const firstId = statements.of(`SELECT min(id) AS id FROM ${table}`).get()!.id as number;
-  if (firstMs >= expiry.beforeMs && firstId > expiry.ids[table]) return false;
+  if (firstMs >= expiry.beforeMs && firstId(statements, table)! > expiry.ids[table]) return false;
   const { changes } = statements
     .of(
       `DELETE FROM ${table} WHERE id IN (${oldestRows(table)}) AND (+at_ms < ? OR +id <= ? AND +at_ms > ?)`,
@@ -86,6 +85,10 @@ export function oldestMs(
     return (row!.at as number | null) ?? [];
   });
   return times.length === 0 ? null : Math.min(...times);
+}
+
+export function firstId(statements: Statements, table: Table): number | null {
+  return statements.of(`SELECT min(id) AS id FROM ${table}`).get()!.id as number | null;
 }
 
 function oldestRows(table: Table): string {

@@ -127,10 +127,12 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
       { ...NO_FIGURES, waitP50Ms: 0, waitP99Ms: 9e4, radioShare: RADIO_SHARE },
       nowMs,
     );
+    nowMs += MINUTE_MS;
+    // Commits take most of the time. Larger batches would overshoot the size limit.
+    if (minute % 4 !== 0 && nowMs < endMs) continue;
     history.flush();
     while (history.trim());
     peakBytes = Math.max(peakBytes, statSync(path).size + statSync(`${path}-wal`).size);
-    nowMs += MINUTE_MS;
   }
 
   const kept = countKept(history, startMs, endMs);

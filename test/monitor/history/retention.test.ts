@@ -92,10 +92,12 @@ describe('in a full history', () => {
 
   it('the oldest charges go last, and recent detail remains', () => {
     const it = full();
+    it.history.event(event(it.nowMs, 'r1', 'election'), null);
     repeat(it, 25_000, (n) => charge(it, 'p1', n));
     const { pads, charges } = it.history.queries.charges(EVER);
     expect(pads.p1!.completed).toBeGreaterThan(15_000);
     expect(pads.p1!.completed).toBeLessThan(25_000);
+    expect(it.history.status().sinceMs).toBe(it.nowMs - 1000 * (pads.p1!.completed - 1));
     expect(charges[0]!.fromMs).toBe(it.nowMs);
     expect(it.history.queries.around(EVER, null).events.length).toBeGreaterThan(200);
   });
