@@ -1,5 +1,5 @@
 /** The battery history and the charges in pad cards and panels, in Chromium. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ChargesAnswer, HistoryCharge } from '../../../../monitor/view/charges.ts';
 import {
   axeFindings,
@@ -110,4 +110,15 @@ test("a robot's panel draws its battery, and marks gaps in the data", async () =
   ]);
   await picture(opened.page, 'robot-history', false);
   expect(await axeFindings(opened.page)).toEqual([]);
+});
+
+test('without a history, no pad claims zero charges, and a panel gives the reason', async () => {
+  const view = fakeSwarm({ robots: 2 });
+  const none = { ...view.hub, historyBytes: null, historySinceMs: null };
+  const bare = await openFakeHub({ view: { ...view, hub: none }, history: () => undefined });
+  onTestFinished(() => bare.close());
+  const { page, close } = await openPage(browser(), `${bare.url}#swarm/r1`);
+  onTestFinished(close);
+  await page.getByText('Not available: there is no such history.').waitFor();
+  expect(await page.locator('.charge-count, .battery-chart').count()).toBe(0);
 });

@@ -250,7 +250,7 @@ describe('commands', () => {
     await page.getByRole('heading', { name: 'p1' }).getByRole('link').click();
     await verb('release').click();
     expect(await textOf(form())).toMatchInlineSnapshot(
-      `"Revokes the lease of r1 and switches the power off, so that p1 can admit the next robot. First check that r1 is out of the way, or the next robot could collide with it. Reason (required) Release p1 from r1 Cancel"`,
+      `"Stops renewing the lease of r1 and switches the power off. The next robot is admitted when r1 has left or its lease has expired. First check that r1 is out of the way, or the next robot could collide with it. Reason (required) Release p1 from r1 Cancel"`,
     );
     await submit(form());
     await form().getByRole('textbox').fill('    ');

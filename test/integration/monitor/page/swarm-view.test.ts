@@ -226,6 +226,15 @@ describe('shows', () => {
     expect(await textOf(row('r3'))).toMatchInlineSnapshot(`"r3 No data yet Unknown unknown"`);
   });
 
+  test('a robot on an offline pad as docked, unless it measures a current', async () => {
+    const view = fakeSwarm({ robots: 1 });
+    const pads = { p1: { ...view.pads.p1!, online: false } };
+    await show({ ...view, pads, robots: { r1: { ...view.robots.r1!, charging: null } } });
+    expect(await textOf(row('r1').locator('.phase'))).toBe('Docked');
+    hub.emit({ robots: { r1: { ...view.robots.r1!, charging: true } } });
+    await row('r1').getByText('Charging').waitFor();
+  });
+
   test('a map, where the places of pads or robots are known', async () => {
     const view = fakeSwarm({ robots: 3 });
     await show(view);
