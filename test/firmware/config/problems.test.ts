@@ -223,12 +223,12 @@ describe('names', () => {
     `);
     expect(complaint(withLines({ x: 'constructor: 1' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown key 'constructor'; write one of: swarm, zone, key, radio, telemetry, broker, update, timing, robots, pads, corridors, charging, queue, state
+      swarm.yaml:10:1: unknown key 'constructor'; write one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(aboutSet('__proto__.polluted=1')).toMatchInlineSnapshot(`
       "
-      --set __proto__.polluted=1: unknown key '__proto__'; write one of: swarm, zone, key, radio, telemetry, broker, update, timing, robots, pads, corridors, charging, queue, state
+      --set __proto__.polluted=1: unknown key '__proto__'; write one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
