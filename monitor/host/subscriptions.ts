@@ -4,13 +4,19 @@ import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
 import { acknowledgementTopic } from '../ingest/topic.ts';
 
+/** RabbitMQ stores each subscription, which is slow, so commands ask only for what they need. */
+interface Selection {
+  readonly members?: readonly string[] | undefined;
+  readonly ignoresAlarms?: boolean;
+}
+
 /**
  * The retained topics of the swarm file's members, for a link's `retainedTopics`. Availability comes
- * first, because it matters most. `only` limits them to these members.
+ * first, because it matters most.
  */
 export function retainedTopicsOf(
   zones: readonly SwarmConfig[],
-  only?: readonly string[],
+  { members: only, ignoresAlarms }: Selection = {},
 ): string[] {
   const { swarm } = zones[0]!;
   const isWanted = (id: string) => only?.includes(id) ?? true;
@@ -25,6 +31,6 @@ export function retainedTopicsOf(
   return [
     ...members.map((member) => `roost/${swarm}/${member}/availability`),
     ...members.map((member) => `roost/${swarm}/${member}/state`),
-    ...[...robots, ...pads].map((id) => acknowledgementTopic(swarm, id)),
+    ...(ignoresAlarms ? [] : [...robots, ...pads]).map((id) => acknowledgementTopic(swarm, id)),
   ];
 }

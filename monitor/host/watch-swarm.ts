@@ -20,6 +20,8 @@ interface WatchOptions {
   readonly isSnapshot?: boolean;
   /** The only members whose state the command needs. Others may be missing from the view. */
   readonly members?: readonly string[] | undefined;
+  /** The command shows no alarms, so it does not ask for their acknowledgements by name. */
+  readonly ignoresAlarms?: boolean;
   /** Additional subscriptions of the command. */
   readonly topics?: readonly string[];
   /** Returns whether the command consumed the message. */
@@ -61,7 +63,7 @@ export function watchSwarm(
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-${command}`,
     topics: [...ingest.topics, ...(options.topics ?? [])],
-    retainedTopics: retainedTopicsOf(zones, options.members),
+    retainedTopics: retainedTopicsOf(zones, options),
     backlogBytes: BACKLOG_BYTES,
     onRetainedFetched: () => {
       keptAtMs = performance.now();

@@ -63,6 +63,7 @@ export function openCommandConnection(
     ready,
   } = watchSwarm(zones, command, {
     members,
+    ignoresAlarms: true,
     topics: commander.topics,
     take(topic, payload) {
       if (!commander.takes(topic)) return false;
