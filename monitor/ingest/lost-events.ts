@@ -34,7 +34,7 @@ interface Sender {
   /** Oldest first. */
   readonly gaps: Gap[];
   /** The frames that the member has sent and received, as of its latest state. */
-  frames: number;
+  frames: number | null;
   /** Evidence for `tracesFrames`. */
   seqExceedsFrames: boolean;
   stepsWithGap: number;
@@ -42,6 +42,8 @@ interface Sender {
 }
 
 const REORDER_TICKS = 3;
+/** A member's first state counts no frames yet, and `tracesFrames` needs the next one. */
+const NEXT_STATE_TICKS = 35;
 const LOG_EVERY_TICKS = 60;
 /** More than a member emits in a week. A larger jump starts a new sequence. */
 const MAX_GAP = 100_000;
@@ -102,7 +104,7 @@ export class LostEvents {
     let sender = this.senders.get(key);
     if (sender === undefined) {
       sender = {
-        ...{ id, sequences: [], gaps: [], frames: 0 },
+        ...{ id, sequences: [], gaps: [], frames: null },
         ...{ seqExceedsFrames: false, stepsWithGap: 0, stepsWithoutGap: 0 },
       };
       this.senders.set(key, sender);
@@ -120,7 +122,7 @@ export class LostEvents {
       else sender.stepsWithGap = sender.stepsWithoutGap = 0;
       const other = sender.sequences.find((sequence) => sequence !== before);
       sender.sequences = [{ boot, seq, t, mono, outages }, ...(other ? [other] : [])];
-      sender.seqExceedsFrames = seq >= sender.frames;
+      sender.seqExceedsFrames = seq >= (sender.frames ?? 0);
     }
     while (sender.gaps.length > MAX_OPEN_GAPS) this.count(sender, sender.gaps.shift()!);
   }
@@ -133,7 +135,7 @@ export class LostEvents {
     sender.stepsWithGap += 1;
     sender.gaps.push({
       ...{ boot, first: before.seq + 1, last: seq - 1 },
-      dueTick: this.ticks + REORDER_TICKS,
+      dueTick: this.ticks + (sender.frames === 0 ? NEXT_STATE_TICKS : REORDER_TICKS),
       spansOutage: before.outages !== this.outages,
     });
     this.withGaps.add(sender);
@@ -179,13 +181,13 @@ function continuedBy(sequences: readonly Sequence[], { boot, seq }: TraceRecord)
 }
 
 /**
- * With `--trace-frames`, releases up to 0.2.0 also number each frame and each input, which they
- * never publish. Such a member has more numbers than frames, and a gap before every step.
+ * With `--trace-frames`, a member may also number each frame and each input, which it never
+ * publishes. Such a member has more numbers than frames, and a gap before every step.
  */
 function tracesFrames(sender: Sender): boolean {
   const { frames, seqExceedsFrames, stepsWithGap, stepsWithoutGap } = sender;
   // A process that stalls within a step makes it look like two steps without a gap.
-  return frames > 0 && seqExceedsFrames && stepsWithGap > 4 * stepsWithoutGap;
+  return Boolean(frames) && seqExceedsFrames && stepsWithGap > 4 * stepsWithoutGap;
 }
 
 function noteFrames(sender: Sender, { sent = {}, heard = {} }: FrameCounts): void {
@@ -193,7 +195,7 @@ function noteFrames(sender: Sender, { sent = {}, heard = {} }: FrameCounts): voi
   for (const count of Object.values(sent)) total += count;
   for (const count of Object.values(heard)) total += count;
   // After a restart, the first events were compared with the frames of the previous process.
-  if (total < sender.frames) sender.seqExceedsFrames = true;
+  if (total < (sender.frames ?? 0)) sender.seqExceedsFrames = true;
   sender.frames = total;
 }
 
