@@ -47,6 +47,7 @@ export {
 export type { PadFacts } from './pad.ts';
 export {
   bootOf,
+  enqueue,
   incarnationOf,
   isQueued,
   MAX_OVERTAKES,

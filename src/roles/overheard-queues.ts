@@ -12,6 +12,7 @@ import {
   compareFences,
   DOCKED_ATTEMPTS,
   type Enter,
+  enqueue,
   type Fence,
   type Hold,
   isCorridor,
@@ -35,12 +36,10 @@ import {
 /** A waiting robot that no holder names repeats its request after two idle beats at most. */
 const SILENT_IDLE_BEATS = 12;
 
-type Place = Omit<QueueEntry, 'life'>;
-
 interface Waiter {
   urgency: Urgency;
   /** Its entry in the token's queue; null while the holder has yet to sort it in. */
-  entry: Place | null;
+  entry: QueueEntry | null;
   /** When it last requested the pad, or was named by a holder. */
   heardAtMs: number;
   isNamed: boolean;
@@ -49,8 +48,8 @@ interface Waiter {
 }
 
 /** An entry that overtakes no robot and that no robot overtakes. */
-function fixedEntry(robot: MemberIndex): Place {
-  return { robot, urgency: 3, overtaken: MAX_OVERTAKES };
+function fixedEntry(robot: MemberIndex): QueueEntry {
+  return { robot, life: 0, urgency: 3, overtaken: MAX_OVERTAKES };
 }
 
 class PadQueue {
@@ -195,26 +194,16 @@ class PadQueue {
     return nowMs - Math.max(heardAtMs, this.quietUntilMs) >= this.timeoutMs;
   }
 
-  /** Sorts by urgency, as the holder will when it passes the token (protocol/queue.ts). */
+  /** Sorts by urgency, as the holder will when it passes the token (protocol/token.ts). */
   private sort(): readonly MemberIndex[] {
     const { waiters, maxOvertakes } = this;
-    const queue: Place[] = [];
-    const advance = (robot: MemberIndex, urgency: Urgency) => {
-      let at = queue.findIndex((place) => place.robot === robot);
-      const moving = { ...queue[at]!, urgency };
-      for (; at > 0; at -= 1) {
-        const ahead = queue[at - 1]!;
-        if (ahead.urgency >= urgency || ahead.overtaken >= maxOvertakes) break;
-        queue[at] = { ...ahead, overtaken: ahead.overtaken + 1 };
-      }
-      queue[at] = moving;
-    };
-    for (const [robot, { entry, urgency }] of waiters) {
-      queue.push(entry ?? { robot, urgency, overtaken: 0 });
-      if (!entry) advance(robot, urgency);
-    }
+    let queue: Queue = [];
     for (const [robot, { entry, urgency }] of waiters)
-      if (entry && urgency > entry.urgency) advance(robot, urgency);
+      queue = entry ? [...queue, entry] : enqueue(queue, { robot, life: 0, urgency }, maxOvertakes);
+    for (const entry of queue) {
+      const { urgency } = waiters.get(entry.robot)!;
+      if (urgency > entry.urgency) queue = enqueue(queue, { ...entry, urgency }, maxOvertakes);
+    }
     return queue.map(({ robot }) => robot).filter((robot) => !waiters.get(robot)!.isDone);
   }
 }

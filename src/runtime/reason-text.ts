@@ -38,7 +38,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
     needsAction: false,
   }),
   'occupant-silent': (pad) => ({
-    label: `robot on ${pad} silent`,
+    label: `robot on ${pad} not responding`,
     hint: `The robot on ${pad} no longer renews its lease. The next robot is admitted when that lease has expired and the pad is clear.`,
     needsAction: false,
   }),
