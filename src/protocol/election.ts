@@ -52,6 +52,11 @@ export class Election {
     return this.follower.leader;
   }
 
+  /** An election has failed since a leader was last known. */
+  get hasFailed(): boolean {
+    return this.failures > 0;
+  }
+
   get hearsLeader(): boolean {
     return this.isLeading || this.follower.hearsLeader;
   }

@@ -45,6 +45,11 @@ export class Leader {
   /** For each pad, the last epoch in which this robot minted. */
   private readonly mintedEpoch = new Map<PadIndex, number>();
   private readonly mintedAtMs: number[] = [];
+  /**
+   * By pad, the end of the outage for which its silent holder has been excused. In a quiet swarm
+   * every pause looks like an outage, so later ones do not count until an election fails.
+   */
+  private readonly excusedAtMs: (number | undefined)[] = [];
   private pending: ReadonlyMap<PadIndex, PendingMint> = NOTHING_PENDING;
   /**
    * Indexed by pad. Null until this robot first leads, so that followers do no work here per beat.
@@ -74,6 +79,7 @@ export class Leader {
     const { context, election } = this;
     const former = election.leader?.member ?? null;
     const silent = former !== context.self && !election.hearsLeader ? former : null;
+    if (election.hasFailed) this.excusedAtMs.length = 0;
     election.win(this.claimDisk);
     this.claimDisk = 0;
     this.paceMs = context.timing.beatMs;
@@ -85,6 +91,7 @@ export class Leader {
 
   /** Drops pending mints and holder watches, because another robot leads. */
   private end(): void {
+    this.excusedAtMs.length = 0;
     this.pending = NOTHING_PENDING;
     this.watched?.forEach((watched, pad) => {
       watched.watch = null;
@@ -120,19 +127,28 @@ export class Leader {
   private mayReturn(pad: Pad, reason: MintReason, isBack = false): boolean {
     const { now } = this.context;
     if (reason !== 'token-stuck' && reason !== 'holder-silent') return false;
-    if (!isBack && now < this.graceUntilMs(pad)) return true;
-    return reason === 'holder-silent' && now < this.aliveUntilMs(pad);
+    if (reason === 'holder-silent' && now < this.aliveUntilMs(pad)) return true;
+    if (isBack || now >= this.graceUntilMs(pad)) return false;
+    this.excuseHolder(pad);
+    return true;
+  }
+
+  private excuseHolder({ index }: Pad): void {
+    this.excusedAtMs[index] ??= this.context.reconnectedAtMs;
+  }
+
+  private outageEndMs({ index }: Pad): number {
+    return this.excusedAtMs[index] ?? this.context.reconnectedAtMs;
   }
 
   /** An outage has ended, and since then no entry was heard and no token was minted. */
-  private isAfterOutage({ view, index }: Pad): boolean {
-    return this.context.reconnectedAtMs > Math.max(view.insideAtMs, this.mintedAtMs[index] ?? 0);
+  private isAfterOutage(pad: Pad): boolean {
+    return this.outageEndMs(pad) > Math.max(pad.view.insideAtMs, this.mintedAtMs[pad.index] ?? 0);
   }
 
   private graceUntilMs(pad: Pad): number {
-    const { reconnectedAtMs, timing } = this.context;
     if (!this.isAfterOutage(pad)) return Number.NEGATIVE_INFINITY;
-    return reconnectedAtMs + RECONNECT_BEATS * timing.beatMs;
+    return this.outageEndMs(pad) + RECONNECT_BEATS * this.context.timing.beatMs;
   }
 
   /** An admitted robot counts as alive for as long as its renewal may still arrive. */
@@ -224,8 +240,10 @@ export class Leader {
     // stuck TOKEN may only be unable to hear the sender, so it is not dropped, unless this leader
     // was the sender. After an outage the holder always goes first.
     const isUnreached = reason === 'token-stuck' && !turn.token.passing;
-    if (this.isAfterOutage(pad)) view.putHolderFirst();
-    else if (holder !== null && holder !== context.self && !isUnreached)
+    if (this.isAfterOutage(pad)) {
+      this.excuseHolder(pad);
+      view.putHolderFirst();
+    } else if (holder !== null && holder !== context.self && !isUnreached)
       view.noteLastServed(holder);
     this.mintedAtMs[index] = context.now;
     pad.dropOlder(epoch);
@@ -246,6 +264,7 @@ export class Leader {
     const { context } = this;
     const { holder } = pad.view;
     const { watch, watchedMember } = this.watched![pad.index]!;
+    if (from === holder && SHOWS_POSSESSION.has(kind)) this.excusedAtMs[pad.index] = undefined;
     if (!watch || watchedMember === null || watchedMember !== holder) this.watchHolder(pad);
     else if (from === holder && SHOWS_POSSESSION.has(kind)) {
       if (noteSign(watch, context.now, watch.intervalMs))
