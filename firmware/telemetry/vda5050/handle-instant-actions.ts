@@ -45,11 +45,11 @@ export function instantActionsHandler(
   /** Commands run in order: on a lossy radio, a retry could otherwise overtake its successor. */
   let lastCommand = Promise.resolve();
 
-  /** Unlike `release`, `cancel` works in a queue, and spares a turn that the battery needs. */
+  /** Unlike `release`, `cancel` works in a queue, where it spares a turn that the battery needs. */
   const stop = async () => {
     const phase = options.facts()?.phase;
-    const isOnItsWay = phase === 'approaching' || (phase !== 'charging' && tracker.awaitsCharge);
-    if (!isOnItsWay) return options.onCommand('release');
+    const hasPad = phase === 'approaching' || phase === 'charging';
+    if (hasPad || !tracker.awaitsCharge) return options.onCommand('release');
     const outcome = await options.onCommand('cancel');
     const isUnknown = outcome.status === 'error' && UNKNOWN_COMMAND.test(outcome.error);
     return isUnknown ? options.onCommand('release') : outcome;

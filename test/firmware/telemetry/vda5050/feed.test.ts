@@ -116,12 +116,11 @@ test('stopCharging fails if the robot does not answer while a startCharging is p
 test('a released robot behind a gateway, which lacks cancel, gets release', async () => {
   const verbs: string[] = [];
   const error = 'use charge|release|hold|resume|drain|lead|stop|member|travel';
-  const { feed, act } = stage({
-    onCommand: (verb) => (verbs.push(verb) === 1 ? { status: 'error', error } : OK),
+  const { act } = stage({
+    onCommand: (verb) => (verbs.push(verb) === 2 ? { status: 'error', error } : OK),
   });
-  feed.state(robotState({ phase: 'approaching' }));
-  await act({ a1: 'stopCharging' });
-  expect(verbs).toEqual(['cancel', 'release']);
+  await act({ a1: 'startCharging', a2: 'stopCharging' });
+  expect(verbs).toEqual(['charge', 'cancel', 'release']);
 });
 
 describe('the number of states in ten minutes', () => {

@@ -79,17 +79,28 @@ describe.each([
     });
   });
 
-  test.each([
-    ['waiting', 30],
-    ['approaching', 90],
-  ])('a robot that is %s with a low battery keeps its turn', async (phase, r1) => {
-    await scenario([r1, 30], async (swarm, tool) => {
-      await tool.sees(phase);
+  test('a robot that is docking turns back even with a low battery, and asks again', async () => {
+    await scenario([90, 30], async (swarm, tool) => {
+      await tool.sees('approaching');
+      const since = swarm.mark();
+      tool.send({ stop: 'stopCharging' });
+      await tool.ended('stop');
+      expect(swarm.lines({ from: 'r2', event: 'exit' }, since)).toMatchObject([
+        { reason: 'released' },
+      ]);
+      expect(tool.statuses()).toEqual({ stop: 'FINISHED' });
+      await swarm.nextCharge(['r2']);
+    });
+  });
+
+  test('a robot that is waiting with a low battery keeps its turn', async () => {
+    await scenario([30, 30], async (swarm, tool) => {
+      await tool.sees('waiting');
       const since = swarm.mark();
       tool.send({ stop1: 'stopCharging', start: 'startCharging', stop2: 'stopCharging' });
       await tool.ended('stop2');
       expect(tool.statuses()).toEqual({ stop1: 'FAILED', start: 'RUNNING', stop2: 'FAILED' });
-      if (phase === 'waiting') await tool.operator.command('r1', 'release');
+      await tool.operator.command('r1', 'release');
       await tool.ended('start');
       expect(tool.statuses().start).toBe('FINISHED');
       const phases = swarm.lines({ from: 'r2', event: 'body' }, since).map((line) => line.phase);
