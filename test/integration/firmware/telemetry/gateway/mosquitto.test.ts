@@ -151,7 +151,7 @@ beforeEach(async () => {
     say: (command) => radio.send(radio.seal(P1, command)),
     onDrop: (reason) => void warnings.push(`drop ${reason}`),
     log: { info() {}, warn: (message) => void warnings.push(message) },
-    linkTiming: { firstRetryMs: 20, longestRetryMs: 50 },
+    linkTiming: { stateEveryMs: 1000, firstRetryMs: 20, longestRetryMs: 50 },
   });
   radio.hearers.push((from, serviceFrame, boot) =>
     gateway.onServiceFrame(from, serviceFrame, boot),
@@ -188,6 +188,7 @@ const isNow = (id: string, what: string) =>
 
 describe('what members show', () => {
   test('appears on their own topics, as if they had published it', async () => {
+    // Counters are no change, so they arrive with the refresh.
     const member = new Member(R3);
     await until('all of it is there', () =>
       jsonOn('robots/r3/state').some(({ frames }) => 'hello' in (frames as { sent: object }).sent),
@@ -198,6 +199,7 @@ describe('what members show', () => {
       zone: 'east',
       ...stateOf(),
       frames: COUNTS,
+      t: expect.any(Number),
       via: 'p1',
     });
     member.change({ phase: 'charging', battery: 12 });
