@@ -185,6 +185,7 @@ class ReconnectingLink implements BrokerLink {
     const last = this.connection;
     if (last === null) return;
     last.drops?.stop();
+    last.subscriber.stop();
     last.outbox.flush();
     if (last.upSinceMs !== null) await leave(last);
     last.over = true;
@@ -281,6 +282,7 @@ class ReconnectingLink implements BrokerLink {
     mine.over = true;
     this.connection = null;
     mine.drops?.stop();
+    mine.subscriber.stop();
     mine.reset();
     if (this.closed) return;
     if (mine.upSinceMs !== null) {
@@ -295,7 +297,7 @@ class ReconnectingLink implements BrokerLink {
       if (this.closed) return;
     }
     if (refusal !== null) this.cutShort = 0;
-    else if (this.cutShort >= MANY_CUT_SHORT && error === undefined && mine.outbox.trial === null)
+    else if (this.cutShort >= MANY_CUT_SHORT && error === undefined && mine.outbox.suspect === null)
       refusal = sameIdentity(at.shown);
     // Schedule the retry first, because the callback may close the link.
     this.retry(at, open);
@@ -316,7 +318,8 @@ class ReconnectingLink implements BrokerLink {
     }
     if (subscriber.pending !== null)
       refusals.subscribeFailed(subscriber.pending, subscriber.hasAnswer);
-    if (outbox.trial !== null) return refusals.trialFailed(outbox.trial, at.shown);
+    const { suspect } = outbox;
+    if (suspect !== null) return refusals.trialFailed(suspect, at.shown);
     if (!refusals.isCautious && outbox.hasJustSentNew) refusals.isCautious = true;
     else if (mine.upSinceMs !== null && subscriber.pending === null) refusals.reset();
     return null;

@@ -3,18 +3,22 @@
  *
  * A message is new if the connection has not yet carried one as large on its topic. Normally it is
  * written like any other. On a cautious link (refusals.ts) it is a trial: later messages wait, as
- * they would in the socket, until the broker has answered the pings that follow it.
+ * they would in the socket, until the broker has answered the pings that follow it. A trial
+ * that can get a message withheld starts with a pause, in which an unstable connection ends by itself.
  */
 
 import type { MqttClient } from 'mqtt';
 import { publishPacket } from './publish-packet.ts';
-import type { OutgoingMessage, Refusals } from './refusals.ts';
+import { kindOf, type OutgoingMessage, type Refusals } from './refusals.ts';
 
 const PINGREQ = Uint8Array.of(0xc0, 0);
 /** A broker that handles packets concurrently may answer the first ping before it closes. */
 const PINGS_PER_TRIAL = 2;
 /** A close later than this after a new message is not attributed to that message. */
 const SUSPECT_MS = 5000;
+const PAUSE_MS = 300;
+/** A broker refuses a message immediately. One that closes later than this has stalled. */
+const REFUSAL_MS = 1500;
 const MAX_KNOWN_TOPICS = 10_000;
 
 const utf8 = new TextEncoder();
@@ -29,7 +33,8 @@ interface OutboxOptions {
 
 export class Outbox {
   /** The message whose trial is running. */
-  trial: OutgoingMessage | null = null;
+  private trial: OutgoingMessage | null = null;
+  private isPausing = false;
   private readonly options: OutboxOptions;
   /** The largest payload so far, by topic and flags. */
   private readonly largest = new Map<string, number>();
@@ -53,6 +58,11 @@ export class Outbox {
     return performance.now() - this.lastNewMs < SUSPECT_MS;
   }
 
+  /** The message that would explain a close at this moment. */
+  get suspect(): OutgoingMessage | null {
+    return performance.now() - this.lastNewMs < REFUSAL_MS ? this.trial : null;
+  }
+
   /** Returns false if the backlog is full. A withheld message counts as sent: a retry is useless. */
   send(given: OutgoingMessage, topicBytes?: Uint8Array): boolean {
     const { client, refusals, backlogBytes } = this.options;
@@ -60,11 +70,13 @@ export class Outbox {
     if (!stream.writable || stream.writableLength + this.waitingBytes > backlogBytes) return false;
     const message = refusals.restrict(given);
     if (message === null) return true;
-    if (this.trial === null) this.writeOrTry(message, topicBytes);
+    const isBusy = this.trial !== null || this.isPausing;
+    if (!isBusy && !this.needsPause(message)) this.writeOrTry(message, topicBytes);
     else {
       // The caller may reuse its buffer.
       this.waiting.push({ ...message, payload: new Uint8Array(message.payload) });
       this.waitingBytes += message.topic.length + message.payload.length;
+      if (!isBusy) this.pause();
     }
     return true;
   }
@@ -75,12 +87,10 @@ export class Outbox {
   }
 
   private writeOrTry(message: OutgoingMessage, topicBytes?: Uint8Array): void {
-    const { topic, payload, qos, retain } = message;
     this.write(message, topicBytes);
-    const key = retain ? `${qos}#${topic}` : topic;
-    if (payload.length <= (this.largest.get(key) ?? -1)) return;
+    if (!this.isNew(message)) return;
     if (this.largest.size >= MAX_KNOWN_TOPICS) this.largest.clear();
-    this.largest.set(key, payload.length);
+    this.largest.set(kindOf(message), message.payload.length);
     this.lastNewMs = performance.now();
     this.options.onNew(message);
     if (!this.options.refusals.isCautious) return;
@@ -91,11 +101,39 @@ export class Outbox {
   private endTrial(message: OutgoingMessage): void {
     this.trial = null;
     this.options.refusals.trialPassed(message);
-    while (this.trial === null && this.waiting.length > 0) {
-      const next = this.waiting.shift()!;
-      this.waitingBytes -= next.topic.length + next.payload.length;
-      this.writeOrTry(next);
+    this.resume();
+  }
+
+  private isNew(message: OutgoingMessage): boolean {
+    return message.payload.length > (this.largest.get(kindOf(message)) ?? -1);
+  }
+
+  private needsPause(message: OutgoingMessage): boolean {
+    return this.options.refusals.isSuspected(message.topic) && this.isNew(message);
+  }
+
+  private pause(): void {
+    this.isPausing = true;
+    const end = () => {
+      this.isPausing = false;
+      this.writeNext();
+      this.resume();
+    };
+    setTimeout(() => this.ping(1, end), PAUSE_MS).unref();
+  }
+
+  private resume(): void {
+    while (this.trial === null && !this.isPausing && this.waiting.length > 0) {
+      if (this.needsPause(this.waiting[0]!)) this.pause();
+      else this.writeNext();
     }
+  }
+
+  private writeNext(): void {
+    const next = this.waiting.shift();
+    if (next === undefined) return;
+    this.waitingBytes -= next.topic.length + next.payload.length;
+    this.writeOrTry(next);
   }
 
   private ping(times: number, done: () => void): void {

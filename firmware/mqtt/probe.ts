@@ -198,13 +198,17 @@ export async function largestPayload(
   topic: string,
   wantedBytes: number,
 ): Promise<number | null> {
+  const test = async (bytes: number): Promise<SizeVerdict> => {
+    const probe = await Probe.open(target);
+    if (typeof probe === 'string') return 'unknown';
+    return testSize(probe, topic, bytes).finally(() => probe.close());
+  };
   let delivered = 0;
   let refused = wantedBytes + 1;
   for (let bytes = wantedBytes; ; bytes = Math.floor((delivered + refused) / 2)) {
-    const probe = await Probe.open(target);
-    if (typeof probe === 'string') return null;
-    const verdict = await testSize(probe, topic, bytes);
-    await probe.close();
+    let verdict = await test(bytes);
+    // A single close may be the network's fault.
+    if (verdict === 'closed') verdict = await test(bytes);
     if (verdict === 'unknown') return null;
     if (verdict === 'delivered') delivered = bytes;
     else refused = bytes;

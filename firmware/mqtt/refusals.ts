@@ -28,13 +28,15 @@ interface Features {
 interface Rule extends Features {
   /** Larger payloads are withheld. */
   readonly maxBytes: number;
+  /** The rule is dropped when a message of this kind and size passes a trial. */
+  readonly refused: { readonly kind: string; readonly bytes: number };
   readonly durationMs: number;
   untilMs: number;
 }
 
 const ALL_FEATURES: Features = { qos: true, retain: true };
 const FAILED_TRIALS = 2;
-const RULE_MS = 10 * 60_000;
+const RULE_MS = 60_000;
 /** A broker that has accepted nothing yet may only be overloaded. */
 const DOUBTFUL_RULE_MS = 10_000;
 /** Each repeated refusal multiplies the duration of its rule, since a retry costs the connection. */
@@ -42,6 +44,9 @@ const RULE_GROWTH = 6;
 const MAX_RULE_MS = 24 * 3_600_000;
 /** While a broker keeps turning the client away, its will is tested at every this many attempts. */
 const WILL_TEST_INTERVAL = 8;
+/** A broker that turns away clients at random is unlikely to spare only those without a will. */
+const WILL_TEST_ROUNDS = 5;
+const MAX_PASSED_KINDS = 10_000;
 
 export class Refusals {
   /** Whether new kinds of messages are sent as trials. */
@@ -52,9 +57,11 @@ export class Refusals {
   mayProbe = true;
   private readonly maxRuleMs: number;
   private readonly rules = new Map<string, Rule>();
-  /** Failed trials by topic, with the smallest size that failed. */
-  private readonly failures = new Map<string, { count: number; bytes: number }>();
-  private readonly failedFilters = new Map<string, number>();
+  /** The smallest size that has failed a trial, by topic. */
+  private readonly failures = new Map<string, number>();
+  private readonly failedFilters = new Map<string, { count: number; untilMs: number }>();
+  /** The largest payload that has passed a trial, by `kindOf`. */
+  private readonly passed = new Map<string, number>();
   /** What trials have shown to work. */
   private accepted = { bytes: -1, qos: false, retain: false };
   /** What the test of the will has left. */
@@ -79,39 +86,54 @@ export class Refusals {
     };
   }
 
-  trialPassed({ topic, payload, qos, retain }: OutgoingMessage): void {
-    const { accepted } = this;
+  /** Whether one more failed trial on this topic counts as a refusal. */
+  isSuspected(topic: string): boolean {
+    return this.failures.has(topic) || Boolean(this.rules.get(topic)?.untilMs);
+  }
+
+  trialPassed(message: OutgoingMessage): void {
+    const { topic, payload, qos, retain } = message;
+    const { accepted, passed } = this;
+    const kind = kindOf(message);
+    if (passed.size >= MAX_PASSED_KINDS) passed.clear();
+    passed.set(kind, Math.max(payload.length, passed.get(kind) ?? 0));
+    const refused = this.rules.get(topic)?.refused;
+    if (refused?.kind === kind && payload.length >= refused.bytes) this.rules.delete(topic);
     accepted.bytes = Math.max(accepted.bytes, payload.length);
     accepted.qos ||= qos === 1;
     accepted.retain ||= retain;
-    if (payload.length >= (this.failures.get(topic)?.bytes ?? 0)) this.failures.delete(topic);
+    if (payload.length >= (this.failures.get(topic) ?? 0)) this.failures.delete(topic);
   }
 
   /** Returns the cause and the fix once the message counts as refused, and null before. */
   trialFailed(message: OutgoingMessage, broker: string): string | null {
     const { topic, payload } = message;
-    const before = this.failures.get(topic) ?? { count: 0, bytes: payload.length };
-    const count = before.count + 1;
-    this.failures.set(topic, { count, bytes: Math.min(before.bytes, payload.length) });
-    if (count < FAILED_TRIALS && !this.rules.has(topic)) return null;
+    if (payload.length <= (this.passed.get(kindOf(message)) ?? -1)) {
+      // The broker has accepted such a message, so the network or the broker failed.
+      this.reset();
+      return null;
+    }
+    const wasSuspected = this.isSuspected(topic);
+    this.failures.set(topic, Math.min(this.failures.get(topic) ?? payload.length, payload.length));
+    if (!wasSuspected) return null;
 
     const { accepted } = this;
     const closes = `the broker at ${broker} closes the connection when it receives`;
     if (message.qos === 1 && !accepted.qos) {
-      this.addRule(topic, { qos: false });
+      this.addRule(message, { qos: false });
       return `${closes} a QoS 1 message on ${topic}; trying QoS 0. ${ALLOW_QOS}`;
     }
     if (message.retain && !accepted.retain) {
-      this.addRule(topic, { retain: false });
+      this.addRule(message, { retain: false });
       return `${closes} a retained message on ${topic}; trying without retain. ${ALLOW_RETAIN}`;
     }
     const allowTopic = `allow this user to publish on that topic${dotHint(topic)}`;
     if (payload.length <= accepted.bytes) {
-      this.addRule(topic, { maxBytes: -1 });
+      this.addRule(message, { maxBytes: -1 });
       return `${closes} a message on ${topic}, so these messages are not sent; ${allowTopic}`;
     }
     // Halving bounds the number of reconnects that messages of varying size can cause.
-    this.addRule(topic, { maxBytes: Math.max(accepted.bytes, Math.floor(payload.length / 2)) });
+    this.addRule(message, { maxBytes: Math.max(accepted.bytes, Math.floor(payload.length / 2)) });
     return (
       `${closes} ${payload.length} bytes on ${topic}, so this message is not sent. ` +
       `It is probably too large: ${raiseSizeLimit(payload.length + topic.length)}. Otherwise, ${allowTopic}`
@@ -125,15 +147,25 @@ export class Refusals {
   subscribeFailed(filters: readonly string[], answeredOthers: boolean): void {
     const [filter = ''] = filters;
     if (filters.length > 1) this.subscribeBytes = Math.floor(filters.join('').length / 4);
-    else this.failedFilters.set(filter, answeredOthers ? this.filterFailures(filter) + 1 : 1);
+    else {
+      const count = answeredOthers ? this.filterFailures(filter) + 1 : 1;
+      const forMs = count < FAILED_TRIALS ? 0 : RULE_MS * RULE_GROWTH ** (count - FAILED_TRIALS);
+      const untilMs = performance.now() + Math.min(forMs, this.maxRuleMs);
+      this.failedFilters.set(filter, { count, untilMs });
+    }
+  }
+
+  subscribeAnswered(filters: readonly string[]): void {
+    for (const filter of filters) this.failedFilters.delete(filter);
   }
 
   filterFailures(filter: string): number {
-    return this.failedFilters.get(filter) ?? 0;
+    return this.failedFilters.get(filter)?.count ?? 0;
   }
 
-  isFilterRefused(filter: string): boolean {
-    return this.filterFailures(filter) >= FAILED_TRIALS;
+  /** The time until a filter that was given up is tried again. 0 for any other filter. */
+  filterRetryMs(filter: string): number {
+    return Math.max(0, (this.failedFilters.get(filter)?.untilMs ?? 0) - performance.now());
   }
 
   /** The will in the form to send. */
@@ -164,7 +196,8 @@ export class Refusals {
       if (found === undefined && (await acceptsWill(target, withFeatures(will, features))))
         found = features;
     // A broker that is starting up accepts and rejects clients regardless of their will.
-    if (!(await acceptsWill(target)) || (await acceptsWill(target, will))) return null;
+    for (let round = 1; round < WILL_TEST_ROUNDS; round += 1)
+      if (!(await acceptsWill(target)) || (await acceptsWill(target, will))) return null;
 
     this.features = found ?? ALL_FEATURES;
     this.hasWill = found !== undefined;
@@ -184,6 +217,7 @@ export class Refusals {
     for (const rule of this.rules.values()) rule.untilMs = 0;
     this.isCautious = this.rules.size > 0;
     this.failures.clear();
+    this.passed.clear();
     this.failedFilters.clear();
     this.subscribeBytes = SUBSCRIBE_BYTES;
     this.accepted = { bytes: -1, qos: false, retain: false };
@@ -196,7 +230,8 @@ export class Refusals {
     return rule !== undefined && performance.now() < rule.untilMs ? rule : undefined;
   }
 
-  private addRule(topic: string, change: Partial<Rule>): void {
+  private addRule(message: OutgoingMessage, change: Partial<Rule>): void {
+    const { topic, payload } = message;
     const active = this.activeRule(topic);
     const last = this.rules.get(topic);
     const firstMs = this.accepted.bytes < 0 ? DOUBTFUL_RULE_MS : RULE_MS;
@@ -205,10 +240,16 @@ export class Refusals {
     this.rules.set(topic, {
       ...(active ?? { ...ALL_FEATURES, maxBytes: Number.POSITIVE_INFINITY }),
       ...change,
+      refused: { kind: kindOf(message), bytes: payload.length },
       durationMs,
       untilMs: performance.now() + durationMs,
     });
   }
+}
+
+/** Messages of one kind differ only in their payload. */
+export function kindOf({ topic, qos, retain }: OutgoingMessage): string {
+  return retain ? `${qos}#${topic}` : topic;
 }
 
 const ALLOW_QOS = 'Allow QoS 1 on the broker (Mosquitto: max_qos)';

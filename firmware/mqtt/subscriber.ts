@@ -12,6 +12,8 @@ import type { Refusals } from './refusals.ts';
 import { filterBatches, requestSubscription } from './subscribe-packet.ts';
 
 const OVERLAP_MS = 2000;
+/** A retry waits this long for another SUBSCRIBE to be answered. */
+const BUSY_MS = 100;
 
 /** Makes no callback after the connection has ended. */
 export class Subscriber {
@@ -26,6 +28,7 @@ export class Subscriber {
   private readonly missing: Set<string>;
   /** The topics that are subscribed to by name now, each with its latest live payload. */
   private readonly overlapping = new Map<string, Buffer | null>();
+  private readonly retries: NodeJS.Timeout[] = [];
 
   constructor(client: MqttClient, refusals: Refusals, retainedTopics: readonly string[]) {
     this.client = client;
@@ -37,7 +40,8 @@ export class Subscriber {
   /** `done` receives the filters that the broker refuses. */
   subscribe(filters: readonly string[], done: (refused: string[]) => void): void {
     const { refusals } = this;
-    const refused = filters.filter((filter) => refusals.isFilterRefused(filter));
+    const refused = filters.filter((filter) => refusals.filterRetryMs(filter) > 0);
+    for (const filter of refused) this.retryLater(filter);
     const wanted = filters
       .filter((filter) => !refused.includes(filter))
       .sort((a, b) => refusals.filterFailures(a) - refusals.filterFailures(b));
@@ -54,7 +58,7 @@ export class Subscriber {
   fetchRetained(done: () => void): void {
     const { refusals, retainedTopics, missing, overlapping } = this;
     // A broker that closes the connection on one such topic would do so on each.
-    const isRefused = retainedTopics.some((topic) => refusals.isFilterRefused(topic));
+    const isRefused = retainedTopics.some((topic) => refusals.filterRetryMs(topic) > 0);
     const isWanted = (topic: string) => !isRefused && missing.has(topic);
     const batches = filterBatches(retainedTopics, refusals.subscribeBytes, isWanted);
     const next = (): void => {
@@ -88,11 +92,27 @@ export class Subscriber {
     return !isCopy;
   }
 
+  /** Call when the connection ends. */
+  stop(): void {
+    for (const timer of this.retries) clearTimeout(timer);
+  }
+
+  /** The closes may have had another cause, and this connection may last for months. */
+  private retryLater(filter: string): void {
+    const retry = () => {
+      if (this.pending === null) this.request([filter], () => {});
+      else this.retryLater(filter);
+    };
+    const delayMs = Math.max(this.refusals.filterRetryMs(filter), BUSY_MS);
+    this.retries.push(setTimeout(retry, delayMs).unref());
+  }
+
   private request(filters: string[], done: (refused: string[]) => void): void {
     this.pending = filters;
     requestSubscription(this.client, filters, (refused) => {
       this.pending = null;
       this.hasAnswer = true;
+      this.refusals.subscribeAnswered(filters);
       done(refused);
     });
   }

@@ -1,7 +1,10 @@
 /** A link on a broker that refuses some of what the link sends. */
 
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
+import { NO_CREDENTIALS } from '../../../firmware/mqtt/broker-url.ts';
 import { type ClusterLinkOptions, openClusterLink } from '../../../firmware/mqtt/cluster-link.ts';
+import { largestPayload } from '../../../firmware/mqtt/probe.ts';
 import { type OutgoingMessage, Refusals } from '../../../firmware/mqtt/refusals.ts';
 import { openMqttRadio } from '../../../firmware/radio/mqtt-radio.ts';
 import { QuirkyBroker } from '../../support/quirky-broker.ts';
@@ -156,6 +159,90 @@ describe('a broker that closes the connection', () => {
   });
 });
 
+describe('closes that are no refusals', () => {
+  const frame = (bytes: number): OutgoingMessage => ({
+    topic: 'radio',
+    payload: new Uint8Array(bytes),
+    retain: false,
+    qos: 0,
+  });
+
+  test('withhold no frame if every connection ends right after its start', async () => {
+    const broker = await QuirkyBroker.start();
+    let cuts = 0;
+    broker.onSubscribe = () => ++cuts <= 6 && setImmediate(() => broker.dropClients());
+    const reasons: string[] = [];
+    let isHeard = false;
+    const radio = openMqttRadio({
+      ...{ url: broker.url, topic: 'radio', connect: timing },
+      listener: {
+        onLink: (isUp, reason) => (isUp ? radio.send(new Uint8Array(40)) : reasons.push(reason)),
+        onFrame() {
+          isHeard ||= cuts > 6;
+        },
+        onDrop() {},
+      },
+    });
+    onTestFinished(() => radio.close());
+    await until('a frame arrives', () => isHeard);
+    expect(reasons.join()).not.toContain('not sent');
+  });
+
+  test('withhold no message if the broker stalls before each of them', async () => {
+    const broker = await QuirkyBroker.start();
+    const now = performance.now.bind(performance);
+    let stalls = 0;
+    vi.spyOn(performance, 'now').mockImplementation(() => now() + stalls * 2000);
+    broker.onPublish = (topic) => {
+      if (topic !== 'announcement' || stalls === 4) return;
+      stalls += 1;
+      broker.dropClients();
+    };
+    const { log } = member(broker.url);
+    await until('the state arrives', () => broker.retained.has('state'), 30_000);
+    expect([stalls, log.join()]).toEqual([4, expect.not.stringContaining('not sent')]);
+  });
+
+  test('withhold no message like one that has passed', () => {
+    const refusals = new Refusals();
+    refusals.trialPassed(frame(40));
+    refusals.trialFailed(frame(60), 'b');
+    refusals.trialFailed(frame(40), 'b');
+    expect(refusals.restrict(frame(60))).not.toBeNull();
+  });
+
+  test('are forgotten once the message passes', () => {
+    const refusals = new Refusals();
+    for (const _ of [1, 2]) refusals.trialFailed(frame(60), 'b');
+    refusals.trialPassed(frame(60));
+    expect(refusals.trialFailed(frame(80), 'b')).toBeNull();
+  });
+
+  test('do not cost a subscription for the rest of the connection', async () => {
+    const broker = await QuirkyBroker.start({ forbidden: /^cmd$/ });
+    const link = openBrokerLink({
+      ...{ url: broker.url, timing, clientName: 'member', backlogBytes: 1024 },
+      topics: ['birth', 'cmd'],
+      refusals: new Refusals(500),
+      onWarning() {
+        broker.quirks = {};
+      },
+      ...{ onUp() {}, onDown() {}, onMessage() {} },
+    });
+    onTestFinished(() => link.close());
+    await until('the filter is subscribed', () => broker.filters.includes('cmd'));
+  });
+
+  test('do not lower the measured size limit', async () => {
+    const broker = await QuirkyBroker.start();
+    let cuts = 0;
+    broker.onPublish = (_topic, { length }) =>
+      length === 5000 && ++cuts === 1 && broker.dropClients();
+    const target = { url: broker.url, credentials: NO_CREDENTIALS };
+    expect(await largestPayload(target, 'probe', 5000)).toBe(5000);
+  });
+});
+
 test('a refused filter takes a link down only if it has no use for the others', async () => {
   const broker = await QuirkyBroker.start({ refusedFilters: /^birth$/ });
   await expectStable(broker, member(broker.url));
@@ -218,5 +305,5 @@ test('a refusal is tried again ever more rarely', () => {
     trialMinutes.push(minute);
     refusals.trialFailed(message(5000), 'b');
   }
-  expect(trialMinutes).toEqual([0, 10, 70, 430]);
+  expect(trialMinutes).toEqual([0, 1, 7, 43, 259]);
 });
