@@ -5,6 +5,7 @@
 
 import { plainLine } from '../../src/runtime/plain-text.ts';
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
+import { NEEDS_ACTION_GRACE_MS } from '../view/fold/wait-conditions.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
 import { isKnownOver, isRecovering } from './evidence.ts';
 
@@ -49,6 +50,8 @@ const CLEAR_WAITS_MS = [GROUP_WAIT_MS, GROUP_WAIT_MS, 5 * 60_000, 30 * 60_000];
 const RECENT_MS = 3_600_000;
 /** After connecting, the monitor needs this long to detect slow conditions again. */
 const REDETECT_MS = 120_000;
+/** These kinds are raised only after their condition has lasted for minutes. */
+const SLOW_KINDS: ReadonlySet<string> = new Set(['long-wait', 'pad-out-of-service']);
 /** The rate limit for all reports together. Reports that have to wait are combined. */
 const BURST_REPORTS = 10;
 const REPORT_EVERY_MS = 60_000;
@@ -147,7 +150,8 @@ export class AlarmTracker {
       if (entry.seenMs === nowMs) continue;
       const { cause } = entry.group;
       if (entry.overSinceMs === null && connectedMs !== null) {
-        const isSettled = entry.seenMs > connectedMs || nowMs - connectedMs >= REDETECT_MS;
+        const redetectMs = REDETECT_MS + (SLOW_KINDS.has(cause.kind) ? NEEDS_ACTION_GRACE_MS : 0);
+        const isSettled = entry.seenMs > connectedMs || nowMs - connectedMs >= redetectMs;
         if (!isKnownOver(cause, view, isSettled)) continue;
         entry.overSinceMs = nowMs;
         this.log.info(plainLine(`alarm cleared: ${cause.text} (${id})`));

@@ -24,6 +24,7 @@ export function isKnownOver(alarm: AlarmView, view: SwarmView, isSettled: boolea
   const subject = memberOf(view, isAboutMember ? (alarm.member ?? alarm.pad) : alarm.pad);
   if (subject !== undefined) {
     if (subject.looked || ('member' in subject && subject.member === false)) return true;
+    if (isStillOccupying(alarm, view)) return false;
     return kind === 'member-silent'
       ? isHeard(subject, view)
       : isSettled && subject.online !== false && subject.unknown === undefined;
@@ -40,6 +41,13 @@ export function isKnownOver(alarm: AlarmView, view: SwarmView, isSettled: boolea
 /** A member or zone that is back keeps its alarm for a while, to group what it has caused. */
 export function isRecovering(alarm: AlarmView, view: SwarmView): boolean {
   return alarm.kind === 'member-silent' && isKnownOver(alarm, view, false);
+}
+
+/** A restarted monitor does not know when a stay began, and takes hours to find it too long. */
+function isStillOccupying({ id, member, pad }: AlarmView, { pads }: SwarmView): boolean {
+  if (pad === null || id !== `long-wait:${pad}` || !Object.hasOwn(pads, pad)) return false;
+  const { occupant, queue } = pads[pad]!;
+  return occupant?.robot === member && queue.length > 0;
 }
 
 /** A retained `online` proves nothing, because a member can die together with its broker. */

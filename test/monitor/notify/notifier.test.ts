@@ -159,6 +159,34 @@ describe('an alarm is not cleared', () => {
     expect(stage.target.lines).toEqual([`raised ${DEAD.id} ${slow.id}`]);
   });
 
+  it.each([
+    alarm('long-wait:r1', { pad: 'p1' }),
+    alarm('pad-out-of-service:p1', { member: null, pad: 'p1' }),
+  ])('by a restart, although $kind takes five minutes to detect', async (slow) => {
+    const stage = new NotifierStage();
+    await stage.hold(MINUTE, slow);
+    stage.restart();
+    await stage.hold(5 * MINUTE + 30);
+    await stage.hold(MINUTE, slow);
+    expect(stage.target.lines).toEqual([`raised ${slow.id}`]);
+    stage.restart();
+    await stage.hold(10 * MINUTE);
+    expect(stage.target.lines).toEqual([`raised ${slow.id}`, `cleared ${slow.id}`]);
+  });
+
+  it('by a restart while a robot still occupies the pad that others wait for', async () => {
+    const stage = new NotifierStage();
+    const stay = alarm('long-wait:p1', { member: 'r1', pad: 'p1' });
+    Object.assign(stage.members.p1!, { occupant: { robot: 'r1' }, queue: [{ robot: 'r2' }] });
+    await stage.hold(MINUTE, stay);
+    stage.restart();
+    await stage.hold(HOUR);
+    expect(stage.target.lines).toEqual([`raised ${stay.id}`]);
+    Object.assign(stage.members.p1!, { occupant: null });
+    await stage.hold(15);
+    expect(stage.target.lines).toEqual([`raised ${stay.id}`, `cleared ${stay.id}`]);
+  });
+
   it('while the broker is down, which is reported itself', async () => {
     const stage = new NotifierStage();
     stage.members.r1!.online = false;
