@@ -57,6 +57,10 @@ const BURST_REPORTS = 10;
 const REPORT_EVERY_MS = 60_000;
 /** A pause of the process does not count as time in which an alarm was present. */
 const MAX_STEP_MS = 2000;
+/** After a pause this long, as in a suspend, every member seems silent until its next state. */
+const LONG_PAUSE_MS = 60_000;
+/** Long enough to reconnect and to receive a state from every member. */
+const CATCH_UP_MS = 60_000;
 /** A consequence that stays is reported after its cause is cleared, not before. */
 const AFTER_CAUSE_MS = GROUP_WAIT_MS + MAX_STEP_MS;
 const MAX_ENTRIES = 20_000;
@@ -67,6 +71,7 @@ export class AlarmTracker {
   private readonly recentClears = new Map<string, { count: number; atMs: number }>();
   private lastMs: number | null = null;
   private connectedMs: number | null = null;
+  private caughtUpMs = Number.NEGATIVE_INFINITY;
   private budget = BURST_REPORTS;
 
   /** `reported` are the alarms that an earlier run reported and did not clear. */
@@ -86,7 +91,9 @@ export class AlarmTracker {
 
   /** Call about once a second, with a monotonic time. Returns the reports that are due. */
   update(observation: Observation, nowMs: number): Report[] {
-    const stepMs = Math.min(nowMs - (this.lastMs ?? nowMs), MAX_STEP_MS);
+    const elapsedMs = nowMs - (this.lastMs ?? nowMs);
+    if (elapsedMs >= LONG_PAUSE_MS) this.caughtUpMs = nowMs + CATCH_UP_MS;
+    const stepMs = Math.min(elapsedMs, MAX_STEP_MS);
     this.lastMs = nowMs;
     this.connectedMs = observation.view.broker.up ? (this.connectedMs ?? nowMs) : null;
     this.budget = Math.min(this.budget + stepMs / REPORT_EVERY_MS, BURST_REPORTS);
@@ -112,7 +119,8 @@ export class AlarmTracker {
       const entry = this.see(group, nowMs);
       if (entry === null) continue;
       // Other alarms are frozen during an outage, and a stopping broker causes false ones.
-      const isQuiet = isPlanned(cause) || (!view.broker.up && cause.kind !== 'broker-down');
+      const isFrozen = !view.broker.up && cause.kind !== 'broker-down';
+      const isQuiet = isFrozen || isPlanned(cause) || nowMs < this.caughtUpMs;
       const isEnding = view.broker.up && isRecovering(cause, view);
       if (isQuiet || !isNews(entry)) entry.waitMs = GROUP_WAIT_MS;
       else if (!isEnding) {

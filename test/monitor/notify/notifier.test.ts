@@ -213,6 +213,19 @@ describe('an alarm is not cleared', () => {
   });
 });
 
+describe('a monitor whose computer was suspended', () => {
+  it('waits for the members to be heard again, and then reports those that are not', async () => {
+    const stage = new NotifierStage();
+    await stage.hold(MINUTE);
+    stage.nowMs += HOUR * 1000;
+    for (const member of Object.values(stage.members)) member.online = null;
+    await stage.hold(50, ALL_SILENT);
+    for (const member of Object.values(stage.members)) member.online = true;
+    await stage.hold(30, DEAD);
+    expect(stage.target.lines).toEqual([`raised ${DEAD.id}`]);
+  });
+});
+
 describe('a planned shutdown', () => {
   async function shutDown(stage: NotifierStage, ids: readonly string[]): Promise<void> {
     for (const id of ids) {
