@@ -116,12 +116,14 @@ export class AlarmTracker {
     const candidates: Entry[] = [];
     for (const group of groupAlarms(alarms)) {
       const { cause, consequences } = group;
-      const entry = this.see(group, nowMs);
+      const isEnding = view.broker.up && isRecovering(cause, view);
+      // An alarm that the rate limit holds back must not be reported as "r1 is back online".
+      const known = this.entries.get(cause.id);
+      const entry = this.see(isEnding && known && known.waitMs <= 0 ? known.group : group, nowMs);
       if (entry === null) continue;
       // Other alarms are frozen during an outage, and a stopping broker causes false ones.
       const isFrozen = !view.broker.up && cause.kind !== 'broker-down';
       const isQuiet = isFrozen || isPlanned(cause) || nowMs < this.caughtUpMs;
-      const isEnding = view.broker.up && isRecovering(cause, view);
       if (isQuiet || !isNews(entry)) entry.waitMs = GROUP_WAIT_MS;
       else if (!isEnding) {
         entry.waitMs -= stepMs;

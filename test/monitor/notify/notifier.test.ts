@@ -131,6 +131,21 @@ describe('many alarms', () => {
   });
 });
 
+describe('an alarm that the rate limit holds back', () => {
+  it('is reported as the problem that it was, even if its robot has returned', async () => {
+    const stage = new NotifierStage();
+    const others = Array.from({ length: 12 }, (_, n) => alarm(`member-alarm:x${n}`));
+    for (let n = 1; n <= others.length; n += 1) await stage.hold(11, ...others.slice(0, n));
+    await stage.hold(11, ...others, DEAD, CAUSED);
+    await stage.hold(5, ...others, { ...DEAD, text: BACK }, CAUSED);
+    await stage.hold(5 * MINUTE, ...others);
+    const raised = stage.target.received.flatMap((one) =>
+      one.event === 'raised' ? one.alarms : [],
+    );
+    expect(raised.find(({ id }) => id === DEAD.id)?.text).toBe(DEAD.text);
+  });
+});
+
 describe('an alarm is not cleared', () => {
   it.each([{ online: false }, { online: null, unknown: 'no-data' }])(
     'because its robot is lost: %j',
