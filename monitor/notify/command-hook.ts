@@ -20,6 +20,8 @@ const MAX_STDERR_CHARACTERS = 4096;
 const DRAIN_MS = 200;
 /** The shell's exit codes for a command that it cannot execute or find. */
 const CANNOT_RUN = [126, 127];
+/** After a syntax error, bash prints the command, which may contain a secret. */
+const QUOTED_COMMAND = /: -c: line \d+: `/;
 
 /** `command` is run by /bin/sh. Exit code 0 means that the notification was delivered. */
 export function commandTarget(command: string, options: CommandOptions): Target {
@@ -73,7 +75,8 @@ export function commandTarget(command: string, options: CommandOptions): Target 
 }
 
 function failureOf(code: number | null, killedBy: string | null, stderr: string): Failure {
-  const lastLine = stderr.trim().split('\n').at(-1)!;
+  const lines = stderr.trim().split('\n');
+  const lastLine = lines.findLast((line) => !QUOTED_COMMAND.test(line)) ?? '';
   // Programs such as curl and wget may print the URL that they were given.
   const output = oneLine(lastLine.replace(/(\w+:\/\/)\S+/g, '$1...'));
   const ending = code === null ? `killed by ${killedBy}` : `exit code ${code}`;

@@ -158,6 +158,12 @@ describe('a command', () => {
     expect(await run('sleep 100', 100)).toMatchObject({ reason: 'it did not exit within 0.1 s' });
   });
 
+  it('is not quoted by a syntax error of bash, which is /bin/sh on some systems', async () => {
+    const failure = await run(`bash -c 'echo token=secret ('`);
+    expect(failure?.reason).toMatch(/syntax error/);
+    expect(failure?.reason).not.toMatch(/secret/);
+  });
+
   it('is killed with its children', async () => {
     const closing = new AbortController();
     const outcome = run(
