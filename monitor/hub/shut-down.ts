@@ -61,10 +61,7 @@ export class Shutdown {
   async run(): Promise<ShutdownResult> {
     const { plan, ports } = this;
     const { robots, pads, gateway } = plan;
-    const offline = [...robots, ...pads].filter((id) => !this.mayRun(id));
-    const absent = offline.filter((id) => this.member(id)?.unknown !== 'gateway');
-    for (const id of offline.filter((one) => !absent.includes(one)))
-      this.left[id] = `it may still be running, but its gateway ${gateway} is offline`;
+    const absent = [...robots, ...pads].filter((id) => !this.mayRun(id));
     const asked = robots.filter((id) => this.mayRun(id));
     const answers = await this.all(asked, (id) => ports.command('hold', id));
     const up = asked.filter((id) => !this.isMissing(id, answers.get(id)!));

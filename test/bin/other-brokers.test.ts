@@ -80,6 +80,18 @@ describe('on a broker with retained messages only by name', () => {
   });
 });
 
+test('shutdown of a stopped swarm behind a gateway succeeds with a warning', async () => {
+  const serial = {
+    radio: { serial: { driver: 'transparent', path: './radio', module: 'hc12' } },
+    timing: 'hc12',
+  };
+  const { broker, roost } = await swarmOn({}, { gateway: 'p1' }, serial);
+  setStatus(broker, MEMBERS, 'offline');
+  const { code, stdout, stderr } = await roost('shutdown', '--json');
+  expect(stderr).toContain('offline along with their gateway: r1, r2;');
+  expect([code, JSON.parse(stdout)]).toMatchObject([0, { absent: ['r1', 'r2', 'p1'], left: {} }]);
+});
+
 describe('members without a status', () => {
   test('get commands, and are shut down', async () => {
     const { broker, roost } = await swarmOn({});

@@ -119,12 +119,20 @@ async function retainsMessages(zones: readonly SwarmConfig[]): Promise<boolean |
 /** Returns whether all of these members are known to be offline. */
 function reportAbsent(absent: readonly string[], { robots, pads }: SwarmView): boolean {
   const member = (id: string) => robots[id] ?? pads[id];
-  const offline = absent.filter((id) => member(id)?.online === false);
+  // The broker shows the same after a shutdown as after a crash of the gateway.
+  const isCutOff = (id: string) => member(id)?.unknown === 'gateway';
+  const cutOff = absent.filter((id) => member(id)?.online === false && isCutOff(id));
+  const offline = absent.filter((id) => member(id)?.online === false && !isCutOff(id));
   const unknown = absent.filter((id) => member(id)?.online !== false);
   if (offline.length > 0) say(`already offline: ${offline.join(', ')}`);
+  if (cutOff.length > 0)
+    say(
+      `offline along with their gateway: ${cutOff.join(', ')}; ` +
+        'if they were not stopped earlier, start the gateway and try again',
+    );
   if (unknown.length > 0)
     say(`no answer, and no status at the broker, so probably never started: ${unknown.join(', ')}`);
-  return unknown.length === 0;
+  return offline.length === absent.length;
 }
 
 function report(

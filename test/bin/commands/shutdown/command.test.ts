@@ -131,10 +131,10 @@ describe('a member whose status is unknown', () => {
     expect(stage.asked).toContain('stop r1');
   });
 
-  it('may still run behind a gateway that is offline', async () => {
+  it('is absent behind a gateway that is offline', async () => {
     const stage = new Stage([], ['r1', 'r2', 'p1']);
     stage.shown.r3 = { online: false, unknown: 'gateway' };
-    const { left } = await stage.run({ gateway: 'r1' });
-    expect(left).toEqual({ r3: expect.stringContaining('gateway r1 is offline') });
+    const { absent, left } = await stage.run({ gateway: 'r1' });
+    expect([absent, left]).toEqual([['r1', 'r2', 'r3', 'p1'], {}]);
   });
 });
