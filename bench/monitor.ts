@@ -7,7 +7,7 @@
  */
 
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, rmSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -21,12 +21,15 @@ import { ROBOTS_PER_ZONE, ZONES } from './monitor/zones.ts';
 
 const ROBOTS = ROBOTS_PER_ZONE * ZONES.length;
 const DAYS = 30;
+const RAM_DISK = '/dev/shm';
 /** The default of `--max-mb`. */
 const DEFAULT_MAX_MB = 512;
 
 export async function monitor(): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), 'roost-monitor-'));
-  const path = join(folder, 'full.sqlite');
+  // Waiting for a disk would double the time of the fill. The monitor gets a copy on disk.
+  const inMemory = mkdtempSync(join(hasRoom(RAM_DISK) ? RAM_DISK : folder, 'roost-history-'));
+  const path = join(inMemory, 'full.sqlite');
   const maxBytes = DEFAULT_MAX_MB * 2 ** 20;
   const filler = new Worker(join(import.meta.dirname, 'monitor/fill-worker.ts'), {
     workerData: { path, robots: ROBOTS, days: DAYS, maxBytes, endMs: Date.now() },
@@ -36,12 +39,21 @@ export async function monitor(): Promise<Figure[]> {
       recordZone(PLAY_MS + STAGGER_MS, PLAY_MS),
       once(filler, 'message').finally(() => progress('monitor: the history is filled')),
     ]);
-    const figures = [...(await measureMonitor(recording, folder, path)), ...fillFigures(filled)];
+    const onDisk = join(folder, 'full.sqlite');
+    copyFileSync(path, onDisk);
+    const figures = [...(await measureMonitor(recording, folder, onDisk)), ...fillFigures(filled)];
     return figures.map((one) => ({ ...one, name: `monitor, ${ROBOTS} robots: ${one.name}` }));
   } finally {
     await filler.terminate();
-    rmSync(folder, { recursive: true, force: true });
+    for (const each of [inMemory, folder]) rmSync(each, { recursive: true, force: true });
   }
+}
+
+/** A container's RAM disk is often only 64 MB. */
+function hasRoom(folder: string): boolean {
+  if (!existsSync(folder)) return false;
+  const { bavail, bsize } = statfsSync(folder);
+  return bavail * bsize > 2 * DEFAULT_MAX_MB * 2 ** 20;
 }
 
 function fillFigures({ written, kept, peakBytes }: FilledHistory): Figure[] {

@@ -67,6 +67,11 @@ export interface BrokerLinkOptions {
   readonly will?: Will | (() => Will);
   /** Messages are dropped while more than this waits in the socket. */
   readonly backlogBytes: number;
+  /**
+   * Collects incoming messages for this long and delivers them together. At hundreds of messages a
+   * second, that takes much less CPU time than handling each one after its own wake-up.
+   */
+  readonly batchMs?: number | undefined;
   readonly timing?: LinkTiming;
   /** For a caller that opens several links to this broker in turn, or needs shorter rules. */
   readonly refusals?: Refusals;
@@ -113,6 +118,7 @@ const LEAVE_MS = 500;
 const MANY_CUT_SHORT = 3;
 /** Other links and timers get a turn after this many messages, so that a flood cannot delay them. */
 const MESSAGES_PER_TURN = 128;
+const IDLE_MS = 1;
 
 const utf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
@@ -236,10 +242,18 @@ class ReconnectingLink implements BrokerLink {
         options.onMessage(topic, plain(payload), retain);
     });
     let handled = 0;
+    let handledAtMs = 0;
     client.handleMessage = (_packet, next) => {
+      const { batchMs } = options;
+      const resume = () => {
+        if (batchMs) handledAtMs = performance.now();
+        next();
+      };
       handled += 1;
-      if (handled % MESSAGES_PER_TURN === 0) setImmediate(next);
-      else next();
+      // A message after an idle moment means that no backlog is left.
+      if (batchMs && performance.now() - handledAtMs > IDLE_MS) setTimeout(resume, batchMs);
+      else if (handled % MESSAGES_PER_TURN === 0) setImmediate(resume);
+      else resume();
     };
     client.on('connect', () => {
       mine.isAccepted = true;

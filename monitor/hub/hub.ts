@@ -2,8 +2,8 @@
  * The hub receives all members' telemetry, folds it into one view of the swarm and records the
  * history. It publishes the view to pages and to `hub/state`, and forwards commands.
  *
- * Each message is handled on arrival, without a queue. Under overload, messages back up at the
- * broker, which eventually drops some, and not in the hub's memory.
+ * The hub has no message queue of its own. Under overload, messages back up at the broker,
+ * which eventually drops some, and not in the hub's memory.
  */
 
 import type { History } from '../history/history.ts';
@@ -64,6 +64,11 @@ const TRIM_MS = 5000;
 const TRIM_AGAIN_MS = 50;
 const FIGURES_MS = 10_000;
 const REPUBLISH_STATE_MS = 30_000;
+/** In a larger swarm, messages are handled in batches, and the view is updated less often. */
+const LARGE_SWARM_MEMBERS = 500;
+const LARGE_BATCH_MS = 50;
+const LARGE_PUMP_MS = 200;
+const LARGE_STATE_MS = 5000;
 
 const utf8 = new TextEncoder();
 
@@ -108,18 +113,23 @@ export class Hub {
     });
     this.link = ports.openLink({
       topics: [...ingest.topics, ...this.commander.topics, ...this.radios.keys()],
+      ...(this.isLarge && { batchMs: LARGE_BATCH_MS }),
       will: { topic: this.topic('health'), payload: this.offline() },
       onUp: (node) => this.onUp(node ?? null),
       onDown: (reason) => this.onDown(reason),
       onMessage: (topic, payload, retained) => this.take(topic, payload, retained),
     });
     this.stops.push(
-      ports.every(PUMP_MS, () => this.pump()),
+      ports.every(this.isLarge ? LARGE_PUMP_MS : PUMP_MS, () => this.pump()),
       ports.every(FLUSH_MS, () => history?.flush()),
       ports.every(SECOND_MS, () => this.onSecond()),
       ports.every(FIGURES_MS, () => this.figures()),
       ports.every(TRIM_MS, () => this.trim()),
     );
+  }
+
+  private get isLarge(): boolean {
+    return this.options.zones.size > LARGE_SWARM_MEMBERS;
   }
 
   get queries(): Queries | null {
@@ -276,7 +286,9 @@ export class Hub {
     const view = this.view();
     notifier?.update(fold.allAlarms(), view);
     if (!this.broker.up) return;
-    if (!this.isStateDirty && Math.abs(nowMs - this.statePublishedMs) < REPUBLISH_STATE_MS) return;
+    const changedGapMs = this.isLarge ? LARGE_STATE_MS : 0;
+    const gapMs = this.isStateDirty ? changedGapMs : REPUBLISH_STATE_MS;
+    if (Math.abs(nowMs - this.statePublishedMs) < gapMs) return;
     const state = boundedState(view);
     if (state === null || !this.publish(this.topic('state'), state, true)) return;
     this.isStateDirty = false;

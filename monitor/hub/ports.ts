@@ -12,6 +12,8 @@ export interface HubLink {
 
 export interface HubLinkOptions {
   readonly topics: readonly string[];
+  /** How long incoming messages may be collected before they are delivered. */
+  readonly batchMs?: number;
   readonly will: { readonly topic: string; readonly payload: string };
   /** `node` names the node, if the broker is a cluster. */
   onUp(node?: string | null): void;

@@ -12,6 +12,7 @@ export interface MemberTopic {
 }
 
 const MAX_TOPIC_CHARACTERS = 256;
+const INHERITED: ReadonlySet<string> = new Set(Object.getOwnPropertyNames(Object.prototype));
 
 /** What the hub subscribes to. */
 export function topicsOf(swarm: string): string[] {
@@ -44,5 +45,5 @@ export function readTopic(swarm: string, topic: string): MemberTopic | 'foreign-
 
 /** Rejects inherited names such as `constructor`, which a lookup would find in any object. */
 export function isId(text: unknown): text is string {
-  return typeof text === 'string' && NAME_PATTERN.test(text) && !(text in Object.prototype);
+  return typeof text === 'string' && NAME_PATTERN.test(text) && !INHERITED.has(text);
 }

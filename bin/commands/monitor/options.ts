@@ -8,9 +8,13 @@ import { addSwarmOptions } from '../../shared-options.ts';
 /**
  * Keeps the heap close to what is in use, at about the same CPU time: by default, V8 lets it grow to
  * four times that. The young generation keeps its current size, so set these before loading the
- * monitor.
+ * monitor. It is too small to be worth collecting on several threads.
  */
-const SMALL_HEAP = ['--semi-space-growth-factor=1', '--heap-growing-percent=25'];
+const SMALL_HEAP = [
+  '--semi-space-growth-factor=1',
+  '--heap-growing-percent=60',
+  '--no-parallel-scavenge',
+];
 
 export function addMonitorCommand(program: Command): void {
   addSwarmOptions(program.command('monitor'))

@@ -115,9 +115,10 @@ function askersOf(registry: Registry, pad: PadFacts): RobotFacts[] {
   };
   for (const id of pad.askers) add(registry.robots.get(id));
   for (const member of (pad.zone !== null && registry.zones.get(pad.zone)?.members) || []) {
-    if (member.kind !== 'robots' || pad.askers.has(member.id)) continue;
-    const robot = registry.robots.get(member.id)!;
-    if (!robot.ask && isAsking(robot) && likelyPad(robot) === pad.id) add(robot);
+    if (member.kind !== 'robots') continue;
+    const robot = member as RobotFacts;
+    if (robot.ask || !isAsking(robot) || pad.askers.has(robot.id)) continue;
+    if (likelyPad(robot) === pad.id) add(robot);
   }
   return found;
 }

@@ -40,6 +40,7 @@ export interface FilledHistory {
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
+const FRAMES_MS = 2 * DAY_MS;
 const CYCLE_MINUTES = 120;
 /** The minutes of a robot's cycle at which it is admitted and at which it leaves. */
 const VISITS = [
@@ -90,7 +91,8 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
       nowMs,
     );
     detailRows += 1;
-    if (event === 'body') return;
+    // Frames are trimmed first, so older ones would only cost time.
+    if (event === 'body' || endMs - nowMs > FRAMES_MS) return;
     history.frame({ atMs: nowMs, zone, from: id, kind: event, to: pad, pad, bytes: 40 });
     detailRows += 1;
   };
