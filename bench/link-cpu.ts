@@ -5,6 +5,7 @@
 
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { timingOf } from '../src/radio/timing.ts';
 import { Swarm } from '../test/integration/processes/swarm.ts';
 import { startMosquitto } from '../test/support/mosquitto.ts';
 import { cpuMs, progress, udpRadioOf } from './contenders.ts';
@@ -28,6 +29,7 @@ async function measure(robots: number, link: string): Promise<Figure[]> {
     {
       ...{ name: 'link-cpu', robots, speed: 1, waitTimeoutMs: 300_000 },
       battery: (index) => (index % 4 === 0 ? 30 : 90),
+      timing: timingText(robots),
       radio: isUdp ? await udpRadioOf(robots) : null,
     },
     isUdp ? null : await startMosquitto(),
@@ -61,6 +63,12 @@ async function measure(robots: number, link: string): Promise<Figure[]> {
     figure(`${link}, ${robots} robots: share of a core, each`, '%', shares),
     ...(isUdp ? [figure(`${link}, ${robots} robots: datagrams of the swarm`, '1/s', rates)] : []),
   ];
+}
+
+/** Both links get the timing of UDP, so that they carry the same frames. */
+function timingText(robots: number): string {
+  const sharers = { robots, passive: false, relayed: false, unicastPeers: robots };
+  return JSON.stringify(timingOf('lan', sharers));
 }
 
 /** By all processes of this machine. */
