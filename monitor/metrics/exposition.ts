@@ -65,8 +65,7 @@ export class Exposition {
   }
 
   private add(type: string, name: string, help: string, given: readonly Sample[] | number) {
-    const samples: readonly Sample[] =
-      typeof given === 'number' ? [[{}, given]] : given;
+    const samples: readonly Sample[] = typeof given === 'number' ? [[{}, given]] : given;
     const lines = header(type, name, help);
     for (const [labels, value] of samples)
       if (value !== null) lines.push(`${name}{${formatLabels(labels)}${this.common}} ${value}`);

@@ -220,7 +220,10 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
 }
 
 /** No charges and no battery levels, which the swarm view and its panels request. */
-export function emptyHistory({ pathname, searchParams }: URL): ChargesAnswer | SeriesAnswer | undefined {
+export function emptyHistory({
+  pathname,
+  searchParams,
+}: URL): ChargesAnswer | SeriesAnswer | undefined {
   const [fromMs, toMs] = [Number(searchParams.get('from')), Number(searchParams.get('to'))];
   if (pathname.endsWith('/charges'))
     return { schemaVersion: 1, fromMs, toMs, pads: {}, charges: [], truncated: false };
