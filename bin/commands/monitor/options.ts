@@ -29,7 +29,7 @@ export function addMonitorCommand(program: Command): void {
     .option('--history <file>', 'history file, or none (default: in the state folder)')
     .option(
       '--keep <time>',
-      'delete history older than this (default: 7d for events and frames, no limit for the rest)',
+      'age limit for events and frames (default: 7d); if given, also for charges, alarms and the rest',
       duration('12h or 30d'),
     )
     .option(
