@@ -4,7 +4,7 @@
  * readable rows are copied into a new file.
  */
 
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { rescue } from './rescue.ts';
@@ -47,6 +47,8 @@ export function openFile(
     if (problem === null) throw error;
   }
   const backupPath = moveToBackup(path, wallMs);
+  // The history reveals where each robot was, and SQLite would create it readable by all.
+  writeFileSync(path, '', { mode: 0o600 });
   const { database } = openAndMigrate(path, maxBytes);
   const rows = rescue(backupPath, database);
   const kept = rows === 0 ? '' : ` with ${rows} recovered rows`;

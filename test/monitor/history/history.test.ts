@@ -381,6 +381,7 @@ describe('files that are no history', () => {
     const backup = readdirSync(folder).find((name) => path.endsWith(name.split('.aside')[0]!));
     expect(backup).toBeDefined();
     expect(readFileSync(`${path}.aside-${START_MS}`, 'latin1')).toBe(bytes);
+    expect(statSync(path).mode & 0o777).toBe(0o600);
     it.history.event(event(START_MS, 'r1', 'boot'), null);
     it.history.flush();
     expect(it.history.queries.around(ALL, null).events).toHaveLength(1);
