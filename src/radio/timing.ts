@@ -107,6 +107,8 @@ export type TimingProfile = (typeof TIMING_PROFILES)[number];
  * stations, so that a round of answers leaves room for other frames.
  */
 const DATAGRAM_MS = 1;
+/** Unicast timing changes in steps of this many members, so that adding one rarely changes it. */
+const UNICAST_STEP = 8;
 
 /** The timing of a named profile for a swarm. */
 export function timingOf(profile: TimingProfile, sharers: Sharers): Timing {
@@ -120,13 +122,11 @@ export function timingOf(profile: TimingProfile, sharers: Sharers): Timing {
  * timing allows for that, answers arrive after their timeouts, and the retries keep it overloaded.
  */
 function withUnicast(timing: Timing, sharers: Sharers): Timing {
-  const { unicastPeers } = sharers;
-  if (!unicastPeers) return timing;
+  const { unicastPeers = 0 } = sharers;
+  if (unicastPeers <= UNICAST_STEP) return timing;
+  const peers = UNICAST_STEP * Math.ceil(unicastPeers / UNICAST_STEP);
   const direct = { ...sharers, relayed: false };
-  const { beatMs, slotMs, retryMs, staggerMs, stableMs } = shared(
-    unicastPeers * DATAGRAM_MS,
-    direct,
-  );
+  const { beatMs, slotMs, retryMs, staggerMs, stableMs } = shared(peers * DATAGRAM_MS, direct);
   // All members need the same lease, so it must not change when a robot is added.
   const { leaseMs } = shared(sharers.robots * DATAGRAM_MS, direct);
   return {

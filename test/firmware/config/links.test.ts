@@ -49,7 +49,7 @@ describe('a list of links', () => {
     const { timing } = load(list(SERIAL));
     expect(load(list(A, SERIAL)).timing).toEqual(timing);
     expect(load(list(SERIAL, UDP)).timing).toEqual(timing);
-    expect(load(list(A, UDP)).timing).toEqual(load(list(UDP)).timing);
+    expect(load(list(A, UDP)).timing).toEqual(load({}).timing);
   });
 
   test('has a gateway only if it has a serial link and names one', () => {

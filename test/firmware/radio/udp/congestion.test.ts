@@ -6,6 +6,8 @@ import { MINUTE_MS, withSwarm } from '../../member/virtual-swarm.ts';
 import { PORT, UdpNetwork } from './network.ts';
 
 test.each([
+  { robots: 8, guard: 'controller' },
+  { robots: 9, guard: 'robots' },
   { robots: 16, guard: 'controller' },
   { robots: 64, guard: 'controller' },
   { robots: 64, guard: 'robots' },

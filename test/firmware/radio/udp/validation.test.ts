@@ -27,8 +27,8 @@ describe('a UDP link', () => {
       };
       return load(lines)[0]!.timing;
     };
-    expect(timingOf(5, 0)).toMatchObject({ beatMs: 300, staggerMs: 5, leaseMs: 2000 });
-    expect(timingOf(30, 0)).toMatchObject({ beatMs: 600, staggerMs: 30, leaseMs: 3600 });
+    expect(timingOf(5, 0)).toMatchObject({ beatMs: 300, staggerMs: 0, leaseMs: 2000 });
+    expect(timingOf(30, 0)).toMatchObject({ beatMs: 640, staggerMs: 32, leaseMs: 3600 });
     expect(timingOf(30, 10)).toMatchObject({ beatMs: 800, staggerMs: 40, leaseMs: 3600 });
   });
 
