@@ -330,7 +330,7 @@ describe('a whole swarm', () => {
     expect(
       `${row.detail}; ${row.mend}`.replace(broker.url, '<broker>').replace(topic, '<topic>'),
     ).toMatchInlineSnapshot(
-      `"<broker> takes messages, but does not pass them on within 3 s; let this user publish and subscribe below roost/, as <topic>"`,
+      `"<broker> accepts messages, but does not deliver them within 3 s; let this user publish and subscribe below roost/, as <topic>"`,
     );
     const r3 = children.find(({ id }) => id === 'robot r3')!;
     r3.signal('SIGKILL');

@@ -86,7 +86,7 @@ test('charging continues and monitoring recovers when any one NATS node is kille
       await command('resume', 'r3');
     }
 
-    const warning = `p1, r1, r2, r3: redundancy reduced: ${dead!.url} is down`;
+    const warning = `p1, r1, r2 and r3: redundancy reduced: ${dead!.url} is down`;
     const warns = ({ alarms }: SwarmView) => alarms.some(({ text }) => text === warning);
     await swarm.until('the monitor warns', async () => warns(await view()));
     // A command sees retained messages, which the cluster stores a moment after delivering them.
