@@ -25,7 +25,7 @@ import { loseUnwritten, makeDisk, mountDisk } from './disk.ts';
 import { type Ended, type ExecOptions, execute } from './execute.ts';
 import { clearAway, clearLeftOvers, killAllIn, LEFT_OVER } from './left-overs.ts';
 import { mustBeRoot, PATH } from './must.ts';
-import { type Addresses, addressesOf, giveAddresses } from './network.ts';
+import { type Addresses, addressesOf, giveAddresses, untilUnplugged } from './network.ts';
 import { BOARD, type Root, unpackRoot } from './root.ts';
 
 interface MachineOptions {
@@ -77,6 +77,7 @@ export class Machine {
   /** Resolves when all units are up. Throws with what was on its console when that takes too long. */
   async boot(): Promise<void> {
     if (this.#nspawn !== null) throw new Error(`${this.#name} runs already`);
+    if (this.#addresses !== null) await untilUnplugged(this.#addresses);
     const nspawn = spawn('systemd-nspawn', ['--boot', ...this.#arguments()], {
       // Debian 13 refuses the cgroups of version 1 that older hosts have.
       env: { ...process.env, PATH, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY: '1' },
