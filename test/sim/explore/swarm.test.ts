@@ -37,8 +37,8 @@ test('elections: three time-outs, two freezes', () => {
     {
       "complete": true,
       "depth": 12,
-      "states": 254546,
-      "transitions": 606036,
+      "states": 256291,
+      "transitions": 607609,
       "violations": [],
     }
   `);
@@ -62,8 +62,8 @@ test('a person takes the pad, at any moment', () => {
     {
       "complete": true,
       "depth": 13,
-      "states": 421238,
-      "transitions": 991028,
+      "states": 422508,
+      "transitions": 992038,
       "violations": [],
     }
   `);
