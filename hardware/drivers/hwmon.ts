@@ -63,7 +63,7 @@ export function openHwmon(
   async function readChip(): Promise<(VoltsReading & { readonly amps: number }) | string> {
     chipFolder ??= await findChip(hwmon, chip);
     if (chipFolder === null) {
-      return `no sensor called ${chip} in ${hwmon.folder}: tell the kernel of it (docs/reference/gpio.md)`;
+      return `no sensor called ${chip} in ${hwmon.folder}: tell the kernel of it (docs/reference/boards.md)`;
     }
     const millivolts = await readNumber(hwmon, join(chipFolder, 'in1_input'));
     const milliamps = await readNumber(hwmon, join(chipFolder, 'curr1_input'));

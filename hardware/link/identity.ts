@@ -48,7 +48,7 @@ export function describe({ name, major, minor }: Identity): string {
   return `${printable(short) || 'a firmware without a name'} ${major}.${minor}`;
 }
 
-/** The hint for installing Roost's firmware (docs/start/arduino.md). */
+/** The hint for installing Roost's firmware (docs/start/hardware.md). */
 export function flashHint(port: string): string {
   return `put Roost's firmware on it: roost flash --arduino ${port}`;
 }

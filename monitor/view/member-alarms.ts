@@ -163,14 +163,14 @@ const WORDINGS: readonly (readonly [pattern: RegExp, wording: Wording])[] = [
     /old copy of its state/,
     (id) => ({
       text: `${id} started from an old copy of its state, such as a restored backup`,
-      fix: 'Do not restore state files. A pad recovers automatically, and a robot needs "roost member replace" (docs/run/failures.md, A lost disk).',
+      fix: 'Do not restore state files. A pad recovers automatically, and a robot needs "roost member replace" (docs/run/troubleshooting.md, A lost disk).',
     }),
   ],
   [
     /lost its state|too few of the first members are left/,
     (id) => ({
       text: `${id} has no valid stored state, so it cannot vote`,
-      fix: 'A pad recovers automatically. A robot can still charge, and votes again after "roost member replace" (docs/run/failures.md, A lost disk).',
+      fix: 'A pad recovers automatically. A robot can still charge, and votes again after "roost member replace" (docs/run/troubleshooting.md, A lost disk).',
     }),
   ],
   [
@@ -204,7 +204,7 @@ export function readMemberAlarm(id: string, reason: string): MemberAlarm {
   }
   return {
     text: reason.startsWith(`${id} `) ? reason : `${id}: ${reason}`,
-    fix: `Check ${id} and its log. See docs/run/alarms.md and docs/run/not-charging.md.`,
+    fix: `Check ${id} and its log. See docs/run/alarms.md and docs/run/troubleshooting.md.`,
   };
 }
 

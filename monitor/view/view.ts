@@ -106,7 +106,7 @@ export interface RobotView extends MemberView {
 export interface WaitingView {
   /** A pad or a corridor. */
   readonly pad: string;
-  /** One of those in docs/run/not-charging.md. */
+  /** One of those in docs/run/troubleshooting.md. */
   readonly reason: string;
   /** 1 is next. */
   readonly position: number;

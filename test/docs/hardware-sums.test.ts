@@ -11,7 +11,7 @@ import { timer } from '../../scripts/wiring/parts.ts';
 const root = join(import.meta.dirname, '../..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const safety = read('docs/start/safety.md');
-const calibration = read('docs/start/calibration.md');
+const calibration = read('docs/start/bench.md');
 const board = (name: string) => parse(read(`hardware/boards/${name}.yaml`));
 
 test('the timer of a Raspberry Pi outlasts the pulses and ends within 2.5 s, whichever chip it is', () => {
@@ -65,13 +65,13 @@ test('what a step of the converter and a change of USB are, in percent of charge
 
 test('the pin of the divider stays below 5 V', () => {
   const { ratio } = board('robot-uno').battery.volts.divider;
-  const wiring = read('docs/start/wiring.md');
+  const wiring = read('docs/start/hardware.md');
   expect(wiring).toContain(`(8.4 V) make ${(8.4 / ratio).toFixed(1)} V at the pin`);
   expect(wiring).toContain(`up to ${5 * ratio} V make no more than 5 V`);
 });
 
 test('the overlay tells the kernel of the shunt that the module has', () => {
-  const page = read('docs/reference/gpio.md');
+  const page = read('docs/reference/boards.md');
   const [, microOhms] = /shunt-resistor = <(\d+)>/.exec(page)!;
   expect(Number(microOhms)).toBe(0.1 * 1e6);
   expect(page).toContain(`echo ${microOhms} | sudo tee`);

@@ -2,7 +2,7 @@
  * Every rule of protocol.md that is broken on purpose is noticed: the simulator breaks a promise within the
  * stated number of seeds, or exhaustive search finds the mutant (test/sim/explore/mutants.test.ts).
  *
- * With ROOST_WHOLE=1 the failing runs are shrunk as well, and the table of docs/inside/mutants.md is printed.
+ * With ROOST_WHOLE=1 the failing runs are shrunk as well, and the table of docs/inside/verification.md is printed.
  */
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -90,7 +90,7 @@ test('what the simulator does not catch is in the table of exhaustive search', (
   expect(missing).toEqual([]);
 });
 
-/** A table as docs/inside/mutants.md has it. */
+/** A table as docs/inside/verification.md has it. */
 function tableOf(rows: readonly Caught[]): string {
   const head =
     '| mutant | seed | promise | decisions | shrunk to | least | shrinking |\n' +

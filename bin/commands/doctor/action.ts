@@ -35,7 +35,7 @@ interface Options {
 }
 
 /** Printed when all checks pass, because a robot can fail to charge for other reasons. */
-const FURTHER = 'If a robot does not charge all the same: docs/run/not-charging.md\n';
+const FURTHER = 'If a robot does not charge all the same: docs/run/troubleshooting.md\n';
 
 const DEFAULT_FILE = 'swarm.yaml';
 /** The locations of an installation on a board (docs/run/board.md). */

@@ -71,7 +71,7 @@ describe('the INA219 behind the kernel', () => {
     const { sense: sensor } = openAt(folder);
     await until('a fault', () => sensor.fault !== null);
     expect(sensor.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
-      `"no sensor called ina219 in <folder>: tell the kernel of it (docs/reference/gpio.md)"`,
+      `"no sensor called ina219 in <folder>: tell the kernel of it (docs/reference/boards.md)"`,
     );
     await chip(folder, 'hwmon3', 'ina219', '7412', '0');
     await until('a reading', () => sensor.volts()?.volts === 7.412);
