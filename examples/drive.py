@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Drives a robot for Roost: orders come in on stdin, and what the robot does goes out on stdout."""
+"""Robot program for Roost: reads commands from stdin and reports the state on stdout."""
 import json
 import queue
 import sys
@@ -7,31 +7,31 @@ import threading
 
 import motors
 
-orders = queue.Queue()
+commands = queue.Queue()
 
 
 def listen():
     for line in sys.stdin:
-        orders.put(json.loads(line))
-    orders.put({"do": "end"})  # Roost has gone
+        commands.put(json.loads(line))
+    commands.put({"do": "exit"})  # Roost has closed stdin
 
 
 threading.Thread(target=listen, daemon=True).start()
-said = None
+reported = None
 do = None
-while do != "end":
+while do != "exit":
     try:
-        order = orders.get(timeout=0.1)
+        command = commands.get(timeout=0.1)
     except queue.Empty:
-        order = {"do": None}
-    do = order["do"]
+        command = {"do": None}
+    do = command["do"]
     if do == "approach":
-        motors.drive_to(order["pad"])
+        motors.drive_to(command["pad"])
     elif do == "leave":
-        motors.back_off()  # repeated until the robot is away
-    elif do in ("stop", "end"):
+        motors.back_off()  # Roost repeats this command until the robot is away
+    elif do in ("stop", "exit"):
         motors.stop()
     state = {"place": motors.place(), "battery": motors.battery(), "leaveMs": 900}
-    if state != said or do == "report":
+    if state != reported or do == "report":
         print(json.dumps(state), flush=True)
-        said = state
+        reported = state

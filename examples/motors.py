@@ -1,7 +1,7 @@
-"""A robot that is only computed, and lives fast: put yours in its place. No function waits for the robot."""
+"""A simulated robot that runs faster than real time. Replace it with your hardware. No function may block."""
 import time
 
-SPEED = 1.5  # ways to the pad in a second
+SPEED = 1.5  # trips to the pad per second
 at, goal, charge, since = 0.0, 0.0, 50.0, time.monotonic()  # at: 0 is away, 1 is the pad
 move = "leaving"
 
@@ -35,8 +35,8 @@ def battery():
 def _go(where):
     global at, goal, charge, since
     now = time.monotonic()
-    way = SPEED * (now - since)
+    distance = SPEED * (now - since)
     charge += (20 if at == 1.0 else -2) * (now - since)
     charge = min(100.0, max(0.0, charge))
-    at = min(goal, at + way) if goal > at else max(goal, at - way)
+    at = min(goal, at + distance) if goal > at else max(goal, at - distance)
     goal, since = where, now

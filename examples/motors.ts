@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const WAY_MS = 700;
+const TRIP_MS = 700;
 let charge = 50;
 let isDocked = false;
 let sinceMs = performance.now();
@@ -10,7 +10,7 @@ let motors = new AbortController();
 
 /** Rejects when the signal is aborted; the robot has stopped by then. */
 export async function driveTo(_pad: string, options: { signal: AbortSignal }): Promise<void> {
-  await sleep(WAY_MS, undefined, options);
+  await sleep(TRIP_MS, undefined, options);
   battery();
   isDocked = true;
 }
@@ -19,16 +19,16 @@ export async function driveTo(_pad: string, options: { signal: AbortSignal }): P
 export async function backOff(): Promise<void> {
   battery();
   isDocked = false;
-  await sleep(WAY_MS, undefined, { signal: motors.signal });
+  await sleep(TRIP_MS, undefined, { signal: motors.signal });
 }
 
-/** Switches the motors off, so a `backOff` that is under way rejects. */
+/** Switches the motors off. A `backOff` in progress rejects. */
 export function stop(): void {
   motors.abort();
   motors = new AbortController();
 }
 
-/** Percent. */
+/** Returns the battery level in percent. */
 export function battery(): number {
   const nowMs = performance.now();
   charge += ((isDocked ? 20 : -2) * (nowMs - sinceMs)) / 1000;
