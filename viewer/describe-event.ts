@@ -9,65 +9,66 @@ import { fenceOf, numberOf, textOf, textsOf } from './fields.ts';
 type EventFormatter = (record: TraceRecord) => string;
 
 const MEMBER_EVENTS: Readonly<Record<string, EventFormatter>> = {
-  boot: (record) => `begins boot ${record.boot} (${text(record, 'reason')})`,
-  stop: (record) => `ends in order (${text(record, 'reason')})`,
+  boot: (record) => `starts up (boot ${record.boot}, ${text(record, 'reason')})`,
+  stop: (record) => `shuts down gracefully (${text(record, 'reason')})`,
   request: (record) =>
-    `asks for ${text(record, 'pad')}: request ${formatRequestNumber(record.number)}, ${formatUrgency(numberOf(record, 'urgency') ?? 0)}`,
+    `requests ${text(record, 'pad')} (request ${formatRequestNumber(record.number)}, ${formatUrgency(numberOf(record, 'urgency') ?? 0)})`,
   token: (record) =>
-    `passes the token of ${text(record, 'pad')} to ${text(record, 'to')}${fence(record)}${then(textsOf(record, 'queue'))}`,
+    `passes the token for ${text(record, 'pad')} to ${text(record, 'to')}${fence(record)}${then(textsOf(record, 'queue'))}`,
   mint: (record) =>
-    `makes a new token for ${text(record, 'pad')}${fence(record)}: ${MINTS[text(record, 'reason')] ?? text(record, 'reason')}`,
-  enter: (record) => `may be on ${text(record, 'pad')}${fence(record)}${until(record)}`,
-  renew: (record) => `may stay on ${text(record, 'pad')}${fence(record)}${until(record)}`,
+    `creates a new token for ${text(record, 'pad')}${fence(record)}: ${MINTS[text(record, 'reason')] ?? text(record, 'reason')}`,
+  enter: (record) => `acquires the lease on ${text(record, 'pad')}${fence(record)}${until(record)}`,
+  renew: (record) => `renews its lease on ${text(record, 'pad')}${fence(record)}${until(record)}`,
   exit: (record) =>
-    `gives up ${text(record, 'pad')}${fence(record)}: ${formatExitReason(text(record, 'reason'))}`,
+    `releases ${text(record, 'pad')}${fence(record)}: ${formatExitReason(text(record, 'reason'))}`,
   waiting: describeWait,
   wake: (record) =>
     record.seconds === 0
-      ? 'stops waking a flat robot'
-      : `powers a flat robot for up to ${numberOf(record, 'seconds') ?? '?'} s`,
+      ? 'stops waking a robot with an empty battery'
+      : `switches on power for up to ${numberOf(record, 'seconds') ?? '?'} s to wake a robot with an empty battery`,
   readmit: (record) =>
-    `renews the lease that ${text(record, 'robot')} had for ${text(record, 'pad')} before the restart${fence(record)}`,
+    `renews the lease that ${text(record, 'robot')} held on ${text(record, 'pad')} before the restart${fence(record)}`,
   admit: (record) => `admits ${text(record, 'robot')} to ${text(record, 'pad')}${fence(record)}`,
   refuse: (record) =>
-    `refuses ${text(record, 'robot')} at ${text(record, 'pad')}${fence(record)}: ${REFUSALS[text(record, 'reason')] ?? text(record, 'reason')}`,
+    `refuses to admit ${text(record, 'robot')} to ${text(record, 'pad')}${fence(record)}: ${REFUSALS[text(record, 'reason')] ?? text(record, 'reason')}`,
   release: (record) =>
-    `ends the lease of ${text(record, 'robot')} for ${text(record, 'pad')}${fence(record)}: ${RELEASES[text(record, 'reason')] ?? text(record, 'reason')}`,
-  suspect: (record) => `takes ${text(record, 'member')} for dead`,
-  trust: (record) => `hears ${text(record, 'member')} again`,
-  election: (record) => `calls an election after epoch ${numberOf(record, 'epoch') ?? '?'}`,
+    `ends ${text(record, 'robot')}'s lease on ${text(record, 'pad')}${fence(record)}: ${RELEASES[text(record, 'reason')] ?? text(record, 'reason')}`,
+  suspect: (record) => `suspects that ${text(record, 'member')} is offline`,
+  trust: (record) => `detects that ${text(record, 'member')} is back online`,
+  election: (record) => `starts an election (last epoch: ${numberOf(record, 'epoch') ?? '?'})`,
   leader: (record) =>
     record.leader === record.from
-      ? `leads epoch ${numberOf(record, 'epoch') ?? '?'} now`
-      : `follows ${text(record, 'leader')} in epoch ${numberOf(record, 'epoch') ?? '?'}`,
+      ? `becomes the leader of epoch ${numberOf(record, 'epoch') ?? '?'}`
+      : `accepts ${text(record, 'leader')} as the leader of epoch ${numberOf(record, 'epoch') ?? '?'}`,
   service: (record) =>
-    `says of ${text(record, 'pad')}: ${SERVICES[text(record, 'service')] ?? text(record, 'service')}`,
-  body: (record) => `is ${text(record, 'phase')}${battery(numberOf(record, 'battery'))}`,
+    `reports that ${text(record, 'pad')} is ${SERVICES[text(record, 'service')] ?? text(record, 'service')}`,
+  body: (record) =>
+    `changes state to ${text(record, 'phase')}${battery(numberOf(record, 'battery'))}`,
   roster: (record) =>
-    `goes by version ${numberOf(record, 'version') ?? '?'} of the roster: ${text(record, 'change')} ${text(record, 'who')}`,
+    `switches to version ${numberOf(record, 'version') ?? '?'} of the member list (${text(record, 'change')} ${text(record, 'who')})`,
   alarm: (record) => `raises an alarm: ${text(record, 'reason')}`,
   drop: (record) =>
-    `refuses ${numberOf(record, 'bytes') ?? '?'} bytes that are no good: ${text(record, 'reason')}`,
-  persist: (record) => `writes to disk: ${JSON.stringify(record.change ?? {})}`,
-  reboot: (record) => `goes on as boot ${numberOf(record, 'next') ?? '?'}`,
-  twin: (record) => `believes that another process speaks for it: ${text(record, 'reason')}`,
-  finished: () => 'has finished',
+    `drops an invalid frame (${numberOf(record, 'bytes') ?? '?'} bytes): ${text(record, 'reason')}`,
+  persist: (record) => `saves its state to disk: ${JSON.stringify(record.change ?? {})}`,
+  reboot: (record) => `changes its boot number to ${numberOf(record, 'next') ?? '?'}`,
+  twin: (record) => `detects a duplicate ID: ${text(record, 'reason')}`,
+  finished: () => 'has stopped',
 };
 
 /** Events of the simulated world. Those about a member's process also follow its name. */
 const WORLD_EVENTS: Readonly<Record<string, EventFormatter>> = {
   lost: (record) =>
-    `bytes of ${textOf(record, 'sender') ?? 'somebody'} are lost on the way to ${textOf(record, 'to') ?? 'all'}: ${text(record, 'reason')}`,
+    `a transmission from ${textOf(record, 'sender') ?? 'an unknown sender'} to ${textOf(record, 'to') ?? 'all members'} is lost: ${text(record, 'reason')}`,
   fault: (record) => `fault: ${text(record, 'what')}`,
-  heal: (record) => `heal: ${textOf(record, 'what') ?? 'all faults end'}`,
+  heal: (record) => `recovery: ${textOf(record, 'what') ?? 'all faults are cleared'}`,
   start: () => 'starts',
   down: (record) => `goes down (${textOf(record, 'reason') ?? 'stopped'})`,
-  freeze: () => 'stands still',
-  thaw: () => 'goes on',
+  freeze: () => 'freezes',
+  thaw: () => 'resumes',
   broken: (record) =>
     record.promise === 'crash'
-      ? `the code failed: ${text(record, 'what')}`
-      : `${text(record, 'promise')} is broken: ${text(record, 'what')}`,
+      ? `internal error: ${text(record, 'what')}`
+      : `guarantee ${text(record, 'promise')} is violated: ${text(record, 'what')}`,
 };
 
 /** Null for records that only a replay needs, which would crowd out the others. */
@@ -77,7 +78,7 @@ export function describeEvent(record: TraceRecord, ofWorld: boolean): string | n
   return format ? format(record) : null;
 }
 
-const URGENCIES = ['routine', 'soon', 'urgent', 'about to run empty'] as const;
+const URGENCIES = ['routine', 'low urgency', 'high urgency', 'critical'] as const;
 
 export function formatUrgency(urgency: number): string {
   return URGENCIES[urgency] ?? `urgency ${urgency}`;
@@ -90,9 +91,9 @@ function formatRequestNumber(number: unknown): string {
 }
 
 const SERVICES: Readonly<Record<string, string>> = {
-  open: 'it is in service again',
-  draining: 'it takes nobody new',
-  held: 'it is on hold, and admits nobody',
+  open: 'back in service',
+  draining: 'draining and accepts no new requests',
+  held: 'on hold and admits no robots',
 };
 
 /** `done` also ends a drive through a corridor, where no robot charges. */
@@ -102,38 +103,38 @@ function formatExitReason(reason: string): string {
 
 function describeWait(record: TraceRecord): string {
   const wait = readWait(record);
-  if (wait === null) return 'waits';
-  return `waits for ${wait.pad} at position ${wait.position}: ${waitText(wait).label}`;
+  if (wait === null) return 'is waiting';
+  return `is waiting for ${wait.pad} (position ${wait.position}): ${waitText(wait).label}`;
 }
 
 const MINTS: Readonly<Record<string, string>> = {
-  'first-token': 'the first one',
-  'holder-silent': 'nothing was heard of the holder',
-  'holder-restarted': 'the holder has started anew',
-  'token-stuck': 'the old one could not be handed over',
-  'last-resort': 'no robot passed one on, so the controller issues it',
-  'pad-lost-disk': 'the pad has lost its disk',
-  released: 'a person took the pad from whoever had it',
-  roster: 'robots guard the pad, and there are others than before',
+  'first-token': 'no token exists yet',
+  'holder-silent': 'the token holder is not responding',
+  'holder-restarted': 'the token holder restarted',
+  'token-stuck': 'the previous token could not be handed over',
+  'last-resort': 'no robot passed the token on, so the pad controller issues one',
+  'pad-lost-disk': 'the pad controller lost its stored state',
+  released: 'an operator released the pad',
+  roster: 'the set of robots that guard the pad has changed',
 };
 
 const REFUSALS: Readonly<Record<string, string>> = {
-  occupied: 'the lease of another is live',
-  stale: 'the fence is too old',
-  quarantine: 'it has just started and waits until old leases are over',
-  contact: 'something stands on the pad without a lease',
-  'lost-disk': 'it has lost its disk and waits for a newer epoch',
-  fault: 'it is not safe to use',
-  roster: 'one of the two has an older roster',
-  held: 'a person has taken the pad out of service',
-  draining: 'it serves only those who waited when it was to be drained',
-  released: 'a person took the pad from the robot',
+  occupied: 'another lease is still active',
+  stale: 'the fencing token is out of date',
+  quarantine: 'leases from before the last restart may still be active',
+  contact: 'something is on the pad without a lease',
+  'lost-disk': 'the stored state was lost, so a new epoch is required',
+  fault: 'the pad has a fault and is not safe to use',
+  roster: 'the two have different versions of the member list',
+  held: 'an operator has taken the pad out of service',
+  draining: 'the pad is draining and admits only robots that were already waiting',
+  released: 'an operator revoked the lease',
 };
 
 const RELEASES: Readonly<Record<string, string>> = {
   released: 'the robot has left',
-  'lease-over': 'its time is up',
-  restarted: 'the robot has started anew, off the pad',
+  'lease-over': 'the lease expired',
+  restarted: 'the robot restarted and is no longer on the pad',
 };
 
 function text(record: TraceRecord, field: string): string {
@@ -142,18 +143,18 @@ function text(record: TraceRecord, field: string): string {
 
 function fence(record: TraceRecord): string {
   const label = fenceOf(record);
-  return label === null ? '' : ` with fence ${label}`;
+  return label === null ? '' : ` with fencing token ${label}`;
 }
 
 function until(record: TraceRecord): string {
   const untilMs = numberOf(record, 'until');
-  return untilMs === null ? '' : `, until ${formatSeconds(untilMs, 3)}`;
+  return untilMs === null ? '' : `, valid until ${formatSeconds(untilMs, 3)}`;
 }
 
 function then(queue: readonly string[]): string {
-  return queue.length === 0 ? '; nobody waits behind it' : `; then ${queue.join(', ')}`;
+  return queue.length === 0 ? '; the queue is empty' : `; next in the queue: ${queue.join(', ')}`;
 }
 
 function battery(percent: number | null): string {
-  return percent === null ? '' : `, battery ${Math.round(percent)} %`;
+  return percent === null ? '' : ` (battery ${Math.round(percent)} %)`;
 }

@@ -22,7 +22,7 @@ export function Details(props: Props) {
   const frame = data.frameOf(line);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so it must take the focus
-    <section class="v-details" tabIndex={0} aria-label="The selected line" aria-live="polite">
+    <section class="v-details" tabIndex={0} aria-label="Selected event" aria-live="polite">
       <p>
         <strong>
           {whenOf(data, line)} {data.nameOf(data.memberOf(line))}
@@ -52,9 +52,9 @@ export function RelationSymbol({ relation }: { readonly relation: Relation | nul
 }
 
 const MEANINGS: Readonly<Record<Relation, string>> = {
-  before: 'could have led to this line.',
-  after: 'could have come of it.',
-  concurrent: 'could not have known of it, nor it of them.',
+  before: 'may have caused this event.',
+  after: 'may have been caused by this event.',
+  concurrent: 'causally unrelated to this event.',
 };
 
 /**
@@ -65,7 +65,8 @@ function Related({ data, causes, line, lines, onChoose }: Props) {
   if (causes.timeOf(line) === null) {
     return (
       <p class="v-facts">
-        No member knows of this. Select a line of a member to see what it could have known of.
+        This is a simulator event, which no member can observe. Select a member's event to see its
+        possible causes and effects.
       </p>
     );
   }
@@ -99,12 +100,12 @@ function Frame({ data, frame }: { readonly data: ModelIndex; readonly frame: num
   const { frames, known, offsetMs } = data.model;
   const size = `${frames.bytes[frame]} bytes`;
   if (known !== 'heard') {
-    return <p class="v-facts">{size}. This is when the monitor heard it.</p>;
+    return <p class="v-facts">{size}. The time shown is when the monitor received the frame.</p>;
   }
   const sent =
     frames.seenSent[frame] === 1
       ? `sent at ${timeText(frames.sentMs[frame]!, offsetMs)}`
-      : 'the sending is not in the trace';
+      : 'send time not recorded';
   return (
     <>
       <p class="v-facts">

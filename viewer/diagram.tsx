@@ -113,7 +113,7 @@ export function Diagram(props: Props) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keys move it through time
         tabIndex={0}
         role="application"
-        aria-label="Picture: lanes and frames over time"
+        aria-label="Timeline of events and frames"
         aria-describedby="v-keys"
         onDblClick={() => props.onAct('closer')}
         onKeyDown={(event) => {
@@ -126,8 +126,8 @@ export function Diagram(props: Props) {
         <Canvas view={view} widthPx={widthPx} heightPx={heightOf(strips)} draw={draw} />
         {frames.length > MANY_FRAMES && (
           <p class="v-many">
-            Too many frames for arrows: blue bars show how many were sent, red ones how many were
-            lost. Zoom in to see each.
+            Too many frames to draw individually. Blue bars count sent frames and red bars count
+            lost frames. Zoom in for details.
           </p>
         )}
         {pointed !== null && <Pointer {...pointed} widthPx={widthPx} />}

@@ -32,7 +32,7 @@ export function drawBatteries(sheet: DrawContext, strip: Strip): void {
     for (let index = begin; index < end; index += 1) {
       const [x, height] = [surface.x(atMs[index]!), y(percent[index]!)];
       context.lineTo(x, height);
-      const label = `${data.nameOf(member)}: ${Math.round(percent[index]!)} percent at ${timeText(atMs[index]!, data.model.offsetMs, 100)}`;
+      const label = `${data.nameOf(member)}: battery ${Math.round(percent[index]!)} % at ${timeText(atMs[index]!, data.model.offsetMs, 100)}`;
       surface.hitBox(-1, label, 1, x - 2, height - 2, 4, 4);
     }
     context.stroke();

@@ -33,9 +33,9 @@ export function filterGroupsOf({ model }: ModelIndex): FilterGroup[] {
   const faults = lanes.flatMap(({ bars }) => bars.flatMap(({ fault }) => fault ?? []));
   const names = (all: readonly { readonly name: string }[]) => all.map(({ name }) => name);
   const groups = [
-    { title: 'Kinds of frames', of: 'kind', names: names(kinds) },
+    { title: 'Frame types', of: 'kind', names: names(kinds) },
     {
-      title: 'What became of them',
+      title: 'Delivery results',
       of: 'fate',
       names: model.known === 'heard' ? names(fates) : [],
     },

@@ -1,5 +1,6 @@
 /** Checkboxes that filter the viewer by frame kind, delivery outcome, member, fault and event. */
 import { useState } from 'preact/hooks';
+import { plural } from '../src/runtime/format.ts';
 import {
   type FilteredModel,
   type FilterGroup,
@@ -28,7 +29,7 @@ export function Filters({ data, shown, onChoice }: Props) {
   const swatches = new Map(data.model.kinds.map(({ name, group }) => [`kind ${name}`, group]));
   return (
     <details class="v-filters" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>Filters{left > 0 && ` (${left} members more than can be drawn)`}</summary>
+      <summary>Filters{left > 0 && ` (${plural(left, 'member')} not shown)`}</summary>
       {open &&
         filterGroupsOf(data).map((group) => (
           <Boxes
@@ -59,7 +60,7 @@ function Boxes({ group: { title, of, names }, swatches, hidden, onSet }: BoxesPr
         {names.length > 2 && (
           <button
             type="button"
-            aria-label={`${title}: all / none`}
+            aria-label={`${title}: Toggle all`}
             onClick={() =>
               onSet(
                 boxes,
@@ -67,7 +68,7 @@ function Boxes({ group: { title, of, names }, swatches, hidden, onSet }: BoxesPr
               )
             }
           >
-            all / none
+            Toggle all
           </button>
         )}
       </legend>

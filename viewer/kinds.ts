@@ -7,12 +7,12 @@
 import type { MessageKind } from '../src/protocol/index.ts';
 
 export const GROUPS = [
-  { id: 'asking', name: 'asking' },
-  { id: 'token', name: 'token' },
-  { id: 'admission', name: 'admission' },
-  { id: 'election', name: 'election' },
-  { id: 'beat', name: 'beats' },
-  { id: 'joining', name: 'joining and other' },
+  { id: 'asking', name: 'Requests' },
+  { id: 'token', name: 'Token' },
+  { id: 'admission', name: 'Admission' },
+  { id: 'election', name: 'Election' },
+  { id: 'beat', name: 'Heartbeats' },
+  { id: 'joining', name: 'Joining and other' },
 ] as const;
 
 export type KindGroup = (typeof GROUPS)[number]['id'];

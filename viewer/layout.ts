@@ -35,7 +35,7 @@ export function layoutOf(
   wanted.push({
     id: 'marks',
     title: 'Elections, tokens',
-    help: 'Triangle: an election begins. Star: a new token is made. Exclamation mark: an alarm or a fault. Balloon: a command.',
+    help: 'A triangle marks an election, a star a new token, an exclamation mark an alarm or fault, and a speech bubble a command.',
     sort: 'marks',
     lane: null,
   });
@@ -43,7 +43,7 @@ export function layoutOf(
     wanted.push({
       id: 'batteries',
       title: 'Batteries',
-      help: 'Charge of each robot, 0 to 100 percent.',
+      help: 'Battery level of each robot, from 0 to 100 %.',
       sort: 'batteries',
       lane: null,
     });
@@ -51,7 +51,7 @@ export function layoutOf(
     wanted.push({
       id: 'members',
       title: 'Frames',
-      help: 'A line for each member; time runs to the right. An arrow is a frame, from where it is sent to where it is heard.',
+      help: 'Each member has one line, and time runs from left to right. Each arrow is a frame, drawn from sender to receiver.',
       sort: 'members',
       lane: null,
     });

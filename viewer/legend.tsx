@@ -4,11 +4,11 @@ import { MARKERS } from './markers.ts';
 import type { Model } from './model.ts';
 
 const BARS = [
-  { look: 'inside', name: 'believes to be on the pad' },
-  { look: 'waiting', name: 'waits' },
-  { look: 'down', name: 'down' },
-  { look: 'frozen', name: 'frozen' },
-  { look: 'epoch', name: 'a colour for each epoch' },
+  { look: 'inside', name: 'Holds a lease' },
+  { look: 'waiting', name: 'Waiting' },
+  { look: 'down', name: 'Down' },
+  { look: 'frozen', name: 'Frozen' },
+  { look: 'epoch', name: 'Epoch (one color each)' },
 ] as const;
 
 export function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
@@ -16,10 +16,10 @@ export function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
   const signs = new Set(sorts.flatMap(({ sign }) => sign ?? []));
   return (
     <div class="v-legend">
-      <ul aria-label="Signs and colours">
+      <ul aria-label="Legend">
         {known !== 'lanes' && GROUPS.map(({ id, name }) => <Line key={id} look={id} name={name} />)}
-        {heard && <Line look="lost" name="lost on the way" />}
-        {heard && <Line look="refused" name="heard, but refused" />}
+        {heard && <Line look="lost" name="Lost in transit" />}
+        {heard && <Line look="refused" name="Received but rejected" />}
         {heard && BARS.map(({ look, name }) => <Line key={look} look={look} name={name} />)}
         {[...signs].map((id) => (
           <li key={id}>
@@ -34,10 +34,10 @@ export function Legend({ known, sorts }: Pick<Model, 'known' | 'sorts'>) {
         ))}
       </ul>
       <p id="v-keys">
-        Drag to move in time. Click the picture, then turn the wheel to zoom, or hold Ctrl; click
-        twice to look closer. Keys: <kbd>+</kbd> <kbd>−</kbd> zoom, <kbd>←</kbd> <kbd>→</kbd> move,{' '}
-        <kbd>n</kbd> <kbd>p</kbd> next and previous line, <kbd>Enter</kbd> closer, <kbd>f</kbd> what
-        went wrong, <kbd>0</kbd> all of it. A click on the name of a lane folds it.
+        Drag to pan. To zoom, click the timeline or hold Ctrl, then scroll. Double-click to zoom in
+        on an event. Click a lane's name to collapse it. Keys: <kbd>+</kbd> <kbd>−</kbd> zoom,{' '}
+        <kbd>←</kbd> <kbd>→</kbd> pan, <kbd>n</kbd> <kbd>p</kbd> next or previous event,{' '}
+        <kbd>Enter</kbd> zoom to selection, <kbd>f</kbd> go to problem, <kbd>0</kbd> show all.
       </p>
     </div>
   );

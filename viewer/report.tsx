@@ -45,7 +45,7 @@ async function copyText(from: HTMLElement, button: HTMLButtonElement): Promise<v
   } catch {
     // Some browsers deny clipboard access to file: URLs. Select the text instead.
     window.getSelection()?.selectAllChildren(from);
-    button.textContent = 'Selected, press Ctrl+C';
+    button.textContent = 'Press Ctrl+C to copy';
   }
 }
 

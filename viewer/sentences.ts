@@ -63,12 +63,12 @@ function arrivalText(data: ModelIndex, arrival: number): string {
   const { arrivals, frames, fates } = data.model;
   const frame = arrivals.frame[arrival]!;
   const { group, name, help } = fates[arrivals.fate[arrival]!]!;
-  const what = `${frameText(data, frame)}, from ${data.nameOf(frames.sender[frame]!)}`;
-  if (group === 'heard') return `hears ${what}`;
-  if (group === 'refused') return `refuses ${what}: ${help}`;
-  const how = `${name.replace('lost: ', '')}, ${help}`;
-  if (arrivals.to[arrival]! < 0) return `${what} never leaves its sender (${how})`;
-  return `does not get ${what} (${how})`;
+  const what = `${frameText(data, frame)} from ${data.nameOf(frames.sender[frame]!)}`;
+  if (group === 'heard') return `receives ${what}`;
+  if (group === 'refused') return `rejects ${what}: ${help}`;
+  const how = `${name.replace('lost: ', '')}: ${help}`;
+  if (arrivals.to[arrival]! < 0) return `${what} could not be sent (${how})`;
+  return `does not receive ${what} (${how})`;
 }
 
 /** A short list of a frame's receivers, grouped by outcome. */
@@ -82,7 +82,8 @@ function formatOutcomes(data: ModelIndex, frame: number): string {
   const parts = [...byOutcome].map(([outcome, copies]) => {
     const members = new Set(copies.map((arrival) => receiverOf(data, arrival)));
     const names = [...members].join(' ');
-    return outcome === 'heard' ? `heard by ${names}` : `${outcome} (${names})`;
+    const { group } = fates[arrivals.fate[copies[0]!]!]!;
+    return group === 'heard' ? `received by ${names}` : `${outcome} (${names})`;
   });
   return ` → ${parts.join('; ')}`;
 }

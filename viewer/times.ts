@@ -23,7 +23,7 @@ export function localOffsetMs(atMs: number): number {
 /** `14:03`, `14:03:09`, `14:03:09.250`, or `21 Nov`. */
 export function clockTime(atMs: number, precision: Precision, offsetMs: number): string {
   const local = new Date(atMs + offsetMs);
-  if (Number.isNaN(local.getTime())) return 'not known';
+  if (Number.isNaN(local.getTime())) return 'unknown';
   if (precision === 'day') return `${local.getUTCDate()} ${MONTHS[local.getUTCMonth()]}`;
   const text = local.toISOString();
   const end = { minute: 16, second: 19, millisecond: 23 }[precision];

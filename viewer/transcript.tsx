@@ -60,7 +60,7 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
     End: lines.length,
   };
   return (
-    <aside class="v-transcript" aria-label="Transcript">
+    <aside class="v-transcript" aria-label="Event log">
       <div class="v-search">
         <label for="v-search">Search</label>
         <input
@@ -68,7 +68,7 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
           type="search"
           autocomplete="off"
           spellcheck={false}
-          placeholder="for example: r2 token"
+          placeholder="For example: r2 token"
           onInput={({ currentTarget: { value } }) => {
             window.clearTimeout(typing.current);
             const search = () => onChoice({ ...latestChoice.current, search: value });
@@ -84,11 +84,11 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
                 onChoice({ ...choice, arrivals: currentTarget.checked })
               }
             />{' '}
-            Each arrival
+            Show deliveries
           </label>
         )}
         <span class="v-count" role="status">
-          {lines.length} of {data.atMs.length} lines
+          {lines.length} of {data.atMs.length} events
         </span>
       </div>
       <div
@@ -97,7 +97,7 @@ export function Transcript({ data, shown, line, onChoice, onChoose }: Props) {
         ref={list}
         tabIndex={0}
         role="listbox"
-        aria-label="Lines of the transcript"
+        aria-label="Events"
         {...(rows.includes(lines[chosen] ?? -1) && { 'aria-activedescendant': `v-row-${chosen}` })}
         onScroll={({ currentTarget }) => setScroll(currentTarget.scrollTop)}
         onKeyDown={(event) => {
@@ -178,7 +178,7 @@ function Row({ data, line, row, rows, isChosen, relation, onChoose }: RowProps) 
 function OutcomeCounts({ data, frame }: { readonly data: ModelIndex; readonly frame: number }) {
   const { heard, refused, lost } = countOutcomes(data, frame);
   return (
-    <span class="v-fates" title={`heard by ${heard}, refused by ${refused}, lost for ${lost}`}>
+    <span class="v-fates" title={`Received by ${heard}, rejected by ${refused}, missed by ${lost}`}>
       {heard > 0 && `✓${heard}`}
       {refused > 0 && <b>□{refused}</b>}
       {lost > 0 && <b>×{lost}</b>}

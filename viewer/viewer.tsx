@@ -58,18 +58,23 @@ export function Viewer({ data, whole, look, onLook }: Props) {
   );
   return (
     <div class="viewer">
-      <section class="v-picture" aria-label="Picture">
+      <section class="v-picture" aria-label="Timeline diagram">
         <div class="v-sticky">
           <div class="v-tools">
             {wrongs.length > 0 &&
-              button('wrong', 'What went wrong', 'What went wrong; again: closer, or before', 'f')}
-            {button('whole', 'All', 'All of it', '0')}
+              button(
+                'wrong',
+                'Go to problem',
+                'Go to problem. Press again for the previous one, or to zoom in if there is only one',
+                'f',
+              )}
+            {button('whole', 'Show all', 'Show all', '0')}
             {button('in', '+', 'Zoom in', '+')}
             {button('out', '−', 'Zoom out', '-')}
             {button('earlier', '←', 'Earlier', 'ArrowLeft')}
             {button('later', '→', 'Later', 'ArrowRight')}
-            {line >= 0 && button('closer', 'Look closer', 'Look closer', 'Enter')}
-            <output aria-label="The time that is shown">{spanText(view, offsetMs)}</output>
+            {line >= 0 && button('closer', 'Zoom to selection', 'Zoom to selection', 'Enter')}
+            <output aria-label="Visible time range">{spanText(view, offsetMs)}</output>
           </div>
           <div class="v-wide">
             <span class="v-gutter" />

@@ -20,15 +20,15 @@ export const MAX_COMPARED = 128;
  * `policies` takes a size. The others have no parameters.
  */
 export const TOPICS = {
-  elections: 'who leads when the leader is gone',
-  loss: 'what it costs to repeat lost frames',
-  leases: 'a robot stands still until its lease is over, and does not notice',
-  drift: 'clocks that run at different rates, and when a lease is over',
-  detectors: 'slow members are taken for dead, and two robots lead for ever',
-  quorums: 'how many robots must agree, and how often too few are up',
-  partitions: 'who may go on when a swarm is cut in two',
-  policies: 'who charges next: a week of a busy fleet under each policy (some minutes)',
-  deadlock: 'robots that need two things at once wait for each other',
+  elections: 'leader election after the leader crashes',
+  loss: 'the cost of retransmitting lost frames',
+  leases: 'leases and fencing tokens when the lease holder freezes',
+  drift: 'how clock drift affects lease expiry',
+  detectors: 'failure detectors, false suspicions and duplicate leaders',
+  quorums: 'the size and availability of quorum systems',
+  partitions: 'which side makes progress during a network partition',
+  policies: 'queueing policies over one week of a busy fleet (takes a few minutes)',
+  deadlock: 'deadlock prevention when robots need two resources',
 } as const;
 
 export type Topic = keyof typeof TOPICS;

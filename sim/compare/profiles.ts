@@ -76,12 +76,19 @@ const SWITCH = {
 
 /** Keyed by the value of `roost compare --profile`. Some names have two variants. */
 export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
-  lan: [{ ...USUAL, name: 'lan', what: 'robots over an MQTT broker', radio: RADIO_PROFILES.lan }],
+  lan: [
+    {
+      ...USUAL,
+      name: 'lan',
+      what: 'robots connected through an MQTT broker',
+      radio: RADIO_PROFILES.lan,
+    },
+  ],
   hc12: [
     {
       ...SLOW,
       name: 'hc12',
-      what: 'robots with HC-12 modems, which do not listen before they talk',
+      what: 'robots with HC-12 radios, which have no carrier sensing',
       radio: RADIO_PROFILES.hc12,
     },
   ],
@@ -89,7 +96,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
     {
       ...SLOW,
       name: 'lora-sf7',
-      what: 'robots with LoRa modems',
+      what: 'robots with LoRa radios',
       radio: RADIO_PROFILES['lora-sf7'],
     },
   ],
@@ -98,7 +105,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
       ...USUAL,
       maxRobots: 64,
       name: 'streetlights',
-      what: 'lamps along a street, each heard by all others',
+      what: 'street lights that are all within radio range of each other',
       radio: STREET_RADIO,
       robots: 50,
     },
@@ -107,7 +114,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
     {
       ...USUAL,
       name: 'ar-room',
-      what: 'headsets in one room that seldom want the same thing',
+      what: 'AR headsets in one room, with little contention',
       radio: ROOM_RADIO,
       matters: 'delay',
     },
@@ -116,7 +123,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
     {
       ...USUAL,
       name: 'mars',
-      what: 'ten minutes from one to another',
+      what: 'an interplanetary link with a one-way delay of ten minutes',
       radio: RADIO_PROFILES.mars,
       medium: 'unicast',
     },
@@ -125,7 +132,7 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
     {
       ...SLOW,
       name: 'manet',
-      what: 'members that come and go without a word',
+      what: 'a mobile ad hoc network whose members join and leave without notice',
       radio: RADIO_PROFILES.xbee,
       robots: 7,
       matters: 'churn',
@@ -135,13 +142,13 @@ export const PROFILES: Readonly<Record<ProfileName, readonly Profile[]>> = {
     {
       ...SWITCH,
       name: 'switch',
-      what: 'machines on a switch whose links are busy with frames of 9 kB, first come, first served',
+      what: 'computers on a network switch that is loaded with 9 kB frames and forwards in arrival order',
       crossTraffic: { ...JUMBO_FRAMES, priority: false },
     },
     {
       ...SWITCH,
       name: 'switch, with priority',
-      what: 'the same, and small frames go first',
+      what: 'computers on a network switch that is loaded with 9 kB frames and forwards small frames first',
       crossTraffic: { ...JUMBO_FRAMES, priority: true },
     },
   ],

@@ -3,15 +3,15 @@ import type { Medium } from './baselines/medium.ts';
 
 /** The faults that are injected, one at a time, while a robot is on the pad. */
 export const STRIKES = {
-  loss: 'a tenth of all frames is lost',
-  delay: 'frames come late, and overtake each other',
-  freeze: 'the robot on the pad stands still for a while, and goes on as if nothing had happened',
-  partition: 'that robot and some of the others are cut off for a while',
-  crash: 'the robot on the pad crashes, and stays down',
-  restart: 'it crashes, and starts again without what it had in memory',
+  loss: '10 % of all frames are lost',
+  delay: 'frames are delayed and reordered',
+  freeze: 'the robot on the pad freezes temporarily, then resumes without noticing the pause',
+  partition: 'the robot on the pad and some other members are temporarily cut off from the rest',
+  crash: 'the robot on the pad crashes permanently',
+  restart: 'the robot on the pad crashes and restarts, losing its in-memory state',
   'coordinator-crash':
-    'the pad that keeps the queue, the leader of Roost, or else a robot that waits crashes and stays down',
-  'coordinator-restart': 'the same crashes, and starts again without what it had in memory',
+    "the coordinator (the central queue, Roost's leader, or otherwise a waiting robot) crashes permanently",
+  'coordinator-restart': 'the coordinator crashes and restarts, losing its in-memory state',
 } as const;
 
 export type Strike = keyof typeof STRIKES;
@@ -80,15 +80,14 @@ export function strikesWhere<Name extends string>(
 
 /** The faults that are injected into elections. */
 export const ELECTION_STRIKES = {
-  loss: 'the leader crashes, and a tenth of all frames is lost for a while',
-  'winner-crash': 'the leader crashes, and so does the next one, just before it has won',
-  restart: 'the leader crashes, and starts again at once without what it had in memory',
-  'power-cut': 'all crash at once, and start again without what they had in memory',
-  freeze:
-    'the leader stands still until others have given it up, and goes on as if nothing had happened',
+  loss: 'the leader crashes while 10 % of all frames are being lost',
+  'winner-crash': 'the leader crashes, and its successor crashes just before winning the election',
+  restart: 'the leader crashes and restarts immediately, losing its in-memory state',
+  'power-cut': 'all members crash at the same time and restart, losing their in-memory state',
+  freeze: 'the leader freezes until the others suspect it, then resumes without noticing the pause',
   partition:
-    'the leader and almost half of the others are cut off until both sides have done without each other, and come back',
-  split: 'the leader crashes, and the others are cut into two halves for a while',
+    'the leader is cut off in a minority partition until both sides time out, then the partition heals',
+  split: 'the leader crashes, and the remaining members are temporarily split into two halves',
 } as const;
 
 export type ElectionStrike = keyof typeof ELECTION_STRIKES;

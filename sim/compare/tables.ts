@@ -15,9 +15,7 @@ export function headline(
   { what, name }: Profile,
   { robots, medium }: Pick<ExclusionRow, 'robots' | 'medium'>,
 ): string {
-  const reach =
-    medium === 'broadcast' ? 'one frame reaches all' : 'each receiver needs a frame of its own';
-  return `${name}: ${what}; ${robots} of them, ${reach}`;
+  return `${name}: ${what} (${robots} members, ${medium})`;
 }
 
 /** The network cost of an entry. */
@@ -25,7 +23,7 @@ export function costTable(rows: readonly ExclusionRow[]): string {
   const hasChannel = rows.some(({ channelShare }) => channelShare !== null);
   return columns(
     [
-      ...['algorithm', 'frames', 'bytes', 'alone', 'paper', 'formula', 'idle/min'],
+      ...['algorithm', 'frames', 'bytes', 'uncontended', 'theory', 'formula', 'idle/min'],
       ...(hasChannel ? ['channel'] : []),
     ],
     rows.map((row) => [
@@ -40,7 +38,7 @@ export function costTable(rows: readonly ExclusionRow[]): string {
 export function paceTable(rows: readonly ExclusionRow[]): string {
   return columns(
     [
-      ...['algorithm', 'delay alone', 'hand-over', 'wait p50', 'p99', 'longest'],
+      ...['algorithm', 'client delay', 'sync delay', 'wait p50', 'p99', 'max'],
       ...['fairness', 'entries/min'],
     ],
     rows.map((row) => [
@@ -85,12 +83,12 @@ export function strikeTable(
 
 export function churnTable(rows: readonly ExclusionRow[]): string {
   return columns(
-    ['algorithm', 'entries/min', 'goes on for', 'two on the pad'],
+    ['algorithm', 'entries/min', 'stalls after', 'safe'],
     rows.map(({ algorithm, churn }) => [
       ...[algorithm, churn!.entriesPerMinute],
       ...[
-        churn!.lastedMs === null ? 'ever' : timeText(churn!.lastedMs),
-        churn!.safe ? 'never' : 'yes',
+        churn!.lastedMs === null ? 'never' : timeText(churn!.lastedMs),
+        churn!.safe ? 'yes' : 'no',
       ],
     ]),
   );

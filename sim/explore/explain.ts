@@ -49,7 +49,8 @@ export function explain(model: SwarmModel, path: readonly number[]): string[] {
   let state: Int32Array = model.initial().slice();
   for (const action of path) {
     const next = stepBy(model, state, action);
-    if (next === null) throw new RangeError(`step ${lines.length + 1} of the path is not possible`);
+    if (next === null)
+      throw new RangeError(`step ${lines.length + 1} of the path is not valid in this model`);
     lines.push(`${describe(model, state, action)}${effect(model, state, next)}`);
     state = next;
   }
@@ -63,24 +64,24 @@ function describe(model: SwarmModel, state: Int32Array, action: number): string 
   if (kind === ACTION.pass) return describePass(model, state, partOf(action));
   if (kind < ACTION.pass) {
     const id = memberId(model.roster, partOf(action));
-    return `${VERBS[kind]} ${id}`;
+    return `${id} ${VERBS[kind]}`;
   }
   const { from, message } = model.locals.said(messageOfAction(action));
   const mask = maskOfAction(action);
   const what = `${messageText(message, model.roster)} from ${memberId(model.roster, from)}`;
-  if (kind === ACTION.late) return `deliver late ${what} to ${names(model, mask)}`;
-  if (kind === ACTION.double) return `deliver ${what} to all, with a double to follow`;
-  return `deliver ${what} to all${mask === 0 ? '' : `; ${names(model, mask)} misses it`}`;
+  if (kind === ACTION.late) return `deliver delayed ${what} to ${names(model, mask)}`;
+  if (kind === ACTION.double) return `deliver ${what} to all, with a duplicate to follow`;
+  return `deliver ${what} to all${mask === 0 ? '' : ` except ${names(model, mask)}`}`;
 }
 
 const VERBS = [
-  'time-out: wake',
-  'want the pad:',
-  'leave the pad:',
-  'off the pad:',
-  'crash',
-  'start',
-  'a person takes the pad, and tells',
+  'handles an expired timer',
+  'requests the pad',
+  'starts leaving the pad',
+  'has left the pad',
+  'crashes',
+  'restarts',
+  "receives an operator's release command",
 ];
 
 function describePass(model: SwarmModel, state: Int32Array, target: number): string {
@@ -92,11 +93,11 @@ function describePass(model: SwarmModel, state: Int32Array, target: number): str
     const local = state[AT.members + member]!;
     const due = model.locals.timerAt(local, atMs);
     const id = memberId(model.roster, member);
-    if (due) waiting.push(`${id}'s timer ${due.replace(/\/\d+$/, '')}`);
+    if (due) waiting.push(`${id}'s ${due.replace(/\/\d+$/, '')} timer`);
     if (model.locals.earliestMs[local]! < atMs) asleep.push(id);
   }
-  const sleep = asleep.length === 0 ? '' : `; ${asleep.join(', ')} freezes`;
-  return `time-out: ${round(atMs - nowMs)} ms pass, until ${waiting.join(', ')}${sleep}`;
+  const sleep = asleep.length === 0 ? '' : ` (frozen: ${asleep.join(', ')})`;
+  return `advance time by ${round(atMs - nowMs)} ms to ${waiting.join(', ')}${sleep}`;
 }
 
 /** Describes the frames that a step has sent. */
@@ -109,7 +110,7 @@ function effect(model: SwarmModel, before: Int32Array, after: Int32Array): strin
     if (at >= 0) known.splice(at, 1);
     else if (receiverOf(copy) === ALL) {
       const { from, message } = model.locals.said(messageOf(copy));
-      said.push(`${memberId(model.roster, from)} says ${messageText(message, model.roster)}`);
+      said.push(`${memberId(model.roster, from)} sends ${messageText(message, model.roster)}`);
     }
   }
   return said.length === 0 ? '' : ` -> ${said.join('; ')}`;
@@ -122,8 +123,8 @@ function effect(model: SwarmModel, before: Int32Array, after: Int32Array): strin
 export function labelOf(model: SwarmModel, state: Int32Array, action: number): string {
   const kind = kindOf(action);
   if (kind === ACTION.pass)
-    return describePass(model, state, partOf(action)).replace(/.*until /, 'time-out ');
-  if (kind < ACTION.pass) return `${VERBS[kind]} ${partOf(action)}`;
+    return describePass(model, state, partOf(action)).replace(/.* ms to /, 'time-out ');
+  if (kind < ACTION.pass) return `${partOf(action)} ${VERBS[kind]}`;
   const { from, message } = model.locals.said(messageOfAction(action));
   return `${kind} ${message.kind} ${from} ${maskOfAction(action)}`;
 }

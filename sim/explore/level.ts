@@ -33,7 +33,7 @@ export class Level {
    */
   push(state: Int32Array, length: number): void {
     if (length + 1 > CHUNK_LENGTH)
-      throw new RangeError(`a state of ${length} integers is too long`);
+      throw new RangeError(`search state is too large (${length} integers)`);
     if (this.#at + length + 1 > CHUNK_LENGTH) this.#nextChunk();
     const chunk = this.#chunks[this.#used - 1]!;
     let at = this.#at;

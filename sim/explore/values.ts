@@ -77,7 +77,8 @@ export class Values {
   }
 
   #push(number: number): void {
-    if (this.#length === this.#row.length) throw new RangeError('a value has too many parts');
+    if (this.#length === this.#row.length)
+      throw new RangeError('a value in the search state has too many fields');
     this.#row[this.#length++] = number;
   }
 }

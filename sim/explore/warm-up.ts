@@ -69,7 +69,9 @@ class WarmUp {
       fact.kind === 'issued' || fact.kind === 'minted' ? [fact.epoch] : [],
     );
     if (epochs.at(-1) !== epochs.at(-2))
-      throw new Error(`the tokens are of epochs ${epochs.join(', ')}`);
+      throw new Error(
+        `expected two tokens in the same epoch, but found epochs ${epochs.join(', ')}`,
+      );
   }
 
   startSearch(): void {
@@ -79,7 +81,10 @@ class WarmUp {
 
   #runUntil(isDone: () => boolean): void {
     for (let steps = 0; !isDone(); steps += 1) {
-      if (steps === MAX_STEPS) throw new Error(`no start for the search after ${MAX_STEPS} steps`);
+      if (steps === MAX_STEPS)
+        throw new Error(
+          `the swarm did not reach the initial state of the search within ${MAX_STEPS} steps`,
+        );
       const copy = this.#inFlight.shift();
       if (copy) this.#step(copy.to, FIRST_MESSAGE + copy.message);
       else this.#tick();

@@ -149,13 +149,13 @@ function figuresOf({ ranEmpty, workShares, waitsMs }: DispatchResult): WeekFigur
 
 const HEAD = [
   'policy',
-  'ran empty',
+  'empty batteries',
   'at work',
-  'least of one',
-  'visits',
+  'worst robot',
+  'dockings',
   'median wait',
-  '99 % within',
-  'longest',
+  'p99 wait',
+  'max wait',
 ];
 
 const MINUTE_MS = 60_000;
@@ -180,11 +180,11 @@ export function policyTable({ rows, recommended, dispatcher, limit }: PolicyComp
   const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
   return [
     columns(HEAD, cells),
-    ...named.flatMap(([name, { failure }]) => (failure ? [`${name} broke ${failure}`] : [])),
+    ...named.flatMap(([name, { failure }]) => (failure ? [`${name} violated ${failure}`] : [])),
     '',
-    `No-waiting limit: ${percent(limit.workShare)} at work, without the crashes, which cost about 1 point.`,
+    `No-waiting limit: ${percent(limit.workShare)} at work, excluding the simulated crashes, which cost about 1 percentage point.`,
     `Pad load at that limit: ${percent(limit.padLoad)}, so there is ${limit.hasCapacity ? '' : 'not '}enough capacity.`,
     `init: the settings that roost init writes, ${mappingText(Object.entries(recommended.charging))}.`,
-    'dispatcher: a central server that sees every battery, loses no messages and never fails.',
+    'dispatcher: an ideal central server that knows every battery level, loses no messages and never fails.',
   ].join('\n');
 }

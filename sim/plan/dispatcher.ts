@@ -122,7 +122,7 @@ class Dispatcher {
   private assertAlone({ body }: Robot): void {
     const sharing = this.robots.filter((other) => other.body.onPad === body.onPad);
     if (body.onPad !== null && sharing.length > 1)
-      throw new Error(`the dispatcher sent two robots onto p${body.onPad + 1}`);
+      throw new Error(`the dispatcher assigned two robots to p${body.onPad + 1} at the same time`);
   }
 
   private setDown(member: number, isDown: boolean): void {

@@ -15,29 +15,39 @@ import {
 /** One plan for each group of pads, if some robots fit only some pads. */
 export function fleetPlanText(plan: FleetPlan): string {
   if (plan.groups[0]!.pads === plan.pads) return planText(plan);
-  const verdict = `${plural(plan.pads, 'pad')} will ${plan.isEnough ? '' : 'not '}do for ${plural(plan.robots, 'robot')}`;
+  const verdict = verdictText(plan);
   return [
-    `${verdict}. Some robots fit only some pads, so each group has its own queue.`,
+    `${verdict}. Some robots can use only certain pads, so each group of pads is planned separately.`,
     ...plan.groups.map(
       (group) => `${group.padIds.join(', ')} for ${group.robotIds.join(', ')}:\n${planText(group)}`,
     ),
   ].join('\n\n');
 }
 
+function verdictText({ robots, pads, isEnough }: Plan): string {
+  return `${plural(pads, 'pad')} ${pads === 1 ? 'is' : 'are'} ${isEnough ? '' : 'not '}enough for ${plural(robots, 'robot')}`;
+}
+
 function planText(plan: Plan): string {
   const { robots, pads, isEnough, busyShare, waitMs, longWaitMs, fewestPads, mostRobots } = plan;
-  const verdict = `${plural(pads, 'pad')} will ${isEnough ? '' : 'not '}do for ${plural(robots, 'robot')}`;
-  const busy = `${pads === 1 ? 'it' : 'each'} is busy ${percent(busyShare)} of the time`;
-  const noWaits = robots <= pads ? 'no robot ever waits' : 'robots rarely have to stop and wait';
+  const verdict = verdictText(plan);
+  const busy = `${pads === 1 ? 'The pad' : 'Each pad'} is in use ${percent(busyShare)} of the time`;
+  const noWaits =
+    robots <= pads ? 'Robots never have to wait' : 'Robots rarely have to stop and wait';
   const waits =
     longWaitMs === 0
       ? noWaits
-      : `a robot waits ${formatRoughDuration(waitMs)} on average, and once in 100 times longer than ${formatRoughDuration(longWaitMs)}`;
+      : `The average wait is ${formatRoughDuration(waitMs)}, and 1 in 100 waits is longer than ${formatRoughDuration(longWaitMs)}`;
   return [
-    ...(plan.isInReach ? [] : ['The robots do not reach a pad. If they did:']),
-    `${verdict}: ${busy}; ${waits}.`,
+    ...(plan.isInReach
+      ? []
+      : [
+          'The robots run out of battery before they reach a pad. This estimate ignores that problem:',
+        ]),
+    `${verdict}. ${busy}.`,
+    `${waits}.`,
     ...(isEnough ? [] : [fixText(robots, fewestPads)]),
-    `${plural(pads, 'pad')} ${pads === 1 ? 'is' : 'are'} enough for up to ${plural(mostRobots, 'robot')}${moreText(mostRobots - robots)}.`,
+    `${plural(pads, 'pad')} can serve up to ${plural(mostRobots, 'robot')}${moreText(mostRobots - robots)}.`,
     ...(plan.windows ?? []).map(windowText),
     '',
     choicesText(plan),
@@ -46,25 +56,27 @@ function planText(plan: Plan): string {
 
 function windowText({ from, to, usualPercent, endPercent, isLongEnough }: WindowOutlook): string {
   const levels = `from ${Math.round(usualPercent)} % to ${Math.round(endPercent)} %`;
-  const hint = isLongEnough ? '' : ' For more, start the window earlier or add a pad.';
-  return `From ${from} to ${to} the average battery goes ${levels}, if the robots keep working.${hint}`;
+  const hint = isLongEnough
+    ? ''
+    : ' To reach a higher level, start the window earlier or add a pad.';
+  return `Between ${from} and ${to}, the average battery level goes ${levels} if the robots keep working.${hint}`;
 }
 
 function moreText(more: number): string {
   if (more < 0) return '';
-  return more === 0 ? ', so there could be no more' : `, so there could be ${more} more`;
+  return more === 0 ? ', so there is no room for more' : `, so you can add ${more} more`;
 }
 
 function fixText(robots: number, fewestPads: number | null): string {
   return fewestPads === null
-    ? 'No zone can have enough pads for them: part the robots, or give them larger batteries or faster chargers.'
+    ? 'Even the maximum number of pads per zone is not enough. Split the robots into several zones, or use larger batteries or faster chargers.'
     : `${plural(robots, 'robot')} ${robots === 1 ? 'needs' : 'need'} ${plural(fewestPads, 'pad')}.`;
 }
 
 function choicesText({ onePadMore, ...plan }: Plan): string {
   const choices: readonly Choice[] = onePadMore ? [plan, onePadMore] : [plan];
   return columns(
-    ['pads', 'busy', 'average wait', '1 in 100 longer than', 'at work', 'waiting'],
+    ['pads', 'in use', 'average wait', 'p99 wait', 'at work', 'waiting'],
     choices.map(({ pads, busyShare, waitMs, longWaitMs, workShare, waitShare }) => [
       pads,
       percent(busyShare),
@@ -85,8 +97,8 @@ export function outOfReachText(profile: DutyProfile): string {
       ? `set charging.requestBelow above ${neededPercent}, or move the pads closer`
       : 'move the pads closer, or use larger batteries';
   return (
-    `robots run empty on the way: they ask for a pad at ${requestBelow} %, with ` +
-    `${formatRoughDuration(reserveMs(profile))} of battery left, and the drive takes ${formatRoughDuration(wayMs)}; ${fix}`
+    `robots will run out of battery on the way to a pad: they request one at ${requestBelow} %, with ` +
+    `${formatRoughDuration(reserveMs(profile))} of runtime left, but the drive takes ${formatRoughDuration(wayMs)}; ${fix}`
   );
 }
 
@@ -97,21 +109,25 @@ export function assumptionsText(
   ownLevels: readonly string[] = [],
 ): string {
   const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, topUpBelow = 0, schedule } = profile;
-  const hours = schedule?.length ? 'outside the windows of the schedule' : 'at any time of the day';
-  const way = distance === null ? '' : ` for ${distance}`;
-  return [
-    `Reckoned with: ${formatRoughDuration(batteryMs)} of work on a full battery (--work), ${formatRoughDuration(chargeMs)} to charge an empty one (--charge),`,
-    `${formatRoughDuration(wayMs)}${way} to the pad (--drive or --distance). Robots ask for a pad at ${requestBelow} % and charge up to ${chargeTo} %, ${hours}.`,
+  const hours = schedule?.length ? ' outside the scheduled windows' : '';
+  const way = distance === null ? '' : ` (${distance})`;
+  const assumptions = [
+    `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)} (--charge).`,
+    `The drive to a pad${way} takes ${formatRoughDuration(wayMs)} (--drive or --distance).`,
+    `Robots request a pad at ${requestBelow} % and charge to ${chargeTo} %${hours}.`,
     ...(topUpBelow > requestBelow
       ? [
-          `From ${topUpBelow} % they top up at a free pad. Time in the queue counts as waiting only below ${requestBelow} %.`,
+          `Below ${topUpBelow} %, robots top up when a pad is free. Time in the queue counts as waiting only below ${requestBelow} %.`,
         ]
       : []),
     ...(ownLevels.length > 0
-      ? [`The levels of ${ownLevels.join(', ')} differ, so the plan uses the average levels.`]
+      ? [
+          `Custom battery thresholds are set for ${ownLevels.join(', ')}, so the estimate uses the average thresholds.`,
+        ]
       : []),
-    `Pads will do when robots wait for at most ${percent(MAX_WAIT_SHARE)} of their time.`,
-  ].join('\n');
+    `There are enough pads if robots spend at most ${percent(MAX_WAIT_SHARE)} of their time waiting.`,
+  ];
+  return ['Assumptions:', ...assumptions].join('\n  ');
 }
 
 function percent(share: number): string {

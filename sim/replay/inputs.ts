@@ -92,11 +92,11 @@ function frameOf(roster: Roster, line: Line): Frame {
   if (!header)
     throw incompleteRecordError(
       line,
-      'frame: it is not a name like r1/2/3 of a member of the swarm',
+      'frame: expected a frame ID such as r1/2/3 whose sender is a member of the swarm',
     );
   if (event === 'rx') needNumber(line, 'at');
   if (!isMessage(roster, message))
-    throw incompleteRecordError(line, 'message: it is none of this wire version');
+    throw incompleteRecordError(line, 'message: not a valid message in this wire format version');
   return { ...header, message, tag: NO_TAG };
 }
 
@@ -128,7 +128,7 @@ function needNumber(line: Line, field: string): number {
 function incompleteRecordError({ number, record }: Line, what: string): TraceError {
   return new TraceError(
     number,
-    `the ${record.event} record of ${record.from} is not whole: ${what}`,
-    `it was changed, or written by another roost: keep what stands before it (head -n ${number - 1})`,
+    `invalid '${record.event}' record from ${record.from}: ${what}`,
+    `the trace was edited or written by another version of Roost, so replay only the lines before this one (head -n ${number - 1})`,
   );
 }

@@ -16,21 +16,21 @@ export function readLine(text: string, number: number): Line {
   if (!isObject(value))
     throw new TraceError(
       number,
-      `this is no record of a trace: ${shown(text)}`,
-      'give a file that was written by --trace, or cut this line out of it',
+      `not a trace record: ${shown(text)}`,
+      'use a file recorded with --trace, or remove this line',
     );
   if (typeof value.v === 'number' && value.v !== VERSION)
     throw new TraceError(
       number,
-      `this is a trace of version ${value.v}, and this roost reads version ${VERSION}`,
-      'replay it with the roost that recorded it',
+      `unsupported trace version ${value.v} (expected version ${VERSION})`,
+      'replay it with the version of Roost that recorded it',
     );
   for (const [field, type] of FIELDS)
     if (typeof value[field] !== type)
       throw new TraceError(
         number,
-        `this is no record of a trace: '${field}' is ${value[field] === undefined ? 'missing' : `no ${type}`}`,
-        'give a file that was written by --trace, or cut this line out of it',
+        `not a trace record: '${field}' ${value[field] === undefined ? 'is missing' : `must be a ${type}`}`,
+        'use a file recorded with --trace, or remove this line',
       );
   return { number, record: value as unknown as TraceRecord };
 }
@@ -51,9 +51,8 @@ function parsed(text: string, number: number): unknown {
   } catch {
     throw new TraceError(
       number,
-      `this is no JSON: ${shown(text)}`,
-      'a line that was cut or overwritten cannot be replayed: keep what stands before it ' +
-        `(head -n ${number - 1})`,
+      `invalid JSON: ${shown(text)}`,
+      `the line may be truncated or corrupted, so replay only the lines before it (head -n ${number - 1})`,
     );
   }
 }
@@ -66,7 +65,7 @@ const SHOWN_CHARACTERS = 60;
 
 /** The start of a text, without terminal control characters. */
 function shown(text: string): string {
-  if (text === '') return 'an empty line';
+  if (text === '') return 'empty line';
   const printable = text.replaceAll(/[^\x20-\x7e]/g, '?');
   return printable.length > SHOWN_CHARACTERS
     ? `${printable.slice(0, SHOWN_CHARACTERS)}...`

@@ -12,7 +12,7 @@ export interface TextLine {
 /** Far longer than any record. */
 const MAX_LINE_BYTES = 16 * 1024 * 1024;
 const LINE_END = 0x0a;
-const FROM_TRACE = 'give a file that was written by --trace';
+const FROM_TRACE = 'use a file recorded with --trace';
 
 /**
  * Skips trailing empty lines. Throws TraceError for a file that has no line breaks or is not text,
@@ -51,7 +51,7 @@ async function* allLinesOf(path: string): AsyncGenerator<TextLine> {
     rest.push(chunk.subarray(start));
     restBytes += chunk.length - start;
     if (restBytes > MAX_LINE_BYTES)
-      throw new TraceError(number + 1, 'this line has no end', FROM_TRACE);
+      throw new TraceError(number + 1, 'line is too long to be a trace record', FROM_TRACE);
   }
   if (restBytes > 0) yield { number: number + 1, text: lastOf(rest), ended: false };
 }
@@ -69,8 +69,8 @@ function textOf(parts: readonly Buffer[], number: number): string {
   } catch {
     throw new TraceError(
       number,
-      'this is not in UTF-8, as a program wrote it that copied the file',
-      `${FROM_TRACE}, as it is`,
+      'invalid UTF-8 (the encoding may have changed when the file was copied)',
+      'use the original file recorded with --trace',
     );
   }
 }

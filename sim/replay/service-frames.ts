@@ -25,9 +25,12 @@ export function readServiceFrame(
   { kind, frame }: TraceRecord,
 ): { readonly message: ServiceFrame; readonly header: FrameHeader } | { readonly problem: string } {
   if (typeof kind !== 'string' || !isServiceFrame({ kind }))
-    return { problem: 'kind: it is nothing that members say beside the protocol' };
+    return { problem: 'kind: unknown service frame type' };
   const header = typeof frame === 'string' ? headerOf(roster, frame) : null;
-  if (!header) return { problem: 'frame: it is not a name like r1/2/3 of a member of the swarm' };
+  if (!header)
+    return {
+      problem: 'frame: expected a frame ID such as r1/2/3 whose sender is a member of the swarm',
+    };
   // The driver reads only the kind.
   return { message: { kind: kind as ServiceFrameKind } as ServiceFrame, header };
 }

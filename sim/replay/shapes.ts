@@ -88,7 +88,7 @@ const start = {
   config: z
     .object({ roster, timing, self: count, maxOvertakes: count, undockMs: duration })
     .refine(({ roster, self }) => self < memberCount(roster), {
-      error: 'self is nobody of the roster',
+      error: 'must be the index of a member in the roster',
       path: ['self'],
     }),
   durable,
@@ -115,7 +115,7 @@ const incarnation = z
     z.object({ ...start, role: z.literal('pad'), report: padReport }),
   ])
   .refine(({ role, config }) => (role === 'robot') === isRobot(config.roster, config.self), {
-    error: 'it is not the role of self',
+    error: 'does not match the role of the member in config.self',
     path: ['role'],
   }) satisfies z.ZodType<Incarnation>;
 
@@ -157,6 +157,6 @@ function check<T>(schema: z.ZodType<T>, value: unknown): Checked<T> {
   if (result.success) return { value: result.data };
   const [issue] = result.error.issues;
   const path = issue?.path.join('.') ?? '';
-  const message = (issue?.message ?? 'not as expected').replace(/^Invalid input: /, '');
+  const message = (issue?.message ?? 'invalid value').replace(/^Invalid input: /, '');
   return { problem: path === '' ? message : `${path}: ${message}` };
 }

@@ -118,8 +118,8 @@ export class TraceReplay {
     else
       throw new TraceError(
         number,
-        `${record.from} does something before it was given anything`,
-        'the lines before are missing or in another order: give the trace as it was written',
+        `${record.from} has an output record before its first input record`,
+        'earlier lines are missing or out of order, so use the unmodified trace',
       );
   }
 
@@ -128,13 +128,13 @@ export class TraceReplay {
     if (names !== '' && this.only !== null)
       return new TraceError(
         null,
-        `there is nothing of ${this.only} in it`,
-        `it has records of ${names}`,
+        `no records found for ${this.only}`,
+        `the trace has records for ${names}`,
       );
     return new TraceError(
       null,
-      'there is no record of a member in it',
-      'record one with --trace FILE --trace-frames',
+      'no member records found',
+      'record a trace with --trace FILE --trace-frames',
     );
   }
 }
@@ -159,13 +159,13 @@ function missingStartError({ number, record }: Line): TraceError {
   if (isRecord(event))
     return new TraceError(
       number,
-      `the beginning of ${from} is missing: its 'life' record should stand before this one`,
-      'give the trace from its first line, recorded with --trace-frames by this version of roost',
+      `the startup record ('life') of ${from} is missing before this line`,
+      'use a complete trace, recorded with --trace-frames by this version of Roost',
     );
   return new TraceError(
     number,
-    `${from} was recorded without --trace-frames, or its beginning is missing`,
-    'record it anew with --trace-frames, into a new file',
+    `${from} was recorded without --trace-frames, or the start of its trace is missing`,
+    'record a new trace file with --trace-frames',
   );
 }
 
@@ -174,25 +174,26 @@ function gap({ number, record }: Line, lastSeq: number): TraceError {
   if (seq === 1)
     return new TraceError(
       number,
-      `here ${from} starts again without a 'life' record: this run was recorded without --trace-frames`,
-      `keep what stands before it (head -n ${number - 1}), or record it anew`,
+      `${from} restarts without a startup record ('life'), so this run was recorded without --trace-frames`,
+      `replay only the lines before this one (head -n ${number - 1}), or record a new trace`,
     );
   return new TraceError(
     number,
-    `record ${seq} of ${from} follows its record ${lastSeq}: those between are missing`,
-    `the disk was full, or lines were taken out: keep what stands before it (head -n ${number - 1})`,
+    `records from ${from} are missing: the sequence number jumps from ${lastSeq} to ${seq}`,
+    `the disk was full or lines were removed, so replay only the lines before this one (head -n ${number - 1})`,
   );
 }
 
 function incarnationOf(line: Line): Incarnation {
   const { number, record } = line;
   const { from, format, wire, roost } = record;
-  const recorder = typeof roost === 'string' ? `roost ${roost}` : 'the roost that recorded it';
+  const recorder =
+    typeof roost === 'string' ? `Roost ${roost}` : 'the version of Roost that recorded it';
   if (format !== RECORD_FORMAT || wire !== WIRE_VERSION)
     throw new TraceError(
       number,
-      `the life of ${from} is of format ${format} and wire version ${wire}, and this roost reads ` +
-        `format ${RECORD_FORMAT} and wire version ${WIRE_VERSION}`,
+      `${from} was recorded with record format ${format} and wire version ${wire}, but this version of Roost ` +
+        `requires record format ${RECORD_FORMAT} and wire version ${WIRE_VERSION}`,
       `replay it with ${recorder}`,
     );
   const checked = validateIncarnation(record);
@@ -200,12 +201,12 @@ function incarnationOf(line: Line): Incarnation {
   if ('value' in checked && problem === null) return checked.value;
   throw new TraceError(
     number,
-    `the 'life' record of ${from} is not whole: ${problem}`,
-    'give the trace as it was written',
+    `invalid startup record ('life') from ${from}: ${problem}`,
+    'use the unmodified trace',
   );
 }
 
 function nameProblem({ config }: Incarnation, from: string): string | null {
   const name = memberId(config.roster, config.self);
-  return name === from ? null : `config.self: it is ${name}`;
+  return name === from ? null : `config.self: refers to ${name} instead of ${from}`;
 }

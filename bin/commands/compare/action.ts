@@ -53,7 +53,7 @@ export async function run(command: CompareCommand): Promise<void> {
     const other = Object.entries(others).find(([, value]) => value !== undefined)?.[0];
     if (other !== undefined)
       throw new ExitError(
-        `compare --pictures draws the same with and without ${other === 'topic' ? topic : `--${other}`}: leave one of them out`,
+        `--pictures cannot be combined with ${other === 'topic' ? topic : `--${other}`}: remove one of them`,
         EXIT.usage,
       );
     await drawPictures(pictures);
@@ -81,15 +81,20 @@ export async function run(command: CompareCommand): Promise<void> {
   if (report === undefined) return;
   const { renderComparison } = await import('../../../sim/compare/report/index.ts');
   const page = renderComparison({
-    title: topic === 'elections' ? `Elections, ${name}` : `Ways to share a pad, ${name}`,
+    title:
+      topic === 'elections'
+        ? `Leader election algorithms (${name})`
+        : `Mutual exclusion algorithms (${name})`,
     command: commandText(command),
     advice: advice.filter((sentence) => sentence !== null).join(' ') || null,
-    text: PROFILES[name].map(({ what }) => what).join('\n\n'),
+    text: PROFILES[name]
+      .map((profile) => `Profile "${profile.name}": ${profile.what}.`)
+      .join('\n\n'),
     exclusion,
     elections,
   });
   writeAtomically(report, page);
-  process.stderr.write(`the report is in ${report}; open it in a browser\n`);
+  process.stderr.write(`wrote the report to ${report}; open it in a browser\n`);
 }
 
 async function drawPictures(folder: string): Promise<void> {
@@ -138,7 +143,7 @@ function printExperiment(topic: Topic, { json, topic: _, ...options }: CompareCo
   const [first] = Object.keys(options);
   if (first !== undefined)
     throw new ExitError(
-      `compare ${topic} has no --${first}: leave it out, or compare algorithms: roost compare --${first} ...`,
+      `compare ${topic} does not accept --${first}: remove the option, or omit the topic to compare algorithms (roost compare --${first} ...)`,
       EXIT.usage,
     );
   const experiment = EXPERIMENTS.find(({ name }) => name === topic)!;

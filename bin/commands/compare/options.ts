@@ -5,14 +5,16 @@ import { MAX_BUDGET, MAX_COMPARED, MEDIA, PROFILE_NAMES, TOPICS } from '../../..
 import { wholeNumber } from '../../arguments.ts';
 
 const HELP = `
-Without a topic: mutual exclusion, or who may use the pad. Topics:
+Without a topic, the command compares mutual exclusion algorithms.
 
+Topics:
 ${Object.entries(TOPICS)
   .map(([topic, what]) => `  ${topic.padEnd(11)} ${what}`)
   .join('\n')}
 
-docs/algorithms/tour.md goes through all of it, and says what each column means.
+See docs/algorithms/tour.md for an explanation of each topic and column.
 
+Examples:
   roost compare --profile hc12
   roost compare elections --robots 9
   roost compare leases`;
@@ -20,31 +22,30 @@ docs/algorithms/tour.md goes through all of it, and says what each column means.
 export function addCompareCommand(program: Command): void {
   program
     .command('compare')
-    .description('compare Roost with the classic algorithms, over the same simulated radio')
-    .addArgument(new Argument('[topic]', 'a single experiment').choices(Object.keys(TOPICS)))
+    .description('compare Roost with classic distributed algorithms in the simulator')
+    .addArgument(new Argument('[topic]', 'experiment to run').choices(Object.keys(TOPICS)))
     .addOption(
-      new Option('--profile <name>', 'the kind of place and radio (default: lan)').choices(
+      new Option('--profile <name>', 'network and deployment to simulate (default: lan)').choices(
         PROFILE_NAMES,
       ),
     )
     .addOption(
       new Option(
         '--medium <kind>',
-        'one message reaches all, or each receiver needs its own (default: as it is in that place)',
+        'send one frame to all members, or one frame per receiver (default: depends on the profile)',
       ).choices(MEDIA),
     )
     .option(
       '--robots <number>',
-      'how many robots (default: the usual number, and others beside it)',
+      'number of robots (default: several group sizes, depending on the profile)',
       wholeNumber(2, MAX_COMPARED),
     )
+    .option('--seed <number>', 'random seed (default: 1)', wholeNumber(0, MAX_BUDGET))
+    .option('--report <file>', 'write an HTML report with charts')
     .option(
-      '--seed <number>',
-      'decides everything that is random (default: 1)',
-      wholeNumber(0, MAX_BUDGET),
+      '--pictures <folder>',
+      'write an SVG message diagram of each algorithm to this directory, and exit',
     )
-    .option('--report <file>', 'write a web page with charts')
-    .option('--pictures <folder>', 'only draw, as SVG, who says what to whom in each algorithm')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (topic, options) => {

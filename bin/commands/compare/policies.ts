@@ -2,6 +2,7 @@
 import { nodeCrypto } from '../../../firmware/index.ts';
 import { comparePolicies, policyTable } from '../../../sim/plan/index.ts';
 import { MAX_ROBOTS } from '../../../src/protocol/index.ts';
+import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { progressOn } from '../sim/progress.ts';
 
@@ -21,10 +22,13 @@ const ROBOTS_PER_PAD = 17;
 export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: PolicyOptions): void {
   const [other] = Object.keys(others);
   if (other !== undefined)
-    throw new ExitError(`compare policies has no --${other}: leave it out`, EXIT.usage);
+    throw new ExitError(
+      `compare policies does not accept --${other}: remove the option`,
+      EXIT.usage,
+    );
   if (robots > MAX_ROBOTS)
     throw new ExitError(
-      `a zone has ${MAX_ROBOTS} robots at most: write --robots ${MAX_ROBOTS}`,
+      `a zone can have at most ${MAX_ROBOTS} robots: use --robots ${MAX_ROBOTS} or fewer`,
       EXIT.usage,
     );
   const pads = Math.ceil(robots / ROBOTS_PER_PAD);
@@ -32,7 +36,7 @@ export function run({ topic: _, seed = 1, robots = ROBOTS, json, ...others }: Po
   const week = { seed, robots, pads, days: DAYS };
   const comparison = comparePolicies(nodeCrypto, week, (done, all) => progress.show(done, all, 0));
   progress.end();
-  const text = `A week of ${robots} robots and ${pads === 1 ? 'one pad' : `${pads} pads`}; waits in minutes, work in percent of the time.\n\n${policyTable(comparison)}`;
+  const text = `One simulated week with ${robots} robots and ${plural(pads, 'pad')}. Waits are in minutes. "at work" (fleet average) and "worst robot" are the percentage of time spent working.\n\n${policyTable(comparison)}`;
   process.stdout.write(
     json
       ? `${JSON.stringify({ schemaVersion: 1, topic: 'policies', robots, pads, seed, ...comparison })}\n`

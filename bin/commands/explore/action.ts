@@ -12,7 +12,7 @@ import {
   type RoundResult,
   searchRound,
 } from '../../../sim/explore/index.ts';
-import { formatCount } from '../../../src/runtime/format.ts';
+import { formatCount, plural } from '../../../src/runtime/format.ts';
 import { EXIT } from '../../errors.ts';
 
 interface ExploreCommand extends Partial<Bounds> {
@@ -71,10 +71,10 @@ function roundText({
   violations,
 }: RoundResult): string {
   const counts = `${formatCount(states)} states, ${formatCount(transitions)} transitions, depth ${depth}`;
-  const end = complete ? '' : '; not complete: --max-states was reached';
+  const end = complete ? '' : ' (incomplete: reached the --max-states limit)';
   const lines = violations.flatMap(({ promise, path }) => [
-    `  broken: ${promise}`,
-    `  the shortest path to it, ${path.length} steps from the calm swarm:`,
+    `  violated: ${promise}`,
+    `  shortest counterexample (${plural(path.length, 'step')} from an idle swarm):`,
     ...path.map((line, step) => `  ${`${step + 1}`.padStart(4)}  ${line}`),
   ]);
   return [`${round.name}: ${counts}${end}`, ...lines, ''].join('\n');
@@ -87,11 +87,11 @@ function summary(searched: readonly RoundResult[], seconds: number): string {
   );
   const verdict =
     violations.length > 0
-      ? 'a promise was broken'
+      ? 'a guarantee was violated'
       : complete
-        ? 'no promise was broken'
-        : 'no promise was broken in the part that was searched';
-  return `${verdict}: ${formatCount(states)} states, ${formatCount(transitions)} transitions, ${formatCount(statesPerSecond)} states a second\n`;
+        ? 'no violations found'
+        : 'no violations found, but the search is incomplete';
+  return `${verdict}: ${formatCount(states)} states, ${formatCount(transitions)} transitions, ${formatCount(statesPerSecond)} states per second\n`;
 }
 
 /** The document that `--json` prints. */

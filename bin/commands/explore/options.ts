@@ -9,21 +9,38 @@ export function addExploreCommand(program: Command): void {
   const budget = wholeNumber(0, MAX_BUDGET);
   program
     .command('explore')
-    .description('for developers: try every order of events in a tiny swarm')
-    .option('--robots <number>', 'how many robots', wholeNumber(1, MAX_MODEL_ROBOTS))
-    .addOption(new Option('--guard <guard>', 'who lets robots onto the pad').choices(GUARDS))
-    .option('--depth <steps>', 'the longest path', wholeNumber(1, 1000))
-    .option('--requests <number>', 'how often a robot asks for the pad', budget)
-    .option('--losses <number>', 'how often a member misses a frame', budget)
-    .option('--duplicates <number>', 'how often a frame comes twice', budget)
-    .option('--crashes <number>', 'how often a member crashes', budget)
-    .option('--time-outs <number>', 'how often time passes', budget)
-    .option('--freezes <number>', 'how often a member sleeps through its time', budget)
-    .option('--releases <number>', 'how often a person takes the pad from a robot', budget)
-    .option('--lease-ms <ms>', 'how long a lease lasts; beats come every 300', wholeNumber(20, 1e6))
-    .option('--max-states <number>', 'give up after so many', wholeNumber(1, 1e8), 20_000_000)
+    .description('model-check the protocol on a small swarm (for developers)')
+    .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_MODEL_ROBOTS))
+    .addOption(
+      new Option(
+        '--guard <guard>',
+        'what admits robots to the pad: its controller, or a majority of the robots',
+      ).choices(GUARDS),
+    )
+    .option('--depth <steps>', 'maximum number of steps in a path', wholeNumber(1, 1000))
+    .option('--requests <number>', 'maximum pad requests per path', budget)
+    .option('--losses <number>', 'maximum lost or delayed frames per path', budget)
+    .option('--duplicates <number>', 'maximum duplicated frames per path', budget)
+    .option('--crashes <number>', 'maximum crashes per path', budget)
+    .option('--time-outs <number>', 'maximum timeouts per path', budget)
+    .option('--freezes <number>', 'maximum deadlines missed by frozen members per path', budget)
+    .option('--releases <number>', 'maximum release commands from an operator per path', budget)
+    .option(
+      '--lease-ms <ms>',
+      'lease duration; the heartbeat interval is 300 ms',
+      wholeNumber(20, 1e6),
+    )
+    .option(
+      '--max-states <number>',
+      'stop each search after this many states',
+      wholeNumber(1, 1e8),
+      20_000_000,
+    )
     .option('--json', 'print the result as JSON')
-    .addHelpText('after', '\nWithout options it goes through the usual searches.')
+    .addHelpText(
+      'after',
+      '\nUnless you specify a bound, the command runs the standard set of searches.\nSee docs/inside/verification.md.',
+    )
     .action(async (options) => {
       (await import('./action.ts')).run(options);
     });

@@ -109,8 +109,8 @@ function resized(zone: Zone, robotCount = zone.robots.length, padCount = zone.pa
     if (pads.some(({ index }) => robot.pads!.includes(index)))
       return { ...robot, pads: [...robot.pads, ...added] };
     throw new ExitError(
-      `--pads ${padCount} keeps only ${pads.map(({ id }) => id).join(', ')}, and ${robot.id} fits none of them: ` +
-        'raise --pads, or change its pads in the swarm file',
+      `--pads ${padCount} includes only ${pads.map(({ id }) => id).join(', ')}, which ${robot.id} cannot use: ` +
+        'increase --pads, or change the pads setting of this robot in the swarm file',
       EXIT.usage,
     );
   });
@@ -127,8 +127,8 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
     ];
   if (!hasFile)
     throw new ExitError(
-      `there is no ${DEFAULT_FILE} here that says how many ${robots === undefined ? 'robots' : 'pads'} there are: ` +
-        'write for instance --robots 12 --pads 2, or -c and the path of a swarm file',
+      `--${robots === undefined ? 'robots' : 'pads'} is required because there is no ${DEFAULT_FILE} in this directory: ` +
+        'specify both counts (for example --robots 12 --pads 2), or a swarm file with -c',
       EXIT.usage,
     );
   const zones = loadZones(config ?? DEFAULT_FILE, { set });
@@ -151,8 +151,8 @@ function chargingFrom(set: readonly string[]): Zone['charging'] {
   const other = settings.find(({ path }) => path[0] !== 'charging');
   if (other !== undefined)
     throw new ExitError(
-      `${other.option}: without a swarm file, plan takes only charging settings, such as ` +
-        '--set charging.chargeTo=80; remove this option, or name a swarm file with -c',
+      `${other.option}: without a swarm file, plan accepts only charging settings, such as ` +
+        '--set charging.chargeTo=80; remove this option, or specify a swarm file with -c',
       EXIT.usage,
     );
   const checked = checkAgainst(swarmSchema.pick({ charging: true }), source.value);

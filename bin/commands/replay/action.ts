@@ -23,18 +23,18 @@ interface Options {
 export async function run({ trace, member, json }: Options): Promise<void> {
   if (statSync(trace).isDirectory())
     throw new ExitError(
-      `${trace} is a folder; give one of the traces in it, for instance ${trace}/r1.ndjson`,
+      `${trace} is a directory; specify a trace file, for example ${trace}/r1.ndjson`,
       EXIT.config,
     );
   const result = await replay(trace, member ?? null);
   if (result.cutLine !== null)
     process.stderr.write(
-      `roost: ${trace}:${result.cutLine}: the last line was cut while it was written; it is left out\n`,
+      `roost: ${trace}:${result.cutLine}: ignoring the last line, which is truncated\n`,
     );
   const others = result.recordedWith.filter((other) => other !== version);
   if (others.length > 0)
     process.stderr.write(
-      `roost: ${trace} was recorded with roost ${others.join(', ')}, and this is roost ${version}\n`,
+      `roost: ${trace} was recorded with Roost ${others.join(', ')}, but this is Roost ${version}\n`,
     );
   const { lives: incarnations, steps, outputs, differences } = result;
   process.stdout.write(
@@ -60,11 +60,11 @@ async function replay(trace: string, member: string | null): Promise<ReplayResul
 function report(trace: string, result: ReplayResult): string {
   const { lives: incarnations, members, steps, outputs, differences } = result;
   const replayed =
-    `${plural(incarnations, 'life', 'lives')} of ${members.join(', ')}, ` +
+    `${plural(incarnations, 'run')} of ${members.join(', ')}, ` +
     `${plural(steps, 'step')}, ${plural(outputs, 'output')}`;
-  if (differences.length === 0) return `${trace}: ${replayed}: all as it was recorded\n`;
+  if (differences.length === 0) return `${trace}: replay matches the recording (${replayed})\n`;
   const found = differences.map((difference) => describe(trace, difference)).join('');
-  return `${found}${trace}: ${replayed} as recorded before ${differences.length === 1 ? 'that' : 'those'}\n`;
+  return `${found}${trace}: ${plural(differences.length, 'difference')} found (matched until then: ${replayed})\n`;
 }
 
 /** The maximum number of differing fields to list. */
@@ -72,9 +72,9 @@ const CHANGES_SHOWN = 8;
 
 function describe(trace: string, { line, member, expected, got }: Difference): string {
   const lines = [
-    `${trace}:${line}: here ${member} does something else than was recorded`,
+    `${trace}:${line}: ${member} behaves differently from the recording`,
     `  recorded  ${JSON.stringify(expected)}`,
-    `  now       ${got === null ? 'nothing more' : JSON.stringify(got)}`,
+    `  replayed  ${got === null ? 'no output' : JSON.stringify(got)}`,
   ];
   if (expected.event === got?.event)
     for (const change of changesOf(expected, got).slice(0, CHANGES_SHOWN))

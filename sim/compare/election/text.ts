@@ -9,21 +9,21 @@ export function electionText(profile: Profile, rows: readonly ElectionRow[]): st
   const usual = usualOf(rows);
   const { struckRobots } = usual[0]!;
   const parts = [
-    `${headline(profile, usual[0]!)}\nThe leader crashes: what it takes until all follow another one.`,
+    `${headline(profile, usual[0]!)}\nCost of electing a new leader after the leader crashes:`,
     costTable(usual),
-    `When something else goes wrong, with ${struckRobots} of them: the time until all follow one leader.\n${strikeTable(usual, ELECTION_STRIKES)}`,
+    `Time until all members agree on a leader after a fault (${struckRobots} members):\n${strikeTable(usual, ELECTION_STRIKES)}`,
   ];
   if (usual.length < rows.length)
     parts.push(
-      sizeTable('frames, usually', rows, ({ framesPerElection }) => framesPerElection),
-      sizeTable('frames at worst', rows, ({ worstFrames }) => worstFrames),
+      sizeTable('median frames', rows, ({ framesPerElection }) => framesPerElection),
+      sizeTable('max frames', rows, ({ worstFrames }) => worstFrames),
     );
   return `${parts.join('\n\n')}\n`;
 }
 
 function costTable(rows: readonly ElectionRow[]): string {
   return columns(
-    ['algorithm', 'frames', 'at worst', 'paper', 'formula', 'time', 'at worst'],
+    ['algorithm', 'frames', 'max frames', 'theory', 'formula', 'time', 'max time'],
     rows.map((row) => [
       ...[row.algorithm, row.framesPerElection, row.worstFrames],
       ...[row.theory.frames, row.theory.formula, timeText(row.electionMs), timeText(row.worstMs)],

@@ -1,4 +1,4 @@
-/** Derives a one-sentence recommendation for a profile from its measurements. */
+/** Derives a recommendation for a profile from its measurements. */
 import { threeDigits } from '../columns.ts';
 import type { Profile } from '../profiles.ts';
 import type { ExclusionRow } from '../rows.ts';
@@ -17,18 +17,18 @@ const MEASURES: Readonly<Record<Profile['matters'], Measure>> = {
   },
   delay: {
     price: ({ clientDelayMs }) => clientDelayMs,
-    describe: ({ clientDelayMs }) => `${timeText(clientDelayMs)} from wanting to entering`,
+    describe: ({ clientDelayMs }) => `${timeText(clientDelayMs)} from request to entry`,
   },
   churn: {
     price: ({ churn }) => churn && -churn.entriesPerMinute,
     describe: ({ churn }) =>
-      `${threeDigits(churn!.entriesPerMinute)} entries a minute while members come and go`,
+      `${threeDigits(churn!.entriesPerMinute)} entries per minute under churn`,
   },
 };
 
 function framesText(frames: number): string {
   const count = threeDigits(frames);
-  return `${count} ${count === '1' ? 'frame' : 'frames'} for an entry`;
+  return `${count} ${count === '1' ? 'frame' : 'frames'} per entry`;
 }
 
 /** The minimum Jain's index. An algorithm that keeps admitting the same robot only looks cheap. */
@@ -55,10 +55,10 @@ export function adviceFor(
   const fit = [cheapest, ...dearer].filter((row) => row !== undefined && withstandsAll(row));
   const best = fit[0];
   if (!cheapest || !best) return null;
-  const only = fit.length === 1 ? 'it alone' : 'it';
+  const only = rows.filter(withstandsAll).length === 1 ? 'It is the only algorithm that' : 'It';
   const advice =
-    `On ${name}, use ${best.algorithm}: ${only} went on, and never let two onto the pad, ` +
-    `whatever was tried, with ${describe(best)}`;
-  if (cheapest === best) return `${advice}, and none of the others does better.`;
-  return `${advice}; where nothing ever fails, ${cheapest.algorithm} does with ${describe(cheapest)}.`;
+    `Recommended for ${name}: ${best.algorithm} (${describe(best)}). ` +
+    `${only} stayed safe and kept making progress under every tested fault.`;
+  if (cheapest === best) return `${advice} No other fair algorithm performs better.`;
+  return `${advice} If failures are not a concern, ${cheapest.algorithm} performs better (${describe(cheapest)}).`;
 }

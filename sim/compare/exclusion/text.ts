@@ -17,12 +17,14 @@ export function exclusionText(profile: Profile, rows: readonly ExclusionRow[]): 
     headline(profile, usual[0]!),
     costTable(usual),
     paceTable(usual),
-    `When something goes wrong, with ${struckRobots} of them: the time until the next one is on the pad.\n${strikeTable(usual, STRIKES)}`,
+    `Time from a fault until the next robot enters the pad (${struckRobots} members):\n${strikeTable(usual, STRIKES)}`,
   ];
   if (profile.matters === 'churn')
-    parts.push(`While ${struckRobots} crash and come back all the time.\n${churnTable(usual)}`);
+    parts.push(
+      `Under churn (${struckRobots} members that keep crashing and restarting):\n${churnTable(usual)}`,
+    );
   if (usual.length < rows.length)
-    parts.push(sizeTable('frames for an entry', rows, ({ framesPerEntry }) => framesPerEntry));
+    parts.push(sizeTable('frames per entry', rows, ({ framesPerEntry }) => framesPerEntry));
   const advice = adviceFor(profile, usual);
   if (advice !== null) parts.push(advice);
   return `${parts.join('\n\n')}\n`;

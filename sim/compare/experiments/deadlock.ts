@@ -22,8 +22,8 @@ type Plan = readonly (readonly Resource[])[];
 export const RULES = {
   'any order': (random: Chance): Plan =>
     random.happens(0.5) ? [['corridor'], ['pad']] : [['pad'], ['corridor']],
-  'order of names': (): Plan => [['corridor'], ['pad']],
-  'both at once': (): Plan => [['corridor', 'pad']],
+  'fixed order': (): Plan => [['corridor'], ['pad']],
+  'both together': (): Plan => [['corridor', 'pad']],
 } as const;
 
 export type Rule = keyof typeof RULES;
@@ -122,7 +122,14 @@ export const deadlock: Experiment = {
         ...[0.5, 0.99].map((share) => quantile(waits, share)),
       ];
     });
-    const head = ['both are taken', 'deadlocks', 'after', 'jobs a day', 'wait p50', 'p99'];
-    return `${ROBOTS} robots for ${DAYS} days; waits are in minutes.\n\n${columns(head, rows)}`;
+    const head = [
+      'acquisition',
+      'deadlocks',
+      'median time to deadlock',
+      'jobs/day',
+      'wait p50',
+      'p99',
+    ];
+    return `${ROBOTS} robots share a corridor and a pad for ${DAYS} simulated days. Waits are in minutes.\n\n${columns(head, rows)}`;
   },
 };

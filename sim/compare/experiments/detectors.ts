@@ -21,8 +21,8 @@ function suspicionsText(): string {
   });
   const hours = Array.from({ length: HOURS }, (_, hour) => `hour ${hour + 1}`);
   return (
-    'How often a living member is taken for dead, and how soon a dead one.\n\n' +
-    columns(['takes for dead after', ...hours, 'notices a death in'], rows)
+    'False suspicions of a live member per hour, and the time to detect a real crash:\n\n' +
+    columns(['timeout', ...hours, 'detection time'], rows)
   );
 }
 
@@ -30,12 +30,12 @@ function leadersText(crypto: Crypto): string {
   const roost = [true, false].map((isDeaf) => {
     const { leaders, epochs, visits } = voted(crypto, SEED, LINK_MS, isDeaf);
     const max = Math.max(...[...epochs.values()].map(({ size }) => size));
-    const name = isDeaf ? 'Roost' : 'Roost, when r4 hears r5';
+    const name = isDeaf ? 'Roost' : 'Roost, all links up';
     return [name, namesOf(leaders), epochs.size, max, visits.length];
   });
-  const bully = ['suspects all above itself', namesOf(bullies(SEED, LINK_MS)), null, null, null];
-  const head = ['r4 does not hear r5', 'lead', 'epochs', 'leaders of each', 'visits'];
-  return `Who leads after ${timeText(LINK_MS)}.\n\n${columns(head, [bully, ...roost])}`;
+  const bully = ['Bully rule', namesOf(bullies(SEED, LINK_MS)), null, null, null];
+  const head = ['algorithm', 'leaders', 'epochs', 'leaders per epoch', 'entries'];
+  return `Leaders after ${timeText(LINK_MS)} in which r4 receives nothing from r5:\n\n${columns(head, [bully, ...roost])}`;
 }
 
 function namesOf(robots: readonly number[]): string {

@@ -57,7 +57,7 @@ export function overlapMs(
   schedule.run(4 * leaseMs);
   const [endMs, nextMs] = [leftMs[SLOW], enteredMs[NEXT]];
   if (endMs === undefined || nextMs === undefined)
-    throw new RangeError(`no robot came after the first one with leases of ${leaseMs} ms`);
+    throw new RangeError(`no second robot entered the pad with a lease of ${leaseMs} ms`);
   return endMs - nextMs;
 }
 
@@ -75,7 +75,14 @@ export const drift: Experiment = {
         return [leaseMs, rho, 2 * rho * leaseMs, guardMs, measuredMs(0), measuredMs(rho)];
       }),
     );
-    const head = ['lease', 'rho', '2 rho lease', 'guard time', 'overlap without it', 'with it'];
-    return `How long two robots are on the pad, in milliseconds; below 0: how long nobody is.\n\n${columns(head, rows)}`;
+    const head = [
+      'lease',
+      'rho',
+      '2 * rho * lease',
+      'guard time',
+      'overlap without guard',
+      'overlap with guard',
+    ];
+    return `Overlap of two consecutive leases, in milliseconds (a negative value is a gap):\n\n${columns(head, rows)}`;
   },
 };

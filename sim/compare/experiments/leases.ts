@@ -17,8 +17,8 @@ export const leases: Experiment = {
   name: 'leases',
   run(crypto) {
     const ways: Readonly<Record<string, (accident: PauseScenario) => PauseResult>> = {
-      'a lease': (accident) => runPausedHolder(accident, false),
-      'a lease, and a fence': (accident) => runPausedHolder(accident, true),
+      'Lease only': (accident) => runPausedHolder(accident, false),
+      'Lease with fencing token': (accident) => runPausedHolder(accident, true),
       Roost: (accident) => runLateAdmission(crypto, accident),
     };
     const after = (pauseMs: number): PauseScenario => ({ seed: SEED, leaseMs: LEASE_MS, pauseMs });
@@ -27,10 +27,10 @@ export const leases: Experiment = {
     );
     const rows = Object.entries(ways).map(([name, way]) => {
       const bad = PAUSES_MS.filter((pauseMs) => way(after(pauseMs)).together > 1);
-      const range = bad.length === 0 ? 'never' : `${bad[0]! / 1000} to ${bad.at(-1)! / 1000} s`;
+      const range = bad.length === 0 ? 'none' : `${bad[0]! / 1000} to ${bad.at(-1)! / 1000} s`;
       return [name, range];
     });
-    const head = ['pauses from 0 to 4 s', 'two on the pad'];
+    const head = ['method', 'unsafe pause lengths (0 to 4 s tested)'];
     return [...stories, columns(head, rows)].join('\n\n');
   },
 };

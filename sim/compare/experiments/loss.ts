@@ -60,7 +60,13 @@ export const loss: Experiment = {
   name: 'loss',
   run: () =>
     columns(
-      ['frames lost', 'sent until heard', '1 / (1 - p)', 'until that is known', '1 / (1 - p)^2'],
+      [
+        'loss rate p',
+        'sends until received',
+        '1 / (1 - p)',
+        'sends until acknowledged',
+        '1 / (1 - p)^2',
+      ],
       LOSSES.map((share) => {
         const { untilHeard, untilKnown } = repeatsAt(share, SEED);
         const sure = 1 / (1 - share);

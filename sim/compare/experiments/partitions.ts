@@ -93,9 +93,9 @@ export const partitions: Experiment = {
         [baseline.name, 'minority', ...minority!],
       ];
     });
-    const head = ['algorithm', 'pad is in', ...HALVES, 'two at once', 'then all within'];
-    const halves = `${MAJORITY} robots and ${ROBOTS - MAJORITY}`;
-    return `Visits to the pad while ${halves} do not hear each other for ${timeText(CUT_MS)}.\n\n${columns(head, rows)}`;
+    const head = ['algorithm', 'pad side', ...HALVES, 'safe', 'recovery time'];
+    const halves = `${MAJORITY} and ${ROBOTS - MAJORITY} robots`;
+    return `Entries on each side during a ${timeText(CUT_MS)} partition into groups of ${halves}:\n\n${columns(head, rows)}`;
   },
 };
 
@@ -105,7 +105,7 @@ function summaryOf(baseline: Contender, padIn: Half): Cell[] {
   const servedMs = outcomes.flatMap(({ allServedMs }) => allServedMs ?? []);
   return [
     ...HALVES.map((half) => median(outcomes.map(({ visits }) => visits[half]))),
-    outcomes.every(({ safe }) => safe) ? 'never' : 'yes',
+    outcomes.every(({ safe }) => safe) ? 'yes' : 'no',
     servedMs.length < CUTS ? 'stuck' : timeText(Math.max(...servedMs)),
   ];
 }

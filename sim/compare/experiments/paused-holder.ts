@@ -44,10 +44,10 @@ export function runPausedHolder(
   const log: Log = (text) => void story.push({ atMs: schedule.nowMs, text });
   const occupants = new Occupants();
   const pause = (): void => {
-    log('r1 stands still');
+    log('r1 freezes');
     processes.freeze(FIRST);
     schedule.after(pauseMs, () => {
-      log('r1 goes on');
+      log('r1 resumes');
       processes.thaw(FIRST);
     });
   };
@@ -102,10 +102,10 @@ function robot(
       if (message[0] !== 'lease') return;
       const [, fence, forMs] = message;
       untilMs = nowMs() + forMs;
-      log(`${name} has a lease with fence ${fence}`);
+      log(`${name} acquires the lease (fencing token ${fence})`);
       after(DRIVE_MS, () => {
         if (nowMs() >= untilMs) return;
-        log(`${name} is at the pad, and finds its lease good`);
+        log(`${name} reaches the pad and confirms that its lease is valid`);
         after(0, () => send(PAD, ['enter', fence]));
         beforeEntry();
       });
@@ -130,12 +130,12 @@ function pad(
       if (message[0] !== 'enter') return;
       const [, fence] = message;
       if (fenced && fence < highest) {
-        log(`the pad refuses ${name} with fence ${fence}: it has seen ${highest}`);
+        log(`the pad refuses ${name}: fencing token ${fence} is older than ${highest}`);
         return;
       }
       highest = Math.max(highest, fence);
       occupants.come(from);
-      log(`${name} is on the pad`);
+      log(`${name} enters the pad`);
       send(from, ['come']);
     },
   };

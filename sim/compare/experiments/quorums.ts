@@ -73,12 +73,12 @@ export const quorums: Experiment = {
       'robots',
       '% down',
       'all',
-      '% stuck',
+      '% blocked',
       'majority',
-      '% stuck',
+      '% blocked',
       'Maekawa',
-      '% stuck',
+      '% blocked',
     ];
-    return `How many robots must answer, and how often too few are up.\n\n${columns(head, rows)}`;
+    return `Quorum size of each system, and how often no quorum is available ("% blocked"):\n\n${columns(head, rows)}`;
   },
 };

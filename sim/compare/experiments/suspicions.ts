@@ -20,8 +20,8 @@ interface Detector {
 const { beatMs, slotMs } = LAN_TIMING;
 
 export const DETECTORS = {
-  'three beats': () => timeoutDetector(0),
-  'and one more after each mistake': () => timeoutDetector(beatMs),
+  'fixed (3 heartbeats)': () => timeoutDetector(0),
+  'increasing (+1 per mistake)': () => timeoutDetector(beatMs),
   Roost: (): Detector => {
     const watch = startWatch(0, beatMs);
     const suspectsAtMs = (): number => suspectAtMs(watch, slotMs);

@@ -11,9 +11,9 @@ const BEAT_MS = 50;
 const MISSES = 3;
 
 export const twoCoordinators: ExclusionAlgorithm<Message> = {
-  name: 'highest that is heard',
+  name: 'highest reachable robot',
   source:
-    'Garcia-Molina, Elections in a distributed computing system, 1982: Bully, which takes silence for death',
+    'Garcia-Molina, Elections in a distributed computing system, 1982: the Bully algorithm, which treats an unresponsive process as crashed',
   kinds: ['beat', 'request', 'grant', 'release'],
 
   start({ self, others, send, after }, enter) {

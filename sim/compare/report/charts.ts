@@ -61,7 +61,7 @@ export function panelsHtml<Row extends Compared>(
       .join('')}</g>
 ${series.map(({ look, of }) => `<g class="${look}">${lineOf(pointsOf(own, of))}</g>`).join('')}
 <g class="own">${measured[index]!.map(dotOf).join('')}</g>
-${end && value !== null ? `<text class="value end" x="${end[0] + 4}%" y="${end[1] - 8}">${text(value)}</text>` : '<text x="57%" y="70">nobody came onto the pad</text>'}</svg></div>`;
+${end && value !== null ? `<text class="value end" x="${end[0] + 4}%" y="${end[1] - 8}">${text(value)}</text>` : '<text x="57%" y="70">No result</text>'}</svg></div>`;
   });
   return `<div class="panels">${panels.join('\n')}</div>`;
 }
@@ -143,6 +143,6 @@ export function dataTableHtml<Row extends Compared>(
   const heads = robots.map((count) => `<th scope="col">${count} robots</th>`);
   return `<details class="table"><summary>${escapeHtml(title)} as a table</summary>
 <div class="scroll" tabindex="0" role="group" aria-label="${escapeHtml(title)} as a table"><table>
-<thead><tr><th scope="col">Algorithm</th><th scope="col">What</th>${heads.join('')}</tr></thead>
+<thead><tr><th scope="col">Algorithm</th><th scope="col">Series</th>${heads.join('')}</tr></thead>
 <tbody>${lines.join('\n')}</tbody></table></div></details>`;
 }

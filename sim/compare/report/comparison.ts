@@ -15,7 +15,7 @@ export interface ComparisonInput {
   readonly title: string;
   /** The command that reproduces the comparison. */
   readonly command: string;
-  /** A one-sentence recommendation, or null if there is none. */
+  /** A recommendation, or null if there is none. */
   readonly advice: string | null;
   /** Paragraphs separated by blank lines. */
   readonly text: string;
@@ -37,30 +37,30 @@ interface Subject<Row> {
 }
 
 const EXCLUSION: Subject<ExclusionRow> = {
-  title: 'Sharing the pad',
+  title: 'Mutual exclusion',
   metrics: EXCLUSION_METRICS,
   strikes: STRIKES,
   outcomes: {
-    fine: 'all went on; so long after the fault the next robot came onto the pad',
-    stuck: ['stuck', 'somebody waited for the pad in vain'],
-    unsafe: ['two at once', 'two robots believed that the pad was theirs'],
+    fine: 'Recovered. The value is the time from the fault until the next robot entered the pad.',
+    stuck: ['stuck', 'At least one waiting robot was never admitted.'],
+    unsafe: ['unsafe', 'Two robots held the pad at the same time.'],
   },
 };
 
 const ELECTIONS: Subject<ElectionRow> = {
-  title: 'Electing a leader',
+  title: 'Leader election',
   metrics: ELECTION_METRICS,
   strikes: ELECTION_STRIKES,
   outcomes: {
-    fine: 'all agreed on a leader, so long after the fault',
-    stuck: ['no agreement', 'not all agreed on one in the end'],
-    unsafe: ['two leaders', 'others followed two in the same term'],
+    fine: 'Recovered. The value is the time until all members agreed on a leader.',
+    stuck: ['no agreement', 'The members never agreed on a leader.'],
+    unsafe: ['two leaders', 'Two leaders had followers at the same time, or in the same term.'],
   },
 };
 
 const MEDIA = {
-  broadcast: 'one frame reaches all',
-  unicast: 'each receiver needs a frame of its own',
+  broadcast: 'broadcast (one frame reaches all members)',
+  unicast: 'unicast (one frame per receiver)',
 } as const;
 
 /** @returns The whole document. */
@@ -68,18 +68,18 @@ export function renderComparison(input: ComparisonInput): string {
   const { title, command, advice, text, exclusion, elections } = input;
   const paragraphs = text.split(/\n\s*\n/).filter((paragraph) => paragraph.trim() !== '');
   const body = `<header>
-<p class="eyebrow">Roost simulator: algorithms compared</p>
+<p class="eyebrow">Roost simulator: algorithm comparison</p>
 <h1>${escapeHtml(title)}</h1>
 ${advice === null ? '' : `<p class="advice">${escapeHtml(advice)}</p>`}
 ${paragraphs.map((paragraph) => `<p class="text">${escapeHtml(paragraph)}</p>`).join('\n')}
-<section class="card" aria-labelledby="repeat"><h2 id="repeat">Repeat this comparison</h2>
+<section class="card" aria-labelledby="repeat"><h2 id="repeat">Reproduce this comparison</h2>
 <div class="command"><code>${escapeHtml(command)}</code></div></section>
 </header>
 <main>
 ${subjectHtml(EXCLUSION, exclusion)}
 ${subjectHtml(ELECTIONS, elections)}
 </main>
-<footer><p>All ran in the same simulator, over the same air, with the same faults. Times are virtual.</p></footer>`;
+<footer><p>All algorithms ran on the same simulated network with the same faults. All times are simulated.</p></footer>`;
   const style = readFileSync(new URL('comparison.css', import.meta.url), 'utf8');
   return documentOf({ title, style, script: null, body });
 }
@@ -92,7 +92,7 @@ function subjectHtml<Row extends ProfileRow>(subject: Subject<Row>, rows: readon
       const charts = subject.metrics.map((metric) => chartHtml(metric, sorted));
       const faults = faultsTableHtml(sorted, subject.strikes, subject.outcomes);
       return `<section><h2>${subject.title} <small>${escapeHtml(heading)}</small></h2>
-${faults && `<section class="card"><h3>When something goes wrong</h3>\n${faults}</section>`}
+${faults && `<section class="card"><h3>Fault tolerance</h3>\n${faults}</section>`}
 <div class="charts${isOverRobots(sorted) ? '' : ' narrow'}">${charts.join('\n')}</div></section>`;
     })
     .join('\n');
@@ -117,7 +117,7 @@ function keyHtml<Row extends Compared>({ series }: Metric<Row>, rows: readonly R
   const labels = Map.groupBy(series, ({ look }) => look);
   const key = [...labels].map(([look, all]) => [look, all.map(({ label }) => label).join('; ')]);
   if (rows.some(({ algorithm }) => algorithm !== rows[0]!.algorithm))
-    key.push(['others', 'the other algorithms']);
+    key.push(['others', 'Other algorithms']);
   const signs = key.map(
     ([look, label]) =>
       `<li><svg width="24" height="8" aria-hidden="true"><g class="${look}"><line x1="1" x2="23" y1="4" y2="4"/></g></svg>${label}</li>`,

@@ -13,7 +13,7 @@ export function describeDiagram({ stations, arrows, bars, labels }: SpaceTime): 
   const sayings = [...copies.values()].map((all): Sentence => {
     const { kind, from, sentMs } = all[0]!;
     const receivers = all.map(({ to }) => stations[to]).join(' and ');
-    return { atMs: sentMs, text: `${stations[from]} says ${kind} to ${receivers}.` };
+    return { atMs: sentMs, text: `${stations[from]} sends ${kind} to ${receivers}.` };
   });
   const beginnings = bars.map(
     ({ station, look, fromMs }): Sentence => ({

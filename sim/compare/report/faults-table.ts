@@ -40,14 +40,16 @@ export function faultsTableHtml(
     .filter(([strike]) => struck.some((row) => outcomeOf(row, strike)))
     .map(([strike, what]) => lineHtml(what, (own) => cellHtml(worstOf(own, strike), labels)));
   if (struck.some(({ churn }) => churn))
-    lines.push(lineHtml('members come and go all the time', ([row]) => churnHtml(row!, labels)));
+    lines.push(
+      lineHtml('members keep crashing and restarting (churn)', ([row]) => churnHtml(row!, labels)),
+    );
   return `<dl class="signs">
 <div><dt class="fine">${SIGNS.fine} 1 s</dt><dd>${labels.fine}</dd></div>
 <div><dt class="stuck">${SIGNS.stuck} ${labels.stuck[0]}</dt><dd>${labels.stuck[1]}</dd></div>
 <div><dt class="unsafe">${SIGNS.unsafe} ${labels.unsafe[0]}</dt><dd>${labels.unsafe[1]}</dd></div>
 </dl>
-<div class="scroll" tabindex="0" role="group" aria-label="When something goes wrong"><table class="faults">
-<thead><tr><th scope="col">What happens</th>${all.map(([name]) => `<th scope="col">${escapeHtml(name)}</th>`).join('')}</tr></thead>
+<div class="scroll" tabindex="0" role="group" aria-label="Fault tolerance"><table class="faults">
+<thead><tr><th scope="col">Fault</th>${all.map(([name]) => `<th scope="col">${escapeHtml(name)}</th>`).join('')}</tr></thead>
 <tbody>${lines.join('\n')}</tbody></table></div>`;
 }
 
@@ -73,7 +75,7 @@ function cellHtml(outcome: Verdict | null, { unsafe, stuck }: OutcomeLabels): st
   if (!safe)
     return `<td class="unsafe">${SIGNS.unsafe} ${unsafe[0]}${live ? '' : `, ${stuck[0]}`}</td>`;
   if (!live) return `<td class="stuck">${SIGNS.stuck} ${stuck[0]}</td>`;
-  return `<td class="fine">${SIGNS.fine} ${recoveryMs === null ? 'went on' : timeText(recoveryMs)}</td>`;
+  return `<td class="fine">${SIGNS.fine} ${recoveryMs === null ? 'recovered' : timeText(recoveryMs)}</td>`;
 }
 
 function churnHtml({ churn }: Struck, { unsafe, stuck }: OutcomeLabels): string {
@@ -82,5 +84,5 @@ function churnHtml({ churn }: Struck, { unsafe, stuck }: OutcomeLabels): string 
   if (!safe) return `<td class="unsafe">${SIGNS.unsafe} ${unsafe[0]}</td>`;
   if (lastedMs !== null)
     return `<td class="stuck">${SIGNS.stuck} ${stuck[0]} after ${timeText(lastedMs)}</td>`;
-  return `<td class="fine">${SIGNS.fine} ${threeDigits(entriesPerMinute)} entries a minute</td>`;
+  return `<td class="fine">${SIGNS.fine} ${threeDigits(entriesPerMinute)} entries per minute</td>`;
 }

@@ -62,8 +62,8 @@ export function recordHandOver({ name, make }: Contender, robots: number): Space
     span: { fromMs, toMs: schedule.nowMs },
     hopMs: HOP_MS,
     labels: {
-      ...{ thick: 'is on the pad', thin: 'waits' },
-      ...{ asks: 'asks', allows: 'lets in', tells: 'tells' },
+      ...{ thick: 'On the pad', thin: 'Waiting' },
+      ...{ asks: 'Request', allows: 'Grant', tells: 'Notification' },
     },
   };
 }

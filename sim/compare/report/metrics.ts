@@ -41,7 +41,7 @@ const beside = <Row>(label: string, of: Series<Row>['of']): Series<Row> => ({
 /** The theoretical value from the paper. */
 const paper = {
   look: 'paper',
-  label: 'by the paper',
+  label: 'Theory',
   of: ({ theory }: ExclusionRow | ElectionRow) => theory.frames,
 } as const;
 const formula = ({ theory }: ExclusionRow | ElectionRow): string => theory.formula;
@@ -53,79 +53,83 @@ const share = { scale: 'linear', text: (part: number) => `${threeDigits(100 * pa
 export const EXCLUSION_METRICS: readonly Metric<ExclusionRow>[] = [
   {
     ...count,
-    title: 'Frames for an entry',
+    title: 'Frames per entry',
     meaning:
-      'How many frames go on the air for each robot that comes onto the pad. Fewer leave room for others.',
+      'Frames sent each time a robot enters the pad. Fewer frames leave more capacity for other traffic.',
     series: [
-      own('all want the pad', (row) => row.framesPerEntry),
-      beside('one wants it', (row) => row.aloneFramesPerEntry),
+      own('Full load', (row) => row.framesPerEntry),
+      beside('No contention', (row) => row.aloneFramesPerEntry),
       paper,
     ],
     formula,
   },
   {
     ...count,
-    title: 'Bytes for an entry',
-    meaning: 'The same in bytes: some messages carry a queue along.',
-    series: [own('all want the pad', (row) => row.bytesPerEntry)],
+    title: 'Bytes per entry',
+    meaning:
+      'Bytes sent each time a robot enters the pad. Some messages are larger because they carry a queue.',
+    series: [own('Full load', (row) => row.bytesPerEntry)],
   },
   {
     ...time,
     title: 'Client delay',
-    meaning: 'From wanting the pad to being on it, when nobody else wants it.',
-    series: [own('in the median', (row) => row.clientDelayMs)],
+    meaning: 'Time from request to entry when no other robot is waiting.',
+    series: [own('Mean', (row) => row.clientDelayMs)],
   },
   {
     ...time,
-    title: 'Synchronisation delay',
-    meaning: 'From one robot’s exit to the next one’s entry, when all want the pad.',
-    series: [own('in the median', (row) => row.syncDelayMs)],
+    title: 'Synchronization delay',
+    meaning: 'Time from one robot’s exit to the next robot’s entry, under full load.',
+    series: [own('Median', (row) => row.syncDelayMs)],
   },
   {
     ...time,
-    title: 'Waiting',
-    meaning: 'From wanting the pad to being on it, when all want it and nobody needs time on it.',
+    title: 'Waiting time',
+    meaning:
+      'Time from request to entry under full load, when each robot leaves the pad immediately.',
     series: [
-      own('half of all wait less', (row) => row.waitP50Ms),
-      beside('99 % wait less', (row) => row.waitP99Ms),
-      beside('the longest', (row) => row.waitMaxMs),
+      own('Median', (row) => row.waitP50Ms),
+      beside('99th percentile', (row) => row.waitP99Ms),
+      beside('Maximum', (row) => row.waitMaxMs),
     ],
   },
   {
     ...share,
     title: 'Fairness',
     meaning:
-      'Jain’s index of how often each robot came onto the pad: 100 % when all did so equally often.',
-    series: [own('when all want the pad', (row) => row.fairness)],
+      'Jain’s fairness index of entries per robot. At 100 %, all robots entered equally often.',
+    series: [own('Full load', (row) => row.fairness)],
   },
   {
     ...count,
-    title: 'Entries a minute',
-    meaning: 'How many can use the pad, if nobody needs time on it.',
-    series: [own('when all want the pad', (row) => row.entriesPerMinute)],
+    title: 'Throughput',
+    meaning: 'Entries per minute when each robot leaves the pad immediately.',
+    series: [own('Full load', (row) => row.entriesPerMinute)],
   },
   {
     ...share,
-    title: 'Share of the channel',
-    meaning: 'Of the time, how much a frame is on the air while all want the pad.',
-    series: [own('when all want the pad', (row) => row.channelShare)],
+    title: 'Channel utilization',
+    meaning: 'Percentage of time that the radio channel is in use under full load.',
+    series: [own('Full load', (row) => row.channelShare)],
   },
   {
     ...count,
-    title: 'Frames a minute at rest',
-    meaning: 'What is said while nobody wants the pad: whoever watches over others has to talk.',
-    series: [own('when nobody wants the pad', (row) => row.idleFramesPerMinute)],
+    title: 'Idle traffic',
+    meaning:
+      'Frames per minute while no robot is requesting the pad, such as heartbeats or a circulating token.',
+    series: [own('Frames per minute', (row) => row.idleFramesPerMinute)],
   },
 ];
 
 export const ELECTION_METRICS: readonly Metric<ElectionRow>[] = [
   {
     ...count,
-    title: 'Frames for an election',
-    meaning: 'From the crash of the leader until all who are up know the same new one.',
+    title: 'Frames per election',
+    meaning:
+      'Frames sent from the leader’s crash until all remaining members agree on a new leader.',
     series: [
-      own('in the median', (row) => row.framesPerElection),
-      beside('at worst', (row) => row.worstFrames),
+      own('Median', (row) => row.framesPerElection),
+      beside('Maximum', (row) => row.worstFrames),
       paper,
     ],
     formula,
@@ -133,10 +137,8 @@ export const ELECTION_METRICS: readonly Metric<ElectionRow>[] = [
   {
     ...time,
     title: 'Time without a leader',
-    meaning: 'The same in time. Most of it goes by until the crash is noticed.',
-    series: [
-      own('in the median', (row) => row.electionMs),
-      beside('at worst', (row) => row.worstMs),
-    ],
+    meaning:
+      'Time from the leader’s crash until all remaining members agree on a new leader. Most of it is spent detecting the crash.',
+    series: [own('Median', (row) => row.electionMs), beside('Maximum', (row) => row.worstMs)],
   },
 ];

@@ -62,7 +62,7 @@ ${TONES.map(headOf).join('\n')}
 </defs>
 <rect class="paper" x="0.5" y="0.5" width="${WIDTH - 1}" height="${height - 1}" rx="10"/>
 <text class="title" x="20" y="32">${escapeHtml(title)}</text>
-<text class="aside" x="${WIDTH - 20}" y="32">time runs down</text>
+<text class="aside" x="${WIDTH - 20}" y="32">Time runs downward</text>
 ${stations.map((name, station) => lifelineOf(name, x(station), end)).join('\n')}
 ${bars.map(({ station, look, fromMs, toMs }) => barOf(look, x(station), y(fromMs), y(toMs))).join('\n')}
 ${drawn.map(({ kind, x1, y1, x2, y2 }) => arrowOf(toneOf(kind), x1, y1, x2, y2)).join('\n')}

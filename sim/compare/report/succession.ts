@@ -60,11 +60,11 @@ export function recordElection(candidate: Candidate, robots: number): SpaceTime 
     });
   return {
     title: candidate.name,
-    stations: ring.map((robot) => `r${robot + 1}${robot === crashed ? ', crashed' : ''}`),
+    stations: ring.map((robot) => `r${robot + 1}${robot === crashed ? ' (crashed)' : ''}`),
     ...{ bars, arrows: shown, span: { fromMs, toMs }, hopMs: HOP_MS },
     labels: {
-      ...{ thick: 'leads', thin: 'follows' },
-      ...{ asks: 'asks', allows: 'agrees', tells: 'tells' },
+      ...{ thick: 'Leader', thin: 'Follower' },
+      ...{ asks: 'Request', allows: 'Vote', tells: 'Notification' },
     },
   };
 }

@@ -11,7 +11,7 @@ test('in any order, all robots wait for each other before the day is over', () =
   }
 });
 
-test.each(['order of names', 'both at once'] as const)('%s: never', (rule) => {
+test.each(['fixed order', 'both together'] as const)('%s: never', (rule) => {
   for (const seed of DAYS) {
     const { stuckAtMs, jobs } = dayOf(rule, seed);
     expect(stuckAtMs, `seed ${seed}`).toBeNull();

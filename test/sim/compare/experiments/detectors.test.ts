@@ -6,8 +6,8 @@ import { watch } from '../../../../sim/compare/experiments/suspicions.ts';
 describe.each([1, 2, 3])('seed %i', (seed) => {
   test('only a detector that waits longer after each mistake makes none any more', () => {
     const hours = 5;
-    const fixed = watch('three beats', seed, hours);
-    const adaptive = watch('and one more after each mistake', seed, hours);
+    const fixed = watch('fixed (3 heartbeats)', seed, hours);
+    const adaptive = watch('increasing (+1 per mistake)', seed, hours);
     const roost = watch('Roost', seed, hours);
     expect(adaptive.mistakes[0]).toBeGreaterThan(0);
     expect(adaptive.mistakes.slice(1)).toEqual([0, 0, 0, 0]);
