@@ -108,7 +108,7 @@ class BoardPad implements PadBody, LinkListener {
     } catch (error) {
       // The board is a different model than its file says, with fewer pins.
       const text = errorMessage(error);
-      this.onDown(`the board can't be set up as its board file says: ${text}`);
+      this.onDown(`cannot configure the board as its board file specifies: ${text}`);
       return;
     }
     this.ports.onBoard?.(true);

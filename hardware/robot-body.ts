@@ -142,7 +142,7 @@ class RobotBody implements Body {
     } catch (error) {
       // The board is a different model than its file says, with fewer pins.
       const text = errorMessage(error);
-      this.onDown(`the board cannot be set up as its board file says: ${text}`);
+      this.onDown(`cannot configure the board as its board file specifies: ${text}`);
       return;
     }
     ports.onBoard?.(true);
@@ -244,7 +244,7 @@ class RobotBody implements Body {
 
   private handleStartupTimeout(): void {
     if (!this.hasPosition && this.motion.fault === null) {
-      this.motion.boardDown('the board does not answer yet');
+      this.motion.boardDown('the board has not responded yet');
     }
     this.markReady();
     this.apply();
@@ -261,7 +261,7 @@ class RobotBody implements Body {
 function noDeadMan({ model }: RobotBoard): string {
   const fix =
     model === 'pi'
-      ? 'give it a timer that a pulsing pin feeds (deadMan: pulse)'
+      ? 'add a watchdog timer that is fed by a pulsing pin (deadMan: pulse)'
       : "use Roost's firmware (deadMan: firmware)";
-  return `the motors run on if this process dies or freezes while they turn: ${fix}`;
+  return `no dead-man switch: the motors keep running if this process dies or freezes; ${fix}`;
 }

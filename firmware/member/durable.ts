@@ -36,8 +36,8 @@ export function loadDurable(
   if (loaded.state === 'intact') {
     if (loaded.durable.boot < MAX_BOOT) return { durable: loaded.durable, warning: null };
     throw new StoreError(
-      `${path}: ${id} has started ${MAX_BOOT} times, and there are no more numbers for its starts; ` +
-        'give it another id, or the swarm a new key and new state',
+      `${path}: ${id} has reached the limit of ${MAX_BOOT} starts; ` +
+        'give it a new ID, or give the swarm a new key and new state',
     );
   }
   if (loaded.state === 'newer') throw laterVersionError(path, loaded.reason);
@@ -45,9 +45,9 @@ export function loadDurable(
   return {
     durable: { ...fresh, standing: 'outsider' },
     warning:
-      `${path} is damaged (${loaded.reason}); it was kept as ${keptPath}. ` +
-      `${id} starts as one that lost its disk: it may charge, but it neither votes nor admits ` +
-      'on a state that it has forgotten',
+      `${path} is damaged (${loaded.reason}) and was saved as ${keptPath}. ` +
+      `${id} is starting as a non-voting member: it has lost its state, so it can charge ` +
+      'but cannot vote or admit robots',
   };
 }
 

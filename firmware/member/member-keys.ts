@@ -84,7 +84,7 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
         options.answer(output.answer);
         break;
       case 'roll':
-        log.warn(`keys: others do not use key ${output.keyId} yet; telling them to switch`);
+        log.warn(`keys: some members are not using key ${output.keyId} yet; asking them to switch`);
         options.roll(output.keyId);
         break;
       case 'tell':
@@ -136,29 +136,29 @@ function logKeyEvent(log: MemberKeysOptions['log'], news: KeyNews): void {
   const { keyId } = news;
   switch (news.what) {
     case 'got':
-      log.info(`keys: key ${keyId} is here, and waits until all have it`);
+      log.info(`keys: received key ${keyId}; waiting until all members have it`);
       break;
     case 'switched':
-      log.info(`keys: uses key ${keyId} from now on`);
+      log.info(`keys: switched to key ${keyId}`);
       break;
     case 'alone':
-      log.info(`keys: keys before ${keyId} no longer work`);
+      log.info(`keys: keys older than key ${keyId} are no longer accepted`);
       break;
     case 'left-behind':
       log.error(
-        `keys: others use key ${keyId}, which this member was not given, so they do not hear each ` +
-          "other; type roost rotate --again on the administrator's machine, or give this member its key " +
-          'again with roost join. If it was revoked, this is as it should be',
+        `keys: other members use key ${keyId}, which this member never received, so it cannot ` +
+          "communicate with them; run roost rotate --again on the administrator's computer, or issue " +
+          'a new key file with roost join. This is expected if this member was revoked',
       );
       break;
     case 'refused':
-      log.error(`keys: key ${keyId} from the administrator is not taken: ${REFUSALS[news.reason]}`);
+      log.error(`keys: rejected key ${keyId} from the administrator: ${REFUSALS[news.reason]}`);
       break;
   }
 }
 
 const REFUSALS = {
-  older: 'this member already speaks under a later one',
-  'other-key': 'this member has another key under that id',
-  'self-revoked': 'it revokes this very member',
+  older: 'this member already uses a newer key',
+  'other-key': 'this member has a different key with the same ID',
+  'self-revoked': 'it would revoke this member',
 } as const;

@@ -97,8 +97,8 @@ export async function startMember(options: MemberOptions): Promise<RunningMember
     const member = new MemberProcess(options, resources, credentials, openRadio);
     const { swarm, zone, roster } = config;
     log.info(
-      `${resources.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} of swarm ${swarm}, zone ${zone}, ` +
-        `one of ${memberCount(roster)} members`,
+      `starting ${resources.report().type === 'body' ? 'robot' : 'pad'} ${memberId(roster, self)} in swarm ${swarm}, zone ${zone} ` +
+        `(${memberCount(roster)} members)`,
     );
     return member;
   } catch (error) {
@@ -235,7 +235,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     );
     this.commands = new Commands(roster, {
       feed: (input) => this.feed(input),
-      prepareTravel: options.prepareTravel ?? (async () => `${id} stays in its zone`),
+      prepareTravel: options.prepareTravel ?? (async () => `${id} cannot travel to other zones`),
       end: (end) => this.endOnCommand(end),
     });
     const { watch } = this.air;
@@ -297,7 +297,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.overdue = this.timers.setTimeout(() => {
       const seconds = Math.ceil(leaveMs / 1000);
       this.options.log.warn(
-        `not known to have left the pad after ${seconds} s; stops all the same`,
+        `the robot has not confirmed leaving the pad after ${seconds} s; stopping anyway`,
       );
       this.feed({ type: 'stop', reason, now: true });
     }, leaveMs);
@@ -364,7 +364,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private onRedundancyChange({ name, up, reason }: LinkStatus): void {
     const { log } = this.options;
     const { alarm, lost } = this.air.watch!;
-    if (up) log.info(`radio: ${name} works again; ${alarm ?? 'redundancy is restored'}`);
+    if (up) log.info(`radio: ${name} is working again; ${alarm ?? 'redundancy is restored'}`);
     else log.warn(`radio: ${alarm} (${reason})`);
     this.resources.service.setLostLinks(lost);
     this.telemetry.changed();

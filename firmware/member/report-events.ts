@@ -7,8 +7,8 @@ import type { Log } from '../platform/log.ts';
 
 const SERVICES: Readonly<Record<string, string>> = {
   open: 'in service',
-  draining: 'being drained: it takes nobody new',
-  held: 'on hold: it admits nobody until somebody resumes it',
+  draining: 'draining: it accepts no new requests',
+  held: 'on hold: it admits no robots until it is resumed',
 };
 
 const PLANNED_EXITS: ReadonlySet<string> = new Set(['done', 'released', 'shutdown']);
@@ -20,33 +20,38 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
   const at = `${padKind} ${pad}, fence ${JSON.stringify(fence)}`;
   switch (event) {
     case 'leader':
-      log.info(`${record.leader} leads (epoch ${record.epoch})`);
+      log.info(`${record.leader} is the leader (epoch ${record.epoch})`);
       break;
     case 'mint':
       // Normal whenever too few robots are on to elect a leader.
       if (reason === 'last-resort')
-        log.info(`new token for ${at}: issued by the controller, as no robot passed one on`);
+        log.info(
+          `new token for ${at}: issued by the pad controller because no robot passed one on`,
+        );
       else log.warn(`new token for ${at}: ${reason}`);
       break;
     case 'waiting':
       logWait(log, record);
       break;
     case 'enter':
-      log.info(`${isCorridor ? 'in' : 'on'} the ${padKind}: ${at}`);
+      log.info(`admitted to ${at}`);
       break;
     case 'exit':
-      if (isCorridor && reason === 'done') log.info(`out of the corridor: ${at}: done`);
-      else logExit(log, `${isCorridor ? 'out of' : 'off'} the ${padKind}: ${at}`, String(reason));
+      if (isCorridor && reason === 'done') log.info(`left ${at}: done`);
+      else logExit(log, `left ${at}`, String(reason));
       break;
     case 'admit':
-      log.info(`admitted ${record.robot}: ${at}`);
+      log.info(`admitted ${record.robot} to ${at}`);
       break;
     case 'readmit':
-      log.info(`renewed the lease that ${record.robot} had before the restart: ${at}`);
+      log.info(`renewed the lease that ${record.robot} held before the restart: ${at}`);
       break;
     case 'wake':
       if (record.seconds === 0) log.info(`stopped waking the robot on pad ${pad}`);
-      else log.warn(`waking a flat robot: pad ${pad} is powered for up to ${record.seconds} s`);
+      else
+        log.warn(
+          `waking a robot with an empty battery: pad ${pad} is powered for up to ${record.seconds} s`,
+        );
       break;
     case 'release':
       log.info(`lease of ${record.robot} ended: ${at}: ${reason}`);
@@ -58,7 +63,7 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
       log.warn(`pad ${pad} is ${SERVICES[String(record.service)] ?? record.service}`);
       break;
     case 'suspect':
-      log.warn(`${record.member} does not answer`);
+      log.warn(`${record.member} is not responding`);
       break;
     case 'alarm':
       log.error(`alarm: ${reason}`);

@@ -45,7 +45,7 @@ export function followSchedule(
     const isClockSet = nowMs >= EARLIEST_PLAUSIBLE_MS;
     if (wasClockSet && !isClockSet)
       log.warn(
-        `schedule: ignored until the clock is set; it shows the year ${new Date(nowMs).getUTCFullYear()}`,
+        `schedule: ignored until the system clock is set (it shows the year ${new Date(nowMs).getUTCFullYear()})`,
       );
     wasClockSet = isClockSet;
     const next = isClockSet ? overridesAt(schedule, minuteOfWeek(format, nowMs)) : null;
@@ -54,7 +54,7 @@ export function followSchedule(
     const texts = Object.entries(next ?? {}).map(([key, percent]) => `${key} ${percent} %`);
     const { timeZone: zone } = format.resolvedOptions();
     log.info(
-      `schedule: ${texts.join(', ') || 'the usual levels'} (${format.format(nowMs)}, ${zone})`,
+      `schedule: using ${texts.join(', ') || 'the default levels'} (${format.format(nowMs)}, ${zone})`,
     );
     onLevels(next);
   };
@@ -76,7 +76,9 @@ function localTimeFormat(
     return new Intl.DateTimeFormat('en-US', { ...fields, timeZone });
   } catch {
     // A compiled configuration was validated on another computer, which may know newer zones.
-    log.warn(`schedule: this Node.js does not know ${timeZone}, so the board's time zone is used`);
+    log.warn(
+      `schedule: this version of Node.js does not support the time zone ${timeZone}; using the system time zone`,
+    );
     return new Intl.DateTimeFormat('en-US', fields);
   }
 }

@@ -52,7 +52,7 @@ export function loadKeyFile(
   const { file } = material;
   const where =
     'env' in config.key
-      ? `${config.key.env} in the environment`
+      ? `environment variable ${config.key.env}`
       : shownPath(keyPath(config.key.file, id));
   checkScope(file, config, where);
   return file;
@@ -67,8 +67,8 @@ export function checkScope(
   if (file.swarm === swarm && file.zone === zone) return;
   throw configError(
     where,
-    `this key is for swarm ${file.swarm}, zone ${file.zone}, and the swarm file is of ${swarm}, ${zone}`,
-    'take the key file of this zone; each zone has one of its own',
+    `this key is for swarm ${file.swarm}, zone ${file.zone}, but the swarm file is for swarm ${swarm}, zone ${zone}`,
+    'use the key file for this zone; each zone has a separate key',
   );
 }
 
@@ -96,12 +96,12 @@ export function loadStartKeys(
   if ('ring' in merged) return { ring: merged.ring, kek: given.kek, warning: null };
   const what =
     merged.problem === 'other-swarm'
-      ? 'the keys in it are of another swarm than the key file'
-      : `key ${merged.id} in it is another one than in the key file`;
+      ? 'these keys belong to a different swarm than the key file'
+      : `key ${merged.id} in this file differs from key ${merged.id} in the key file`;
   throw configError(
     shownPath(path),
     what,
-    'if the key file is right, remove this one; else give the member its key again (roost join)',
+    'if the key file is correct, remove this file; otherwise issue a new key file with roost join',
   );
 }
 
@@ -113,9 +113,9 @@ export function memberMismatch(
 ): ConfigError | null {
   if (file.member === null || file.member === id) return null;
   return configError(
-    'env' in key ? `${key.env} in the environment` : shownPath(keyPath(key.file, id)),
-    `this key file is for ${file.member} and not for ${id}`,
-    `have one made by ${commandFor('join', id)}; where several members share a machine, write key: { file: ./%id.key }`,
+    'env' in key ? `environment variable ${key.env}` : shownPath(keyPath(key.file, id)),
+    `this key file is for ${file.member}, not for ${id}`,
+    `create one with ${commandFor('join', id)}; if several members share a computer, set key: { file: ./%id.key }`,
   );
 }
 
@@ -132,7 +132,7 @@ function readKept(disk: Disk, path: string): { ring: KeyRing | null; warning: st
   if (isOfLaterVersion(text)) throw laterVersionError(path, file);
   const keptPath = disk.keepDamaged(path);
   const warning =
-    `${path} is damaged (${file}); it was kept as ${keptPath}. If nobody hears this member now, its key is ` +
-    "an old one: type roost rotate --again on the administrator's machine";
+    `${path} is damaged (${file}) and was saved as ${keptPath}. If other members cannot reach this one, its key is ` +
+    "out of date: run roost rotate --again on the administrator's computer";
   return { ring: null, warning };
 }

@@ -57,7 +57,7 @@ export function checkStoredMembers(config: Swarm, states: States): string | null
   for (const [owner, durable] of states) {
     const found = contradictionOf(config, durable, states);
     if (found === null) continue;
-    const what = `the file contradicts the stored state of ${owner}: ${found.what}`;
+    const what = `the swarm file conflicts with the stored state of ${owner}: ${found.what}`;
     if (hasPadAtAddedRobot(config.roster, durable)) throw configError(where, what, found.fix);
     warning ??= `${where}: ${what}; ${found.fix}`;
   }
@@ -117,7 +117,7 @@ function contradictionOf(config: Swarm, durable: Durable, states: States): Contr
   if (index === null)
     return {
       what: `${id} is missing`,
-      fix: `restore the line of ${id} where it was, or flash the newest swarm file; a member keeps its line even after it leaves`,
+      fix: `restore the line for ${id} in its original position, or flash the latest swarm file; a member keeps its line even after it leaves`,
     };
   const what = `${id} is member ${member + 1} of the swarm, but member ${index + 1} in the file`;
   return { what, fix: fixFor(roster, moved, known, durable) };
@@ -135,19 +135,19 @@ function fixFor(
   const wasAdded = roster.robots.find((robot) =>
     listed?.some((each) => each.added && each.id === robot.id),
   );
-  if (wasAdded && !isNew(wasAdded.id)) return `restore added: true on the line of ${wasAdded.id}`;
+  if (wasAdded && !isNew(wasAdded.id)) return `restore added: true on the line for ${wasAdded.id}`;
   const intruder = memberIds(roster)[member];
   const pad = padOf(roster, member);
   if (intruder !== undefined && isNew(intruder) && pad === null)
-    return `move ${intruder} to the end of the robots and write added: true on its line, start it, then run: ${commandFor('member add', intruder)}`;
+    return `move ${intruder} to the end of the robots list, set added: true on its line, start it, then run: ${commandFor('member add', intruder)}`;
   if (intruder !== undefined && isNew(intruder) && (listed || pad !== 0))
     return (
-      `remove the line of ${intruder}, then run: ${commandFor('member add', intruder, '--pad')}` +
+      `remove the line for ${intruder}, then run: ${commandFor('member add', intruder, '--pad')}` +
       (listed
         ? ''
-        : `. If ${intruder} is not new, write added: true on every robot that came later`)
+        : `. If ${intruder} is not new, set added: true on every robot that was added later`)
     );
   return listed
-    ? `restore the order of the lines, and their added and addedAfter settings: the members joined as ${knownIds.join(', ')}`
-    : `restore the order of the lines up to ${id}, and write added: true on every robot that came later`;
+    ? `restore the order of the lines and their added and addedAfter settings: the members joined in the order ${knownIds.join(', ')}`
+    : `restore the order of the lines up to ${id}, and set added: true on every robot that was added later`;
 }

@@ -40,7 +40,7 @@ export function openTrace(
         isFailing = false;
       } catch (error) {
         const why = errorMessage(error);
-        if (!isFailing) onError(`cannot write the trace ${path}: ${why}; free some space`);
+        if (!isFailing) onError(`cannot write the trace ${path}: ${why}; free up disk space`);
         isFailing = true;
       }
     },

@@ -45,7 +45,7 @@ export class Travel {
       this.stay = await this.membershipIn(zone);
       return null;
     } catch (error) {
-      return `was in zone ${zone} last, and starts in ${this.stay.config.zone}: ${errorMessage(error)}`;
+      return `cannot return to the previous zone ${zone}, starting in zone ${this.stay.config.zone} instead: ${errorMessage(error)}`;
     }
   }
 
@@ -59,7 +59,7 @@ export class Travel {
    * message.
    */
   async prepare(zone: string): Promise<string | null> {
-    if (zone === this.stay.config.zone) return `${this.id} is in zone ${zone}`;
+    if (zone === this.stay.config.zone) return `${this.id} is already in zone ${zone}`;
     try {
       this.next = await this.membershipIn(zone);
     } catch (error) {

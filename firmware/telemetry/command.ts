@@ -54,21 +54,23 @@ const NAMES: ReadonlySet<Key> = new Set<Key>(['pad', 'change', 'zone']);
 /** The expected format of the keys that some commands require. */
 const FORMS = { change: MEMBER_FORM, zone: '{"zone":"hall-2"}' } as const;
 const FORM =
-  'send {} or an object of texts: {"transaction":"any text","reason":"why","by":"who asks"}';
+  'send {} or an object with string values, for example {"transaction":"42","reason":"maintenance","by":"alice"}';
 
 /** Never throws; the error says what to send instead. */
 export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
   const refuse = (error: string, transaction: string | null = null) => ({ error, transaction });
   if (payload.length > MAX_COMMAND_BYTES) {
-    return refuse(`the payload has ${payload.length} bytes, over ${MAX_COMMAND_BYTES}; ${FORM}`);
+    return refuse(
+      `the payload is ${payload.length} bytes, but the limit is ${MAX_COMMAND_BYTES}; ${FORM}`,
+    );
   }
   const json = cleanText(payload);
-  if (typeof json !== 'string') return refuse(`the payload is not in UTF-8; ${FORM}`);
+  if (typeof json !== 'string') return refuse(`the payload is not valid UTF-8; ${FORM}`);
   let value: unknown;
   try {
     value = JSON.parse(json);
   } catch {
-    return refuse(`the payload is not JSON; ${FORM}`);
+    return refuse(`the payload is not valid JSON; ${FORM}`);
   }
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return refuse(`the payload is not a JSON object; ${FORM}`);
@@ -96,15 +98,15 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
     return refuse(`unknown key ${JSON.stringify(unknown.slice(0, 40))}; ${FORM}`, transaction);
   }
   if (!isOrder(verb)) {
-    return refuse(`unknown command; it is one of ${ORDER_NAMES.join(', ')}`, transaction);
+    return refuse(`unknown command; use one of ${ORDER_NAMES.join(', ')}`, transaction);
   }
   if (texts.pad !== null && !PAD_ORDERS.includes(verb)) {
-    return refuse(`${verb} takes no pad; ${PAD_ORDERS.join(', ')} do`, transaction);
+    return refuse(`${verb} does not accept a pad; only ${PAD_ORDERS.join(', ')} do`, transaction);
   }
   for (const key of ['change', 'zone'] as const) {
     const isNeeded = ORDERS[verb].needs === key;
     if ((texts[key] !== null) === isNeeded) continue;
-    const problem = isNeeded ? `needs a ${key}: ${FORMS[key]}` : `takes no ${key}`;
+    const problem = isNeeded ? `requires a ${key}: ${FORMS[key]}` : `does not accept a ${key}`;
     return refuse(`${verb} ${problem}`, transaction);
   }
   const { change, zone, ...others } = texts;
@@ -118,12 +120,12 @@ export function parseCommand(verb: string, payload: Uint8Array): ParsedCommand {
 
 function validateField(key: Key, text: unknown): string | null {
   if (text === null) return null;
-  if (typeof text !== 'string') return `${key} is not a string`;
+  if (typeof text !== 'string') return `${key} must be a string`;
   const limit = MAX_CHARACTERS[key];
-  if (text.length > limit) return `${key} has ${text.length} characters; ${limit} are the most`;
+  if (text.length > limit) return `${key} has ${text.length} characters, but the limit is ${limit}`;
   // A transaction is repeated verbatim and is never logged.
   if (key !== 'transaction' && !isPrintable(text))
-    return `${key} has characters that cannot be printed; leave out line ends and the like`;
+    return `${key} contains unprintable characters; remove line breaks and control characters`;
   return null;
 }
 
@@ -134,9 +136,9 @@ function isOrder(text: string): text is OrderName {
 /** Describes a command for the log: `asked to release p1 by alice: "it is stuck"`. */
 export function describeCommand({ verb, pad, change, zone, by, reason }: Command): string {
   const what = [verb, pad ?? change ?? zone ?? ''].join(' ').trim();
-  const who = by === null ? '' : ` by ${by}`;
+  const who = by === null ? '' : ` from ${by}`;
   const why = reason === null ? '' : `: ${JSON.stringify(reason)}`;
-  return `asked to ${what}${who}${why}`;
+  return `received the command "${what}"${who}${why}`;
 }
 
 export function replyOf(outcome: CommandOutcome, transaction: string | null): CommandReply {

@@ -57,12 +57,12 @@ export class Commands {
     const index = pad === null ? null : this.padOf(pad);
     if (index === -1) {
       const pads = this.roster.pads.map(({ id }) => id).join(', ');
-      done(`no pad has the id ${pad}; there are ${pads}`);
+      done(`unknown pad ${pad}; use one of ${pads}`);
       return;
     }
     const member = change ? memberOrderOf(change) : undefined;
     if (member === null) {
-      done(`${change} is no change of the members: ${MEMBER_FORM}`);
+      done(`invalid membership change "${change}"; use ${MEMBER_FORM}`);
       return;
     }
     if (verb === 'stop') {

@@ -48,7 +48,9 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
   const { registry, roundTrip } = await figuresOf(options);
   const server = createServer((request, response) => {
     if (request.url !== '/metrics') {
-      response.writeHead(404, { 'content-type': 'text/plain' }).end('look at /metrics\n');
+      response
+        .writeHead(404, { 'content-type': 'text/plain' })
+        .end('not found; the metrics are at /metrics\n');
       return;
     }
     registry.metrics().then(
@@ -65,7 +67,7 @@ export async function openMetrics(options: MetricsOptions): Promise<Metrics> {
   const shown = at.host.includes(':') ? `[${at.host}]` : at.host;
   if (problem !== null)
     log.error(
-      `metrics: cannot listen at ${shown}:${at.port} (${problem}); the member runs without, start it with another --metrics`,
+      `metrics: cannot listen on ${shown}:${at.port} (${problem}); continuing without metrics. Restart with a different --metrics address`,
     );
   else {
     const address = server.address();
@@ -134,20 +136,20 @@ async function figuresOf({ counts, health, describe, links, ...named }: MetricsO
     byLabel(
       Counter,
       `roost_member_frames_${which}_total`,
-      `Frames ${which} since the start, by kind`,
+      `Frames ${which === 'heard' ? 'received' : which} since the member started, by kind`,
       'kind',
       () => counts()[which],
     );
   byLabel(
     Counter,
     'roost_member_frames_dropped_total',
-    'Frames that were not looked at, or not sent, since the start, by reason',
+    'Incoming and outgoing frames dropped since the member started, by reason',
     'reason',
     () => counts().dropped,
   );
   new Counter({
     name: 'roost_member_retries_total',
-    help: 'Frames that were sent again because no answer came, since the start',
+    help: 'Unanswered frames retransmitted since the member started',
     registers,
     collect() {
       this.reset();
@@ -157,41 +159,45 @@ async function figuresOf({ counts, health, describe, links, ...named }: MetricsO
   byLabel(
     Gauge,
     'roost_member_token_age_seconds',
-    'Since the fence of the token was last seen to grow, by pad',
+    'Time since the fencing token last increased, by pad',
     'pad',
     () => mapped(health().tokenAgeMs, (ms) => ms / 1000),
   );
   byLabel(
     Gauge,
     'roost_member_queue_robots',
-    'Robots that wait, by pad',
+    'Robots waiting, by pad',
     'pad',
     () => health().queueLengths,
   );
-  byLabel(Gauge, 'roost_member_phase', 'The phase that it is in, as 1', 'phase', () => ({
+  byLabel(Gauge, 'roost_member_phase', "1 for the member's current phase", 'phase', () => ({
     [String(describe().phase)]: 1,
   }));
-  byLabel(Gauge, 'roost_member_info', 'The version that it runs, as 1', 'version', () => ({
+  byLabel(Gauge, 'roost_member_info', '1 for the running version of Roost', 'version', () => ({
     [version]: 1,
   }));
   if (links)
-    byLabel(Gauge, 'roost_member_link_up', 'Whether the link works, as 1 or 0', 'link', () =>
+    byLabel(Gauge, 'roost_member_link_up', '1 while the link is up', 'link', () =>
       Object.fromEntries(links().map(({ name, up }) => [name, Number(up)])),
     );
-  single('roost_member_unsent_frames', 'Frames that wait for the radio', () => health().unsent);
-  single('roost_member_battery_ratio', 'Battery, from 0 to 1', () => {
+  single(
+    'roost_member_unsent_frames',
+    'Frames waiting to be sent over the radio',
+    () => health().unsent,
+  );
+  single('roost_member_battery_ratio', 'Battery level, 0 to 1', () => {
     const { battery } = describe();
     return typeof battery === 'number' ? battery / 100 : null;
   });
   for (const name of ['epoch', 'boot'] as const)
     single(
       `roost_member_${name}`,
-      name === 'epoch' ? 'Epoch of the leader that it follows' : 'Starts of this member',
+      name === 'epoch' ? 'Epoch of the current leader' : 'Number of times the member has started',
       () => Number(describe()[name]),
     );
   const roundTrips = new Histogram({
     name: 'roost_member_admission_round_trip_seconds',
-    help: 'From an ENTER to its first ADMIT',
+    help: 'Time from an admission request (ENTER) to the first grant (ADMIT)',
     buckets: ROUND_TRIP_BUCKETS_S,
     registers,
   });

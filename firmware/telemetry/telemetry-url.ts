@@ -12,14 +12,14 @@ export function telemetryUrls(zones: readonly SwarmConfig[]): readonly string[] 
   const sets = new Set(zones.map((zone) => JSON.stringify(zone.telemetry?.urls.toSorted())));
   if (sets.size > 1)
     throw new UserError(
-      `${file}: its zones have different telemetry brokers, and this command connects to one: ` +
-        'list the same URLs in every zone, select a zone with --set zone=NAME, or name the ' +
+      `${file}: the zones use different telemetry brokers, but this command connects to only one; ` +
+        'list the same URLs in every zone, select a zone with --set zone=NAME, or specify the ' +
         'broker that the others are bridged to with --set telemetry.mqtt=mqtt://HOST',
       'config',
     );
   if (telemetry) return telemetry.urls;
   throw new UserError(
-    `${file}: the swarm has no telemetry, so there is nothing to see; write ` +
+    `${file}: this command requires telemetry, which is not configured; add ` +
       'telemetry: { mqtt: "mqtt://localhost:1883" }',
     'config',
   );

@@ -119,8 +119,10 @@ export function createTelemetry(options: TelemetryOptions): Telemetry {
     const refuse = (error: string) => reply(verb, { status: 'error', error }, transaction);
     if ('error' in parsed) return refuse(parsed.error);
     // A retained command would run again after every reconnect.
-    if (retained) return refuse('a retained command is not obeyed; send it without retain');
-    if (commandsUnderWay >= MAX_COMMANDS_AT_ONCE) return refuse('too many commands at once');
+    if (retained)
+      return refuse('retained commands are ignored; send the command without the retain flag');
+    if (commandsUnderWay >= MAX_COMMANDS_AT_ONCE)
+      return refuse('too many commands are in progress; try again later');
     commandsUnderWay += 1;
     try {
       reply(verb, await options.onCommand(parsed), transaction);
@@ -207,7 +209,7 @@ function textOf(value: object, log: TelemetryOptions['log']): string | null {
   try {
     return JSON.stringify(value);
   } catch (error) {
-    log.warn(`telemetry: this cannot be shown as JSON: ${String(error)}`);
+    log.warn(`telemetry: cannot encode a message as JSON: ${String(error)}`);
     return null;
   }
 }

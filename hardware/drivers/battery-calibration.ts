@@ -31,18 +31,20 @@ export function calibratedRatio({
   measuredVolts,
 }: DividerCalibration): CalibrationResult {
   if (!Number.isFinite(measuredVolts) || measuredVolts < MIN_VOLTS) {
-    return no(`${measuredVolts} V is no battery: measure at the battery, in volts`);
+    return no(
+      `${measuredVolts} V is not a plausible battery voltage; measure at the battery terminals, in volts`,
+    );
   }
   if (!Number.isFinite(readVolts) || readVolts < MIN_VOLTS) {
     return no(
-      `the robot itself reads ${readVolts.toFixed(2)} V: look at the divider's wires first`,
+      `the robot reads only ${readVolts.toFixed(2)} V; check the wiring of the voltage divider first`,
     );
   }
   const factor = measuredVolts / readVolts;
   if (factor > MAX_FACTOR || factor < 1 / MAX_FACTOR) {
     return no(
-      `the robot reads ${readVolts.toFixed(2)} V and the voltmeter ${measuredVolts} V: too far apart for ` +
-        'resistors that are a little off. Look at the divider (R1 from the battery, R2 to ground) and at the ratio',
+      `the robot reads ${readVolts.toFixed(2)} V and the voltmeter ${measuredVolts} V, which is more than resistor ` +
+        'tolerance can explain; check the voltage divider (R1 from the battery, R2 to ground) and the ratio setting',
     );
   }
   return { ok: true, ratio: Number((ratio * factor).toFixed(4)) };

@@ -91,7 +91,8 @@ export class BatteryWatch {
     this.silentMs += Math.min(nowMs - this.polledMs, MAX_POLL_GAP_MS);
     this.polledMs = nowMs;
     if (reason !== null) this.raiseFault(reason, nowMs);
-    else if (this.silentMs >= SILENT_MS) this.raiseFault('the battery sensor says nothing', nowMs);
+    else if (this.silentMs >= SILENT_MS)
+      this.raiseFault('the battery sensor is not responding', nowMs);
   }
 
   private isOutside({ volts, atMs }: WatchedReading): boolean {
@@ -103,8 +104,8 @@ export class BatteryWatch {
     this.outsideSinceMs ??= atMs;
     if (atMs - this.outsideSinceMs >= OUTSIDE_MS) {
       this.raiseFault(
-        `the battery sensor reads ${volts.toFixed(1)} V, and this battery has ${lowestVolts} to ` +
-          `${highestVolts} V: is a wire off?`,
+        `the battery sensor reads ${volts.toFixed(1)} V, outside the valid range of ${lowestVolts} to ` +
+          `${highestVolts} V; check for a disconnected wire`,
         atMs,
       );
     }
@@ -120,7 +121,7 @@ export class BatteryWatch {
     this.jumpsMs = this.jumpsMs.slice(-JUMPS);
     const from = before.volts.toFixed(1);
     this.raiseFault(
-      `the battery sensor jumps, from ${from} V to ${volts.toFixed(1)} V at once: is a wire loose?`,
+      `the battery sensor jumped from ${from} V to ${volts.toFixed(1)} V; check for a loose wire`,
       atMs,
     );
   }
@@ -139,8 +140,8 @@ export class BatteryWatch {
     this.sameFlowedAh += (Math.abs(amps ?? 0) * sinceMs) / HOUR_MS;
     if (this.sameDrivenMs >= FROZEN_DRIVEN_MS || this.sameFlowedAh >= FROZEN_SHARE * capacityAh) {
       this.raiseFault(
-        `the battery sensor has stuck at ${volts.toFixed(2)} V: no battery keeps so still ` +
-          'while current flows',
+        `the battery sensor is stuck at ${volts.toFixed(2)} V although current is flowing; ` +
+          'check the sensor',
         atMs,
       );
     }

@@ -49,11 +49,11 @@ export function openAnalogCurrent(
   };
   const currentFault = (): string | null => {
     const name = `the current sensor at ${board.pin}`;
-    if (clock.nowMs() - (sampledMs ?? startedMs) > STALE_MS) return `${name} is not read any more`;
+    if (clock.nowMs() - (sampledMs ?? startedMs) > STALE_MS) return `${name} has stopped reporting`;
     if (samples.length === 0) return null;
-    if (samples.every((sample) => sample < LOW_EDGE)) return `${name} reads 0 V: is its wire off?`;
+    if (samples.every((sample) => sample < LOW_EDGE)) return `${name} reads 0 V; check its wiring`;
     if (samples.every((sample) => sample > HIGH_EDGE))
-      return `${name} reads full scale: is there a short circuit, or is it connected to the supply?`;
+      return `${name} reads full scale; check for a short circuit, or a signal wire that touches the supply`;
     return null;
   };
 

@@ -63,11 +63,12 @@ export function openHwmon(
   async function readChip(): Promise<(VoltsReading & { readonly amps: number }) | string> {
     chipFolder ??= await findChip(hwmon, chip);
     if (chipFolder === null) {
-      return `no sensor called ${chip} in ${hwmon.folder}: tell the kernel of it (docs/reference/boards.md)`;
+      return `sensor ${chip} not found in ${hwmon.folder}; enable its kernel driver (docs/reference/boards.md)`;
     }
     const millivolts = await readNumber(hwmon, join(chipFolder, 'in1_input'));
     const milliamps = await readNumber(hwmon, join(chipFolder, 'curr1_input'));
-    if (millivolts === null || milliamps === null) return `${chipFolder} gives no number`;
+    if (millivolts === null || milliamps === null)
+      return `${chipFolder} returned an invalid reading`;
     const raw = millivolts * 1e6 + milliamps;
     return { volts: millivolts / 1000, amps: milliamps / 1000, raw, atMs: clock.nowMs() };
   }
@@ -105,5 +106,5 @@ function describeReadError(error: unknown): string {
   const { code, path } = error as NodeJS.ErrnoException;
   if (code === undefined) throw error;
   // An absent chip gives EIO or ENXIO.
-  return `${path ?? 'the sensor'} cannot be read (${code}): look at the INA219's wires`;
+  return `cannot read ${path ?? 'the sensor'} (${code}); check the wiring of the INA219`;
 }

@@ -113,7 +113,7 @@ export function openIna219(
     timer.set(clock.nowMs() + SILENCE_MS);
     if (misses < MAX_MISSES) return;
     latest = null;
-    fault = `no INA219 answers at address ${hex(address)}: look at its wires and address`;
+    fault = `no INA219 is responding at address ${hex(address)}; check its wiring and address`;
     // A chip that lost power has also lost its configuration.
     configure();
     onReading();

@@ -50,7 +50,7 @@ function pulsed({ board }: Pick<LiveBoard, 'board'>, motor: MotorBoard, percent:
 
 function switched({ io }: Pick<LiveBoard, 'io'>, { direction, brake }: MotorBoard): Motor {
   if (brake === null) {
-    throw new Error(`a motor without pwm at ${direction} needs a brake pin: nothing could stop it`);
+    throw new Error(`the motor at ${direction} has no pwm pin, so it requires a brake pin to stop`);
   }
   const forwardPin = devicePin(direction);
   const backwardPin = devicePin(brake);

@@ -94,7 +94,7 @@ export class FirmataLink extends ReconnectingLink {
 
   private comeUp(connection: PortConnection, live: LiveBoard): void {
     if (connection.over) return;
-    this.reportUp(live, `the board at ${this.port} is there: ${live.firmware}`);
+    this.reportUp(live, `connected to the board at ${this.port}: ${live.firmware}`);
   }
 
   /** The board was reset: it is still connected, but has lost its configuration. */

@@ -69,7 +69,7 @@ export class FirmataSession {
       if (this.deadMan?.kind === 'firmware') line.sysex(queryFrame());
     });
     line.onMessage = (message) => this.handleMessage(message);
-    line.onError = (text) => this.end(`the board at ${port} says what makes no sense (${text})`);
+    line.onError = (text) => this.end(`the board at ${port} sent invalid data (${text})`);
     this.timer = ports.makeTimer(() => this.tick());
     // Deferred: the caller has no reference to this session yet.
     this.timer.set(this.phaseSinceMs);
@@ -127,13 +127,14 @@ export class FirmataSession {
   private silence(): string {
     const { port, line } = this.options;
     return line.garbageBytes > 0
-      ? `what is at ${port} does not speak Firmata; if it is an Arduino, ${flashHint(port)}`
-      : `the board at ${port} does not answer: is it the right port? If it is, ${flashHint(port)}`;
+      ? `the device at ${port} is not running Firmata; if it is an Arduino, ${flashHint(port)}`
+      : `the board at ${port} is not responding; check the port, or ${flashHint(port)}`;
   }
 
   private wait(): void {
     if (this.waitedMs >= SET_UP_WITHIN_MS) {
-      const what = this.phase === 'arming' ? 'does not arm its dead-man' : 'does not tell its pins';
+      const what =
+        this.phase === 'arming' ? 'did not arm its dead-man switch' : 'did not report its pins';
       this.end(`the board at ${this.options.port} ${what}; ${flashHint(this.options.port)}`);
       return;
     }
@@ -144,9 +145,9 @@ export class FirmataSession {
   private beat(): void {
     const { line, port } = this.options;
     const verdict = this.heartbeat.beat(line.garbageBytes);
-    if (verdict === 'silent') this.end(`the board at ${port} does not answer any more`);
+    if (verdict === 'silent') this.end(`the board at ${port} has stopped responding`);
     else if (verdict === 'disturbed')
-      this.end(`the line to the board at ${port} is disturbed: look at its cable`);
+      this.end(`the connection to the board at ${port} is corrupting data; check the cable`);
     else this.waitOn(BEAT_MS);
   }
 
@@ -176,7 +177,7 @@ export class FirmataSession {
     const isLate = ports.clock.nowMs() - this.phaseSinceMs < LATE_ANSWER_MS;
     if (this.phase !== 'up' || (this.reportsAsked >= 0 && isLate)) return;
     // A board sends an unrequested firmware report when it boots.
-    this.end(`the board at ${port} was reset and is set up anew`, true);
+    this.end(`the board at ${port} was reset; reconnecting`, true);
   }
 
   /** Called when firmata-io has read the pin capabilities. */
@@ -185,7 +186,7 @@ export class FirmataSession {
     const { port, plan, ports, line } = this.options;
     const { length } = this.firmata.pins;
     if (plan.model !== 'pi' && length < ARDUINO_PINS) {
-      this.end(`the board at ${port} has ${length} pins, and a board of model ${plan.model} more`);
+      this.end(`the board at ${port} has only ${length} pins, too few for model ${plan.model}`);
       return;
     }
     // Turn off the outputs and reports that an earlier process may have left on.
@@ -225,7 +226,7 @@ export class FirmataSession {
       this.join();
     } else if (this.phase === 'up') {
       const hasTripped = this.deadMan.update(state);
-      if (!isArmed) this.end(`the board at ${port} was reset and is set up anew`, true);
+      if (!isArmed) this.end(`the board at ${port} was reset; reconnecting`, true);
       else if (hasTripped) this.options.onTrip(state);
     }
   }
@@ -236,7 +237,7 @@ export class FirmataSession {
     this.board = makeBoard(
       this.firmata,
       () => this.comeUp(),
-      (text) => this.end(`the board at ${port} can't be used: ${text}`),
+      (text) => this.end(`cannot use the board at ${port}: ${text}`),
     );
   }
 

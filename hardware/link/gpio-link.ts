@@ -51,7 +51,7 @@ export class GpioLink extends ReconnectingLink {
       const { deadMan } = this.plan;
       if (deadMan.kind === 'firmware')
         throw new Error(
-          'the pins of this machine have no firmware that switches off: use deadMan pulse',
+          "this computer's GPIO pins have no firmware that can switch them off; set deadMan: pulse",
         );
       if (deadMan.kind === 'pulse') connection.deadMan = new PulseDeadMan(io, deadMan, this.ports);
       connection.board = makeBoard(
@@ -69,10 +69,10 @@ export class GpioLink extends ReconnectingLink {
     const live: LiveBoard = {
       board: connection.board,
       io: connection.io,
-      firmware: 'GPIO of this machine',
+      firmware: 'onboard GPIO',
       deadMan: connection.deadMan ?? NO_DEAD_MAN,
     };
-    this.reportUp(live, 'the GPIO of this machine is ready');
+    this.reportUp(live, 'the onboard GPIO is ready');
   }
 
   private async fail(reason: string): Promise<void> {

@@ -33,24 +33,24 @@ export function firmwareProblem(identity: Identity, plan: LinkPlan, port: string
   const { protocol } = identity;
   const found = `the board at ${port} runs ${describe(identity)}`;
   if (protocol.major !== 2)
-    return `${found} with Firmata ${protocol.major}.${protocol.minor}; it needs Firmata 2: ${flashHint(port)}`;
+    return `${found} with Firmata ${protocol.major}.${protocol.minor}, but Firmata 2 is required; ${flashHint(port)}`;
   if (plan.deadMan.kind !== 'firmware') return null;
   if (identity.name !== OWN_FIRMWARE)
-    return `${found}, which leaves outputs on when this process dies; it needs ${OWN_FIRMWARE}: ${flashHint(port)}`;
+    return `${found}, which leaves outputs on if this process dies; ${OWN_FIRMWARE} is required, so ${flashHint(port)}`;
   if (identity.major !== OWN_MAJOR)
-    return `${found}; this version of Roost needs ${OWN_FIRMWARE} ${OWN_MAJOR}: ${flashHint(port)}`;
+    return `${found}, but this version of Roost requires ${OWN_FIRMWARE} ${OWN_MAJOR}; ${flashHint(port)}`;
   return null;
 }
 
 /** Such as `RoostFirmata 1.0`. */
 export function describe({ name, major, minor }: Identity): string {
   const short = name.replace(/\.(ino|cpp)$/, '');
-  return `${printable(short) || 'a firmware without a name'} ${major}.${minor}`;
+  return `${printable(short) || 'unnamed firmware'} ${major}.${minor}`;
 }
 
 /** The hint for installing Roost's firmware (docs/start/hardware.md). */
 export function flashHint(port: string): string {
-  return `put Roost's firmware on it: roost flash --arduino ${port}`;
+  return `install the firmware with: roost flash --arduino ${port}`;
 }
 
 /** A name received from the board may contain arbitrary bytes. */

@@ -35,7 +35,7 @@ const JohnnyFive = five.Board as unknown as BoardClass;
 export function makeBoard(io: Io, onReady: () => void, onError: (text: string) => void): Board {
   const board = new JohnnyFive({ io, repl: false, sigint: false, debug: false });
   board.on('ready', onReady);
-  board.on('error', (error: Error) => onError(error?.message ?? 'an error without words'));
+  board.on('error', (error: Error) => onError(error?.message ?? 'unknown error'));
   return board;
 }
 

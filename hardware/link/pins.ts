@@ -23,7 +23,7 @@ export function componentPin(pin: Pin): number | string {
 /** The channel for analogRead. */
 export function analogChannel(pin: Pin): number {
   const { letters, number } = parts(pin);
-  if (letters !== 'A') throw new Error(`${pin} is no analog pin; use A0 to A7`);
+  if (letters !== 'A') throw new Error(`${pin} is not an analog pin; use A0 to A7`);
   return number;
 }
 
@@ -33,6 +33,7 @@ export function levelValue(level: Level): 0 | 1 {
 
 function parts(pin: Pin): { letters: string; number: number } {
   const match = /^(D|A|GPIO)(\d+)$/.exec(pin);
-  if (match === null) throw new Error(`${pin} is no name of a pin; use D2, A0 or GPIO17`);
+  if (match === null)
+    throw new Error(`invalid pin name ${pin}; use a name such as D2, A0 or GPIO17`);
   return { letters: match[1]!, number: Number(match[2]) };
 }

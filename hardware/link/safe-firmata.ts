@@ -36,7 +36,7 @@ export class SafeFirmata extends Firmata {
       // Here `pin` is a channel.
       if (this.analogPins[pin] === undefined)
         throw new Error(
-          `its firmware measures at A0 to A${this.analogPins.length - 1}, and not at A${pin}; put Roost's newest on it: ` +
+          `its firmware supports analog pins A0 to A${this.analogPins.length - 1}, but not A${pin}; update it with ` +
             'roost flash --arduino',
         );
       super.pinMode(pin, mode);

@@ -2,21 +2,22 @@
 
 export const PAD_MESSAGES = {
   noDeadMan:
-    'this pad has nothing that switches it off when the process dies: give its board a deadMan (firmware or pulse)',
-  notYet: 'the board has not answered yet',
+    'this pad has no dead-man switch to cut power if Roost stops; set deadMan to firmware or pulse in the board file',
+  notYet: 'the board has not responded yet',
   unread: (pins: readonly string[]) =>
-    `the board has not told the level of ${pins.join(' and ')}: look at its firmware`,
+    `the board has not reported the level of ${pins.join(' and ')}; check its firmware`,
   welded:
-    'the relay does not open, its contacts may be welded together: cut the power of the charger and replace the relay',
+    'the relay does not open, and its contacts may be welded; unplug the charger and replace the relay',
   silent:
-    'the relay was told to close and its feedback does not show it: look at the relay, its wires and its feedback',
+    'the relay was switched on, but its feedback shows it open; check the relay, its wiring and its feedback contact',
   leak: (amps: number) =>
-    `${amps.toFixed(1)} A flow although the relay is open: cut the power of the charger, and look at the relay and the current sensor`,
+    `${amps.toFixed(1)} A is flowing although the relay is open; unplug the charger, and check the relay and the current sensor`,
   over: (amps: number, maxAmps: number) =>
-    `${amps.toFixed(1)} A flow, and ${maxAmps} A are allowed: look for a short circuit on the pad and in the robot`,
+    `overcurrent: ${amps.toFixed(1)} A exceeds the limit of ${maxAmps} A; check the pad and the robot for a short circuit`,
   under: (amps: number) =>
     `power is on and only ${amps.toFixed(2)} A flow: is the battery full, does a charging contact not touch, or is the pad's own contact stuck?`,
-  flapping: 'the contact of the pad flaps: clean the contacts, and look how the robot stands',
+  flapping:
+    "the pad's contact keeps opening and closing; clean the contacts and check the robot's position",
   tripped:
-    'the board has switched the power off by itself, because this process was frozen or the line too slow',
+    "the board's dead-man switch cut the power because Roost froze or the connection was too slow",
 } as const;

@@ -101,7 +101,7 @@ export class Breaker {
     this.record(Math.max(this.trips + 1, 2));
     const pauseMs = Math.min(FIRST_COOL_DOWN_MS * 2 ** (this.trips - 2), MAX_COOL_DOWN_MS);
     this.retryAtMs = nowMs + pauseMs;
-    this.message = `${reason}. Roost tries again after ${pauseMs / 60_000} min`;
+    this.message = `${reason}. Retrying after ${pauseMs / 60_000} min`;
   }
 
   private noteDrop(nowMs: number): void {

@@ -45,7 +45,7 @@ export interface PlugPorts {
 /** A reachable plug responds within this time. */
 const STARTUP_TIMEOUT_MS = 4000;
 const ASK_EVERY_MS = 1000;
-const NOT_YET = 'the plug has not answered yet';
+const NOT_YET = 'the plug has not responded yet';
 /** Three unanswered polls. */
 const SILENT_MS = 3500;
 /** Longer than a Wi-Fi stall. This much silence is a fault while off, and an alarm while on. */
@@ -330,7 +330,7 @@ class PlugPad implements PadBody {
 
   private silence(): string {
     const { topic } = this.board;
-    return `no plug answers at the topic ${topic}: is it plugged in, and are its broker and its topic these?`;
+    return `no plug is responding on topic ${topic}; check that it is plugged in and uses this broker and topic`;
   }
 
   private emitReport(): void {
@@ -350,7 +350,7 @@ class PlugPad implements PadBody {
 }
 
 const selfProtection = (reason: string): string => `the plug has switched itself off: ${reason}`;
-const NO_TIMER = 'the plug is on without a timer that would switch it off: update its firmware';
-const STAYS_ON = 'the plug is on although nobody has the pad, and does not switch off: pull it out';
+const NO_TIMER = 'the plug is on without an auto-off timer; update its firmware';
+const STAYS_ON = 'the plug does not switch off although no robot has a lease; unplug it';
 const NO_LOAD =
   'the charger is on but draws almost no power: check the contacts, unless the battery is full';

@@ -48,7 +48,7 @@ export function shelly(topic: string, outlet: number): Dialect {
       fault:
         condition === undefined
           ? setUpFault
-          : `the plug stays off while ${describeError(condition)}`,
+          : `the plug cannot switch on while ${describeError(condition)}`,
       ...(added !== undefined && { tripped: describeError(added) }),
     };
   }
@@ -72,7 +72,7 @@ export function shelly(topic: string, outlet: number): Dialect {
     if (code === RESOURCE_EXHAUSTED) return null;
     if (name === 'on' && code === FAILED_PRECONDITION) return { tripped: reason };
     if (name !== SET_UP && name !== STATUS) return null;
-    const fault = `the plug refuses a command (${reason}): check that it is a Shelly Gen2 or later and has outlet ${outlet}`;
+    const fault = `the plug rejected a command (${reason}): check that it is a Shelly Gen2 or later and has outlet ${outlet}`;
     if (name === SET_UP) setUpFault = fault;
     return { fault };
   }

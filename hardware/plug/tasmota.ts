@@ -37,7 +37,7 @@ export function tasmota(topic: string, outlet: number): Dialect {
     text: String(value),
   });
   const status = [say('Status', 10), say('Status', 11)];
-  const noTimer = `the plug does not answer PulseTime${outlet}: it needs Tasmota 8 or later, and a timer for this outlet`;
+  const noTimer = `the plug does not respond to PulseTime${outlet}: Tasmota 8 or later with a timer for this outlet is required`;
   const noOutlet = `the plug has no outlet ${outlet}: check outlet in the swarm file, and the plug's template`;
   let hasTimer = false;
   /** Set from the reply to the set-up until the status that follows it. */

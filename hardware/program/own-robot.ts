@@ -223,21 +223,21 @@ export class OwnRobot implements Body {
     const { maxLeaveMs } = this.ports;
     if (leaveMs <= maxLeaveMs) return null;
     return (
-      `it takes ${leaveMs} ms to leave a pad, and the leases allow ${maxLeaveMs} ms: write leaveMs: ${leaveMs} ` +
-      'beside its program in the swarm file, for every member'
+      `the robot needs ${leaveMs} ms to leave a pad, but leases allow only ${maxLeaveMs} ms; set leaveMs: ${leaveMs} ` +
+      "next to its program in every member's swarm file"
     );
   }
 
   /** The value still counts as percent, because the battery may really be empty. */
   private fractionHint(battery: number | null): string | null {
     if (this.reportsPercent || !battery) return null;
-    return 'its program reports a battery of at most 1 %; if that is a fraction, write percent (95, not 0.95)';
+    return 'the program reports a battery level of at most 1 %; if that is a fraction, report a percentage (95, not 0.95)';
   }
 
   private unknownPad(): string | null {
     const { pads } = this.ports;
     if (this.padId === null || pads.includes(this.padId)) return null;
-    return `its program reports the unknown pad "${forLog(this.padId)}"; write one of: ${pads.join(', ')}`;
+    return `the program reports an unknown pad "${forLog(this.padId)}"; use one of: ${pads.join(', ')}`;
   }
 
   private update(): void {

@@ -46,7 +46,7 @@ export class ProcessLink implements ProgramLink {
     this.command = command;
     this.ports = ports;
     this.listener = listener;
-    this.waitsFor = `${this.name} has not answered yet`;
+    this.waitsFor = `${this.name} has not responded yet`;
     this.retry = new Retry(ports.clock, ports.makeTimer, () => this.start(), RETRY_POLICY);
     this.killTimer = ports.makeTimer(() => this.kill());
     this.stderr = new StderrLog(ports);
@@ -109,7 +109,7 @@ export class ProcessLink implements ProgramLink {
       // The program's children must not keep driving, or hold its output open.
       killGroup(child);
       const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
-      const why = this.hasHung ? 'did not answer, and was ended' : `has ended (${how})`;
+      const why = this.hasHung ? 'stopped responding and was killed' : `exited (${how})`;
       setImmediate(() => this.ended(child, `${this.name} ${why}`));
     });
     if (child.pid === undefined) return;
@@ -132,10 +132,10 @@ export class ProcessLink implements ProgramLink {
 
   private whyNot({ code, message }: NodeJS.ErrnoException): string {
     const [file] = this.command.program;
-    if (code === 'EACCES') return `${file} may not be run; type: chmod +x ${file}`;
+    if (code === 'EACCES') return `${file} is not executable; run chmod +x ${file}`;
     if (code === 'ENOENT')
-      return `${file} is not there, looked for in ${this.command.folder}; mend program in the swarm file`;
-    return `${this.name} does not start: ${message}`;
+      return `${file} not found (working directory: ${this.command.folder}); correct the program setting in the swarm file`;
+    return `cannot start ${this.name}: ${message}`;
   }
 
   private kill(): void {

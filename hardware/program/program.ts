@@ -106,10 +106,13 @@ export class Program<Order extends { readonly do: string }, Values extends objec
           listener.onIssue?.(issue, line);
           this.log(formatIssue(issue, line));
         },
-        onUnknown: (key) => this.log(`it says ${key}, which this version of Roost does not know`),
+        onUnknown: (key) =>
+          this.log(
+            `the program reported ${key}, a key that this version of Roost does not support`,
+          ),
         onHung: (isHung) => {
           if (!isHung) return;
-          listener.onLost('the program does not answer', false);
+          listener.onLost('the program is not responding', false);
           this.link!.hung();
         },
       },
@@ -133,7 +136,9 @@ export class Program<Order extends { readonly do: string }, Values extends objec
     this.loggedCount += 1;
     if (this.loggedCount <= MAX_LOGGED) this.ports.onNotice(text);
     if (this.loggedCount === MAX_LOGGED + 1)
-      this.ports.onNotice('it goes on writing what Roost cannot read');
+      this.ports.onNotice(
+        'the program keeps writing invalid output; suppressing further warnings for now',
+      );
   }
 }
 

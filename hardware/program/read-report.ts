@@ -42,7 +42,7 @@ const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
 const place: Rule = (value) => {
   const word = typeof value === 'string' ? value.trim().toLowerCase() : '';
   if (DOCK_STATES.includes(word)) return { value: word };
-  const fix = `write one of: ${DOCK_STATES.join(', ')}, in quotes`;
+  const fix = `use one of these strings: ${DOCK_STATES.join(', ')}`;
   // No other robot may be sent to a pad that this one is probably on.
   return /^(?:dock|charging)$/.test(word) ? { value: 'docked', fix } : { fix };
 };
@@ -56,7 +56,7 @@ const battery: Rule = (value) => {
   const percent = toPercent(value);
   if (isBetween(percent, PERCENT.min, PERCENT.max) && percent !== PERCENT.errorCode)
     return { value: Math.min(100, Math.max(0, percent)) };
-  const fix = 'check the gauge, and write percent (0 to 100), or null if nothing measures it';
+  const fix = 'check the gauge, and report a percentage (0 to 100), or null if there is no gauge';
   return { fix, isMeasured: typeof value === 'number' };
 };
 
@@ -64,7 +64,7 @@ const flag: Rule = (value) => {
   const word = typeof value === 'object' ? '' : String(value).trim().toLowerCase();
   if (word === 'true' || word === '1') return { value: true };
   if (word === 'false' || word === '0') return { value: false };
-  return { fix: 'write true, false or null', isMeasured: Number.isNaN(value) };
+  return { fix: 'use true, false or null', isMeasured: Number.isNaN(value) };
 };
 
 /** Any value that does not clearly mean "no problem" counts as a problem. */
@@ -73,18 +73,18 @@ const problem =
   (value) => {
     const text = typeof value === 'string' ? value : describe(value);
     if (/^(?:|0|false|null|none|\[\]|\{\})$/i.test(text.trim())) return { value: null };
-    if (value === true) return { value: `its program reports ${what}` };
+    if (value === true) return { value: `the program reports ${what}` };
     const isText = typeof value === 'string';
-    return { value: truncateText(isText ? text : `its program reports ${what}: ${text}`) };
+    return { value: truncateText(isText ? text : `the program reports ${what}: ${text}`) };
   };
 
 const leaveMs: Rule = (value) =>
   isBetween(toNumber(value), 1, MAX_MS)
     ? { value: toNumber(value) }
-    : { fix: 'write milliseconds, for instance 4000', isMeasured: isNotFinite(value) };
+    : { fix: 'use milliseconds, for example 4000', isMeasured: isNotFinite(value) };
 
 const reachMs: Rule = (value) => {
-  const fix = 'write the milliseconds to each pad, for instance {"p1":20000}';
+  const fix = 'use the travel time to each pad in milliseconds, for example {"p1":20000}';
   if (!isObject(value)) return { fix };
   // A planner returns null or infinity for a pad that it has no path to.
   const given = Object.entries(value).filter(([, ms]) => ms !== null && !isNotFinite(ms));
@@ -99,7 +99,7 @@ const at: Rule = (value) => {
   const spot = given.map(toNumber);
   if (spot.length === 2 && spot.every((metres) => isBetween(metres, -1e6, 1e6)))
     return { value: spot };
-  const fix = 'write metres to the right and up on your map, for instance [3.5,1.2]';
+  const fix = 'use [x,y] map coordinates in meters, for example [3.5,1.2]';
   return { fix, isMeasured: given.some(isNotFinite) };
 };
 
@@ -107,7 +107,7 @@ const activity: Rule = (value) => {
   const word = typeof value === 'string' ? value.trim().toLowerCase() : null;
   if (word === 'idle' || word === 'busy') return { value: word };
   if (word === '') return { value: null };
-  return { value: null, fix: 'write "idle", "busy" or null', isIgnored: true };
+  return { value: null, fix: 'use "idle", "busy" or null', isIgnored: true };
 };
 
 const need: Rule = (value) => {
@@ -115,7 +115,7 @@ const need: Rule = (value) => {
   if (percent === 0 || isBetween(percent, 1, 100)) return { value: percent || null };
   return {
     value: null,
-    fix: 'write percent from 1 to 100 (60, not 0.6), or null',
+    fix: 'use a percentage from 1 to 100 (60, not 0.6), or null',
     isIgnored: true,
   };
 };
@@ -163,7 +163,7 @@ function validate<Values>(
   example: string,
 ): Reading<Values> {
   const fix = `write reports such as ${example} to stdout, and everything else to stderr`;
-  if (!isObject(report)) return { issue: { what: 'no JSON object', fix } };
+  if (!isObject(report)) return { issue: { what: 'not a JSON object', fix } };
   const values: Record<string, unknown> = {};
   const bad: BadField[] = [];
   const ignored: Report<Values>['ignored'][number][] = [];
@@ -180,7 +180,7 @@ function validate<Values>(
   // Loggers use `at` for a time or a source line.
   const hasField =
     Object.keys(values).length > ignored.length || bad.some(({ key }) => key !== 'at');
-  if (unknown.length > 0 && !hasField) return { issue: { what: 'no key of a report', fix } };
+  if (unknown.length > 0 && !hasField) return { issue: { what: 'no known report key', fix } };
   return { values: values as Values, bad, unknown, ignored };
 }
 

@@ -34,7 +34,7 @@ export class Reported<Values extends object> {
   problems(nowMs: number): string[] {
     return [...this.bad.values()]
       .filter(({ alarmAtMs }) => alarmAtMs <= nowMs)
-      .map(({ what, fix }) => `in its program's reports, ${what}; ${fix}`);
+      .map(({ what, fix }) => `invalid report from the program: ${what}; ${fix}`);
   }
 
   /** When `problems` grows next; null if it will not. */

@@ -169,11 +169,13 @@ export class Session<Order extends { readonly do: string }, Values> {
 
   private tooLong(): void {
     const what = `a line of more than ${MAX_LINE_BYTES} bytes`;
-    this.noise({ what, fix: 'end each object with a new line' }, null);
+    this.noise({ what, fix: 'end each object with a newline' }, null);
   }
 }
 
 /** For example: `it wrote Motor ready: no JSON object; write ...`. */
 export function formatIssue({ what, fix }: ReportIssue, line: string | null): string {
-  return line === null ? `it wrote ${what}; ${fix}` : `it wrote ${forLog(line)}: ${what}; ${fix}`;
+  return line === null
+    ? `the program wrote ${what}; ${fix}`
+    : `the program wrote ${forLog(line)}: ${what}; ${fix}`;
 }

@@ -12,7 +12,7 @@ export function shareSocket(path: string, group: string): void {
     chmodSync(path, 0o660);
   } catch (error) {
     throw new SocketPathError(
-      `the socket ${path} cannot be given to the group ${group} (${(error as Error).message}); ` +
+      `cannot assign the socket ${path} to group ${group} (${(error as Error).message}); ` +
         `run sudo usermod -aG ${group} $USER and log in again, or remove group from the swarm file`,
       { cause: error },
     );
@@ -24,7 +24,7 @@ function groupId(group: string): number {
     return Number(execFileSync('getent', ['group', group], { encoding: 'utf8' }).split(':')[2]);
   } catch (error) {
     throw new SocketPathError(
-      `this machine has no group ${group}; run sudo groupadd --system ${group}, or correct group in the swarm file`,
+      `group ${group} does not exist on this computer; run sudo groupadd --system ${group}, or correct group in the swarm file`,
       { cause: error },
     );
   }

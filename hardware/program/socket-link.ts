@@ -75,18 +75,22 @@ export class SocketLink implements ProgramLink {
   private join(socket: Socket): void {
     const { ports, listener } = this;
     if (this.socket !== null && this.answers) {
-      ports.onNotice('a second program wants to connect, and is turned away');
+      ports.onNotice('rejected a connection from a second program');
       socket.destroy();
       return;
     }
-    if (this.socket !== null) this.leave(this.socket, 'it did not answer, and another one came');
+    if (this.socket !== null)
+      this.leave(
+        this.socket,
+        'the program stopped responding and was replaced by a new connection',
+      );
     this.socket = socket;
     this.answers = false;
     socket.on('error', () => {});
     socket.on('data', (chunk) => {
       if (this.socket === socket) listener.onBytes(chunk);
     });
-    socket.once('close', () => this.leave(socket, 'the program has hung up'));
+    socket.once('close', () => this.leave(socket, 'the program has disconnected'));
     listener.onUp();
   }
 

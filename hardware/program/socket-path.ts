@@ -35,11 +35,12 @@ export function socketPathProblem(path: string): string | null {
     const found = statSync(path, { throwIfNoEntry: false });
     if (found !== undefined && !found.isSocket()) return notASocket(path, found);
     const parent = fileAmongParents(path);
-    if (parent !== null) return `the socket ${path} needs a folder at ${parent}; ${FIX}`;
+    if (parent !== null)
+      return `cannot create the socket ${path}: ${parent} is not a directory; ${FIX}`;
     const long = [path, followLinks(path)].find((one) => Buffer.byteLength(one) > MAX_PATH_BYTES);
     if (long === undefined) return null;
-    const what = `the path of a socket has ${MAX_PATH_BYTES} bytes at most, and ${long} is longer`;
-    return `${what}: write a shorter one, as /run/user/1000/r1.sock`;
+    const what = `the socket path ${long} is longer than ${MAX_PATH_BYTES} bytes`;
+    return `${what}; use a shorter path, such as /run/user/1000/r1.sock`;
   } catch (error) {
     return cannotOpen(path, error);
   }
@@ -79,12 +80,12 @@ function notASocket(path: string, found: Stats): string {
 
 function kindOf(found: Stats): string {
   if (found.isFile()) return 'a file';
-  if (found.isDirectory()) return 'a folder';
+  if (found.isDirectory()) return 'a directory';
   return found.isFIFO() ? 'a named pipe' : 'a device';
 }
 
 function cannotOpen(path: string, error: unknown): string {
-  return `the socket ${path} cannot be opened (${(error as Error).message}); ${FIX}`;
+  return `cannot open the socket ${path} (${(error as Error).message}); ${FIX}`;
 }
 
 function fileAmongParents(path: string): string | null {
@@ -112,7 +113,9 @@ async function removeIfStale(path: string): Promise<void> {
     socket.on('error', done);
   });
   if (error === null)
-    throw new SocketPathError(`another process listens at the socket ${path}; stop it, or ${FIX}`);
+    throw new SocketPathError(
+      `another process is listening on the socket ${path}; stop it, or ${FIX}`,
+    );
   if (error.code !== 'ECONNREFUSED' && error.code !== 'ENOENT') throw error;
   if (!isReplaced(path, found)) rmSync(path, { force: true });
 }

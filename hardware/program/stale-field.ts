@@ -41,7 +41,7 @@ export class StaleField {
       this.missingPolls = 0;
     } else poll.hasOthers ||= fields.length > 0 || this.repeatsWholeReports;
     if (!this.isRegular || this.missingPolls < STALE_AFTER_POLLS) return [];
-    const fix = 'check the sensor, and include it in every answer to {"do":"report"}';
+    const fix = 'check the sensor, and include the value in every reply to {"do":"report"}';
     return [{ key, what: `${key} is now missing`, fix, isMeasured: true }];
   }
 

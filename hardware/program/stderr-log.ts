@@ -45,9 +45,9 @@ export class StderrLog {
     this.lastDroppedLine = null;
     const lines = dropped.lines > 1 ? `${dropped.lines} lines` : '1 line';
     this.ports.onNotice(
-      `dropped ${dropped.bytes} bytes (${lines}) of the program's stderr: the log takes ` +
-        `${MAX_LINES_PER_WINDOW} lines or ${MAX_BYTES_PER_WINDOW / 1024} KB a minute; ` +
-        'write less, or write to a separate file',
+      `dropped ${dropped.bytes} bytes (${lines}) of the program's stderr: the log is limited to ` +
+        `${MAX_LINES_PER_WINDOW} lines or ${MAX_BYTES_PER_WINDOW / 1024} KB per minute; ` +
+        'log less, or log to a separate file',
     );
     if (lastDroppedLine !== null)
       this.ports.onStderr?.(plainLine(lastDroppedLine.slice(0, MAX_LAST_LINE_CHARACTERS)));

@@ -50,7 +50,7 @@ export const FLICKER_MS = 800;
 export const SET_DOWN_MS = 3000;
 const TAKEN: Fault = {
   kind: 'taken',
-  text: 'lifted off the pad, or pushed: the dock contact opened and stayed open. Set it onto the pad, or tell it to resume',
+  text: 'lifted off the pad or pushed away: the dock contact stayed open; put the robot back on a pad, or run roost resume',
   untilMs: null,
 };
 
@@ -193,7 +193,7 @@ export class Motion {
     const { limitAmps } = this.limits;
     this.fail(
       'current',
-      `the motors draw ${draws.toFixed(1)} A, more than ${limitAmps} A: blocked?`,
+      `the motors are drawing ${draws.toFixed(1)} A, above the limit of ${limitAmps} A; check whether they are blocked`,
       nowMs,
     );
   }
@@ -203,7 +203,7 @@ export class Motion {
     if (this.move === null) return;
     this.fail(
       'dead-man',
-      `the board has stopped the motors by itself: this computer was silent for ${timeoutMs} ms`,
+      `the board's dead-man switch stopped the motors: it received no heartbeat from this computer for ${timeoutMs} ms`,
       nowMs,
     );
   }

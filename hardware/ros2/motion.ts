@@ -60,7 +60,7 @@ interface ActiveGoal {
 
 const ANSWER_TIMEOUT_MS = 10_000;
 const SILENT =
-  'Nav2 does not answer: check that its servers are running, and that rosbridge_suite is 2.0 or later';
+  'Nav2 is not responding: check that its servers are running, and that rosbridge_suite is 2.0 or later';
 
 export class Nav2Motion {
   private readonly board: Ros2Board;
@@ -77,7 +77,7 @@ export class Nav2Motion {
   private cancelScope: 'docking' | 'driving' | null = null;
   /** An undocking would wait behind any client's docking, and that docking would take the pad. */
   private mustCancelDockings = false;
-  private linkFault: string | null = 'rosbridge has not answered yet';
+  private linkFault: string | null = 'rosbridge has not responded yet';
   private dockingAlarm: string | null = null;
   private leavingAlarm: string | null = null;
 

@@ -43,7 +43,7 @@ const NUDGE = { meters: 0.1, speed: 0.05 } as const;
 
 /** BackUp and DriveOnHeading use different codes for the same errors. */
 const COLLISION_CODES: readonly unknown[] = [714, 723];
-const TIMED_OUT = 'the robot did not get out of the dock in time: check whether it is stuck';
+const TIMED_OUT = 'undocking timed out: check whether the robot is stuck';
 const COLLISION =
   "Nav2's costmap shows an obstacle, which can be the dock itself: clear the way, or move the robot off the dock by hand";
 
@@ -52,12 +52,12 @@ const FAILURES: Readonly<Record<number, string>> = {
   714: COLLISION,
   721: TIMED_OUT,
   723: COLLISION,
-  901: "Nav2 knows no dock of this name: add it to the docking server's docks, or set docks or dockPoses",
+  901: "Nav2 has no dock with this name: add it to the docking server's docks, or set docks or dockPoses",
   902: 'Nav2 has no plugin for this dock: check dockType and the dock_plugins of the docking server',
   903: 'the robot cannot reach the staging pose in front of the dock: check its path and its localization',
   904: 'the robot cannot detect the dock: check its camera or scanner, and the markers on the dock',
   905: 'the robot cannot drive between the staging pose and the dock: check for obstacles and slipping wheels',
-  906: "Nav2 detects no charge in the dock: check the contacts and the pad's power, and for a weak or slow charger the docking server's charging_threshold and wait_charge_timeout",
+  906: "Nav2 detects no charging at the dock: check the contacts and the pad's power. For a weak or slow charger, adjust the docking server's charging_threshold and wait_charge_timeout",
 };
 
 /** Every action that Roost may use on this robot. */
@@ -160,8 +160,11 @@ export function outcomeOf(drive: Drive, end: GoalEnd): Outcome {
   // A docking that is cancelled during staging carries the error code 903.
   if (end.status === CANCELED || code === 0)
     return {
-      message: 'Nav2 gave up the goal, or another client cancelled or replaced it',
+      message: 'Nav2 aborted the goal, or another client canceled or replaced it',
       code: 0,
     };
-  return { message: `${FAILURES[code] ?? (text || 'Nav2 gave up')} (error ${code})`, code };
+  return {
+    message: `${FAILURES[code] ?? (text || 'Nav2 aborted the goal')} (error ${code})`,
+    code,
+  };
 }

@@ -269,7 +269,7 @@ class Ros2Body implements Body {
 
   private silence(): string {
     const topic = this.named(this.board.battery);
-    return `no messages arrive on ${topic}: check the robot's battery driver, or set battery to the right topic`;
+    return `no messages are arriving on ${topic}: check the robot's battery driver, or set battery to the correct topic`;
   }
 
   /** Executes the requests that are due, and queues a report. */

@@ -244,7 +244,7 @@ export class Rosbridge {
     this.forgetGoal();
     this.options.onEnd(
       result === false || typeof status !== 'number'
-        ? { failure: `rosbridge cannot pass the goal on to Nav2: ${String(values)}` }
+        ? { failure: `rosbridge cannot forward the goal to Nav2: ${String(values)}` }
         : { status, values },
     );
   }

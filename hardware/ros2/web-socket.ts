@@ -6,10 +6,11 @@ import type { OpenSocket } from './rosbridge.ts';
 const TIMEOUT_MS = 5000;
 
 const CAUSES: Readonly<Record<string, string>> = {
-  ECONNREFUSED: 'nobody listens there; start it with ros2 launch rosbridge_server, or mend ros2',
-  ENOTFOUND: 'the name of the computer is not known; mend ros2',
-  EHOSTUNREACH: 'the computer cannot be reached; is the network up?',
-  ENETUNREACH: 'the computer cannot be reached; is the network up?',
+  ECONNREFUSED:
+    'connection refused; start it with ros2 launch rosbridge_server, or correct the ros2 setting',
+  ENOTFOUND: 'host not found; correct the ros2 setting',
+  EHOSTUNREACH: 'host unreachable; check the network',
+  ENETUNREACH: 'host unreachable; check the network',
 };
 
 export const openWebSocket: OpenSocket = (url, listener) => {
@@ -20,7 +21,7 @@ export const openWebSocket: OpenSocket = (url, listener) => {
     if (socket.readyState !== WebSocket.OPEN) return;
     if (answered) socket.ping();
     else {
-      cause = 'it has gone silent';
+      cause = 'it stopped responding';
       socket.terminate();
     }
     answered = false;
@@ -35,7 +36,9 @@ export const openWebSocket: OpenSocket = (url, listener) => {
   });
   socket.on('close', () => {
     clearInterval(watch);
-    listener.onClosed(`no rosbridge at ${url}: ${cause ?? 'it has closed the connection'}`);
+    listener.onClosed(
+      `no connection to rosbridge at ${url}: ${cause ?? 'it closed the connection'}`,
+    );
   });
   return {
     send(text) {

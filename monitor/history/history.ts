@@ -174,7 +174,7 @@ export class History {
         clock.saved();
       }
       clock.correctStep(statements);
-      if (this.writeError !== null) this.options.onWarning('the history is being written again');
+      if (this.writeError !== null) this.options.onWarning('writing the history works again');
       this.writeError = null;
     } catch (error) {
       this.fail(error);
@@ -297,12 +297,14 @@ function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | n
   });
   switch (event) {
     case 'election':
-      return mark('election', `${from} calls an election`);
+      return mark('election', `${from} starts an election`);
     case 'leader':
-      return what.leader === from ? mark('leader', `${from} leads epoch ${epoch ?? '?'}`) : null;
+      return what.leader === from
+        ? mark('leader', `${from} becomes the leader in epoch ${epoch ?? '?'}`)
+        : null;
     case 'mint': {
       const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
-      return mark('mint', `${from} mints a token for ${pad ?? 'a pad'}${why}`);
+      return mark('mint', `${from} issues a new token for ${pad ?? 'a pad'}${why}`);
     }
     default:
       return null;

@@ -127,7 +127,7 @@ function openAndMigrate(path: string, maxBytes: number): OpenedFile {
     const warning =
       version === 0 || added.length === 0
         ? null
-        : `added ${added.join(', ')} to ${path}; these have no data from before now`;
+        : `added ${added.join(', ')} to ${path}; earlier records do not have this data`;
     return { database, warning };
   } catch (error) {
     database.close();

@@ -23,8 +23,9 @@ const REMEMBERED_FRAMES = 2048;
 export function frameDecoder(config: SwarmConfig, wallMs: () => number): FrameDecoder | string {
   const { links, swarm, zone, roster } = config;
   const brokers = radioBrokerUrls(links).length;
-  if (brokers === 0) return 'the radio is no topic of a broker';
-  if (linksOnTelemetryBroker(config) === 0) return 'the radio has another broker than telemetry';
+  if (brokers === 0) return 'the members do not communicate over MQTT';
+  if (linksOnTelemetryBroker(config) === 0)
+    return 'the members communicate through a different broker than the telemetry broker';
   const ring = ringOf(config);
   if (typeof ring === 'string') return ring;
   const codec = new FrameCodec({ crypto: nodeCrypto, ring, swarm, zone, roster });
@@ -75,7 +76,7 @@ function ringOf(config: SwarmConfig) {
   try {
     return loadKeyFile(config).ring;
   } catch (error) {
-    return `the key cannot be read: ${errorMessage(error)}`;
+    return `cannot read the key: ${errorMessage(error)}`;
   }
 }
 

@@ -58,7 +58,7 @@ function load(path: string, warn: (text: string) => void): NotifierState | null 
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return null;
   }
-  warn(`cannot read ${path}; active alarms will be notified again`);
+  warn(`cannot read ${path}; notifications for active alarms will be sent again`);
   return null;
 }
 

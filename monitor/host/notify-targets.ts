@@ -58,7 +58,7 @@ function openTarget(target: NotifyTarget, number: number, env: NodeJS.ProcessEnv
 function readUrl(path: string): URL {
   const bytes = readSecret(path, {
     what: 'the file with the notification URL',
-    missing: 'write the URL into it, and give it mode 0600',
+    missing: 'create it with the URL as its content, and set its mode to 0600',
     folder: 'set urlFile to a file that contains the URL',
   });
   const url = parseWebhookUrl(readableText(bytes));

@@ -117,7 +117,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     web = await startWeb({
       ...{ hub, host, port, names: options.names, files: options.files, tokens: options.tokens },
       metrics: metrics === null ? null : () => metrics.text(),
-      onRefused: (reason) => log.warn(`refused a browser: ${reason}`),
+      onRefused: (reason) => log.warn(`rejected a request: ${reason}`),
       onFault: (error) => log.warn(`failed to answer a request: ${String(error)}`),
     });
   } catch (error) {
@@ -238,7 +238,7 @@ function describeListenError(error: unknown, host: string, port: number): string
   const where = `${shownHost(host)}:${port}`;
   if (code === 'EADDRINUSE')
     return `${where} is already in use: choose another port with --http PORT`;
-  if (code === 'EACCES') return `${where} needs root: choose a port above 1023`;
+  if (code === 'EACCES') return `${where} requires root: choose a port above 1023`;
   if (code === 'EADDRNOTAVAIL') return `${host} is not an address of this machine: check --host`;
   return `cannot listen on ${where}: ${message}`;
 }

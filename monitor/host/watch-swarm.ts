@@ -109,7 +109,7 @@ export function watchSwarm(
         // The node may have failed meanwhile.
         await link.triedAllNodes();
       }
-      if (!isUp) throw new UserError(downReason ?? 'the broker does not answer', 'unreachable');
+      if (!isUp) throw new UserError(downReason ?? 'the broker is not responding', 'unreachable');
     },
   };
 }

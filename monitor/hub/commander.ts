@@ -55,7 +55,10 @@ export class Commander {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
     if (this.waiting.size >= (this.options.maxPending ?? MAX_PENDING)) {
-      return failed('unknown', 'too many commands wait for an answer: try again in some seconds');
+      return failed(
+        'unknown',
+        'too many commands are waiting for a reply; try again in a few seconds',
+      );
     }
     const { swarm, ports, replyWithinMs, publish } = this.options;
     const transaction = ports.newTransaction();
@@ -70,12 +73,12 @@ export class Commander {
     this.waiting.set(transaction, { topic: `${topic}/reply`, settle: answer.resolve });
     const cancelTimeout = ports.after(replyWithinMs, () => {
       const seconds = Math.round(replyWithinMs / 1000);
-      const error = `${target.who} did not answer within ${seconds} s; it may still carry out the command`;
+      const error = `${target.who} did not reply within ${seconds} s; it may still execute the command`;
       answer.resolve(failed('no-answer', error));
     });
     try {
       if (!publish(topic, JSON.stringify(payload))) {
-        return failed('no-answer', 'there is no connection to the broker: nothing was sent');
+        return failed('no-answer', 'not connected to the broker; the command was not sent');
       }
       return await answer.promise;
     } finally {
@@ -101,7 +104,7 @@ export class Commander {
     if (reply.status === 'ok') {
       waiting.settle({ schemaVersion: 1, ok: true, error: null, outcome: 'ok' });
     } else {
-      const error = typeof reply.error === 'string' ? reply.error : 'it did not say why';
+      const error = typeof reply.error === 'string' ? reply.error : 'no reason given';
       waiting.settle(failed('refused', plainLine(error.slice(0, MAX_ERROR_CHARACTERS))));
     }
     return true;
@@ -109,7 +112,7 @@ export class Commander {
 
   /** Fails all pending commands. */
   close(): void {
-    const error = 'the hub ended before the answer came';
+    const error = 'the monitor stopped before the reply arrived';
     for (const { settle } of this.waiting.values()) settle(failed('no-answer', error));
   }
 }
@@ -130,12 +133,12 @@ function targetOf(
     return { path: `robots/${member}`, who: member, pad: null };
   }
   const pad = Object.hasOwn(view.pads, member) ? view.pads[member] : undefined;
-  if (pad === undefined) return { error: `there is no member ${member}` };
+  if (pad === undefined) return { error: `unknown member ${member}` };
   if (pad.guard !== 'robots') return { path: `pads/${member}`, who: member, pad: null };
   // The pad has no controller, so the zone's leader gets the command and mints the new epoch.
   const leader = (pad.zone === null ? null : view.zones[pad.zone]?.leader) ?? pad.leader;
   if (leader === null || leader === undefined) {
-    return { error: `no robot leads the zone of ${member} now: try again when one does` };
+    return { error: `the zone of ${member} has no leader; try again when one has been elected` };
   }
   return { path: `robots/${leader}`, who: leader, pad: member };
 }

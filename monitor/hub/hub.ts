@@ -167,7 +167,7 @@ export class Hub {
     const { verb, member, reason } = request;
     const atMs = this.wallMs();
     const why = reason === null ? '' : `: ${reason}`;
-    const done = verb === 'looked' ? 'acknowledged' : `asks: ${verb}`;
+    const done = verb === 'looked' ? 'acknowledged' : `sent the command ${verb} to`;
     const text = `${by} ${done} ${member}${why}`;
     log.info(text);
     const view = this.view();
@@ -185,7 +185,7 @@ export class Hub {
     if (number !== undefined) history?.commandEnded(number, outcome, result.error);
     // The client may query the history immediately after the reply.
     history?.flush();
-    if (!result.ok) log.warn(`${verb} ${member}, asked by ${by}: ${result.error}`);
+    if (!result.ok) log.warn(`the command "${verb} ${member}" from ${by} failed: ${result.error}`);
     return result;
   }
 
@@ -206,15 +206,15 @@ export class Hub {
   private acknowledge(id: string, by: string, view: SwarmView): CommandResult {
     const all: Readonly<Record<string, MemberView>> = { ...view.robots, ...view.pads };
     const member = Object.hasOwn(all, id) ? all[id] : undefined;
-    if (member === undefined) return failed('unknown', `there is no member ${id}`);
+    if (member === undefined) return failed('unknown', `unknown member ${id}`);
     if (member.online === true)
-      return failed('refused', `${id} is online: there is nothing to acknowledge`);
+      return failed('refused', `${id} is online, so there is nothing to acknowledge`);
     const topic = acknowledgementTopic(this.options.swarm, id);
     const stateT = this.recorder.stateTimeOf(id);
     const payload = utf8.encode(JSON.stringify({ atMs: this.wallMs(), by, stateT }));
     return this.publish(topic, payload, true)
       ? { schemaVersion: 1, ok: true, error: null, outcome: 'ok' }
-      : failed('no-answer', 'there is no connection to the broker: nothing was sent');
+      : failed('no-answer', 'not connected to the broker; the command was not sent');
   }
 
   private take(topic: string, payload: Uint8Array, retained: boolean): void {

@@ -93,7 +93,7 @@ export class Recorder {
     member.fault = fault;
     if (fault === before || retained || (fault === null && before === null)) return;
     const pad = kind === 'pads' ? id : null;
-    const text = fault === null ? `${id}: the fault is over` : `${id}: ${fault}`;
+    const text = fault === null ? `${id}: fault cleared` : `${id}: ${fault}`;
     this.options.history?.mark(
       { atMs, what: 'fault', from: id, pad, epoch: null, text },
       member.zone,

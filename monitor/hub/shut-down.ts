@@ -69,7 +69,9 @@ export class Shutdown {
       const held = up.filter((id) => answers.get(id)!.ok);
       if (held.length === up.length) ports.log(`all robots are on hold (${up.join(', ')})`);
       for (const id of up.filter((one) => !held.includes(one)))
-        ports.log(`${id} may still go to a pad: ${answers.get(id)!.error}`);
+        ports.log(
+          `cannot put ${id} on hold, so it may still go to a pad: ${answers.get(id)!.error}`,
+        );
       await this.clearPads(up);
     }
     const leader = this.leaderOf(up);

@@ -121,7 +121,7 @@ export class Metrics {
     out.gauge('roost_hub_broker_up', '1 while connected to the broker', Number(broker.up));
     out.gauge('roost_hub_history_bytes', 'Size of the history', hub.historyBytes ?? 0);
     out.gauge('roost_hub_memory_bytes', 'Resident memory of the monitor', memoryBytes);
-    out.gauge('roost_hub_pages', 'Open pages', source.pages());
+    out.gauge('roost_hub_pages', 'Connected browser tabs', source.pages());
     out.counter('roost_hub_dropped_total', 'Invalid messages', labelled('reason', dropped));
     out.counter('roost_hub_messages_total', 'Messages received', hub.messages);
     out.counter('roost_hub_lost_total', 'Events that never reached the monitor', hub.lost ?? 0);
@@ -145,14 +145,15 @@ function writeRobots(out: Exposition, robots: readonly RobotView[]): void {
     { robot: id, phase: phase ?? '' },
     phase !== null && phase.length <= MAX_PHASE_CHARACTERS ? 1 : null,
   ]);
-  gauge('roost_robot_retries', 'Frames repeated since the robot started', ({ id, health }) => [
+  gauge('roost_robot_retries', 'Frames retransmitted since the robot started', ({ id, health }) => [
     { robot: id },
     health.retries,
   ]);
-  gauge('roost_robot_round_trip_seconds', 'Median time from ENTER to ADMIT', ({ id, health }) => [
-    { robot: id },
-    seconds(health.roundTripMs),
-  ]);
+  gauge(
+    'roost_robot_round_trip_seconds',
+    'Median time from an admission request (ENTER) to its grant (ADMIT)',
+    ({ id, health }) => [{ robot: id }, seconds(health.roundTripMs)],
+  );
 }
 
 function writePads(out: Exposition, pads: readonly PadView[]): void {

@@ -38,7 +38,7 @@ export async function pageFolder(
   } catch (error) {
     if (!isForbidden(error)) throw error;
     throw new Error(
-      `the monitor page is not built yet, and ${BUILDS} is not writable; run this command once as the owner of that folder`,
+      `the monitor page is not built yet, and ${BUILDS} is not writable; run this command once as the owner of that directory`,
     );
   } finally {
     await rm(unfinished, { recursive: true, force: true });

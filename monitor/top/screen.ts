@@ -136,9 +136,9 @@ const HELP = [
   ' PAD           The pad that the robot is on, or its queue position: #1 is next',
   ' WAITED        Time since the robot requested a pad',
   ' ETA           Estimated time until its turn, from recent charges at that pad,',
-  '               or why it cannot go: "p1 unreachable", "no majority"',
-  ' CHARGES       Turns since roost top started',
-  ' Grey row      A retained state: no live message has arrived yet',
+  '               or why it is delayed: "p1 unreachable", "no majority"',
+  ' CHARGES       Charging sessions since roost top started',
+  ' Gray row      A retained state: no live message has arrived yet',
   ' No data       The broker lists the member as online, but its state is too old',
 ];
 

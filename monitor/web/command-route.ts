@@ -99,7 +99,7 @@ function commandOf(body: Uint8Array, hub: WebHub): CommandRequest | string {
   const verb = VERBS.find((one) => one === name);
   if (verb === undefined) return `verb must be one of ${VERBS.join(', ')}`;
   if (typeof member !== 'string' || member.length > MAX_MEMBER_CHARACTERS) {
-    return 'member must be the id of a robot or a pad';
+    return 'member must be the ID of a robot or a pad';
   }
   if (reason !== null && typeof reason !== 'string') return 'reason must be a string or null';
   const why = reason?.trim() ?? null;

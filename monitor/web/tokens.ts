@@ -101,7 +101,7 @@ export function parseTokens(text: string, where: string): Tokens {
     if (token.length < MIN_TOKEN_CHARACTERS) {
       throw new TokensError(
         name.length >= MIN_TOKEN_CHARACTERS
-          ? `${at}: the name and the token are swapped; write NAME TOKEN`
+          ? `${at}: the name and the token are swapped; use the order NAME TOKEN`
           : `${at}: the token is shorter than ${MIN_TOKEN_CHARACTERS} characters; ` +
               'generate one with: openssl rand -hex 24',
       );
@@ -126,7 +126,7 @@ function lineMistake(line: string): string {
     return 'a comment follows the token; move it to a separate line that starts with #';
   if (/^\S+\s+\S+\s+[,;.:]$/.test(line)) return 'punctuation follows the token; remove it';
   if (/^\S+\s+\S+$/.test(line)) return NOT_ASCII;
-  return 'write NAME TOKEN, with a space between them';
+  return 'expected NAME TOKEN, separated by a space';
 }
 
 function digestOf(token: string): Buffer {

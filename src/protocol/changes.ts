@@ -82,12 +82,13 @@ export function validateChange(roster: Roster, change: RosterChange): string | n
   const robot = robotAt(roster, member);
   const name = memberId(roster, member);
   if (robot?.visitor)
-    return `${name} is a visitor here, as the swarm file has it, and no change makes it more`;
+    return `${name} is a visitor in this zone according to the swarm file, so its membership cannot be changed here`;
   if (change.do === 'add') return validateAdd(roster, change, robot);
-  if (!robot || robot.out) return `${name} is no robot of the swarm`;
-  if (change.do === 'remove' && robotCount(roster) === 1) return `${name} is the last robot`;
+  if (!robot || robot.out) return `${name} is not a robot in this swarm`;
+  if (change.do === 'remove' && robotCount(roster) === 1)
+    return `${name} is the last robot and cannot be removed`;
   if (change.do === 'replace' && robot.disk === change.disk)
-    return `${name} is a member with the disk that it has`;
+    return `${name} is already a member with its current disk, so there is nothing to replace`;
   return change.do === 'rank' ? validateRank(roster, change.rank, member) : null;
 }
 
@@ -96,14 +97,15 @@ function validateAdd(
   { place: member, id, rank }: RosterChange & { readonly do: 'add' },
   robot: RobotEntry | undefined,
 ): string | null {
-  if (robot && !robot.out && robot.id === id) return `${id} is a member already`;
+  if (robot && !robot.out && robot.id === id) return `${id} is already a member`;
   const taken = robot !== undefined && robot.id !== '' && robot.id !== id;
   if (taken || padOf(roster, member) !== null)
-    return `the place of ${id} in the swarm file is that of ${memberId(roster, member)}: keep the lines of robots that left, and add new ones at the end`;
+    return `the place of ${id} in the swarm file belongs to ${memberId(roster, member)}; keep the lines of removed robots, and add new robots at the end`;
   if (member >= MAX_ROBOTS)
-    return `no place is left: a zone has ${MAX_ROBOTS}, and gives each to one robot alone`;
+    return `the zone is full: it has room for ${MAX_ROBOTS} robots, including removed ones`;
   const existing = memberOf(roster, id);
-  if (existing !== null && existing !== member) return `${id} has another place in the swarm`;
+  if (existing !== null && existing !== member)
+    return `${id} already has a different position in the member list`;
   return validateRank(roster, rank, member);
 }
 
@@ -112,7 +114,9 @@ function validateRank(roster: Roster, rank: number, member: MemberIndex): string
   const equal = entries.findIndex(
     (entry, other) => other !== member && !entry.out && !entry.visitor && entry.rank === rank,
   );
-  return equal < 0 ? null : `${memberId(roster, equal)} has rank ${rank}: ranks are distinct`;
+  return equal < 0
+    ? null
+    : `${memberId(roster, equal)} already has rank ${rank}; ranks must be unique`;
 }
 
 /**

@@ -375,7 +375,7 @@ export class Member {
       if (needs === 'no-answer') this.checkReception();
       else if (needs) leader.replaceToken(pad, needs);
     }
-    throw new Error(`a timer of member ${context.self} keeps setting itself`);
+    throw new Error(`a timer of member ${context.self} keeps rescheduling itself`);
   }
 
   /**

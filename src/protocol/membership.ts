@@ -89,9 +89,9 @@ export class Membership {
 
   /** Returns why this member cannot make the change now, as text for the operator, or null. */
   validate(change: RosterChange): string | null {
-    if (!this.election.isLeading) return 'this robot does not lead';
+    if (!this.election.isLeading) return 'this robot does not lead the zone';
     if (this.wanted || this.context.durable.agreed)
-      return 'another change is under way: wait for it';
+      return 'another change is under way; wait for it to finish';
     return validateChange(this.context.roster, change);
   }
 

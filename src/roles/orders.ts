@@ -51,7 +51,7 @@ export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>
   release: { robot: leavePad, pad: takePad },
   hold: { robot: hold, pad: (member, pad) => setService('held', member, pad) },
   resume: { robot: resume, pad: (member, pad) => setService('open', member, pad) },
-  drain: { robot: () => 'only a pad is drained: hold the robot', pad: drain },
+  drain: { robot: () => 'drain applies only to pads; use hold for a robot', pad: drain },
   lead: { robot: lead },
   stop: {},
   member: { robot: changeMembers, needs: 'change' },
@@ -59,9 +59,10 @@ export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>
   cancel: { robot: cancel },
 };
 
-const NOT_OF_PADS = 'a pad takes only charge, release, hold, drain and resume: ask the robot';
+const NOT_OF_PADS =
+  'a pad accepts only charge, release, hold, drain and resume; send this command to a robot';
 /** A controller executes `charge` itself (pad.ts), so only robots give this answer. */
-const BARE_CONTACTS = 'only its controller can switch a pad on: send charge there';
+const BARE_CONTACTS = 'only a pad controller can switch a pad on; send charge to the controller';
 
 export const ORDER_NAMES = Object.keys(ORDERS) as OrderName[];
 export const VERBS = ORDER_NAMES.filter((name): name is Verb => 'robot' in ORDERS[name]);
@@ -160,7 +161,7 @@ function charge({ orders, motion, battery }: OrderedRobot): Answer {
 }
 
 function cancel({ withdraw }: OrderedRobot): Answer {
-  return withdraw() ? null : 'the battery needs this charge, so the robot keeps its turn';
+  return withdraw() ? null : 'the battery needs this charge, so the request cannot be canceled';
 }
 
 function leavePad({ motion, leave }: OrderedRobot): Answer {
@@ -187,10 +188,10 @@ function lead({ member: { facts } }: OrderedRobot): Answer {
   const { roster, self, durable } = facts;
   const id = memberId(roster, self);
   if (!isRobotMember(roster, self))
-    return `${id} does not belong to this zone: it neither votes nor leads`;
+    return `${id} does not belong to this zone, so it cannot vote or become the leader`;
   return durable.standing === 'joining'
-    ? `${id} has just started, and is not known to enough others yet: ask again`
-    : `${id} has lost its state: it neither votes nor leads`;
+    ? `${id} is still joining the swarm; try again later`
+    : `${id} has lost its state, so it cannot vote or become the leader`;
 }
 
 function takePad(member: Member, pad: PadIndex): Answer {
@@ -201,7 +202,7 @@ function takePad(member: Member, pad: PadIndex): Answer {
 export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
   if (reason !== null) return reason;
-  return member.pads[pad]!.acceptor?.occupant ? null : `${member.padId(pad)} is free`;
+  return member.pads[pad]!.acceptor?.occupant ? null : `${member.padId(pad)} is already free`;
 }
 
 function setService(service: Service, member: Member, pad: PadIndex): Answer {
@@ -211,23 +212,24 @@ function setService(service: Service, member: Member, pad: PadIndex): Answer {
 function drain(member: Member, pad: PadIndex): Answer {
   const answer = setService('draining', member, pad);
   const isHeld = typeof answer !== 'string' && member.pads[pad]!.service === 'held';
-  return isHeld ? `${member.padId(pad)} is on hold already` : answer;
+  return isHeld ? `${member.padId(pad)} is already on hold` : answer;
 }
 
 /** The leader adds the robot's current disk id, which only it knows, and then runs the change. */
 function changeMembers({ member }: OrderedRobot, { member: order }: CommandInput): Answer {
-  if (order === undefined) return 'say which change, of which robot';
+  if (order === undefined) return 'a membership change and a robot ID are required';
   const elsewhere = whyNotLeading(member);
   if (elsewhere !== null) return elsewhere;
   const { roster, self, durable } = member.facts;
   const { how, id } = order;
   const index = how === 'add' ? order.place : memberOf(roster, id);
-  if (index === null) return `${id} is no robot of the swarm`;
+  if (index === null) return `${id} is not a robot in this swarm`;
   const disk = index === self ? durable.disk : durable.peers[index]?.bootDisk;
   const change = changeOf(order, index, disk ?? 0);
   const reason = member.validateChange(change);
   if (reason !== null) return reason;
-  if ('disk' in change && !disk) return `${id} was not heard yet: start it, and ask again`;
+  if ('disk' in change && !disk)
+    return `nothing has been received from ${id} yet; start it and try again`;
   return { type: 'change', change };
 }
 
@@ -248,10 +250,10 @@ function changeOf(order: MemberOrder, index: MemberIndex, disk: number): RosterC
 function whyNotAsk(member: Member, pad: PadIndex): string | null {
   const { roster, self } = member.facts;
   const entry = roster.pads[pad];
-  if (!entry) return 'there is no such pad';
+  if (!entry) return 'unknown pad';
   if (!isRobot(roster, self)) return null;
   if (entry.guard === 'controller')
-    return `${entry.id} has a controller of its own: ask ${entry.id}`;
+    return `${entry.id} has a pad controller; send the command to ${entry.id}`;
   return whyNotLeading(member);
 }
 
@@ -261,6 +263,6 @@ function whyNotLeading(member: Member): string | null {
   const { roster, self } = member.facts;
   const leader = member.leader?.member ?? null;
   return leader === null || leader === self
-    ? 'no robot leads now: ask again when one does'
-    : `${memberId(roster, self)} does not lead: ask ${memberId(roster, leader)}`;
+    ? 'no robot leads now; try again when a leader has been elected'
+    : `${memberId(roster, self)} does not lead the zone; send the command to ${memberId(roster, leader)}`;
 }

@@ -85,7 +85,7 @@ export class PadController implements Role {
 
   constructor(config: MemberConfig, durable: Durable, seed: number, report: PadReport) {
     const pad = padOf(config.roster, config.self);
-    if (pad === null) throw new Error('a pad controller needs the roster index of a pad');
+    if (pad === null) throw new Error('a pad controller requires the roster index of a pad');
     this.member = new Member(config, durable, seed);
     this.queues = new OverheardQueues(this.member, config);
     this.pad = pad;
@@ -162,7 +162,8 @@ export class PadController implements Role {
 
   /** Executes an operator command. Returns the reason for a refusal, or null. */
   private execute({ verb, pad }: CommandInput): string | null {
-    if (pad !== undefined && pad !== this.pad) return 'that is another pad: ask it';
+    if (pad !== undefined && pad !== this.pad)
+      return 'the command names a different pad; send it to that pad';
     if (this.stopped) return 'the pad is stopping';
     if (verb === 'charge') return this.wake();
     if (this.wakeUntilMs !== null && (verb === 'release' || verb === 'hold')) {
@@ -178,14 +179,15 @@ export class PadController implements Role {
     const { member, pad, lease, report } = this;
     const { roster } = member.facts;
     const id = member.padId(pad);
-    if (isCorridor(roster, pad)) return `${id} is a corridor, and has no charger`;
+    if (isCorridor(roster, pad)) return `${id} is a corridor and has no charger`;
     if (report.fault !== null) return `${id} is not safe to use: ${report.fault}`;
-    if (member.pads[pad]!.service === 'held') return `${id} is on hold: resume it first`;
+    if (member.pads[pad]!.service === 'held') return `${id} is on hold; resume it first`;
     if (lease) {
       const seconds = Math.ceil((lease.untilMs - this.nowMs) / 1000);
-      return `${memberId(roster, lease.robot)} has the lease: wait ${seconds} s if it is off, or release it`;
+      return `${memberId(roster, lease.robot)} holds the lease; if that robot is off, wait ${seconds} s or release the pad`;
     }
-    if (report.contact === false) return `nothing is on ${id}: put the robot on its contacts first`;
+    if (report.contact === false)
+      return `no robot is on ${id}; put the robot on its contacts first`;
     this.setWake(this.nowMs + WAKE_MS);
     return null;
   }

@@ -75,7 +75,8 @@ export class RobotBattery implements Need {
 
   /** Why a `charge` command must be refused; null if it is allowed. */
   get whyNotCharge(): string | null {
-    if (this.isUnknown) return `the robot could not tell when it is full: ${this.report.alarm}`;
+    if (this.isUnknown)
+      return `the robot cannot charge without a battery level: ${this.report.alarm}`;
     return this.isFull ? 'the battery is full' : null;
   }
 

@@ -57,18 +57,21 @@ export function encodeChecked(crypto: Crypto, format: Format, value: object): Ui
 export function decodeChecked(crypto: Crypto, format: Format, bytes: Uint8Array): Checked {
   const { name, steps, shape } = format;
   const [head, json, end, more] = characters(bytes).split('\n');
-  if (!head?.startsWith(`${name} `)) return damaged('it does not begin as a state file');
+  if (!head?.startsWith(`${name} `)) return damaged('the header is missing or invalid');
   const version = Number(/^[1-9]\d{0,5}(?= )/.exec(head.slice(name.length + 1))?.[0] ?? 0);
-  if (version === 0) return damaged('the version of its format is none');
+  if (version === 0) return damaged('the format version is invalid');
   const newest = steps.length + 1;
   // Check this first: a later version may have changed everything else.
   if (version > newest)
-    return { state: 'newer', reason: `its format is ${version}, and this one knows ${newest}` };
-  if (json === undefined || end === undefined) return damaged('it is cut short');
-  if (end !== '' || more !== undefined) return damaged('there is more in it than a state');
+    return {
+      state: 'newer',
+      reason: `format version ${version}; this release supports up to ${newest}`,
+    };
+  if (json === undefined || end === undefined) return damaged('the file is truncated');
+  if (end !== '' || more !== undefined) return damaged('unexpected data follows the state');
   const magic = `${name} ${version}`;
   if (head !== `${magic} ${checksumOf(crypto, magic, utf8(json))}`)
-    return damaged('its checksum does not fit');
+    return damaged('checksum mismatch');
   try {
     const value = steps
       .slice(version - 1)
@@ -76,13 +79,13 @@ export function decodeChecked(crypto: Crypto, format: Format, bytes: Uint8Array)
     const issue = shape(value);
     return issue ? invalidContent(formatIssue(issue)) : { state: 'intact', value };
   } catch {
-    return invalidContent('nobody can read it');
+    return invalidContent('the content cannot be parsed');
   }
 }
 
 /** A valid checksum rules out disk damage. A person or a faulty release wrote this content. */
 function invalidContent(what: string): Checked {
-  return damaged(`its checksum fits, but ${what}`);
+  return damaged(`the checksum is valid, but ${what}`);
 }
 
 /** Checksum keys by magic line. Reusing the array lets the crypto port reuse its prepared key. */

@@ -67,8 +67,8 @@ export function durationAmbiguity(text: string): string | null {
   const comma = new RegExp(String.raw`(?<![\d,]|\d\.)${AMBIGUOUS_NUMBER}(?!,)`).exec(text)?.[0];
   if (comma !== undefined) {
     const readings = `${comma.replace(',', '')} or ${Number(comma.replace(',', '.'))}`;
-    return `the comma in ${comma} could separate thousands or decimals: write ${readings}`;
+    return `the comma in ${comma} could separate thousands or decimals; use ${readings}`;
   }
   const hasLoneM = new RegExp(String.raw`(?:^|\.\.)\s*-?${AMBIGUOUS_UNIT}`).test(text);
-  return hasLoneM ? 'M could mean minutes or months: write min for minutes, or use days' : null;
+  return hasLoneM ? 'M could mean minutes or months; use min for minutes, or specify days' : null;
 }

@@ -29,7 +29,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   queue: () => ({ label: 'in the queue', hint: null, needsAction: false }),
   joining: () => ({
     label: 'joining the swarm',
-    hint: 'This is the first start of the robot, and it waits for other members to answer.',
+    hint: 'The robot is starting for the first time and is waiting for other members to respond.',
     needsAction: false,
   }),
   'pad-starting': (pad) => ({
@@ -44,7 +44,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'pad-blocked': (pad) => ({
     label: `${pad} blocked`,
-    hint: `Something is on ${pad} without a lease. Remove it, unless it is a flat robot that is being woken.`,
+    hint: `Something is on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken.`,
     needsAction: true,
   }),
   'pad-fault': (pad) => ({
@@ -54,17 +54,17 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'pad-out-of-service': (pad) => ({
     label: `${pad} out of service`,
-    hint: `An operator is holding or draining ${pad}. The command resume puts it back into service.`,
+    hint: `${pad} is on hold or draining. Run "roost resume ${pad}" to put it back into service.`,
     needsAction: true,
   }),
   'pad-unreachable': (pad) => ({
     label: `${pad} unreachable`,
-    hint: `Check that the controller of ${pad} is running, is in reach, and has the same swarm file and key.`,
+    hint: `Check that the controller of ${pad} is running, is in range, and has the same swarm file and key.`,
     needsAction: true,
   }),
   'no-majority': (pad) => ({
     label: 'no majority',
-    hint: `Robots guard ${pad}, and too few of them answer. Switch on more than half of the robots.`,
+    hint: `${pad} has no controller, so a majority of the robots must grant each turn, and too few are responding. Switch on more than half of the robots.`,
     needsAction: true,
   }),
 };
@@ -93,18 +93,18 @@ export function readWait(value: unknown): WaitReport | null {
 type ExitReason = Extract<MemberEvent, { event: 'exit' }>['reason'];
 
 const EXITS: Readonly<Record<ExitReason, string>> = {
-  done: 'it has charged as planned',
-  released: 'an operator sent it off',
+  done: 'it finished charging',
+  released: 'an operator released it',
   'not-renewed': 'its lease was not renewed in time',
-  'no-charge': 'its battery gained nothing',
-  paused: 'its charge paused',
+  'no-charge': 'its battery gained no charge',
+  paused: 'its charging was paused',
   'missed-dock': 'it missed the contacts',
   'timed-out': 'it did not arrive in time',
-  'pad-occupied': 'a robot docked without a turn',
+  'pad-occupied': 'another robot docked out of turn',
   fault: 'it had a fault',
   'gauge-lost': 'its battery sensor failed',
   shutdown: 'it is shutting down',
-  'lease-over': 'its lease is over',
+  'lease-over': 'its lease expired',
   stopped: 'it was stopped before it could leave',
 };
 

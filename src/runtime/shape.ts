@@ -14,19 +14,22 @@ type Fields = Readonly<Record<string, unknown>>;
 /** A validator. Returns null if the value is valid. */
 export type Shape = (value: unknown) => ValidationIssue | null;
 
-export const WHOLE = one('no whole number', (value) => Number.isSafeInteger(value) && value! >= 0);
-export const DURATION = one('no number', (value) => typeof value === 'number' && value >= 0);
+export const WHOLE = one(
+  'not a whole number',
+  (value) => Number.isSafeInteger(value) && value! >= 0,
+);
+export const DURATION = one('not a number', (value) => typeof value === 'number' && value >= 0);
 export const FLAG = one('neither true nor false', (value) => typeof value === 'boolean');
 const OBJECT = one(
-  'no object',
+  'not an object',
   (value) => typeof value === 'object' && value !== null && !Array.isArray(value),
 );
-const LIST = one('no list', (value) => Array.isArray(value));
-const INDEX = one('no index', (name) => /^\d{1,3}$/.test(name));
-export const TEXT = one('no text', (value) => typeof value === 'string');
+const LIST = one('not a list', (value) => Array.isArray(value));
+const INDEX = one('not an index', (name) => /^\d{1,3}$/.test(name));
+export const TEXT = one('not a string', (value) => typeof value === 'string');
 
 export function oneOf(...values: readonly unknown[]): Shape {
-  return one(`none of ${values.join(', ')}`, (value) => values.includes(value));
+  return one(`not one of ${values.join(', ')}`, (value) => values.includes(value));
 }
 
 export function orNull(shape: Shape): Shape {
@@ -69,7 +72,7 @@ export function byIndex(shape: Shape): Shape {
 
 /** Formats an issue, such as `acceptors.0.ceiling is missing`. */
 export function formatIssue({ path, what }: ValidationIssue): string {
-  return `${path.join('.') || 'it'} ${what}`;
+  return `${path.join('.') || 'the content'} ${what}`;
 }
 
 /** A validator from a predicate. `not` describes a value that fails it. */

@@ -21,7 +21,9 @@ export const MAX_COBS_FRAME_BYTES = MAX_COBS_BYTES - 4;
  */
 export function encodeCobs(frame: Uint8Array): Uint8Array {
   if (frame.length === 0 || frame.length > MAX_COBS_FRAME_BYTES)
-    throw new RangeError(`a frame of ${frame.length} bytes is not 1 to ${MAX_COBS_FRAME_BYTES}`);
+    throw new RangeError(
+      `a frame must be 1 to ${MAX_COBS_FRAME_BYTES} bytes long, not ${frame.length}`,
+    );
   const stuffed = new Uint8Array(frame.length + 4);
   let codeAt = 1;
   let length = 2;

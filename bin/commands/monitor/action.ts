@@ -61,7 +61,8 @@ export async function run(command: MonitorCommand): Promise<void> {
     notifyTargets,
     log,
   });
-  const mode = tokens === null ? 'read-only; commands need --tokens FILE' : 'commands with a token';
+  const mode =
+    tokens === null ? 'read-only; commands require --tokens FILE' : 'commands require a token';
   process.stderr.write(`monitor: ${opened.url} (${mode})\n`);
   const service = startMonitorService({
     status: () => `${opened.url} (${mode}); ${brokerState(opened.hub.broker)}`,
@@ -81,13 +82,13 @@ function brokerState({
   readonly up: boolean;
   readonly reason: string | null;
 }): string {
-  return up ? 'connected to the broker' : `no broker: ${reason ?? 'not reached yet'}`;
+  return up ? 'connected to the broker' : `not connected to the broker: ${reason ?? 'connecting'}`;
 }
 
 /** The path of the history file, or null for `none`. */
 function historyOf(asked: string | undefined, usual: string): string | null {
   if (asked === IN_MEMORY || asked === '') {
-    throw new ExitError('--history is the path of a file, or none', EXIT.usage);
+    throw new ExitError('--history must be a file path or none', EXIT.usage);
   }
   return asked === 'none' ? null : (asked ?? usual);
 }
@@ -96,9 +97,9 @@ function tokensOf(path: string) {
   const bytes = readSecret(
     path,
     {
-      what: 'the file of tokens',
-      missing: 'write lines of NAME TOKEN into it, for its owner alone',
-      folder: 'name the file as --tokens FILE',
+      what: 'the token file',
+      missing: 'create it with one NAME TOKEN line per user, and set its mode to 0600',
+      folder: 'specify a file with --tokens FILE',
     },
     MAX_SETTINGS_BYTES,
   );

@@ -19,7 +19,7 @@ export function targetsOfOptions(
   }
   if (commands.some((command) => /^\s*(?:$|https?:\/\/)/i.test(command)))
     throw new ExitError(
-      '--notify-command needs a shell command, such as ./on-alarm.sh; for a URL, use --notify',
+      '--notify-command requires a shell command, such as ./on-alarm.sh; for a URL, use --notify',
       EXIT.usage,
     );
   return [

@@ -18,18 +18,25 @@ const SMALL_HEAP = [
 
 export function addMonitorCommand(program: Command): void {
   addSwarmOptions(program.command('monitor'))
-    .description('serve a live page of the swarm with its history, and send alarms')
-    .option('--http <port>', 'port of the page; 0 picks a free port', wholeNumber(0, 65_535), 8080)
+    .description(
+      'serve a live web page with the status and history of the swarm, and send alarm notifications',
+    )
+    .option(
+      '--http <port>',
+      'port for the web page; 0 picks a free port',
+      wholeNumber(0, 65_535),
+      8080,
+    )
     .option(
       '--host <address>',
       'address to listen on; 0.0.0.0 opens the page to the whole network',
       '127.0.0.1',
     )
     .option('--name <host>', 'host name that browsers may use (repeatable)', collect)
-    .option('--history <file>', 'history file, or none (default: in the state folder)')
+    .option('--history <file>', 'history file, or none (default: in the state directory)')
     .option(
       '--keep <time>',
-      'age limit for events and frames (default: 7d); if given, also for charges, alarms and the rest',
+      'how long to keep events and frames (default: 7d); if specified, it also applies to all other history',
       duration('12h or 30d'),
     )
     .option(
@@ -43,7 +50,7 @@ export function addMonitorCommand(program: Command): void {
     .option('--notify <url>', 'POST raised and cleared alarms to this URL (repeatable)', collect)
     .option(
       '--notify-command <command>',
-      'run this shell command for them, with JSON on stdin (repeatable)',
+      'run this shell command for raised and cleared alarms, with JSON on stdin (repeatable)',
       collect,
     )
     .option('--notify-test', 'send a test notification to every target, and exit')

@@ -24,7 +24,7 @@ export async function run(command: TopCommand): Promise<void> {
   telemetryUrls(zones);
   if (!command.json && !isTerminal())
     throw new ExitError(
-      'roost top needs a terminal. In a script or a pipe, use roost top --json',
+      'roost top requires a terminal; in a script or a pipe, use roost top --json',
       EXIT.usage,
     );
   const watch = watchSwarm(zones, 'top', { isSnapshot: command.json === true });

@@ -5,8 +5,8 @@ import { addSwarmOptions } from '../../shared-options.ts';
 
 export function addTopCommand(program: Command): void {
   addSwarmOptions(program.command('top'))
-    .description('watch the swarm on this terminal')
-    .option('--json', 'print what is known of the swarm once, as JSON')
+    .description('show the live status of the swarm in the terminal')
+    .option('--json', 'print the current status once as JSON, and exit')
     .action(async (options) => {
       await (await import('./action.ts')).run({ set: [], ...options });
     });

@@ -61,7 +61,7 @@ export async function acquireSlot({
   const timeline = realTimeline(clock);
   const service = new MemberService({
     ...{ role: 'robot', id: IDENTICAL_ID, version, log, clock },
-    describe: () => ({ phase: 'looking for a place' }),
+    describe: () => ({ phase: 'waiting for a slot' }),
   });
   const ended = Promise.withResolvers<MemberIndex | null>();
   let slots: SlotDriver | null = null;
@@ -83,7 +83,7 @@ export async function acquireSlot({
     },
   });
   const body = await openAnyBody(config, clock, log);
-  log.info(`looks for a place among the ${roster.robots.length} robots of swarm ${swarm}`);
+  log.info(`requesting one of the ${roster.robots.length} robot slots in swarm ${swarm}`);
   slots = new SlotDriver(
     { roster, timing, guard: null },
     ledger,
@@ -95,7 +95,7 @@ export async function acquireSlot({
     },
     {
       onSettled(slot) {
-        log.info(`is ${memberId(roster, slot)} from now on`);
+        log.info(`acquired a slot: this robot is now ${memberId(roster, slot)}`);
         ended.resolve(slot);
       },
       onWaits: (isFull) => log.warn(isFull ? fullText(config) : fewText(config)),
@@ -134,16 +134,16 @@ async function openAnyBody(
 
 function fullText({ roster }: SwarmConfig): string {
   return (
-    `all ${roster.robots.length} places of the swarm are taken, so this robot waits: it gets no charge; ` +
-    'take it away, or give the swarm more places and new state (docs/run/identical-robots.md)'
+    `all ${roster.robots.length} robot slots are taken, so this robot cannot join or charge; ` +
+    'remove it, or give the swarm more slots and new state (docs/run/identical-robots.md)'
   );
 }
 
 function fewText({ roster }: SwarmConfig): string {
   const half = Math.floor(roster.robots.length / 2) + 1;
   return (
-    `has no place yet: at least ${half} robots have to be on for the first start, and more than half of the ` +
-    "pads' controllers; it goes on asking"
+    `still waiting for a slot: the first start requires at least ${half} robots and more than half of the ` +
+    'pad controllers to be running'
   );
 }
 

@@ -33,7 +33,7 @@ export function openLedgerFile(options: LedgerFileOptions): LedgerFile {
   const store = openFileStore({
     ...{ folder, id, kind: 'places', files, timers },
     onError: (message) =>
-      message === null ? log.info('the book of places can be saved again') : log.error(message),
+      message === null ? log.info('saving the slot assignments works again') : log.error(message),
   });
   return { store, ledger: loadLedger(store, log) ?? newLedger(isRobot ? random.uint32() || 1 : 0) };
 }
@@ -47,7 +47,7 @@ function loadLedger(store: FileStore, log: Log): SlotLedger | null {
   if (loaded.state === 'newer') throw laterVersionError(store.path, loaded.reason);
   const keptPath = store.keepDamaged();
   log.error(
-    `${store.path} is damaged (${loaded.reason}); it was kept as ${keptPath}. A robot draws another place now`,
+    `${store.path} is damaged (${loaded.reason}) and was saved as ${keptPath}. If this member is a robot, it will request a new slot`,
   );
   return null;
 }

@@ -189,15 +189,15 @@ export class Gateway {
     const { linkTiming, log, open = createTelemetry, times, roster, swarm } = this.options;
     const { clock, timeline, url } = this.options;
     const id = memberId(roster, from);
-    log.info(`gateway: speaks for ${id}`);
+    log.info(`gateway: publishing telemetry for ${id}`);
     return new MemberProxy({
       timeline,
       silenceMs: times.silenceMs,
       onSilence: () =>
         log.warn(
-          `gateway: ${id} is offline: nothing heard of it for ${Math.round(times.silenceMs / 1000)} s`,
+          `gateway: ${id} is offline: nothing received from it for ${Math.round(times.silenceMs / 1000)} s`,
         ),
-      onReturn: () => log.info(`gateway: ${id} is heard again`),
+      onReturn: () => log.info(`gateway: ${id} is back online`),
       open: () =>
         open({
           url,
@@ -209,7 +209,7 @@ export class Gateway {
           moment: () => ({ t: clock.wallMs() }),
           onCommand: (command) => {
             // Sender and reason are too long for the radio, so the gateway logs them.
-            log.warn(`gateway: ${id} is ${describeCommand(command)}`);
+            log.warn(`gateway: ${id}: ${describeCommand(command)}`);
             return this.pendingCommands.ask(from, id, command);
           },
           log: {

@@ -49,13 +49,15 @@ export class PendingCommands {
   ask(to: MemberIndex, id: string, order: Order): Promise<CommandOutcome> {
     if (this.closed) return Promise.resolve(STOPPING);
     if (this.waiting.size >= MAX_WAITING)
-      return Promise.resolve(failed('too many commands wait for the radio; try again later'));
+      return Promise.resolve(
+        failed('too many commands are waiting for the radio; try again later'),
+      );
     this.ticket = (this.ticket + 1) % TICKETS;
     const { ticket } = this;
     return new Promise((resolve) => {
       this.waiting.set(ticket, { to, resolve });
       const seconds = Math.ceil(this.timeoutMs / 1000);
-      const silence = `${id} did not answer over the radio within ${seconds} s; it may not have heard it`;
+      const silence = `${id} did not reply over the radio within ${seconds} s; it may not have received the command`;
       this.say({ kind: 'command', to, ticket, verb: utf8(orderText(order)) }, 1, silence);
     });
   }

@@ -52,7 +52,7 @@ export function robotEntities(): readonly Entity[] {
     {
       platform: 'sensor',
       key: 'queue_place',
-      name: 'Place in the queue',
+      name: 'Queue position',
       icon: 'mdi:human-queue',
       isMeasured: true,
       template: QUEUE_POSITION,
@@ -60,7 +60,7 @@ export function robotEntities(): readonly Entity[] {
     {
       platform: 'binary_sensor',
       key: 'held',
-      name: 'Held',
+      name: 'On hold',
       icon: 'mdi:hand-back-right',
       template: onOff('held'),
     },
@@ -74,7 +74,7 @@ export function robotEntities(): readonly Entity[] {
     {
       platform: 'button',
       key: 'release',
-      name: 'Leave the pad',
+      name: 'Leave pad',
       icon: 'mdi:exit-run',
       verb: 'release',
     },

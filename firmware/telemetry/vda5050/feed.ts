@@ -54,7 +54,7 @@ const STATE_GAP_MS = 250;
 const REFUSALS_QUIET_MS = 10_000;
 const BACKLOG_BYTES = 64 * 1024;
 const REFUSAL =
-  'orders are not supported: this is a status feed, and the robot navigates by itself';
+  'orders are not supported: this is a status feed, and the robot navigates autonomously';
 const DOT_FIX =
   'set telemetry.vda5050SerialNumber to a template without a dot, such as "%swarm_%id"';
 const MAX_ORDER_ID_CHARACTERS = 128;
@@ -179,14 +179,14 @@ export function createVdaFeed(options: VdaFeedOptions): Telemetry {
       log.warn(`VDA 5050: ${reason}`);
       // NATS 2.9 gives no reason: it closes a connection whose last will has a dot in its topic.
       if (!wasUp && isBrokerBusy(reason))
-        warnOfDot('if this persists, the broker may refuse the dot in the serial number');
+        warnOfDot('if this persists, the broker may be rejecting the dot in the serial number');
     },
     onWarning: (message) => log.warn(`VDA 5050: ${message}`),
     onMessage(topic, payload, retained) {
       if (closed) return;
       // RabbitMQ turns a dot into a slash, so only the last level is reliable.
       if (!connection.topics.includes(topic))
-        warnOfDot('the broker changes the topics of the serial number');
+        warnOfDot('the broker rewrites topics that contain the serial number');
       if (topic.endsWith('/connection')) {
         const message = parseObject(payload);
         const isWill =

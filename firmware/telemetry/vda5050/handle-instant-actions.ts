@@ -29,10 +29,10 @@ interface InstantActionsOptions {
 }
 
 const NO_ORDER = 'there is no order to cancel: this robot does not accept orders';
-const TOO_MANY = 'too many actions at once';
+const TOO_MANY = 'too many actions are in progress';
 /** How a robot behind a gateway answers a command that its older version does not know. */
 const UNKNOWN_COMMAND = /^use charge\|/;
-const RETAINED = 'retained messages are ignored; send it without the retain flag';
+const RETAINED = 'retained messages are ignored; send the message without the retain flag';
 
 /**
  * The returned handler gives null, or the reason why it refused the whole message. Never throws.

@@ -100,7 +100,7 @@ export class InstantActionTracker {
     if (outcome.status === 'ok') {
       entry.taken = true;
       if (entry.verb === 'release') {
-        this.supersede('cancelled by stopCharging');
+        this.supersede('canceled by stopCharging');
         this.outdated = facts;
       }
       if (facts !== null) this.follow(facts);

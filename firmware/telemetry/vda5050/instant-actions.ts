@@ -45,25 +45,25 @@ export function parseInstantActions(
 /** Returns a JSON object, or an error message. */
 export function parseObject(payload: Uint8Array): Fields | string {
   if (payload.length > MAX_MESSAGE_BYTES) {
-    return `the message has ${payload.length} bytes; ${MAX_MESSAGE_BYTES} are the most`;
+    return `the message is ${payload.length} bytes, but the limit is ${MAX_MESSAGE_BYTES}`;
   }
   try {
     const value: unknown = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(payload));
     return isObject(value) ? value : 'the message is not a JSON object';
   } catch {
-    return 'the message is not JSON';
+    return 'the message is not valid JSON';
   }
 }
 
 function headerProblem(message: Fields, serialNumber: string): string | null {
-  if (!Number.isInteger(message.headerId)) return 'headerId is not an integer';
+  if (!Number.isInteger(message.headerId)) return 'headerId must be an integer';
   for (const key of ['timestamp', 'version', 'manufacturer', 'serialNumber']) {
-    if (typeof message[key] !== 'string') return `${key} is not a string`;
+    if (typeof message[key] !== 'string') return `${key} must be a string`;
   }
   if (!isDateTime(message.timestamp as string))
-    return 'timestamp is no date and time like 1991-03-11T11:40:03.123Z';
-  if (message.manufacturer !== MANUFACTURER) return `manufacturer is not '${MANUFACTURER}'`;
-  if (message.serialNumber !== serialNumber) return `serialNumber is not '${serialNumber}'`;
+    return 'timestamp must be a date and time such as 1991-03-11T11:40:03.123Z';
+  if (message.manufacturer !== MANUFACTURER) return `manufacturer must be '${MANUFACTURER}'`;
+  if (message.serialNumber !== serialNumber) return `serialNumber must be '${serialNumber}'`;
   return null;
 }
 
@@ -74,9 +74,9 @@ function oldFieldProblem({ actions, instantActions }: Fields): string | null {
 }
 
 function actionsProblem(actions: unknown, dialect: Dialect, into: InstantAction[]): string | null {
-  if (!Array.isArray(actions)) return 'actions is not an array';
+  if (!Array.isArray(actions)) return 'actions must be an array';
   if (actions.length > MAX_ACTIONS) {
-    return `actions has ${actions.length} entries; ${MAX_ACTIONS} are the most`;
+    return `actions has ${actions.length} entries, but the limit is ${MAX_ACTIONS}`;
   }
   for (const [i, action] of actions.entries()) {
     const problem = actionProblem(action, dialect);
@@ -91,23 +91,23 @@ function actionProblem(
   action: unknown,
   { blockingTypes, actionDescription }: Dialect,
 ): string | null {
-  if (!isObject(action)) return ' is not an object';
+  if (!isObject(action)) return ' must be an object';
   const { actionId, actionType, blockingType, [actionDescription]: description } = action;
   if (!isText(actionId, MAX_ID_CHARACTERS)) {
-    return `.actionId is not a text of up to ${MAX_ID_CHARACTERS} characters`;
+    return `.actionId must be a string of at most ${MAX_ID_CHARACTERS} characters`;
   }
   if (!isText(actionType, MAX_TYPE_CHARACTERS)) {
-    return `.actionType is not a text of up to ${MAX_TYPE_CHARACTERS} characters`;
+    return `.actionType must be a string of at most ${MAX_TYPE_CHARACTERS} characters`;
   }
   if (!blockingTypes.includes(blockingType as string)) {
-    return `.blockingType is not ${blockingTypes.join(' or ')}`;
+    return `.blockingType must be ${blockingTypes.join(' or ')}`;
   }
   if (description !== undefined && typeof description !== 'string') {
-    return `.${actionDescription} is not a string`;
+    return `.${actionDescription} must be a string`;
   }
   const parameters = action.actionParameters;
   if (parameters === undefined) return null;
-  if (!Array.isArray(parameters)) return '.actionParameters is not an array';
+  if (!Array.isArray(parameters)) return '.actionParameters must be an array';
   const sound = parameters.every(
     (each) => isObject(each) && typeof each.key === 'string' && isParameterValue(each.value),
   );

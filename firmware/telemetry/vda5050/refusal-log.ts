@@ -36,7 +36,7 @@ export class RefusalLog {
     const onQuietEnd = () => {
       this.quiet = null;
       if (this.suppressed === 0) return;
-      this.warn(`${this.suppressed} more refused since then`);
+      this.warn(`${this.suppressed} more rejected since the last warning`);
       this.suppressed = 0;
       this.beQuiet();
     };

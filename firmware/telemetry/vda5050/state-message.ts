@@ -86,8 +86,9 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
     add(errors.batteryUnknown, urgent, 'the battery level is unknown', hint);
   }
   if (standing === 'outsider') {
-    const hint = 'It has lost its durable state. See "A lost disk" in the manual.';
-    add(errors.outsider, urgent, 'the swarm does not count this robot as a member', hint);
+    const hint =
+      'The robot has lost its stored state. See "A lost disk" in docs/run/troubleshooting.md.';
+    add(errors.outsider, urgent, 'this robot is a non-voting member of the swarm', hint);
   }
   if (actionsFull && dialect.actionStatesFull !== null) {
     const hint = 'Send clearInstantActions.';
@@ -117,11 +118,16 @@ function information({ infoDescription }: Dialect, facts: RobotFacts): object[] 
   if (queued !== null) {
     const { place, length } = queued;
     const references = { pad: queued.pad, place: String(place), length: String(length) };
-    add('queue', 'INFO', `number ${place} of ${length} for ${queued.pad}`, references);
+    add(
+      'queue',
+      'INFO',
+      `position ${place} of ${length} in the queue for ${queued.pad}`,
+      references,
+    );
   }
   if (waiting !== null)
     add('waiting', 'INFO', waitSentence(waiting), { pad: waiting.pad, reason: waiting.reason });
-  if (held) add('hold', 'INFO', 'on hold: does not request a pad automatically');
+  if (held) add('hold', 'INFO', 'on hold: the robot does not request a pad automatically');
   if (leader !== null) add('leader', 'DEBUG', leader, { epoch: String(epoch ?? 0) });
   if (via !== null) add('gateway', 'DEBUG', via);
   return found;

@@ -90,7 +90,7 @@ function Tokens({ store }: { readonly store: Store }) {
           <thead>
             <tr>
               <th scope="col">Pad</th>
-              <th scope="col">Fence</th>
+              <th scope="col">Fencing token</th>
               <th scope="col">Holder</th>
               <th scope="col">Occupant</th>
               <th scope="col">Queue</th>

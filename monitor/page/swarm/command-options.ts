@@ -117,7 +117,7 @@ function powerCommands(pad: PadView): readonly CommandOption[] {
   }
   if (guard !== 'controller' || corridor || service === 'held') return [];
   const does = `Put the robot on the contacts of ${id} first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts.`;
-  return [['charge', { title: 'Wake a flat robot', button: `Switch ${id} on`, does }]];
+  return [['charge', { title: 'Wake a robot', button: `Switch ${id} on`, does }]];
 }
 
 function releaseText({ id, guard, corridor }: PadView, robot: string): CommandText {

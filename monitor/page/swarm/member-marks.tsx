@@ -46,7 +46,7 @@ export function MemberMarks({ member, store }: Props) {
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
       {!isPad && member.held && <span class="mark">On hold</span>}
-      {isPad && member.waking && <span class="mark warn">Waking a flat robot</span>}
+      {isPad && member.waking && <span class="mark warn">Waking a robot</span>}
       {isPad && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>
       )}

@@ -84,12 +84,12 @@ function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | n
   if (event === 'leader') {
     // Every member reports the new leader. Only the leader's own report becomes a mark.
     if (what.leader !== from) return null;
-    const of = epoch === null ? '' : ` epoch ${epoch}`;
-    return { ...base, what: 'leader', text: `${from} leads${of}` };
+    const of = epoch === null ? '' : ` in epoch ${epoch}`;
+    return { ...base, what: 'leader', text: `${from} becomes the leader${of}` };
   }
   if (event === 'mint') {
     const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
-    return { ...base, what: 'mint', text: `${from} mints a new token${why}` };
+    return { ...base, what: 'mint', text: `${from} issues a new token${why}` };
   }
   if (event === 'body' && what.phase === 'fault')
     return { ...base, what: 'fault', text: `${from} has a fault` };

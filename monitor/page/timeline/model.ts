@@ -95,7 +95,7 @@ export function modelOf(input: TimelineInput): Model {
         laneOf({
           id: `pad ${pad}`,
           title: `On ${pad}`,
-          help: `The robot admitted to ${pad}, and its fence.`,
+          help: `The robot admitted to ${pad}, and its fencing token.`,
           bars: (stays.get(pad) ?? []).map(barOf),
         }),
       ),
@@ -197,7 +197,7 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
     return laneOf({
       id: `leaders ${zone}`,
       title: selection.allZones.length > 1 ? `Leaders, ${zone}` : 'Leaders',
-      help: 'The leader of each epoch. Each epoch has a different colour.',
+      help: 'The leader of each epoch. Each epoch has a different color.',
       bars: epochs.map(({ epoch, leader, fromMs, untilMs }) => ({
         ...lasting(fromMs, untilMs, nowMs),
         row: 0,
@@ -205,7 +205,7 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
         index: epoch,
         strength: 1,
         label: leader === null ? `epoch ${epoch}` : `${leader} epoch ${epoch}`,
-        words: `${leader ?? 'an unknown robot'} leads epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
+        words: `${leader ?? 'an unknown robot'} is the leader in epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
         line: -1,
       })),
     });
@@ -236,7 +236,7 @@ function formatLength(fromMs: number, untilMs: number | null): string {
 
 function describeStay({ pad, fence, fromMs, untilMs }: HistoryStay): string {
   const stay = untilMs === null ? `still on ${pad}` : `on ${pad} for ${duration(untilMs - fromMs)}`;
-  return `${stay}${fence === null ? '' : `, fence (${fence.join()})`}`;
+  return `${stay}${fence === null ? '' : `, fencing token (${fence.join()})`}`;
 }
 
 function stayItem(stay: HistoryStay): Item {

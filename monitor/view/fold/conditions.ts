@@ -71,7 +71,7 @@ function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Cond
     effects: [
       ...(effect === undefined ? [] : [effect.replace(/\.$/, '')]),
       wasUp
-        ? 'The data of all robots and pads is from before the connection was lost'
+        ? 'All robots and pads show their last known state'
         : 'The state of all robots and pads is unknown',
     ],
     graceMs: 1000,

@@ -45,7 +45,7 @@ export function takeEvent(
       restart(registry, member, event);
       break;
     case 'alarm':
-      member.cried = { reason: String(event.reason ?? 'an alarm without a reason'), atMs };
+      member.cried = { reason: String(event.reason ?? 'unspecified alarm'), atMs };
       if (member.kind === 'robots' && member.report?.role === 'low-battery')
         noteFailedTurn(member, readMemberAlarm(member.id, member.cried.reason));
       break;
