@@ -17,21 +17,21 @@ export function wholeNumber(from: number, to: number): (text: string) => number 
   return (text) => {
     const number = /^\d+$/.test(text) ? Number(text) : Number.NaN;
     if (number >= from && number <= to) return number;
-    throw new InvalidArgumentError(`Write a whole number from ${from} to ${to}.`);
+    throw new InvalidArgumentError(`Use a whole number from ${from} to ${to}.`);
   };
 }
 
 export function positiveNumber(text: string): number {
   const number = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
   if (number > 0) return number;
-  throw new InvalidArgumentError('Write a number above 0.');
+  throw new InvalidArgumentError('Use a number greater than 0.');
 }
 
 /** Accepts the range that swarm files allow for virtual bodies. */
 export function bodySpeed(text: string): number {
   const speed = positiveNumber(text);
   if (speed <= MAX_BODY_SPEED) return speed;
-  throw new InvalidArgumentError(`Write a number up to ${MAX_BODY_SPEED}.`);
+  throw new InvalidArgumentError(`The maximum is ${MAX_BODY_SPEED}.`);
 }
 
 /** One part of a campaign, such as 2/5. */
@@ -39,7 +39,7 @@ export function shard(text: string): Shard {
   const match = /^(\d{1,6})\/(\d{1,6})$/.exec(text);
   const [index, count] = [Number(match?.[1]), Number(match?.[2])];
   if (match && index >= 1 && index <= count) return { index, count };
-  throw new InvalidArgumentError('Write which part of how many, for instance 1/4 or 4/4.');
+  throw new InvalidArgumentError('Use the form INDEX/COUNT, for example 1/4 or 4/4.');
 }
 
 /** `9464`, `0.0.0.0:9464` or `[::1]:9464`. */
@@ -47,9 +47,7 @@ export function listenAddress(text: string): { readonly host: string; readonly p
   const match = /^(?:(?:\[([\da-f:]+)\]|([^\s:[\]]+)):)?(\d{1,5})$/i.exec(text);
   const port = Number(match?.[3]);
   if (match && port <= 65_535) return { host: match[1] ?? match[2] ?? '127.0.0.1', port };
-  throw new InvalidArgumentError(
-    'Write a port, or an address and a port, for instance 9464 or 0.0.0.0:9464.',
-  );
+  throw new InvalidArgumentError('Use PORT or HOST:PORT, for example 9464 or 0.0.0.0:9464.');
 }
 
 /** Reads milliseconds. `examples` are typical values of the option, for the error message. */
@@ -58,9 +56,10 @@ export function duration(examples: string): (text: string) => number {
     const ms = parseDuration(text);
     if (ms !== null) return ms;
     const ambiguity = durationAmbiguity(text);
-    if (ambiguity !== null) throw new InvalidArgumentError(`It is ambiguous: ${ambiguity}.`);
-    const lacking = parseTime(text) === null ? 'with its unit' : 'above 0';
-    throw new InvalidArgumentError(`Write a duration ${lacking}, for instance ${examples}.`);
+    if (ambiguity !== null)
+      throw new InvalidArgumentError(`The duration is ambiguous: ${ambiguity}.`);
+    const lacking = parseTime(text) === null ? 'with a unit' : 'greater than 0';
+    throw new InvalidArgumentError(`Use a duration ${lacking}, for example ${examples}.`);
   };
 }
 
@@ -76,16 +75,14 @@ export function distance(text: string): Distance {
   const metres =
     Number(match?.[1]) * UNITS_METRES[(match?.[2] ?? 'm') as keyof typeof UNITS_METRES];
   if (metres > 0 && Number.isFinite(metres)) return { metres, typed: text.trim() };
-  throw new InvalidArgumentError(
-    'Write a length with its unit, for instance 120m, 0.5km or 400ft.',
-  );
+  throw new InvalidArgumentError('Use a distance with a unit, for example 120m, 0.5km or 400ft.');
 }
 
 export function brokerUrl(text: string): string {
   const address = parseBrokerUrl(text);
   if (typeof address !== 'string') return text;
   // Commander would repeat the argument in its message, including the password.
-  if (text.includes('@')) throw new ExitError(`the URL of --broker: ${address}`, EXIT.usage);
+  if (text.includes('@')) throw new ExitError(`invalid --broker URL: ${address}`, EXIT.usage);
   throw new InvalidArgumentError(`${address}.`);
 }
 
@@ -104,15 +101,12 @@ export function rejectTypographicDashes(args: readonly string[]): void {
   if (option === undefined) return;
   const name = option.slice(1).replace(/^-/, '');
   const meant = name.length === 1 ? `-${name}` : `--${name}`;
-  throw new ExitError(
-    `'${option}' begins with another dash than options do; type ${meant}`,
-    EXIT.usage,
-  );
+  throw new ExitError(`'${option}' starts with a typographic dash; use ${meant}`, EXIT.usage);
 }
 
 /** An id may start with a dash, and the parser then reports it as an unknown option. */
 export function withDashHint(message: string): string {
   const word = /^error: unknown option '(-\w[\w-]+)'/.exec(message)?.[1];
   if (word === undefined) return message;
-  return `${message.trimEnd()}\nIf ${word} is an id, put it after the options and two dashes: -- ${word}\n`;
+  return `${message.trimEnd()}\nIf ${word} is an ID, put it last, after two dashes: -- ${word}\n`;
 }

@@ -85,10 +85,10 @@ function messageOf(error: unknown): string | null {
   if (USER_ERRORS.some((own) => error instanceof own)) return (error as Error).message;
   const { errno, path, code, message } = systemError(error);
   if (path !== undefined && errno !== undefined) {
-    return `${path}: ${getSystemErrorMessage(errno)} (${code}); look at the path and its rights`;
+    return `${path}: ${getSystemErrorMessage(errno)} (${code}); check the path and its permissions`;
   }
   if (code !== undefined && UNREACHABLE.has(code)) return message || code;
-  return `a fault of its own: ${message ?? String(error)} (ROOST_DEBUG=1 shows where)`;
+  return `internal error: ${message ?? String(error)} (set ROOST_DEBUG=1 for a stack trace)`;
 }
 
 /** Tests the code, not the class, because a member starts without loading commander. */
@@ -108,7 +108,7 @@ function systemError(error: unknown): Partial<NodeJS.ErrnoException> {
 export function guardOutput(): void {
   const onError = (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') return;
-    fail(new ExitError(`the output cannot be written: ${error.message}`, EXIT.fault));
+    fail(new ExitError(`cannot write the output: ${error.message}`, EXIT.fault));
   };
   process.stdout.on('error', onError);
   process.stderr.on('error', () => {});

@@ -16,7 +16,9 @@ export async function fetchRuntime(): Promise<string> {
   const cached = join(cachedPackageFolder(pin), 'bin/node');
   if (existsSync(cached)) return cached;
   const log = (line: string): void => void process.stderr.write(`roost: ${line}\n`);
-  log(`the roost command needs a newer Node.js than ${process.versions.node}, and uses its own`);
+  log(
+    `Node.js ${process.versions.node} is too old for the roost command; installing a private copy of a newer version`,
+  );
   try {
     const { npmPackage } = await import('../tools/flash/build/npm-package.ts');
     return join(await npmPackage(pin, log), 'bin/node');

@@ -54,7 +54,7 @@ export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPa
 function requireSupportedNode(): void {
   const { node } = process.versions;
   if (Number.parseInt(node, 10) >= OLDEST_NODE) return;
-  const message = `Roost needs Node.js ${OLDEST_NODE} or later, but this is ${node}; install a newer one from https://nodejs.org`;
+  const message = `Roost requires Node.js ${OLDEST_NODE} or later (found ${node}); install a newer version from https://nodejs.org`;
   throw new Error(message);
 }
 

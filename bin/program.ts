@@ -76,7 +76,7 @@ const COMMANDS: readonly ((program: Command) => void)[] = [
 
 export function buildProgram(): Command {
   const program = new Command('roost')
-    .description('Firmware with which a swarm of robots shares charging pads')
+    .description('Roost lets a swarm of robots share charging pads safely.')
     .version(version, '-v, --version', 'print the version')
     .addOption(new Option('-V').hideHelp())
     .on('option:V', () => {
@@ -84,7 +84,7 @@ export function buildProgram(): Command {
       process.exit();
     })
     .helpOption('-h, --help', 'print this help')
-    .helpCommand('help [command]', 'print the help of a command')
+    .helpCommand('help [command]', 'print help for a command')
     .addHelpText('after', helpFooter)
     .exitOverride()
     .configureOutput({
@@ -101,13 +101,13 @@ export function buildProgram(): Command {
     });
   for (const addCommand of COMMANDS) addCommand(program);
   for (const command of program.commands) {
-    command.showHelpAfterError(`Type: roost help ${command.name()}`);
+    command.showHelpAfterError(`For usage, run: roost help ${command.name()}`);
   }
-  return program.showHelpAfterError('Type: roost help');
+  return program.showHelpAfterError('For usage, run: roost help');
 }
 
 function helpFooter(): string {
   const manual = manualFolder();
-  const footer = '\nSee it at work: roost demo\nBegin a swarm of your own: roost init';
+  const footer = '\nTry a simulated swarm: roost demo\nCreate your own swarm: roost init';
   return manual === null ? footer : `${footer}\nManual: ${manual}`;
 }

@@ -29,7 +29,7 @@ const isCheckout = existsSync(SOURCES);
 if (isCheckout && !existsSync(new URL('../node_modules', import.meta.url))) {
   const where = ROOT.slice(0, -1);
   process.stderr.write(
-    `roost: the packages of this checkout are missing; type: (cd '${where}' && npm ci)\n`,
+    `roost: the dependencies of this checkout are not installed; run: (cd '${where}' && npm ci)\n`,
   );
   process.exit(3);
 }

@@ -56,9 +56,9 @@ export function tooOld(version, { platform, arch }) {
   if (Number.parseInt(version, 10) >= OLDEST_NODE) return null;
   const brings =
     platform === 'linux' && arch in LOADERS
-      ? ', or install Roost again without --omit=optional, and it brings its own'
+      ? ', or reinstall Roost without --omit=optional to get its bundled Node.js'
       : '';
-  return `this is Node.js ${version}, and Roost needs ${OLDEST_NODE} or newer: install that (https://nodejs.org)${brings}`;
+  return `Roost requires Node.js ${OLDEST_NODE} or later (found ${version}); install it from https://nodejs.org${brings}`;
 }
 
 /**
@@ -107,7 +107,7 @@ function handOver(runtime, words) {
   }
   if (process.connected) process.on('disconnect', () => child.disconnect());
   child.on('error', (error) => {
-    process.stderr.write(`roost: ${runtime} does not start: ${error.message}\n`);
+    process.stderr.write(`roost: cannot start ${runtime}: ${error.message}\n`);
     process.exit(3);
   });
   child.on('exit', (code, signal) => {

@@ -12,6 +12,6 @@ export function guardOption(description: string): Option {
 /** Adds the options of a command that requires the swarm file. */
 export function addSwarmOptions(command: Command): Command {
   return command
-    .option('-c, --config <file>', 'the swarm file', 'swarm.yaml')
-    .option('--set <path=value>', 'another value for a setting (repeatable)', collect);
+    .option('-c, --config <file>', 'path to the swarm file', 'swarm.yaml')
+    .option('--set <path=value>', 'override a setting (repeatable)', collect);
 }

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { shownPath } from '../config/shown-path.ts';
 import { cleanText } from '../config/text/clean-text.ts';
 
-const HINT = 'copy the ca.crt of the broker there, or fix broker.caFile';
+const HINT = "copy the broker's ca.crt to that path, or fix broker.caFile";
 
 /** Returns the certificate, an error message, or null if no file is configured. */
 export function readAuthority(caFile: string | null): Buffer | string | null {
@@ -22,8 +22,8 @@ export function readAuthority(caFile: string | null): Buffer | string | null {
     bytes = readFileSync(caFile);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const what = code === 'ENOENT' ? 'is not there' : `cannot be read (${message})`;
-    return `the certificate of the broker's authority, ${where}, ${what}; ${HINT}`;
+    const what = code === 'ENOENT' ? 'was not found' : `cannot be read (${message})`;
+    return `the CA certificate ${where} ${what}; ${HINT}`;
   }
   // The certificate may be binary. If it is text, strip what editors add.
   const text = cleanText(bytes);
@@ -31,7 +31,7 @@ export function readAuthority(caFile: string | null): Buffer | string | null {
   try {
     new X509Certificate(certificate);
   } catch {
-    return `${where} is no certificate of an authority; ${HINT}`;
+    return `${where} is not a valid CA certificate; ${HINT}`;
   }
   return certificate;
 }

@@ -59,17 +59,18 @@ export function memberCredentials(
 function readPassword(path: string): string {
   const where = shownPath(path);
   const bytes = readSecret(path, {
-    what: 'the password for the broker',
-    missing: 'copy it from where roost init --mosquitto wrote it, or mend broker.passwordFile',
-    folder: 'name the file as broker: { passwordFile: ... }',
+    what: 'the broker password',
+    missing:
+      'copy it from the directory that roost init --mosquitto created, or fix broker.passwordFile',
+    folder: 'set broker.passwordFile to a file',
   });
   const text = textOf(bytes, where).replace(/[\r\n]+$/, '');
   const refuse = (what: string): never => {
-    throw configError(where, what, 'write the password alone, in one line');
+    throw configError(where, what, 'the file must contain only the password, on a single line');
   };
-  if (text === '') refuse('there is no password in it');
+  if (text === '') refuse('the password file is empty');
   if (bytes.length > MAX_PASSWORD_BYTES || /[\r\n]/.test(text)) {
-    refuse('this is more than a password');
+    refuse('the password file is too long or has more than one line');
   }
   return text;
 }

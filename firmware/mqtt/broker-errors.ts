@@ -5,11 +5,11 @@ import type { BrokerAddress } from './broker-url.ts';
 
 /** CONNACK return codes of MQTT 3.1.1, section 3.2.2.3. */
 const REFUSALS: Readonly<Record<number, string>> = {
-  1: 'it does not speak MQTT 3.1.1',
-  2: 'it rejects the client id',
+  1: 'it does not support MQTT 3.1.1',
+  2: 'it rejected the client ID',
   3: 'its MQTT service is unavailable',
   4: 'bad user name or password',
-  5: 'this user may not connect; check the user name, password and access rights',
+  5: 'not authorized; check the user name, password and access list',
 };
 
 const NOT_TRUSTED = [
@@ -23,21 +23,24 @@ const NOT_TRUSTED = [
 ];
 /** Messages vary in size, so a suggested limit leaves room. */
 const SIZE_HEADROOM = 1.25;
-const NOT_TLS = 'does not speak TLS there; use mqtt: or ws:, or the port for TLS';
+const NOT_TLS = 'does not use TLS; use an mqtt:// or ws:// URL, or the TLS port of the broker';
 
 const CODES: Readonly<Record<string, (at: BrokerAddress) => string>> = {
-  ECONNREFUSED: (at) => `no broker listens at ${at.shown}; start the broker, or check the address`,
-  ENOTFOUND: (at) => `the name ${at.host} is not known; check the address ${at.shown}`,
-  EAI_AGAIN: (at) => `the name ${at.host} cannot be looked up now; is the network up?`,
-  ETIMEDOUT: (at) => `${at.shown} does not answer; is the network up?`,
-  EHOSTUNREACH: (at) => `${at.shown} cannot be reached; is the network up?`,
-  ENETUNREACH: (at) => `${at.shown} cannot be reached; is the network up?`,
-  ECONNRESET: (at) => `the broker at ${at.shown} cut the connection`,
-  EPIPE: (at) => `the broker at ${at.shown} cut the connection`,
+  ECONNREFUSED: (at) =>
+    `cannot connect to ${at.shown} (connection refused); start the broker, or check the address`,
+  ENOTFOUND: (at) => `cannot resolve the hostname ${at.host}; check the address ${at.shown}`,
+  EAI_AGAIN: (at) =>
+    `temporary failure resolving the hostname ${at.host}; check the network connection`,
+  ETIMEDOUT: (at) => `the connection to ${at.shown} timed out; check the network connection`,
+  EHOSTUNREACH: (at) => `${at.shown} is unreachable; check the network connection`,
+  ENETUNREACH: (at) => `${at.shown} is unreachable; check the network connection`,
+  ECONNRESET: (at) => `the broker at ${at.shown} reset the connection`,
+  EPIPE: (at) => `the broker at ${at.shown} reset the connection`,
   CERT_HAS_EXPIRED: (at) => `the certificate of ${at.shown} has expired; renew it`,
-  CERT_NOT_YET_VALID: (at) => `the certificate of ${at.shown} is not valid yet; is the clock set?`,
+  CERT_NOT_YET_VALID: (at) =>
+    `the certificate of ${at.shown} is not valid yet; check the date and time on this machine`,
   ERR_TLS_CERT_ALTNAME_INVALID: (at) =>
-    `the certificate of ${at.shown} is for another name than ${at.host}; use the name in it`,
+    `the certificate of ${at.shown} is not valid for ${at.host}; use a hostname that the certificate lists`,
   ERR_SSL_WRONG_VERSION_NUMBER: (at) => `${at.shown} ${NOT_TLS}`,
   ERR_SSL_PACKET_LENGTH_TOO_LONG: (at) => `${at.shown} ${NOT_TLS}`,
   EPROTO: (at) => `${at.shown} ${NOT_TLS}`,
@@ -62,18 +65,18 @@ export function describeBrokerError(
   const known = code === undefined ? undefined : CODES[code];
   if (known !== undefined) return known(at);
   if (message === 'connack timeout') {
-    return `${at.shown} does not answer; is it an MQTT broker, and is the network up?`;
+    return `${at.shown} is not responding; check the network connection, and that this address is an MQTT broker`;
   }
   if (message.startsWith('Unexpected server response')) {
     const status = message.replace(/^\D*/, '');
-    return `${at.shown} is not an MQTT WebSocket (HTTP ${status}); check the port and the path`;
+    return `${at.shown} is not an MQTT WebSocket endpoint (HTTP ${status}); check the port and the path`;
   }
   return `the connection to ${at.shown} failed: ${message}`;
 }
 
 /** Whether the message from `describeBrokerError` is about a broker that runs, but is not ready. */
 export function isBrokerBusy(message: string): boolean {
-  return /(closed|cut) the connection$/.test(message) || message.endsWith(REFUSALS[3]!);
+  return /(closed|reset) the connection$/.test(message) || message.endsWith(REFUSALS[3]!);
 }
 
 /** The fix for a message of this size, topic included, that a broker does not accept. */
@@ -87,7 +90,7 @@ export function raiseSizeLimit(bytes: number): string {
 
 function notTrusted({ shown }: BrokerAddress, caFile: string | null): string {
   return caFile === null
-    ? `this machine does not trust the certificate of ${shown}; name its authority as broker: { caFile: ./ca.crt }`
-    : `the certificate of ${shown} is not from the authority in ${shownPath(caFile)}; copy the ca.crt of this ` +
-        'broker there, or fix broker.caFile';
+    ? `this machine does not trust the certificate of ${shown}; specify its CA certificate with broker: { caFile: ./ca.crt }`
+    : `the certificate of ${shown} was not signed by the CA in ${shownPath(caFile)}; copy this broker's ca.crt ` +
+        'to that path, or fix broker.caFile';
 }

@@ -236,7 +236,7 @@ class ReconnectingLink implements BrokerLink {
     client.on('error', end);
     client.on('close', () => end(undefined));
     client.stream.on('error', end); // The client swallows some stream errors.
-    client.onKeepaliveTimeout = () => end(`the broker at ${at.shown} has gone silent`);
+    client.onKeepaliveTimeout = () => end(`the broker at ${at.shown} stopped responding`);
     client.on('message', (topic, payload, { retain }) => {
       if (!mine.over && mine.subscriber.isNews(topic, payload, retain))
         options.onMessage(topic, plain(payload), retain);
@@ -259,7 +259,7 @@ class ReconnectingLink implements BrokerLink {
       mine.isAccepted = true;
       refusals.connected();
       mine.subscriber.subscribe(options.topics, (refused) => {
-        const error = `the broker at ${at.shown} does not let this user subscribe to ${refused.join(', ')}; check its access list${dotHint(refused.join())}`;
+        const error = `the broker at ${at.shown} does not allow this user to subscribe to ${refused.join(', ')}; check its access list${dotHint(refused.join())}`;
         if (refused.length === 0) this.onSubscribed(mine, null);
         else if (options.onWarning && refused.length < options.topics.length)
           this.onSubscribed(mine, error);
@@ -370,9 +370,9 @@ function isRejection(error: unknown): boolean {
 
 function sameIdentity(broker: string): string {
   return (
-    `the broker at ${broker} ends each connection soon after its start: another client may have the same id. ` +
-    'Does another process run as this member, or does the broker take the user name for the id ' +
-    '(use_username_as_clientid in mosquitto.conf: take it out)?'
+    `the broker at ${broker} keeps closing the connection right after accepting it, possibly because of a duplicate client ID. ` +
+    'Check that no other process is running as this member, ' +
+    'and remove use_username_as_clientid from mosquitto.conf if it is set'
   );
 }
 

@@ -35,28 +35,28 @@ function isScheme(text: string): text is BrokerAddress['scheme'] {
 export function parseBrokerUrl(url: string): BrokerAddress | string {
   const address = parseOne(url);
   return typeof address === 'string' && /[,; ]\s*(?:mqtts?|wss?):\/\//.test(url)
-    ? 'this is several URLs in one text; write a list: mqtt: [URL, URL] in telemetry, or radio: [{ mqtt: URL }, { mqtt: URL }]'
+    ? 'found several URLs in one string; use a list: mqtt: [URL, URL] in telemetry, or radio: [{ mqtt: URL }, { mqtt: URL }]'
     : address;
 }
 
 function parseOne(url: string): BrokerAddress | string {
-  const form = 'mqtt://HOST:1883, with mqtts:, ws: or wss: for the other ways';
+  const form = 'mqtt://HOST:1883 (or mqtts://, ws:// or wss://)';
   if (hasRawPassword(url))
-    return 'its user name or password has a /, ? or # in it; write %2F, %3F or %23 in its place';
+    return 'the user name or password contains /, ? or #; encode these characters as %2F, %3F or %23';
   const [plain, network] = withoutNetwork(url);
   const parsed = URL.parse(plain);
-  if (parsed === null) return `the broker's URL cannot be read; write it like ${form}`;
+  if (parsed === null) return `not a valid broker URL; use the form ${form}`;
   const scheme = parsed.protocol.replace(/:$/, '');
   if (!isScheme(scheme)) {
-    return `'${parsed.protocol}' is no way to reach a broker; write its URL like ${form}`;
+    return `unsupported broker URL scheme '${parsed.protocol}'; use the form ${form}`;
   }
-  if (parsed.hostname === '') return `the broker's URL names no host; write it like ${form}`;
+  if (parsed.hostname === '') return `the broker URL has no host; use the form ${form}`;
   const hostname = resolvable(parsed.hostname).replace(/\]$/, `${network}]`);
   const port = parsed.port === '' ? DEFAULT_PORTS[scheme] : Number(parsed.port);
   const isWeb = scheme === 'ws' || scheme === 'wss';
   const path = isWeb ? `${parsed.pathname || '/'}${parsed.search}` : '/';
   if (!isWeb && !['', '/'].includes(parsed.pathname)) {
-    return `${scheme}: takes no path ('${parsed.pathname}'); a WebSocket's URL begins with ws:`;
+    return `an ${scheme}:// URL cannot have a path ('${parsed.pathname}'); remove it, or use ws:// for a WebSocket`;
   }
   try {
     return {
@@ -69,7 +69,7 @@ function parseOne(url: string): BrokerAddress | string {
       shown: `${scheme}://${hostname}:${port}${isWeb ? parsed.pathname : ''}`,
     };
   } catch {
-    return 'its user name or password has a % in it; write %25 in its place';
+    return 'the user name or password contains %; encode it as %25';
   }
 }
 

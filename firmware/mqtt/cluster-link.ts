@@ -149,7 +149,10 @@ class MovingLink implements ClusterLink {
     let isUp = false;
     this.setTimer(timeoutMs, () => {
       if (timeoutMs < fullTimeoutMs) this.attempts.push({ node, timeoutMs: fullTimeoutMs });
-      this.onFailed(node, `${shown} does not answer; is it an MQTT broker, and is the network up?`);
+      this.onFailed(
+        node,
+        `${shown} is not responding; check the network connection, and that this address is an MQTT broker`,
+      );
     });
     this.link = this.openLink({
       ...options,
@@ -223,6 +226,5 @@ function describeFailures(urls: readonly string[], reasons: readonly string[]): 
     const reason = reasons[node]!;
     return `(${node + 1}) ${reason.includes(shown) ? reason : `${shown}: ${reason}`}`;
   });
-  const sentences = listed.join('. ').replaceAll('?. ', '? ');
-  return `none of the ${urls.length} broker nodes can be used: ${sentences}`;
+  return `cannot connect to any of the ${urls.length} broker nodes: ${listed.join('. ')}`;
 }

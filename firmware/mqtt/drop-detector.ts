@@ -77,7 +77,7 @@ export class DropDetector {
       this.reported.add(topic);
       this.warn(
         `the broker at ${shownUrl(this.target.url)} silently drops the message on ${topic}, ` +
-          `because ${bytes} bytes are too large; ${raiseSizeLimit(bytes + topic.length)}`,
+          `because it is too large (${bytes} bytes); ${raiseSizeLimit(bytes + topic.length)}`,
       );
     }
     await probe.close();

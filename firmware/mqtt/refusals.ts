@@ -127,7 +127,7 @@ export class Refusals {
       this.addRule(message, { retain: false });
       return `${closes} a retained message on ${topic}; trying without retain. ${ALLOW_RETAIN}`;
     }
-    const allowTopic = `allow this user to publish on that topic${dotHint(topic)}`;
+    const allowTopic = `allow this user to publish to that topic${dotHint(topic)}`;
     if (payload.length <= accepted.bytes) {
       this.addRule(message, { maxBytes: -1 });
       return `${closes} a message on ${topic}, so these messages are not sent; ${allowTopic}`;
@@ -204,8 +204,8 @@ export class Refusals {
     const refuses = `the broker at ${broker} refuses`;
     if (found === undefined)
       return (
-        `${refuses} the last will on ${will.topic}, so a crash of this client is not reported; ` +
-        `allow this user to publish on that topic${dotHint(will.topic)}, and check the broker's packet size limit`
+        `${refuses} the last will on ${will.topic}, so a crash of this client will not be reported; ` +
+        `allow this user to publish to that topic${dotHint(will.topic)}, and check the broker's packet size limit`
       );
     return found.retain
       ? `${refuses} QoS 1, so QoS 0 is used. ${ALLOW_QOS}`

@@ -39,8 +39,8 @@ function about(
 /** Not an error: all members read the same file, and most run on separate computers. */
 function samePort(port: string, names: string): string {
   return (
-    `${names} have the same port ${port}: right when each runs on a computer of its own; on one computer ` +
-    'give each its own port, with %id in the path or by its name below /dev/serial/by-id'
+    `${names} use the same port ${port}, which works only if they run on separate computers; on one computer, ` +
+    'give each a different port, using %id in the path or a name from /dev/serial/by-id'
   );
 }
 
@@ -50,8 +50,8 @@ function hasNoStop(board: RobotBoard | PadBoard): boolean {
 
 function runsOn(names: string): string {
   return (
-    `nothing stops the motors of ${names} when the process dies or freezes; put Roost's own firmware on the ` +
-    'Arduino, and write deadMan: firmware into the board file'
+    `the motors of ${names} will keep running if the process crashes or freezes; install Roost's firmware on the ` +
+    'Arduino, and set deadMan: firmware in the board file'
   );
 }
 
@@ -61,8 +61,8 @@ function hasBlindRelay(board: RobotBoard | PadBoard): boolean {
 
 function weldedUnseen(names: string): string {
   return (
-    `nothing tells whether the relay of ${names} opens: a welded one would not be noticed; wire its second ` +
-    'contact as relay.feedback, or measure the current'
+    `a welded relay on ${names} cannot be detected; wire the relay's second ` +
+    'contact to a pin and set relay.feedback, or add a current sensor'
   );
 }
 

@@ -76,25 +76,25 @@ async function retainedAndWills({ target, shown, newTopic }: Broker): Promise<Fi
     findings.push(warn('telemetry', `${shown} ${detail}`, hint));
   if (!support.byName)
     add(
-      'does not keep retained messages, so a monitor that starts later sees a member only at its next state',
+      'does not store retained messages, so a newly started monitor shows a member only after its next status update',
       'enable retained messages on the broker (Mosquitto: retain_available)',
     );
   else if (!support.canClear)
     add(
-      `does not clear retained messages, so roost clean has no effect, and a test message remains below ${newTopic().replace(/[^/]+$/, '')}`,
-      'let the broker accept empty retained messages',
+      `does not clear retained messages, so roost clean has no effect, and a test message remains under ${newTopic().replace(/[^/]+$/, '')}`,
+      'configure the broker to accept empty retained messages',
     );
   else if (!support.byWildcard)
     add(
       'delivers retained messages only by exact topic, not by wildcard',
-      'Roost asks for each member by name; to clear a former member, run: roost clean --member ID',
+      'Roost works around this for current members; to clear a former member, run: roost clean --member ID',
     );
   else findings.push('retained messages');
 
   // The test of the will stores a message, which must not stay.
   const canRetain = support.byName && support.canClear;
   const will = await testWill(target, newTopic(), canRetain);
-  const late = 'the monitor reports a crashed member only when its state is overdue';
+  const late = 'the monitor reports a crashed member only when its status update is overdue';
   if (will === 'refused' || will === 'lost')
     add(
       `${will === 'refused' ? 'refuses' : 'does not publish'} last wills, so ${late}`,
@@ -102,8 +102,8 @@ async function retainedAndWills({ target, shown, newTopic }: Broker): Promise<Fi
     );
   else if (will === 'live' && canRetain)
     add(
-      'does not retain last wills, so a crashed member still looks online to a client that connects later',
-      'keep roost monitor running: it receives the will immediately',
+      'does not retain last wills, so a crashed member still appears online to clients that connect later',
+      'keep roost monitor running, so that it receives last wills as they are published',
     );
   else if (will !== null) findings.push('last wills');
   return findings;
@@ -125,7 +125,7 @@ async function vda5050(
     dot === 'changed' || dot === 'refused'
       ? warn(
           'telemetry',
-          `${shown} ${effect} VDA 5050 topics with the serial number ${serial}, so a master control sees no robots`,
+          `${shown} ${effect} VDA 5050 topics with the serial number ${serial}, so a fleet manager will not see the robots`,
           'choose a serial number without a dot: telemetry: { vda5050SerialNumber: "%swarm_%id" }',
         )
       : dot && 'VDA 5050 topics',
@@ -158,7 +158,7 @@ async function messageSize(
   return [
     warn(
       uses.telemetry ? 'telemetry' : 'radio',
-      `${shown} accepts messages of only about ${limit} bytes; too large: ${tooLarge.join(', ')}`,
+      `${shown} limits messages to about ${limit} bytes, which is too small for ${tooLarge.join(', ')}`,
       raiseSizeLimit(needed),
     ),
   ];
@@ -187,5 +187,8 @@ function telemetrySizes({ swarm, roster, telemetry, update }: SwarmConfig): Mess
     const { topic, payload } = discoveryOf({ member, via: telemetry.gateway, version });
     return Buffer.byteLength(topic + JSON.stringify(payload));
   });
-  return [...sizes, { what: 'Home Assistant announcements', bytes: Math.max(...announcements) }];
+  return [
+    ...sizes,
+    { what: 'Home Assistant discovery messages', bytes: Math.max(...announcements) },
+  ];
 }

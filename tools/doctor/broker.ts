@@ -44,11 +44,11 @@ export async function brokerRow(
   if (typeof ca === 'string') return failed(use, ...splitMessage(ca));
   const trips = await measure(address, login, ca);
   if ('problem' in trips) return failed(use, trips.problem, trips.mend);
-  const as = login.id === null ? '' : `, as ${login.id}`;
-  const detail = `${address.shown}${as}: a round trip takes ${trips.medianMs.toFixed(1)} ms`;
+  const as = login.id === null ? '' : ` (as ${login.id})`;
+  const detail = `${address.shown}${as}: round trip ${trips.medianMs.toFixed(1)} ms`;
   if (trips.medianMs > slotMs) {
-    const hint = 'set timing: to a slower profile, or a longer slotMs';
-    return warn(use, `${detail}, longer than a slot of ${slotMs} ms`, hint);
+    const hint = 'choose a slower timing profile, or increase timing.slotMs';
+    return warn(use, `${detail}, longer than the ${slotMs} ms time slot`, hint);
   }
   return ok(use, detail);
 }
@@ -119,8 +119,8 @@ async function measure(
   const topic = newProbeTopic(login.swarm, login.id);
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
-    problem: 'does not answer',
-    mend: 'check the address and the network, and that it is an MQTT broker',
+    problem: 'did not respond',
+    mend: 'check the network connection, and that this address is an MQTT broker',
   };
   const late = new Promise<Trips>((resolve) => {
     timer = setTimeout(() => {
@@ -160,8 +160,8 @@ function endsFirst(first: ClientConnection, second: ClientConnection): Promise<b
 
 function sameIds({ shown }: BrokerAddress): Trips {
   return {
-    problem: `${shown} ends a connection when this user makes a second one, and members have two or more`,
-    mend: 'let it take client ids as they are given: in mosquitto.conf, take out use_username_as_clientid',
+    problem: `${shown} allows only one connection per user, but each member needs at least two`,
+    mend: 'remove use_username_as_clientid from mosquitto.conf, so that the broker uses the client IDs it is given',
   };
 }
 
@@ -176,12 +176,12 @@ function converse(
     client.on('close', () => give(undefined));
     client.stream.on('error', give);
     client.on('connect', () => {
-      const rights = `let this user publish and subscribe below roost/, as ${topic}`;
+      const rights = `allow this user to publish and subscribe under roost/ (the test topic was ${topic})`;
       client.subscribe(topic, { qos: 0 }, (error) => {
-        if (error) resolve({ problem: `${address.shown} refuses the subscription`, mend: rights });
+        if (error) resolve({ problem: `${address.shown} refused the subscription`, mend: rights });
         else {
           // Mosquitto silently drops messages that a user may not publish or read.
-          noteStage({ problem: 'accepts messages, but does not deliver them', mend: rights });
+          noteStage({ problem: 'accepted a test message, but did not deliver it', mend: rights });
           tripsOf(client, topic, resolve);
         }
       });

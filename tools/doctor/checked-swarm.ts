@@ -37,7 +37,7 @@ export function warningsOf(config: SwarmConfig): string[] {
 function slotWarnings({ roster, anonymous }: SwarmConfig): string[] {
   if (!anonymous || roster.pads.some(({ guard }) => guard === 'controller')) return [];
   return [
-    `no pad has a controller, so never switch on more than ${roster.robots.length} robots with this file: ` +
-      'two groups of them could take each other for nobody',
+    `no pad has a controller, so never run more than ${roster.robots.length} robots with this swarm file: ` +
+      'with more, two groups of robots could use the same pad without detecting each other',
   ];
 }

@@ -24,7 +24,7 @@ import { type MemberProcess, whoRuns } from './who-runs.ts';
 /** Broker users that are not members. */
 export const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
 
-const SEE_LOG = "the member's log gives the reason: journalctl -u roost-robot -u roost-pad";
+const SEE_LOG = "check the member's log for the cause: journalctl -u roost-robot -u roost-pad";
 
 export interface LinkTest {
   /** The member or broker user whose credentials and ports are tested. */
@@ -45,7 +45,7 @@ export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<Lin
   const ids = [...memberIds(config.roster), ...NO_MEMBERS];
   if (config.anonymous) ids.push(IDENTICAL_ID);
   if (test.as !== null && !ids.includes(test.as))
-    throw configError(`--as ${test.as}`, 'there is no such member', `name one: ${ids.join(', ')}`);
+    throw configError(`--as ${test.as}`, 'unknown member', `use one of: ${ids.join(', ')}`);
   const radioUrls = radioBrokerUrls(links);
   const nodeUrls = config.telemetry?.urls ?? [];
   const urls = brokerUrlsOf(config);
@@ -119,25 +119,29 @@ async function directRow(
   if (service?.lostLinks.includes('serial'))
     return failed('radio', `serial: ${service.id} has lost this link`, SEE_LOG);
   if (id === null) {
-    const hint = 'say which member is here: --as ID';
-    return warn('radio', 'the module was not tried, since members have ports of their own', hint);
+    const hint = 'specify the member on this machine with --as ID';
+    return warn(
+      'radio',
+      'the radio module was not tested, because its port depends on the member',
+      hint,
+    );
   }
   // Only one process can open the module.
   if (isOnlyLink) return service === null ? echoRow(config, id) : null;
   if (service !== null)
-    return ok('radio', `serial: ${service.id} has the module, and reports no fault`);
+    return ok('radio', `serial: ${service.id} is using the module and reports no errors`);
   if ((await processOf(id)) === null) return echoRow(config, id);
   return warn(
     'radio',
     `serial: not tested, because ${id} is running`,
-    `stop ${id} first, or look at roost top`,
+    `stop ${id} first, or check its links with roost top`,
   );
 }
 
 /** `rows` has one row for each link. */
 function linksVerdict(links: readonly LinkConfig[], rows: readonly Row[]): Row {
   const left = rows.filter(({ status }) => status !== 'fail').length;
-  const hint = 'see the radio rows above';
+  const hint = 'see the radio checks above';
   if (left === 0) return warn('redundancy', `lost: none of the ${rows.length} links works`, hint);
   if (left < rows.length) {
     const state = left === 1 ? 'lost' : 'reduced';
@@ -170,7 +174,7 @@ async function clusterVerdict(
   if (up.length === urls.length)
     return ok('cluster', `intact: ${urls.length} telemetry nodes share their messages`);
   const detail = `${urls.length - up.length} of ${urls.length} telemetry nodes failed`;
-  return warn('cluster', detail, 'see the telemetry rows above');
+  return warn('cluster', detail, 'see the telemetry checks above');
 }
 
 /** Without `as`, logs in as the first of `ids` whose password is on this machine. */

@@ -18,9 +18,10 @@ export function thisMachine(): Machine {
 }
 
 export function nodeRow({ nodeVersion, pinnedNode: pinned }: Machine): Row {
-  if (nodeVersion === pinned) return ok('node', `${nodeVersion}, the version tested with`);
-  const hint = 'run bin/roost of a checkout after npm ci, or the package built for the board';
-  const detail = `${nodeVersion}; tested with ${pinned ?? 'none on this kind of machine'}`;
+  if (nodeVersion === pinned) return ok('node', `${nodeVersion} (tested version)`);
+  const hint =
+    'use the bundled Node.js: run bin/roost in a checkout after npm ci, or install the package built for this board';
+  const detail = `${nodeVersion} (tested version: ${pinned ?? 'none for this platform'})`;
   // Node.js before 24 does not run TypeScript directly.
   if (Number.parseInt(nodeVersion, 10) < 24) return failed('node', detail, hint);
   return warn('node', detail, hint);
@@ -30,8 +31,8 @@ export function architectureRow({ platform, architecture }: Machine): Row {
   const text = `${platform} on ${architecture}`;
   const isTested = platform === 'linux' && ['x64', 'arm64'].includes(architecture);
   if (isTested) return ok('machine', text);
-  const hint = 'robots need 64-bit Linux: a Raspberry Pi 3 or newer with a 64-bit system';
-  return warn('machine', `${text} is not tested with`, hint);
+  const hint = 'use 64-bit Linux on robots, for example a Raspberry Pi 3 or later with a 64-bit OS';
+  return warn('machine', `${text} is not a tested platform`, hint);
 }
 
 /** Input of `clockRow`. Tests supply their own. */
@@ -62,21 +63,21 @@ const COARSE_MICROSECONDS = 1000;
 
 /** A lease must not outlive a suspend, so the clocks must reveal time spent suspended. */
 export function clockRow({ stepMicroseconds, uptimeSeconds, awakeSeconds }: ClockReadings): Row {
-  const step = `steps of ${stepMicroseconds.toFixed(1)} us`;
+  const step = `resolution ${stepMicroseconds.toFixed(1)} us`;
   const sleptSeconds = uptimeSeconds - awakeSeconds;
   if (sleptSeconds < -TOLERANCE_SECONDS) {
     return warn(
       'clock',
-      `${step}; the uptime is behind the clock, so time asleep would not show`,
-      'never suspend this machine (systemctl mask suspend.target), or leave the container',
+      `${step}; time spent in suspend cannot be detected, because the uptime lags behind the monotonic clock`,
+      'disable suspend (systemctl mask suspend.target), or run Roost outside the container',
     );
   }
   if (stepMicroseconds > COARSE_MICROSECONDS) {
-    return warn('clock', `${step} are coarse`, 'look at the clock source of the system');
+    return warn('clock', `${step} is too coarse`, "check the kernel's clock source");
   }
   const slept =
     sleptSeconds > TOLERANCE_SECONDS
-      ? `it slept ${sleptSeconds.toFixed(0)} s since its start, and that shows`
-      : 'time asleep shows';
+      ? `detected ${sleptSeconds.toFixed(0)} s of suspend since boot`
+      : 'suspend can be detected';
   return ok('clock', `${step}; ${slept}`);
 }

@@ -17,8 +17,8 @@ export function portsRow(devices = '/dev', mayOpen: MayOpen = canOpen): Row {
   if (shut.length === 0) return ok('ports', ports.join(', '));
   return warn(
     'ports',
-    `this user may not open ${shut.join(', ')}`,
-    'type: sudo usermod -aG dialout $USER, and log in again',
+    `permission denied for ${shut.join(', ')}`,
+    'run sudo usermod -aG dialout $USER, then log in again',
   );
 }
 

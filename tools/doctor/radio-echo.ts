@@ -10,7 +10,7 @@ import { loadStartKeys } from '../../firmware/member/index.ts';
 import { NO_CREDENTIALS } from '../../firmware/mqtt/index.ts';
 import { longestSilenceMs, openRadio, portConflictOf } from '../../firmware/radio/index.ts';
 import { memberCount, memberId } from '../../src/protocol/index.ts';
-import { formatSeconds } from '../../src/runtime/format.ts';
+import { formatSeconds, plural } from '../../src/runtime/format.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
 import { modelRow } from './board/model.ts';
 import { failed, ok, type Row, warn } from './row.ts';
@@ -32,7 +32,7 @@ interface ListenResult {
 }
 
 const DEBUG_PLUG =
-  'on a Raspberry Pi 5, /dev/serial0 is the debug plug: write dtparam=uart0=on into config.txt, and use /dev/ttyAMA0';
+  'on a Raspberry Pi 5, /dev/serial0 is the debug connector; add dtparam=uart0=on to config.txt, and use /dev/ttyAMA0';
 
 /** Tests override `root`. */
 export function isDebugPlug(path: string, root = '/'): boolean {
@@ -51,29 +51,33 @@ export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
   const heard = await listen({ ...config, links }, id);
   const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
   if (!heard.isUp) {
-    const text = heard.linkError ?? 'the module does not answer';
+    const text = heard.linkError ?? 'the radio module is not responding';
     if (isDebugPlug(path)) return failed('radio', text, DEBUG_PLUG);
     return failed(
       'radio',
       text,
-      'see its port, its wires and the settings in the swarm file; if the member runs here, it has the port: stop it first',
+      'check the port, the wiring and the radio settings in the swarm file; if the member is running on this machine, stop it to free the port',
     );
   }
   if (heard.member !== null)
-    return ok('radio', `the module answers, and ${heard.member} is heard${noted}`);
+    return ok(
+      'radio',
+      `the module is responding, and received a frame from ${heard.member}${noted}`,
+    );
   if (heard.rejectedFrames > 0) {
     return warn(
       'radio',
-      `the module answers; ${heard.rejectedFrames} frames came, but none under this swarm's key${noted}`,
-      "is it another swarm's channel, an old key, or noise? Compare key, zone and channel with those of the others",
+      `the module is responding and received ${plural(heard.rejectedFrames, 'frame')}, but none with this swarm's key${noted}`,
+      'compare the key, zone and channel with the other members; the cause may be an old key, another swarm on this channel, or noise',
     );
   }
   const conflict = await portConflictOf(path.replaceAll('%id', id));
-  if (conflict !== null) return warn('radio', 'the module answers, but nobody was heard', conflict);
+  if (conflict !== null)
+    return warn('radio', 'the module is responding, but received no frames', conflict);
   return warn(
     'radio',
-    `the module answers, but nobody was heard in ${formatSeconds(longestListeningMs(config), 0)}${noted}`,
-    'start another member; then compare channel, speed and antenna',
+    `the module is responding, but received no frames in ${formatSeconds(longestListeningMs(config), 0)}${noted}`,
+    'start another member; if one is running, compare the channel and data rate, and check the antenna',
   );
 }
 

@@ -26,7 +26,7 @@ const BLOCK = Buffer.alloc(512, 1);
 export function stateRow(folder: string, slotMs: number): Row {
   const nearest = nearestExisting(folder);
   const shown = shownPath(folder);
-  const label = nearest === folder ? shown : `${shown} (to be made)`;
+  const label = nearest === folder ? shown : `${shown} (will be created)`;
   let flushMs: number;
   try {
     flushMs = measureFlushMs(nearest);
@@ -34,18 +34,22 @@ export function stateRow(folder: string, slotMs: number): Row {
     const { code, message } = error as NodeJS.ErrnoException;
     return failed(
       'state',
-      `${label} cannot be written: ${code ?? message}`,
-      'give this user the rights to it, or name another folder with state: or ROOST_STATE',
+      `cannot write to ${label}: ${code ?? message}`,
+      'give this user write access, or choose another directory with the state setting or ROOST_STATE',
     );
   }
-  const detail = `${label}: a flushed write takes ${flushMs.toFixed(1)} ms`;
+  const detail = `${label}: writing to disk takes ${flushMs.toFixed(1)} ms`;
   if (IN_MEMORY.has(statfsSync(nearest).type)) {
-    const hint = 'name a folder on a disk or card with state: or ROOST_STATE';
-    return warn('state', `${label} is in memory, and gone after a power cut`, hint);
+    const hint = 'choose a directory on a disk or SD card with the state setting or ROOST_STATE';
+    return warn(
+      'state',
+      `${label} is on a RAM disk, so the state will be lost in a power cut`,
+      hint,
+    );
   }
   if (flushMs > slotMs) {
-    const hint = 'take a faster card or disk, or a slower timing';
-    return warn('state', `${detail}, longer than a slot of ${slotMs} ms`, hint);
+    const hint = 'use a faster SD card or disk, or a slower timing profile';
+    return warn('state', `${detail}, longer than the ${slotMs} ms time slot`, hint);
   }
   return ok('state', detail);
 }

@@ -79,7 +79,7 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
       return failed(
         'radio',
         `${udpBindProblem(loopbackOf(member), member.port, code)}, so ${member.id} cannot listen`,
-        `stop the program that uses the port, or give ${member.id} another port from 1024 up in radio.udp`,
+        `stop the program that uses the port, or give ${member.id} another port (1024 or higher) in radio.udp`,
       );
   }
   const remote = members.filter((member) => !local.includes(member));
@@ -184,18 +184,18 @@ function peerFindings(withResult: (result: Probe) => readonly Member[]): Finding
   return [
     ...finding('unresolved', (members) => ({
       text: `cannot resolve ${listed(members, 'host')}`,
-      fix: 'switch those boards on, and check their hostnames (.local names need avahi-daemon and libnss-mdns)',
+      fix: 'turn those boards on, and check their hostnames (.local names require avahi-daemon and libnss-mdns)',
     })),
     ...finding('no-route', (members) => ({
       text: `no route to ${listed(members)}`,
       fix: "check this machine's network, and the addresses in radio.udp",
     })),
     ...finding('closed', (members) => ({
-      text: `the host answers, but the port is closed for ${listed(members)}`,
+      text: `the host is up, but the port is closed for ${listed(members)}`,
       fix: `start ${listed(members)}, or open the port in the firewall`,
     })),
     ...finding('quiet', (members) => ({
-      text: `the address is known, and a probe was not rejected, for ${listed(members)}`,
+      text: `address resolved and probe not rejected for ${listed(members)}`,
     })),
   ];
 }
@@ -209,14 +209,14 @@ function untested(
 ): Finding {
   if (local.length === 0)
     return {
-      text: 'not tested: the own port, and whether datagrams arrive',
-      fix: "run this on a member's machine, with --as ID",
+      text: 'the local port and incoming traffic were not tested',
+      fix: "run this command on a member's machine with --as ID",
     };
-  const text = 'not tested: whether datagrams arrive, because';
+  const text = 'incoming traffic was not tested, because';
   if (self !== undefined && !running.includes(self))
-    return { text: `${text} no other member is up` };
+    return { text: `${text} no other member is running` };
   const id = (self ?? running[0])?.id ?? 'ID';
-  const fix = `look at roost top, or stop ${id} and run this with --as ${id}`;
+  const fix = `check the links with roost top, or stop ${id} and repeat this command with --as ${id}`;
   return { text: `${text} the port is in use`, ...(mustListen && { fix }) };
 }
 
@@ -241,19 +241,19 @@ async function listen(
     },
   }).catch(() => null);
   if (sockets === null)
-    return { text: `not tested: whether datagrams arrive, as ${id} has started` };
+    return { text: `incoming traffic was not tested, because ${id} has just started` };
   const timeout = setTimeout(heard.resolve, forMs, null);
   const sender = await heard.promise;
   clearTimeout(timeout);
   await sockets.close();
-  if (sender !== null) return { text: `a frame from ${sender} arrived` };
+  if (sender !== null) return { text: `received a frame from ${sender}` };
   if (rejected > 0)
     return {
-      text: "datagrams arrive, but none has this swarm's key",
-      fix: 'compare the key, swarm and zone with those of the others',
+      text: "received datagrams, but none with this swarm's key",
+      fix: 'compare the key, swarm name and zone with the other members',
     };
   return {
-    text: `no frame arrived in ${formatSeconds(forMs, 0)}`,
+    text: `received no frames in ${formatSeconds(forMs, 0)}`,
     fix: `start another member, allow ${udpPortText(null, port)} in the firewall, and turn off client isolation in the access point`,
   };
 }

@@ -55,9 +55,9 @@ export function openAdministrator(
   const { key, roster, swarm, zone } = config;
   if ('env' in key)
     throw configError(
-      `${key.env} in the environment`,
-      "the administrator's key must be in a file, which is replaced when the key changes",
-      'write key: { file: ./swarm.key }, and take the variable out of the environment',
+      `environment variable ${key.env}`,
+      "the administrator's key must be stored in a file, so that a key rotation can update it",
+      'set key: { file: ./swarm.key } in the swarm file, and unset the variable',
     );
   const path = keyPath(key.file, ADMINISTRATOR_ID);
   const load = (): KeyFile => {
@@ -65,8 +65,8 @@ export function openAdministrator(
     if (loaded.member === null) return loaded;
     throw configError(
       shownPath(path),
-      `this is the key file of ${loaded.member}, a member`,
-      "do this on the administrator's machine, where the swarm's own key file is",
+      `this is the key file of the member ${loaded.member}, not the administrator's`,
+      "run this command on the machine that has the administrator's key file",
     );
   };
   let file = load();
@@ -90,7 +90,9 @@ export function openAdministrator(
       const text = formatKeyFile(next);
       // The new text replaces the only copy of the keys, so check that it parses.
       if (typeof parseKeyFile(text) === 'string')
-        throw new StoreError(`what was to be saved in ${path} cannot be read again, so it was not`);
+        throw new StoreError(
+          `${path} was not changed, because the new contents would not be a valid key file`,
+        );
       try {
         // Resolve symlinks: replacing the link would leave a stale copy at its target.
         const real = realpathSync(path);
@@ -153,9 +155,9 @@ export function withNextKey(
   if (isUnfinished(file.ring) && isSame && !isOut) return file;
   if (newest.id >= LAST_KEY_ID)
     throw configError(
-      "the swarm's key file",
-      `its keys are numbered up to ${LAST_KEY_ID}, and all numbers are used`,
-      'make a new swarm: a new key and new state for every member',
+      "the administrator's key file",
+      `cannot rotate the key, because the highest key number (${LAST_KEY_ID}) has been reached`,
+      'create a new swarm, with a new key and an empty state directory for every member',
     );
   const key = Uint8Array.from(randomBytes(KEY_BYTES));
   const next: RingKey = { id: newest.id + 1, key, revoked, overlapMs };

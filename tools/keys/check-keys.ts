@@ -27,8 +27,8 @@ export function checkKeys(
   if (here.length === 0)
     throw configError(
       shownPath(key.file),
-      'there is no key of that name, neither of a member nor of the swarm',
-      'take in that of a member (roost join --accept), or for a new swarm type: ' +
+      'no key file found for any member or for the administrator',
+      'import a member key with roost join --accept, or create a key for a new swarm with: ' +
         `roost keygen ${shownPath(keyPath(key.file, ADMINISTRATOR_ID))}`,
     );
   for (const id of here) {

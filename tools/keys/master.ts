@@ -36,11 +36,11 @@ export function masterPathBeside(keyFile: string): string {
 export function loadMaster(path: string): Uint8Array {
   const where = shownPath(path);
   const bytes = readSecret(path, {
-    what: 'the master',
+    what: 'the master key',
     missing:
-      'it is on the machine where the first member was joined: go there, or copy it from its backup; ' +
-      `for a swarm that never had one type: roost keygen --master ${quoted(where)}`,
-    folder: 'name the file as --master FILE',
+      'run this command on the machine where you first ran roost join, or restore the file from a backup; ' +
+      `if the swarm never had a master key, run: roost keygen --master ${quoted(where)}`,
+    folder: 'pass a file to --master',
   });
   const text = secretText(bytes);
   const [, line = '', secret = '', sum] = LINE.exec(text) ?? [];
@@ -49,16 +49,16 @@ export function loadMaster(path: string): Uint8Array {
   if (secret !== '')
     throw configError(
       where,
-      'its checksum does not fit: a letter of it was changed, and it would give other keys',
-      'copy it again from its backup',
+      'the master key is corrupted (checksum mismatch)',
+      'restore it from a backup',
     );
   if (/^roost-master-([2-9]|[1-9]\d+) /.test(text))
     throw configError(
       where,
-      'it is of a later version of Roost',
-      'do this with the version that made it, or a later one',
+      'the master key was created by a newer version of Roost',
+      'upgrade Roost to that version or later',
     );
-  throw configError(where, 'this is no master', 'name the file that roost keygen --master wrote');
+  throw configError(where, 'not a master key', 'use the file that roost keygen --master created');
 }
 
 /**

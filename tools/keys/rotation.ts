@@ -81,7 +81,7 @@ export async function rotate(options: RotationOptions): Promise<RotationEnd> {
     const keyId = newestKey(file.ring).id;
     // Members persist the switch, so the administrator must persist it first.
     await administrator.save({ ...file, ring: switchedTo(file.ring, keyId) });
-    options.onProgress(`all who are waited for have key ${keyId}; telling them to switch`);
+    options.onProgress(`all required members have key ${keyId}; switching to it`);
     rollOver.roll();
     const rollMs = Math.max(MIN_ROLL_MS, LONGEST_ROLL_STEPS * options.stepMs);
     await every(options.stepMs, rollMs, speak, () => rollOver.phase === 'done');
@@ -167,7 +167,7 @@ async function openLink(
   options: RotationOptions,
   onFrame: (frame: Uint8Array) => void,
 ): Promise<Radio | string> {
-  let reason = 'the radio did not come up';
+  let reason = 'timed out waiting for the link';
   const up = Promise.withResolvers<boolean>();
   const radio = options.openRadio({
     onFrame,
@@ -216,8 +216,8 @@ function reportProgress({ administrator, onProgress }: RotationOptions, rollOver
   if (rollOver.phase === 'handing-out')
     onProgress(
       missing.length === 0
-        ? `the key is with ${ids(rollOver.having)}`
-        : `the key is with ${ids(rollOver.having) || 'nobody'}; no answer yet from ${ids(missing)}`,
+        ? `key received by ${ids(rollOver.having)}`
+        : `key received by ${ids(rollOver.having) || 'no members'}; waiting for ${ids(missing)}`,
     );
-  else onProgress(`under the new key speak ${ids(rollOver.switched) || 'none yet'}`);
+  else onProgress(`switched to the new key: ${ids(rollOver.switched) || 'none yet'}`);
 }

@@ -15,7 +15,7 @@ export function requirePerMemberKeys(
   if (!anonymous || !members.some((member) => isRobot(roster, member))) return;
   throw configError(
     shownPath(file),
-    'its robots are all alike and share one copy of the key, so it cannot be changed while they run',
-    'make a new key, and flash them all again with new state (docs/run/identical-robots.md)',
+    'identical robots share one key file, so they cannot get individual keys or a new key while running',
+    'to change the key, generate a new one and reflash all members with empty state directories (docs/run/identical-robots.md)',
   );
 }

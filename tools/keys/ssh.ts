@@ -63,15 +63,18 @@ export async function writeBySsh(
     ['--', host, command],
     text,
   );
-  if (spawnError !== null) return { end: 'failed', what: `ssh cannot be run: ${spawnError}` };
+  if (spawnError !== null) return { end: 'failed', what: `cannot run ssh: ${spawnError}` };
   if (code === 255) return { end: 'unreachable' };
-  if (code !== 0) return { end: 'failed', what: `${path} cannot be written there` };
+  if (code !== 0) return { end: 'failed', what: `cannot write ${path} on the remote machine` };
   if (stdout.trim() === 'exists') return { end: 'exists' };
   const [mode, hash] = stdout.trim().split('\n').slice(-2);
   if (hash !== createHash('sha256').update(text).digest('hex'))
-    return { end: 'failed', what: `${path} is not there as it was sent` };
+    return { end: 'failed', what: `${path} does not match the key that was sent` };
   if (mode !== '-rw-------')
-    return { end: 'failed', what: `${path} is there with mode ${mode}, so others may read it` };
+    return {
+      end: 'failed',
+      what: `${path} was written with mode ${mode}, so other users may be able to read it`,
+    };
   return { end: 'written' };
 }
 

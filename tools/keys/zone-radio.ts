@@ -26,7 +26,7 @@ export function openZoneRadio(
     listener,
     timeline,
     onNotice,
-    onUnsent: (reason) => onNotice(`a frame could not be sent: ${reason}`),
+    onUnsent: (reason) => onNotice(`cannot send a frame: ${reason}`),
   });
   return {
     get mtuBytes() {

@@ -81,9 +81,13 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
     ...(flowText(entry.board)
       .split(/[^\w-]/)
       .includes(like)
-      ? [`the board of ${id} mentions ${like}: check that line, and use %id for a member's own id`]
+      ? [
+          `the board setting of ${id} mentions ${like}: check that line, and use %id for a member's own ID`,
+        ]
       : []),
-    ...(role === 'pad' && fitsNoRobot(after) ? [`no robot fits ${id}: add it to their pads`] : []),
+    ...(role === 'pad' && fitsNoRobot(after)
+      ? [`no robot is allowed to use ${id} yet: add it to the pads list of each robot that fits it`]
+      : []),
   ];
   return { before, after, like, entry: shown(entry), address, warnings };
 }
@@ -107,8 +111,12 @@ function zoneOf(
   if (all.length === 1) return all[0]!;
   const names = readZones(path, { set, member: like }).zones.map(({ value }) => value.zone);
   if (names.length === 1 || like !== undefined) return all.find(({ zone }) => zone === names[0])!;
-  const hint = `add --set zone=${String(names[0])}, or --like and a member of that zone`;
-  throw configError(path, `it has ${all.length} zones, and ${id} can join only one`, hint);
+  const hint = `add --set zone=${String(names[0])}, or use --like with a member of the zone`;
+  throw configError(
+    path,
+    `the swarm has ${all.length} zones, so you must choose one for ${id}`,
+    hint,
+  );
 }
 
 function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer): void {
@@ -116,16 +124,16 @@ function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer)
   if (!NAME_PATTERN.test(id))
     throw configError(
       path,
-      `${JSON.stringify(id)} is not a valid id`,
+      `${JSON.stringify(id)} is not a valid ID`,
       'use 1 to 32 letters, digits, - or _',
     );
   if (config.anonymous)
     throw configError(
       path,
-      `a swarm of identical robots cannot get a named ${role}`,
+      `cannot add a named ${role} to a swarm of identical robots`,
       role === 'robot'
-        ? 'switch the new robot on: it takes a free slot. More slots require a new swarm (docs/run/operating.md)'
-        : 'another pad requires a new swarm (docs/run/operating.md)',
+        ? 'turn the new robot on, and it takes a free slot automatically. Adding slots requires a new swarm (docs/run/operating.md)'
+        : 'adding a pad requires a new swarm (docs/run/operating.md)',
     );
   // A forgotten --pad would add a robot, and ids cannot be reused.
   const stem = (name: string) => name.replace(/\d+$/, '');
@@ -135,7 +143,7 @@ function validateNewcomer(path: string, config: SwarmConfig, newcomer: Newcomer)
   if (role === 'robot' && like === undefined && resembles(config.roster.pads) && !resembles(robots))
     throw configError(
       path,
-      `${id} is named like a pad`,
+      `${id} looks like the ID of a pad`,
       `run ${commandFor('member add', id, '--pad')}, or add --like ${robots[0]!.id} if it is a robot`,
     );
 }
@@ -153,7 +161,7 @@ function siblingOf(
     like === undefined ? (real ?? residents.at(-1)) : written.find(({ id }) => id === like);
   if (sibling !== undefined) return sibling;
   const ids = written.map(({ id }) => id).join(', ');
-  throw configError(`--like ${like}`, `${path} has no such ${role}`, `name one of ${ids}`);
+  throw configError(`--like ${like}`, `${path} has no such ${role}`, `use one of: ${ids}`);
 }
 
 function entryFor(
@@ -200,7 +208,7 @@ function editedText(path: string, list: readonly string[], entry: Entry): string
   if (bytes === null || !isUtf8(bytes) || bytes.includes(0))
     throw configError(
       path,
-      'only a regular file in UTF-8 can be edited',
+      'cannot edit the swarm file, because it is not a regular UTF-8 file',
       'save it as UTF-8, then repeat this command',
     );
   const text = bytes.toString('utf8');
@@ -213,7 +221,7 @@ function editedText(path: string, list: readonly string[], entry: Entry): string
   throw configError(
     path,
     `${list.join('.')} uses a YAML anchor, alias or merge key, so it cannot be edited safely`,
-    `write the list out and repeat this command, or append this entry by hand: ${shown(entry)}`,
+    `replace it with a plain list and repeat this command, or append this entry manually: ${shown(entry)}`,
   );
 }
 
@@ -240,7 +248,7 @@ function withAddress(
   throw configError(
     path,
     'radio.udp uses a YAML anchor, alias or merge key, so it cannot be edited safely',
-    'write the addresses out and repeat this command',
+    'list the addresses explicitly, then repeat this command',
   );
 }
 
@@ -282,7 +290,7 @@ function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void
   throw configError(
     path,
     `${id} would switch the same plug as ${other}`,
-    `name its own, for example: --board '${own}'`,
+    `specify a different plug, for example: --board '${own}'`,
   );
 }
 
@@ -299,6 +307,6 @@ function write(path: string, text: string): void {
 function unwritable(path: string, error: unknown): unknown {
   const { code } = error as NodeJS.ErrnoException;
   if (code === undefined) return error;
-  const hint = 'check the permissions of the file and its folder, and the free disk space';
-  return configError(path, `the file cannot be written (${code}) and is unchanged`, hint);
+  const hint = 'check the permissions of the file and its directory, and the free disk space';
+  return configError(path, `cannot write the file (${code}), so it is unchanged`, hint);
 }

@@ -42,7 +42,8 @@ export async function changeMembers(
 ): Promise<Outcome> {
   await triedAllNodes?.();
   const endMs = performance.now() + timeoutMs;
-  let why = 'no robot of the zone says who leads; are they running, with telemetry?';
+  let why =
+    'no robot in the zone reports a leader; check that the robots are running with telemetry enabled';
   /** The last leader that accepted the command, and the roster version before the first did. */
   let asked = null as { readonly of: string; readonly version: number } | null;
   for (; performance.now() < endMs; await sleep(POLL_INTERVAL_MS)) {
@@ -52,10 +53,10 @@ export async function changeMembers(
       return { done: true, version: roster.version, robots: Object.keys(roster.robots) };
     if (leader === null || leader === asked?.of) continue;
     const answer = await ask(leader, memberOrderText(order));
-    if (answer === null) why = `${leader} leads, and does not answer`;
+    if (answer === null) why = `the leader ${leader} is not responding`;
     else if (answer.error === null) {
       asked = { of: leader, version: asked?.version ?? roster?.version ?? 0 };
-      why = `no majority of the robots has agreed yet; ${leader} goes on with it`;
+      why = `a majority of the robots has not agreed yet; the leader ${leader} will keep trying`;
     } else if (asked === null && !TRANSIENT_ERROR.test(answer.error))
       return { done: false, why: answer.error };
     else why = answer.error;

@@ -36,12 +36,12 @@ export function nextSteps(situation: Situation): NextSteps {
   const notes = [
     ...(pad === null ? [] : padNotes(situation, pad)),
     ...(pad === null && !changesTiming && config.telemetry !== null
-      ? ['The other members keep running, and get the new file with their next update.']
+      ? ['The other members can keep running. They get the new swarm file with their next update.']
       : []),
     ...(gateway === null
       ? []
       : [
-          `Reports through the gateway ${gateway} are reliable only between members with the same file: flash all members soon.`,
+          `Telemetry through the gateway ${gateway} is reliable only if all members have the same swarm file, so flash all members soon.`,
         ]),
   ];
   return { steps: [...brokerSteps(situation, pad), ...start], notes };
@@ -62,7 +62,7 @@ function brokerSteps({ path, config, id }: Situation, pad: number | null): Step[
   const folder = folders.find((each) => existsSync(`${each}/roost.acl`));
   if (folder === undefined) {
     const where = password === null ? '' : `, and save its password in ${shownPath(password)}`;
-    return [{ why: `Create the user ${name} at your broker${where}.`, commands: [] }];
+    return [{ why: `Create the user ${name} on your broker${where}.`, commands: [] }];
   }
   return [
     {
@@ -78,10 +78,10 @@ function robotSteps(situation: Situation): Step[] {
   const start: Step = changesTiming
     ? { why: `${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
     : startStep(situation);
-  const why = `When ${id} is running, let the swarm accept it. It does not charge before that.`;
+  const why = `When ${id} is running, add it to the running swarm. It cannot charge until then.`;
   if (config.telemetry !== null) return [start, { why, commands: [add] }];
   const telemetry: Step = {
-    why: 'The swarm takes commands through telemetry, which is off. Add telemetry: { mqtt: URL } to the file, and flash or restart all members.',
+    why: 'Commands require telemetry, which is disabled. Add telemetry: { mqtt: URL } to the swarm file, and flash or restart all members.',
     commands: [isOnLoopback(situation) ? `roost up${onFile(path)}` : flashAll(path)],
   };
   return [telemetry, { why, commands: [add] }];
@@ -94,11 +94,11 @@ function startStep(situation: Situation): Step {
   const host = udpAddresses(config).get(id)?.host;
   const flash = (at: string) => commandFor('flash', id, `--ssh pi@${at}${onFile(path)}`);
   if (host === undefined) {
-    const why = `Flash ${id}, which also gives it its key, or start it on this machine.`;
+    const why = `Flash ${id}, which also installs its key, or start it on this machine.`;
     return { why, commands: [flash(`${id}.local`), here] };
   }
   if (isOnLoopback(situation)) return { why: `Start ${id} on this machine.`, commands: [here] };
-  const why = `Flash ${id}, which also gives it its key. The others look for it at ${host}.`;
+  const why = `Flash ${id}, which also installs its key. The other members expect it at ${host}.`;
   return { why, commands: [flash(host)] };
 }
 
@@ -117,7 +117,7 @@ function padSteps(situation: Situation, pad: number): Step[] {
   return [
     {
       why: hasController
-        ? `Flash all members, which also gives ${id} its key, or restart them on this machine. They keep their state.`
+        ? `Flash all members, which also installs the key on ${id}, or restart them on this machine. They keep their state.`
         : `Flash or restart all members. They keep their state, and ${id} has no controller to start.`,
       commands: [flashAll(path), ...(here === null ? [] : [here])],
     },
@@ -127,11 +127,11 @@ function padSteps(situation: Situation, pad: number): Step[] {
 function padNotes({ config, id }: Situation, pad: number): string[] {
   const seconds = Math.ceil((config.timing.dockedLeaseMs ?? config.timing.leaseMs) / 1000);
   return [
-    `Members can be restarted one at a time. A robot uses ${id} once it has the new file.`,
+    `You can restart the members one at a time. A robot can use ${id} once it has the new swarm file.`,
     ...(hasProcess(config, pad)
       ? [`After its first start, ${id} may wait up to ${seconds} s before it admits a robot.`]
       : []),
-    `Releases from before the --pad option cannot share a swarm with ${id}. Until a board with such a release is flashed, it loses contact with the leader and may charge late or not at all.`,
+    `Releases that predate the --pad option are not compatible with ${id}. Until you update it, a board with such a release loses contact with the leader and may charge late or not at all.`,
   ];
 }
 

@@ -28,7 +28,11 @@ export function newUdpAddress(request: AddressRequest): string | null {
       : udp === undefined
         ? `${path} has no UDP link`
         : `all members have the address ${udp}`;
-    throw configError('--address', `${id} needs no address, because ${why}`, 'omit --address');
+    throw configError(
+      '--address',
+      `${id} does not need an address, because ${why}`,
+      'omit --address',
+    );
   }
   if (given !== undefined) return given;
   const [other, { host, port }] = [...udpAddresses(zone)].at(-1)!;

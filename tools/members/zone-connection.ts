@@ -76,5 +76,7 @@ function parsed(payload: Uint8Array): Readonly<Record<string, unknown>> {
 }
 
 function errorOf({ status, error }: Readonly<Record<string, unknown>>): string | null {
-  return status === 'ok' ? null : String(error ?? 'it refuses, and does not say why');
+  return status === 'ok'
+    ? null
+    : String(error ?? 'the leader refused the change without giving a reason');
 }

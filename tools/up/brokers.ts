@@ -54,7 +54,8 @@ export async function readyBrokers(
     if (problems.length > 0) throw new UserError(problems.join('\n'), 'unreachable');
   }
   for (const { problem } of down) report(`warning: starting without a broker: ${problem}`);
-  if (isBlind) report('warning: nothing can be shown or counted until a telemetry broker is back');
+  if (isBlind)
+    report('warning: status and statistics are unavailable until a telemetry broker is reachable');
   const groups = Map.groupBy(toStart, (broker) => (isNode(broker) ? 'cluster' : broker.url));
   const started: OwnBroker[] = [];
   for (const group of groups.values()) started.push(await startAt(group, report));
@@ -70,7 +71,7 @@ async function startAt(brokers: readonly Broker[], report: Report): Promise<OwnB
   for (const endpoint of more) await broker.listen(...endpoint);
   const shown = brokers.map(({ address }) => address.shown).join(' or ');
   report(
-    `no broker is running at ${shown}; started one that only this machine can use, until this command ends`,
+    `no broker is running at ${shown}; started a temporary one that accepts only local connections`,
   );
   return broker;
 }
@@ -78,7 +79,7 @@ async function startAt(brokers: readonly Broker[], report: Report): Promise<OwnB
 async function testBroker(url: string, config: SwarmConfig, report: Report): Promise<Broker> {
   const address = parseBrokerUrl(url) as BrokerAddress;
   if (isLoopback(address) && !(await isTaken(address)))
-    return { url, address, isMissing: true, problem: `nothing listens at ${address.shown}` };
+    return { url, address, isMissing: true, problem: `no broker is listening at ${address.shown}` };
   const { swarm, broker, timing } = config;
   const hasUsers = [broker.user, broker.passwordFile].some((text) => text?.includes('%id'));
   const credentials = brokerCredentials(config, MONITOR_USER);

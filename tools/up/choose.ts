@@ -165,12 +165,12 @@ function refuse(id: string, { zones, file, set }: StartRequest): never {
   findMember(config, id);
   const where = shownPath(config.file);
   if (config.roster.pads.some((pad) => pad.id === id)) {
-    const hint = 'start the robots, or set its guard to controller';
-    throw configError(where, `pad ${id} is guarded by the robots: it has no controller`, hint);
+    const hint = 'start only the robots, or set guard: controller in the swarm file';
+    throw configError(where, `pad ${id} has no controller to run (guard: robots)`, hint);
   }
   const count = allRobots(zones[0]!.roster).length;
-  const what = `its robots are all alike and draw their places, so none can be started as ${id}`;
-  throw configError(where, what, `name some of the boards: board-1 to board-${count}`);
+  const what = `cannot start a robot as ${id}, because identical robots get their IDs automatically`;
+  throw configError(where, what, `use the names board-1 to board-${count} instead`);
 }
 
 interface Port {
@@ -222,7 +222,10 @@ function sharedPorts(candidates: readonly Candidate[], { file, ids }: StartReque
   for (const [path, [first, second]] of Map.groupBy(uses, (use) => use.path)) {
     if (second === undefined) continue;
     const command = commandFor('up', first!.id, onFile(file));
-    shared.set(path, `only one member can use ${path}; name the one on this machine: ${command}`);
+    shared.set(
+      path,
+      `only one member can use ${path}; specify the member that runs on this machine, for example: ${command}`,
+    );
   }
   return shared;
 }
@@ -237,13 +240,13 @@ async function obstacle(
   const problem = bodyOf(board).startProblem?.(board);
   if (problem) return problem.message;
   if (board.kind === 'own' && candidate.config.anonymous)
-    return 'joinSwarm needs a fixed id, which identical robots do not have; list the robots by id, or use board: { program: [...] }';
+    return 'joinSwarm requires a fixed ID, which identical robots do not have; list the robots by ID, or use board: { program: [...] }';
   for (const port of boardPorts(candidate)) {
     const why = await portProblem(port, request, machine);
     if (why !== null) return why;
   }
   const who = await machine.whoRuns(...candidate.lock);
-  return who === null ? null : `runs already, as ${who}`;
+  return who === null ? null : `already running as ${who}`;
 }
 
 async function portProblem(
@@ -256,12 +259,14 @@ async function portProblem(
     return code && `${udpBindProblem(...udp, code)}; free it, or change the port in radio.udp`;
   }
   if (path === PINS)
-    return machine.hasPins ? null : 'the board is a Raspberry Pi, and this machine is none';
+    return machine.hasPins
+      ? null
+      : 'the board setting requires the GPIO pins of a Raspberry Pi, which this machine does not have';
   if (!machine.exists(path)) {
-    const hint = standIn ? `; without one first type: roost ${standIn}${onFile(file)}` : '';
-    return `nothing is at ${shown}, where the ${what} should be${hint}`;
+    const hint = standIn ? `; to simulate it, first run: roost ${standIn}${onFile(file)}` : '';
+    return `${what} not found at ${shown}${hint}`;
   }
   return machine.mayOpen(path)
     ? null
-    : `this user may not open ${shown}; type: sudo usermod -aG dialout $USER, and log in again`;
+    : `permission denied for ${shown}; run sudo usermod -aG dialout $USER, then log in again`;
 }

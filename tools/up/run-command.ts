@@ -71,7 +71,8 @@ export function startFailure(
   { command: [file] }: RunCommand,
   error: NodeJS.ErrnoException,
 ): string {
-  if (error.code === 'ENOENT') return `${file} was not found; correct run in the swarm file`;
+  if (error.code === 'ENOENT')
+    return `${file} was not found; check the run setting in the swarm file`;
   if (error.code === 'EACCES') return `${file} is not executable; run chmod +x on it`;
   return error.message;
 }

@@ -99,7 +99,7 @@ export class Supervisor<Kind extends Member> {
     if (performance.now() - entry.startedAtMs > STABLE_AFTER_MS) entry.crashes = 0;
     const waitMs = Math.min(MAX_WAIT_MS, FIRST_WAIT_MS * 2 ** entry.crashes);
     entry.crashes += 1;
-    report(`${id} crashed: ${why}; it starts again in ${waitMs / 1000} s`);
+    report(`${id} crashed: ${why}; restarting in ${waitMs / 1000} s`);
     entry.again = setTimeout(() => {
       this.restarts.set(id, (this.restarts.get(id) ?? 0) + 1);
       this.start(entry);

@@ -44,11 +44,11 @@ export async function run(options: CleanOptions): Promise<void> {
   const config = wholeSwarm(zones);
   const invalid = options.member?.find((id) => !NAME_PATTERN.test(id));
   if (invalid !== undefined)
-    throw new ExitError(`--member ${plainLine(invalid)}: not a valid member id`, EXIT.usage);
+    throw new ExitError(`--member ${plainLine(invalid)}: not a valid member ID`, EXIT.usage);
   if (zones.every(({ telemetry }) => telemetry === null)) {
     throw new ExitError(
-      `${shownPath(config.file)} names no broker for telemetry, so there is nothing to clean; ` +
-        'if there was one, name it: roost clean --set telemetry.mqtt=mqtt://HOST',
+      `${shownPath(config.file)} has no telemetry broker, so there is nothing to clean; ` +
+        'to clean a broker that you used before, run: roost clean --set telemetry.mqtt=mqtt://HOST',
       EXIT.config,
     );
   }
@@ -95,26 +95,26 @@ async function clean(
     process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
   } else {
     printTopics(topics, dryRun);
-    if (online.length > 0 && dryRun) say(`online now: ${online.map(plainLine).join(', ')}`);
+    if (online.length > 0 && dryRun) say(`currently online: ${online.map(plainLine).join(', ')}`);
     if (topics.length === 0 && complete)
-      say(`${broker.shown} has nothing of ${config.swarm} to clear`);
+      say(`nothing to clear for swarm ${config.swarm} on ${broker.shown}`);
   }
   if (listing === 'unverified' && topics.length === 0)
     say(
-      `found nothing at ${broker.shown}, but a test message did not come back either; check that this user may read there`,
+      `found nothing on ${broker.shown}, but a test message was not delivered either; check that this broker user has read access`,
     );
   if (listing === 'by-name')
     say(
-      `${broker.shown} does not list retained messages by wildcard, so only members in the swarm file ` +
-        "or in the monitor's last view were checked; name other former members: roost clean --member ID",
+      `${broker.shown} does not deliver retained messages to wildcard subscriptions, so only the members in the swarm file ` +
+        "and in the monitor's last status were checked; to check other former members, run: roost clean --member ID",
     );
-  const unchecked = `${broker.shown} does not let this user read ${listed(refused)}, so nothing was cleared there; check its access list`;
+  const unchecked = `${broker.shown} denies this user read access to ${listed(refused)}, so those topics were not cleared; check the broker's access list`;
   const isRequired = refused.some((filter) => isInUse(filter, config));
   if (refused.length > 0 && (!isRequired || left.length > 0)) say(unchecked);
   if (left.length > 0)
     throw new ExitError(
-      `${broker.shown} still has ${listed(left)}; ` +
-        `allow this user to publish there${force ? ', or stop the client that publishes them' : ''}`,
+      `cannot clear ${listed(left)} on ${broker.shown}; ` +
+        `allow this user to publish to these topics${force ? ', or stop the client that publishes them' : ''}`,
       EXIT.unreachable,
     );
   if (isRequired) throw new ExitError(unchecked, EXIT.unreachable);
@@ -188,10 +188,17 @@ function isInUse(filter: string, { telemetry }: SwarmConfig): boolean {
   return version ? vdaTopics(version, '', '', '+').connection === filter : false;
 }
 
+/** The keys are the values of `why` in the JSON output. */
+const WHY_TEXT: Readonly<Record<Leftover['why'], string>> = {
+  'not in the swarm file': ' (not in the swarm file)',
+  'not asked for': ' (not enabled in the swarm file)',
+  all: '',
+};
+
 function printTopics(topics: readonly Leftover[], dryRun: boolean): void {
   const verb = dryRun ? 'would clear' : 'cleared';
   for (const { topic, why } of topics) {
-    process.stdout.write(`${verb} ${plainLine(topic)}${why === 'all' ? '' : ` (${why})`}\n`);
+    process.stdout.write(`${verb} ${plainLine(topic)}${WHY_TEXT[why]}\n`);
   }
 }
 
@@ -201,7 +208,7 @@ function refusal(online: readonly string[], all: boolean, config: SwarmConfig): 
   const whose = all ? 'members' : `members that are not in ${shownPath(config.file)}`;
   return new ExitError(
     `nothing was cleared, because these ${whose} are online: ${ids}; stop them first` +
-      `${all ? '' : ', use the newest swarm file'}, or clear them anyway with --force`,
+      `${all ? '' : ', use the latest swarm file'}, or use --force to clear their messages anyway`,
     EXIT.config,
   );
 }

@@ -34,7 +34,7 @@ function bash(commands: readonly CommandSpec[]): string {
     const flags = options.flatMap(namesOf);
     return `        ${name}) words=${shellWord([...choices, ...flags].join(' '))} ;;`;
   });
-  return `# Completion of roost for bash.
+  return `# bash completion for roost
 _roost() {
   local word=\${COMP_WORDS[COMP_CWORD]} before=\${COMP_WORDS[COMP_CWORD - 1]}
   local command='' words='' i
@@ -71,7 +71,7 @@ function zsh(commands: readonly CommandSpec[]): string {
     return `    ${name}) ${lines.join(' \\\n        ')} ;;`;
   });
   return `#compdef roost
-# Completion of roost for zsh.
+# zsh completion for roost
 _roost() {
   if ((CURRENT == 2)); then
     local -a commands=(
@@ -101,7 +101,7 @@ function actionOf(choices: readonly string[]): string {
 }
 
 function fish(commands: readonly CommandSpec[]): string {
-  const lines = ['# Completion of roost for fish.'];
+  const lines = ['# fish completion for roost'];
   for (const { name, description, options, choices } of commands) {
     lines.push(
       `complete -c roost -f -n __fish_use_subcommand -a ${name} -d ${fishQuoted(description)}`,

@@ -38,7 +38,7 @@ export function commandSpecsOf(program: Command): CommandSpec[] {
   }));
   const help = {
     name: 'help',
-    description: 'print the help of a command',
+    description: 'print help for a command',
     options: [],
     choices: commands.map(({ name }) => name),
     takesArgument: true,

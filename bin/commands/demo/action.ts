@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { scaledTimingText } from '../../../firmware/config/choices.ts';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock, pathArgument } from '../../../firmware/index.ts';
+import { plural } from '../../../src/runtime/format.ts';
 import { ProgramHarness, ProgramLost, START_MS } from '../../../tools/bench/trial/harness.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import type { Launched } from '../../../tools/up/launch.ts';
@@ -54,9 +55,9 @@ export async function run(command: DemoCommand): Promise<void> {
   writeNewKey(join(folder, 'swarm.key'));
   const zones = [loadSwarm(config)];
   const hub = http === undefined ? null : await openPage(zones, http, 'demo');
-  say(`${count} robots and a pad, ${speed} times faster than life; broker ${broker.url}`);
-  if (own !== null) say(`your program drives the robot ${OWN}`);
-  if (hub) say(`page ${hub.address}`);
+  say(`simulating ${plural(count, 'robot')} and 1 pad at ${speed}x speed (broker: ${broker.url})`);
+  if (own !== null) say(`your program controls the robot "${OWN}"`);
+  if (hub) say(`monitor: ${hub.address}`);
 
   const traced = (id: string): string[] => [
     ...(trace ? ['--trace', pathArgument(join(trace, `${id}.ndjson`))] : []),
@@ -142,7 +143,7 @@ async function programBoard(command: string): Promise<OwnProgram> {
       return { board: `{ program: ${JSON.stringify(program)}, leaveMs: ${leaveMs} }`, leaveMs };
     }
     notices.push(
-      'it does not say where its robot is: answer {"do":"report"} with {"place":"away"}',
+      'it did not report the position of its robot: reply to {"do":"report"} with {"place":"away"}',
     );
   } catch (error) {
     if (!(error instanceof ProgramLost)) throw error;
@@ -150,5 +151,8 @@ async function programBoard(command: string): Promise<OwnProgram> {
   } finally {
     await trial.close();
   }
-  throw new ExitError(`${command} cannot take part: ${notices.join('; ')}`, EXIT.unreachable);
+  throw new ExitError(
+    `cannot use the robot program "${command}": ${notices.join('; ')}`,
+    EXIT.unreachable,
+  );
 }

@@ -8,29 +8,19 @@ import { guardOption } from '../../shared-options.ts';
 export function addDemoCommand(program: Command): void {
   program
     .command('demo')
-    .description('try it out: a swarm of simulated robots on this machine')
-    .option('--robots <number>', 'how many robots', wholeNumber(1, MAX_ROBOTS), 5)
+    .description('run a temporary swarm of simulated robots')
+    .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 5)
     .option(
       '--for <time>',
-      'end after this time (default: at q or Ctrl-C)',
+      'stop after this time (default: at q or Ctrl-C)',
       duration('30s or 10min'),
     )
-    .addOption(
-      guardOption('who lets robots onto the pad: its controller, or the robots themselves'),
-    )
-    .option(
-      '--speed <factor>',
-      'how many times faster than real ones the robots live',
-      positiveNumber,
-      600,
-    )
-    .option(
-      '--program <command>',
-      'add a robot that your own program drives: the command that starts it',
-    )
-    .option('--http <port>', 'also show it on a web page at this port', wholeNumber(0, 65_535))
-    .option('--trace <folder>', 'record what each member does, in a file of its own in this folder')
-    .option('--trace-frames', 'record every radio message too, as roost replay needs it')
+    .addOption(guardOption('what controls access to the pad: a pad controller, or the robots'))
+    .option('--speed <factor>', 'simulation speed, as a multiple of real time', positiveNumber, 600)
+    .option('--program <command>', 'add a robot that is controlled by this command')
+    .option('--http <port>', 'also serve the monitor page on this port', wholeNumber(0, 65_535))
+    .option('--trace <folder>', 'write a trace file for each member to this directory')
+    .option('--trace-frames', 'include radio frames in the trace (required by roost replay)')
     .option('--json', 'print the summary as JSON')
     .action(async ({ for: forMs, ...options }) => {
       await (await import('./action.ts')).run({ ...options, forMs });

@@ -35,7 +35,7 @@ interface Options {
 }
 
 /** Printed when all checks pass, because a robot can fail to charge for other reasons. */
-const FURTHER = 'If a robot does not charge all the same: docs/run/troubleshooting.md\n';
+const FURTHER = 'If a robot still does not charge, see docs/run/troubleshooting.md\n';
 
 const DEFAULT_FILE = 'swarm.yaml';
 /** The locations of an installation on a board (docs/run/board.md). */
@@ -71,8 +71,8 @@ export async function run({ config: given, set, as, json }: Options): Promise<vo
   const isConfig = [...onMachine, ...onSwarm.config].some(({ status }) => status === 'fail');
   throw new ExitError(
     onSwarm.isDegraded && !isConfig
-      ? `a member would run here, but without all of its connections: fix ${names}`
-      : `a member would not run here: mend ${names}`,
+      ? `a member can run on this machine, but not with all of its connections; fix these checks: ${names}`
+      : `a member cannot run on this machine; fix these checks: ${names}`,
     isConfig ? EXIT.config : EXIT.unreachable,
   );
 }
@@ -99,8 +99,8 @@ function machineRows(config: SwarmConfig | null, id: string | null): Row[] {
 }
 
 function noFile(): Row {
-  const hint = 'name one with -c, or make one with: roost init';
-  return warn('swarm', `no ${DEFAULT_FILE} here, so only this machine was looked at`, hint);
+  const hint = 'specify a swarm file with -c, or create one with: roost init';
+  return warn('swarm', `${DEFAULT_FILE} not found, so only this machine was checked`, hint);
 }
 
 interface SwarmRows {
@@ -126,7 +126,7 @@ async function swarmRows(
     return { settings: null, config: [...problemRows('swarm', error)], links: [] };
   }
   const { slotMs } = config.timing;
-  const swarm = ok('swarm', `${shownPath(config.file)} is fit for use`);
+  const swarm = ok('swarm', `${shownPath(config.file)} is valid`);
   const rows = [swarm, ...keyRows(config), stateRow(config.state, slotMs)];
   try {
     const test = { as, service: runningMember(ROOT) };
@@ -141,7 +141,7 @@ async function swarmRows(
 function announceListening(config: SwarmConfig, { as, service }: LinkTest): void {
   if (!process.stderr.isTTY || !serialLink(config.links) || as === null || service !== null) return;
   const seconds = Math.ceil(longestListeningMs(config) / 1000);
-  process.stderr.write(`roost: listening to the radio, for ${seconds} s at most\n`);
+  process.stderr.write(`roost: listening for radio traffic for up to ${seconds} s\n`);
 }
 
 function keyRows(config: SwarmConfig): Row[] {
@@ -151,7 +151,7 @@ function keyRows(config: SwarmConfig): Row[] {
     return problemRows('key', error);
   }
   const { key } = config;
-  const detail = 'env' in key ? `in $${key.env}` : `${shownPath(key.file)}, for its owner alone`;
+  const detail = 'env' in key ? `in $${key.env}` : `${shownPath(key.file)} is valid`;
   return [ok('key', detail)];
 }
 

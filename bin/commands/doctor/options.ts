@@ -6,9 +6,12 @@ import { collect } from '../../arguments.ts';
 export function addDoctorCommand(program: Command): void {
   program
     .command('doctor')
-    .description('check this machine: what would keep a robot or pad from running well')
-    .option('-c, --config <file>', 'the swarm file (default: swarm.yaml where there is one)')
-    .option('--set <path=value>', 'another value for a setting (repeatable)', collect)
+    .description('diagnose problems with this machine and its connections')
+    .option(
+      '-c, --config <file>',
+      'path to the swarm file (default: swarm.yaml where there is one)',
+    )
+    .option('--set <path=value>', 'override a setting (repeatable)', collect)
     .option('--as <id>', 'test the broker login, radio module and UDP port of this member')
     .option('--json', 'print the result as JSON')
     .action(async (options) => {

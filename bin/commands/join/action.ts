@@ -60,17 +60,19 @@ export async function run(options: JoinOptions): Promise<void> {
     await accept(config, options);
     return;
   }
-  if (options.id === undefined) throw usage('say which member: roost join ID');
+  if (options.id === undefined) throw usage('a member ID is required: roost join ID');
   if (options.out !== undefined && options.ssh !== undefined)
-    throw usage('give the key in one way: --out or --ssh');
+    throw usage('--out and --ssh cannot be used together');
   const target = options.ssh === undefined ? null : parseSshTarget(options.ssh);
   if (options.ssh !== undefined && target === null)
-    throw usage(`'${options.ssh}' is no address; write --ssh user@host or --ssh user@host:path`);
+    throw usage(
+      `'${options.ssh}' is not a valid SSH address; use --ssh user@host or --ssh user@host:path`,
+    );
   const toTerminal = options.out === undefined && target === null;
   if (toTerminal && !process.stdout.isTTY)
     throw usage(
-      'a key is shown on a terminal alone; write it with --out FILE, send it with --ssh user@host, ' +
-        'or pipe it on with --out -',
+      'cannot show the key as a QR code, because the output is not a terminal; use --out FILE to save the key, ' +
+        '--ssh user@host to send it, or --out - to print it',
     );
   const line = await lineFor(config, options.id, options);
   if (target !== null) await send(target, line, options);
@@ -90,10 +92,10 @@ async function lineFor(config: SwarmConfig, id: string, options: JoinOptions): P
   const revoked = stillRevoked(administrator.file, config.roster).includes(member);
   if (revoked && !options.readmit)
     throw new ExitError(
-      `${id} was revoked; if it is a new robot of that name, or was found again: ${commandFor('join', id, '--readmit')}`,
+      `${id} has been revoked; if you have recovered or replaced it, run: ${commandFor('join', id, '--readmit')}`,
       EXIT.config,
     );
-  if (!revoked && options.readmit) throw usage(`${id} was not revoked; leave out --readmit`);
+  if (!revoked && options.readmit) throw usage(`${id} has not been revoked; omit --readmit`);
   if (options.out !== undefined) refuseOverSecrets(options.out, administrator);
   if (revoked) await readmit(administrator, id);
   return formatKeyFile(memberFile(administrator, member));
@@ -103,16 +105,22 @@ async function readmit(administrator: Administrator, id: string): Promise<void> 
   await withKeyFileLock(administrator, () =>
     administrator.save(withReadmitted(administrator.file, id)),
   );
-  say(`the others hear ${id} again after the next change of key: type roost rotate when it runs`);
+  say(
+    `the other members will accept ${id} after the next key rotation; start it, then run: roost rotate`,
+  );
 }
 
 /** Even --force must not overwrite the swarm key or the master key, which have no other copy. */
 function refuseOverSecrets(path: string, { path: own, masterPath }: Administrator): void {
   const isThat = (other: string) => existsSync(path) && resolvedPath(path) === resolvedPath(other);
-  const what = isThat(own) ? "the swarm's own key" : isThat(masterPath) ? 'the master' : null;
+  const what = isThat(own)
+    ? "the administrator's key file"
+    : isThat(masterPath)
+      ? 'the master key'
+      : null;
   if (what === null) return;
   throw new ExitError(
-    `${shownPath(path)}: that is ${what}, which is nowhere else; name another file`,
+    `${shownPath(path)}: refusing to overwrite ${what}; specify another file`,
     EXIT.config,
   );
 }
@@ -130,12 +138,12 @@ async function write(path: string, line: string, { force = false }: JoinOptions)
   await writeSecret(path, `${line}\n`, force);
   const others = statSync(path).mode & 0o077;
   const warning =
-    others === 0 ? '' : '; its file system lets others read it, so remove it after use';
+    others === 0 ? '' : '; other users can read it on this file system, so delete it after use';
   process.stderr.write(`roost: wrote ${shownPath(path)}${warning}\n${nextStep(path)}`);
 }
 
 function nextStep(path: string): string {
-  return `On the robot, beside its swarm file: roost join --accept ${quoted(basename(path))}\n`;
+  return `On the robot or pad, run this in the directory of its swarm file: roost join --accept ${quoted(basename(path))}\n`;
 }
 
 async function writeSecret(path: string, text: string, force: boolean): Promise<void> {
@@ -148,7 +156,7 @@ async function writeSecret(path: string, text: string, force: boolean): Promise<
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     throw new ExitError(
-      `${shownPath(path)}: there is a file of that name; name another, or put this one in its place with --force`,
+      `${shownPath(path)} already exists; specify another file, or use --force to overwrite it`,
       EXIT.usage,
       { cause: error },
     );
@@ -168,16 +176,16 @@ async function send(
       return;
     case 'exists':
       throw new ExitError(
-        `${there}: there is a file of that name; name another path, or put this one in its place with --force`,
+        `${there} already exists; specify another path, or use --force to overwrite it`,
         EXIT.usage,
       );
     case 'unreachable':
       throw new ExitError(
-        `${target.host} cannot be reached by ssh; try: ssh ${quoted(target.host)}`,
+        `cannot connect to ${target.host} over SSH; test the connection with: ssh ${quoted(target.host)}`,
         EXIT.unreachable,
       );
     case 'failed':
-      throw new ExitError(`${there}: ${result.what}; look at it with ssh`, EXIT.config);
+      throw new ExitError(`${there}: ${result.what}; log in over SSH to investigate`, EXIT.config);
   }
 }
 
@@ -187,30 +195,30 @@ async function show(id: string, line: string): Promise<void> {
   const { columns = 80 } = process.stdout;
   if (columns < picture.columns)
     throw usage(
-      `this terminal has ${columns} columns, and the code needs ${picture.columns}: make it wider, or use --out`,
+      `the QR code needs ${picture.columns} columns, but the terminal has ${columns}; widen the terminal, or use --out`,
     );
   process.stderr.write(
-    `This is the key of ${id}. Whoever sees it, or a picture of it, can speak as any member.\n` +
-      'Scan it at the robot into: roost join --accept\n',
+    `This QR code contains the key of ${id}. Anyone who sees or photographs it can impersonate any member.\n` +
+      'On the robot or pad, run this command and scan the code: roost join --accept\n',
   );
   process.stdout.write(picture.text);
-  process.stderr.write('Then clear the terminal and what can be scrolled back: clear\n');
+  process.stderr.write('Afterward, clear the terminal and its scrollback: clear\n');
 }
 
 const KEY_FILE = {
   what: 'the key',
-  missing: 'mend the path given with --accept',
-  folder: 'name the file with --accept',
+  missing: 'check the path given with --accept',
+  folder: 'pass a file to --accept',
 };
 
 /** The member's side: validates the key text and writes the key file that the swarm file names. */
 async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> {
   if (options.out !== undefined || options.ssh !== undefined)
-    throw usage('--accept takes a key in, so it goes with neither --out nor --ssh');
+    throw usage('--accept cannot be used with --out or --ssh');
   if ('env' in config.key)
     throw new ExitError(
-      `the swarm file takes the key from the environment (${config.key.env}), so there is no file to ` +
-        'write; give it key: { file: ./swarm.key }',
+      `cannot save the key, because the swarm file reads it from the environment variable ${config.key.env}; ` +
+        'set key: { file: ./swarm.key } instead',
       EXIT.config,
     );
   const from = options.accept === true ? '-' : options.accept!;
@@ -221,7 +229,7 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   const file = parseMemberKey(text, where);
   if (file.member === null)
     throw new ExitError(
-      `${where}: this is the administrator's key file; a member's is made by roost join ID`,
+      `${where}: this is the administrator's key file, not a member's; create a member key with: roost join ID`,
       EXIT.config,
     );
   checkScope(file, config, where);
@@ -232,7 +240,7 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
   refuseOverSwarmKey(path, config.key.file);
   await writeSecret(path, `${text}\n`, options.force ?? false);
   process.stderr.write(
-    `roost: ${file.member} has its key in ${shownPath(path)}; if it runs, start it anew\n`,
+    `roost: saved the key of ${file.member} to ${shownPath(path)}; if ${file.member} is running, restart it\n`,
   );
 }
 
@@ -240,11 +248,11 @@ async function accept(config: SwarmConfig, options: JoinOptions): Promise<void> 
 function refuseOverSwarmKey(path: string, configured: string): void {
   if (path !== keyPath(configured, ADMINISTRATOR_ID)) return;
   const master = masterPathBeside(path);
-  const why = existsSync(master) ? ` (${shownPath(master)} is here)` : '';
+  const why = existsSync(master) ? ` (found the master key ${shownPath(master)})` : '';
   if (why === '' && !isAdministrators(path)) return;
   throw new ExitError(
-    `${shownPath(path)}: this is the administrator's machine${why}, and that is the ` +
-      "swarm's own key; write key: { file: ./%id.key } to have members here as well",
+    `${shownPath(path)}: refusing to overwrite the administrator's key file${why}; ` +
+      'to run members on this machine too, set key: { file: ./%id.key }',
     EXIT.config,
   );
 }
@@ -259,7 +267,7 @@ function isAdministrators(path: string): boolean {
 function parseMemberKey(text: string, where: string): ReturnType<typeof requireKeyFile> {
   if (text.startsWith('roost-key-')) return requireKeyFile(text, where);
   throw new ExitError(
-    `${where}: this is no key of a member; it begins with roost-key-1, and roost join ID makes it`,
+    `${where}: not a member key (expected text that starts with roost-key-1); create one with: roost join ID`,
     EXIT.config,
   );
 }

@@ -17,9 +17,10 @@ interface Options {
 /** `file` defaults to swarm.key, swarm.master or release.key. `-` prints the key. */
 export async function run(file: string | undefined, options: Options = {}): Promise<void> {
   const { master = false, release = false } = options;
-  if (master && release) throw new ExitError('make one key at a time', EXIT.usage);
+  if (master && release)
+    throw new ExitError('--master and --release cannot be used together', EXIT.usage);
   if (options.public && !release) {
-    throw new ExitError('only a release key has a public half: add --release', EXIT.usage);
+    throw new ExitError('--public requires --release', EXIT.usage);
   }
   if (release) return (await import('./release-key.ts')).run(file, options.public ?? false);
   const path = file ?? (master ? 'swarm.master' : 'swarm.key');
@@ -28,10 +29,10 @@ export async function run(file: string | undefined, options: Options = {}): Prom
     process.stdout.write(text);
     return;
   }
-  writeNew(path, text, 'remove it if no member uses it');
+  writeNew(path, text, 'delete it if no member uses it');
   process.stderr.write(
     master
-      ? `roost: wrote a master to ${path}; it never leaves this machine, but for a backup\n`
-      : `roost: wrote a new key to ${path}; give it to every member, and nobody else\n`,
+      ? `roost: wrote a master key to ${path}; back it up, and never copy it to a robot or pad\n`
+      : `roost: wrote a new key to ${path}; copy it to every member, and keep it secret\n`,
   );
 }

@@ -5,14 +5,14 @@ import type { Command } from 'commander';
 export function addKeygenCommand(program: Command): void {
   program
     .command('keygen')
-    .description('make a new key')
+    .description('generate a swarm key, master key or release key')
     .argument(
       '[file]',
-      'where to write it; - prints it (default: swarm.key, swarm.master, release.key)',
+      'output file, or - for stdout (default: swarm.key, swarm.master, release.key)',
     )
-    .option('--master', "make the administrator's master, from which members get keys of their own")
-    .option('--release', 'make the key that signs what roost flash --ota sends')
-    .option('--public', 'with --release: print the public half of the key that is there')
+    .option('--master', 'generate the master key, from which member keys are derived')
+    .option('--release', 'generate the key that signs updates for roost flash --ota')
+    .option('--public', 'with --release: print the public key of an existing release key')
     .action(async (file, options) => {
       await (await import('./action.ts')).run(file, options);
     });

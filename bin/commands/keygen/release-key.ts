@@ -23,17 +23,17 @@ export function run(file: string | undefined, publicOnly: boolean): void {
     return;
   }
   if (path === '-') {
-    throw new ExitError('a release key has two halves; name a file to write it to', EXIT.usage);
+    throw new ExitError('a release key cannot be written to stdout; specify a file', EXIT.usage);
   }
   const text = newReleaseKeyText();
   writeNew(
     path,
     text,
-    `print its public half: roost keygen --release --public ${quoted(pathArgument(path))}`,
+    `print its public key with: roost keygen --release --public ${quoted(pathArgument(path))}`,
   );
   process.stderr.write(
-    `roost: wrote a release key to ${path}; it never leaves this machine, but for a backup. ` +
-      'This line goes into the swarm file of all members:\n',
+    `roost: wrote a release key to ${path}; back it up, and never copy it to a robot or pad. ` +
+      'Add this line to the swarm file of every member:\n',
   );
   process.stdout.write(`${swarmFileLine(publicKeyText(createPrivateKey(text)))}\n`);
 }

@@ -9,10 +9,8 @@ export function writeNew(path: string, text: string, hint: string): void {
     writeNewSecret(path, text);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
-    throw new ExitError(
-      `${path}: there is a file of that name; name another, or ${hint}`,
-      EXIT.usage,
-      { cause: error },
-    );
+    throw new ExitError(`${path} already exists; specify another file, or ${hint}`, EXIT.usage, {
+      cause: error,
+    });
   }
 }

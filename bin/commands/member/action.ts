@@ -43,7 +43,8 @@ export async function run(command: ChangeMemberCommand): Promise<void> {
       '--pad, --like, --board and --address apply only to roost member add',
       EXIT.usage,
     );
-  if (pad && rank !== undefined) throw new ExitError('a pad has no rank', EXIT.usage);
+  if (pad && rank !== undefined)
+    throw new ExitError('pads do not have a rank; omit the rank', EXIT.usage);
   if (how !== 'add') return changeRoster(command);
   const listed = zoneListing(path, set, id);
   if (listed === null) return addNewcomer(command);
@@ -108,10 +109,10 @@ function repeatPadSteps(
   const { roster, zone } = config;
   const pad = padOf(roster, memberOf(roster, id)!);
   if (pad === null)
-    throw new ExitError(`${id} is a robot in ${path}: choose another id for the pad`, EXIT.config);
+    throw new ExitError(`${id} is a robot in ${path}: choose another ID for the pad`, EXIT.config);
   if (roster.pads[pad]!.addedAt === undefined)
     throw new ExitError(
-      `${id} is already in ${path}, as one of the pads that the swarm began with. If it is new, remove its line and repeat this command`,
+      `${id} is already listed in ${path} as one of the swarm's original pads. If it is new, remove its line and repeat this command`,
       EXIT.config,
     );
   const next = nextSteps({ path, config, id, changesTiming: false });
@@ -151,20 +152,20 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
     if (problem !== null) throw new ExitError(problem, EXIT.unreachable);
     const isUnmarked =
       outcome.why.startsWith('the place of') && config.roster.robots.some((each) => each.id === id);
-    const unmarked = `${id} came later, but its line in ${path} lacks added: true. Add that, restart ${id} with the file, and repeat this command`;
+    const unmarked = `${id} was added after the swarm was created, but its line in ${path} lacks added: true. Add that setting, restart ${id} with the updated file, and repeat this command`;
     throw new ExitError(isUnmarked ? unmarked : outcome.why, EXIT.timeout);
   }
   if (json) return;
   const { version, robots } = outcome;
   const names = plainLine(robots.join(', '));
-  process.stdout.write(`${DONE[order.how](id)}: version ${version}, ${names}\n`);
+  process.stdout.write(`${DONE[order.how](id)} (membership version ${version}: ${names})\n`);
 }
 
 const DONE: Readonly<Record<MemberOrder['how'], (id: string) => string>> = {
-  add: (id) => `${id} belongs to the swarm now`,
-  remove: (id) => `${id} belongs to the swarm no more`,
-  replace: (id) => `${id} is a member with the disk that it has now`,
-  rank: (id) => `${id} has another rank now`,
+  add: (id) => `${id} was added to the swarm`,
+  remove: (id) => `${id} was removed from the swarm`,
+  replace: (id) => `${id} is a voting member again with its new disk`,
+  rank: (id) => `the rank of ${id} was changed`,
 };
 
 /** A robot to be added must be in the swarm file, which determines its member index. */
@@ -172,7 +173,10 @@ function orderOf(config: SwarmConfig, { how, id, rank }: ChangeMemberCommand): M
   if (how === 'remove' || how === 'replace') return { how, id };
   if (how === 'rank') {
     if (rank !== undefined) return { how, id, rank };
-    throw new ExitError(`say which rank: ${commandFor('member rank', id)} 9`, EXIT.usage);
+    throw new ExitError(
+      `a rank is required, for example: ${commandFor('member rank', id)} 9`,
+      EXIT.usage,
+    );
   }
   const index = findMember(config, id, 'robot');
   return { how, id, place: index, rank: rank ?? robotAt(config.roster, index)!.rank };

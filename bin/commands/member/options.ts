@@ -9,28 +9,36 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 const MAX_RANK = 2 ** 32 - 1;
 
 const HELP = `
-  roost member add r13      write a new robot into the swarm file; again once it is running
-  roost member add p2 --pad write a new pad into the swarm file
-  roost member remove r3
-  roost member replace r3   it lost its disk: it votes again, with the one that it has now
-  roost member rank r3 9`;
+Examples:
+  roost member add r13       add r13 to the swarm file (repeat once it is running)
+  roost member add p2 --pad  add the pad p2 to the swarm file
+  roost member remove r3     remove r3 from the running swarm
+  roost member replace r3    let r3 vote again after it has lost its saved state
+  roost member rank r3 9     change the rank of r3 to 9`;
 
 export function addMemberCommand(program: Command): void {
   addSwarmOptions(program.command('member'))
-    .description('add a robot or a pad, remove a robot, replace its disk, change its rank')
-    .addArgument(new Argument('<how>', 'what to change').choices(OPERATIONS))
-    .argument('<id>', 'id of the robot or pad')
-    .argument('[rank]', 'with add and rank: its rank; the highest leads', wholeNumber(0, MAX_RANK))
-    .option('--pad', 'with add: the new member is a pad')
+    .description('add a robot or pad, or remove, replace or re-rank a robot')
+    .addArgument(new Argument('<how>', 'change to make').choices(OPERATIONS))
+    .argument('<id>', 'ID of the robot or pad')
+    .argument(
+      '[rank]',
+      'with add or rank: election priority (the highest rank wins)',
+      wholeNumber(0, MAX_RANK),
+    )
+    .option('--pad', 'with add: add a pad instead of a robot')
     .option(
       '--like <id>',
       'with add: copy the settings of this member (default: the last real one)',
     )
-    .option('--board <yaml>', 'with add: the board of the new member, as in the swarm file')
-    .option('--address <host:port>', 'with add: its UDP address, if the file lists one per member')
+    .option('--board <yaml>', 'with add: board setting of the new member, in swarm file syntax')
+    .option(
+      '--address <host:port>',
+      'with add: UDP address, if the swarm file lists one per member',
+    )
     .option(
       '--patience <time>',
-      'how long to wait until most robots agree (default: 30s)',
+      'how long to wait for a majority of robots to agree (default: 30s)',
       duration('30s or 2min'),
     )
     .option('--json', 'print the result as JSON')

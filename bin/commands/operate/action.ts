@@ -50,13 +50,19 @@ const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
 /** What each accepted command means. A verb without a text does not apply to that role. */
 const ACCEPTED: Readonly<Record<OperatorVerb, { robot?: string; pad?: string }>> = {
   hold: {
-    robot: 'is on hold: it requests no pad until it is resumed',
-    pad: 'is on hold: it admits no robot until it is resumed',
+    robot: 'is on hold and will not request a pad until you resume it',
+    pad: 'is on hold and will not admit robots until you resume it',
   },
-  resume: { robot: 'has resumed: it requests a pad when it needs one', pad: 'is back in service' },
-  charge: { robot: 'will charge at its next turn', pad: 'is waking the flat robot on it' },
+  resume: {
+    robot: 'has resumed and will request a pad when it needs one',
+    pad: 'is back in service',
+  },
+  charge: {
+    robot: 'will charge at its next turn',
+    pad: 'is powering on to wake a robot with an empty battery',
+  },
   release: { robot: 'is leaving its pad', pad: 'is being released' },
-  drain: { pad: 'is draining: it serves the waiting robots, and is then on hold' },
+  drain: { pad: 'is draining: it will serve the waiting robots, then go on hold' },
   lead: { robot: 'is taking over as leader' },
 };
 
@@ -94,7 +100,7 @@ function kindOf(zones: readonly SwarmConfig[], { id, config, set }: OperatorComm
     if (allRobots(roster).some((robot) => robot.id === id)) return 'robot';
   }
   findMember(loadSwarm(config, { set, member: id }), id);
-  throw new ExitError(`${id} is not in the selected zone; leave out --set zone`, EXIT.config);
+  throw new ExitError(`${id} is not in the selected zone; omit --set zone`, EXIT.config);
 }
 
 /** The member, its gateway, and the robots that may lead on behalf of a bare pad. */
@@ -107,10 +113,10 @@ function involvedMembers(zones: readonly SwarmConfig[], kind: MemberKind, id: st
 
 function mismatchMessage(kind: MemberKind, { verb, id, config }: OperatorCommand): string {
   if (verb === 'charge')
-    return `${id} has no controller that could switch its power (guard: robots); name the robot that should charge`;
+    return `${id} has no controller to switch its power (guard: robots); specify the robot that should charge instead`;
   return kind === 'robot'
-    ? `${id} is a robot, and only a pad can be drained; to keep it off the pads: ${commandFor('hold', id, onFile(config))}`
-    : `${id} is a pad, and only a robot can lead`;
+    ? `${id} is a robot, and only a pad can be drained; to keep it off the pads, run: ${commandFor('hold', id, onFile(config))}`
+    : `${id} is a pad, and only a robot can be the leader`;
 }
 
 async function deliver(
@@ -126,7 +132,7 @@ async function deliver(
     await sleep(POLL_MS);
   const offline = whyOffline(swarm.view(), kind, id);
   if (offline !== null) {
-    const error = `${offline}, so nothing was sent; to see which members are running: roost top${onFile(config)}`;
+    const error = `${offline}, so the command was not sent; to see which members are running, use: roost top${onFile(config)}`;
     return { outcome: 'unreachable', error };
   }
   const { outcome, error } = await swarm.send({ verb, member: id, reason: reason || null });
@@ -134,7 +140,7 @@ async function deliver(
   if (outcome === 'no-answer' && kind !== 'bare pad' && hasNoTrace(robots[id] ?? pads[id]))
     return {
       outcome: 'unreachable',
-      error: `${id} did not answer, and the broker has no status for it; it has probably never connected`,
+      error: `${id} did not respond, and the broker has no status for it; it has probably never connected`,
     };
   return { outcome: outcome === 'unknown' ? 'unreachable' : outcome, error };
 }
@@ -158,11 +164,11 @@ function isElecting(view: SwarmView, pad: string): boolean {
 /** Null unless the broker reports the command's recipient as offline. */
 function whyOffline(view: SwarmView, kind: MemberKind, id: string): string | null {
   if (kind === 'bare pad') {
-    const subject = `the leader executes commands for ${id}, but`;
+    const subject = `commands for ${id} are handled by the leader, but`;
     if (isElecting(view, id)) return `${subject} its zone has no leader`;
     return onlineRobots(view, id).length > 0
       ? null
-      : `${subject} no robot of its zone is known to be online`;
+      : `${subject} no robot in its zone is known to be online`;
   }
   const { online = null, via = null } = view.robots[id] ?? view.pads[id] ?? {};
   if (via !== null && (view.robots[via] ?? view.pads[via])?.online === false)

@@ -6,8 +6,8 @@ import { addKeyChangeOptions } from '../rotate/options.ts';
 
 export function addRevokeCommand(program: Command): void {
   addKeyChangeOptions(addSwarmOptions(program.command('revoke')))
-    .description('shut out lost or stolen members: all others get a new key')
-    .argument('<ids...>', 'ids of the members')
+    .description('lock out lost or stolen members by rotating the key')
+    .argument('<ids...>', 'IDs of the members to revoke')
     .action(async (ids, options) => {
       await (await import('./action.ts')).run({ ids, set: [], ...options });
     });

@@ -100,14 +100,16 @@ export async function run(command: MemberCommand): Promise<void> {
     if (stopReason !== null) member.stop(stopReason);
     const end = await stopped.promise;
     if (end.how === 'twin' && self === null) {
-      log.error(`another robot is ${id} as well (${end.reason}): this one draws another place`);
+      log.error(
+        `another robot is also using the ID ${id} (${end.reason}); acquiring a different slot`,
+      );
       const { giveUpSlot } = await import('../../../firmware/member/slots/index.ts');
       await giveUpSlot(config, log);
       continue;
     }
     if (end.how === 'twin')
       throw new ExitError(
-        `${id} runs elsewhere: ${end.reason}; stop one of the two, or give this one another id${newcomerHint(stay)}`,
+        `${id} is already running elsewhere: ${end.reason}; stop one of them, or give this one a different ID${newcomerHint(stay)}`,
         EXIT.config,
       );
     if (end.how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
@@ -127,9 +129,9 @@ function newcomerHint({ config: { roster }, self }: ZoneMembership): string {
   const id = memberId(roster, self);
   const pad = padOf(roster, self);
   if (pad === null && self === roster.robots.length - 1)
-    return `. If ${id} is new to this swarm, write added: true on its line, start it, then run: ${commandFor('member add', id)}`;
+    return `. If ${id} is new to this swarm, set added: true on its line in the swarm file, start it, then run: ${commandFor('member add', id)}`;
   if (pad !== null && pad > 0 && roster.pads[pad]!.addedAt === undefined)
-    return `. If ${id} is new to this swarm, remove its line, then run: ${commandFor('member add', id, '--pad')}`;
+    return `. If ${id} is new to this swarm, remove its line from the swarm file, then run: ${commandFor('member add', id, '--pad')}`;
   return '';
 }
 
@@ -163,23 +165,23 @@ async function startSlotSearch(
 function unexpectedIdError({ file }: SwarmConfig, id: string): Error {
   return configError(
     shownPath(file),
-    `its robots are all alike and draw their places, so none can be started as ${id}`,
-    'type: roost robot',
+    `cannot start a robot as ${id}, because identical robots get their IDs automatically`,
+    'omit the ID: roost robot',
   );
 }
 
 function missingIdError({ file, roster }: SwarmConfig): Error {
   const ids = roster.robots.map(({ id }) => id);
-  const hint = `name one of them: ${commandFor('robot', ids[0]!)} (the robots are ${ids.join(', ')})`;
-  return configError(shownPath(file), 'its robots have ids of their own', hint);
+  const hint = `specify one, for example: ${commandFor('robot', ids[0]!)} (the robots are ${ids.join(', ')})`;
+  return configError(shownPath(file), 'a robot ID is required', hint);
 }
 
 function requireController({ roster }: SwarmConfig, self: MemberIndex): void {
   const pad = padOf(roster, self);
   if (pad === null || roster.pads[pad]!.guard === 'controller') return;
   throw new ExitError(
-    `pad ${memberId(roster, self)} is guarded by the robots: it has no controller to run; start the robots, ` +
-      'or set its guard to controller in the swarm file',
+    `pad ${memberId(roster, self)} has no controller to run (guard: robots); start only the robots, ` +
+      'or set guard: controller in the swarm file',
     EXIT.config,
   );
 }

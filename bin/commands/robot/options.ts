@@ -9,14 +9,14 @@ export function addRobotCommand(program: Command): void {
   // Identical robots are started without an id.
   const id = new Argument(
     '[id]',
-    'id of the robot in the swarm file; none where the robots are all alike',
+    'ID of the robot in the swarm file (omit it for identical robots)',
   );
   addRoleCommand(program, 'robot', 'a robot', id);
 }
 
 export function addPadCommand(program: Command): void {
-  const id = new Argument('<id>', 'id of the pad in the swarm file');
-  addRoleCommand(program, 'pad', "a pad's controller", id);
+  const id = new Argument('<id>', 'ID of the pad in the swarm file');
+  addRoleCommand(program, 'pad', 'a pad controller', id);
 }
 
 function addRoleCommand(
@@ -26,16 +26,12 @@ function addRoleCommand(
   idArgument: Argument,
 ): void {
   addSwarmOptions(program.command(role))
-    .description(`run the firmware of ${subject}`)
+    .description(`run the firmware for ${subject}`)
     .addArgument(idArgument)
-    .option('--trace <file>', 'record what happens in this file')
-    .option('--trace-frames', 'record every radio message too, as roost replay needs it')
-    .option(
-      '--metrics <port>',
-      'serve figures for Prometheus at this port, or at HOST:PORT',
-      listenAddress,
-    )
-    .addOption(new Option('--log <level>', 'how much to log').choices(LOG_LEVELS).default('info'))
+    .option('--trace <file>', 'record a trace of events in this file')
+    .option('--trace-frames', 'include radio frames in the trace (required by roost replay)')
+    .option('--metrics <port>', 'serve Prometheus metrics on PORT or HOST:PORT', listenAddress)
+    .addOption(new Option('--log <level>', 'log level').choices(LOG_LEVELS).default('info'))
     .action(async (id, { log: logLevel, ...options }) => {
       await (await import('./action.ts')).run({
         role,

@@ -8,8 +8,5 @@ export function validateTraceOptions(options: {
   readonly traceFrames?: boolean | undefined;
 }): void {
   if (options.traceFrames && options.trace === undefined)
-    throw new ExitError(
-      '--trace-frames says what the trace holds, and there is no trace: add --trace with its path',
-      EXIT.usage,
-    );
+    throw new ExitError('--trace-frames requires --trace', EXIT.usage);
 }

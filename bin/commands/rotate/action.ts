@@ -87,7 +87,7 @@ async function planNextKey(
   const { file, roster } = administrator;
   const before = newestKey(file.ring);
   if (options.again) {
-    say(`handing out key ${before.id} once more`);
+    say(`distributing key ${before.id} again`);
     reportRevoked(administrator);
     return;
   }
@@ -100,13 +100,13 @@ async function planNextKey(
   const overlapMs = options.overlap ?? OVERLAP_BEATS * config.timing.beatMs;
   const next = withNextKey(file, revoked, Math.round(overlapMs));
   if (next === file) {
-    say(`going on with the change to key ${before.id}, which was begun and not ended`);
+    say(`resuming the unfinished rotation to key ${before.id}`);
     reportRevoked(administrator);
     return;
   }
-  if (isUnfinished(file.ring)) say(`the change to key ${before.id} was not ended; it is left out`);
+  if (isUnfinished(file.ring)) say(`skipping the unfinished rotation to key ${before.id}`);
   await administrator.save(next);
-  say(`made key ${before.id + 1}, in ${shownPath(administrator.path)}`);
+  say(`generated key ${before.id + 1} and saved it to ${shownPath(administrator.path)}`);
   reportRevoked(administrator);
 }
 
@@ -115,7 +115,7 @@ function reportRevoked({ file, roster }: Administrator): void {
   const ids = newestKey(file.ring).revoked.map((member) => memberId(roster, member));
   if (ids.length > 0)
     say(
-      `${ids.join(', ')} ${ids.length === 1 ? 'is' : 'are'} shut out by it; to let one back in: roost join ID --readmit`,
+      `this key excludes ${ids.join(', ')}; to readmit a revoked member, run: roost join ID --readmit`,
     );
 }
 
@@ -128,7 +128,7 @@ function refuseRepeated(
   if (isUnfinished(file.ring) || !revoke.every((member) => still.includes(member))) return;
   const names = revoke.map((member) => memberId(roster, member)).join(', ');
   throw new ExitError(
-    `${names} is revoked already; to reach members that do not have the key yet: roost rotate --again`,
+    `already revoked: ${names}; to send the current key to members that missed it, run: roost rotate --again`,
     EXIT.usage,
   );
 }
@@ -138,13 +138,15 @@ function warnOfTooFew(revoked: readonly MemberIndex[], roster: Roster): void {
     ({ guard }, pad) => guard === 'controller' && revoked.includes(controllerOf(roster, pad)),
   );
   if (pads.length > 0)
-    say(`without its controller nobody charges at ${pads.map(({ id }) => id).join(', ')}`);
+    say(
+      `warning: robots cannot charge at ${pads.map(({ id }) => id).join(', ')} while the pad controller is revoked`,
+    );
   const count = roster.robots.length;
   const left = roster.robots.filter((_, robot) => !revoked.includes(robot)).length;
   if (left >= majority(count)) return;
   say(
-    `only ${left} of ${count} robots are left then, too few for a leader: after the next loss of a token ` +
-      'nobody charges. Make a new swarm of those that are left',
+    `warning: this leaves ${left} of ${count} robots, too few to elect a leader, so charging will stop the next time a token is lost. ` +
+      'Create a new swarm from the remaining robots',
   );
 }
 
@@ -158,11 +160,18 @@ function report(end: RotationEnd, administrator: Administrator, options: RotateO
   if (options.json) {
     const document = { schemaVersion: 1, key: keyId, switched, unconfirmed, missing };
     process.stdout.write(`${JSON.stringify(document, null, 2)}\n`);
-  } else process.stdout.write(`key ${keyId}: ${switched!.join(', ') || 'nobody yet'} use it\n`);
+  } else
+    process.stdout.write(
+      `key ${keyId} is in use by: ${switched!.join(', ') || 'no members yet'}\n`,
+    );
   if (unconfirmed!.length > 0)
-    say(`${unconfirmed!.join(', ')} have it, and switch when they hear one of the others`);
+    say(
+      `switch not confirmed by ${unconfirmed!.join(', ')}; a member that has the key switches when it hears another member use it`,
+    );
   if (missing!.length > 0)
-    say(`${missing!.join(', ')} do not have it; when they run again: roost rotate --again`);
+    say(
+      `the key did not reach ${missing!.join(', ')}; once all members are online, run: roost rotate --again`,
+    );
 }
 
 function refusalOf(
@@ -171,28 +180,28 @@ function refusalOf(
 ): [message: string, code: (typeof EXIT)[keyof typeof EXIT]] {
   const ids = (members: readonly MemberIndex[]) =>
     members.map((member) => memberId(roster, member)).join(', ');
-  const same = 'all use the old key as before';
+  const same = 'the old key is still in use';
   switch (end.how) {
     case 'silent': {
       const names = ids(end.silent);
       const hint =
-        'start them (only members that were given their key by roost join can answer), ' +
-        `or go on without them (--without ${names.replaceAll(', ', ',')}, or --patience 30s)`;
-      return [`no answer from ${names}, so ${same}; ${hint}`, EXIT.timeout];
+        'start the missing members (each needs a key from roost join to respond), ' +
+        `or continue without them (--without ${names.replaceAll(', ', ',')}, or --patience 30s)`;
+      return [`no response from ${names}, so ${same}; ${hint}`, EXIT.timeout];
     }
     case 'too-few':
       return [
-        `only ${end.having} of ${roster.robots.length} robots answered, too few for a leader, so ${same}; ` +
+        `only ${end.having} of ${roster.robots.length} robots responded, too few to elect a leader, so ${same}; ` +
           `start ${ids(end.silent)}`,
         EXIT.timeout,
       ];
     case 'refused':
       return [
-        `${ids(end.by)} have another key ${end.newest} than the administrator's file, so ${same}; ` +
-          'bring the newest copy of that file, or give them their keys by hand (roost join)',
+        `key ${end.newest} on ${ids(end.by)} does not match the administrator's key file, so ${same}; ` +
+          'restore the latest copy of that file, or install new member keys with roost join',
         EXIT.config,
       ];
     case 'no-radio':
-      return [`the radio cannot be opened: ${end.reason}`, EXIT.unreachable];
+      return [`cannot open the radio: ${end.reason}`, EXIT.unreachable];
   }
 }

@@ -14,7 +14,10 @@ export async function withKeyFileLock<T>(
     (error: unknown) => {
       if (!(error instanceof IdentityTaken)) throw error;
       const who = error.pid === null ? '' : ` (process ${error.pid})`;
-      throw new ExitError(`another change of key is on its way${who}; wait for it`, EXIT.config);
+      throw new ExitError(
+        `another key change is in progress${who}; wait for it to finish`,
+        EXIT.config,
+      );
     },
   );
   try {

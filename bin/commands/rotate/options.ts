@@ -9,8 +9,8 @@ const MAX_OVERLAP_MS = 86_400_000;
 
 export function addRotateCommand(program: Command): void {
   addKeyChangeOptions(addSwarmOptions(program.command('rotate')))
-    .description('give the running swarm a new key, over its radio')
-    .option('--again', 'hand out the present key once more, for members that were off')
+    .description('distribute a new key to the running swarm')
+    .option('--again', 'resend the current key to members that were offline')
     .action(async (options) => {
       await (await import('./action.ts')).run({ set: [], ...options });
     });
@@ -19,19 +19,23 @@ export function addRotateCommand(program: Command): void {
 /** Adds the options that `rotate` and `revoke` share. */
 export function addKeyChangeOptions(command: Command): Command {
   return command
-    .option('--without <ids>', 'ids of members not to wait for, as r1,r2', commaSeparated)
+    .option('--without <ids>', 'do not wait for these members, for example r1,r2', commaSeparated)
     .option(
       '--patience <time>',
-      'go on after this time without those that do not answer',
+      'after this time, continue without members that have not responded',
       duration('30s or 10min'),
     )
-    .option('--overlap <time>', 'how long the old key still works after the change', parseOverlap)
-    .option('--master <file>', "the master (default: swarm.master beside the swarm's key)")
+    .option(
+      '--overlap <time>',
+      'how long members still accept the old key after the switch',
+      parseOverlap,
+    )
+    .option('--master <file>', "master key file (default: swarm.master beside the swarm's key)")
     .option('--json', 'print the result as JSON');
 }
 
 function parseOverlap(text: string): number {
   const ms = duration('30s or 1h')(text);
   if (ms <= MAX_OVERLAP_MS) return ms;
-  throw new InvalidArgumentError('Write 24h or less.');
+  throw new InvalidArgumentError('The maximum is 24h.');
 }

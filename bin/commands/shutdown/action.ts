@@ -94,7 +94,8 @@ async function verifyAbsent(
     ({ online }) => online !== null,
   );
   if ((await retainsMessages(zones)) ?? canRead) return result;
-  const why = 'no answer, and the broker gives no status; check it with roost doctor --as monitor';
+  const why =
+    'no response, and no status on the broker; check the broker with roost doctor --as monitor';
   return {
     ...result,
     absent: result.absent.filter((id) => !missing.has(id)),
@@ -127,11 +128,11 @@ function reportAbsent(absent: readonly string[], { robots, pads }: SwarmView): b
   if (offline.length > 0) say(`already offline: ${offline.join(', ')}`);
   if (cutOff.length > 0)
     say(
-      `offline along with their gateway: ${cutOff.join(', ')}; ` +
-        'if they were not stopped earlier, start the gateway and try again',
+      `unreachable because the gateway is offline: ${cutOff.join(', ')}; ` +
+        'if these members are still running, start the gateway and try again',
     );
   if (unknown.length > 0)
-    say(`no answer, and no status at the broker, so probably never started: ${unknown.join(', ')}`);
+    say(`probably never started (no response, and no status on the broker): ${unknown.join(', ')}`);
   return offline.length === absent.length;
 }
 
@@ -147,12 +148,12 @@ function report(
   if (silent.length > 0) {
     const who = silent.map(([id, why]) => `${id} (${why})`).join(', ');
     throw new ExitError(
-      `${silent.length} of ${stopped.length + silent.length} members are not known to have stopped: ${who}; ` +
-        'stop them on their boards, or try again',
+      `${silent.length} of ${stopped.length + silent.length} members may still be running: ${who}; ` +
+        'try again, or stop them on their boards',
       EXIT.timeout,
     );
   }
-  const count = plural(stopped.length, 'member has', 'members have');
-  if (stopped.length > 0) say(`${count} stopped, in ${formatSeconds(tookMs, 1)}`);
-  else say(isCertain ? 'nothing was running' : 'no member was stopped');
+  const count = plural(stopped.length, 'member');
+  if (stopped.length > 0) say(`stopped ${count} in ${formatSeconds(tookMs, 1)}`);
+  else say(isCertain ? 'no members were running' : 'no members were stopped');
 }

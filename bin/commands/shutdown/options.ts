@@ -5,16 +5,17 @@ import { duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-Members under systemd stay stopped until somebody starts them, or their boards. Exit code 5: some did not stop;
-they are named.`;
+Members that run as systemd services stay stopped until you start the service
+or reboot the board. If some members do not stop, the command lists them and
+exits with code 5.`;
 
 export function addShutdownCommand(program: Command): void {
   addSwarmOptions(program.command('shutdown'))
-    .description('stop the whole swarm; robots leave their pads first')
-    .option('--reason <text>', 'why, for the logs of the members')
+    .description('stop the whole swarm gracefully')
+    .option('--reason <text>', "reason to record in the members' logs")
     .option(
       '--patience <time>',
-      'how long robots may take to leave their pads, and all to stop (default: 1m)',
+      'how long to wait for robots to undock and members to stop (default: 1m)',
       duration('30s or 2min'),
     )
     .option('--json', 'print the result as JSON')

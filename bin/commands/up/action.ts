@@ -50,12 +50,12 @@ export async function run({
   needMemory(here.length);
   const brokers = await readyBrokers(zones, needBroker, say);
   for (const [why, who] of lostLinks)
-    say(`warning: starting ${who.join(', ')} without one of the links: ${why}`);
+    say(`warning: starting ${who.join(', ')} with a link missing: ${why}`);
   const logs = resolve(command.logs ?? join(zones[0]!.state, 'logs'));
   const page = command.http === undefined ? null : await openPage(zones, command.http, 'up');
   const logsNote = `logs: ${shownPath(logs)}`;
   say(`starting ${here.map(({ id }) => id).join(', ')}; ${logsNote}`);
-  if (page) say(`page ${page.address}`);
+  if (page) say(`monitor: ${page.address}`);
   const note = page?.address ?? logsNote;
   // A program that the user starts does not publish to a private broker, so it would never be seen.
   const awaited = [...leftOut.keys()].filter((id) => ears.length === 0 && isUserStarted(zones, id));
@@ -98,14 +98,14 @@ function noMembersError(
   file: string,
   zones: readonly SwarmConfig[],
 ): ExitError {
-  const isUp = [...leftOut.values()].every((why) => why.startsWith('runs already'));
+  const isUp = [...leftOut.values()].every((why) => why.startsWith('already running'));
   const hasConfigError = zones
     .flatMap(({ boards }) => [...boards.values()])
     .some((board) => bodyOf(board).startProblem?.(board)?.isConfigError);
   const to = (command: string) => `roost ${command}${onFile(file)}`;
   return isUp
     ? new ExitError(
-        `all of them run already; to watch them: ${to('top')}, to stop them: ${to('shutdown')}`,
+        `all members are already running; watch them with ${to('top')}, or stop them with ${to('shutdown')}`,
         EXIT.config,
       )
     : new ExitError(
@@ -120,8 +120,8 @@ function needMemory(members: number): void {
   if (needed < free) return;
   const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`;
   throw new ExitError(
-    `${members} members need some ${gigabytes(needed)}, and this machine has ${gigabytes(free)} to spare: ` +
-      'name some of them, or one zone with --set zone=NAME',
+    `${members} members need about ${gigabytes(needed)} of memory, but only ${gigabytes(free)} is available; ` +
+      'list the members to start, or select one zone with --set zone=NAME',
     EXIT.config,
   );
 }

@@ -14,8 +14,8 @@ export class AwaitedPrograms {
   get note(): string | null {
     if (this.ids.length === 0) return null;
     return (
-      `waiting for you to start the program of ${this.ids.join(', ')}; the others may not charge yet, ` +
-      'because a pad that has just started waits until all robots have answered or their leases have expired'
+      `waiting for you to start the program for ${this.ids.join(', ')}; other robots may not be able to charge yet, ` +
+      'because a pad that has just started waits until all robots have responded or their leases have expired'
     );
   }
 
@@ -25,6 +25,6 @@ export class AwaitedPrograms {
     const { robots, pads } = view();
     const joined = this.ids.filter((id) => (robots[id] ?? pads[id])?.online === true);
     this.ids = this.ids.filter((id) => !joined.includes(id));
-    return joined.map((id) => `the program of ${id} has joined`);
+    return joined.map((id) => `the program for ${id} has joined`);
   }
 }

@@ -5,31 +5,30 @@ import { duration, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-If the file expects a broker on this machine and none is running, one is started. Whatever crashes is started again.
+If the swarm file uses a broker on this machine and none is running, this
+command starts one. Members that crash are restarted automatically.
 
+Examples:
   roost up -c orchard/swarm.yaml
   roost up --http 8080
   roost up p1 r1 --for 10m`;
 
 export function addUpCommand(program: Command): void {
   addSwarmOptions(program.command('up'))
-    .description('start all robots and pads that can run on this machine, and watch them')
-    .argument('[ids...]', 'ids of robots and pads: start only these')
+    .description('start and supervise the members that can run on this machine')
+    .argument('[ids...]', 'IDs of the robots and pads to start; omit to start all')
     .option(
       '--for <time>',
-      'end after this time (default: at q or Ctrl-C)',
+      'stop after this time (default: at q or Ctrl-C)',
       duration('10min or 8h'),
     )
-    .option(
-      '--logs <folder>',
-      'folder for the logs, one file for each (default: logs in the state folder)',
-    )
+    .option('--logs <folder>', 'directory for the log files (default: logs in the state folder)')
     .option(
       '--http <port>',
-      'also serve the monitor page on this port; 0 picks a free one',
+      'also serve the monitor page on this port (0 selects a free port)',
       wholeNumber(0, 65_535),
     )
-    .option('--json', 'print only a summary at the end, as JSON')
+    .option('--json', 'print only the final summary, as JSON')
     .addHelpText('after', HELP)
     .action(async (ids, { for: forMs, ...options }) => {
       await (await import('./action.ts')).run({ ids, set: [], ...options, forMs });

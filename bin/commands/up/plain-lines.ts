@@ -55,15 +55,17 @@ function lineOf(atMs: number, text: string): string {
 function messageOf({ epoch, event, from, leader, reason, seconds }: TraceRecord): string | null {
   switch (event) {
     case 'enter':
-      return 'may charge';
+      return 'is cleared to charge';
     case 'exit':
       return reason === 'done' ? 'left (done)' : `left (${reason}): ${exitText(String(reason))}`;
     case 'wake':
-      return seconds === 0 ? 'stopped waking a flat robot' : 'is waking a flat robot';
+      return seconds === 0
+        ? 'stopped waking a robot with an empty battery'
+        : 'is waking a robot with an empty battery';
     case 'mint':
-      return `minted a token (${reason})`;
+      return `created a token (${reason})`;
     case 'leader':
-      return leader === from ? `leads epoch ${epoch}` : null;
+      return leader === from ? `is the leader (epoch ${epoch})` : null;
     default:
       return null;
   }

@@ -108,8 +108,8 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   if (isDrawn) for (const text of news.slice(-MAX_NEWS)) say(text);
   const summary = tally.summary((performance.now() - startedMs) / 1000);
   const isBlind = !hasEvents && !watch.view().broker.up;
-  if (isBlind) say('warning: no telemetry was received, so the summary counts nothing');
-  say('stopping; robots leave their pads first (Ctrl-C stops them at once)');
+  if (isBlind) say('warning: no telemetry was received, so the summary is empty');
+  say('stopping after the robots have left their pads (press Ctrl-C to stop immediately)');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => supervisor.hurry());
   await supervisor.stop();
   await watch.link.close();
@@ -127,21 +127,22 @@ export function endWith(end: SwarmEnd, json = false, more: object = {}): never {
 
 function summaryText(summary: Summary): string {
   const counts = Object.values(summary.entriesByRobot);
-  const share = counts.length > 1 ? ` (${Math.min(...counts)} to ${Math.max(...counts)} each)` : '';
+  const share =
+    counts.length > 1 ? ` (${Math.min(...counts)} to ${Math.max(...counts)} per robot)` : '';
   const wait =
     summary.waitP50Ms === null
       ? ''
-      : `\nwaiting: ${formatSeconds(summary.waitP50Ms, 1)} in the median, ` +
-        `${formatSeconds(summary.waitMaxMs!, 1)} at most`;
+      : `\nwait: median ${formatSeconds(summary.waitP50Ms, 1)}, ` +
+        `maximum ${formatSeconds(summary.waitMaxMs!, 1)}`;
   const verdict =
     summary.overlaps === null
       ? ''
       : summary.overlaps === 0
-        ? 'never two robots on the pad at once; '
-        : `BROKEN: two robots on the pad at once, ${summary.overlaps} times; `;
+        ? 'safety: never two robots on a pad at the same time\n'
+        : `SAFETY VIOLATION: two robots were on a pad at the same time (${plural(summary.overlaps, 'time')})\n`;
   return (
     `${summary.seconds} s: ${plural(summary.entries, 'charge')}` +
     `${share}${wait}\n` +
-    `${verdict}${summary.leaders} elections won, ${summary.tokens} tokens minted\n`
+    `${verdict}protocol: ${plural(summary.leaders, 'leader')} elected, ${plural(summary.tokens, 'token')} created\n`
   );
 }

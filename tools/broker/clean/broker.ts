@@ -98,7 +98,7 @@ export class CleanBroker {
   private async reconnect(): Promise<void> {
     if (this.probe.isOpen)
       throw new UserError(
-        `the broker at ${this.shown} has stopped answering; try again`,
+        `the broker at ${this.shown} stopped responding; try again`,
         'unreachable',
       );
     this.probe.cut();

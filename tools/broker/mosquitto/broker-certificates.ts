@@ -27,10 +27,14 @@ export function ensureCertificates(options: SetUpOptions): Outcome {
     writeFileSync(certificateFile, pair.certificate, { flag: 'wx' });
     written.push(certificateFile, keyFile);
   };
-  const hasServer = isPair(serverFile, serverKeyFile, 'remove it, and this makes both anew');
+  const hasServer = isPair(
+    serverFile,
+    serverKeyFile,
+    'delete the remaining file and repeat this command to generate both',
+  );
   // The CA's key is best stored elsewhere, and is needed only for a new certificate.
   const isKeptApart = hasServer && existsSync(caFile) && !existsSync(caKeyFile);
-  if (!isKeptApart && !isPair(caFile, caKeyFile, 'put the other one back beside it')) {
+  if (!isKeptApart && !isPair(caFile, caKeyFile, 'restore the missing file')) {
     write(newAuthority(config.swarm), caFile, caKeyFile);
   }
   if (hasServer) return { written, notes: checkCertificate(serverFile, caFile, options) };
@@ -46,7 +50,7 @@ function isPair(certificate: string, key: string, hint: string): boolean {
   const [one, other] = [certificate, key].map((path) => existsSync(path));
   if (one === other) return one!;
   const [here, gone] = one ? [certificate, key] : [key, certificate];
-  const text = `${shownPath(here)} is there and ${shownPath(gone)} is not; ${hint}`;
+  const text = `${shownPath(here)} exists, but ${shownPath(gone)} is missing; ${hint}`;
   throw new UserError(text, 'config');
 }
 
@@ -58,7 +62,8 @@ function checkCertificate(
   const server = new X509Certificate(readFileSync(serverFile));
   const authority = new X509Certificate(readFileSync(caFile));
   const shown = shownPath(serverFile);
-  const anew = 'for a new one remove server.crt and server.key and type this again';
+  const anew =
+    'to generate a new certificate, delete server.crt and server.key and repeat this command';
   const unnamed = hosts.filter((host) => {
     return (isIP(host) === 0 ? server.checkHost(host) : server.checkIP(host)) === undefined;
   });
@@ -67,8 +72,8 @@ function checkCertificate(
   return [
     ...(server.verify(authority.publicKey)
       ? []
-      : [`${shown} is not from the authority in ${shownPath(caFile)}; ${anew}`]),
-    ...(unnamed.length === 0 ? [] : [`${shown} is not for ${unnamed.join(', ')}; ${anew}`]),
-    ...(endMs > nowMs + SOON_MS ? [] : [`${shown} is valid until ${day}; ${anew}`]),
+      : [`${shown} was not signed by the CA in ${shownPath(caFile)}; ${anew}`]),
+    ...(unnamed.length === 0 ? [] : [`${shown} is not valid for ${unnamed.join(', ')}; ${anew}`]),
+    ...(endMs > nowMs + SOON_MS ? [] : [`${shown} is only valid until ${day}; ${anew}`]),
   ];
 }

@@ -114,10 +114,13 @@ function pairIn(folder: string): KeyPair {
 function openssl(folder: string, args: readonly string[]): void {
   const { status, error, stderr } = spawnSync('openssl', args, { cwd: folder, encoding: 'utf8' });
   if (error !== undefined && (error as NodeJS.ErrnoException).code === 'ENOENT') {
-    const hint = 'type: sudo apt install openssl';
-    throw new UserError(`there is no openssl, which makes certificates; ${hint}`, 'config');
+    const hint = 'install it with: sudo apt install openssl';
+    throw new UserError(
+      `openssl is required to create certificates, but was not found; ${hint}`,
+      'config',
+    );
   }
   if (status === 0) return;
   const why = error?.message ?? stderr.trim().split('\n').slice(-2).join('; ');
-  throw new UserError(`openssl could not make a certificate: ${why}`, 'config');
+  throw new UserError(`openssl failed to create a certificate: ${why}`, 'config');
 }

@@ -68,12 +68,12 @@ export function otherBrokerNotes(options: ReadmeOptions): string[] {
   return [
     ...others.map(
       (url) =>
-        `members use the same users and certificate authority at ${url}: install a copy of this folder ` +
-        'there, with that port in the listener line of its mosquitto.conf',
+        `members use the same users and certificate authority at ${url}; install a copy of this directory ` +
+        'on that broker, and set its port in the listener line of mosquitto.conf',
     ),
     ...(nodes > 1
       ? [
-          'telemetry.mqtt lists the nodes of one cluster, but separate Mosquitto brokers share no messages',
+          'telemetry.mqtt must list the nodes of one cluster, and separate Mosquitto brokers do not share messages',
         ]
       : []),
   ];
@@ -104,7 +104,7 @@ function isRoot(): boolean {
  */
 function asRoot(here: string): string {
   return `
-   You are root, as whom Mosquitto does not stay unless it is told to:
+   When root starts Mosquitto, it switches to another user that cannot read this directory. As root, run:
 
      (cat ${here}/mosquitto.conf; echo user root) >/tmp/try.conf && mosquitto -c /tmp/try.conf
 `;
@@ -113,14 +113,15 @@ function asRoot(here: string): string {
 export function readmeText(options: ReadmeOptions): string {
   const { folder, hosts, config } = options;
   const here = quoted(folder);
-  return `A broker for the swarm ${config.swarm}: Mosquitto 2 with TLS, a user for each member, and access rights.
-More of it: docs/run/broker.md of Roost.
+  return `This directory configures Mosquitto 2 for the swarm ${config.swarm}, with TLS, a user for each member,
+and an access list. For details, see docs/run/broker.md in the Roost manual.
 
-1. Try it on this machine, as the user who owns this folder:
+1. To try the broker on this machine, run this command as the owner of this directory:
 
      mosquitto -c ${here}/mosquitto.conf
 ${isRoot() ? asRoot(here) : ''}
-2. Or install it on the machine ${hosts[0]}, as a service of Debian or Raspberry Pi OS. There, in this folder:
+2. To install it as a service on ${hosts[0]} (Debian or Raspberry Pi OS), copy this directory to that
+   machine and run these commands in it:
 
      sudo apt install mosquitto
      sudo install -d -o mosquitto -g mosquitto -m 0750 /etc/mosquitto/roost
@@ -129,30 +130,39 @@ ${isRoot() ? asRoot(here) : ''}
        sudo tee /etc/mosquitto/mosquitto.conf
      sudo systemctl restart mosquitto
 
-   This replaces the configuration that Mosquitto came with. Afterwards look at: sudo systemctl status mosquitto
+   This replaces Mosquitto's default configuration. Check the result with: sudo systemctl status mosquitto
 
-3. The swarm file of every member has these lines:
+3. Make sure that every member's swarm file contains these lines:
 
 ${swarmFileLines(options)
   .map((line) => `     ${line}`)
   .join('\n')}
 
-4. Give each member, beside its swarm file and at the paths named there, two files:
+4. Copy two files to each member, at the paths in the broker line above (roost flash does this for you):
 
-     ca.crt                      whom it trusts; the same for all
-     passwords/ID.password       its own, and no other's; mode 0600
+     ca.crt                      the CA certificate, which is the same for all members
+     passwords/ID.password       only that member's password, with mode 0600
 
-   Then, on that machine:  roost doctor --as ID
+   Then test the connection on that machine:  roost doctor --as ID
 
-5. Keep ca.key where nobody else gets at it, best not on the broker: whoever has it can pretend to be the broker. It
-   is needed again for a new server.crt. The passwords that members have copies of may be kept there as well.
+5. Store ca.key in a safe place, preferably not on the broker. Anyone who has it can impersonate the broker,
+   and you need it only to renew server.crt. You can also move the password files there once the members
+   have their copies.
 
-A robot more:      add it to the swarm file, type roost init -c ... --mosquitto ... again, copy roost.passwd and
-                   roost.acl as above, and: sudo systemctl reload mosquitto
-A robot less:      mosquitto_passwd -D roost.passwd ID, take its section out of roost.acl, remove
-                   passwords/ID.password, copy both as above, reload; what it left at the broker: roost clean
-A password anew:   mosquitto_passwd -D roost.passwd ID, remove passwords/ID.password, and as for a robot more
-A new certificate: remove server.crt and server.key, type roost init -c ... --mosquitto ... again, copy both as
-                   above, and: sudo systemctl reload mosquitto
+Add a robot
+  Add it to the swarm file, and repeat roost init -c ... --mosquitto ...
+  Install roost.passwd and roost.acl as in step 2, and run: sudo systemctl reload mosquitto
+
+Remove a robot
+  Run mosquitto_passwd -D roost.passwd ID, delete its section from roost.acl, and delete passwords/ID.password.
+  Install both files and reload Mosquitto. To delete its retained messages, run: roost clean
+
+Change a password
+  Run mosquitto_passwd -D roost.passwd ID, and delete passwords/ID.password.
+  Then continue as for a new robot, and copy the new password file to the member.
+
+Renew the certificate
+  Delete server.crt and server.key, and repeat roost init -c ... --mosquitto ...
+  Install both files as in step 2, and run: sudo systemctl reload mosquitto
 `;
 }

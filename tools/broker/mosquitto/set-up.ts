@@ -100,21 +100,21 @@ function addPasswords(
 
 function alone(path: string, hosts: readonly string[]): string {
   return (
-    `${shownPath(path)} listens for this machine alone, and members call it ${hosts[0]}; take the address out of its ` +
-    'line listener'
+    `${shownPath(path)} accepts only local connections, but members connect to ${hosts[0]}; remove the address from its ` +
+    'listener line'
   );
 }
 
 function lostPassword(path: string, own: string, name: string): string {
   return (
-    `the password of ${name} is not in ${shownPath(own)}, where others may not look for it; if it is lost, type ` +
-    `mosquitto_passwd -D ${shownPath(path)} ${name} and then this again, for a new one`
+    `the password file for ${name} (${shownPath(own)}) was not found, which is fine if you moved it; if it is lost, run ` +
+    `mosquitto_passwd -D ${shownPath(path)} ${name} and repeat this command to generate a new password`
   );
 }
 
 function unknownUsersNote(path: string, names: readonly string[]): string {
   return (
-    `${names.join(', ')} may connect, and the swarm file does not name them; whoever is gone is shut out by ` +
+    `these broker users are not in the swarm file but can still connect: ${names.join(', ')}; to remove one, run: ` +
     `mosquitto_passwd -D ${shownPath(path)} NAME`
   );
 }
@@ -127,7 +127,7 @@ function addSections(folder: string, users: readonly BrokerUser[]): Part {
   // Mosquitto warns about an access list that other users can read, and will refuse it in future.
   if (isNew) writeAtomically(path, text, 0o600);
   const note =
-    `the rights of ${differing.join(', ')} in ${shownPath(path)} are not those that the swarm file asks for; ` +
-    'where nobody wanted that, take these sections out and type this again';
+    `the permissions of ${differing.join(', ')} in ${shownPath(path)} differ from what the swarm file requires; ` +
+    'unless this is intentional, delete those sections and repeat this command';
   return { written: isNew ? [path] : [], notes: differing.length === 0 ? [] : [note] };
 }

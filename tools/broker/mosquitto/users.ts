@@ -49,10 +49,10 @@ function logsInAs({ anonymous }: SwarmConfig, { kind, id }: Member): string {
 
 /** The users that are not members, by id. */
 const OTHERS: Readonly<Record<string, string>> = {
-  [MONITOR_USER]: 'roost monitor and roost top: see all, ask members for something',
-  viewer: 'people and tools that only look',
-  homeassistant: 'Home Assistant: states of members, and commands to them',
-  fleet: 'a fleet manager that speaks VDA 5050',
+  [MONITOR_USER]: 'roost monitor and roost top: read all topics and send commands',
+  viewer: 'read-only access for people and tools',
+  homeassistant: 'Home Assistant: read member states and send commands',
+  fleet: 'VDA 5050 fleet manager',
   [ADMINISTRATOR_USER]: 'roost rotate, roost revoke, roost clean and roost flash --ota',
 };
 
@@ -66,8 +66,8 @@ export function brokerUsers(zones: readonly SwarmConfig[]): BrokerUser[] {
   if (!template.includes('%id') || UNFIT.test(template)) {
     throw configError(
       shownPath(file),
-      `broker.user is '${template}', and each member is to be a user of its own`,
-      "write %id in it, which stands for the member's id, beside letters, digits, -, _, . and @",
+      `broker.user is '${template}', but each member needs a separate, valid user name`,
+      "include %id (replaced by the member's ID), and otherwise use only letters, digits, -, _, . and @",
     );
   }
   const members = new Map<string, { readonly kind: Member['kind']; readonly rights: Right[] }>();
@@ -83,8 +83,8 @@ export function brokerUsers(zones: readonly SwarmConfig[]): BrokerUser[] {
   if (clash) {
     throw configError(
       shownPath(file),
-      `the name of ${clash} is that of another user of the broker (${OTHERS[clash]})`,
-      'give the member another id',
+      `the ID ${clash} is reserved for another broker user (${OTHERS[clash]})`,
+      'give the member a different ID',
     );
   }
   const nameOf = (id: string) => template.replaceAll('%id', id);
@@ -290,6 +290,6 @@ function plugUsers(config: SwarmConfig): Omit<BrokerUser, 'name'>[] {
             ['write', `stat/${topic}/#`],
             ['write', `tele/${topic}/#`],
           ];
-    return [{ id: `${id}-plug`, who: `the smart plug of pad ${id}`, rights }];
+    return [{ id: `${id}-plug`, who: `smart plug of pad ${id}`, rights }];
   });
 }

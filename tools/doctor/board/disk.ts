@@ -4,6 +4,7 @@
  */
 
 import { statfsSync } from 'node:fs';
+import { plural } from '../../../src/runtime/format.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
 import { namesIn, numberOf, textOf } from './files.ts';
 
@@ -34,18 +35,19 @@ export function diskRow(
   if (errors > 0) {
     return warn(
       'disk',
-      `the kernel has noted ${errors} faults of the file system on ${mount!.device}`,
-      'copy what matters, and put in a new card; the old one is dying, or power was cut too often',
+      `the kernel has recorded ${plural(errors, 'file system error')} on ${mount!.device}`,
+      'back up your data and replace the card; it is failing, or was damaged by power cuts',
     );
   }
   const worn = mount === null ? null : wearOf(root, mount);
-  if (worn !== null) return warn('disk', worn, 'put in a new one before it fails');
+  if (worn !== null) return warn('disk', worn, 'replace the storage device before it fails');
   if (freeMb < CRITICAL_SPACE_MB) {
-    const hint = 'make room: journalctl --vacuum-size=50M, apt-get clean, old traces';
-    return failed('disk', `${text}: the state can soon not be saved`, hint);
+    const hint =
+      'free up space: run journalctl --vacuum-size=50M and apt-get clean, and delete old traces';
+    return failed('disk', `${text}: the member will soon be unable to save its state`, hint);
   }
   if (freeMb < LOW_SPACE_MB) {
-    return warn('disk', `${text}: too little for an update`, 'make room, or take a larger card');
+    return warn('disk', `${text}: not enough for an update`, 'free up space, or use a larger card');
   }
   return ok('disk', text);
 }
@@ -64,18 +66,19 @@ export function rootRow(root: string, state: string): Row | null {
   if (isReadOnly(below)) {
     return failed(
       'root',
-      `${below.at} is read-only, and the state stands on it`,
-      'see with dmesg whether the kernel did it because of faults (then: a new card); if you want a read-only root, put the state elsewhere (ROOST_STATE)',
+      `the state directory is on ${below.at}, which is read-only`,
+      'check dmesg for disk errors, and replace the card if there are any; if the file system is read-only on purpose, set ROOST_STATE to a writable directory',
     );
   }
   if (isInMemory(mounts, below)) {
     return warn(
       'root',
-      `${below.at} keeps in memory what is written, so the state is gone after a power cut`,
-      'put the state on a partition of its own (ROOST_STATE), or switch the overlay off: sudo raspi-config nonint disable_overlayfs',
+      `writes to ${below.at} are kept only in memory, so the state will be lost in a power cut`,
+      'set ROOST_STATE to a directory on a separate partition, or disable the overlay: sudo raspi-config nonint disable_overlayfs',
     );
   }
-  if (isReadOnly(top)) return ok('root', `read-only, and the state on ${below.at} can be written`);
+  if (isReadOnly(top))
+    return ok('root', `read-only; the state directory on ${below.at} is writable`);
   return null;
 }
 
@@ -101,8 +104,8 @@ function wearOf(root: string, { device }: Mount): string | null {
   const end = numberOf(root, `${folder}/pre_eol_info`);
   const wearEstimates = (textOf(root, `${folder}/life_time`) ?? '').split(/\s+/).map(Number);
   const tenths = Math.max(0, ...wearEstimates.filter(Number.isFinite));
-  if (end !== null && end >= 2) return `${device} says that its spare blocks are nearly used up`;
-  return tenths >= 10 ? `${device} says that it is worn to 90 percent or more` : null;
+  if (end !== null && end >= 2) return `${device} reports that its spare blocks are nearly used up`;
+  return tenths >= 10 ? `${device} reports that it has used at least 90% of its lifetime` : null;
 }
 
 interface Mount {

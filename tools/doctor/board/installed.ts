@@ -21,10 +21,10 @@ export function releaseRow(root: string): Row | null {
   const current = releaseOf(root, 'current');
   if (current === null) return null;
   const previous = releaseOf(root, 'previous');
-  const before = previous === null ? 'none before it' : `before it ${previous}`;
+  const before = previous === null ? 'no previous release' : `previous release: ${previous}`;
   if (textOf(root, 'opt/roost/trial') !== null) {
-    const hint = 'wait for its end: sudo /opt/roost/guard/slots result';
-    return warn('release', `${current} is on trial; ${before}`, hint);
+    const hint = 'wait for the result of the health checks: sudo /opt/roost/guard/slots result';
+    return warn('release', `${current} is in its trial period; ${before}`, hint);
   }
   return ok('release', `${current}; ${before}`);
 }
@@ -50,34 +50,38 @@ export function runningRow(root: string): Row | null {
   if (member === null) return null;
   const { id, lostLinks } = member;
   const { role = 'member', radio, store, body } = member.health;
-  const who = `${role} ${id} runs`;
+  const who = `${role} ${id} is running`;
   if (store === 'trouble')
     return warn(
       'member',
-      `${who}, and cannot save its state`,
-      'see the rows disk and root, and its log: journalctl -u roost-robot -u roost-pad',
+      `${who}, but cannot save its state`,
+      'see the disk and root checks, and read the log: journalctl -u roost-robot -u roost-pad',
     );
   if (body === 'lost')
     return warn(
       'member',
-      `${who}, and its board does not answer`,
-      'see the cable of the Arduino, and the row ports',
+      `${who}, but its hardware is not responding`,
+      "check the Arduino's cable or your robot program, and see the ports check",
     );
   if (radio === 'down')
     return warn(
       'member',
-      `${who}, without a radio`,
-      'see the row radio: the broker, or the module and its port',
+      `${who}, but its radio is down`,
+      'see the radio check, and check the broker or the radio module and its port',
     );
   if (radio === 'up')
     return warn(
       'member',
-      `${who}, and hears nobody`,
-      'are others on, with the same key, zone and channel?',
+      `${who}, but has not heard from any other member`,
+      'check that other members are running with the same key, zone and channel',
     );
   if (lostLinks.length > 0)
-    return warn('member', `${who}, and has lost ${lostLinks.join(', ')}`, 'see the radio rows');
-  return ok('member', `${who}, hears the others, can save its state, and its board answers`);
+    return warn(
+      'member',
+      `${who}, but has lost its connection over ${lostLinks.join(', ')}`,
+      'see the radio checks',
+    );
+  return ok('member', `${who}; radio, storage and hardware are healthy`);
 }
 
 function releaseOf(root: string, name: 'current' | 'previous'): string | null {

@@ -17,8 +17,8 @@ export function gpioRow(root: string, needed: boolean, mayOpen: MayOpen = canOpe
     return failed('gpio', 'this machine has no GPIO pins', 'use an Arduino: johnny-five: firmata');
   }
   if (!chips.some((name) => mayOpen(join(root, 'dev', name)))) {
-    const hint = 'type: sudo usermod -aG gpio $USER, and log in again';
-    return bad('gpio', `this user may not open /dev/${chips[0]}`, hint);
+    const hint = 'run sudo usermod -aG gpio $USER, then log in again';
+    return bad('gpio', `permission denied for /dev/${chips[0]}`, hint);
   }
   return ok('gpio', `/dev/${chips.join(', /dev/')}`);
 }
@@ -30,11 +30,11 @@ export function i2cRow(root: string, mayOpen: MayOpen = canOpen): Row | null {
   const sensors = namesIn(root, 'sys/class/hwmon')
     .map((name) => textOf(root, `sys/class/hwmon/${name}/name`))
     .filter((name) => name !== null && /^ina\d+$/.test(name));
-  const seen = sensors.length === 0 ? '' : `; the kernel reads ${sensors.join(', ')}`;
+  const seen = sensors.length === 0 ? '' : `; sensors with a kernel driver: ${sensors.join(', ')}`;
   const shown = `/dev/${buses.join(', /dev/')}`;
   // hwmon values are world-readable, so they need no group membership.
   if (seen !== '' || buses.some((name) => mayOpen(join(root, 'dev', name))))
     return ok('i2c', `${shown}${seen}`);
-  const hint = 'type: sudo usermod -aG i2c $USER, and log in again';
-  return warn('i2c', `this user may not open ${shown}`, hint);
+  const hint = 'run sudo usermod -aG i2c $USER, then log in again';
+  return warn('i2c', `permission denied for ${shown}`, hint);
 }

@@ -15,7 +15,7 @@ const THROTTLED = (1 << 1) | (1 << 2);
 const SINCE_START = 16;
 
 const HINT =
-  'take a stronger supply (5.1 V at the board) and a short, thick cable; power motors apart from the board';
+  'use a stronger power supply (5.1 V at the board) and a short, thick cable, and power the motors separately';
 
 /** Null if the machine does not report its supply. */
 export function powerRow(root: string, ask: QueryProgram): Row | null {
@@ -24,20 +24,19 @@ export function powerRow(root: string, ask: QueryProgram): Row | null {
   const alarm = hwmonAlarm(root);
   if (alarm === null) return null;
   return alarm
-    ? warn('power', 'the board gets too few volts', HINT)
-    : ok('power', 'the board gets the volts that it needs');
+    ? warn('power', 'undervoltage detected', HINT)
+    : ok('power', 'the supply voltage is normal');
 }
 
 function ofFlags(flags: number): Row {
   const since = flags >>> SINCE_START;
-  if (flags & UNDERVOLTAGE) return warn('power', 'the board gets too few volts now', HINT);
-  if (since & UNDERVOLTAGE)
-    return warn('power', 'the board has got too few volts since its start', HINT);
+  if (flags & UNDERVOLTAGE) return warn('power', 'the supply voltage is currently too low', HINT);
+  if (since & UNDERVOLTAGE) return warn('power', 'undervoltage has occurred since boot', HINT);
   if ((flags | since) & THROTTLED) {
-    const hint = 'see the temperature; a heat sink, or air around the board';
-    return warn('power', 'enough volts, but the board has slowed itself down', hint);
+    const hint = 'check the temperature, and add a heat sink or improve the airflow';
+    return warn('power', 'the supply voltage is normal, but the CPU has been throttled', hint);
   }
-  return ok('power', 'enough volts since the start');
+  return ok('power', 'no undervoltage since boot');
 }
 
 /** Parses `throttled=0x50000`. Null if vcgencmd is missing or this user may not run it. */

@@ -18,14 +18,14 @@ export function temperatureRow(root: string): Row | null {
   const celsius = Math.max(...degrees) / 1000;
   const text = `${celsius.toFixed(0)} °C`;
   if (celsius >= HOT_CELSIUS) {
-    const hint = 'give it a heat sink, or air; the battery beside it suffers, too';
-    return warn('temperature', `${text}: the board slows itself down`, hint);
+    const hint = 'add a heat sink or improve the airflow; heat also damages a nearby battery';
+    return warn('temperature', `${text}: hot enough to throttle the CPU`, hint);
   }
   if (celsius >= WARM_CELSIUS) {
     return warn(
       'temperature',
-      `${text}, close to the ${HOT_CELSIUS} °C where it slows down`,
-      'give it a heat sink, or air',
+      `${text}: close to the throttling limit of ${HOT_CELSIUS} °C`,
+      'add a heat sink or improve the airflow',
     );
   }
   return ok('temperature', text);

@@ -9,17 +9,18 @@ import type { QueryProgram } from './files.ts';
 /** This code is newer than this date, so an earlier clock is wrong. */
 const EARLIEST = Date.parse('2026-01-01');
 const HINT =
-  'give it a network with a time server (timedatectl set-ntp true), or a clock module (RTC)';
+  'enable network time (timedatectl set-ntp true), or add a real-time clock (RTC) module';
 
 export function timeRow(nowMs: number, ask: QueryProgram): Row {
   const shown = `${new Date(nowMs).toISOString().slice(0, 16).replace('T', ' ')} UTC`;
-  if (nowMs < EARLIEST) return warn('time', `it is ${shown} here, which cannot be`, HINT);
+  if (nowMs < EARLIEST)
+    return warn('time', `the system clock is set to ${shown}, which is in the past`, HINT);
   const synchronized = ask('timedatectl', [
     'show',
     '--property=NTPSynchronized',
     '--value',
   ])?.trim();
   if (synchronized === 'no')
-    return warn('time', `${shown}, and no time server has confirmed it`, HINT);
-  return ok('time', synchronized === 'yes' ? `${shown}, from a time server` : shown);
+    return warn('time', `${shown}, not synchronized with a time server`, HINT);
+  return ok('time', synchronized === 'yes' ? `${shown}, synchronized with a time server` : shown);
 }
