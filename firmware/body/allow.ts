@@ -30,31 +30,31 @@ function normalizeFolder(path: string): string {
 }
 
 function folderProblem(written: string): string | null {
-  if (!written.startsWith('/')) return 'write an absolute path on the board, such as /srv/maps';
+  if (!written.startsWith('/')) return 'use an absolute path on the board, such as /srv/maps';
   if (UNSAFE.test(written.replaceAll('%id', '')) || written.endsWith(' '))
-    return 'write a path without quotes, backslashes, percent signs, line breaks or a final space';
+    return 'use a path without quotes, backslashes, percent signs, line breaks or a trailing space';
   const path = normalizeFolder(written);
   const hidden = HIDDEN_FOLDERS.find((folder) => isWithin(path, folder));
   if (hidden !== undefined)
-    return `the service cannot see ${hidden}; use a folder below /srv, or the one in ROOST_DATA`;
+    return `the Roost service cannot access ${hidden}; use a directory under /srv, or the one in ROOST_DATA`;
   const kept = PROTECTED_FOLDERS.find((one) => isWithin(path, one) || isWithin(one, path));
   if (kept === undefined) return null;
-  return `${kept} belongs to Roost or the system and cannot be granted; use a folder below /srv, or the one in ROOST_DATA`;
+  return `${kept} is reserved for Roost or the system; use a directory under /srv, or the one in ROOST_DATA`;
 }
 
 function deviceProblem(device: string): string | null {
   if ((DEVICE_NAMES as readonly string[]).includes(device)) return null;
   if (!/^\/dev(?:\/(?!\.)(?:[\w.:+@-]|%id)+)+$/.test(device))
-    return `write one of ${DEVICE_NAMES.join(', ')}, or a path such as /dev/lidar`;
+    return `use one of ${DEVICE_NAMES.join(', ')}, or a path such as /dev/lidar`;
   return /^\/dev\/(?:k?mem|port)$/.test(device)
-    ? `${device} exposes all memory, including the keys; for the pins of a Raspberry Pi write gpiomem`
+    ? `${device} exposes all memory, including the keys; for Raspberry Pi pins, use gpiomem`
     : null;
 }
 
 function groupProblem(group: string): string | null {
-  if (!/^[A-Za-z_][\w.-]{0,31}$/.test(group)) return 'write the name of a group, such as video';
+  if (!/^[A-Za-z_][\w.-]{0,31}$/.test(group)) return 'use the name of a Linux group, such as video';
   return PRIVILEGED_GROUPS.includes(group)
-    ? `the group ${group} gives control of the whole board; create a separate group`
+    ? `the group ${group} gives full control of the board; create a separate group`
     : null;
 }
 
@@ -76,7 +76,7 @@ function rejectNested({ value, issues }: z.core.ParsePayload<string[]>): void {
   for (const [index, folder] of folders.entries()) {
     const outer = folders.find((other) => other !== folder && isWithin(folder, other));
     if (outer === undefined) continue;
-    const message = `${outer} already includes this folder; leave it out`;
+    const message = `${outer} already includes this directory; remove this entry`;
     issues.push({ code: 'custom', path: [index], input: folder, message, continue: true });
   }
 }
@@ -89,21 +89,25 @@ export function allowSchema(kit: SchemaKit): z.ZodRawShape {
     allow: z
       .strictObject({
         devices: devices.optional().meta({
-          description: `Kinds of hardware (${DEVICE_NAMES.join(', ')}), or paths below /dev`,
+          description: `The devices that the program may use: device types (${DEVICE_NAMES.join(', ')}) or paths under /dev.`,
           examples: [['camera', 'can', '/dev/lidar']],
         }),
         groups: z
           .array(groupSchema(kit))
           .optional()
-          .meta({ description: 'Groups of the board that the program joins', examples: [['lp']] }),
+          .meta({
+            description: 'Additional Linux groups that the program runs with.',
+            examples: [['lp']],
+          }),
         folders: folders.optional().meta({
-          description: 'Folders of the board that the program may write to',
+          description: 'The directories on the board that the program may write to.',
           examples: [['/srv/maps']],
         }),
       })
       .optional()
       .meta({
-        description: "What your program may use on a board, beyond the sandbox of Roost's service",
+        description:
+          'The devices, groups and directories that your program may use on a board, beyond what the sandbox of the Roost service allows.',
         examples: [{ devices: ['camera'] }],
       }),
   };

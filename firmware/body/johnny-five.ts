@@ -23,7 +23,8 @@ const schema = ({ z }: SchemaKit) => ({
     .enum(['firmata', 'gpio'])
     .optional()
     .meta({
-      description: 'How to reach the board: an Arduino over USB, or the pins of this Raspberry Pi',
+      description:
+        'How the hardware is connected: through an Arduino on USB (firmata), or to the pins of this Raspberry Pi (gpio).',
       examples: ['firmata'],
     }),
   port: z
@@ -31,7 +32,7 @@ const schema = ({ z }: SchemaKit) => ({
     .min(1)
     .optional()
     .meta({
-      description: "Serial port of the Arduino; %id in it stands for the member's own id",
+      description: "The serial port of the Arduino. %id is replaced with the member's ID.",
       examples: ['/dev/ttyACM0'],
     }),
   file: z
@@ -40,8 +41,8 @@ const schema = ({ z }: SchemaKit) => ({
     .optional()
     .meta({
       description:
-        'What leads to which pin: a board file. %id in it stands for the id of the member; the usual board of a ' +
-        'robot or of a pad without it',
+        "The board file, which describes the wiring. %id is replaced with the member's ID. " +
+        'Defaults to the standard wiring for a robot or pad.',
       examples: ['./boards/r1.yaml'],
     }),
 });
@@ -61,10 +62,12 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
   },
   validateEntry({ 'johnny-five': link, port }) {
     if (link === 'gpio' && port !== undefined) {
-      return [{ key: 'port', message: 'the pins of a Raspberry Pi have no port; leave it out' }];
+      return [
+        { key: 'port', message: 'johnny-five: gpio does not use a serial port; remove port' },
+      ];
     }
     if (link !== 'firmata' || port !== undefined) return [];
-    const message = 'an Arduino is at a serial port; add for instance port: /dev/ttyACM0';
+    const message = 'a serial port is required for an Arduino; for example, add port: /dev/ttyACM0';
     return [{ key: 'port', message }];
   },
   resolve(_entry, { wired }) {
@@ -75,11 +78,11 @@ export const johnnyFiveBody: BodyKind<WiredBoardConfig> = {
   },
   describe(config) {
     const { file, board } = config;
-    const wiring = isShippedBoard(file) ? `the usual wiring (${basename(file)})` : shownPath(file);
+    const wiring = isShippedBoard(file) ? `default wiring (${basename(file)})` : shownPath(file);
     const { name } = MODELS[board.model];
     return `${name}${config.kind === 'firmata' ? ` at ${config.port}` : ''}, ${wiring}`;
   },
-  label: ({ kind }) => (kind === 'gpio' ? 'the pins of a computer' : 'an Arduino'),
+  label: ({ kind }) => (kind === 'gpio' ? 'a Raspberry Pi with GPIO wiring' : 'an Arduino'),
   devices: (board) => [
     board.kind === 'gpio' ? { path: GPIO_DEVICE } : { path: board.port, standIn: 'board' },
   ],

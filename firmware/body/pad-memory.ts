@@ -25,7 +25,9 @@ export function openPadMemory(
     ...{ folder: memoryFolder(config, self), id: memberId(config.roster, self), kind: 'pad' },
     ...{ files: disk, timers },
     onError: (message) =>
-      message === null ? log.info('where the robot is can be saved again') : log.error(message),
+      message === null
+        ? log.info("the robot's docking state can be saved again")
+        : log.error(message),
   });
   return { store, remembered: loadPadFile(store, (message) => log.warn(message)) };
 }

@@ -13,16 +13,16 @@ const schema = ({ z, brokerUrl }: SchemaKit) => ({
     .enum(['shelly', 'tasmota'])
     .optional()
     .meta({
-      description: 'A smart plug that switches the charger over MQTT, by its make',
+      description: 'The type of smart plug that switches the charger over MQTT.',
       examples: ['shelly'],
     }),
   topic: z
     .string()
-    .regex(/^[^\s+#]+$/, { error: 'write the topic of the plug without blanks, + and #' })
+    .regex(/^[^\s+#]+$/, { error: "use the plug's MQTT topic, without spaces, + or #" })
     .optional()
     .meta({
       description:
-        "The topic that stands in the settings of the plug; %id in it stands for the member's own id",
+        "The MQTT topic that is configured in the plug. %id is replaced with the member's ID.",
       examples: ['plug-barn'],
     }),
   outlet: z
@@ -30,16 +30,21 @@ const schema = ({ z, brokerUrl }: SchemaKit) => ({
     .min(1)
     .max(32)
     .optional()
-    .meta({ description: 'Which outlet of the plug, from 1', examples: [1] }),
+    .meta({
+      description: 'The number of the outlet on the plug. Defaults to 1, the first outlet.',
+      examples: [1],
+    }),
   minWatts: z
     .number()
     .positive()
     .optional()
     .meta({
-      description: 'From how many watts on the plug takes it that a robot charges',
+      description: `The minimum power, in watts, at which a robot counts as charging. Defaults to ${MIN_WATTS}.`,
       examples: [3],
     }),
-  broker: brokerUrl('URL of the broker of the plug; without it, that of the radio').optional(),
+  broker: brokerUrl(
+    "The URL of the plug's MQTT broker. Defaults to the first MQTT link in radio.",
+  ).optional(),
 });
 
 export const plugBody: BodyKind<PlugBoardConfig, EntryOf<typeof schema>> = {
@@ -50,7 +55,7 @@ export const plugBody: BodyKind<PlugBoardConfig, EntryOf<typeof schema>> = {
   editorRules: { plug: { required: ['topic'] } },
   validateEntry({ topic }, selected) {
     if (selected !== 'plug' || topic !== undefined) return [];
-    const message = 'a plug is known by its topic; add for instance topic: plug-barn';
+    const message = 'an MQTT topic is required for a smart plug; for example, add topic: plug-barn';
     return [{ key: 'topic', message }];
   },
   validate: missingBrokers,
@@ -58,7 +63,7 @@ export const plugBody: BodyKind<PlugBoardConfig, EntryOf<typeof schema>> = {
     return { kind: 'plug', plug: plug!, topic: withId(topic!), outlet, minWatts, broker };
   },
   warnings: (config) => [...sharedOutlets(config), ...shortPlugLease(config)],
-  describe: ({ plug, topic }) => `the ${plug} plug ${topic}`,
+  describe: ({ plug, topic }) => `${plug} smart plug with topic ${topic}`,
   label: () => 'a smart plug',
   async openPad(board, context, onReport) {
     return (await import('./open-plug.ts')).openPlug(board, context, onReport);
@@ -73,7 +78,8 @@ function missingBrokers(swarm: unknown): Finding[] {
     const board = valueAt(member, ['board']);
     if (!isMapping(board) || !('plug' in board) || 'broker' in board) return [];
     const what = 'a smart plug needs an MQTT broker, and radio has no MQTT link';
-    const hint = "add the plug's broker to its board, for instance broker: mqtt://localhost:1883";
+    const hint =
+      "add the plug's broker to the pad's board setting, for example broker: mqtt://localhost:1883";
     return [
       { path: [...path, 'board', 'plug'], also: links.map((link) => link.path), what, mend: hint },
     ];
@@ -106,7 +112,7 @@ function shortPlugLease({ roster, boards, timing }: SwarmConfig): Finding[] {
   const index = roster.pads.findIndex(({ id }) => boards.get(id)?.kind === 'plug');
   const isSimulated = roster.robots.every(({ id }) => boards.get(id)?.kind === 'virtual');
   if (index < 0 || isSimulated || timing.leaseMs >= MIN_PLUG_LEASE_MS) return [];
-  const what = `with a lease of ${timing.leaseMs} ms, a Wi-Fi stall switches this plug off during an approach`;
-  const hint = `write timing: wifi, or a timing.leaseMs of at least ${MIN_PLUG_LEASE_MS}`;
+  const what = `with a lease of ${timing.leaseMs} ms, a brief Wi-Fi stall can switch this plug off while a robot is docking`;
+  const hint = `use timing: wifi, or set timing.leaseMs to at least ${MIN_PLUG_LEASE_MS}`;
   return [{ path: ['pads', index, 'board', 'plug'], what, mend: hint }];
 }

@@ -20,24 +20,28 @@ export function rejectHome(context: z.core.ParsePayload<string>): void {
 /** A program and its arguments. */
 export function commandSchema({ z }: SchemaKit) {
   return z
-    .array(z.string().regex(/\S/, { error: 'write a word, or leave it out' }).check(rejectHome))
+    .array(z.string().regex(/\S/, { error: 'remove the blank argument' }).check(rejectHome))
     .min(1);
 }
 
 export function filesSchema({ z }: SchemaKit): z.ZodRawShape {
-  const path = z.string().regex(/\S/, { error: 'write a path, or leave it out' }).check(rejectHome);
+  const path = z
+    .string()
+    .regex(/\S/, { error: 'specify a path, or remove the entry' })
+    .check(rejectHome);
   return {
     files: z
       .array(path)
       .optional()
       .meta({
         description:
-          'Further files and folders of your program that roost flash sends to the board, relative to the ' +
-          "swarm file. %id stands for the member's own id",
+          'Additional files and directories that roost flash deploys with your program, relative to the ' +
+          "swarm file. %id is replaced with the member's ID.",
         examples: [['./lib', './maps/%id.json']],
       }),
     requirements: path.optional().meta({
-      description: 'A pip requirements file with the Python packages that your program needs',
+      description:
+        'A pip requirements file that lists the Python packages that your program needs.',
       examples: ['./requirements.txt'],
     }),
   };

@@ -13,8 +13,11 @@ function schema(kit: SchemaKit) {
   const { z } = kit;
   const rosName = (error: string) => z.string().regex(/^\/?[\w%]+(\/[\w%]+)*$/, { error });
   const coordinate = (axis: string, example: number) =>
-    z.number().meta({ description: `${axis} in the frame map, in meters`, examples: [example] });
-  const inRadians = { error: 'write the angle in radians, from -6.3 to 6.3: 90 degrees are 1.57' };
+    z.number().meta({
+      description: `The ${axis} coordinate in the map frame, in meters.`,
+      examples: [example],
+    });
+  const inRadians = { error: 'use radians from -6.3 to 6.3 (90 degrees is 1.57)' };
   const rosPose = () =>
     z.strictObject({
       x: coordinate('x', 2.5),
@@ -22,15 +25,22 @@ function schema(kit: SchemaKit) {
       yaw: z
         .number()
         .refine((yaw) => Math.abs(yaw) <= 6.3, inRadians)
-        .meta({ description: 'Heading in radians', examples: [1.57], minimum: -6.3, maximum: 6.3 }),
+        .meta({
+          description: 'The heading, in radians.',
+          examples: [1.57],
+          minimum: -6.3,
+          maximum: 6.3,
+        }),
     });
   return {
     ros2: z
       .string()
-      .regex(/^wss?:\/\/[^\s/]+/, { error: 'write the URL of rosbridge, as ws://localhost:9090' })
+      .regex(/^wss?:\/\/[^\s/]+/, {
+        error: 'use the URL of rosbridge, such as ws://localhost:9090',
+      })
       .optional()
       .meta({
-        description: "URL of rosbridge, through which Nav2's docking server drives the robot",
+        description: "The URL of rosbridge, through which Roost controls Nav2's docking server.",
         examples: ['ws://localhost:9090'],
       }),
     ...leaveMsSchema(kit, 'robot'),
@@ -44,39 +54,41 @@ function schema(kit: SchemaKit) {
       )
       .optional()
       .meta({
-        description: "Names of docks at Nav2's docking server, by pad; without it, as the pads",
+        description:
+          "The dock name in Nav2's docking server for each pad. Defaults to the ID of the pad.",
         examples: [{ p1: 'north_wall' }],
       }),
-    battery: rosName('write the name of a topic, as /battery_state')
+    battery: rosName('use a ROS topic name, such as /battery_state')
       .optional()
       .meta({
         description:
-          'Topic on which the ROS 2 robot tells its battery (sensor_msgs/msg/BatteryState)',
+          'The topic on which the ROS 2 robot publishes its battery state (sensor_msgs/msg/BatteryState).',
         examples: ['/battery_state'],
       }),
-    namespace: rosName('write the namespace of the robot, as /r3')
+    namespace: rosName('use a ROS namespace, such as /r3')
       .optional()
       .meta({
-        description: "What stands before the names of a ROS 2 robot's topics and actions",
+        description: "The namespace of the ROS 2 robot's topics and actions.",
         examples: ['/r3'],
       }),
     backwards: z
       .boolean()
       .optional()
       .meta({
-        description: 'The ROS 2 robot drives into its dock with its back',
+        description: 'Whether the ROS 2 robot reverses into its dock.',
         examples: [true],
       }),
     dockPoses: z
       .record(z.string(), rosPose().meta({ examples: [{ x: 2.5, y: -1, yaw: 1.57 }] }))
       .refine((poses) => typeof Object(poses).x !== 'number', {
         error:
-          'the pad is missing; write for instance dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }',
+          'each pose must be listed under a pad ID; for example, use dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }',
         when: () => true,
       })
       .optional()
       .meta({
-        description: "Poses of docks that are not in the database of Nav2's docking server, by pad",
+        description:
+          "The dock pose for each pad that is not in the database of Nav2's docking server.",
         examples: [{ p1: { x: 2.5, y: -1, yaw: 1.57 } }],
       }),
     dockType: z
@@ -84,14 +96,15 @@ function schema(kit: SchemaKit) {
       .min(1)
       .optional()
       .meta({
-        description: "Name of the dock plugin, if Nav2's docking server has more than one",
+        description:
+          "The name of the dock plugin. Required if Nav2's docking server has more than one.",
         examples: ['simple_charging_dock'],
       }),
     waitingPose: rosPose()
       .optional()
       .meta({
         description:
-          'Where the ROS 2 robot goes after it leaves a pad, to make room for the next one',
+          'Where the ROS 2 robot goes after it leaves a pad, to make room for the next robot.',
         examples: [{ x: 0.5, y: 2, yaw: 0 }],
       }),
     detectDocking: z
@@ -99,7 +112,7 @@ function schema(kit: SchemaKit) {
       .optional()
       .meta({
         description:
-          'A ROS 2 robot whose battery starts charging counts as docked. By default it does only at one of its dockPoses',
+          'Whether a ROS 2 robot counts as docked whenever its battery starts charging. By default, this applies only at one of its dockPoses.',
         examples: [false],
       }),
   };
@@ -151,8 +164,8 @@ function unknownDocks(board: unknown, path: Path, padIds: readonly unknown[]): F
     .filter((pad) => !padIds.includes(pad))
     .map((pad) => ({
       path: [...path, 'docks', pad],
-      what: `there is no pad ${pad}`,
-      mend: `write the id of a pad before the name of its dock: ${padIds.join(', ')}`,
+      what: `unknown pad '${pad}'`,
+      mend: `list each dock name under one of these pad IDs: ${padIds.join(', ')}`,
     }));
 }
 
@@ -165,8 +178,8 @@ function poseConflicts(board: unknown, path: Path, padIds: readonly unknown[]): 
   return Object.keys(isMapping(poses) ? poses : {}).flatMap((pad): Finding[] => {
     const at = [...path, 'dockPoses', pad];
     if (!padIds.includes(pad)) {
-      const hint = `write the id of a pad before the pose of its dock: ${padIds.join(', ')}`;
-      return [{ path: at, what: `there is no pad ${pad}`, mend: hint }];
+      const hint = `list each dock pose under one of these pad IDs: ${padIds.join(', ')}`;
+      return [{ path: at, what: `unknown pad '${pad}'`, mend: hint }];
     }
     if (valueAt(board, ['docks', pad]) !== undefined) {
       const what = `pad ${pad} has both a dock name and a dock pose`;
@@ -175,7 +188,7 @@ function poseConflicts(board: unknown, path: Path, padIds: readonly unknown[]): 
     }
     if (!(Math.hypot(offset(pad, 'x'), offset(pad, 'y')) < CLEARANCE_METERS)) return [];
     const what = `waitingPose is less than ${CLEARANCE_METERS} m from the dock of pad ${pad}`;
-    const hint = 'choose a place where the robot does not block the dock';
+    const hint = 'choose a position where the robot does not block the dock';
     return [{ path: [...path, 'waitingPose'], also: [at], what, mend: hint }];
   });
 }

@@ -47,7 +47,7 @@ export function leaveMsSchema({ z }: SchemaKit, role: BoardRole): z.ZodRawShape 
       .optional()
       .meta({
         description:
-          'How long the robot takes at most from being told to leave until it is clear of the pad',
+          'The longest time that the robot needs to clear the pad after it is told to leave, in milliseconds.',
         examples: [4000],
       }),
   };
@@ -55,7 +55,7 @@ export function leaveMsSchema({ z }: SchemaKit, role: BoardRole): z.ZodRawShape 
 
 const COMMON = {
   options: ['leaveMs', 'files', 'requirements'],
-  label: () => 'a program of your own',
+  label: () => 'a custom program',
 };
 
 function resolveCommon(entry: CommonEntry, context: ResolveContext) {
@@ -92,8 +92,8 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
         .optional()
         .meta({
           description:
-            'Your own program and its arguments: it is started in the folder of the swarm file, and hears and says lines of ' +
-            "JSON. %id stands for the member's own id",
+            'Your program and its arguments. Roost starts it in the directory of the swarm file, and exchanges ' +
+            "JSON lines with it over stdin and stdout. %id is replaced with the member's ID.",
           examples: [example],
         }),
       ...leaveMsSchema(kit, role),
@@ -107,7 +107,7 @@ export const programBody: BodyKind<ProgramBoardConfig, CommonEntry & { program: 
     ...resolveCommon(entry, context),
   }),
   describe: ({ program, folder }) =>
-    `the program ${program.join(' ')}, in ${shownPath(folder) || '.'}`,
+    `program ${program.join(' ')}, started in ${shownPath(folder) || '.'}`,
   localWarnings: missingProgram,
   ...OPENERS,
 };
@@ -128,14 +128,14 @@ export const socketBody: BodyKind<
       .optional()
       .meta({
         description:
-          "A Unix socket to which your own program connects; %id in it stands for the member's own id",
+          "The Unix socket that your program connects to. %id is replaced with the member's ID.",
         examples: ['./run/%id.sock'],
       }),
     group: groupSchema(kit)
       .optional()
       .meta({
         description:
-          'With socket: the group whose members may connect, for a program that runs as another user',
+          'The Linux group that may connect to the socket. Set it if your program runs as a different user.',
         examples: ['rover'],
       }),
     ...leaveMsSchema(kit, role),
@@ -148,7 +148,7 @@ export const socketBody: BodyKind<
     ...(entry.group && { group: entry.group }),
     ...resolveCommon(entry, context),
   }),
-  describe: ({ path }) => `the program that connects to ${shownPath(path)}`,
+  describe: ({ path }) => `a program that connects to ${shownPath(path)}`,
   localWarnings: ({ path }) => [socketPathProblem(path) ?? []].flat(),
   startProblem({ path }) {
     const message = socketPathProblem(path);
@@ -169,15 +169,15 @@ export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }>
       .optional()
       .meta({
         description:
-          'Your own program joins the swarm by itself, with joinSwarm of the package roost',
+          'Your program runs the member itself, by calling joinSwarm or joinSwarmAsPad from the roost package.',
         examples: [true],
       }),
     run: commandSchema(kit)
       .optional()
       .meta({
         description:
-          'With own: the command that starts your program, on a board and under roost up. It runs in the folder of ' +
-          "the swarm file. %id stands for the member's own id",
+          'The command that roost up and flashed boards use to start a program with own: true. It runs in the ' +
+          "directory of the swarm file. %id is replaced with the member's ID.",
         examples: [['node', './rover.ts']],
       }),
     ...leaveMsSchema(kit, role),
@@ -189,9 +189,10 @@ export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }>
     ...(entry.run && { run: entry.run.map(context.withId) }),
     ...resolveCommon(entry, context),
   }),
-  describe: () => 'a program that joins by itself',
+  describe: () => 'a program that uses the Roost library',
   startProblem({ run }) {
-    const message = 'a program of its own joins the swarm (board: own): start that';
+    const message =
+      'it runs inside your own program (board: own); start that program, or set board.run';
     return run === undefined ? { message, isConfigError: false } : null;
   },
   openRobot: refuseToOpen,
@@ -202,7 +203,7 @@ export const ownBody: BodyKind<OwnBoardConfig, CommonEntry & { run?: string[] }>
 async function refuseToOpen(_board: OwnBoardConfig, { config, self }: BodyContext): Promise<never> {
   const id = memberId(config.roster, self);
   throw new BoardError(
-    `${id} takes part from a program of its own (board: own): start that, or write board: { program: [...] }`,
+    `${id} runs inside your own program (board: own); start that program, or use board: { program: [...] }`,
   );
 }
 
@@ -235,14 +236,14 @@ function missingProgram(board: ProgramBoardConfig): string[] {
   if (!(command.includes('/') ? [command] : onPath).some(isHere))
     return /\s/.test(command)
       ? [
-          `'${command}' is read as the name of one program; write program: [${[...command.split(/\s+/), ...args].join(', ')}]`,
+          `'${command}' is treated as a single program name; use program: [${[...command.split(/\s+/), ...args].join(', ')}]`,
         ]
-      : [`the program ${command} does not exist on this machine; install it, or correct its name`];
+      : [`program ${command} not found on this machine; install it, or correct its name`];
   const [script = ''] = args;
   const isScript = /^[^-].*\.(?:py|[cm]?[jt]s|sh|rb|pl|jar)$/.test(script);
   return isScript && !isHere(script)
     ? [
-        `the program ${shownPath(resolve(board.folder, script))} does not exist; copy it there, or correct its path`,
+        `program ${shownPath(resolve(board.folder, script))} not found; copy it there, or correct its path`,
       ]
     : [];
 }

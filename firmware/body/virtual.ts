@@ -20,20 +20,20 @@ function schema({ z }: SchemaKit, role: BoardRole) {
     .max(MAX_BODY_SPEED)
     .optional()
     .meta({
-      description: 'Life of the body runs this many times faster than real time; 1 without it',
+      description: 'How many times faster than real time the simulation runs. Defaults to 1.',
       examples: [600],
     });
   const battery = z
     .number()
     .min(0)
     .max(100)
-    .meta({ description: 'Charge at the start, in percent', examples: [40] })
+    .meta({ description: 'The initial battery level, in percent.', examples: [40] })
     .optional();
   return {
     virtual: z
       .strictObject(role === 'robot' ? { speed, battery } : { speed })
       .optional()
-      .meta({ description: 'A body that is only computed', examples: [{ speed: 600 }] }),
+      .meta({ description: 'Simulated hardware.', examples: [{ speed: 600 }] }),
   };
 }
 
@@ -47,8 +47,8 @@ export const virtualBody: BodyKind<VirtualBoardConfig, VirtualEntry> = {
   resolve: ({ virtual: { speed = 1, battery = null } }) => {
     return { kind: 'virtual', speed, batteryPercent: battery };
   },
-  describe: () => 'virtual',
-  label: () => 'a body that is only computed',
+  describe: () => 'simulated',
+  label: () => 'simulated',
   async openRobot(board, context, onReport) {
     const { openVirtualBody } = await import('../../hardware/virtual.ts');
     const { clock, makeTimer } = portsOf(context, onReport);

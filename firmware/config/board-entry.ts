@@ -33,8 +33,9 @@ export function boardEntry(role: BoardRole) {
   const short = bodies.filter(({ shorthand }) => shorthand !== undefined).map(({ name }) => name);
   return z.union([z.enum(short), long]).meta({
     description:
-      'The hardware: virtual is a body that is only computed, johnny-five drives an Arduino (firmata) or ' +
-      'the pins of a Raspberry Pi (gpio), program and socket lead to a program of your own, and own is one that joins the swarm by itself',
+      'The hardware that this member controls. Use virtual for simulated hardware, johnny-five for ' +
+      'an Arduino or Raspberry Pi pins, program or socket for your own program, own for a program ' +
+      `that uses the Roost library, or ${role === 'robot' ? 'ros2 for a Nav2 robot' : 'plug for a smart plug'}.`,
     examples: ['virtual', { 'johnny-five': 'firmata', port: '/dev/ttyACM0' }],
   });
 }
@@ -55,19 +56,19 @@ function entryIssues(entry: BoardEntry, bodies: readonly BodyKind[]): EntryIssue
   const [selected, ...others] = bodies.filter(({ name }) => entry[name] !== undefined);
   if (selected === undefined) {
     const message =
-      'write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }';
+      'use virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }';
     return [{ key: null, message }];
   }
   const { name, options } = selected;
-  const subject = name === 'virtual' ? 'a virtual board' : name;
+  const subject = name === 'virtual' ? 'a virtual board' : `a board of type ${name}`;
   const known = [...bodies.map((body) => body.name), ...options];
   return [
     ...others.map(({ name: key }) => {
-      return { key, message: `the board is ${name} already; keep ${name} or ${key}` };
+      return { key, message: `${key} cannot be combined with ${name}; remove one of them` };
     }),
     ...Object.keys(entry)
       .filter((key) => entry[key] !== undefined && !known.includes(key))
-      .map((key) => ({ key, message: `${subject} has no ${key}; leave it out` })),
+      .map((key) => ({ key, message: `${key} does not apply to ${subject}; remove it` })),
     ...[selected, ...others].flatMap((body) => body.validateEntry?.(entry, name) ?? []),
   ];
 }

@@ -20,9 +20,9 @@ export type BoardOf =
   | { readonly role: 'pad'; readonly board: PadBoard };
 
 const BOARD_FILE: FileHints = {
-  missing: 'mend the path, or leave file out for the usual board',
-  folder: 'name the file in it, for instance robot-uno.yaml',
-  empty: 'begin with a line such as board: robot, or copy one of hardware/boards',
+  missing: 'correct the path, or remove the file setting to use the default wiring',
+  folder: 'specify a board file, for example robot-uno.yaml',
+  empty: 'start the file with board: robot or board: pad, or copy an example from hardware/boards',
 };
 
 /**

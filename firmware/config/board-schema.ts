@@ -6,6 +6,6 @@ import { jsonSchemaText } from './schema-json.ts';
 
 export function boardSchemaJson(role: BoardRole): string {
   return role === 'robot'
-    ? jsonSchemaText('board-robot', 'Roost board of a robot', robotBoardSchema)
-    : jsonSchemaText('board-pad', 'Roost board of a pad', padBoardSchema);
+    ? jsonSchemaText('board-robot', 'Roost robot board file', robotBoardSchema)
+    : jsonSchemaText('board-pad', 'Roost pad board file', padBoardSchema);
 }

@@ -86,7 +86,7 @@ class BoardReader {
       link,
       port: portPath === null ? null : resolve(later.folderOf(portPath), portPath),
       file: name === null ? usual : resolve(later.folderOf(name), name),
-      shown: name === null ? 'the usual board' : file,
+      shown: name === null ? 'the default board file' : file,
       board: this.fitting(file, path, role, link),
     };
   }
@@ -107,14 +107,14 @@ class BoardReader {
       return null;
     }
     if (found.role !== role) {
-      const what = `${file} is the board of a ${found.role}, and this is a ${role}`;
-      return refuse([], what, `name a file that begins with board: ${role}`);
+      const what = `${file} is a board file for a ${found.role}, but this member is a ${role}`;
+      return refuse([], what, `use a file that contains board: ${role}`);
     }
     const { model } = found.board;
     if (isArduino(model) === (link === 'firmata')) return found.board;
     const right = link === 'firmata' ? 'gpio' : 'firmata';
-    const what = `${file} is the board of ${MODELS[model].name} (model: ${model})`;
-    const hint = `write johnny-five: ${right}, or name another file`;
+    const what = `${file} is a board file for ${MODELS[model].name} (model: ${model})`;
+    const hint = `set johnny-five: ${right}, or use a different board file`;
     return refuse([[...path, 'johnny-five']], what, hint);
   }
 }

@@ -9,7 +9,7 @@ import { linksIn } from '../radio/transports.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 
-const OWN = "%id in it stands for the member's id";
+const OWN = "%id is replaced with the member's ID.";
 const EXAMPLE = {
   user: '%id',
   passwordFile: './broker/%id.password',
@@ -43,21 +43,21 @@ export const brokerSchema = z
       .min(1)
       .optional()
       .meta({
-        description: `Name of each member at the broker; ${OWN}`,
+        description: `The username that members use to log in to the broker. ${OWN}`,
         examples: [EXAMPLE.user],
       }),
     passwordFile: path(
-      `File of mode 0600 with the password of each member, in one line; ${OWN}`,
+      `The file that contains the member's broker password on one line, with mode 0600. ${OWN}`,
       EXAMPLE.passwordFile,
     ),
     caFile: path(
-      'Certificate of the authority that the broker has its own from; without it, those that the system trusts',
+      "The CA certificate that verifies the broker's certificate. Defaults to the system's trusted CAs.",
       EXAMPLE.caFile,
     ),
   })
   .meta({
     description:
-      'Who members are to the broker of radio and telemetry; written by roost init --mosquitto',
+      'The credentials for the radio and telemetry brokers. roost init --mosquitto generates them.',
     examples: [EXAMPLE],
   });
 
@@ -99,8 +99,8 @@ function twoUsers(broker: Record<string, unknown>, urls: readonly Url[]): Findin
     .map(({ path }) => ({
       path,
       also: [['broker', key]],
-      what: `the URL names a user or a password, and so does broker.${key}`,
-      mend: `take USER:PASSWORD@ out of the URL, or user and passwordFile out of broker`,
+      what: `credentials are set both in the URL and in broker.${key}`,
+      mend: 'remove USER:PASSWORD@ from the URL, or remove broker.user and broker.passwordFile',
     }));
 }
 
@@ -109,8 +109,8 @@ function passwordsOfOne({ user, passwordFile }: Record<string, unknown>): Findin
   const isShared = typeof user === 'string' && !user.includes('%id');
   const isOwn = typeof passwordFile === 'string' && passwordFile.includes('%id');
   if (!isShared || !isOwn) return [];
-  const what = `all members are the user '${user}', and each has a password file of its own`;
-  const hint = 'write %id in the user too, or take it out of passwordFile';
+  const what = `all members log in as '${user}', but each has a separate password file`;
+  const hint = 'add %id to broker.user, or remove it from broker.passwordFile';
   return [{ path: ['broker', 'user'], also: [['broker', 'passwordFile']], what, mend: hint }];
 }
 
@@ -118,7 +118,7 @@ function passwordsOfOne({ user, passwordFile }: Record<string, unknown>): Findin
 function idleAuthority({ caFile }: Record<string, unknown>, urls: readonly Url[]): Finding[] {
   if (typeof caFile !== 'string' || urls.length === 0) return [];
   if (urls.some(({ address }) => isSecure(address))) return [];
-  const what = `nobody looks at a certificate at ${urls[0]!.address.shown}, which is not encrypted`;
-  const hint = 'write mqtts: or wss: in the URL, or leave caFile out';
+  const what = `broker.caFile is set, but the connection to ${urls[0]!.address.shown} does not use TLS`;
+  const hint = 'use an mqtts:// or wss:// URL, or remove caFile';
   return [{ path: ['broker', 'caFile'], also: [urls[0]!.path], what, mend: hint }];
 }

@@ -20,24 +20,33 @@ function percent(description: string, example: number) {
 }
 
 const windowLevels = {
-  requestBelow: percent('A robot asks for a pad below this charge', 35).optional(),
+  requestBelow: percent(
+    'The battery level, in percent, below which a robot requests a pad.',
+    35,
+  ).optional(),
   topUpBelow: percent(
-    'At or below this charge a robot may use a pad that no other robot needs; 0 switches top-ups off',
+    'The battery level, in percent, at or below which a robot may top up on a pad that no other robot needs. 0 disables top-ups.',
     60,
   ).optional(),
-  chargeTo: percent('A robot leaves the pad at this charge', 90).optional(),
+  chargeTo: percent(
+    'The battery level, in percent, at which a robot stops charging and leaves the pad.',
+    90,
+  ).optional(),
 };
 
 const levels = {
   ...windowLevels,
-  criticalBelow: percent('Below this charge a robot goes first', 10).optional(),
+  criticalBelow: percent(
+    'The battery level, in percent, below which a robot parks until its turn and raises an alarm.',
+    10,
+  ).optional(),
 };
 
 export const robotChargingSchema = z
   .strictObject(levels)
   .optional()
   .meta({
-    description: "This robot's own charging levels, in percent; the swarm's without it",
+    description: "Charging levels for this robot, in percent. They override the swarm's levels.",
     examples: [{ requestBelow: 45, chargeTo: 80 }],
   });
 
@@ -47,18 +56,22 @@ export const scheduleSchema = z
   .array(
     z
       .strictObject({
-        from: timeOfDay('When the window starts, on the 24-hour clock', '04:00'),
-        to: timeOfDay('When the window ends; a time before from is on the next day', '06:00'),
+        from: timeOfDay('The start time of the window, in 24-hour format.', '04:00'),
+        to: timeOfDay(
+          'The end time of the window, in 24-hour format. A time earlier than the start time is on the next day.',
+          '06:00',
+        ),
         days: daysSchema.optional(),
         ...windowLevels,
       })
       .meta({ examples: [EXAMPLE_WINDOW] }),
   )
   .refine((windows) => windows.length <= MAX_WINDOWS, {
-    error: `there are more than ${MAX_WINDOWS} windows; combine equal ones with days`,
+    error: `a schedule can have at most ${MAX_WINDOWS} windows; merge windows that differ only in their days`,
   })
   .meta({
-    description: 'Other levels for times of the day; where windows overlap, the later one wins',
+    description:
+      'Time windows with different charging levels. Where windows overlap, the later entry takes precedence.',
     examples: [[EXAMPLE_WINDOW]],
     maxItems: MAX_WINDOWS,
   });
@@ -71,8 +84,8 @@ export const chargingSchema = z
       .optional()
       .meta({
         description:
-          'Whose turn is next: who has the lowest charge (level), who asked first (fifo), who would run empty first ' +
-          '(urgency), or who was kept from its work most (fair); level without it',
+          'Which robot charges next: the one with the lowest battery (level), the earliest request (fifo), ' +
+          'the least runtime left (urgency), or the most working time lost to waiting (fair). Defaults to level.',
         examples: ['urgency'],
       }),
     approachMs: z
@@ -82,7 +95,7 @@ export const chargingSchema = z
       .optional()
       .meta({
         description:
-          'How long a robot may take to reach its pad before it is called off; derived from its travel time without it',
+          'The time limit for a robot to reach its pad, in milliseconds. The default is derived from its travel time.',
         examples: [120_000],
       }),
     settleMs: z
@@ -91,7 +104,7 @@ export const chargingSchema = z
       .max(MAX_SETTLE_MS)
       .optional()
       .meta({
-        description: `How long a sudden change of a reading must last before it counts; ${SETTLE_MS} without it`,
+        description: `How long a sudden change in a sensor reading must last before it is accepted, in milliseconds. Defaults to ${SETTLE_MS}.`,
         examples: [SETTLE_MS],
       }),
     schedule: scheduleSchema.optional(),
@@ -99,6 +112,7 @@ export const chargingSchema = z
   })
   .optional()
   .meta({
-    description: 'When robots charge, in percent, and whose turn is next; 35, 90 and 10 without it',
+    description:
+      'When robots charge, and which robot goes first. By default, a robot requests a pad below 35 %, charges to 90 %, and is critical below 10 %.',
     examples: [{ requestBelow: 35, chargeTo: 90, criticalBelow: 10 }],
   });

@@ -27,7 +27,12 @@ export function compileSwarm({ path, at, set, release }: CompileRequest): string
   const files = new Map<string, HashedFile>();
   const need = (lies: string, willLie: string): void => {
     const sha256 = hashOfFile(lies);
-    if (sha256 === null) throw configError(lies, 'the file is gone', 'look at the disk');
+    if (sha256 === null)
+      throw configError(
+        lies,
+        'the file was removed or became unreadable',
+        'check the disk and try again',
+      );
     files.set(willLie, { path: willLie, sha256 });
   };
   need(now.file, then.file);

@@ -74,12 +74,16 @@ export function readCompiled(
   // For a symbolic link, relative paths depend on which files exist now (locations.ts).
   if (text === null || lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return null;
   const file = parsed(text);
-  if (file === null) return 'it is damaged';
-  if (file.release !== release) return `it was made by release ${file.release}`;
-  if (file.set.join('\n') !== set.join('\n')) return 'it was made with other settings';
-  if (file.config.file !== resolve(path)) return `it was made for ${file.config.file}`;
+  if (file === null) return 'this cached configuration is damaged';
+  if (file.release !== release)
+    return `this cached configuration was created by release ${file.release}`;
+  if (file.set.join('\n') !== set.join('\n'))
+    return 'this cached configuration was created with different --set options';
+  if (file.config.file !== resolve(path))
+    return `this cached configuration was created for ${file.config.file}`;
   const changed = file.files.find((one) => hashOfFile(one.path) !== one.sha256);
-  if (changed !== undefined) return `${changed.path} has changed since`;
+  if (changed !== undefined)
+    return `this cached configuration is out of date, because ${changed.path} has changed`;
   const { boards, key, state } = file.config;
   return frozen({
     ...file.config,

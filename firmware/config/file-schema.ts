@@ -13,7 +13,8 @@ const ids = z
   .string()
   .regex(/\d\.\.\d+$/)
   .meta({
-    description: 'Names of as many members that are alike: r1..50 is r1 to r50',
+    description:
+      'A range of IDs for members with the same settings. For example, r1..50 expands to r1 through r50.',
     examples: ['r1..50'],
   });
 
@@ -61,8 +62,8 @@ const fileSchema = z
       .optional()
       .meta({
         description:
-          'Many zones by their names, in place of zone: what stands here goes before what the file says for all, and %zone ' +
-          'in it stands for the name',
+          'The zones of the swarm, by name. Use this instead of zone. The settings of a zone override the ' +
+          'top-level settings, and %zone is replaced with the name of the zone.',
         examples: [{ east: {}, west: {} }],
       }),
     ...ofZones,
@@ -74,5 +75,5 @@ const fileSchema = z
 
 /** The JSON Schema of swarm.yaml, as text. */
 export function schemaJson(): string {
-  return jsonSchemaText('swarm', 'Roost swarm', fileSchema);
+  return jsonSchemaText('swarm', 'Roost swarm file', fileSchema);
 }

@@ -22,15 +22,16 @@ export function findMember(
   if (isOther) {
     const other = role === 'robot' ? 'pad' : 'robot';
     const ids = role === 'robot' ? robots : pads;
-    const hint = `type: ${commandFor(other, id)}, or name a ${role}: ${ids.join(', ')}`;
-    throw configError(where, `'${id}' is a ${other} and not a ${role}`, hint);
+    const hint = `run ${commandFor(other, id)}, or specify a ${role}: ${ids.join(', ')}`;
+    throw configError(where, `'${id}' is a ${other}, not a ${role}`, hint);
   }
   const member = memberOf(config.roster, id);
   if (member !== null) return member;
 
   const candidates = role === 'robot' ? robots : role === 'pad' ? pads : [...robots, ...pads];
   const near = nearest(id, candidates);
-  const all = `the robots are ${robots.join(', ')}; the pads are ${pads.join(', ')}`;
-  const hint = near === null ? all : `did you mean '${near}'? (${all})`;
-  throw configError(where, `there is no ${role ?? 'member'} '${id}'`, hint);
+  const all = `robots: ${robots.join(', ')}; pads: ${pads.join(', ')}`;
+  const hint =
+    near === null ? `use an ID from the file (${all})` : `did you mean '${near}'? (${all})`;
+  throw configError(where, `unknown ${role ?? 'member'} '${id}'`, hint);
 }

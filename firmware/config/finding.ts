@@ -99,7 +99,7 @@ function problemOf(finding: Finding, source: Source, settings: readonly Setting[
 function hintOf({ path, mend: hint, wantsQuotes }: Finding, typed: string | null): string {
   if (!wantsQuotes || typed === null) return hint;
   const key = path.at(-1);
-  return `write it in quotes: ${typeof key === 'string' ? `${key}: ` : ''}"${typed}"`;
+  return `put the value in quotes: ${typeof key === 'string' ? `${key}: ` : ''}"${typed}"`;
 }
 
 /** Whether the option set the path `touched` or one of its parents, or implicitly created it. */

@@ -9,7 +9,7 @@ import { describe, isMapping, type Path } from './path.ts';
  */
 const MAX_IDS = 1000;
 
-const HINT = 'write the first id and the last number, as r1..50';
+const HINT = 'use the first ID and the last number, for example r1..50';
 
 interface ExpandedIds {
   readonly list: readonly unknown[];
@@ -28,16 +28,18 @@ export function expandIds(list: readonly unknown[], path: Path): ExpandedIds {
   const entries = list.map((entry, index) => {
     if (!isMapping(entry) || entry.ids === undefined) return [entry];
     const { ids, ...rest } = entry;
-    if ('id' in rest) return refuse(index, 'there is an id as well', 'keep id or ids');
+    if ('id' in rest)
+      return refuse(index, 'id and ids cannot be used together', 'remove one of them');
     if ('rank' in rest)
       return refuse(
         index,
-        'these robots would share a rank',
-        'leave out rank, or write them apart',
+        'all robots in this range would have the same rank',
+        'remove rank, or list the robots individually',
       );
     const range = rangeOf(ids);
-    if (range === null) return refuse(index, `ids is ${describe(ids)}`, HINT);
-    if (range.length > MAX_IDS) return refuse(index, `'${String(ids)}' are too many members`, HINT);
+    if (range === null) return refuse(index, `ids must be a range, but is ${describe(ids)}`, HINT);
+    if (range.length > MAX_IDS)
+      return refuse(index, `the range '${String(ids)}' has too many members`, HINT);
     return range.map((id) => ({ id, ...structuredClone(rest) }));
   });
   return {

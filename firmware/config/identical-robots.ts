@@ -15,7 +15,7 @@ const count = z
   .int()
   .min(1)
   .max(MAX_ROBOTS)
-  .meta({ description: 'How many places there are for robots', examples: [12] });
+  .meta({ description: 'The number of slots for identical robots.', examples: [12] });
 
 /** The schema of `robots:`: a list of `robot`, or a count. */
 export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
@@ -28,7 +28,7 @@ export function robotsEntry<Robot extends z.ZodType, Board extends z.ZodType>(
     .meta({ examples: [{ count: 12, board: 'virtual' }] });
   return z.union([list, count, long]).meta({
     description:
-      'The robots, in the same order for every member; or how many there are, when they are all alike and draw their places',
+      'The robots of the zone, listed in the same order on every member. For identical robots, specify the number of slots instead.',
     examples: [[{ id: 'r1', rank: 1, board: 'virtual' }]],
   });
 }

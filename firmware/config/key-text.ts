@@ -74,14 +74,14 @@ export function isOfLaterVersion(line: string): boolean {
 /** Returns the key file, or a short description of the error. */
 export function parseKeyFile(line: string): KeyFile | string {
   const text = line.trim();
-  if (isOfLaterVersion(text)) return 'it is of a later version of Roost';
-  if (!text.startsWith(`${MAGIC} `)) return 'it does not begin as a key file';
+  if (isOfLaterVersion(text)) return 'unsupported key format from a newer version of Roost';
+  if (!text.startsWith(`${MAGIC} `)) return 'not a Roost key file';
   const sumAt = text.lastIndexOf(SUM);
-  if (sumAt < 0) return 'it is cut short';
+  if (sumAt < 0) return 'the content is truncated';
   const covered = text.slice(0, sumAt);
-  if (text !== withSum(MAGIC, covered)) return 'its checksum does not fit';
+  if (text !== withSum(MAGIC, covered)) return 'checksum mismatch';
   const file = readFields(covered.split(' ').slice(1));
-  return file ?? 'its checksum fits, but what it says makes no sense';
+  return file ?? 'the checksum matches, but the content is invalid';
 }
 
 function readFields(fields: readonly string[]): KeyFile | null {

@@ -60,9 +60,13 @@ export function keyPath(file: string, id: string): string {
 
 function keyOfVariable(name: string, env: NodeJS.ProcessEnv): KeyMaterial {
   const text = withoutWrapping(env[name] ?? '');
-  const where = `${name} in the environment`;
+  const where = `environment variable ${name}`;
   if (text === '') {
-    throw configError(where, 'there is no key in it', `type: export ${name}=$(roost keygen -)`);
+    throw configError(
+      where,
+      'no key is set',
+      `set it to the swarm key, or for a new swarm run: export ${name}=$(roost keygen -)`,
+    );
   }
   if (text.startsWith(KEY_TEXT_START)) return { form: 'file', file: requireKeyFile(text, where) };
   const key = parseKeyText(text);
@@ -71,8 +75,8 @@ function keyOfVariable(name: string, env: NodeJS.ProcessEnv): KeyMaterial {
       strayCharacter(text, where) ??
       configError(
         where,
-        `its ${text.length} characters are not a key`,
-        'give 32 bytes as 64 hex digits, as roost keygen - prints them, or in base64',
+        `not a valid key (${text.length} characters)`,
+        'use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints',
       )
     );
   }
@@ -83,8 +87,8 @@ function keyOfFile(path: string): KeyMaterial {
   const where = shownPath(path);
   const bytes = readSecret(path, {
     what: 'the key',
-    missing: `copy it from another member, or for a new swarm type: roost keygen ${quoted(where)}`,
-    folder: 'name the file as key: { file: ... }',
+    missing: `copy it from another member, or for a new swarm run: roost keygen ${quoted(where)}`,
+    folder: 'set key.file to the path of the key file',
   });
   if (bytes.length === KEY_BYTES && (!isTyped(bytes) || isPassphrase(bytes)))
     return { form: 'plain', key: usable(Uint8Array.from(bytes), where) };
@@ -93,14 +97,16 @@ function keyOfFile(path: string): KeyMaterial {
   const key = parseKeyText(text);
   if (key !== null) return { form: 'plain', key: usable(key, where) };
   const fault =
-    bytes.length === 0 ? 'the file is empty' : `its ${bytes.length} bytes are not a key`;
+    bytes.length === 0
+      ? 'the file is empty'
+      : `not a valid key (${bytes.length} bytes, expected 64 hex digits)`;
   throw (
     strayCharacter(text, where) ??
     configError(
       where,
       fault,
-      'a key is 64 hex digits; copy the file of another member again, or for a new swarm ' +
-        `remove it and type: roost keygen ${quoted(where)}`,
+      'copy the file from another member again, or for a new swarm ' +
+        `delete it and run: roost keygen ${quoted(where)}`,
     )
   );
 }
@@ -137,8 +143,8 @@ function strayCharacter(text: string, where: string): ConfigError | null {
   const side = key.index > 0 ? 'before' : 'after';
   return configError(
     where,
-    `there is other text ${side} the 64 hex digits`,
-    'keep only the digits',
+    `unexpected text ${side} the 64 hex digits of the key`,
+    'remove everything except the digits',
   );
 }
 
@@ -156,11 +162,7 @@ function isTyped(bytes: Uint8Array): boolean {
 export function requireKeyFile(text: string, where: string): KeyFile {
   const file = parseKeyFile(text);
   if (typeof file !== 'string') return file;
-  throw configError(
-    where,
-    `this key file cannot be used: ${file}`,
-    'have it made again by roost join',
-  );
+  throw configError(where, `invalid key file: ${file}`, 'create a new one with roost join');
 }
 
 /** Reads a file that only its owner may access. Throws ConfigError. */
@@ -176,8 +178,8 @@ export function readSecret(
   const octal = (mode & 0o777).toString(8).padStart(4, '0');
   throw configError(
     where,
-    `others than its owner may use ${hints.what} (mode ${octal})`,
-    `type: chmod 600 ${quoted(where)}`,
+    `${hints.what} is accessible to other users (mode ${octal})`,
+    `run: chmod 600 ${quoted(where)}`,
   );
 }
 
@@ -190,7 +192,11 @@ function parseKeyText(text: string): Uint8Array | null {
 /** A disk that lost its content reads as zeros. */
 function usable(key: Uint8Array, where: string): Uint8Array {
   if (key.every((byte) => byte === key[0])) {
-    throw configError(where, 'all bytes of the key are the same', 'make one with roost keygen');
+    throw configError(
+      where,
+      'invalid key: all of its bytes are the same',
+      'generate a key with roost keygen',
+    );
   }
   return key;
 }

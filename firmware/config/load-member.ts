@@ -31,7 +31,7 @@ export async function loadMemberSwarm(
   if (typeof compiled === 'object' && compiled !== null) return compiled;
   if (compiled !== null) {
     const where = shownPath(compiledPath(path));
-    onStale(`${where}: ${compiled}; the swarm file is read anew, which takes longer`);
+    onStale(`${where}: ${compiled}; loading the swarm file instead, which is slower`);
   }
   const { loadSwarm } = await import('./load.ts');
   return loadSwarm(path, { member, zone, set, env });

@@ -130,7 +130,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
     ...suspectsOf(source, settings).map((one) => {
       return {
         ...one,
-        mend: `${one.mend}; if it is part of a path, rename that file or folder too`,
+        mend: `${one.mend}; if the character is part of a path, also rename that file or directory`,
       };
     }),
     ...located([

@@ -60,8 +60,8 @@ export function locationsOf(file: string, value: unknown, options: LocationOptio
     const [used, unused] = [home, home === own ? other : own].map((each) => resolve(each, mine));
     if (differ(used!, unused!))
       warnings.add(
-        `${shownPath(used!)} and ${shownPath(unused!)} both exist and differ, because the swarm ` +
-          'file is a link; the first is used: remove the one that is out of date',
+        `the swarm file is a symbolic link, and ${shownPath(used!)} and ${shownPath(unused!)} ` +
+          'both exist with different contents; Roost uses the first, so remove whichever is out of date',
       );
     return home;
   };
@@ -152,8 +152,8 @@ function folderWithState(
   if (first === second) return a.folder;
   const [newer, older] = isNewer(b, a) ? [b, a] : [a, b];
   warnings.add(
-    `there is state in two places, because the swarm file is a link: ${shownPath(newer.path)} is ` +
-      `newer than ${shownPath(older.path)} and is used; remove the older one, or set state to an absolute path`,
+    `the swarm file is a symbolic link, and two state directories exist: using ${shownPath(newer.path)}, ` +
+      `which is newer than ${shownPath(older.path)}; remove the older one, or set state to an absolute path`,
   );
   return newer.folder;
 }

@@ -23,7 +23,7 @@ export function nearest(name: string, names: readonly string[]): string | null {
 /** `did you mean 'rank'?`, or all the names when none is near. */
 export function suggestion(name: string, names: readonly string[]): string {
   const near = nearest(name, names);
-  return near === null ? `write one of: ${names.join(', ')}` : `did you mean '${near}'?`;
+  return near === null ? `use one of: ${names.join(', ')}` : `did you mean '${near}'?`;
 }
 
 export function distance(a: string, b: string): number {

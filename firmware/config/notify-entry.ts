@@ -20,30 +20,36 @@ const url = secretText((text) => {
   const parsed = parseWebhookUrl(text);
   return typeof parsed === 'string' ? parsed : null;
 }).meta({
-  description: 'URL that receives each notification as a JSON POST',
+  description: 'The URL that receives each notification as a JSON POST request.',
   examples: ['https://example.com/alarms'],
 });
 
 const urlFile = secretText((text) => {
-  if (text.trim() === '') return `the path is empty; write for instance urlFile: ${EXAMPLE_FILE}`;
+  if (text.trim() === '') return `the path is empty; for example, use urlFile: ${EXAMPLE_FILE}`;
   return text.includes('://')
-    ? 'this is a URL, not a path; write it into a file of mode 0600, or use url instead'
+    ? 'expected a path, but got a URL; save the URL in a file with mode 0600, or use url instead'
     : null;
-}).meta({ description: 'File of mode 0600 that contains the URL', examples: [EXAMPLE_FILE] });
+}).meta({
+  description: 'The file that contains the URL, with mode 0600.',
+  examples: [EXAMPLE_FILE],
+});
 
 const command = secretText((text) => {
   if (text.trim() === '' || text.includes('\0'))
-    return 'this is not a command; write for instance command: ./on-alarm.sh';
-  return /^\s*https?:\/\//i.test(text) ? 'this is a URL, not a command; use url instead' : null;
+    return 'the command is empty or invalid; for example, use command: ./on-alarm.sh';
+  return /^\s*https?:\/\//i.test(text)
+    ? 'expected a command, but got a URL; use url instead'
+    : null;
 }).meta({
-  description: 'Shell command that receives each notification as JSON on stdin',
+  description: 'The shell command that receives each notification as JSON on stdin.',
   examples: ['./on-alarm.sh'],
 });
 
 const mapping = z
   .strictObject({ url: url.optional(), urlFile: urlFile.optional(), command: command.optional() })
   .refine((target) => Object.keys(target).length === 1, {
-    error: 'a target has exactly one of url, urlFile and command; write a list for several targets',
+    error:
+      'a target must have exactly one of url, urlFile and command; use a list for multiple targets',
     when: ({ issues }) => issues.length === 0,
   })
   .meta({ examples: [{ urlFile: EXAMPLE_FILE }], minProperties: 1, maxProperties: 1 });
@@ -54,7 +60,7 @@ export const notifySchema = z
   .optional()
   .meta({
     description:
-      'Where roost monitor sends raised and cleared alarms: a URL, a target, or a list of them',
+      'Where roost monitor sends a notification when an alarm is raised or cleared: a URL, a target, or a list of them.',
     examples: [{ urlFile: EXAMPLE_FILE }],
   });
 

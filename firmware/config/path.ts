@@ -35,14 +35,21 @@ export function startsWith(path: Path, start: Path): boolean {
   return start.every((part, index) => String(path[index]) === String(part));
 }
 
-/** Describes a value for a message, without secrets: `the number 3`, `text '3s'`. */
+/** Describes a value for a message, without secrets: `the number 3`, `the string '3s'`. */
 export function describe(value: unknown): string {
   if (value === undefined || value === null) return 'empty';
   if (Array.isArray(value)) return 'a list';
   if (typeof value === 'object') return 'a mapping';
   if (typeof value === 'string')
-    return looksLikeKey(value) ? 'a key itself' : `text '${shortened(withoutSecrets(value))}'`;
+    return looksLikeKey(value)
+      ? 'a secret key (not shown)'
+      : `the string '${shortened(withoutSecrets(value))}'`;
   return typeof value === 'number' ? `the number ${value}` : String(value);
+}
+
+/** The problem with a value that is not accepted: `invalid value for timing: 'fast'`. */
+export function invalidValue(path: Path, value: unknown): string {
+  return `invalid value for ${pathText(path)}: ${describe(value).replace(/^the \w+ /, '')}`;
 }
 
 function shortened(text: string): string {
@@ -75,7 +82,7 @@ export const HOME = /^(?:~|\$HOME|\$\{HOME\})(?=\/|$)/;
 export function homeProblem(path: string): string | null {
   const home = HOME.exec(path)?.[0];
   if (home === undefined) return null;
-  return `only a shell expands '${home}'; write ${path.replace(home, () => homedir())}`;
+  return `'${home}' is not expanded here; use ${path.replace(home, () => homedir())}`;
 }
 
 /** Whether YAML would read the unquoted text as something other than a string. */

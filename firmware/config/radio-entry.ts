@@ -25,15 +25,15 @@ const linkSchema = z
     if (named.length === 1 || issues.length > 0) return;
     const message =
       named.length === 0
-        ? `write either ${TRANSPORTS.map(({ example }) => example).join(' or ')}`
-        : `a link has one transport, so list them: radio: [${named.map(({ name }) => `{ ${name}: ... }`).join(', ')}]`;
+        ? `use ${TRANSPORTS.map(({ example }) => example).join(' or ')}`
+        : `use a separate link for each transport: radio: [${named.map(({ name }) => `{ ${name}: ... }`).join(', ')}]`;
     issues.push({ code: 'custom', input: value, message });
   })
   .meta({ examples: [{ mqtt: 'mqtt://localhost:1883' }], minProperties: 1, maxProperties: 1 });
 
 export const radioSchema = z.union([linkSchema, z.array(linkSchema).min(1).max(MAX_LINKS)]).meta({
   type: ['object', 'array'],
-  description: 'The link over which members communicate, or a list of redundant links',
+  description: 'The link over which members communicate, or a list of redundant links.',
   examples: [{ mqtt: 'mqtt://localhost:1883' }],
 });
 

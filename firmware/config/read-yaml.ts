@@ -46,24 +46,27 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
     const shared = document.toJS({ maxAliasCount: -1 });
     return { document, value: unshared(shared, MAX_DEPTH, { left: MAX_VALUES }), suspect };
   } catch (error) {
-    const what = `this cannot be resolved: ${firstLine((error as Error).message)}`;
-    return [{ offset: 0, what, mend: 'write it out without & and *' }];
+    const what = `cannot load the YAML: ${firstLine((error as Error).message)}`;
+    return [{ offset: 0, what, mend: 'replace the anchors (&) and aliases (*) with plain values' }];
   }
 }
 
 /** Messages by the parser's error code. Null keeps the parser's own description. */
 const SYNTAX: Readonly<Record<string, readonly [what: string | null, mend: string]>> = {
-  MULTIPLE_DOCS: ['a second document begins here', 'keep one, without --- between parts'],
+  MULTIPLE_DOCS: ['a second YAML document starts here', 'remove the --- separator'],
   TAB_AS_INDENT: [null, 'indent with spaces'],
-  BAD_INDENT: [null, 'give the lines of one mapping or list the same indentation'],
-  MULTILINE_IMPLICIT_KEY: [null, 'look for a missing colon, quote or bracket near this line'],
-  MISSING_CHAR: [null, 'look for a missing colon, quote, bracket or comma near this line'],
-  TAG_RESOLVE_FAILED: [null, 'leave out the tag that begins with !'],
+  BAD_INDENT: [null, 'indent all entries of a mapping or list by the same amount'],
+  MULTILINE_IMPLICIT_KEY: [null, 'check for a missing colon, quote or bracket near this line'],
+  MISSING_CHAR: [null, 'check for a missing colon, quote, bracket or comma near this line'],
+  TAG_RESOLVE_FAILED: [null, 'remove the tag that starts with !'],
 };
 
 function syntaxOf(code: string, message: string): readonly [what: string, mend: string] {
-  const [what, hint] = SYNTAX[code] ?? [null, 'put text with special characters in quotes'];
-  return [what ?? `this is not YAML: ${firstLine(message)}`, hint];
+  const [what, hint] = SYNTAX[code] ?? [
+    null,
+    'put values that contain special characters in quotes',
+  ];
+  return [what ?? `invalid YAML: ${firstLine(message)}`, hint];
 }
 
 function firstLine(message: string): string {
@@ -73,9 +76,9 @@ function firstLine(message: string): string {
 /** Copies the value so that each alias is a separate object, and --set changes only one. */
 function unshared(value: unknown, depth: number, values: { left: number }): unknown {
   values.left -= 1;
-  if (values.left < 0) throw new Error('it stands for too much');
+  if (values.left < 0) throw new Error('it expands to too many values');
   if (typeof value !== 'object' || value === null) return value;
-  if (depth === 0) throw new Error('it is nested too deeply, or within itself');
+  if (depth === 0) throw new Error('it is nested too deeply, or an anchor contains itself');
   if (Array.isArray(value)) return value.map((item) => unshared(item, depth - 1, values));
   const pairs = Object.entries(value).map(([key, item]) => [
     key,

@@ -24,8 +24,8 @@ const NAMED_TIMES = new Map([
 function timeHint(text: string): string {
   const lower = text.trim().toLowerCase();
   const meant = NAMED_TIMES.get(lower) ?? twentyFourHourTime(lower);
-  if (meant !== null) return `write it on the 24-hour clock: "${meant}"`;
-  return 'write hours and minutes from "00:00" to "24:00", such as "18:30"';
+  if (meant !== null) return `use 24-hour format: "${meant}"`;
+  return 'use a time from "00:00" to "24:00", such as "18:30"';
 }
 
 /** Converts `6pm`, `6:30 p.m.`, `18.30`, `18h`, `1830` and `18:30:00`. */
@@ -57,13 +57,13 @@ export const daysSchema = z
   )
   .min(1)
   .meta({
-    description: 'The days on which the window starts; every day without it',
+    description: 'The days of the week on which the window starts. Defaults to every day.',
     examples: [['mon', 'tue', 'wed', 'thu', 'fri']],
   });
 
 function dayHint(text: string): string {
   const meant = daysMeantBy(text);
-  return meant === null ? `write one of: ${WEEKDAYS.join(', ')}` : `write ${meant.join(', ')}`;
+  return meant === null ? `use one of: ${WEEKDAYS.join(', ')}` : `use ${meant.join(', ')}`;
 }
 
 /** The days that `Monday`, `mon-fri` or `weekends` stand for; null if the text is not understood. */
@@ -83,7 +83,8 @@ export const timeZoneSchema = z
   .string()
   .refine(isTimeZone, { error: ({ input }) => timeZoneHint(String(input)) })
   .meta({
-    description: "The IANA time zone of the schedule; without it, each board's own",
+    description:
+      'The IANA time zone of the schedule. Defaults to the system time zone of each robot.',
     examples: ['Europe/Berlin'],
   });
 
@@ -105,5 +106,5 @@ function timeZoneHint(text: string): string {
   const city = typed.length > 4 ? nearest(typed, zones.map(cityOf)) : null;
   const meant = zones.find((zone) => cityOf(zone) === city);
   if (meant !== undefined) return `did you mean '${meant}'?`;
-  return 'write an IANA time zone, such as Europe/Berlin, America/New_York or UTC (timedatectl list-timezones lists them)';
+  return 'use an IANA time zone, such as Europe/Berlin, America/New_York or UTC (see timedatectl list-timezones)';
 }

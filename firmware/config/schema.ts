@@ -24,7 +24,7 @@ export const robotBoard = boardEntry('robot');
 
 export const robotSchema = z
   .strictObject({
-    id: name('Name of the robot, distinct among all members', 'r1'),
+    id: name('The ID of the robot. It must be unique among all robots, pads and corridors.', 'r1'),
     rank: z
       .int()
       .min(0)
@@ -32,7 +32,7 @@ export const robotSchema = z
       .optional()
       .meta({
         description:
-          'A whole number of its own for each robot, of which the highest leads; derived from its id without it',
+          'The priority of the robot in leader elections. Ranks must be unique, and the highest one leads. The default is derived from the ID.',
         examples: [1],
       }),
     added: z
@@ -40,7 +40,7 @@ export const robotSchema = z
       .optional()
       .meta({
         description:
-          'Whether it came when the swarm was running: it belongs to it once somebody has typed roost member add',
+          'Marks a robot that was added to a running swarm. It becomes a member when you run roost member add.',
         examples: [true],
       }),
     visitor: z
@@ -48,16 +48,19 @@ export const robotSchema = z
       .optional()
       .meta({
         description:
-          'Whether it only passes through this zone: it may charge here, and neither votes nor leads',
+          'Marks a robot that only passes through this zone. A visitor can charge here, but does not vote or lead.',
         examples: [true],
       }),
     board: robotBoard,
     charging: robotChargingSchema,
     pads: z
-      .array(name('Name of a pad', 'p1'))
+      .array(name('The ID of a pad.', 'p1'))
       .min(1)
       .optional()
-      .meta({ description: 'The pads that the robot fits; all without it', examples: [['p1']] }),
+      .meta({
+        description: 'The pads that this robot can use. Defaults to all pads.',
+        examples: [['p1']],
+      }),
   })
   .meta({ examples: [{ id: 'r1', rank: 1, board: 'virtual' }] });
 
@@ -65,9 +68,9 @@ const metres = z.number().min(-1e6).max(1e6);
 
 const pad = z
   .strictObject({
-    id: name('Name of the pad, distinct among all members', 'p1'),
+    id: name('The ID of the pad. It must be unique among all robots, pads and corridors.', 'p1'),
     addedAfter: name(
-      'For a pad that was added to an existing swarm: the member that was the newest until then; roost member add --pad writes it',
+      'For a pad that was added to a running swarm, the ID of the newest member at that time. roost member add --pad sets this.',
       'r4',
     ).optional(),
     board: boardEntry('pad'),
@@ -76,16 +79,16 @@ const pad = z
       .optional()
       .meta({
         description:
-          'Who admits robots to the pad: its controller, or a majority of the robots ' +
-          '(bare contacts); controller without it',
+          'What admits robots to the pad: its controller, or a majority of the robots if the pad has ' +
+          'no controller. Defaults to controller.',
         examples: ['controller'],
       }),
     through: z
-      .array(name('Name of a corridor', 'way-1'))
+      .array(name('The ID of a corridor.', 'way-1'))
       .min(1)
       .optional()
       .meta({
-        description: 'The corridors that lead to the pad; none without it',
+        description: 'The corridors that a robot must pass through to reach this pad.',
         examples: [['way-1']],
       }),
     place: z
@@ -93,7 +96,7 @@ const pad = z
       .optional()
       .meta({
         description:
-          'Where it is, for the map of roost monitor: metres to the right, and up; no map without it',
+          'The position of the pad on the map in roost monitor, as [x, y] in meters. x points right and y points up.',
         examples: [[4, 2.5]],
       }),
     relay: z
@@ -101,8 +104,8 @@ const pad = z
       .optional()
       .meta({
         description:
-          'Whether its controller repeats each frame once, for members that do not hear each ' +
-          'other; a serial radio and mains power are needed',
+          "Makes the pad's controller repeat each frame for members that are out of range of each " +
+          'other. Requires a serial radio and mains power.',
         examples: [true],
       }),
   })
@@ -111,7 +114,7 @@ const pad = z
 const corridor = z
   .strictObject({
     id: name(
-      'Name of the corridor, distinct among all members, and after those of its pads',
+      'The ID of the corridor. It must be unique, and must sort after the IDs of the pads that it leads to.',
       'way-1',
     ),
     guard: z
@@ -119,7 +122,7 @@ const corridor = z
       .optional()
       .meta({
         description:
-          'Who admits robots to the corridor: a majority of the robots, or a process of its own; robots without it',
+          'What admits robots to the corridor: a majority of the robots, or a separate controller process. Defaults to robots.',
         examples: ['robots'],
       }),
   })
@@ -134,32 +137,45 @@ function duration(description: string, example: number) {
 }
 
 const profile = z.enum(TIMING_PROFILES).meta({
-  description: 'Name of a timing profile',
+  description: 'The name of a timing profile.',
   examples: ['lan'],
 });
 
 const timingNumbers = {
-  beatMs: duration('Between two beats of the leader while somebody waits or charges', 300),
+  beatMs: duration(
+    "The interval between the leader's heartbeats while a pad is being handed over, in milliseconds.",
+    300,
+  ),
   idleFactor: z
     .number()
     .min(1)
     .optional()
     .meta({
-      description: 'The beat is this many times longer while nobody wants a pad',
+      description:
+        'The factor by which the heartbeat interval grows while no pad is being handed over.',
       examples: [4],
     }),
-  slotMs: duration('One slot of a slotted answer: longer than a frame takes to all', 25),
-  retryMs: duration('First wait before a frame that nobody acted on is repeated', 60),
+  slotMs: duration(
+    'The length of a reply slot, in milliseconds. It must exceed the time that a frame takes to reach all members.',
+    25,
+  ),
+  retryMs: duration(
+    'The initial delay before an unanswered frame is sent again, in milliseconds.',
+    60,
+  ),
   staggerMs: z
     .number()
     .min(0)
     .optional()
     .meta({
       description:
-        'So long a member waits after another before it answers the same frame; 0 for a medium that carries all answers side by side',
+        'The delay between the replies of different members to the same frame, in milliseconds. Use 0 if the link can carry simultaneous replies.',
       examples: [0],
     }),
-  leaseMs: duration('How long an admission lasts without renewal', 2000),
+  leaseMs: duration(
+    "How long a robot's permission to use a pad lasts without renewal, in milliseconds.",
+    2000,
+  ),
   dockedLeaseMs: z
     .int()
     .positive()
@@ -167,24 +183,31 @@ const timingNumbers = {
     .optional()
     .meta({
       description:
-        'How long the lease of a docked robot lasts without renewal, which is the longest outage that it stays docked through',
+        'How long the lease of a docked robot lasts without renewal, in milliseconds. This limits the longest network outage during which the robot keeps charging.',
       examples: [180_000],
     }),
-  stableMs: duration('How long a returning higher rank listens before it leads', 3000),
+  stableMs: duration(
+    'How long a higher-ranked robot waits after it rejoins before it takes over as leader, in milliseconds.',
+    3000,
+  ),
   drift: z
     .number()
     .min(0)
     .max(0.05)
     .optional()
     .meta({
-      description: 'Bound on the rate error of any clock, as a fraction',
+      description:
+        'The maximum rate error of any clock, as a fraction. For example, 0.001 is 0.1 %.',
       examples: [0.001],
     }),
 } satisfies Record<keyof Timing, z.ZodType>;
 
 export const swarmSchema = z.strictObject({
-  swarm: name('Name of the swarm, as it stands in the topics', 'orchard'),
-  zone: name('Name of the zone, whose members hear each other', 'east'),
+  swarm: name('The name of the swarm. It appears in MQTT topics.', 'orchard'),
+  zone: name(
+    'The name of the zone. A zone is a group of robots and pads that communicate with each other.',
+    'east',
+  ),
   key: z
     .strictObject({
       file: z
@@ -192,23 +215,25 @@ export const swarmSchema = z.strictObject({
         .min(1)
         .optional()
         .meta({
-          description: 'File with the key, of mode 0600, as roost keygen writes it',
+          description: 'The file that contains the key, with mode 0600. roost keygen creates it.',
           examples: ['./swarm.key'],
         }),
       env: z
         .string()
-        .regex(/^[A-Za-z_][A-Za-z0-9_]*$/, { error: 'write the name of a variable, as ROOST_KEY' })
+        .regex(/^[A-Za-z_][A-Za-z0-9_]*$/, {
+          error: 'use the name of an environment variable, such as ROOST_KEY',
+        })
         .optional()
         .meta({
-          description: 'Variable of the environment with the key, in hex or base64',
+          description: 'The environment variable that contains the key, in hex or base64.',
           examples: ['ROOST_KEY'],
         }),
     })
     .refine((key) => (key.file === undefined) !== (key.env === undefined), {
-      error: 'write either { file: ./swarm.key } or { env: ROOST_KEY }',
+      error: 'use either { file: ./swarm.key } or { env: ROOST_KEY }',
     })
     .meta({
-      description: 'Where the key of the swarm is: 32 bytes',
+      description: 'The location of the 32-byte shared key that authenticates members.',
       examples: [{ file: './swarm.key' }],
       minProperties: 1,
       maxProperties: 1,
@@ -222,7 +247,8 @@ export const swarmSchema = z.strictObject({
     .union([profile, z.strictObject({ profile: profile.optional(), ...timingNumbers })])
     .optional()
     .meta({
-      description: 'A timing profile, or numbers that differ from one; lan without it',
+      description:
+        'A timing profile, or a mapping that overrides individual values of a profile. Defaults to the profile of the radio module, or to lan on a network.',
       examples: ['lan', { profile: 'lan', leaseMs: 3000 }],
     }),
   robots: robotsEntry(robotSchema, robotBoard),
@@ -230,7 +256,7 @@ export const swarmSchema = z.strictObject({
     .array(pad)
     .min(1)
     .meta({
-      description: 'The charging pads, in the same order for every member',
+      description: 'The charging pads of the zone, listed in the same order on every member.',
       examples: [[{ id: 'p1', board: 'virtual', guard: 'controller' }]],
     }),
   corridors: z
@@ -239,7 +265,7 @@ export const swarmSchema = z.strictObject({
     .optional()
     .meta({
       description:
-        'What leads to the pads and has room for one robot, in the same order for every member; free ground without it',
+        'Passages on the way to the pads that fit only one robot at a time, listed in the same order on every member.',
       examples: [[{ id: 'way-1' }]],
     }),
   charging: chargingSchema,
@@ -251,13 +277,14 @@ export const swarmSchema = z.strictObject({
         .max(MAX_OVERTAKES)
         .optional()
         .meta({
-          description: 'How often a waiting robot may be overtaken by more urgent ones',
+          description:
+            'The maximum number of times that a waiting robot can be overtaken by more urgent robots. Defaults to 4.',
           examples: [4],
         }),
     })
     .optional()
     .meta({
-      description: 'The order of the waiting robots',
+      description: 'Settings for the queue of robots that are waiting for a pad.',
       examples: [{ maxOvertakes: 4 }],
     }),
   state: z
@@ -265,7 +292,8 @@ export const swarmSchema = z.strictObject({
     .min(1)
     .optional()
     .meta({
-      description: 'Folder for what members must remember; ./state without it',
+      description:
+        'The directory in which members store their persistent state. Defaults to ./state.',
       examples: ['./state'],
     }),
 });

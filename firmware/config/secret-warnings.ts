@@ -31,8 +31,8 @@ export function secretWarnings({ key, broker }: SwarmConfig, ids: readonly strin
 function passphrase(bytes: Uint8Array, where: string): string[] {
   if (!isPassphrase(bytes)) return [];
   return [
-    `${where}: the key is a typed passphrase, which is easier to guess than a random key; ` +
-      `replace it as docs/run/keys.md describes. This prints the same key as hex digits: od -An -v -tx1 ${quoted(where)}`,
+    `${where}: the key is a passphrase, which is easier to guess than a random key; ` +
+      `replace it (see docs/run/keys.md). To print the current key as hex digits, run: od -An -v -tx1 ${quoted(where)}`,
   ];
 }
 
@@ -40,11 +40,11 @@ function strayCharacters(bytes: Uint8Array, where: string): string[] {
   const password = readableText(bytes).replace(/[\r\n]+$/, '');
   const what =
     password !== password.trim()
-      ? 'begins or ends with a space'
-      : oddCharacters(password).length > 0 && 'has a no-break space or an invisible character';
+      ? 'starts or ends with a space'
+      : oddCharacters(password).length > 0 && 'contains a no-break space or an invisible character';
   if (what === false) return [];
   return [
-    `${where}: the password ${what}, which is sent as part of it; remove that if the broker refuses it`,
+    `${where}: the password ${what}; remove that character if the broker rejects the password`,
   ];
 }
 

@@ -27,8 +27,8 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
     const parts = split?.[1]?.split('.') ?? [];
     if (split === null || parts.includes('')) {
       refuse(
-        split === null ? 'there is no = in it' : 'the path before = has an empty part',
-        'write path=value, for instance --set timing.leaseMs=3000',
+        split === null ? "missing '='" : 'the setting name is empty or has an empty part',
+        'use path=value, for example --set timing.leaseMs=3000',
       );
       continue;
     }
@@ -40,7 +40,7 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
     });
     if (Array.isArray(yaml)) {
       const [{ what, mend: hint }] = yaml as [Cause];
-      refuse(what.replace(/^this is not/, 'the value is not'), hint);
+      refuse(what, hint);
       continue;
     }
     const path = set(value, parts, yaml.value, refuse);
@@ -92,8 +92,8 @@ function set(
       else at = inside(at, part);
     } else {
       refuse(
-        `${pathText(path)} is ${describe(at)}, and has no part '${part}'`,
-        `set ${pathText(path)} as a whole`,
+        `${pathText(path)} is ${describe(at)}, so it has no setting '${part}'`,
+        `set the whole value of ${pathText(path)} instead`,
       );
       return null;
     }
@@ -128,8 +128,8 @@ function linkOf(links: readonly unknown[], name: string, refuse: Refuse): number
     const paths = found.map((index) => `radio.${index}.${name}`).join(' or ');
     refuse(`radio has ${found.length} ${name} links`, `select one: ${paths}`);
   } else {
-    const hint = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set radio as a whole)`;
-    refuse(`there is no '${name}' link in radio`, hint);
+    const hint = `${suggestion(name, [...new Set(keys.flat())])} (to add a link, set the whole radio list)`;
+    refuse(`radio has no '${name}' link`, hint);
   }
   return null;
 }
@@ -144,6 +144,11 @@ function itemOf(list: readonly unknown[], part: string): number | null {
 
 function refuseItem(list: readonly unknown[], part: string, where: string, refuse: Refuse): void {
   const ids = list.flatMap((item) => (isMapping(item) ? [String(item.id)] : []));
-  const hint = /^\d+$/.test(part) ? `count from 0 to ${list.length - 1}` : suggestion(part, ids);
-  refuse(`there is no '${part}' in ${where}`, list.length === 0 ? `fill ${where} first` : hint);
+  const hint = /^\d+$/.test(part)
+    ? `use an index from 0 to ${list.length - 1}`
+    : suggestion(part, ids);
+  refuse(
+    `${where} has no entry '${part}'`,
+    list.length === 0 ? `add entries to ${where} first` : hint,
+  );
 }

@@ -11,6 +11,7 @@ import { nearest, suggestion } from './nearest.ts';
 import {
   describe,
   inline,
+  invalidValue,
   isMapping,
   type Path,
   pathText,
@@ -61,9 +62,9 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
   const path = [...base, ...issue.path.map((part) => (typeof part === 'symbol' ? '' : part))];
   const value = valueAt(context.root, path);
   const text = pathText(path);
-  const is = `${text} is ${describe(value)}`;
+  const invalid = invalidValue(path, value);
   if (meansNone(value) && isSwitchedOn(path, issue, context))
-    return [{ path, what: is, mend: `leave out ${path.at(-1)}, and there is none` }];
+    return [{ path, what: invalid, mend: `to turn ${path.at(-1)} off, remove the setting` }];
   switch (issue.code) {
     case 'unrecognized_keys':
       return issue.keys.map((key) => unknownKey(path, key, context));
@@ -75,7 +76,7 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
       const branch = issue.errors.find((issues) => fits(issues, value));
       if (branch !== undefined) return branch.flatMap((inner) => findingsOf(inner, path, context));
       return [
-        { path, what: `${is}, not ${kindsAt(path, context)}`, mend: exampleOf(path, context) },
+        { path, what: mustBe(path, kindsAt(path, context), value), mend: exampleOf(path, context) },
       ];
     }
     case 'invalid_value': {
@@ -84,41 +85,47 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
       const hint =
         typeof value === 'string'
           ? suggestion(value, names)
-          : `write one of: ${issue.values.map(asWritten).join(', ')}`;
-      return [{ path, what: is, mend: hint }];
+          : `use one of: ${issue.values.map(asWritten).join(', ')}`;
+      return [{ path, what: invalid, mend: hint }];
     }
     case 'too_small':
       if (Array.isArray(value) && value.length > 0) {
-        const what = `${text} has ${value.length} of at least ${issue.minimum} entries`;
+        const what = `${text} must have at least ${issue.minimum} entries, but has ${value.length}`;
         return [{ path, what, mend: exampleOf(path, context) }];
       }
       if (value === '' || Array.isArray(value))
-        return [{ path, what: `${text} is empty`, mend: exampleOf(path, context) }];
+        return [{ path, what: `${text} must not be empty`, mend: exampleOf(path, context) }];
       return [
         {
           path,
-          what: is,
-          mend: `it must be ${issue.inclusive ? 'at least' : 'above'} ${issue.minimum}`,
+          what: `${text} must be ${issue.inclusive ? 'at least' : 'greater than'} ${issue.minimum}, but is ${value}`,
+          mend: 'use a higher value',
         },
       ];
     case 'too_big':
       if (Array.isArray(value) && path.at(-1) === 'place') {
-        const what = `${text} has ${value.length} entries instead of ${issue.maximum}`;
-        return [{ path, what, mend: `use a point for decimals: ${exampleOf(path, context)}` }];
+        const what = `${text} must have ${issue.maximum} entries, but has ${value.length}`;
+        return [{ path, what, mend: 'use a decimal point instead of a comma, as in [4, 2.5]' }];
       }
       if (Array.isArray(value) && text !== 'robots') {
-        const what = `${text} has ${value.length} entries`;
-        return [{ path, what, mend: `list at most ${issue.maximum}` }];
+        const what = `${text} can have at most ${issue.maximum} entries, but has ${value.length}`;
+        return [{ path, what, mend: 'remove the extra entries' }];
       }
       if (Array.isArray(value)) {
-        const what = `there are ${value.length} ${text}`;
-        return [{ path, what, mend: `a zone has ${issue.maximum} at most, so make several of it` }];
+        const what = `a zone can have at most ${issue.maximum} robots, but this one has ${value.length}`;
+        return [{ path, what, mend: 'split it into several zones' }];
       }
-      return [{ path, what: is, mend: `it must be at most ${issue.maximum}` }];
+      return [
+        {
+          path,
+          what: `${text} must be at most ${issue.maximum}, but is ${value}`,
+          mend: 'use a lower value',
+        },
+      ];
     case 'custom':
       return [ownCheck(path, value, issue.message)];
     default:
-      return [{ path, what: is, mend: issue.message }];
+      return [{ path, what: invalid, mend: issue.message }];
   }
 }
 
@@ -133,9 +140,9 @@ function ownCheck(path: Path, value: unknown, message: string): ShapeFinding {
   const text = pathText(path);
   const [what, ...hint] = message.split('; ');
   if (hint.length > 0) return { path, what: `${text}: ${what}`, mend: hint.join('; ') };
-  if (!isMapping(value)) return { path, what: `${text} is ${describe(value)}`, mend: message };
+  if (!isMapping(value)) return { path, what: invalidValue(path, value), mend: message };
   const also = Object.keys(value).map((key) => [...path, key]);
-  return { path, also, what: `${text} is ${inline(value)}`, mend: message };
+  return { path, also, what: `invalid value for ${text}: ${inline(value)}`, mend: message };
 }
 
 const OFF = ['off', 'no', 'none', 'false', 'disabled', 'never'];
@@ -165,21 +172,24 @@ function meantBy(value: unknown, expected: string): string | null {
 
 function typeMismatch(path: Path, expected: string, context: SchemaContext): ShapeFinding {
   const value = valueAt(context.root, path);
-  const is = `${pathText(path)} is ${describe(value)}`;
   const [example] = metaOf(path, context).examples;
   // An example that starts with a digit is an amount with a unit, such as 30s.
   if (typeof value === 'number' && typeof example === 'string' && /^\d/.test(example)) {
-    return { path, what: `${is}, without a unit`, mend: exampleOf(path, context) };
+    return {
+      path,
+      what: `${pathText(path)} needs a unit, but is ${describe(value)}`,
+      mend: exampleOf(path, context),
+    };
   }
-  const what = `${is}, not ${TYPE_LABELS[expected] ?? expected}`;
+  const what = mustBe(path, TYPE_LABELS[expected] ?? expected, value);
   if (Array.isArray(value) && path[0] === 'radio' && path.at(-1) === 'mqtt')
     return {
       path,
       what,
-      mend: 'list one link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
+      mend: 'use a separate link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
     };
   const meant = meantBy(value, expected);
-  if (meant !== null) return { path, what, mend: `write ${path.at(-1)}: ${meant}` };
+  if (meant !== null) return { path, what, mend: `use ${path.at(-1)}: ${meant}` };
   const isWord = typeof value === 'number' || typeof value === 'boolean';
   // For a setting that accepts any text, such as a path, adding quotes is not the fix.
   const isName = isFit(String(value), path, context) && !isFit(' ', path, context);
@@ -187,13 +197,19 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
   return { path, what, mend: exampleOf(path, context), wantsQuotes };
 }
 
+function mustBe(path: Path, expected: string, value: unknown): string {
+  return `${pathText(path)} must be ${expected}, but is ${describe(value)}`;
+}
+
 const TYPE_LABELS: Readonly<Record<string, string>> = {
-  string: 'text',
+  string: 'a string',
   number: 'a number',
   int: 'a whole number',
   boolean: 'true or false',
   array: 'a list',
+  tuple: 'a list',
   object: 'a mapping',
+  record: 'a mapping',
 };
 
 function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFinding {
@@ -204,7 +220,7 @@ function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFindi
   return {
     path: shown === key ? [...path, key] : path,
     atKey: true,
-    what: `unknown key '${shown}'${path.length === 0 ? '' : ` in ${pathText(path)}`}`,
+    what: `unknown setting '${shown}'${path.length === 0 ? '' : ` in ${pathText(path)}`}`,
     mend: suggestion(key, keys),
     ...(near === null ? {} : { meant: pathText([...path, near]) }),
   };
@@ -212,25 +228,27 @@ function unknownKey(path: Path, key: string, context: SchemaContext): ShapeFindi
 
 function missing(path: Path, context: SchemaContext): ShapeFinding {
   const { description } = metaOf(path, context);
-  const why = description === undefined ? '' : ` (${decapitalized(description)})`;
-  const what = `${pathText(path)} is missing${why}`;
+  const why = description === undefined ? '' : ` (${summaryOf(description)})`;
+  const what = `${pathText(path)} is required${why}`;
   return { path, isMissing: true, what, mend: exampleOf(path, context, 'add') };
 }
 
-function decapitalized(text: string): string {
-  return text[0]!.toLowerCase() + text.slice(1);
+/** The first sentence of a description, as a phrase. An acronym keeps its capital. */
+function summaryOf(description: string): string {
+  const sentence = description.split(/\.(?: |$)/)[0]!;
+  return sentence.replace(/^[A-Z](?![A-Z\d])/, (letter) => letter.toLowerCase());
 }
 
-/** `write for instance rank: 1`. */
-function exampleOf(path: Path, context: SchemaContext, verb = 'write'): string {
+/** `for example, use rank: 1`. */
+function exampleOf(path: Path, context: SchemaContext, verb = 'use'): string {
   // Ranks must differ, so each robot gets a different example.
   const [robots, index, key] = path;
   const isRank = robots === 'robots' && key === 'rank' && typeof index === 'number';
   const example = isRank ? index + 1 : metaOf(path, context).examples[0];
-  if (example === undefined) return `${verb} a value`;
+  if (example === undefined) return `${verb} a valid value`;
   const last = path.at(-1);
   const name = typeof last === 'string' ? `${last}: ` : '- ';
-  return `${verb} for instance ${name}${inline(example)}`;
+  return `for example, ${verb} ${name}${inline(example)}`;
 }
 
 interface SettingMeta {
@@ -260,13 +278,13 @@ function fits(issues: readonly Issue[], value: unknown): boolean {
   return typeof value === 'string' && isRoot && first.code !== 'invalid_type';
 }
 
-/** Describes the types that `path` accepts: `a name or a mapping`. */
+/** Describes the types that `path` accepts: `a string or a mapping`. */
 function kindsAt(path: Path, context: SchemaContext): string {
   const schema = schemaAt(path, context);
   const kinds = (schema === undefined ? [] : branchesOf(schema)).map((branch) => {
     if (branch instanceof z.ZodArray) return TYPE_LABELS.array;
     if (branch instanceof z.ZodNumber) return TYPE_LABELS.number;
-    return isObject(branch) ? TYPE_LABELS.object : 'a name';
+    return isObject(branch) ? TYPE_LABELS.object : TYPE_LABELS.string;
   });
   return [...new Set(kinds)].join(' or ');
 }

@@ -52,9 +52,9 @@ export interface FileHints extends Omit<AnyFileWords, 'what'> {
 }
 
 const SWARM_FILE: FileHints = {
-  missing: 'mend the path given with -c, or let roost init write one',
-  folder: 'name the file in it, for instance swarm.yaml',
-  empty: 'begin with a line such as swarm: orchard, or let roost init write one',
+  missing: 'check the path given with -c, or create a swarm file with roost init',
+  folder: 'specify the swarm file in it, for example swarm.yaml',
+  empty: 'add settings such as swarm: orchard, or create a swarm file with roost init',
 };
 
 /** Throws ConfigError if the file cannot be read or is not a YAML mapping. */
@@ -93,7 +93,7 @@ export function parseSource(text: string, path: string, hints: FileHints = SWARM
   const { document, value, suspect } = yaml;
   if (!isMapping(value)) {
     const empty = value === null || value === undefined;
-    const what = empty ? 'the file is empty' : 'the file is not a mapping of settings';
+    const what = empty ? 'the file is empty' : 'the file must contain a YAML mapping of settings';
     throw refuse(suspect ?? { offset: 0, what, mend: hints.empty });
   }
   const written = structuredClone(value);

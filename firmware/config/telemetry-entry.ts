@@ -10,7 +10,7 @@ import { hasNetworkLink } from './radio-entry.ts';
 import { type TelemetryConfig, VDA_VERSIONS } from './swarm-config.ts';
 
 const nodeUrls = z
-  .array(brokerUrl('URL of one node of the cluster'))
+  .array(brokerUrl('The URL of one node of the broker cluster.'))
   .min(1)
   .check((context) => {
     const shown = context.value.map(shownUrl);
@@ -40,41 +40,43 @@ function serialTemplateProblem(template: string): string | null {
 
 export const telemetrySchema = z
   .strictObject({
-    mqtt: z.union([brokerUrl('URL of the broker'), nodeUrls]).meta({
+    mqtt: z.union([brokerUrl('The URL of the broker.'), nodeUrls]).meta({
       type: ['string', 'array'],
       description:
-        'URL of the MQTT broker for states and events, or a list of URLs for the nodes of one cluster',
+        'The URL of the MQTT broker that receives status and events. For a cluster, list the URLs of its nodes.',
       examples: ['mqtt://localhost:1883'],
     }),
     gateway: name(
-      'The member that speaks for those without a network, when the radio is a serial one; ' +
-        'the first pad with a controller without it',
+      'The member that forwards telemetry for members that have only a serial radio. ' +
+        'Without a network link, it defaults to the first pad with a controller.',
       'p1',
     ).optional(),
     homeAssistant: z
       .boolean()
       .optional()
       .meta({
-        description: 'Whether members announce themselves to Home Assistant; false without it',
+        description: 'Enables Home Assistant MQTT discovery. Defaults to false.',
         examples: [true],
       }),
     vda5050: z
       .enum(VDA_VERSIONS)
       .optional()
       .meta({
-        description: 'Robots publish the status feed of this version of VDA 5050; none without it',
+        description:
+          'The VDA 5050 version in which robots publish their status. Disabled by default.',
         examples: ['3.0'],
       }),
     vda5050SerialNumber: serialTemplate.optional().meta({
       description:
-        'Template for the VDA 5050 serial number of each robot, with the placeholders %swarm, %zone and %id; %swarm.%id by default',
+        'The template for the VDA 5050 serial number of each robot, with the placeholders %swarm, %zone and %id. Defaults to "%swarm.%id".',
       examples: ['%swarm_%id'],
     }),
   })
   .nullable()
   .optional()
   .meta({
-    description: 'Where states and events are published; nowhere without it',
+    description:
+      'Where members publish their status and events, and receive commands. Disabled by default.',
     examples: [{ mqtt: 'mqtt://localhost:1883' }],
   });
 

@@ -16,17 +16,16 @@ export const updateSchema = z
       .string()
       .check((context) => {
         if (publicKeyBytes(context.value) !== null) return;
-        const message = 'write it as roost keygen --release has printed it: ed25519:...';
+        const message = 'use the ed25519:... value that roost keygen --release printed';
         context.issues.push({ code: 'custom', input: '', message, continue: true });
       })
       .meta({
-        description: 'The public half of the release key, as roost keygen --release prints it',
+        description: 'The public release key, as printed by roost keygen --release.',
         examples: [EXAMPLE],
       }),
   })
   .meta({
-    description:
-      'Whose updates members take over MQTT (roost flash --ota); without it they take none',
+    description: 'Enables signed updates over MQTT (roost flash --ota). Disabled by default.',
     examples: [{ publicKey: EXAMPLE }],
   });
 
@@ -38,8 +37,8 @@ export function validateUpdate(value: unknown): Finding[] {
     {
       path: ['update'],
       atKey: true,
-      what: 'updates come over the broker of telemetry, and there is none',
-      mend: 'add telemetry: { mqtt: ... }, or take update out',
+      what: 'updates over MQTT require a telemetry broker',
+      mend: 'add telemetry: { mqtt: ... }, or remove update',
     },
   ];
 }

@@ -60,7 +60,7 @@ function virtualUndock(robot: unknown, index: number, corridors: boolean): Undoc
 function realUndock(index: number, boards: SwarmBoards['boards']): Undock | null {
   const { board, path, shown } = boards.get(`robots.${index}`)!;
   if (board === null || !('drive' in board)) return null;
-  const leaveMs = `drive.leaveMs of ${shown}`;
+  const leaveMs = `drive.leaveMs in ${shown}`;
   return { undockMs: board.drive.leaveMs, path: [...path, 'file'], leaveMs };
 }
 
@@ -75,8 +75,8 @@ export function sharedPorts(value: unknown, { boards, locations }: SwarmBoards):
       {
         path: [...path, 'port'],
         also: [[...serial.path, 'path']],
-        what: `${port} is the port of the radio module too`,
-        mend: 'give the board the port that it is plugged into: type roost doctor to see all',
+        what: `${port} is also the port of the radio module`,
+        mend: 'use the port that the Arduino is plugged into (roost doctor lists the serial ports)',
       },
     ];
   });
@@ -93,7 +93,7 @@ export function idleBoards(value: unknown, { boards }: SwarmBoards): Finding[] {
   return [...boards.values(), ...own].flatMap(({ path, id }) => {
     const guard = [...path.slice(0, -1), 'guard'];
     if (path[0] !== 'pads' || valueAt(value, guard) !== 'robots') return [];
-    const what = `pad ${id} is guarded by the robots, and nobody drives its board`;
-    return [{ path, also: [guard], what, mend: 'write board: virtual, or guard: controller' }];
+    const what = `pad ${id} has guard: robots, so it has no controller to operate its hardware`;
+    return [{ path, also: [guard], what, mend: 'set board: virtual or guard: controller' }];
   });
 }

@@ -74,19 +74,19 @@ function contradictions(value: unknown, layers: readonly Path[]): Finding[] {
     });
   };
   if (chargeTo.percent <= requestBelow.percent) {
-    const hint = 'a robot that has charged would ask again at once: raise chargeTo';
-    report(chargeTo, 'is not above', requestBelow, hint);
+    const hint = 'raise chargeTo, or a robot would request a pad again right after charging';
+    report(chargeTo, 'must be greater than', requestBelow, hint);
   }
   // The role ignores a window's lower requestBelow, which gets a warning.
   if (criticalBelow.percent >= requestBelow.percent && !isWindow(requestBelow.layer)) {
-    const hint = 'every request would be urgent: lower criticalBelow';
-    report(criticalBelow, 'is not below', requestBelow, hint);
+    const hint = 'lower criticalBelow, or a robot would already be critical when it requests a pad';
+    report(criticalBelow, 'must be less than', requestBelow, hint);
   }
   // The role caps a level that was written for other robots or other hours.
   const isOwn = topUpBelow.layer === layers.at(-1) && layers.length <= 2;
   if (findings.length === 0 && isOwn && topUpBelow.percent > chargeTo.percent) {
-    const hint = 'a robot stops charging at chargeTo: lower topUpBelow, or raise chargeTo';
-    report(topUpBelow, 'is above', chargeTo, hint);
+    const hint = 'lower topUpBelow, or raise chargeTo';
+    report(topUpBelow, 'must not exceed', chargeTo, hint);
   }
   return findings;
 }
@@ -104,17 +104,17 @@ function windowMistakes(value: unknown): Finding[] {
   return windowsOf(value).flatMap(({ path, window }): Finding[] => {
     const { from, to, requestBelow, topUpBelow, chargeTo } = window;
     if (minuteOfDay(from) === MINUTES_PER_DAY) {
-      const mend = 'write from: "00:00", with the days that follow midnight';
+      const mend = 'use from: "00:00", and move any days forward by one';
       return [{ path: [...path, 'from'], what: 'a window cannot start at 24:00', mend }];
     }
     if (minuteOfDay(from) === minuteOfDay(to)) {
-      const mend = 'for a whole day write from: "00:00", to: "24:00"';
+      const mend = 'for a whole day, use from: "00:00", to: "24:00"';
       const what = `the window starts and ends at ${from}`;
       return [{ path: [...path, 'to'], also: [[...path, 'from']], what, mend }];
     }
     if ((requestBelow ?? topUpBelow ?? chargeTo) !== undefined) return [];
     const mend = 'add requestBelow, topUpBelow or chargeTo';
-    return [{ path, what: `the window from ${from} to ${to} sets no level`, mend }];
+    return [{ path, what: `the window from ${from} to ${to} does not set a charging level`, mend }];
   });
 }
 
@@ -128,9 +128,9 @@ export function chargingFractions(
       const share = LEVELS.includes(key as Level) ? (levelAt(value, layer, key as Level) ?? 0) : 0;
       if (share <= 0 || share >= 1) return [];
       const percent = Number((share * 100).toPrecision(6));
-      const what = `${key} is ${share} percent, and batteries are read in whole percent`;
+      const what = `${key} is ${share} percent, because levels are percentages and not fractions`;
       return [
-        { path: [...layer, key], what, mend: `for ${percent} percent write ${key}: ${percent}` },
+        { path: [...layer, key], what, mend: `for ${percent} percent, use ${key}: ${percent}` },
       ];
     }),
   );
@@ -148,7 +148,7 @@ function ineffectiveLevels(value: unknown): Finding[] {
   return allLayers(value, robots).flatMap((layer): Finding[] => {
     const requestBelow = levelAt(value, layer, 'requestBelow');
     if (isWindow(layer) && requestBelow !== undefined && requestBelow < lowest) {
-      const what = `requestBelow (${requestBelow}) has no effect, because a window can only raise it above ${lowest}`;
+      const what = `requestBelow (${requestBelow}) has no effect, because a window cannot lower it below the regular level (${lowest})`;
       const mend = 'lower charging.requestBelow, and raise it in a window for the other hours';
       return [{ path: [...layer, 'requestBelow'], what, mend }];
     }
@@ -159,7 +159,7 @@ function ineffectiveLevels(value: unknown): Finding[] {
     // 0 switches top-ups off, and a fraction has its own warning.
     if (topUpBelow < 1 || topUpBelow > floor) return [];
     const what = `topUpBelow (${topUpBelow}) has no effect, because it is not above requestBelow (${floor})`;
-    const mend = 'raise topUpBelow, or write 0 to switch top-ups off';
+    const mend = 'raise topUpBelow, or set it to 0 to disable top-ups';
     return [{ path: [...layer, 'topUpBelow'], also: [[...SWARM, 'requestBelow']], what, mend }];
   });
 }
@@ -174,8 +174,10 @@ function hiddenWindows(value: unknown): Finding[] {
       .flatMap((layers) => merged(value, layers).filter(({ key }) => keys.includes(key)))
       .map(({ layer }) => pathText(layer));
     if (winners.includes(pathText(path))) return [];
-    const what = `the window from ${window.from} to ${window.to} has no effect, because ${winners[0]} overlaps it`;
-    return [{ path, what, mend: 'where windows overlap the later one wins: move this one down' }];
+    const what = `the window from ${window.from} to ${window.to} has no effect, because ${winners[0]} overrides it`;
+    return [
+      { path, what, mend: 'move this window down the list, because later windows take precedence' },
+    ];
   });
 }
 
@@ -189,19 +191,19 @@ export function validateRobotPads(value: unknown): Finding[] {
     listAt(value, [...path, 'pads']).flatMap((id, index): Finding[] => {
       if (typeof id !== 'string' || pads.includes(id)) return [];
       const at = [...path, 'pads', index];
-      const all = `the pads of this zone are: ${pads.join(', ')}`;
+      const all = `use one of: ${pads.join(', ')}`;
       if (idsOf('corridors').includes(id))
         return [
           {
             path: at,
-            what: `${id} is a corridor, which every robot may pass`,
-            mend: `list only pads; ${all}`,
+            what: `${id} is a corridor, not a pad`,
+            mend: `remove it, because every robot may use every corridor (pads: ${pads.join(', ')})`,
           },
         ];
       // Short ids such as p1 and p2 are all equally near.
       const near = id.length > 3 ? nearest(id, pads) : null;
       const mend = near === null ? all : `did you mean '${near}'?`;
-      return [{ path: at, what: `there is no pad '${id}'`, mend }];
+      return [{ path: at, what: `unknown pad '${id}'`, mend }];
     }),
   );
 }
@@ -212,8 +214,8 @@ function unusedPads(value: unknown): Finding[] {
   return membersAt(value, 'pads').flatMap(({ member, path }): Finding[] => {
     const id = valueAt(member, ['id']);
     if (lists.some((list) => !Array.isArray(list) || list.includes(id))) return [];
-    const mend = `add ${id} to the pads of the robots that can charge on it`;
-    return [{ path: [...path, 'id'], what: `no robot fits pad ${id}`, mend }];
+    const mend = `add ${id} to the pads list of each robot that can charge on it`;
+    return [{ path: [...path, 'id'], what: `no robot can use pad ${id}`, mend }];
   });
 }
 

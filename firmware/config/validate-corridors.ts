@@ -57,16 +57,16 @@ function unknownCorridor({ corridor }: Passage, corridors: readonly Named[]): Fi
   const names = corridors.map((one) => one.id);
   const hint =
     names.length === 0
-      ? `add corridors: [{ id: ${id} }], or leave through out`
+      ? `add corridors: [{ id: ${id} }], or remove the through setting`
       : suggestion(id, names);
-  return [{ path, also: [['corridors']], what: `there is no corridor '${id}'`, mend: hint }];
+  return [{ path, also: [['corridors']], what: `unknown corridor '${id}'`, mend: hint }];
 }
 
 /** No robot would ever request this corridor. Most likely a pad lacks its `through`. */
 function idleCorridor({ id, path }: Named, passages: readonly Passage[]): Finding[] {
   if (passages.some(({ corridor }) => corridor.id === id)) return [];
-  const hint = `write through: [${id}] at each pad behind it, or leave it out`;
-  return [{ path: [...path, 'id'], what: `corridor ${id} leads to no pad`, mend: hint }];
+  const hint = `add through: [${id}] to each pad that it leads to, or remove the corridor`;
+  return [{ path: [...path, 'id'], what: `corridor ${id} does not lead to any pad`, mend: hint }];
 }
 
 function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] {
@@ -74,9 +74,9 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
   const last = behind.sort((one, other) => (one.id < other.id ? 1 : -1))[0];
   if (last === undefined || last.id < id) return [];
   const what =
-    `'${id}' comes before '${last.id}', and robots take what they need in the order of names: one with the corridor and one on ` +
-    'the pad could wait for each other for ever (deadlock)';
-  const hint = `give the corridor a name that comes after ${last.id}, for instance ${last.id}-way`;
+    `corridor '${id}' sorts before pad '${last.id}', which could cause a deadlock because robots ` +
+    'reserve pads and corridors in the order of their IDs';
+  const hint = `rename the corridor so that it sorts after ${last.id}, for example ${last.id}-way`;
   return [{ path: [...path, 'id'], also: [[...last.path, 'id']], what, mend: hint }];
 }
 
@@ -88,13 +88,13 @@ function deadlock({ id, path }: Named, passages: readonly Passage[]): Finding[] 
 function barePad(value: unknown, { id, path }: Named): Finding[] {
   const guard = [...path, 'guard'];
   if (valueAt(value, guard) !== 'robots') return [];
-  const what = `pad ${id} has no controller, and there are corridors: a robot that has to wait for one could not leave before others are admitted`;
-  return [{ path: guard, also: [['corridors']], what, mend: 'write guard: controller' }];
+  const what = `pad ${id} needs a controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave`;
+  return [{ path: guard, also: [['corridors']], what, mend: 'set guard: controller' }];
 }
 
 function tooManyResources(pads: number, corridors: number): Finding[] {
   if (pads > MAX_PADS || pads + corridors <= MAX_PADS) return [];
-  const what = `there are pads and corridors, ${pads + corridors} of them`;
-  const hint = `a zone has ${MAX_PADS} at most; make two zones of it`;
+  const what = `a zone can have at most ${MAX_PADS} pads and corridors in total, but this one has ${pads + corridors}`;
+  const hint = 'split it into two zones';
   return [{ path: ['corridors'], also: [['pads']], what, mend: hint }];
 }

@@ -46,12 +46,12 @@ function repeatedLinks(links: readonly WrittenLink[]): Finding[] {
     const [one, other] = [earlier, path].map((each) => pathText(each.slice(0, -1)));
     const [what, hint] = transport.isRepeatable
       ? [
-          `${one} and ${other} are the same broker`,
-          'name an independent broker, or remove one link',
+          `${one} and ${other} use the same broker`,
+          'use an independent broker, or remove one of the links',
         ]
       : [
           `${one} and ${other} are both ${transport.name} links`,
-          'remove one: a member can have only one',
+          `remove one of them, because only one ${transport.name} link is supported`,
         ];
     return [{ path, also: [earlier], what, mend: hint }];
   });
@@ -72,8 +72,15 @@ function unfitTiming(value: unknown, transportPath: Path): Finding[] {
   if (typeof name !== 'string') return [];
   const radios = Object.entries(RADIO_PROFILES).filter(([, { medium }]) => medium === 'shared');
   if (!Object.hasOwn(RADIO_PROFILES, name) || radios.some(([radio]) => radio === name)) return [];
-  const hint = `name what the module is like: ${radios.map(([radio]) => radio).join(', ')}`;
-  return [{ path, also: [transportPath], what: `${name} is no timing of a radio`, mend: hint }];
+  const hint = `use the profile that best matches the module: ${radios.map(([radio]) => radio).join(', ')}`;
+  return [
+    {
+      path,
+      also: [transportPath],
+      what: `the timing profile ${name} cannot be used with a serial radio`,
+      mend: hint,
+    },
+  ];
 }
 
 interface Pad {
@@ -93,36 +100,37 @@ function validateGateway(value: unknown): Finding[] {
   const pads = padsOf(value);
   if (gateway === undefined) {
     if (pads.length === 0 || pads.some(({ pad }) => pad.guard !== 'robots')) return [];
-    const what = 'no pad has a controller that could speak for the robots over MQTT';
-    const hint = 'name a member with a network as gateway, or leave telemetry out';
+    const what =
+      'telemetry over a serial radio needs a gateway, but no pad has a controller to act as one';
+    const hint = 'set telemetry.gateway to a member with a network connection, or remove telemetry';
     return [{ path: ['telemetry'], what, mend: hint }];
   }
   const passive = pads.some(({ pad }) => pad.id === gateway && pad.guard === 'robots');
   const path = ['telemetry', 'gateway'];
   if (passive) {
-    const what = `pad ${gateway} has no controller that could speak for the robots`;
-    return [{ path, what, mend: 'name a robot, or a pad with a controller' }];
+    const what = `pad ${gateway} cannot be the gateway, because it has no controller`;
+    return [{ path, what, mend: 'choose a robot, or a pad with a controller' }];
   }
   const robots = valueAt(value, ['robots']);
   const ids = [...(Array.isArray(robots) ? robots : []), ...pads.map(({ pad }) => pad)].flatMap(
     (member) => (isMapping(member) ? [member.id] : []),
   );
   if (typeof gateway !== 'string' || ids.includes(gateway)) return [];
-  return [{ path, what: `there is no member '${gateway}'`, mend: `name one: ${ids.join(', ')}` }];
+  return [{ path, what: `unknown member '${gateway}'`, mend: `use one of: ${ids.join(', ')}` }];
 }
 
 function passiveRepeaters(value: unknown): Finding[] {
   return padsOf(value).flatMap(({ path, pad }) => {
     if (pad.relay !== true || pad.guard !== 'robots') return [];
-    const what = `pad ${pad.id} has no controller that could repeat frames`;
-    return [{ path: [...path, 'relay'], what, mend: 'leave relay out, or give it a controller' }];
+    const what = `pad ${pad.id} cannot be a repeater, because it has no controller`;
+    return [{ path: [...path, 'relay'], what, mend: 'remove relay, or set guard: controller' }];
   });
 }
 
 function networkRepeaters(value: unknown, title: string): Finding[] {
   return padsOf(value).flatMap(({ path, pad }) => {
     if (pad.relay !== true) return [];
-    const what = `over ${title} everybody hears everybody, and nothing is to be repeated`;
-    return [{ path: [...path, 'relay'], what, mend: 'leave relay out' }];
+    const what = `relay applies only to serial radios, and this swarm uses ${title}`;
+    return [{ path: [...path, 'relay'], what, mend: 'remove relay' }];
   });
 }

@@ -59,8 +59,8 @@ function sameIds(value: unknown): Finding[] {
   return repeated(
     [...membersOf(value, 'robots'), ...membersOf(value, 'pads'), ...membersOf(value, 'corridors')],
     'id',
-    (id, first) => `${first} has the id '${id}' too`,
-    'give each robot and each pad an id of its own',
+    (id, first) => `the ID '${id}' is already used by ${first}`,
+    'give each robot, pad and corridor a unique ID',
   );
 }
 
@@ -68,8 +68,8 @@ function sameRanks(value: unknown): Finding[] {
   return repeated(
     membersOf(value, 'robots'),
     'rank',
-    (rank, first) => `${first} has rank ${rank} too`,
-    'give each robot a rank of its own',
+    (rank, first) => `rank ${rank} is already used by ${first}`,
+    'give each robot a unique rank',
   );
 }
 
@@ -98,8 +98,14 @@ function repeated(
 function tooManyPads(value: unknown): Finding[] {
   const pads = membersOf(value, 'pads').length;
   if (pads <= MAX_PADS) return [];
-  const hint = `a zone has ${MAX_PADS} pads at most; make two zones of it`;
-  return [{ path: ['pads'], what: `there are ${pads} pads`, mend: hint }];
+  const hint = 'split it into two zones';
+  return [
+    {
+      path: ['pads'],
+      what: `a zone can have at most ${MAX_PADS} pads, but this one has ${pads}`,
+      mend: hint,
+    },
+  ];
 }
 
 /** A zone needs at least one founding robot, and roster indices are never reused. */
@@ -108,13 +114,25 @@ function laterRobots(value: unknown): Finding[] {
   const later = robots.filter(({ member }) => member.added === true || member.visitor === true);
   if (later.length === 0) return [];
   if (later.length === robots.length) {
-    const hint = 'leave out added, or visitor, of those that the zone begins with';
-    return [{ path: ['robots'], what: 'all robots came later, or are visitors', mend: hint }];
+    const hint = 'remove added or visitor from the robots that the zone starts with';
+    return [
+      {
+        path: ['robots'],
+        what: 'every robot is marked as added or visitor, so the zone has no initial robots',
+        mend: hint,
+      },
+    ];
   }
   const memberCount = robots.length + membersOf(value, 'pads').length;
   if (memberCount <= MAX_ROBOTS) return [];
-  const hint = `robots and pads have ${MAX_ROBOTS} places once robots are added; make two zones of it`;
-  return [{ path: ['robots'], what: `there are ${memberCount} robots and pads`, mend: hint }];
+  const hint = 'split it into two zones';
+  return [
+    {
+      path: ['robots'],
+      what: `a zone with added robots or visitors can have at most ${MAX_ROBOTS} robots and pads in total, but this one has ${memberCount}`,
+      mend: hint,
+    },
+  ];
 }
 
 /** An added pad takes its roster index from the member that `addedAfter` names. */
@@ -134,37 +152,43 @@ export function addedPads(value: unknown, anonymous: boolean): Finding[] {
     if (anonymous)
       return refuse(
         'a pad cannot be added to a running swarm of identical robots',
-        'remove addedAfter and start a new swarm (docs/run/operating.md)',
+        'remove addedAfter and start a new swarm (see docs/run/operating.md)',
       );
     if (initialPads.length === 0)
-      return refuse('all pads were added later', 'restore the pads that the zone began with');
+      return refuse(
+        'every pad has addedAfter, so the zone has no initial pads',
+        'restore the entries of the pads that the zone started with',
+      );
     if (!isKnown)
       return refuse(
         `'${addedAfter}' is not a robot, a corridor or an earlier pad of this zone`,
-        `restore the line of ${addedAfter}, above this one if it is a pad: members keep their lines even after they leave`,
+        `restore the entry for ${addedAfter} (above this one if it is a pad), because removed members must stay in the file`,
       );
     // A leader with the earlier file would not wait for this pad's leases between roster changes (S1).
     if (guard === 'robots' && !hasPassive)
       return refuse(
-        'a pad that robots guard cannot be added to a zone that began without one',
-        'give the pad a controller, or start a new swarm (docs/run/operating.md)',
+        'a pad with guard: robots cannot be added to a zone that started without such a pad',
+        'give the pad a controller, or start a new swarm (see docs/run/operating.md)',
       );
     if (others.length + pads.length <= MAX_ROBOTS) return [];
     return refuse(
-      `there are ${others.length + pads.length} members`,
-      `a zone with added members has at most ${MAX_ROBOTS}; split it into two zones`,
+      `a zone with added pads can have at most ${MAX_ROBOTS} members, but this one has ${others.length + pads.length}`,
+      'split it into two zones',
     );
   });
 }
 
 /** Rejects settings on a visitor that only a full member can have. */
 function visitors(value: unknown): Finding[] {
-  const reasons = { added: 'a visitor is never added to the zone', rank: 'a visitor never leads' };
+  const reasons = {
+    added: 'a visitor cannot be marked as added, because it never becomes a voting member',
+    rank: 'a visitor cannot have a rank, because it never leads',
+  };
   return membersOf(value, 'robots').flatMap(({ path, member }) => {
     if (member.visitor !== true) return [];
     const key = member.added === true ? 'added' : 'rank';
     if (member[key] === undefined) return [];
-    return [{ path: [...path, key], atKey: true, what: reasons[key], mend: `leave out ${key}` }];
+    return [{ path: [...path, key], atKey: true, what: reasons[key], mend: `remove ${key}` }];
   });
 }
 
@@ -215,41 +239,41 @@ export function validateTimes(
   check(
     leaseMs < 4 * slotMs,
     ['leaseMs', 'slotMs'],
-    `a lease of ${leaseMs} ms is shorter than four slots of ${slotMs} ms`,
-    `it would end before it could be renewed: make leaseMs at least ${4 * slotMs}`,
+    `leaseMs (${leaseMs}) must be at least 4 times slotMs (${slotMs}), or a lease would expire before it could be renewed`,
+    `set leaseMs to at least ${4 * slotMs}`,
   );
   check(
     isTooShort(leaseMs, undockMs),
     ['leaseMs'],
-    `a lease of ${leaseMs} ms is too short for a robot that takes ${undockMs} ms to leave the pad` +
-      (corridors ? ' and the corridors that lead there' : '') +
+    `leaseMs (${leaseMs}) is too short for a robot that takes ${undockMs} ms to leave the pad` +
+      (corridors ? ' and its corridors' : '') +
       (leaveMs === undefined ? '' : ` (${leaveMs})`),
-    `make leaseMs more than ${2 * undockMs}`,
+    `set leaseMs to more than ${2 * undockMs}`,
     path === null ? [] : [path],
   );
   check(
     leaseMs <= beatMs,
     ['leaseMs', 'beatMs'],
-    `a lease of ${leaseMs} ms is not longer than a beat of ${beatMs} ms`,
-    `make leaseMs several times beatMs`,
+    `leaseMs (${leaseMs}) must be greater than the heartbeat interval beatMs (${beatMs})`,
+    'set leaseMs to several times beatMs',
   );
   check(
     dockedLeaseMs < leaseMs,
     ['dockedLeaseMs', 'leaseMs'],
-    `a docked lease of ${dockedLeaseMs} ms is shorter than the ordinary lease of ${leaseMs} ms`,
-    `make dockedLeaseMs at least ${Math.ceil(leaseMs)}, or remove it to get the default`,
+    `dockedLeaseMs (${dockedLeaseMs}) must not be less than leaseMs (${leaseMs})`,
+    `set dockedLeaseMs to at least ${Math.ceil(leaseMs)}, or remove it to use the default`,
   );
   check(
     retryMs < slotMs,
     ['retryMs', 'slotMs'],
-    `a retry after ${retryMs} ms comes before a slot of ${slotMs} ms is over`,
-    'every frame would be sent twice: make retryMs at least two slots',
+    `retryMs (${retryMs}) must not be less than slotMs (${slotMs}), or every frame would be sent twice`,
+    'set retryMs to at least twice slotMs',
   );
   check(
     beatMs <= slotMs,
     ['beatMs', 'slotMs'],
-    `a beat of ${beatMs} ms is not longer than a slot of ${slotMs} ms`,
-    'nobody could answer in between: make beatMs at least ten slots',
+    `beatMs (${beatMs}) must be greater than slotMs (${slotMs}), or members could not reply between heartbeats`,
+    'set beatMs to at least 10 times slotMs',
   );
   return findings;
 }

@@ -46,9 +46,13 @@ export function pastedSecrets(value: unknown, { folderOf }: Locations): Finding[
     const text = valueAt(value, path);
     if (typeof text !== 'string' || !looksLikeKey(text) || matches(folderOf(text), text) > 0)
       return [];
-    const what = `${pathText(path)}: this is a key itself`;
+    const what = `${pathText(path)} must be a path, but looks like the secret itself`;
     return [
-      { path, what, mend: 'write it into a file of mode 0600, and the path of that file here' },
+      {
+        path,
+        what,
+        mend: 'save the secret in a file with mode 0600, and use the path of that file',
+      },
     ];
   });
 }
@@ -73,10 +77,10 @@ function homeAsFolder(value: unknown, path: Path, { folderOf, state }: Locations
   return [
     {
       path,
-      what: `only a shell expands '${home}', so ${pathText(path)} is ${actual}`,
+      what: `'${home}' is not expanded here, so ${pathText(path)} resolves to ${actual}`,
       mend: existsSync(actual)
-        ? `write ./${text} to keep it there, or stop the members, move it to ${meant} and write that path`
-        : `write ${meant}`,
+        ? `use ./${text} to keep that location, or stop the members, move it to ${meant} and use that path`
+        : `use ${meant}`,
     },
   ];
 }
@@ -89,7 +93,7 @@ function chargingSeconds({ charging, roster, boards }: SwarmConfig): Finding[] {
     const ms = charging[key] ?? 0;
     if (ms === 0 || ms >= MIN_PLAUSIBLE_MS[key]) return [];
     const what = `${key} is ${ms} milliseconds, which is too short for a real robot`;
-    const hint = `for ${ms} seconds write ${key}: ${Math.round(ms * 1000)}`;
+    const hint = `for ${ms} seconds, use ${key}: ${Math.round(ms * 1000)}`;
     return [{ path: ['charging', key], what, mend: hint }];
   });
 }
@@ -98,8 +102,10 @@ function rawPasswords(value: unknown): Finding[] {
   return brokerUrlPaths(value).flatMap((path) => {
     const url = valueAt(value, path);
     if (typeof url !== 'string' || !mayHaveRawPassword(url)) return [];
-    const what = 'the URL has an @ after its host, which is not read as a user name and password';
-    const hint = 'in a password write %2F, %3F and %23 for /, ? and #; elsewhere write %40 for @';
+    const what =
+      'the URL contains an @ after the host, so the text before it is not treated as a username and password';
+    const hint =
+      'encode /, ? and # in a password as %2F, %3F and %23, or encode any other @ as %40';
     return [{ path, what, mend: hint }];
   });
 }
@@ -110,6 +116,6 @@ export function numberedZone(source: Source): Finding[] {
   const number = String(Number(name));
   if (number === name || number === 'NaN' || source.typedAt(['zone'], true) !== name) return [];
   const what = `this zone is named ${name}, but release 0.1.0 named it ${number}`;
-  const hint = `write "${number}" for a swarm that was set up with 0.1.0, and "${name}" otherwise`;
+  const hint = `use "${number}" if the swarm was set up with 0.1.0, and "${name}" otherwise`;
   return [{ path: ['zone'], what, mend: hint }];
 }

@@ -21,8 +21,8 @@ const MANY_DASHES = /^[ \t]*(?:[-?:][ \t]+){64}/m;
 export function tooDeep(text: string): Cause | null {
   const refuse = (offset: number) => ({
     offset,
-    what: 'it is nested too deeply',
-    mend: 'look whether it is the file that you mean',
+    what: 'the YAML is nested too deeply',
+    mend: 'check that you specified the right file',
   });
   let [depth, offset] = [0, 0];
   // Count the lexer's tokens, because brackets in comments and quotes do not nest.
@@ -71,11 +71,19 @@ function typesetIn(value: string): Cause | null {
   const [first] = value;
   if (TYPESET_START.test(value)) {
     const plain = /[\u2013\u2014\u2212\u2022]/.test(first!) ? '-' : '"';
-    return { offset: 0, what: `'${first}' is no '${plain}'`, mend: `type ${plain} in its place` };
+    return {
+      offset: 0,
+      what: `found the typographic character '${first}'`,
+      mend: `replace it with ${plain}`,
+    };
   }
   const colon = /^["']/.test(value) ? -1 : value.indexOf('\uFF1A');
   if (colon < 0) return null;
-  return { offset: colon, what: "'\uFF1A' is no ':'", mend: 'type : and a space in its place' };
+  return {
+    offset: colon,
+    what: "found the full-width colon '\uFF1A'",
+    mend: 'replace it with a regular colon and a space',
+  };
 }
 
 /**
@@ -87,16 +95,16 @@ export function knownSyntaxCause(text: string): Cause | null {
   if (fence !== null)
     return {
       offset: fence.index,
-      what: 'this line came along from the page that the text was copied from',
-      mend: 'take out the lines with ```',
+      what: 'this line is a Markdown code fence, not YAML',
+      mend: 'remove the lines that contain ```',
     };
   const [first, ...others] = text.matchAll(/^([ \t]*)(?![ \t#]|---)\S/gm);
   const indent = first?.[1]?.length ?? 0;
   if (indent === 0 || others.every(([, space]) => space!.length >= indent)) return null;
   return {
     offset: first!.index,
-    what: 'this line begins with a space, and lines below it do not',
-    mend: 'begin it without a space',
+    what: 'this line is indented more than the lines below it',
+    mend: 'remove the leading spaces',
   };
 }
 
@@ -115,13 +123,13 @@ export function normalizeKeys(document: Document, text: string): Cause[] {
         const offset = key.range?.[0] ?? 0;
         if (flow && isFraction(items[index - 1], items[index]!, text)) {
           const number = `${(items[index - 1]!.value as { source: string }).source}`;
-          const what = `'${number},${key.source}' has a comma, which ends the setting here`;
-          causes.push({ offset, what, mend: `write ${number}.${key.source}` });
+          const what = `'${number},${key.source}' has a decimal comma, which YAML reads as a separator`;
+          causes.push({ offset, what, mend: `use ${number}.${key.source}` });
         } else if (names.has(key.value) && typeof key.value === 'string')
           causes.push({
             offset,
-            what: 'this key stands here for the second time',
-            mend: 'keep one of the two',
+            what: 'duplicate setting',
+            mend: 'remove one of the two',
           });
         names.add(key.value);
       }

@@ -36,7 +36,7 @@ interface ChosenZones {
 
 /** Settings of the whole swarm, which a zone cannot override. */
 const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'update', 'notify'];
-const EXAMPLE = 'write for instance zones: { east: {}, west: {} }';
+const EXAMPLE = 'for example, use zones: { east: {}, west: {} }';
 const LISTS = ['robots', 'pads'] as const;
 
 /** The selected zones of a swarm file; all by default. Throws ConfigError. */
@@ -49,7 +49,7 @@ export function readZones(
   if (zones === undefined && zone !== undefined)
     throw configError(
       source.shown,
-      `it is about one zone, and has no other one '${zone}'`,
+      `cannot select zone '${zone}', because the file has no zones setting`,
       EXAMPLE,
     );
   if (zones === undefined) return { zones: [zoneSource(source, null)], set };
@@ -60,8 +60,8 @@ export function readZones(
   if (given !== undefined && !names.includes(given)) {
     const [where, what] =
       zone === undefined
-        ? [`--set zone=${given}`, `${path} has no such zone`]
-        : [source.shown, `there is no zone '${given}'`];
+        ? [`--set zone=${given}`, `zone not found in ${path}`]
+        : [source.shown, `unknown zone '${given}'`];
     throw configError(where, what, suggestion(given, names));
   }
   const all = names.map((name) => zoneSource(source, name));
@@ -79,8 +79,10 @@ export function readZones(
     all.flatMap(membersIn).map(({ id }) => id),
   );
   // Do not list up to two thousand ids.
-  const hint = near.startsWith('did') ? near : 'look at what roost check says';
-  throw configError(path, `there is no member '${member}' in any of its ${all.length} zones`, hint);
+  const hint = near.startsWith('did')
+    ? near
+    : 'run roost check to list the zones and their members';
+  throw configError(path, `member '${member}' not found in any of the ${all.length} zones`, hint);
 }
 
 /** The zones of a member. It starts in the first: its own, or else the first that it visits. */
@@ -103,8 +105,8 @@ export function readZone(
   const [zone, ...others] = zones;
   const isMeant = others.length === 0 || choice.member !== undefined;
   if (zone !== undefined && isMeant) return { zone, set };
-  const hint = `say which one: --set zone=${String(zone?.value.zone)}`;
-  throw configError(path, `it has ${zones.length} zones, and this is about one`, hint);
+  const hint = `select one, for example with --set zone=${String(zone?.value.zone)}`;
+  throw configError(path, `this command works on one zone, but the file has ${zones.length}`, hint);
 }
 
 /** `name` is null for a file with a single zone. */
@@ -170,39 +172,40 @@ function refuseIdenticalInSeveralZones(zones: readonly Source[]): void {
   const alike = zones.filter(({ value }) => withListedRobots(value).anonymous);
   if (alike.length < 2) return;
   const [{ value: first }, zone] = alike as [Source, Source];
-  const what = `the places of robots in zone ${zone.value.zone} would have the same names as in zone ${first.zone}`;
-  const hint = 'write a list, for instance [{ ids: "%zone-r1..12", board: virtual }]';
+  const what = `zones ${first.zone} and ${zone.value.zone} both have identical robots, which would get the same IDs`;
+  const hint = 'list the robots instead, for example [{ ids: "%zone-r1..12", board: virtual }]';
   refuse(zone, [{ path: ['robots'], what, mend: hint }]);
 }
 
 function validateZones({ zone, zones }: Record<string, unknown>): Finding[] {
   const path = ['zones'];
   if (!isMapping(zones))
-    return [{ path, what: `zones is ${describe(zones)}, not a mapping`, mend: EXAMPLE }];
-  if (Object.keys(zones).length === 0) return [{ path, what: 'zones is empty', mend: EXAMPLE }];
+    return [{ path, what: `zones must be a mapping, but is ${describe(zones)}`, mend: EXAMPLE }];
+  if (Object.keys(zones).length === 0)
+    return [{ path, what: 'zones must not be empty', mend: EXAMPLE }];
   const findings: Finding[] = [];
   if (zone !== undefined)
     findings.push({
       path: ['zone'],
       atKey: true,
-      what: 'there are zones as well',
-      mend: 'keep one of the two',
+      what: 'zone and zones cannot be used together',
+      mend: 'remove one of them',
     });
   for (const [name, own] of Object.entries(zones)) {
     const at = [...path, name];
     if (own !== null && !isMapping(own))
       findings.push({
         path: at,
-        what: `zones.${name} is ${describe(own)}, not a mapping`,
-        mend: `write ${name}: {}, or what is its own`,
+        what: `zones.${name} must be a mapping, but is ${describe(own)}`,
+        mend: `use ${name}: {}, or list the settings that this zone overrides`,
       });
     for (const key of NOT_OF_ZONES)
       if (isMapping(own) && key in own)
         findings.push({
           path: [...at, key],
           atKey: true,
-          what: `a zone has no ${key} of its own`,
-          mend: 'write it for the whole swarm, or leave it out',
+          what: `${key} cannot be set inside a zone`,
+          mend: 'move it to the top level, or remove it',
         });
   }
   return findings;
@@ -238,18 +241,18 @@ function refuseDuplicateIds(zones: readonly Source[]): void {
     const name = zone.value.zone;
     const other = first.get(id)?.zone ?? name;
     if (other !== name) {
-      const what = `${id} of zone ${name} is in zone ${other} too`;
+      const what = `the ID ${id} is used in both zone ${other} and zone ${name}`;
       const hint =
-        "give it an id of its own, for instance with %zone in it, which stands for the zone's name; a robot that only " +
-        'passes through is a visitor: true';
+        'make the ID unique, for example by including %zone, or set visitor: true ' +
+        'if the robot only passes through';
       refuse(zone, [{ path, what, mend: hint }]);
     }
     first.set(id, { zone: name, isPad: path[0] === 'pads' });
   }
   for (const { id, path, zone } of all.filter(({ visits }) => visits))
     if (first.get(id)?.isPad) {
-      const what = `${id} visits zone ${zone.value.zone}, and is a pad of zone ${first.get(id)!.zone}`;
-      refuse(zone, [{ path, what, mend: 'give the robot another id' }]);
+      const what = `visitor ${id} in zone ${zone.value.zone} has the same ID as a pad in zone ${first.get(id)!.zone}`;
+      refuse(zone, [{ path, what, mend: 'give the robot a different ID' }]);
     }
 }
 

@@ -56,7 +56,7 @@ export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPa
     const ports = portsOf(context, (report: ReturnType<OwnPad['report']>) =>
       feed({ type: 'pad-body', report }),
     );
-    body = new OwnPad(ports, obey, 'its program has not said anything');
+    body = new OwnPad(ports, obey, 'the program has not called report() yet');
     body.hear(reported.values, reported.badFields);
     watch ??= new SilenceWatch('contact', ports, (field) => hear({}, [field]));
     return body;

@@ -29,7 +29,8 @@ export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRo
     const ports = ownRobotPorts(context, (report) => feed({ type: 'body', report }));
     watch = robot.watchBattery(ports);
     return robot.createBody(
-      (say) => new OwnRobot({ ...ports, crossingMs: 0 }, say, 'its program has not said anything'),
+      (say) =>
+        new OwnRobot({ ...ports, crossingMs: 0 }, say, 'the program has not called report() yet'),
     );
   });
   const closeWatch = (): void => watch?.close();

@@ -60,7 +60,7 @@ function required(option: 'config' | 'id', value: string | undefined, example: s
   if (value) return value;
   throw configError(
     'cannot join the swarm',
-    `the option ${option} is missing`,
+    `the ${option} option is required`,
     `pass { ${option}: '${example}' }, set ROOST_${option.toUpperCase()}, or start the program with: roost up`,
   );
 }
@@ -73,7 +73,7 @@ function inheritedSettings(json: string | undefined): string[] {
   } catch {
     // Reported below, like any other wrong value.
   }
-  throw configError('ROOST_SET', 'not a JSON list of strings', 'write it like ["timing=lan"]');
+  throw configError('ROOST_SET', 'not a JSON list of strings', 'for example, use ["timing=lan"]');
 }
 
 /** Rejects with a user-facing error if the id is wrong or the member already runs. */
@@ -112,7 +112,7 @@ export async function joinAs(
   return member;
 }
 
-const CLOSED = 'its program has closed it';
+const CLOSED = 'the program called close()';
 
 /** The valid and the bad fields of a call to `report`. */
 export function readReport<Values>(

@@ -69,9 +69,9 @@ interface RunningTurn {
   end(): void;
 }
 
-const CLEAR_BY_HAND = "drive it clear, and call report({ place: 'away', fault: null })";
+const CLEAR_BY_HAND = "move it off the pad, and call report({ place: 'away', fault: null })";
 const NO_GET_CLEAR =
-  "it has docked by itself and must leave; pass getClear to joinSwarm, or drive it clear and call report({ place: 'away' })";
+  "the robot docked outside its turn and must leave; pass getClear to joinSwarm, or move it off the pad and call report({ place: 'away' })";
 
 export class Robot {
   private readonly getClear: (() => unknown) | undefined;
@@ -188,7 +188,7 @@ export class Robot {
       case 'leave':
         if (!isIdle) running?.end();
         else if (wasCalled) this.isClear();
-        else void this.clear(new Error('it was left at a pad when its program ended'));
+        else void this.clear(new Error('it had not left the pad when the program last exited'));
         break;
       case 'stop':
         running?.stop();
@@ -253,7 +253,9 @@ export class Robot {
       if (this.ownDockState !== null) this.failToLeave(NO_GET_CLEAR);
       else
         this.say({
-          fault: truncateText(`it may stand at a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`),
+          fault: truncateText(
+            `the robot may be blocking a pad: ${errorMessage(why)}; ${CLEAR_BY_HAND}`,
+          ),
         });
       return;
     }
@@ -266,7 +268,7 @@ export class Robot {
     } catch (error) {
       this.isClearing = false;
       this.called = null;
-      this.failToLeave(`getClear has failed, and will be called again: ${errorMessage(error)}`);
+      this.failToLeave(`getClear failed and will be retried: ${errorMessage(error)}`);
     }
   }
 

@@ -39,7 +39,7 @@ export class SilenceWatch {
     this.timer = ports.makeTimer(() => {
       this.isStale = true;
       const hint = 'check the sensor and the timer that calls report()';
-      onStale({ key, what: `${key} is now missing`, fix: hint, isMeasured: true });
+      onStale({ key, what: `${key} is no longer being reported`, fix: hint, isMeasured: true });
     });
   }
 

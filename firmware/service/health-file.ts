@@ -54,7 +54,7 @@ export function openHealthFile(path: string, onError: (message: string) => void)
       } catch (error) {
         if (isReported) return;
         isReported = true;
-        onError(`health: ${path} cannot be written: ${(error as Error).message}`);
+        onError(`cannot write the health file ${path}: ${(error as Error).message}`);
       }
     },
     close: () => remove(path),

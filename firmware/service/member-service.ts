@@ -121,7 +121,8 @@ export class MemberService {
       timeoutMs,
       stalled: () => this.loop?.stalled() ?? null,
       feed: () => notifier.watchdog(),
-      onStall: (reason) => this.options.log.error(`${reason}: the watchdog is not fed`),
+      onStall: (reason) =>
+        this.options.log.error(`${reason}; systemd will restart the service unless it recovers`),
     });
   }
 
@@ -171,7 +172,7 @@ export function watchTimer(timer: Timer, clock: Clock): WatchedTimer {
     stalled() {
       const lateMs = dueMs === null ? 0 : clock.nowMs() - dueMs;
       if (lateMs <= LATE_MS) return null;
-      return `the member's next step is ${Math.round(lateMs / 1000)} s overdue`;
+      return `the main loop is stalled (${Math.round(lateMs / 1000)} s overdue)`;
     },
   };
 }

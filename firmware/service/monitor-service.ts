@@ -45,9 +45,10 @@ export function startMonitorService(options: MonitorServiceOptions): MonitorServ
       ? null
       : feedWatchdog({
           timeoutMs,
-          stalled: () => (idleMs() > LATE_MS ? 'the hub stands still' : null),
+          stalled: () => (idleMs() > LATE_MS ? "the monitor's main loop is stalled" : null),
           feed: () => notifier.watchdog(),
-          onStall: (reason) => log.warn(`${reason}: the watchdog is not fed`),
+          onStall: (reason) =>
+            log.warn(`${reason}; systemd will restart the service unless it recovers`),
         });
   return {
     stopping() {

@@ -4,8 +4,8 @@ import { readWait, waitText } from '../../src/runtime/reason-text.ts';
 import type { ServiceHealth } from './health-file.ts';
 
 const RADIO: Readonly<Record<ServiceHealth['radio'], string>> = {
-  down: 'radio has no link',
-  up: 'radio hears nobody yet',
+  down: 'radio disconnected',
+  up: 'radio connected, no other members heard yet',
   joined: 'radio joined',
 };
 
@@ -22,11 +22,11 @@ export function statusLine(
   const parts = [
     String(phase ?? 'starting'),
     ...(wait ? [waitText({ ...wait, secondsLeft: null }).label] : []),
-    ...(shown.waking === true ? ['waking a flat robot'] : []),
+    ...(shown.waking === true ? ['waking a robot with an empty battery'] : []),
     RADIO[health.radio],
     typeof leader === 'string' ? `leader ${leader}` : 'no leader',
-    ...(health.store === 'trouble' ? ['the state cannot be saved'] : []),
-    ...(health.body === 'lost' && !fault ? ['the board does not answer'] : []),
+    ...(health.store === 'trouble' ? ['cannot save state'] : []),
+    ...(health.body === 'lost' && !fault ? ['hardware not responding'] : []),
     ...[fault, alarm].filter((text) => typeof text === 'string'),
   ];
   return parts.join('; ');

@@ -120,7 +120,7 @@ export function openFileStore(options: FileStoreOptions): FileStore {
     save(bytes) {
       return new Promise((resolve, reject) => {
         if (closed) {
-          reject(new StoreError(`${path}: cannot save, the store is closed`));
+          reject(new StoreError(`cannot save ${path}: the member is shutting down`));
           return;
         }
         const savers = waiting?.savers ?? [];

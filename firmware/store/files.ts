@@ -32,7 +32,9 @@ export function prepareFolder(folder: string): void {
       if (path === top || path === dirname(path)) break;
     }
   } catch (error) {
-    throw new StoreError(describeFileError('make the folder', folder, error), { cause: error });
+    throw new StoreError(describeFileError('create the directory', folder, error), {
+      cause: error,
+    });
   }
 }
 

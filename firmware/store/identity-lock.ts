@@ -30,10 +30,11 @@ export class IdentityTaken extends Error {
 
   constructor(id: string, folder: string, pid: number | null) {
     const who = pid === null ? 'another process' : `process ${pid}`;
-    const hint = pid === null ? 'stop it' : `stop it (kill ${pid}; kill -9 if it is frozen)`;
+    const hint =
+      pid === null ? 'stop it' : `stop it (kill ${pid}, or kill -9 ${pid} if it is frozen)`;
     super(
-      `${id} already runs: ${who} uses the state in ${folder}; ` +
-        `${hint}, or give this one another id or another state folder`,
+      `${id} is already running: ${who} is using the state in ${folder}; ` +
+        `${hint}, or use a different ID or state directory`,
     );
     this.id = id;
     this.folder = folder;
@@ -54,7 +55,7 @@ export async function acquireIdentity(
 ): Promise<Identity> {
   if (platform === 'win32')
     throw new StoreError(
-      'robots and pads do not run on Windows: use WSL, which is Linux (https://learn.microsoft.com/windows/wsl/install)',
+      'robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)',
     );
   prepareFolder(stateFolder);
   // Uses the real path, so that a link to the folder cannot bypass the lock.

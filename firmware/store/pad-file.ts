@@ -14,7 +14,7 @@ export function loadPadFile(store: FileStore, warn: (message: string) => void): 
   const content = readPadFile(store);
   if (typeof content !== 'string') return content;
   // Saving renames a file over the path, which fails for a folder.
-  const kept = entry.isDirectory() ? ` (kept as ${keepDamaged(store.path)})` : '';
+  const kept = entry.isDirectory() ? ` (moved to ${keepDamaged(store.path)})` : '';
   warn(`${store.path} ${content}${kept}; assuming that the robot is on a pad until it has left`);
   const onPad = Uint8Array.of(1);
   // The store reports a failed save itself, and retries it.

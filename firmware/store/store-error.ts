@@ -8,21 +8,36 @@ export class StoreError extends Error {
 }
 
 const HINTS: Readonly<Record<string, readonly [what: string, mend: string]>> = {
-  ENOSPC: ['the disk is full', 'free some space on it'],
-  EDQUOT: ['the disk quota is used up', 'free some space or raise the quota'],
-  EIO: ['the disk reports an error', 'replace the card or disk; dmesg tells more'],
-  EROFS: ['the file system is read-only', 'mount it writable; after a disk error replace the disk'],
-  EACCES: ['permission is denied', 'give the user who runs this the rights to the folder'],
-  EPERM: ['permission is denied', 'give the user who runs this the rights to the folder'],
-  ENOENT: ['the folder is gone', 'make it again, or restart to have it made'],
-  ENOTDIR: ['a part of the path is a file', 'move that file, or name another folder as state:'],
-  EEXIST: ['a file of that name stands there', 'move that file, or name another folder as state:'],
-  EISDIR: ['it is a folder, not a file', 'move that folder away'],
+  ENOSPC: ['the disk is full', 'free up some space'],
+  EDQUOT: ['the disk quota is exceeded', 'free up some space, or raise the quota'],
+  EIO: ['the disk reported an I/O error', 'check dmesg, and replace the SD card or disk'],
+  EROFS: [
+    'the file system is read-only',
+    'remount it read-write, or replace the disk if it has errors',
+  ],
+  EACCES: [
+    'permission denied',
+    'give the user that runs Roost read and write access to the directory',
+  ],
+  EPERM: [
+    'permission denied',
+    'give the user that runs Roost read and write access to the directory',
+  ],
+  ENOENT: ['the directory no longer exists', 'create it again, or restart Roost to recreate it'],
+  ENOTDIR: [
+    'part of the path is a file, not a directory',
+    'move that file, or set state to a different directory',
+  ],
+  EEXIST: [
+    'a file with that name already exists',
+    'move that file, or set state to a different directory',
+  ],
+  EISDIR: ['it is a directory, not a file', 'move or rename that directory'],
   EMFILE: ['too many files are open', 'raise the limit (ulimit -n)'],
   ENFILE: ['too many files are open on this machine', 'close some programs'],
 };
 
-/** `cannot save /state/r1.state: the disk is full (ENOSPC); free some space on it`. */
+/** `cannot save /state/r1.state: the disk is full (ENOSPC); free up some space`. */
 export function describeFileError(verb: string, path: string, error: unknown): string {
   const code = (error as NodeJS.ErrnoException | null)?.code;
   const known = code === undefined ? undefined : HINTS[code];

@@ -9,7 +9,9 @@ export function keepDamaged(path: string): string {
   try {
     renameSync(path, keptPath);
   } catch (error) {
-    throw new StoreError(describeFileError('put aside', path, error), { cause: error });
+    throw new StoreError(describeFileError('rename the damaged file', path, error), {
+      cause: error,
+    });
   }
   return keptPath;
 }
@@ -20,7 +22,7 @@ export function keepDamaged(path: string): string {
  */
 export function laterVersionError(path: string, reason: string): StoreError {
   return new StoreError(
-    `${path} was written by a later version of roost (${reason}); it is left as it is, and nobody starts without what ` +
-      'it remembers: put that version back, or a later one',
+    `${path} was written by a newer version of Roost (${reason}); the member cannot start without ` +
+      'this file and has not changed it, so install that version or a newer one',
   );
 }

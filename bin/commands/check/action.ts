@@ -51,7 +51,7 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
   const config = zones[0]!;
   if (compileFor !== undefined) {
     if (zones.length > 1)
-      throw new ExitError('--compile-for is for the file of one zone', EXIT.usage);
+      throw new ExitError('--compile-for requires a swarm file with a single zone', EXIT.usage);
     process.stdout.write(compiled(path, set, compileFor));
     await loadMember(config);
   } else if (zones.length > 1) {
@@ -75,7 +75,7 @@ function compiled(path: string, set: readonly string[], at: string): string {
   const release = process.env.ROOST_RELEASE;
   if (release) return compileSwarm({ path, at, set, release });
   throw new ExitError(
-    '--compile-for makes a configuration for the release that runs it, and this is a checkout; boards do it by themselves',
+    '--compile-for works only in an installed release, not in a source checkout; boards run it automatically during an update',
     EXIT.usage,
   );
 }
@@ -139,21 +139,21 @@ function summary(config: SwarmConfig): string {
     ...roster.pads.map(({ id, guard, corridor, through }, pad): [string, string] => {
       const who =
         guard === 'controller'
-          ? 'its controller admits'
-          : `${admissionQuorum(roster, pad)} of ${robots} robots admit`;
-      const way = through ? `, through ${through.join(' and ')}` : '';
+          ? 'guarded by its controller'
+          : `guarded by the robots (${admissionQuorum(roster, pad)} of ${robots} must agree)`;
+      const way = through ? `, reached through ${through.join(' and ')}` : '';
       return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}`];
     }),
     ...memberRows(config),
     ...boardRows(config),
     ['leader', leaderText(roster)],
-    ['timing', `${timingName(config)}: beat ${timing.beatMs} ms, slot ${timing.slotMs} ms`],
+    ['timing', `${timingName(config)}: heartbeat ${timing.beatMs} ms, slot ${timing.slotMs} ms`],
     [
       'lease',
-      `${timing.leaseMs} ms without renewal, ${Math.ceil(config.leaveMs)} of them to leave the pad in; clocks may drift by ${timing.drift}`,
+      `${timing.leaseMs} ms, including ${Math.ceil(config.leaveMs)} ms to leave the pad; maximum clock drift ${timing.drift}`,
     ],
     ['docked', dockedText(timing)],
-    ['recovery', `${recoveryMs(config)} ms at most until a pad is free whose robot has died on it`],
+    ['recovery', `at most ${recoveryMs(config)} ms to free a pad after its robot fails`],
     ...chargingRows(config),
     ...radioRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
@@ -163,7 +163,7 @@ function summary(config: SwarmConfig): string {
     ['state', shownPath(config.state)],
   ];
   const lines = alignColumns(rows).map((line) => `  ${line}`);
-  const head = `${shownPath(config.file)} is fit for use: swarm ${config.swarm}, zone ${config.zone}`;
+  const head = `${shownPath(config.file)} is valid: swarm ${config.swarm}, zone ${config.zone}`;
   const warnings = warningsOf(config).map((warning) => `warning: ${warning}`);
   return `${[head, ...lines, ...warnings].join('\n')}\n`;
 }
@@ -191,21 +191,21 @@ function memberRows(config: SwarmConfig): [name: string, text: string][] {
   };
   const added = [
     ...row(
-      'later',
+      'added',
       later.filter(({ out }) => out),
-      'members once they were added',
+      'admitted to the swarm with roost member add',
     ),
     ...row(
       'visitors',
       later.filter(({ visitor }) => visitor),
-      'they charge here, and neither vote nor lead',
+      'can charge here, but cannot vote or lead',
     ),
   ];
   if (kept === null) return added;
   const { by, version, robots, differences } = kept;
-  const what = differences.length === 0 ? 'no difference' : differences.join(', ');
+  const what = differences.length === 0 ? 'same as the swarm file' : differences.join(', ');
   const ids = robots.map(({ id }) => id).join(', ');
-  return [...added, ['members', `${ids}, by version ${version} of the roster (${by}): ${what}`]];
+  return [...added, ['members', `${ids} (roster version ${version}, stored by ${by}): ${what}`]];
 }
 
 function membersDocument(config: SwarmConfig): object {
@@ -217,13 +217,13 @@ function membersDocument(config: SwarmConfig): object {
 
 function robotsText({ roster: { robots }, anonymous }: SwarmConfig): string {
   return anonymous
-    ? `all alike, with ${robots.length} places to draw: ${robots[0]!.id} to ${robots.at(-1)!.id}`
+    ? `identical, with ${robots.length} slots: ${robots[0]!.id} to ${robots.at(-1)!.id}`
     : robots.map(({ id, rank }) => `${id} (rank ${rank})`).join(', ');
 }
 
 function boardRows({ boards }: SwarmConfig): [name: string, text: string][] {
   const all = [...boards];
-  if (all.every(([, { kind }]) => kind === 'virtual')) return [['boards', 'all virtual']];
+  if (all.every(([, { kind }]) => kind === 'virtual')) return [['boards', 'all simulated']];
   return all.map(([id, board]) => [`board ${id}`, bodyOf(board).describe(board)]);
 }
 
@@ -251,7 +251,7 @@ function radioRows({ links, relays, boards }: SwarmConfig): [name: string, text:
   const plugs = [...boards].flatMap(([id, { kind }]) => (kind === 'plug' ? [id] : []));
   const except =
     plugs.length === 0 ? '' : `, but smart plugs (${plugs.join(', ')}) need their broker`;
-  const text = `${links.length} links carry every frame, and one is enough${except}`;
+  const text = `every frame is sent on all ${links.length} links, and one working link is enough${except}`;
   return [...rows, ['redundancy', text]];
 }
 
@@ -263,8 +263,8 @@ function telemetryText({
 }: NonNullable<SwarmConfig['telemetry']>): string {
   return [
     urls.map(shownUrl).join(' or '),
-    ...(gateway === null ? [] : [`through ${gateway}`]),
-    ...(homeAssistant ? ['announced to Home Assistant'] : []),
+    ...(gateway === null ? [] : [`through gateway ${gateway}`]),
+    ...(homeAssistant ? ['with Home Assistant discovery'] : []),
     ...(vda5050 === null ? [] : [`with a VDA 5050 ${vda5050} feed`]),
   ].join(', ');
 }
@@ -275,7 +275,7 @@ function brokerRows({ broker }: SwarmConfig): [name: string, text: string][] {
   const parts = [
     ...(user === null ? [] : [`user ${user}`]),
     ...(passwordFile === null ? [] : [`password in ${shownPath(passwordFile)}`]),
-    ...(caFile === null ? [] : [`authority ${shownPath(caFile)}`]),
+    ...(caFile === null ? [] : [`CA certificate ${shownPath(caFile)}`]),
   ];
   return parts.length === 0 ? [] : [['broker', parts.join(', ')]];
 }
@@ -287,17 +287,17 @@ function leaderText(roster: Roster): string {
   const elected = `elected by ${votes} of ${robots} robots`;
   const guarded = roster.pads.filter(({ guard }) => guard === 'robots').map(({ id }) => id);
   if (guarded.length === 0)
-    return `${elected}; without one, each pad serves the robots that it hears`;
+    return `${elected}; without a leader, each pad serves the robots that it can reach`;
   const spare = robots - votes;
   const may = `${spare === 0 ? 'none' : spare} may fail`;
-  return `${elected}, so ${may}; without a majority no robot is admitted to ${guarded.join(', ')}`;
+  return `${elected}, so ${may}; without a majority, no robot is admitted to ${guarded.join(', ')}`;
 }
 
 function dockedText(timing: Timing): string {
   const leaseMs = dockedLeaseOf(timing);
   return leaseMs === timing.leaseMs
-    ? `${leaseMs} ms without renewal, the same as while driving`
-    : `${leaseMs} ms without renewal: a docked robot stays through shorter outages`;
+    ? `${leaseMs} ms lease, the same as while driving`
+    : `${leaseMs} ms lease, so charging continues through shorter outages`;
 }
 
 /**
@@ -319,5 +319,5 @@ function timingName(config: SwarmConfig): string {
   const usual = withDockedLease(timingOf(timingProfile, zoneSharers(config)), slowestSpeed(config));
   const profile: Readonly<Record<string, number>> = { ...usual };
   const isChanged = Object.entries(timing).some(([key, value]) => profile[key] !== value);
-  return isChanged ? `${timingProfile} with changes` : timingProfile;
+  return isChanged ? `${timingProfile} (modified)` : timingProfile;
 }

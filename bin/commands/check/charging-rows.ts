@@ -8,15 +8,15 @@ type Charging = SwarmConfig['charging'];
 export function chargingRows({ charging }: SwarmConfig): Row[] {
   const { requestBelow, chargeTo, criticalBelow, topUpBelow, policy } = charging;
   const { approachMs, settleMs } = charging;
-  const levels = `from below ${requestBelow} % to ${chargeTo} %, urgent below ${criticalBelow} %`;
+  const levels = `request below ${requestBelow} %, charge to ${chargeTo} %, critical below ${criticalBelow} %`;
   const rows: Row[] = [['charging', policy ? `${levels}; policy ${policy}` : levels]];
   if (topUpBelow)
-    rows.push(['top-up', `at or below ${topUpBelow} %, on a pad that no robot needs`]);
+    rows.push(['top-up', `at or below ${topUpBelow} %, if no other robot needs the pad`]);
   rows.push(...scheduleRows(charging), ...robotRows(charging));
   if (approachMs !== undefined)
-    rows.push(['approach', `${approachMs} ms to reach a pad before a robot is called off`]);
+    rows.push(['approach', `${approachMs} ms time limit to reach a pad`]);
   if (settleMs !== undefined)
-    rows.push(['settle', `${settleMs} ms until a sudden change of a battery reading counts`]);
+    rows.push(['settle', `${settleMs} ms before a sudden change in a battery reading is accepted`]);
   return rows;
 }
 
@@ -31,7 +31,7 @@ function scheduleRows({ schedule = [], timeZone }: Charging): Row[] {
 /** Robots with equal settings share a row. */
 function robotRows({ robots = [] }: Charging): Row[] {
   const groups = Map.groupBy(robots, ({ id: _, pads, ...levels }) =>
-    [...levelTexts(levels), ...(pads ? [`fits only ${pads.join(', ')}`] : [])].join(', '),
+    [...levelTexts(levels), ...(pads ? [`uses only ${pads.join(', ')}`] : [])].join(', '),
   );
   groups.delete('');
   return [...groups].map(([text, alike]) => [

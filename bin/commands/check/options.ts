@@ -5,12 +5,12 @@ import { addSwarmOptions } from '../../shared-options.ts';
 
 export function addCheckCommand(program: Command): void {
   addSwarmOptions(program.command('check'))
-    .description('check a swarm file and its key for mistakes')
+    .description('validate a swarm file and its key, and print the resulting settings')
     .option('--json', 'print the result as JSON')
     .addOption(
       new Option(
         '--compile-for <path>',
-        'print what a member of this release starts with, where the swarm file lies at this path',
+        'print the cached configuration for a member of this release whose swarm file is at this path',
       ).hideHelp(),
     )
     .action(async (options) => {

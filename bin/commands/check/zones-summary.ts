@@ -31,9 +31,9 @@ export function zonesSummary(
     ...zones.flatMap((zone) => warningsOf(zone).map((warning) => `zone ${zone.zone}: ${warning}`)),
   ];
   return [
-    `${shownPath(file)} is fit for use: swarm ${swarm}, ${robots} robots and ${pads} pads in ${zones.length} zones`,
+    `${shownPath(file)} is valid: swarm ${swarm}, ${robots} robots and ${pads} pads in ${zones.length} zones`,
     ...lines,
-    'More of one: --set zone=NAME',
+    'For the details of one zone, add --set zone=NAME',
     ...warnings.map((warning) => `warning: ${warning}`),
     '',
   ].join('\n');
@@ -57,8 +57,8 @@ function sharedKeys(zones: readonly SwarmConfig[]): string[] {
   const shared = files.find((file, index) => file !== null && files.indexOf(file) !== index);
   if (shared == null) return [];
   return [
-    `several zones have their key in ${shownPath(shared)}, and roost rotate gives each zone a key of its own: before the ` +
-      'first change write key: { file: ./%zone.key }, and copy the file for each zone',
+    `several zones share the key file ${shownPath(shared)}, but roost rotate gives each zone a separate key; before ` +
+      'the first rotation, set key: { file: ./%zone.key } and copy the file for each zone',
   ];
 }
 

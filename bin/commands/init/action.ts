@@ -49,8 +49,11 @@ export function run({ config, mosquitto, ...options }: Options): void {
     return;
   }
   if (mosquitto === undefined || options.folder !== '.') {
-    const hint = 'write roost init -c swarm.yaml --mosquitto broker';
-    throw new ExitError(`-c is for a broker of a swarm that is there; ${hint}`, EXIT.usage);
+    const hint = 'for example, run roost init -c swarm.yaml --mosquitto broker';
+    throw new ExitError(
+      `-c adds a broker to an existing swarm, so it requires --mosquitto and takes no directory argument; ${hint}`,
+      EXIT.usage,
+    );
   }
   const url = options.broker ?? null;
   addBroker({ zones: loadZones(config, { env: {} }), folder: mosquitto, url });
@@ -62,8 +65,8 @@ function newSwarm(
 ): void {
   const own = ownProgramOf(rest.board);
   if (rest.speed !== undefined && rest.board !== 'virtual' && own === null) {
-    const hint = 'leave out --speed or --board';
-    throw new ExitError(`--speed is for robots that are only computed; ${hint}`, EXIT.usage);
+    const hint = 'remove --speed or --board';
+    throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
   }
   const options: Plan = {
     ...rest,
@@ -73,7 +76,7 @@ function newSwarm(
   const name = swarm ?? nameOf(folder);
   if (!NAME.test(name)) {
     const hint = 'use 1 to 32 letters, digits, - or _ for --swarm';
-    throw new ExitError(`'${name}' cannot be the name of a swarm; ${hint}`, EXIT.usage);
+    throw new ExitError(`invalid swarm name '${name}'; ${hint}`, EXIT.usage);
   }
   const files: NewFile[] = [
     [join(folder, 'swarm.yaml'), writeNew(() => swarmFileText({ swarm: name, ...options }))],
@@ -88,12 +91,12 @@ function newSwarm(
   ];
   const existing = files.map(([path]) => path).filter((path) => existsSync(path));
   if (existing.length > 0) {
-    const there = existing.length === 1 ? 'it is there already' : 'they are there already';
+    const there = existing.length === 1 ? 'already exists' : 'already exist';
     const hint =
       mosquitto === null
-        ? 'name another folder, or move what is there away'
-        : `for a swarm that is there, write roost init -c ${quoted(files[0]![0])} --mosquitto ${quoted(mosquitto)}`;
-    throw new ExitError(`${existing.join(', ')}: ${there}; ${hint}`, EXIT.usage);
+        ? 'choose a different directory, or move the existing files'
+        : `to add a broker to an existing swarm, run roost init -c ${quoted(files[0]![0])} --mosquitto ${quoted(mosquitto)}`;
+    throw new ExitError(`${existing.join(', ')} ${there}; ${hint}`, EXIT.usage);
   }
   writeAll(folder, files);
   const [swarmFile] = files[0]!;
@@ -168,22 +171,24 @@ function nextCommands(swarmFile: string, plan: Plan): string {
   const start =
     radio === 'udp' && !isOnOneMachine(plan)
       ? [
-          'Next, prepare a card for each member. That also sets the hostname by which the others find it:',
+          'Next, prepare an SD card for each member. This also sets the hostname that other members use to reach it:',
           `  roost flash r1 --sd /media/$USER/bootfs${config}`,
         ]
       : [
           board === 'virtual'
             ? 'Next, start the swarm:'
-            : 'Next, start the members whose boards are at this machine:',
+            : 'Next, start the members whose hardware is connected to this machine:',
           `  roost up${config}`,
         ];
   return withInvokedCommand(
     [
       ...start,
       ...(isSlow
-        ? ['Its robots live as slowly as real ones; with --speed 600 they charge at once.']
+        ? [
+            'The simulated robots run in real time. To see them charge within seconds, create the swarm with --speed 600.',
+          ]
         : []),
-      'To look at the file, and at this machine:',
+      'Validate the swarm file and diagnose setup problems:',
       `  roost check${config}`,
       `  roost doctor${config}`,
       ...simulationStep(config),
@@ -194,7 +199,7 @@ function nextCommands(swarmFile: string, plan: Plan): string {
 
 function simulationStep(config: string): string[] {
   const file = config === '' ? ' -c swarm.yaml' : config;
-  return ['Simulate a day of this swarm:', `  roost sim${file} --report day.html`];
+  return ['Simulate a day of operation:', `  roost sim${file} --report day.html`];
 }
 
 function programSteps(
@@ -211,15 +216,15 @@ function programSteps(
   ];
   return withInvokedCommand(
     [
-      `${main} drives r1. Its robot is simulated until you put your hardware into ${motors}.`,
-      'Next, validate the swarm file, and test the program:',
+      `${main} controls r1. The robot is simulated until you add your hardware code to ${motors}.`,
+      'Next, validate the swarm file and test the program:',
       `  roost check${config}`,
       `  roost bench r1 --check${config}`,
       'Run the swarm on this machine:',
       `  roost up${config}`,
       ...simulationStep(config),
       edits.length > 0
-        ? `Replace ${edits.join(', and ')}, and deploy:`
+        ? `To deploy to the robot, replace ${edits.join(', and ')}. Then run:`
         : "Deploy the program to the robot's board:",
       `  roost flash r1 --ssh pi@r1.local${config}`,
       '',
@@ -228,7 +233,7 @@ function programSteps(
 }
 
 const GITIGNORE_HEADER =
-  '# Of Roost: whoever has a key or a password can speak as a member, and state is that of one machine.';
+  '# Roost: keys and passwords are secret, and state is specific to one machine.';
 const GITIGNORE_LINES = ['*.key', '*.master', '*.password', '*.passwd', 'state/', 'mosquitto.db'];
 
 /**

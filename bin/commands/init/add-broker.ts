@@ -28,8 +28,8 @@ const PORT = 8883;
 export function secureUrl(url: string): string {
   const address = addressOf(url);
   if (!isSecure(address) || address.userName !== null) {
-    const hint = `write --broker mqtts://HOST:${PORT}`;
-    const text = `${address.shown}: the broker of --mosquitto takes TLS alone, and users have files`;
+    const hint = `use --broker mqtts://HOST:${PORT}`;
+    const text = `${address.shown}: --mosquitto requires a TLS URL without a username`;
     throw new ExitError(`${text}; ${hint}`, EXIT.usage);
   }
   return url;
@@ -42,7 +42,7 @@ export function addBroker({ zones, folder, url }: AddBroker): void {
   if (known.length === 0) {
     throw configError(
       shownPath(config.file),
-      'no member of this swarm has a broker',
+      'this swarm does not use an MQTT broker',
       'add a line such as telemetry: { mqtt: "mqtts://localhost:8883" }',
     );
   }
@@ -57,7 +57,7 @@ export function addBroker({ zones, folder, url }: AddBroker): void {
   };
   const { written, users, notes } = setUpMosquitto(options);
   const shown = written.map(shownPath).filter((path) => !path.endsWith('.password'));
-  const done = written.length === 0 ? 'nothing was missing' : `wrote ${shown.join(', ')}`;
+  const done = written.length === 0 ? 'already up to date' : `wrote ${shown.join(', ')}`;
   say(`${shownPath(options.folder)}: ${done}`);
   if (users.length > 0) say(`new users: ${users.join(', ')}`);
   for (const note of [...notes, ...otherBrokerNotes(options)]) say(note);
@@ -77,9 +77,11 @@ function nextSteps(options: Parameters<typeof swarmFileLines>[0], isInFile: bool
   const lines = swarmFileLines(options).map((line) => `  ${line}`);
   const file = shownPath(options.config.file);
   return [
-    ...(isInFile ? [] : [`Write these lines into ${file}, in place of those that are there:`]),
+    ...(isInFile
+      ? []
+      : [`Add these lines to ${file}, replacing any existing settings with the same names:`]),
     ...(isInFile ? [] : lines),
-    'Start the broker here, or install it as its README says:',
+    'Start the broker on this machine, or follow its README to install it:',
     `  mosquitto -c ${folder}/mosquitto.conf`,
     `  less ${folder}/README.txt`,
     '',

@@ -65,38 +65,43 @@ export function swarmFileText(plan: NewSwarm): string {
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
   return `# yaml-language-server: $schema=./swarm.schema.json
 #
-# The swarm: every robot and every pad is given this same file and the same key.
-# What is wrong with it is told by: roost check
+# Roost swarm file. Every member (robot or pad controller) uses the same file and the same key.
+# After you edit this file, validate it with: roost check
 
 swarm: ${inline(swarm)}
 zone: main
 
-# 32 bytes that make a member one, in a file of mode 0600; or { env: ROOST_KEY }.
-# Whoever has it can speak as any member.
+# The 32-byte shared key. Keep it secret (mode 0600): anyone who has it can impersonate any member.
+# To read it from an environment variable instead, use { env: ROOST_KEY }.
 key: { file: ./swarm.key }
 
 ${linkLines(plan)}${accessText(access)}
 
-# One of ${TIMING_PROFILES.join(', ')};
-# or numbers in place of some of a profile's: { profile: lan, leaseMs: 3000 }.
+# The timing profile of the link: ${TIMING_PROFILES.join(', ')}.
+# To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
 ${timingLines(plan)}
 
-# The highest rank leads.
+# The robots. The running robot with the highest rank becomes the leader.
 ${boardsNote(board, speed)}
 robots:
 ${list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard(number)}`)}
 
-# Who admits robots to a pad: its controller, or the robots among themselves (bare contacts).
+# The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
+# or, for a pad that has no controller, a majority of the "robots".
 pads:
 ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}`)}
 
-# Battery levels in percent. At topUpBelow a robot may use a free pad, but gives way to a robot at requestBelow.
+# Battery levels, in percent:
+#   requestBelow   the robot stops working and requests a pad
+#   topUpBelow     the robot may use a pad that no other robot needs
+#   chargeTo       the robot leaves the pad
+#   criticalBelow  the robot parks until its turn and raises an alarm
 charging: ${flowText(RECOMMENDED_CHARGING)}
 
-# How often a waiting robot may be overtaken by more urgent ones.
+# The maximum number of times that a waiting robot can be overtaken by more urgent robots.
 queue: { maxOvertakes: 4 }
 
-# Folder for what members must remember when they restart; one file per member.
+# The directory in which members store the state that must survive a restart.
 state: ./state
 `;
 }
@@ -120,9 +125,9 @@ function timingLines({ radio, board, speed, robots, guard }: NewSwarm): string {
 }
 
 const SCALED =
-  '# The docked lease is scaled to the simulated robots. Remove dockedLeaseMs for real ones.';
+  '# dockedLeaseMs is scaled to the speed of the simulated robots. Remove it for real robots.';
 const WIFI =
-  '# wifi has a lease of 30 s, so a stall of the network does not turn a robot back on its way to the pad.';
+  '# The wifi profile has a 30 s lease, so a brief network stall does not interrupt docking.';
 
 function boardsNote(board: NewBoard, speed: number | undefined): string {
   const own = ownProgramOf(board);
@@ -132,18 +137,21 @@ function boardsNote(board: NewBoard, speed: number | undefined): string {
 }
 
 function programNote(main: string): string {
-  return `# r1 is driven by your program, ${main}. leaveMs is the longest time that its robot needs to clear a pad.
-# The other robots are simulated, and run faster than real time.`;
+  return `# Your program, ${main}, controls r1. leaveMs is the longest time that r1 needs to clear a pad.
+# Any other robots are simulated, and run faster than real time.`;
 }
 
-const VIRTUAL = `# A virtual body is only computed, in real time; for one that lives faster write
-# board: { virtual: { speed: 600 } }, for an Arduino board: { johnny-five: firmata, port: /dev/ttyACM0 }.`;
+const ARDUINO =
+  '# For a robot with an Arduino, use board: { johnny-five: firmata, port: /dev/ttyACM0 }.';
 
-const FAST = `# A virtual body is only computed, and lives so many times faster than a real one; in real time write
-# board: virtual, for an Arduino board: { johnny-five: firmata, port: /dev/ttyACM0 }.`;
+const VIRTUAL = `# These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
+${ARDUINO}`;
 
-const REAL = `# What leads to which pin stands in the board files; %id is the id of the member.
-# For a body that is only computed write board: virtual.`;
+const FAST = `# These robots are simulated, and speed is a multiple of real time. For real time, use board: virtual.
+${ARDUINO}`;
+
+const REAL = `# The files in ./boards describe each member's wiring. %id is replaced with the member's ID.
+# For a simulated robot, use board: virtual.`;
 
 function boardText(board: NewBoard): string {
   if (board === 'virtual') return 'virtual';
@@ -160,30 +168,31 @@ function linkLines(plan: NewSwarm): string {
   const { radio, broker, access, guard } = plan;
   const url = JSON.stringify(broker ?? LOCAL_BROKER);
   if (radio === 'mqtt')
-    return `# How the members hear each other.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
+    return `# The MQTT broker through which members communicate.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
   if (radio === 'udp') return broker === null ? overUdp(plan, url) : overBrokerAndUdp(plan, url);
   const gateway = guard === 'robots' ? 'r1' : 'p1';
   return overModules(radio, url, access === null ? null : gateway);
 }
 
 function telemetryLines(url: string): string {
-  return `# Where states and events are published; nowhere without this line. With homeAssistant: true the members announce
-# themselves to Home Assistant, with vda5050: "3.0" robots keep a fleet tool informed.
+  return `# The MQTT broker for status, events and commands. roost monitor and roost top need it.
+# Add homeAssistant: true for Home Assistant discovery, or vda5050: "3.0" for a VDA 5050 feed.
 telemetry: { mqtt: ${url} }`;
 }
 
 function overUdp(plan: NewSwarm, url: string): string {
-  return `# Members send their frames directly to each other, without a broker.
+  return `# Members communicate directly over UDP, without a broker.
 ${udpNote(plan)}
 radio:
   ${udpEntry(plan, '    ')}
 
-# Charging needs no broker. roost monitor, roost top and commands such as roost hold need this line.
+# Charging works without a broker. Uncomment this line to use roost monitor, roost top and
+# operator commands such as roost hold.
 # telemetry: { mqtt: ${url} }`;
 }
 
 function overBrokerAndUdp(plan: NewSwarm, url: string): string {
-  return `# Members send every frame both through the broker and directly, so charging continues if either link fails.
+  return `# Members send every message over both MQTT and UDP, so charging continues if either link fails.
 ${udpNote(plan)}
 radio:
   - mqtt: ${url}
@@ -199,8 +208,8 @@ export function isOnOneMachine({ board }: Pick<NewSwarm, 'board'>): boolean {
 
 function udpNote(plan: NewSwarm): string {
   return isOnOneMachine(plan)
-    ? `# These addresses are for one machine. For boards named after their members, write udp: "${BOARD_ADDRESS}".`
-    : "# %id is the member's id, so each board must have that id as its hostname. roost flash --sd sets it.";
+    ? `# These addresses work on one machine. If each member has its own board, with its ID as the\n# hostname, use udp: "${BOARD_ADDRESS}".`
+    : "# %id is replaced with the member's ID, which must be its hostname. roost flash --sd sets this up.";
 }
 
 function udpEntry(plan: NewSwarm, indent: string): string {
@@ -216,11 +225,13 @@ function udpEntry(plan: NewSwarm, indent: string): string {
 function overModules(radio: ModuleName, url: string, gateway: string | null): string {
   const { driver, module } = selectorOf(radio);
   const kind = module === undefined ? '' : `, module: ${module}`;
-  return `# How the members hear each other: a radio module at this port, the same kind for all. %id in the path stands
-# for the member's id. Without modules write /tmp/roost/%id, and start: roost ether
+  return `# The serial radio module through which members communicate. All members need the same type.
+# %id in the path is replaced with the member's ID. To try it without radio modules, set the path
+# to /tmp/roost/%id and run: roost ether
 radio: { serial: { driver: ${driver}${kind}, path: /dev/ttyUSB0 } }
 
-# Where states and events are published, by the one member that has a network.
+# The MQTT broker for status, events and commands. Only the gateway member needs a network
+# connection, and it forwards telemetry for the others.${gateway === null ? ' Uncomment this line to enable it.' : ''}
 ${gateway === null ? '# ' : ''}telemetry: { mqtt: ${url}, gateway: ${gateway ?? 'p1'} }`;
 }
 
@@ -228,7 +239,7 @@ function accessText(access: string | null): string {
   if (access === null) return '';
   return `
 
-# Who the members are to the broker: %id stands for the member's own id.
+# The credentials for the broker. %id is replaced with the member's ID.
 ${access}`;
 }
 

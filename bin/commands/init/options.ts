@@ -7,8 +7,9 @@ import { guardOption } from '../../shared-options.ts';
 import { NEW_BOARDS, NEW_RADIOS } from './new-swarm.ts';
 
 const HELP = `
-Existing files are never overwritten. With -c, --mosquitto adds what is missing, such as the users of new robots.
+Existing files are never overwritten. With -c, --mosquitto adds only what is missing, such as users for new robots.
 
+Examples:
   roost init orchard --speed 600
   roost init orchard --board typescript
   roost init orchard --radio udp
@@ -19,39 +20,44 @@ Existing files are never overwritten. With -c, --mosquitto adds what is missing,
 export function addInitCommand(program: Command): void {
   program
     .command('init')
-    .description('write the files of a new swarm: swarm.yaml, its schema and a key')
-    .argument('[folder]', 'where to write them', '.')
-    .option('--swarm <name>', 'name of the swarm (default: that of the folder)')
-    .option('--robots <number>', 'how many robots', wholeNumber(1, MAX_ROBOTS), 3)
-    .option('--pads <number>', 'how many charging pads', wholeNumber(1, MAX_PADS), 1)
-    .addOption(guardOption('who lets robots onto a pad: its controller, or the robots themselves'))
+    .description('create a swarm: swarm.yaml, its JSON Schema and a key')
+    .argument('[folder]', 'directory for the new files', '.')
+    .option('--swarm <name>', 'name of the swarm (default: the directory name)')
+    .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 3)
+    .option('--pads <number>', 'number of charging pads', wholeNumber(1, MAX_PADS), 1)
+    .addOption(
+      guardOption('what admits robots to a pad: its controller, or a majority of the robots'),
+    )
     .addOption(
       new Option(
         '--board <kind>',
-        'what robots and pads run on: simulated, an Arduino, a Raspberry Pi, or your own program in Python (program) or TypeScript',
+        'hardware of the robots and pads: simulated (virtual), an Arduino, a Raspberry Pi, or your own robot program in Python (program) or TypeScript',
       )
         .choices(NEW_BOARDS)
         .default('virtual'),
     )
     .option(
       '--speed <factor>',
-      'how many times faster than real ones simulated robots live, say 600',
+      'run simulated robots this many times faster than real time, for example 600',
       bodySpeed,
     )
-    .option('--broker <url>', 'the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
+    .option('--broker <url>', 'URL of the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
     .addOption(
       new Option(
         '--radio <kind>',
-        'how members communicate: through a broker, directly over UDP, or by a radio module; udp with --broker uses both links',
+        'how members communicate: through an MQTT broker, directly over UDP, or with a radio module (udp with --broker uses both links)',
       )
         .choices(NEW_RADIOS)
         .default('mqtt'),
     )
     .option(
       '--mosquitto <folder>',
-      'also write the files for a Mosquitto broker: TLS, a user for each member, access rights',
+      'also generate a Mosquitto configuration in this directory, with TLS, a user for each member and an access control list',
     )
-    .option('-c, --config <file>', 'with --mosquitto: an existing swarm file')
+    .option(
+      '-c, --config <file>',
+      'existing swarm file to generate the broker for (requires --mosquitto)',
+    )
     .addHelpText('after', HELP)
     .action(async (folder, options) => {
       (await import('./action.ts')).run({ folder, ...options });

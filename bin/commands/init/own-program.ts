@@ -56,7 +56,7 @@ function requireModuleType(path: string): void {
   if (!existsSync(path) || moduleTypeOf(readFileSync(path, 'utf8')) === 'module') return;
   throw new ExitError(
     `${path} must be valid JSON with "type": "module", because the program is an ES module; ` +
-      'run npm pkg set type=module in its folder, or name a new folder',
+      'run npm pkg set type=module in that directory, or choose a new directory',
     EXIT.usage,
   );
 }

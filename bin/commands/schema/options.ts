@@ -7,8 +7,8 @@ const SCHEMAS = ['swarm', 'scenario', 'board-robot', 'board-pad'] as const;
 export function addSchemaCommand(program: Command): void {
   program
     .command('schema')
-    .description('print the JSON Schema of swarm.yaml, of a scenario file or of a board file')
-    .addArgument(new Argument('[file]', 'of which file').choices(SCHEMAS).default('swarm'))
+    .description('print the JSON Schema of a swarm file, a scenario file or a board file')
+    .addArgument(new Argument('[file]', 'type of file').choices(SCHEMAS).default('swarm'))
     .action(async (file) => {
       (await import('./action.ts')).run(file);
     });

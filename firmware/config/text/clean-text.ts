@@ -21,20 +21,21 @@ const SAVE = 'save the file as UTF-8';
 const DATA: TextFault = {
   line: 1,
   column: 1,
-  what: 'this is no text, but data',
-  mend: 'look whether it is the file that you mean',
+  what: 'not a text file',
+  mend: 'check that you specified the right file',
 };
 
 /** The returned text has LF or CRLF line endings, no byte order mark and no NUL. */
 export function cleanText(bytes: Uint8Array): string | TextFault {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const wide = wideOrder(buffer);
-  if (wide === 'utf-32') return faultAt('', 0, 'this is UTF-32', SAVE);
+  if (wide === 'utf-32') return faultAt('', 0, 'UTF-32 is not supported', SAVE);
   if (wide === null && !isUtf8(buffer)) return notUtf8(buffer);
   const decoded = wide === null ? buffer.toString('utf8') : wideText(buffer, wide);
   const text = withoutCtrlZ(decoded.replace(/^\uFEFF/, '')).replace(/\r(?!\n)/g, '\n');
   if (text.includes('\0')) return DATA;
-  if (!text.isWellFormed()) return faultAt('', 0, 'the file is cut or damaged', 'save it anew');
+  if (!text.isWellFormed())
+    return faultAt('', 0, 'the file is truncated or damaged', 'save the file again');
   return text;
 }
 
@@ -72,7 +73,7 @@ function notUtf8(bytes: Buffer): TextFault {
     const part = bytes.subarray(start, end < 0 ? bytes.length : end);
     if (!isUtf8(part)) {
       const column = part.toString('utf8').indexOf('\uFFFD') + 1;
-      const what = 'a letter here is not in UTF-8, but in an older code page';
+      const what = 'this character is not valid UTF-8';
       return { line, column, what, mend: SAVE };
     }
     start = end + 1;
@@ -99,12 +100,12 @@ export function describeOddCharacter(character: string): readonly [what: string,
   const code = `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
   if (character === '\uFFFD')
     return [
-      'a letter here is not in UTF-8, or was lost when the file was saved',
-      'type it again, and save the file as UTF-8',
+      'this character is not valid UTF-8, or was corrupted when the file was saved',
+      'retype it, and save the file as UTF-8',
     ];
   if (character === '\u00A0' || character === '\u202F')
-    return [`this is a no-break space (${code})`, 'type a plain space in its place'];
+    return [`found a no-break space (${code})`, 'replace it with a regular space'];
   if (/\s/.test(character) && character !== '\uFEFF')
-    return [`this is no plain space (${code})`, 'type a plain space in its place'];
-  return [`here is a character that cannot be seen (${code})`, 'delete it'];
+    return [`found a special space character (${code})`, 'replace it with a regular space'];
+  return [`found an invisible character (${code})`, 'delete it'];
 }

@@ -56,22 +56,23 @@ export function readBytes(
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT')
-      throw configError(where, `there is no ${bare(what)}`, pathMistake(String(path)) ?? missing);
-    if (code === 'EISDIR') throw configError(where, 'this is a folder', folder);
+      throw configError(where, `${bare(what)} not found`, pathMistake(String(path)) ?? missing);
+    if (code === 'EISDIR')
+      throw configError(where, 'expected a file, but found a directory', folder);
     if (code === 'EACCES') {
       const name = quoted(where);
       const own = `chmod u+r ${name}`;
       const hint = what === PLAIN ? own : `sudo chown $USER ${name} && chmod 600 ${name}`;
-      throw configError(where, `this user may not read ${what}`, `type: ${hint}`);
+      throw configError(where, `cannot read ${what}: permission denied`, `run: ${hint}`);
     }
-    throw configError(where, `${what} cannot be read: ${message}`, 'look at the path and the disk');
+    throw configError(where, `cannot read ${what}: ${message}`, 'check the path and the disk');
   } finally {
     if (descriptor) closeSync(descriptor);
   }
   throw configError(
     where,
-    `it is longer than ${sizeText(maxBytes)}, the most that is read`,
-    'look whether it is the file that you mean',
+    `the file exceeds the size limit of ${sizeText(maxBytes)}`,
+    'check that you specified the right file',
   );
 }
 
@@ -80,14 +81,14 @@ function pathMistake(path: string): string | null {
   const home = /(?:^|\/)((?:~|\$HOME|\$\{HOME\})\/.*)/.exec(path)?.[1];
   if (home !== undefined) return homeProblem(home);
   const [odd] = oddCharacters(path);
-  if (odd !== undefined) return `in its path, ${describeOddCharacter(path[odd]!).join(': ')}`;
+  if (odd !== undefined) return describeOddCharacter(path[odd]!).join(' in the path: ');
   return /[\u2018-\u201F\u00AB]/.test(path)
-    ? 'its path has typographic quotes: type plain ones'
+    ? 'replace the typographic quotes in the path with straight quotes'
     : null;
 }
 
 function bare(what: string): string {
-  return what === PLAIN ? 'such file' : what.replace(/^the /, '');
+  return what.replace(/^the /, '');
 }
 
 function sizeText(bytes: number): string {
