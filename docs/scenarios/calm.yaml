@@ -1,4 +1,4 @@
-# A calm day of a small swarm: nothing goes wrong, and everybody charges in turn.
+# A small swarm without faults: five robots take turns on one pad.
 #
 # Run it with: roost sim docs/scenarios/calm.yaml
 

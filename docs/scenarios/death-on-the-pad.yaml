@@ -1,6 +1,6 @@
-# A robot dies while it stands on the pad, and stays there. Its docked lease expires, but the controller feels
-# that the pad is occupied: it switches the power off, raises an alarm, and admits nobody, until somebody
-# carries the robot off. With a second pad the others go on meanwhile.
+# A robot breaks down on a pad. Its docked lease expires, but the contact sensor shows that the pad
+# is still occupied. The controller switches the power off, raises an alarm and admits no robots
+# until an operator removes the broken one. Meanwhile, the other robots use the second pad.
 #
 # Run it with: roost sim docs/scenarios/death-on-the-pad.yaml
 
@@ -11,10 +11,10 @@ speed: 10
 for: 20m
 
 script:
-  # With this seed r1 stands on p1 at that time.
+  # With this seed, r1 is on p1 at this time.
   - { at: 150s, die-on-pad: r1 }
-  # While the pad is blocked, its controller starts again: it feels at once what stands there.
+  # The controller restarts while the pad is blocked, and immediately detects the robot.
   - { at: 175s, crash: p1, for: 4s }
-  # r2 misses the contacts of the other pad once, and tries again.
+  # r2 misses the contacts of the other pad once and tries again.
   - { at: 190s, miss-dock: r2 }
   - { at: 10m, heal: all }

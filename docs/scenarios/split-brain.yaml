@@ -1,5 +1,6 @@
-# Split brain: the swarm is cut into two parts, and each has reason to think that it is all there is. Only the
-# part with a majority may elect a leader, and only where the pad is may anybody charge.
+# Split brain: the network is partitioned, and neither side knows whether the other is still running.
+# Only a side with a majority of the robots can elect a leader, and only robots that can reach the
+# pad's controller can charge.
 #
 # Run it with: roost sim docs/scenarios/split-brain.yaml
 
@@ -9,13 +10,13 @@ guard: controller
 for: 5m
 
 script:
-  # The two highest ranks are cut off, among them the leader. The others elect one of their own.
+  # The two highest-ranked robots, including the leader, are cut off. The others elect a new leader.
   - { at: 20s, partition: [r4, r5], for: 30s }
-  # A majority without the pad: it has a leader, and nobody is admitted.
+  # The majority is cut off from the pad. It has a leader, but none of its robots can be admitted.
   - { at: 80s, partition: [r1, r2, r3], for: 20s }
-  # Nobody has a majority, since one of three is down as well.
+  # Neither side has a majority, because r3 is down during this partition.
   - { at: 2m, crash: r3, for: 35s }
   - { at: 121s, partition: [r1, r2, p1], for: 32s }
-  # One direction only: the leader is heard, and hears nothing.
+  # A one-way failure: r5 can send but cannot receive.
   - { at: 160s, deafen: r5, for: 10s }
   - { at: 3m, heal: all }

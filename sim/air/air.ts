@@ -196,7 +196,9 @@ export class Air {
   /** An out-of-range number would silently index another link. */
   private check(station: number): void {
     if (!(Number.isInteger(station) && station >= 0 && station < this.stations)) {
-      throw new RangeError(`no station ${station}: this air has 0 to ${this.stations - 1}`);
+      throw new RangeError(
+        `station ${station} does not exist: the stations are numbered 0 to ${this.stations - 1}`,
+      );
     }
   }
 }

@@ -13,7 +13,7 @@
  */
 export function ddmin<T>(items: readonly T[], fails: (subset: T[]) => boolean): T[] {
   let rest = [...items];
-  if (!fails(rest)) throw new RangeError('what is to be shrunk does not fail');
+  if (!fails(rest)) throw new RangeError('cannot shrink an input that does not fail');
   if (fails([])) return [];
   let pieces = 2;
   while (rest.length >= 2) {

@@ -42,11 +42,11 @@ const CAUSES: Readonly<Record<Interruption, string>> = {
   'not-renewed': 'the robot left because its lease was not renewed in time',
   'lease-over': 'the lease expired while the robot was on the pad',
   released: 'an operator sent the robot off the pad',
-  'no-charge': 'the battery gained no charge',
+  'no-charge': 'the battery did not charge',
   paused: 'the charge paused',
   'missed-dock': 'the robot missed the contacts',
   'timed-out': 'the robot did not arrive in time',
-  'pad-occupied': 'a robot docked without a turn',
+  'pad-occupied': 'a robot docked out of turn',
   fault: 'the robot could not drive',
   'gauge-lost': 'the battery sensor failed',
   shutdown: 'the robot left to shut down',
@@ -70,11 +70,11 @@ export function outcomeWarning(figures: OutcomeFigures): string | null {
   const warnings: string[] = [];
   if (runsWithoutCharge > 0)
     warnings.push(
-      `no charge finished${runs > 1 ? ` in ${runsWithoutCharge} of ${runs} runs` : ''}`,
+      `no charge was completed${runs > 1 ? ` in ${runsWithoutCharge} of ${runs} runs` : ''}`,
     );
   else if (chargesInterrupted > chargesCompleted) warnings.push('most charges were interrupted');
-  if (ranEmpty === 1) warnings.push('a robot ran empty');
-  if (ranEmpty > 1) warnings.push(`robots ran empty ${formatCount(ranEmpty)} times`);
+  if (ranEmpty === 1) warnings.push('a battery ran empty');
+  if (ranEmpty > 1) warnings.push(`batteries ran empty ${formatCount(ranEmpty)} times`);
   return warnings.length === 0 ? null : warnings.join(' and ');
 }
 

@@ -42,21 +42,22 @@ export function uncheckedIn(
   if (zones.some(({ swarm, checks }) => !swarm.observers.includes(checks.exclusion)))
     found.push({
       promise: 'S1',
-      why: 'two robots on one pad are not looked for, since clocks may be more wrong than the swarm allows for',
+      why: '(one robot per pad), because clocks may drift more than the timing allows',
       runs: 1,
     });
   const isCalm = scenario.faults.length === 0 && scenario.script.length === 0;
   const whys = zones.map((zone, number) => whyNotServed(zone, isCalm ? null : recoveries[number]!));
   const why = whys.find((each) => each !== null);
-  if (why) found.push({ promise: 'L1', why: `that everybody gets to a pad: ${why}`, runs: 1 });
+  if (why)
+    found.push({ promise: 'L1', why: `(every waiting robot gets a pad), because ${why}`, runs: 1 });
   return found;
 }
 
 /** `recoveries` is null for a run without faults, in which every request is checked. */
 function whyNotServed({ swarm, checks }: Zone, recoveries: RecoveryCounter | null): string | null {
-  const tooShort = 'the run was too short for it (a longer one: --for)';
+  const tooShort = 'the run was too short; increase --for';
   if (recoveries === null) return servedWithinMs(swarm) > swarm.schedule.nowMs ? tooShort : null;
-  if (recoveries.count === 0) return 'the faults never stopped while enough robots were left';
+  if (recoveries.count === 0) return 'the faults never ended while enough robots were running';
   return recoveries.count === 1 && !checks.served.done ? tooShort : null;
 }
 

@@ -53,7 +53,7 @@ export class AtMostOnceDelivery implements Check {
     const [newer, older] = this.taken.get(host) ?? this.begin(host);
     if (!newer.add(frame) || older.has(frame)) {
       const which = frameName(this.swarm.roster, frame);
-      this.swarm.fail('S4', `${host.name} took ${kind} ${which} a second time`);
+      this.swarm.fail('S4', `${host.name} accepted ${kind.toUpperCase()} frame ${which} twice`);
     }
     if (newer.count >= KEPT) this.taken.set(host, [new Frames(), newer]);
   }

@@ -12,7 +12,7 @@ import type { Check } from './check.ts';
 import { waitsForCorridor } from './corridors.ts';
 import { isResponsive } from './mutual-exclusion.ts';
 
-type Blockage = 'does not arrive' | 'has no turn' | 'does not leave';
+type Blockage = 'failed to arrive' | 'docked out of turn' | 'failed to leave';
 
 /** State for one incarnation of a robot. */
 interface Watch {
@@ -112,15 +112,15 @@ export class BlockedPads implements Check {
     const { id } = this.swarm.roster.pads[body.pad]!;
     this.swarm.fail(
       'L5',
-      `${host.name} ${kind} and has blocked ${id} for ${boundMs.toFixed(0)} ms without an alarm`,
+      `${host.name} ${kind} and blocked ${id} for ${boundMs.toFixed(0)} ms without raising an alarm`,
     );
   }
 
   private boundMs(body: RobotBody, watch: Watch, kind: Blockage): number {
     const { charging, timing } = this.swarm.options;
     const { settleMs = 0, approachMs } = charging;
-    if (kind === 'does not leave') return MARGIN * (settleMs + body.undockMs + REACTION_MS);
-    if (kind === 'has no turn') return MARGIN * (settleMs + CLAIM_BEATS * timing.beatMs);
+    if (kind === 'failed to leave') return MARGIN * (settleMs + body.undockMs + REACTION_MS);
+    if (kind === 'docked out of turn') return MARGIN * (settleMs + CLAIM_BEATS * timing.beatMs);
     const { trips, slowestTripMs, turnsWithoutDocking } = watch;
     const tripMs = Math.max(slowestTripMs, trips < FIRST_TRIPS ? FIRST_TRIPS_MS : 0);
     const tripsMs = trips === 0 ? UNKNOWN_TRIP_MS : TRIP_FACTOR * tripMs;
@@ -131,9 +131,9 @@ export class BlockedPads implements Check {
 
 function blockageOf({ dockState, onPad }: RobotBody, { command, turn }: Watch): Blockage | null {
   if (dockState === 'away') return null;
-  if (command === 'leave') return 'does not leave';
-  if (onPad !== null) return turn === null ? 'has no turn' : null;
-  return turn === null ? null : 'does not arrive';
+  if (command === 'leave') return 'failed to leave';
+  if (onPad !== null) return turn === null ? 'docked out of turn' : null;
+  return turn === null ? null : 'failed to arrive';
 }
 
 /** A battery alarm also names the robot, but no pad. An identical robot goes by its slot's id. */

@@ -116,7 +116,7 @@ export class BoundedOvertaking implements Check {
       if (other.overtaken > this.swarm.options.maxOvertakes)
         this.swarm.fail(
           'L2',
-          `${this.swarm.memberAt(robot)?.name} was overtaken ${other.overtaken} times, at last by ${host.name}`,
+          `${this.swarm.memberAt(robot)?.name} was overtaken in the queue ${other.overtaken} times, most recently by ${host.name}`,
         );
     }
   }

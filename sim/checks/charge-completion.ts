@@ -123,7 +123,10 @@ export class ChargeCompletion implements Check {
     const streak = cause === null || !this.watched(host) ? 0 : (streaks.get(host) ?? 0) + 1;
     streaks.set(host, streak);
     if (streak >= MAX_INTERRUPTIONS)
-      swarm.fail('L4', `${streak} charges of ${host.name} in a row were interrupted: ${cause}`);
+      swarm.fail(
+        'L4',
+        `${streak} consecutive charges of ${host.name} were interrupted (reason: ${cause})`,
+      );
     if (cause !== 'not-renewed') return;
     if (this.covered.has(host))
       swarm.fail(
@@ -143,7 +146,7 @@ export class ChargeCompletion implements Check {
       // A slow robot may finish its charge while it is leaving.
       const isUnfinished = typeof battery === 'number' && battery < host.charging.chargeTo;
       if (!held && isUnfinished && phase === 'working')
-        this.swarm.fail('L4', `${host.name} does not resume its interrupted charge`);
+        this.swarm.fail('L4', `${host.name} did not resume its interrupted charge`);
     });
   }
 }

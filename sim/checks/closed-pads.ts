@@ -27,7 +27,7 @@ export class ClosedPads implements Check {
       else this.holding.delete(name);
     }
     if (event.event === 'admit' && this.holding.has(this.nameOf(host, event.pad)))
-      this.swarm.fail('S6', `${host.name} admits a robot to a pad that is on hold`);
+      this.swarm.fail('S6', `${host.name} admitted a robot to a pad that is on hold`);
   }
 
   onSay(host: Host, message: Message): void {
@@ -49,7 +49,7 @@ export class ClosedPads implements Check {
     if (durable === null || disk.lost) return;
     this.swarm.roster.pads.forEach(({ id }, pad) => {
       if (this.announced.has(this.nameOf(host, pad)) && serviceOn(durable, pad) !== 'held')
-        this.swarm.fail('S6', `${name} starts again and has forgotten that ${id} is on hold`);
+        this.swarm.fail('S6', `${name} restarted and forgot that ${id} is on hold`);
     });
   }
 

@@ -40,10 +40,13 @@ export class FreeCorridors implements Check {
     for (const corridor of corridors) {
       const id = this.swarm.roster.pads[corridor]!.id;
       if (!this.exclusion.occupants(corridor).includes(host))
-        this.swarm.fail('S1', `${host.name} drives into ${id} without a lease`);
+        this.swarm.fail('S1', `${host.name} entered corridor ${id} without a lease`);
       for (const [other, passage] of this.passages)
         if (passage.corridors.includes(corridor) && couldKnow(other, passage))
-          this.swarm.fail('S1', `${host.name} drives into ${id}, and meets ${other.name} there`);
+          this.swarm.fail(
+            'S1',
+            `${host.name} entered corridor ${id} while ${other.name} was in it`,
+          );
     }
   }
 }

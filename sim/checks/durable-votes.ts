@@ -40,11 +40,17 @@ export class DurableVotes implements Check {
     this.noteBoot(host, boot);
     if (!BINDING_KINDS.has(message.kind) || !host.isRobot) return;
     if (this.swarm.members.visitors.includes(host))
-      this.swarm.fail('S5', `${host.name} sent ${message.kind}, and only visits this zone`);
+      this.swarm.fail(
+        'S5',
+        `${host.name} sent ${message.kind.toUpperCase()}, although it is only a visitor in this zone`,
+      );
     if (host.disk.restored && this.knownDiskLosses.get(host) !== host.lostDisks) return;
     if (!host.disk.lost) this.bound.add(host.index);
     else if (this.bound.has(host.index) && !this.isTakenIn(host))
-      this.swarm.fail('S5', `${host.name} sent ${message.kind} although it has lost its disk`);
+      this.swarm.fail(
+        'S5',
+        `${host.name} sent ${message.kind.toUpperCase()} after losing its disk`,
+      );
     if (message.kind !== 'vote' && message.kind !== 'claim') return;
     const choice = message.kind === 'vote' ? message.candidate : host.index;
     const key =
@@ -52,7 +58,10 @@ export class DurableVotes implements Check {
     const before = this.ballots.get(key);
     if (before !== undefined && before !== choice) {
       const [one, other] = [before, choice].map((index) => this.swarm.memberAt(index)?.name);
-      this.swarm.fail('S5', `${host.name} voted for ${one} and ${other} in epoch ${message.epoch}`);
+      this.swarm.fail(
+        'S5',
+        `${host.name} voted for both ${one} and ${other} in epoch ${message.epoch}`,
+      );
     }
     this.ballots.set(key, choice);
   }
@@ -80,7 +89,7 @@ export class DurableVotes implements Check {
     if (before && before.boot === boot && before.incarnation === incarnation) return;
     if (before?.incarnation === incarnation) this.knownDiskLosses.set(host, host.lostDisks);
     if (before && before.incarnation !== incarnation && boot <= before.boot && !disk.lost)
-      this.swarm.fail('S5', `${host.name} speaks in a new life under the old boot number ${boot}`);
+      this.swarm.fail('S5', `${host.name} reused boot number ${boot} after a restart`);
     this.boots[index] = { boot, incarnation };
   }
 }

@@ -32,14 +32,17 @@ export class EpochUniqueness implements Check {
     if (event.event === 'leader' && event.leader === host.index) {
       const before = this.leaders.get(event.epoch);
       if (before && before !== host)
-        this.swarm.fail('S2', `${before.name} and ${host.name} both lead epoch ${event.epoch}`);
+        this.swarm.fail(
+          'S2',
+          `${before.name} and ${host.name} both became leader of epoch ${event.epoch}`,
+        );
       this.leaders.set(event.epoch, host);
     }
     if (event.event !== 'mint') return;
     if (host.isRobot === isControllerFence(event.fence))
       this.swarm.fail(
         'S2',
-        `${host.name} minted ${formatFence(event.fence)}, outside its own counters`,
+        `${host.name} issued fencing token ${formatFence(event.fence)}, which is outside its counter range`,
       );
     if (!host.isRobot) return;
     const key = event.fence.epoch * this.swarm.roster.pads.length + event.pad;
@@ -47,7 +50,7 @@ export class EpochUniqueness implements Check {
     if (before)
       this.swarm.fail(
         'S2',
-        `${before.name} and then ${host.name} minted a token in epoch ${event.fence.epoch}`,
+        `${before.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
       );
     this.mints.set(key, host);
   }
@@ -61,7 +64,7 @@ export class EpochUniqueness implements Check {
     if (fence.epoch <= before.fence.epoch)
       this.swarm.fail(
         'S2',
-        `${host.name} issued ${formatFence(fence)} after ${formatFence(before.fence)}`,
+        `${host.name} issued fencing token ${formatFence(fence)} after ${formatFence(before.fence)}, without a newer epoch`,
       );
   }
 
@@ -76,7 +79,7 @@ export class EpochUniqueness implements Check {
     if (before)
       this.swarm.fail(
         'S2',
-        `${before.host.name} and ${host.name} both use fence ${formatFence(fence)}`,
+        `${before.host.name} and ${host.name} both used fencing token ${formatFence(fence)}`,
       );
     this.users.set(key, { host, message });
   }

@@ -55,7 +55,10 @@ export class EventualAdmission implements Check {
     afterPauses(swarm, boundMs, () => {
       if (this.done || heals !== this.heals) return;
       const names = [...this.unserved].map((host) => host.name).join(', ');
-      swarm.fail('L1', `not admitted ${boundMs.toFixed(0)} ms after the faults stopped: ${names}`);
+      swarm.fail(
+        'L1',
+        `robots still not admitted ${boundMs.toFixed(0)} ms after the faults ended: ${names}`,
+      );
     });
   }
 
@@ -123,10 +126,13 @@ export class EventualAdmission implements Check {
     schedule.after(boundMs, () => {
       if (request.isWithdrawn) return;
       if (this.waiting.get(host) === request)
-        this.swarm.fail('L1', `${host.name} asked, and was not admitted within ${within}`);
+        this.swarm.fail('L1', `${host.name} requested a pad but was not admitted within ${within}`);
       // The robot's battery may have run empty, but some robot must have been admitted.
       else if (entries === this.entries)
-        this.swarm.fail('L1', `${host.name} asked, and nobody was admitted within ${within}`);
+        this.swarm.fail(
+          'L1',
+          `${host.name} requested a pad, but no robot was admitted within ${within}`,
+        );
     });
   }
 

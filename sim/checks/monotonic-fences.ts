@@ -44,7 +44,7 @@ export class MonotonicFences implements Check {
         if (last && compareFences(event.fence, last) <= 0)
           this.swarm.fail(
             'S3',
-            `${host.name} admits ${formatFence(event.fence)} after ${formatFence(last)}`,
+            `${host.name} admitted fencing token ${formatFence(event.fence)} after it had already admitted ${formatFence(last)}`,
           );
       known.latest = event.fence;
     }
@@ -75,7 +75,7 @@ export class MonotonicFences implements Check {
       if (heard && compareFences(ceilingOf(durable, pad), heard) < 0)
         this.swarm.fail(
           'S3',
-          `${name} starts again and has forgotten that it admitted ${formatFence(heard)}`,
+          `${name} restarted and forgot that it had admitted fencing token ${formatFence(heard)}`,
         );
     });
   }

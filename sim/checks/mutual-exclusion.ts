@@ -46,8 +46,8 @@ export class MutualExclusion implements Check {
       if (other.host !== host && isHeld(other))
         this.swarm.fail(
           'S1',
-          `${host.name} believes that it may be on the pad with ${formatFence(event.fence)}, beside ` +
-            `${other.host.name} with ${formatFence(other.fence)}`,
+          `${host.name} and ${other.host.name} both held a lease for the same pad, with fencing tokens ` +
+            `${formatFence(event.fence)} and ${formatFence(other.fence)}`,
         );
     if (event.event === 'enter') this.checkBodies(host, event.pad);
     const { fence, untilMs } = event;
@@ -75,7 +75,7 @@ export class MutualExclusion implements Check {
       if (other && host.body?.onPad === pad && !isOutOfControl(host))
         this.swarm.fail(
           'S1',
-          `${host.name} still stands on the pad after it thawed, beside ${other.name}`,
+          `${host.name} stayed on the pad after resuming from a freeze, while ${other.name} held the lease`,
         );
     });
   }
@@ -90,7 +90,7 @@ export class MutualExclusion implements Check {
       if (other === host || other.body?.onPad !== pad || !isResponsive(other)) continue;
       if (isOutOfControl(other)) continue;
       if (this.swarm.schedule.nowMs - other.awakeSinceMs > graceMs(other))
-        this.swarm.fail('S1', `${host.name} may enter while ${other.name} still stands on the pad`);
+        this.swarm.fail('S1', `${host.name} was admitted while ${other.name} was still on the pad`);
     }
   }
 
@@ -104,7 +104,7 @@ export class MutualExclusion implements Check {
     if (other && !(other.index === robot && isOutOfControl(other)))
       this.swarm.fail(
         'S1',
-        `${acceptor.name} admits ${this.swarm.memberAt(robot)?.name} while ${other.name} stands on the contacts`,
+        `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while its contact sensor detected ${other.name}`,
       );
   }
 
@@ -115,7 +115,7 @@ export class MutualExclusion implements Check {
     if (host?.body?.onPad !== pad || !last || !isSame(last, fence) || isOutOfControl(host)) return;
     this.swarm.fail(
       'S1',
-      `${acceptor.name} frees the pad of the former life of ${host.name}, which still stands on it`,
+      `${acceptor.name} released the lease of ${host.name} after that robot restarted, although it was still on the pad`,
     );
   }
 }

@@ -141,7 +141,10 @@ export class OccupiedPads implements Check {
       if (other === host || !this.isKnown(host, other, body, sinceMs) || body.onPad !== pad)
         continue;
       const { id } = this.swarm.roster.pads[pad]!;
-      this.swarm.fail('S8', `${host.name} drives to ${id}, where ${other.name} is known to stand`);
+      this.swarm.fail(
+        'S8',
+        `${host.name} was driving to ${id}, although ${other.name} was known to be on that pad`,
+      );
     }
   }
 

@@ -56,7 +56,7 @@ export class PadUtilization implements Check {
       if (forMs > boundMs)
         swarm.fail(
           'L3',
-          `${swarm.roster.pads[pad]!.id} was wanted, and stood free for ${boundMs.toFixed(0)} ms`,
+          `${swarm.roster.pads[pad]!.id} stayed free for ${boundMs.toFixed(0)} ms while a robot was waiting for it`,
         );
     }
     swarm.schedule.after(swarm.options.timing.beatMs, () => this.poll());

@@ -39,7 +39,7 @@ export class PowerUnderLease implements Check {
     this.of(host).fault = fault;
     this.checkAfterStep(
       host,
-      'is not safe to use, and still gives power',
+      'kept supplying power after reporting a fault',
       (known) => known.fault !== null,
     );
   }
@@ -56,7 +56,7 @@ export class PowerUnderLease implements Check {
       known.leased = true;
       const robot = this.swarm.memberAt(event.robot)?.name;
       if (known.fault !== null)
-        this.swarm.fail('S6', `${host.name} admits ${robot} although ${known.fault}`);
+        this.swarm.fail('S6', `${host.name} admitted ${robot} despite a fault: ${known.fault}`);
     }
     if (event.event !== 'release') return;
     known.leased = false;
@@ -64,9 +64,13 @@ export class PowerUnderLease implements Check {
     if (event.reason === 'lease-over' && beyondMs > ROUNDING_MS)
       this.swarm.fail(
         'S6',
-        `${host.name} gave power for ${beyondMs.toFixed(0)} ms after its lease`,
+        `${host.name} supplied power for ${beyondMs.toFixed(0)} ms after the lease expired`,
       );
-    this.checkAfterStep(host, 'gives power when its lease is over', ({ leased }) => !leased);
+    this.checkAfterStep(
+      host,
+      'kept supplying power after the lease ended',
+      ({ leased }) => !leased,
+    );
   }
 
   onPadCommand(host: Host, command: PadCommand): void {
@@ -76,11 +80,11 @@ export class PowerUnderLease implements Check {
     const leaseMs = this.swarm.options.timing.leaseMs;
     const isWoken = command.untilMs <= known.wakeUntilMs + ROUNDING_MS;
     if (!known.leased && !isWoken)
-      this.swarm.fail('S6', `${host.name} gives power without a lease`);
+      this.swarm.fail('S6', `${host.name} supplied power without a lease`);
     else if (known.fault !== null)
-      this.swarm.fail('S6', `${host.name} gives power although ${known.fault}`);
+      this.swarm.fail('S6', `${host.name} supplied power despite a fault: ${known.fault}`);
     else if (command.untilMs > host.localMs() + leaseMs + ROUNDING_MS)
-      this.swarm.fail('S6', `${host.name} gives power for longer than a lease`);
+      this.swarm.fail('S6', `${host.name} switched the power on for longer than one lease`);
   }
 
   onDown(host: Host): void {

@@ -60,7 +60,10 @@ export class RealCharges implements Check {
     afterPauses(swarm, boundMs, () => {
       if (uncharged !== this.uncharged || this.done) return;
       const names = [...uncharged].map(({ name }) => name).join(', ');
-      swarm.fail('L6', `not charged ${boundMs.toFixed(0)} ms after the faults stopped: ${names}`);
+      swarm.fail(
+        'L6',
+        `robots still not charged ${boundMs.toFixed(0)} ms after the faults ended: ${names}`,
+      );
     });
   }
 
@@ -92,7 +95,10 @@ export class RealCharges implements Check {
     if (!robotBodyOf(host)) return;
     if (event.event === 'roster') this.forgetRemoved();
     if (event.event === 'alarm' && /no charge flows/.test(event.reason) && this.isPaused(host))
-      this.swarm.fail('L6', `${host.name} blames the pad for its own pause: ${event.reason}`);
+      this.swarm.fail(
+        'L6',
+        `${host.name} reported a pad problem while its own charging was paused: ${event.reason}`,
+      );
     if (event.event === 'enter') this.leftPaused.delete(host);
     if (event.event === 'enter' && !this.misreads(host)) this.misled.delete(host);
     if (event.event === 'body') this.notePhase(host, event.phase);
@@ -121,7 +127,7 @@ export class RealCharges implements Check {
     const { swarm, hops } = this;
     const percent = robotBodyOf(host)!.batteryPercent!;
     if (wasPaused)
-      swarm.fail('L6', `${host.name} counts a paused charge as completed at ${percent} %`);
+      swarm.fail('L6', `${host.name} treated a paused charge as complete at ${percent} %`);
     const count = percent <= host.charging.requestBelow ? (hops.get(host) ?? 0) + 1 : 0;
     hops.set(host, count);
     if (count >= MAX_HOPS)

@@ -69,7 +69,11 @@ export class Resumption implements Check {
     schedule.after(boundMs, () => {
       if (this.sinceMs !== sinceMs) return;
       if (this.servable.every((host) => this.deferring.has(host))) this.await();
-      else this.swarm.fail('L3', `nobody was admitted within ${boundMs.toFixed(0)} ms of the heal`);
+      else
+        this.swarm.fail(
+          'L3',
+          `no robot was admitted within ${boundMs.toFixed(0)} ms after the faults ended`,
+        );
     });
   }
 

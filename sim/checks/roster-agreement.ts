@@ -49,7 +49,10 @@ export class RosterAgreement implements Check {
       this.made[version] = text;
       this.checkMajorities(host, version, change);
     } else if (known !== text)
-      this.swarm.fail('S7', `${host.name} tells ${text} as version ${version}, which is ${known}`);
+      this.swarm.fail(
+        'S7',
+        `${host.name} announced ${text} as roster version ${version}, but that version is ${known}`,
+      );
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -62,7 +65,7 @@ export class RosterAgreement implements Check {
     if (version < newest - 1)
       this.swarm.fail(
         'S7',
-        `${host.name} enters by version ${version} of the roster, and ${newest} was made`,
+        `${host.name} was admitted under roster version ${version}, although version ${newest} was already committed`,
       );
   }
 
@@ -87,7 +90,7 @@ export class RosterAgreement implements Check {
       if (!isMajority(roster, agreed))
         this.swarm.fail(
           'S7',
-          `${host.name} makes version ${version} of the roster without a majority of those ${when} it`,
+          `${host.name} committed roster version ${version} without a majority of the members ${when} the change`,
         );
     }
   }
@@ -102,7 +105,7 @@ export class RosterAgreement implements Check {
     if (version < newest && !knows)
       this.swarm.fail(
         'S7',
-        `${host.name} leads epoch ${epoch} by version ${version} of the roster, and ${newest} was made`,
+        `${host.name} became leader of epoch ${epoch} under roster version ${version}, although version ${newest} was already committed`,
       );
   }
 }

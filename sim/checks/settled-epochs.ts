@@ -42,7 +42,7 @@ export class SettledEpochs implements Check {
     if (last && compareFences(event.fence, last) <= 0)
       this.swarm.fail(
         'S4',
-        `${host.name} enters with ${formatFence(event.fence)} after ${formatFence(last)}`,
+        `${host.name} was admitted with fencing token ${formatFence(event.fence)} after ${formatFence(last)} had already been used`,
       );
     this.entered[event.pad] = event.fence;
   }
@@ -93,7 +93,7 @@ export class SettledEpochs implements Check {
     if (fence.epoch < newest)
       this.swarm.fail(
         'S4',
-        `${host.name} sent ${kind} of ${formatFence(fence)} although it had spoken of epoch ${newest}`,
+        `${host.name} sent ${kind.toUpperCase()} with fencing token ${formatFence(fence)}, although it already knew of epoch ${newest}`,
       );
   }
 

@@ -26,7 +26,7 @@ export class SlotOwnership implements Check {
     else if (owner.disk !== disk)
       this.swarm.fail(
         'S5',
-        `${name} says ${kind} at place ${source + 1}, which is that of ${owner.name}, from another disk`,
+        `${name} sent ${kind.toUpperCase()} from slot ${source + 1}, which was assigned to a different disk (on ${owner.name})`,
       );
   }
 }

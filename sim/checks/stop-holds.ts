@@ -79,21 +79,21 @@ export class StopHolds implements Check {
     const cause = this.causeToStop(host, robotBodyOf(host)!, known);
     if (cause === null) return;
     const command = known.command ?? 'work';
-    this.swarm.fail('S9', `${host.name} is told to ${command}, although ${cause}`);
+    this.swarm.fail('S9', `${host.name} was commanded to ${command}, although ${cause}`);
   }
 
   private causeToStop(host: Host, body: RobotBody, known: Knowledge): string | null {
     const { schedule, options } = this.swarm;
     const hasLasted = (sinceMs: number | null, forMs: number): boolean =>
       sinceMs !== null && schedule.nowMs > Math.max(sinceMs, host.awakeSinceMs) + forMs;
-    if (hasLasted(known.faultSinceMs, 0)) return 'it has a drive fault';
+    if (hasLasted(known.faultSinceMs, 0)) return 'it had a drive fault';
     // The robot has to clear the pad before it parks.
     if (known.command === 'leave' || waitsForCorridor(this.swarm, host, known.command)) return null;
     const settledMs = SETTLE_MARGIN * options.charging.settleMs!;
-    if (hasLasted(known.unknownSinceMs, settledMs)) return 'its battery level is unknown';
+    if (hasLasted(known.unknownSinceMs, settledMs)) return 'its battery level was unknown';
     const works = (known.command ?? 'work') === 'work';
     if (works && hasLasted(known.criticalSinceMs, settledMs))
-      return `its battery is at ${body.batteryPercent} %`;
+      return `its battery was at ${body.batteryPercent} %`;
     return null;
   }
 }

@@ -22,13 +22,17 @@ import { nameOf } from './recorder.ts';
 
 export const AIR_EVENTS = {
   deafen: event({
-    target: member('It hears nobody'),
-    fields: { to: optional(otherMember('Whom alone it does not hear'), null), for: lasting },
-    describe: (it) => `${it.member} ${it.to ? `does not hear ${it.to}` : 'hears nobody'}`,
-    validate(it, scriptState) {
-      if (!it.to) return scriptState.begin(it, 'deaf');
-      return it.to === it.member ? 'nobody needs air to hear itself' : null;
+    target: member('This member stops receiving frames.'),
+    fields: {
+      to: optional(otherMember('Blocks only the frames from this sender.'), null),
+      for: lasting,
     },
+    describe: (it) => `${it.member} receives no frames${it.to ? ` from ${it.to}` : ''}`,
+    validate(it, scriptState) {
+      if (!it.to) return scriptState.begin(it, 'unable to receive');
+      return it.to === it.member ? `${it.member} cannot be cut off from itself` : null;
+    },
+    fix: (it) => (it.to ? 'use two different members' : null),
     apply: (it, effects) =>
       effects.applyToMember(it, ({ station }) => {
         const source = it.to ? effects.host(it.to)?.station : null;
@@ -38,17 +42,17 @@ export const AIR_EVENTS = {
       }),
   }),
   mute: event({
-    target: member('Nobody hears it'),
+    target: member('No frames from this member arrive.'),
     fields: { for: lasting },
-    describe: (it) => `nobody hears ${it.member}`,
-    validate: (it, scriptState) => scriptState.begin(it, 'mute'),
+    describe: (it) => `no frames from ${it.member} arrive`,
+    validate: (it, scriptState) => scriptState.begin(it, 'unable to send'),
     apply: (it, effects) =>
       effects.applyToMember(it, ({ station }) => effects.cuts.cut((from) => from === station)),
   }),
   'slow-air': event({
-    target: everybody('Frames take longer'),
-    fields: { by: late('How late'), for: lasting },
-    describe: (it) => `frames take ${formatDuration(it.byMs)} longer`,
+    target: everybody('All frames are delayed.'),
+    fields: { by: late('The additional delay.'), for: lasting },
+    describe: (it) => `all frames are delayed by ${formatDuration(it.byMs)}`,
     apply(it, effects) {
       const { airs } = effects.swarm.network;
       for (const air of airs) air.slowMs += it.byMs;
@@ -58,11 +62,15 @@ export const AIR_EVENTS = {
     },
   }),
   partition: event({
-    target: members('These do not hear the others, nor the others them', 'One of them'),
+    target: members(
+      'These members are cut off from all others, in both directions.',
+      'A member ID.',
+    ),
     fields: { for: lasting },
-    describe: (it) => `${it.side.join(', ')} and the others do not hear each other`,
+    describe: (it) =>
+      `${it.side.join(', ')} ${it.side.length === 1 ? 'is' : 'are'} cut off from the other members`,
     validate: (it, scriptState) => scriptState.separate(it.side),
-    fix: 'a cut needs somebody on both sides',
+    fix: () => 'leave at least one member on each side',
     apply(it, effects) {
       const side = new Set(it.side.map((name) => effects.host(name)?.station));
       effects.endAfter(
@@ -79,14 +87,18 @@ export const AIR_EVENTS = {
     repeats: (it) => it.weather.duplication > 0,
   }),
   replay: event({
-    target: recorded('A recorded frame, or the latest ones of a member, are sent again'),
+    target: recorded('Replays one recorded frame, or the most recent frames of a member.'),
     fields: {
-      to: receiver('Who hears it, or all'),
-      count: count('count', 'How often, or how many of the latest; 1 without it', MAX_REPLAYS),
+      to: receiver('The member that receives the replayed frames, or all.'),
+      count: count(
+        'count',
+        'The number of times to replay the frame, or the number of recent frames to replay. Default: 1.',
+        MAX_REPLAYS,
+      ),
     },
     describe(it) {
       const { recorded: name } = it;
-      return `somebody sends ${name.includes('/') ? name : `the last ${it.count} frames of ${name}`} again`;
+      return `an attacker replays ${name.includes('/') ? `frame ${name}` : `the last ${it.count === 1 ? 'frame' : `${it.count} frames`} from ${name}`}`;
     },
     apply: (it, effects) => effects.recorder?.replay(it),
     repeats: () => true,
@@ -99,7 +111,7 @@ type Injected = EventOf<typeof AIR_EVENTS>;
 
 export const AIR_FAULTS = {
   partition: {
-    description: 'members on two sides do not hear each other',
+    description: 'the network splits into two groups that cannot reach each other',
     trigger: (context) =>
       inject(context, {
         do: 'partition',
@@ -108,7 +120,7 @@ export const AIR_FAULTS = {
       }),
   },
   'one-way': {
-    description: 'a member is heard and hears nothing, or hears and is not heard',
+    description: 'a member can send but not receive, or receive but not send',
     trigger(context) {
       const isDeaf = context.random.happens(0.5);
       const { name } = randomHost(context);
@@ -118,7 +130,7 @@ export const AIR_FAULTS = {
     },
   },
   flapping: {
-    description: 'a cut comes and goes, quickly',
+    description: 'a network partition appears and disappears in quick succession',
     trigger(context) {
       const parted = side(context);
       const times = 2 + context.random.below(6);
@@ -131,11 +143,11 @@ export const AIR_FAULTS = {
     },
   },
   loss: {
-    description: 'single frames are lost',
+    description: 'individual frames are lost',
     trigger: (context) => change(context, { loss: context.random.between(0, 0.35) }),
   },
   burst: {
-    description: 'frames are lost in bursts, as behind a passing truck',
+    description: 'frames are lost in bursts, as when a vehicle blocks the signal',
     trigger: (context) =>
       change(context, {
         burst: {
@@ -146,7 +158,7 @@ export const AIR_FAULTS = {
       }),
   },
   corruption: {
-    description: 'bits flip, frames are cut short, or run into the next one',
+    description: 'frames have flipped bits, are truncated, or merge with the next frame',
     trigger: (context) =>
       change(context, {
         flips: context.random.between(0, 0.1),
@@ -155,12 +167,12 @@ export const AIR_FAULTS = {
       }),
   },
   duplication: {
-    description: 'a repeater sends a frame again',
+    description: 'frames arrive twice',
     trigger: (context) => change(context, { duplication: context.random.between(0, 0.3) }),
     repeats: true,
   },
   delay: {
-    description: 'frames come late, and in another order',
+    description: 'frames arrive late and out of order',
     trigger: (context) =>
       change(context, {
         late: context.random.between(0, 0.15),
@@ -168,7 +180,7 @@ export const AIR_FAULTS = {
       }),
   },
   replay: {
-    description: 'somebody recorded frames, and sends them again',
+    description: 'an attacker records frames and replays them',
     trigger: replay,
     repeats: true,
     needsRecorder: true,
@@ -207,5 +219,5 @@ function describeWeather(weather: Readonly<Weather>): string {
   const parts = Object.entries(weather)
     .filter(([, value]) => typeof value === 'number' && value > 0)
     .map(([name, value]) => `${name} ${(value as number).toPrecision(2)}`);
-  return parts.length === 0 ? 'the air is calm' : `bad air: ${parts.join(', ')}`;
+  return parts.length === 0 ? 'no frame errors' : `frame errors: ${parts.join(', ')}`;
 }

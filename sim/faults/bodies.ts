@@ -8,10 +8,10 @@ import type { PROCESS_EVENTS } from './processes.ts';
 
 export const BODY_EVENTS = {
   'break-pad': event({
-    target: controller('It is not safe to use, and gives no charge'),
+    target: controller('This pad reports a fault and supplies no power.'),
     fields: { for: lasting },
-    describe: (it) => `${it.member} is broken`,
-    validate: (it, scriptState) => scriptState.begin(it, 'broken'),
+    describe: (it) => `${it.member} has a hardware fault`,
+    validate: (it, scriptState) => scriptState.begin(it, 'faulty'),
     apply: (it, effects) =>
       effects.applyToMember(it, (host) => {
         effects.swarm.setPadFault(host, 'the relay does not close');
@@ -19,10 +19,13 @@ export const BODY_EVENTS = {
       }),
   }),
   'lose-gauge': event({
-    target: { ...robot('Its battery sensor says nothing'), property: 'member' as const },
+    target: {
+      ...robot('The battery sensor of this robot stops responding.'),
+      property: 'member' as const,
+    },
     fields: { for: lasting },
-    describe: (it) => `the battery sensor of ${it.member} says nothing`,
-    validate: (it, scriptState) => scriptState.begin(it, 'without its gauge'),
+    describe: (it) => `the battery sensor of ${it.member} stops responding`,
+    validate: (it, scriptState) => scriptState.begin(it, 'without a working battery sensor'),
     apply: (it, effects) =>
       effects.applyToMember(it, (host) => {
         const body = effects.bodyOf(host);
@@ -31,18 +34,20 @@ export const BODY_EVENTS = {
       }),
   }),
   'miss-dock': event({
-    target: robot('Its next docking misses the contacts'),
+    target: robot('This robot misses the contacts the next time it docks.'),
     fields: {},
-    describe: (it) => `${it.robot} will drive past the contacts`,
+    describe: (it) => `${it.robot} will miss the contacts the next time it docks`,
     apply(it, effects) {
       const body = effects.bodyOf(effects.host(it.robot));
       if (body) body.missesNext = true;
     },
   }),
   'die-on-pad': event({
-    target: robot('It stops where it stands, and stays there until somebody carries it off'),
+    target: robot(
+      'This robot breaks down where it is, and stays there until an operator removes it.',
+    ),
     fields: {},
-    describe: (it) => `${it.robot} dies where it stands`,
+    describe: (it) => `${it.robot} breaks down`,
     apply: (it, effects) => effects.killOnPad(it.robot),
   }),
 };
@@ -52,11 +57,11 @@ type Injected = EventOf<typeof BODY_EVENTS & typeof AIR_EVENTS & typeof PROCESS_
 
 export const BODY_FAULTS = {
   'missed-dock': {
-    description: 'a robot drives past the contacts of the pad',
+    description: 'a robot misses the contacts when it docks',
     trigger: (context) => inject(context, { do: 'miss-dock', robot: anyRobot(context) }),
   },
   'dead-on-pad': {
-    description: 'a robot stops for good while it stands on the pad',
+    description: 'a robot breaks down on a pad and blocks it until it is removed',
     trigger(context) {
       const { robots } = context.effects.swarm;
       const docked = robots.filter((host) => host.body?.onPad != null && host.alive);
@@ -65,11 +70,12 @@ export const BODY_FAULTS = {
     },
   },
   ambush: {
-    description: 'the robot on the pad is cut off while those who admitted it start again',
+    description:
+      'a docked robot is cut off, and the members that admitted it may restart at the same time',
     trigger: ambush,
   },
   'pad-fault': {
-    description: 'a pad says that it is not safe to use, and gives no charge',
+    description: 'a pad reports a fault and supplies no power',
     trigger(context) {
       const pads = context.effects.swarm.processes.filter((host) => !host.isRobot);
       // Passive pads are bare contacts and cannot break.
@@ -79,7 +85,7 @@ export const BODY_FAULTS = {
     },
   },
   'sensor-loss': {
-    description: "a robot's battery sensor says nothing",
+    description: "a robot's battery sensor stops responding",
     trigger: (context) =>
       inject(context, {
         do: 'lose-gauge',

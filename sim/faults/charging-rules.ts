@@ -11,8 +11,10 @@ const JUMPS = [10, 12 * 60, 7 * 24 * 60] as const;
 
 export const CHARGING_RULE_EVENTS = {
   'step-wall-clock': event({
-    target: robot('Its time of day jumps, and stays wrong after a heal'),
-    fields: { by: shift('Ahead, or back with a -, in body time', '5h') },
+    target: robot('The wall clock of this robot jumps. A heal event does not correct it.'),
+    fields: {
+      by: shift('The size of the jump in time of day. A negative value sets the clock back.', '5h'),
+    },
     describe: (it) => `the wall clock of ${it.robot} jumps by ${formatDuration(it.byMs)}`,
     apply(it, effects) {
       const host = effects.host(it.robot);
@@ -24,7 +26,7 @@ export const CHARGING_RULE_EVENTS = {
 export const CHARGING_RULE_FAULTS = {
   'charging-rules': {
     description:
-      'wall clocks jump; a campaign also varies top-ups, policy, levels, pads, schedule and jobs',
+      'wall clocks jump, and a campaign also varies top-ups, policy, levels, pads, schedule and jobs',
     trigger(context) {
       const { random, effects } = context;
       const minutes = Math.ceil(random.between(0, random.pick(JUMPS))) * random.pick([-1, 1]);

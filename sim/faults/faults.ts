@@ -115,22 +115,22 @@ export function kindOf(name: TimedEvent['do']): EventKind {
   return EVENTS[name] as unknown as EventKind;
 }
 
-const AT = moment('When, counted from the start of the run');
+const AT = moment('The time of the event, relative to the start of the run.');
 const FRAME_FAULT_FIELDS = {
-  to: otherMember('At which member'),
+  to: otherMember('The receiver that is affected.'),
   copy: count(
     'copy',
-    'Which of its copies, where it is sent more than once; 1 without it',
+    'The transmission that is affected, if the frame is sent more than once. Default: 1.',
     1_000_000,
   ),
-  link: optional(link('On which link; 1 without it'), undefined),
+  link: optional(link('The link that is affected. Default: 1.'), undefined),
 };
 
 /** The fields of an event by their keys in a file, the time first. */
 export function fieldsOf(name: EventName): ScriptFields {
   if (!isFrameFaultName(name))
     return { at: AT, [name]: kindOf(name).target, ...kindOf(name).fields };
-  const what = `${FRAME_FAULTS[name].description}: sender/boot/sequence, as a trace names it`;
+  const what = `${FRAME_FAULTS[name].description}. Use its name from a trace: sender/boot/sequence.`;
   return { [name]: frame(what), ...FRAME_FAULT_FIELDS };
 }
 

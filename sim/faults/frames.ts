@@ -10,12 +10,12 @@ export const FRAME_FAULTS: Readonly<
     }
   >
 > = {
-  lose: { description: 'This frame does not arrive', weather: 'loss' },
+  lose: { description: 'This frame is lost', weather: 'loss' },
   double: { description: 'This frame arrives twice', weather: 'duplication' },
-  delay: { description: 'This frame comes late', weather: 'late' },
-  flip: { description: 'A bit of this frame flips', weather: 'flips' },
-  cut: { description: 'This frame is cut short', weather: 'cuts' },
-  merge: { description: 'This frame runs into the next one', weather: 'merges' },
+  delay: { description: 'This frame is delayed', weather: 'late' },
+  flip: { description: 'One bit of this frame is flipped', weather: 'flips' },
+  cut: { description: 'This frame is truncated', weather: 'cuts' },
+  merge: { description: 'This frame is merged with the next one', weather: 'merges' },
 };
 
 /** A fault of one copy of a frame at one receiver. */

@@ -21,8 +21,8 @@ import type { SITE_EVENTS } from './site.ts';
 
 const target = (help: string) => ({ ...robot(help), property: 'member' as const });
 const onPad = {
-  pad: pad('On which pad'),
-  named: flag('named', 'The robot reports which pad it is on; false without it'),
+  pad: pad('The pad that the robot ends up on.'),
+  named: flag('named', 'Whether the robot reports which pad it is on. Default: false.'),
 };
 
 interface Lasting {
@@ -49,117 +49,133 @@ function impair(
 
 export const IMPERFECT_EVENTS = {
   stick: event({
-    target: target('It gets stuck on its way to a pad, but can turn back'),
-    fields: { both: flag('both', 'It cannot leave either; false without it'), for: lasting },
-    describe: (it) => `${it.member} gets stuck ${it.both ? 'in both directions' : 'on its way in'}`,
+    target: target('This robot gets stuck on its way to a pad, but can turn back.'),
+    fields: {
+      both: flag('both', 'Whether the robot is also unable to turn back or leave. Default: false.'),
+      for: lasting,
+    },
+    describe: (it) =>
+      `${it.member} gets stuck ${it.both ? 'in both directions' : 'on its way to a pad'}`,
     validate: (it, scriptState) => scriptState.begin(it, 'stuck'),
     apply: (it, effects) => impair(effects, it, { stuck: it.both ? 'both' : 'in' }),
   }),
   'ignore-leave': event({
-    target: target('It ignores the next commands to leave'),
-    fields: { count: count('count', 'How many; 1 without it', 1000) },
+    target: target('This robot ignores its next leave commands.'),
+    fields: { count: count('count', 'The number of commands to ignore. Default: 1.', 1000) },
     describe: (it) =>
-      `${it.member} will ignore leave ${it.count === 1 ? 'once' : `${it.count} times`}`,
+      `${it.member} will ignore the next ${it.count === 1 ? 'leave command' : `${it.count} leave commands`}`,
     apply: (it, effects) => impair(effects, { ...it, forMs: null }, { leavesToIgnore: it.count }),
   }),
   'ignore-stop': event({
-    target: target('It ignores the next command to stop'),
+    target: target('This robot ignores its next stop command.'),
     fields: {},
-    describe: (it) => `${it.member} will ignore stop once`,
+    describe: (it) => `${it.member} will ignore the next stop command`,
     apply: (it, effects) => impair(effects, { ...it, forMs: null }, { ignoresStop: true }),
   }),
   misalign: event({
-    target: target('Every docking misses the contacts'),
+    target: target('This robot misses the contacts every time it docks.'),
     fields: { for: lasting },
-    describe: (it) => `${it.member} misses every docking`,
+    describe: (it) => `${it.member} misses the contacts every time it docks`,
     validate: (it, scriptState) => scriptState.begin(it, 'misaligned'),
     apply: (it, effects) => impair(effects, it, { missesDocks: true }),
   }),
   'self-dock': event({
-    target: target('It drives to a pad without being told to'),
+    target: target('This robot drives to a pad without a command.'),
     fields: onPad,
-    describe: (it) => `${it.member} drives to ${it.pad} on its own`,
+    describe: (it) => `${it.member} drives to ${it.pad} without a command`,
     apply(it, effects) {
       const host = effects.host(it.member);
       if (host?.alive) effects.bodyOf(host)?.selfDock(effects.swarm.padIndexOf(it.pad), it.named);
     },
   }),
   'put-on-pad': event({
-    target: target('A person sets it on a pad, if that is free'),
+    target: target('An operator places this robot on a pad, if the pad is free.'),
     fields: onPad,
-    describe: (it) => `a person sets ${it.member} on ${it.pad}`,
+    describe: (it) => `an operator places ${it.member} on ${it.pad}`,
     apply(it, effects) {
       const host = effects.host(it.member);
       if (host?.alive) effects.bodyOf(host)?.putOnPad(effects.swarm.padIndexOf(it.pad), it.named);
     },
   }),
   'drive-off': event({
-    target: target('It leaves its pad without being told to'),
+    target: target('This robot leaves its pad without a command.'),
     fields: {},
-    describe: (it) => `${it.member} drives off on its own`,
+    describe: (it) => `${it.member} leaves its pad without a command`,
     apply(it, effects) {
       const host = effects.host(it.member);
       if (host?.alive) effects.bodyOf(host)?.driveOff();
     },
   }),
   'flicker-dock': event({
-    target: target('It reports away on a pad, and docked elsewhere'),
-    fields: { for: span('How long', '200ms') },
+    target: target('This robot reports away while it is on a pad, and docked while it is not.'),
+    fields: { for: span('The duration of the fault.', '200ms') },
     describe: (it) => `the dock signal of ${it.member} is inverted`,
-    validate: (it, scriptState) => scriptState.begin(it, 'misreporting its place'),
+    validate: (it, scriptState) => scriptState.begin(it, 'misreporting its dock state'),
     apply: (it, effects) => impair(effects, it, { dockInverted: true }),
   }),
   'flicker-charging': event({
-    target: target('Its charging signal is inverted, if it has one'),
-    fields: { for: span('How long', '200ms') },
+    target: target('The charging signal of this robot is inverted, if it has one.'),
+    fields: { for: span('The duration of the fault.', '200ms') },
     describe: (it) => `the charging signal of ${it.member} is inverted`,
-    validate: (it, scriptState) => scriptState.begin(it, 'misreporting its charging'),
+    validate: (it, scriptState) => scriptState.begin(it, 'misreporting its charging state'),
     apply: (it, effects) => impair(effects, it, { chargingInverted: true }),
   }),
   'offset-gauge': event({
-    target: target('Its gauge sags or spikes'),
-    fields: { by: points('Percentage points, below 0 for a sag', -25), for: lasting },
-    describe: (it) => `the gauge of ${it.member} is off by ${it.points} points`,
-    validate: (it, scriptState) => scriptState.begin(it, 'misreading its battery'),
+    target: target('The battery gauge of this robot reads too low or too high.'),
+    fields: {
+      by: points(
+        'The error in percentage points. A negative value makes the gauge read too low.',
+        -25,
+      ),
+      for: lasting,
+    },
+    describe: (it) => `the battery gauge of ${it.member} is off by ${it.points} percentage points`,
+    validate: (it, scriptState) => scriptState.begin(it, 'misreading its battery level'),
     apply: (it, effects) => impair(effects, it, { gaugeOffset: it.points }),
   }),
   'jump-gauge': event({
-    target: target('Its gauge jumps while charge flows'),
-    fields: { by: points('Percentage points', 40), for: lasting },
-    describe: (it) => `the gauge of ${it.member} jumps by ${it.points} points under the charger`,
+    target: target('The battery gauge of this robot is off while the robot is charging.'),
+    fields: { by: points('The error in percentage points.', 40), for: lasting },
+    describe: (it) =>
+      `while charging, the battery gauge of ${it.member} is off by ${it.points} percentage points`,
     validate: (it, scriptState) =>
-      scriptState.begin(it, 'misreading its battery under the charger'),
+      scriptState.begin(it, 'misreading its battery level while charging'),
     apply: (it, effects) => impair(effects, it, { chargerOffset: it.points }),
   }),
   'freeze-gauge': event({
-    target: target('Its gauge keeps its last reading'),
+    target: target('The battery gauge of this robot is stuck at its last reading.'),
     fields: { for: lasting },
-    describe: (it) => `the gauge of ${it.member} is frozen`,
-    validate: (it, scriptState) => scriptState.begin(it, 'reading a frozen gauge'),
+    describe: (it) => `the battery gauge of ${it.member} is stuck`,
+    validate: (it, scriptState) => scriptState.begin(it, 'reporting a stuck battery level'),
     apply: (it, effects) =>
       impair(effects, it, (body) => ({
         gaugeFrozenAt: body.report().batteryPercent ?? body.batteryPercent,
       })),
   }),
   'blank-gauge': event({
-    target: target('Its gauge reads null, without an alarm'),
+    target: target('The battery gauge of this robot reads null, without an alarm.'),
     fields: { for: lasting },
-    describe: (it) => `the gauge of ${it.member} reads null`,
-    validate: (it, scriptState) => scriptState.begin(it, 'reading a blank gauge'),
+    describe: (it) => `the battery gauge of ${it.member} reads null`,
+    validate: (it, scriptState) => scriptState.begin(it, 'reporting no battery level'),
     apply: (it, effects) => impair(effects, it, { gaugeBlank: true }),
   }),
   'pause-charge': event({
-    target: target('Its battery takes no charge'),
+    target: target('The battery of this robot stops accepting charge.'),
     fields: {
-      how: choice('how', PAUSE_SIGNALS, 'How the robot reports the pause', 'paused'),
+      how: choice(
+        'how',
+        PAUSE_SIGNALS,
+        'How the robot reports the pause: as paused, with an alarm only, or not at all (silent).',
+        'paused',
+      ),
       for: lasting,
     },
-    describe: (it) => `the battery of ${it.member} takes no charge`,
+    describe: (it) => `the battery of ${it.member} stops accepting charge`,
     validate: (it, scriptState) => scriptState.begin(it, 'pausing its charge'),
     apply: (it, effects) => impair(effects, it, { pause: it.how }),
   }),
   'drive-fault': event({
-    target: target('It reports a fault, and cannot drive'),
+    target: target('This robot reports a fault and cannot drive.'),
     fields: { for: lasting },
     describe: (it) => `${it.member} cannot drive`,
     validate: (it, scriptState) => scriptState.begin(it, 'unable to drive'),
@@ -172,7 +188,8 @@ type Injected = EventOf<typeof IMPERFECT_EVENTS & typeof BODY_EVENTS & typeof SI
 
 export const IMPERFECT_FAULTS = {
   bodies: {
-    description: 'robots get stuck, ignore commands, dock and leave on their own, and misreport',
+    description:
+      'robots get stuck, ignore commands, dock and undock without a command, and report wrong sensor values',
     trigger(context) {
       const strike = context.random.pick(DEFECTS);
       if (context.random.happens(0.5)) strike(context, victimOf(context));

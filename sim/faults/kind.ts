@@ -28,8 +28,8 @@ export interface EventKind<
    * Returns why the event is impossible at this point of a script, or records it and returns null.
    */
   validate?(event: EventValues<Target, Fields>, scriptState: ScriptState): string | null;
-  /** The fix for a `validate` error that is not about timing. */
-  readonly fix?: string;
+  /** The fix for a `validate` error; null if the error is about timing. */
+  fix?(event: EventValues<Target, Fields>): string | null;
   apply(event: EventValues<Target, Fields>, effects: FaultEffects): void;
   /** Without a duration, the event lasts until its member restarts rather than until a heal. */
   readonly endsWithStart?: true;

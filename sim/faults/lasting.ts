@@ -17,7 +17,7 @@ import { isFit } from './servable.ts';
 
 export const LASTING_EVENTS = {
   heal: event({
-    target: everybody('All faults end, and everybody who runs must be served'),
+    target: everybody('All faults end. Every running robot must then get a pad.'),
     fields: {},
     describe: () => 'all faults end',
     validate(_, scriptState) {
@@ -28,10 +28,10 @@ export const LASTING_EVENTS = {
   }),
   settle: event({
     target: everybody(
-      'What is wrong stays so, and whoever can be served all the same must be, from now on',
+      'The current faults become permanent. Every robot that can still reach a working pad must then get one.',
     ),
     fields: {},
-    describe: () => 'what is wrong now stays so',
+    describe: () => 'the current faults become permanent',
     apply: (_, effects) => effects.settle(),
   }),
 };
@@ -52,7 +52,7 @@ type Injected = EventOf<
 export const LASTING_FAULTS = {
   lasting: {
     description:
-      'what stays wrong: links that are not there, slow members, media and cards, pads and robots that are gone for good',
+      'long-lasting faults occur: missing links, slow members, networks and disks, and pads and robots that never return',
     trigger(context) {
       const [min, max] = LASTING;
       const count = min + context.random.below(max - min + 1);

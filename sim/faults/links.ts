@@ -6,8 +6,8 @@ import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const LINK_EVENTS = {
   'link-down': event({
-    target: link('This link carries no frames; link 1 is the radio'),
-    fields: { of: optional(member('Only for this member'), null), for: lasting },
+    target: link('This link stops carrying frames. Link 1 is the radio.'),
+    fields: { of: optional(member('Limits the outage to this member.'), null), for: lasting },
     describe: (it) => `link ${it.link} is down${it.member === null ? '' : ` for ${it.member}`}`,
     apply(it, effects) {
       const station = it.member === null ? null : effects.host(it.member)?.station;
@@ -16,7 +16,7 @@ export const LINK_EVENTS = {
     },
   }),
   'link-freeze': event({
-    target: link('This link holds its frames back, and delivers them when it continues'),
+    target: link('This link buffers its frames and delivers them when the fault ends.'),
     fields: { for: lasting },
     describe: (it) => `link ${it.link} is frozen`,
     apply: (it, effects) => effects.endAfter(effects.swarm.network.freeze(it.link - 1), it.forMs),
@@ -28,7 +28,8 @@ type Injected = EventOf<typeof LINK_EVENTS>;
 
 export const LINK_FAULTS = {
   links: {
-    description: 'a link fails or freezes, for all members or for one, independently of the others',
+    description:
+      'one link fails or freezes, for all members or for one, while the other links keep working',
     trigger: failLink,
     isOptIn: true,
     share: 0.2,

@@ -13,13 +13,13 @@ import {
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { PROCESS_EVENTS } from './processes.ts';
 
-const by = late('How late');
+const by = late('The delay.');
 
 export const MACHINE_EVENTS = {
   slow: event({
-    target: member('It acts late'),
+    target: member('This member handles every event with a delay.'),
     fields: { by, for: lasting },
-    describe: (it) => `${it.member} does all ${formatDuration(it.byMs)} late`,
+    describe: (it) => `${it.member} responds with a delay of ${formatDuration(it.byMs)}`,
     validate: (it, scriptState) => scriptState.beginAwake(it, 'slow'),
     apply: (it, effects) =>
       effects.applyToMember(it, (host) => {
@@ -30,10 +30,10 @@ export const MACHINE_EVENTS = {
       }),
   }),
   'slow-disk': event({
-    target: member('Whatever it writes down takes long'),
+    target: member('The disk writes of this member are slow.'),
     fields: { by, for: lasting },
-    describe: (it) => `the disk of ${it.member} takes ${formatDuration(it.byMs)}`,
-    validate: (it, scriptState) => scriptState.begin(it, 'slow to write'),
+    describe: (it) => `each disk write of ${it.member} takes ${formatDuration(it.byMs)}`,
+    validate: (it, scriptState) => scriptState.begin(it, 'writing slowly to its disk'),
     apply: (it, effects) =>
       effects.applyToMember(it, ({ disk }) => {
         disk.slowMs = it.byMs;
@@ -43,24 +43,27 @@ export const MACHINE_EVENTS = {
       }),
   }),
   drift: event({
-    target: member('Its clock goes wrong from now on'),
-    fields: { rate: rate('By this fraction; below 0 it is slow', MAX_DRIFT) },
-    describe: (it) => `the clock of ${it.member} runs at ${(1 + it.rate).toFixed(4)}`,
+    target: member('The clock of this member starts to drift.'),
+    fields: {
+      rate: rate('The drift as a fraction. A negative value makes the clock run slow.', MAX_DRIFT),
+    },
+    describe: (it) =>
+      `the clock of ${it.member} runs at ${(1 + it.rate).toFixed(4)} times the correct rate`,
     apply: (it, effects) =>
       effects.host(it.member)?.changeClock((clock) => clock.setRate(1 + it.rate)),
     breaksClocks: (it, _, bound) => Math.abs(it.rate) > bound,
   }),
   step: event({
-    target: member('Its clock jumps'),
-    fields: { by: shift('Ahead, or back with a -') },
+    target: member('The monotonic clock of this member jumps.'),
+    fields: { by: shift('The size of the jump. A negative value sets the clock back.') },
     describe: (it) => `the clock of ${it.member} jumps by ${formatDuration(it.byMs)}`,
     apply: (it, effects) => effects.host(it.member)?.changeClock((clock) => clock.step(it.byMs)),
     breaksClocks: (it, { guard }) => guard === 'robots' || it.byMs < 0,
   }),
   exhaust: event({
-    target: member('Its radio has used up its air time'),
+    target: member('The radio of this member reaches its duty-cycle limit.'),
     fields: {},
-    describe: (it) => `${it.member} has used up its air time`,
+    describe: (it) => `the radio of ${it.member} reaches its duty-cycle limit`,
     apply(it, effects) {
       const host = effects.host(it.member);
       if (host) for (const air of effects.swarm.network.airs) air.exhaustDutyCycle(host.station);
@@ -73,7 +76,7 @@ type Injected = EventOf<typeof MACHINE_EVENTS & typeof PROCESS_EVENTS>;
 
 export const MACHINE_FAULTS = {
   drift: {
-    description: 'a clock begins to go faster or slower, within the bound',
+    description: 'a clock starts to run fast or slow, within the drift limit',
     trigger(context) {
       const bound = context.effects.swarm.options.drift;
       const { name } = randomHost(context);
@@ -81,7 +84,7 @@ export const MACHINE_FAULTS = {
     },
   },
   'clock-step': {
-    description: 'the clock of a robot jumps ahead',
+    description: "a robot's clock jumps ahead",
     // Only if that clock grants no leases and a sensor detects the body. Any other step would
     // violate the drift bound.
     trigger(context) {
@@ -92,15 +95,15 @@ export const MACHINE_FAULTS = {
     },
   },
   'duty-cycle': {
-    description: 'a radio has used up the air time that the law allows it',
+    description: 'a radio reaches its legal duty-cycle limit and cannot send',
     trigger: (context) => inject(context, { do: 'exhaust', member: randomHost(context).name }),
   },
   'restart-storm': {
-    description: 'several members start again and again, at the same time',
+    description: 'several members restart repeatedly at the same time',
     trigger: restartStorm,
   },
   'slow-member': {
-    description: 'a member acts on everything later than the others',
+    description: 'a member handles every event with a delay',
     trigger: (context) =>
       inject(context, {
         do: 'slow',

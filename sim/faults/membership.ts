@@ -13,13 +13,16 @@ type How = (typeof HOWS)[number];
 
 export const MEMBERSHIP_EVENTS = {
   'change-members': event({
-    target: robot('Whom a person asks the leader to add, remove, replace or rank'),
+    target: robot(
+      'An operator asks the leader to add, remove or replace this robot, or to change its rank.',
+    ),
     fields: {
-      how: choice('how', HOWS, 'What is asked', 'remove'),
+      how: choice('how', HOWS, 'The change to request.', 'remove'),
       // Default: the number in the robot's name.
-      rank: rank('Its rank from now on'),
+      rank: rank('The new rank of the robot.'),
     },
-    describe: (it) => `a person asks the leader: ${it.how} ${it.robot}`,
+    describe: (it) =>
+      `an operator asks the leader to ${it.how === 'rank' ? 'change the rank of' : it.how} ${it.robot}`,
     // The command goes to all robots, and only the leader acts on it.
     apply({ robot: id, how, rank }, { swarm }) {
       const given = { id, rank: rank ?? swarm.robots.findIndex(({ name }) => name === id) + 1 };
@@ -33,7 +36,7 @@ export const MEMBERSHIP_EVENTS = {
     },
   }),
   travel: event({
-    target: robot('It stops in order, and is in another zone for a while'),
+    target: robot('This robot stops gracefully and spends some time in another zone.'),
     fields: { for: lasting },
     describe: (it) => `${it.robot} is in another zone`,
     apply(it, effects) {
@@ -48,14 +51,14 @@ type Injected = EventOf<typeof MEMBERSHIP_EVENTS>;
 
 export const MEMBERSHIP_FAULTS = {
   'change-members': {
-    description: 'people add robots to the swarm, take some out, and change ranks and disks',
+    description: 'an operator adds and removes robots, changes ranks and replaces lost disks',
     trigger: changeMembers,
     isOptIn: true,
     share: 0.25,
     needs: 'late',
   },
   travel: {
-    description: 'robots go to another zone, and come back',
+    description: 'visiting robots leave for another zone and return',
     trigger(context) {
       const there = context.effects.swarm.members.visitors.filter(({ alive }) => alive);
       if (there.length === 0) return;

@@ -6,13 +6,13 @@ import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const OPERATOR_EVENTS = {
   'release-pad': event({
-    target: pad('A person takes it from whoever is on it'),
+    target: pad('An operator releases this pad, which sends its robot away.'),
     fields: {},
-    describe: (it) => `a person takes ${it.pad} from whoever is on it`,
+    describe: (it) => `an operator releases ${it.pad}`,
     apply: (it, { operator }) => operator.order(it.pad, 'release'),
   }),
   'hold-pad': event({
-    target: pad('A person takes it out of service: nobody is admitted'),
+    target: pad('An operator puts this pad on hold, so that it admits no robots.'),
     fields: { for: lasting },
     describe: (it) => `${it.pad} is on hold`,
     apply(it, effects) {
@@ -21,22 +21,24 @@ export const OPERATOR_EVENTS = {
     },
   }),
   'drain-pad': event({
-    target: pad('A person takes it out of service, once all who wait are served'),
+    target: pad(
+      'An operator drains this pad: it serves the waiting robots and then admits no more.',
+    ),
     fields: { for: lasting },
-    describe: (it) => `${it.pad} takes nobody new`,
+    describe: (it) => `${it.pad} is draining`,
     apply(it, effects) {
       effects.operator.order(it.pad, 'drain');
       effects.endAfter(() => effects.operator.resume(it.pad), it.forMs);
     },
   }),
   lead: event({
-    target: robot('A person wants it to lead, whatever its rank'),
+    target: robot('An operator makes this robot the leader, regardless of its rank.'),
     fields: {},
-    describe: (it) => `a person wants ${it.robot} to lead`,
+    describe: (it) => `an operator tells ${it.robot} to become the leader`,
     apply: (it, { operator }) => operator.lead(it.robot),
   }),
   'shut-down': event({
-    target: everybody('The whole swarm is stopped in order, and started again'),
+    target: everybody('The whole swarm is shut down gracefully and then restarted.'),
     fields: { for: lasting },
     describe: () => 'the whole swarm is shut down',
     apply(it, effects) {
@@ -51,13 +53,13 @@ type Injected = EventOf<typeof OPERATOR_EVENTS>;
 
 export const OPERATOR_FAULTS = {
   'release-pad': {
-    description: 'a person takes a pad from the robot that is on it',
+    description: 'an operator releases a pad, which sends its robot away',
     trigger: (context) => inject(context, { do: 'release-pad', pad: randomPad(context) }),
     share: 0.1,
   },
   upkeep: {
     description:
-      'people take pads out of service, say who leads, and stop the whole swarm for a while',
+      'an operator takes pads out of service, changes the leader, and temporarily shuts the swarm down',
     trigger(context) {
       const pad = randomPad(context);
       const what = context.random.below(8);

@@ -10,25 +10,32 @@ import { type EventOf, event, type FaultTable } from './kind.ts';
 
 export const PROCESS_EVENTS = {
   crash: event({
-    target: member('It stops at once'),
-    fields: { for: down, torn: flag('torn', 'The file of its state is left torn') },
-    describe: (it) => `${it.member} stops${it.torn ? ' in the middle of a write' : ''}`,
+    target: member('This member crashes.'),
+    fields: {
+      for: down,
+      torn: flag(
+        'torn',
+        'Whether the crash leaves a partially written state file. Default: false.',
+      ),
+    },
+    describe: (it) =>
+      `${it.member} ${it.torn ? 'loses power during a write and is down' : 'crashes and is down'}`,
     validate: (it, scriptState) => scriptState.goDown(it),
     apply: (it, effects) => effects.takeDown(it, (host) => host.crash('fault', it.torn)),
     endsWithStart: true,
   }),
   'lose-disk': event({
-    target: member('It stops at once, and forgets what it had written down'),
+    target: member('This member crashes and loses its saved state.'),
     fields: { for: down },
-    describe: (it) => `${it.member} loses its disk`,
+    describe: (it) => `${it.member} loses its disk and is down`,
     validate: (it, scriptState) => scriptState.goDown(it),
     apply: (it, effects) => effects.takeDown(it, (host) => host.loseDisk()),
     endsWithStart: true,
   }),
   freeze: event({
-    target: member('It stands still, and goes on later'),
+    target: member('The process of this member is suspended, and resumes later.'),
     fields: { for: lasting },
-    describe: (it) => `${it.member} stands still`,
+    describe: (it) => `${it.member} is frozen`,
     validate: (it, scriptState) => scriptState.beginAwake(it, 'frozen'),
     apply: (it, effects) =>
       effects.applyToMember(it, (host) => {
@@ -43,7 +50,7 @@ type Injected = EventOf<typeof PROCESS_EVENTS>;
 
 export const PROCESS_FAULTS = {
   crash: {
-    description: 'a member stops at once, and starts again after a while',
+    description: 'a member crashes and restarts later',
     trigger: (context) =>
       inject(context, {
         do: 'crash',
@@ -53,11 +60,11 @@ export const PROCESS_FAULTS = {
       }),
   },
   'power-loss': {
-    description: 'the power fails in the middle of a write, so that the file of its state is torn',
+    description: 'the power fails during a disk write, which can corrupt the state file',
     trigger: powerLoss,
   },
   'lost-disk': {
-    description: 'a member starts again without what it had written down',
+    description: 'a member restarts without its saved state',
     trigger(context) {
       const host = randomHost(context);
       if (mayLoseDisk(context, host))
@@ -69,8 +76,7 @@ export const PROCESS_FAULTS = {
     },
   },
   freeze: {
-    description:
-      'a member stands still, hears nothing, and goes on later as if nothing had happened',
+    description: "a member's process is suspended, and later resumes where it left off",
     trigger: (context) =>
       inject(context, {
         do: 'freeze',

@@ -22,7 +22,7 @@ export function reconnectMs(timing: Timing): number {
 
 export const SITE_EVENTS = {
   'router-restart': event({
-    target: everybody('Nobody hears anybody; afterwards the members reconnect one by one'),
+    target: everybody('The whole network goes down. Afterward, the members reconnect one by one.'),
     fields: { for: lasting },
     describe: () => 'the network is down',
     apply({ forMs }, effects) {
@@ -39,13 +39,16 @@ export const SITE_EVENTS = {
     },
   }),
   'pad-coverage': event({
-    target: everybody('The radio reaches only robots that are on a pad or wait near one'),
+    target: everybody('Radio coverage is limited to robots that are on a pad or waiting near one.'),
     fields: { for: lasting },
-    describe: () => 'the radio reaches only as far as the pads',
+    describe: () => 'radio coverage is limited to the area around the pads',
     apply: ({ forMs }, effects) => effects.endAfter(effects.coverage.limit(), forMs),
   }),
   'switch-off': event({
-    target: { ...robot('Somebody switches it off, and on again'), property: 'member' as const },
+    target: {
+      ...robot('This robot is switched off, and later on again.'),
+      property: 'member' as const,
+    },
     fields: { for: lasting },
     describe: (it) => `${it.member} is switched off`,
     apply: (it, effects) =>
@@ -60,10 +63,10 @@ export const SITE_EVENTS = {
       }),
   }),
   'remove-sensor': event({
-    target: controller('It has no contact sensor, like most factory docks'),
+    target: controller('This pad has no contact sensor, like most off-the-shelf docks.'),
     fields: { for: lasting },
     describe: (it) => `${it.member} has no contact sensor`,
-    validate: (it, scriptState) => scriptState.begin(it, 'without its sensor'),
+    validate: (it, scriptState) => scriptState.begin(it, 'without a contact sensor'),
     apply: (it, effects) =>
       effects.applyToMember(it, (host) => {
         const { sensorless } = effects.swarm;
@@ -76,15 +79,15 @@ export const SITE_EVENTS = {
       }),
   }),
   'back-up': event({
-    target: member('Somebody copies its disk'),
+    target: member('The disk of this member is backed up.'),
     fields: {},
-    describe: (it) => `the disk of ${it.member} is copied`,
+    describe: (it) => `the disk of ${it.member} is backed up`,
     apply: (it, effects) => effects.host(it.member)?.disk.backUp(),
   }),
   restore: event({
-    target: member('It stops at once, and its disk is overwritten with the last copy'),
+    target: member('This member crashes, and its disk is restored from the last backup.'),
     fields: { for: down },
-    describe: (it) => `${it.member} is restored from its backup`,
+    describe: (it) => `${it.member} is restored from a backup and is down`,
     validate: (it, scriptState) => scriptState.goDown(it),
     apply: (it, effects) =>
       effects.takeDown(it, (host) => {
@@ -101,14 +104,13 @@ type Injected = EventOf<typeof SITE_EVENTS & typeof MEMBERSHIP_EVENTS & typeof P
 
 export const SITE_FAULTS = {
   'router-restart': {
-    description:
-      'the network is down for everybody, mostly for a third to half of the docked lease',
+    description: 'the whole network goes down, usually for a third to half of the docked lease',
     trigger: restartRouter,
     isOptIn: true,
   },
   'pad-coverage': {
     description:
-      'the radio reaches only robots that are on a pad or wait near one, until the next heal',
+      'radio coverage is limited to robots that are on a pad or waiting near one, until the next heal',
     trigger: (context) => inject(context, { do: 'pad-coverage', forMs: null }),
     isOptIn: true,
     lasts: true,
@@ -120,7 +122,7 @@ export const SITE_FAULTS = {
     lasts: true,
   },
   'no-contact-sensor': {
-    description: 'pads cannot detect a robot on their contacts, so leases alone keep robots apart',
+    description: 'pads cannot detect a robot on their contacts, so only leases keep robots apart',
     trigger(context) {
       for (const { name } of context.effects.swarm.padControllers)
         inject(context, { do: 'remove-sensor', member: name, forMs: null });
@@ -128,7 +130,7 @@ export const SITE_FAULTS = {
     isOptIn: true,
   },
   'restored-backup': {
-    description: 'a member starts from a copy of its disk that is at least one start old',
+    description: 'a member restarts from a backup of its disk that was made during an earlier boot',
     trigger: restoreBackup,
     isOptIn: true,
   },

@@ -15,7 +15,7 @@ type Injected = EventOf<typeof PROCESS_EVENTS & typeof MACHINE_EVENTS>;
 
 export const UNTOLERATED_FAULTS = {
   'majority-down': {
-    description: 'most of the robots are down at the same time',
+    description: 'a majority of the robots is down at the same time',
     trigger(context) {
       const { robots } = context.effects.swarm.members;
       const forMs = randomBeats(context, 3, 30);
@@ -25,7 +25,7 @@ export const UNTOLERATED_FAULTS = {
     isOptIn: true,
   },
   'drift-beyond': {
-    description: 'a clock goes faster or slower than the bound allows',
+    description: 'a clock drifts more than the timing allows',
     trigger(context) {
       const bound = context.effects.swarm.options.drift;
       const max = Math.min(MAX_DRIFT, 20 * bound + 0.1);

@@ -16,22 +16,25 @@ const text = (field: fields.AnyField) => schemaOf(field) as z.ZodType<string>;
 const windowSchema = swarmSchema.shape.charging.unwrap().shape.schedule.unwrap().element;
 
 const leave = text(
-  fields.span('How long a robot takes to clear a pad and its corridors, in body time', '5s'),
+  fields.span(
+    'The time that a robot takes to clear a pad and its corridors, before speed is applied.',
+    '5s',
+  ),
 ).optional();
 
 const jobs = z
   .strictObject({
     work: text(
-      fields.moment('The mean work time of a job; 0s for a robot that is always idle', '20m'),
+      fields.moment('The mean duration of a job. Use 0s for a robot that is always idle.', '20m'),
     ),
     idle: text(
-      fields.moment('The mean time between jobs; 0s for a robot that is always busy', '10m'),
+      fields.moment('The mean time between jobs. Use 0s for a robot that is always busy.', '10m'),
     ),
     shift: windowSchema
       .pick({ from: true, to: true, days: true })
       .optional()
       .meta({
-        description: 'Jobs start only within these hours; at any time without it',
+        description: 'Jobs start only during these hours. By default, they start at any time.',
         examples: [{ from: '06:00', to: '22:00' }],
       }),
     need: z
@@ -40,20 +43,22 @@ const jobs = z
       .max(100)
       .optional()
       .meta({
-        description: 'The charge that a job needs at its start, in percent',
+        description: 'The battery level, in percent, that a robot needs to start a job.',
         examples: [40],
       }),
     report: z
       .boolean()
       .optional()
       .meta({
-        description: 'Whether the program reports its activity and need; true without it',
+        description:
+          'Whether the robot program reports its activity and the battery level that it needs. Default: true.',
         examples: [false],
       }),
   })
   .optional()
   .meta({
-    description: 'Robots alternate jobs and idle time; without it they work whenever they may',
+    description:
+      'Makes robots alternate between jobs and idle time. By default, they work whenever they can.',
     examples: [{ work: '20m', idle: '10m' }],
   });
 
@@ -61,13 +66,16 @@ const EXAMPLE_ROBOT = { robot: 'r2', charging: { chargeTo: 80 }, pads: ['p1'] };
 
 const robotEntry = z
   .strictObject({
-    robot: text(fields.robot('Which robot')),
+    robot: text(fields.robot('The robot that these settings apply to.')),
     charging: robotChargingSchema,
     pads: z
-      .array(text(fields.pad('A pad')))
+      .array(text(fields.pad('A pad ID.')))
       .min(1)
       .optional()
-      .meta({ description: 'The pads that it fits; all without it', examples: [['p1']] }),
+      .meta({
+        description: 'The pads that the robot fits. By default, it fits all pads.',
+        examples: [['p1']],
+      }),
     leave,
     jobs,
   })
@@ -77,11 +85,12 @@ export const fleetSettings = {
   starts: z
     .string()
     .regex(new RegExp(`^((${WEEKDAYS.join('|')}) )?([01]?\\d|2[0-3]):[0-5]\\d$`), {
-      error: 'write a day and a time on the 24-hour clock, such as "fri 18:30"',
+      error: 'use a weekday and a 24-hour time, for example "fri 18:30"',
     })
     .optional()
     .meta({
-      description: 'The local time at the start, for schedules and shifts; mon 00:00 without it',
+      description:
+        'The simulated local time at the start of the run, used for schedules and shifts. Default: mon 00:00.',
       examples: ['mon 05:00'],
     }),
   leave,
@@ -89,7 +98,7 @@ export const fleetSettings = {
   fleet: z
     .array(robotEntry)
     .optional()
-    .meta({ description: 'Robots that differ from the others', examples: [[EXAMPLE_ROBOT]] }),
+    .meta({ description: 'Settings for individual robots.', examples: [[EXAMPLE_ROBOT]] }),
 };
 
 type FleetFile = z.output<z.ZodObject<typeof fleetSettings>>;

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import type { Finding } from '../../firmware/config/index.ts';
 import { MAX_LINKS } from '../../src/radio/duplicate-filter.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
+import { plural } from '../../src/runtime/format.ts';
 import type { ScenarioEvent } from '../faults/faults.ts';
 import { isSharedRadio, type RadioName } from '../scenario/scenario.ts';
 
@@ -13,7 +14,7 @@ export const linksSchema = z
   .optional()
   .meta({
     description:
-      'Further links besides the radio, numbered from 2. Members send every frame on all links',
+      'Additional links besides the radio, numbered from 2. Members send every frame on all links.',
     examples: [['lan'], ['hc12']],
   });
 
@@ -25,13 +26,13 @@ export function validateFurtherLinks(
   const findings: Finding[] = [];
   const shared = radios.filter(isSharedRadio);
   if (shared.length > 1) {
-    const what = `${shared.join(' and ')} are serial radios, and a member can have only one`;
+    const what = `${shared.join(' and ')} are serial radios, but a member can have only one serial radio`;
     findings.push({ path: ['links'], also: [['radio']], what, mend: 'use lan or wifi instead' });
   }
   for (const [index, event] of script.entries()) {
     if (event === null || !('link' in event) || (event.link ?? 1) <= radios.length) continue;
-    const what = `there is no link ${event.link}: the scenario has ${radios.length}`;
-    const mend = 'correct the number, or add a link, for instance links: [lan]';
+    const what = `link ${event.link} does not exist: the scenario has ${plural(radios.length, 'link')}`;
+    const mend = 'correct the number, or add a link, for example links: [lan]';
     findings.push({ path: ['script', index], also: [['links']], what, mend });
   }
   return findings;

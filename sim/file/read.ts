@@ -39,9 +39,9 @@ export interface OptionSetting extends Setting {
 }
 
 const SCENARIO_FILE: FileHints = {
-  missing: 'mend the path of the scenario',
-  folder: 'name the file in it, for instance calm.yaml',
-  empty: 'begin with a line such as robots: 5',
+  missing: 'check the path of the scenario file',
+  folder: 'specify a scenario file in it, for example calm.yaml',
+  empty: 'add a setting, for example robots: 5',
 };
 
 /** Reads the scenario file at `path`. Throws ConfigError. */

@@ -40,42 +40,61 @@ const faults = z
   .optional()
   .meta({
     description:
-      'Faults that are mixed at random, by the seed; none without it. All stands for the ' +
-      `${ALL_FAULTS.length} that the protocol tolerates.\n${faultList}`,
+      'The faults to inject at random. Default: none. The value all selects the first ' +
+      `${ALL_FAULTS.length} in this list.\n${faultList}`,
     examples: ['all', ['crash', 'loss']],
   });
 
 const gain = z
   .strictObject({
-    from: member('Who sends', 'r1'),
-    to: member('Who hears', 'r3'),
+    from: member('The sender.', 'r1'),
+    to: member('The receiver.', 'r3'),
     gainDb: z
       .number()
       .min(-LIMITS.gainDb)
       .max(LIMITS.gainDb)
-      .meta({ description: 'Louder than usual by so many decibels', examples: [-20] }),
+      .meta({
+        description:
+          'The change in signal strength, in decibels. A negative value weakens the signal.',
+        examples: [-20],
+      }),
   })
   .meta({ examples: [{ from: 'r1', to: 'r3', gainDb: -20 }] });
 
 const settings = {
-  seed: count('Decides all that is left to chance; 1 without it', 0, LIMITS.seed, 1),
-  robots: count('How many robots a zone has: r1, r2 ...; 5 without it', 1, LIMITS.robots, 5),
+  seed: count(
+    'The random seed. The same seed reproduces the same run. Default: 1.',
+    0,
+    LIMITS.seed,
+    1,
+  ),
+  robots: count(
+    'The number of robots per zone. They are named r1, r2 and so on. Default: 5.',
+    1,
+    LIMITS.robots,
+    5,
+  ),
   late: count(
-    'So many of the robots, the last ones, are no members at the start; 0 without it, or 2 where members change',
+    'The number of robots that are not members yet when the run starts. They have the highest numbers. Default: 0, or 2 with the change-members fault.',
     0,
     LIMITS.robots - 1,
     2,
   ),
   visitors: count(
-    'So many before those only pass through: they charge, and neither vote nor lead; 0 without it, or 2 where robots travel',
+    'The number of visiting robots, which charge but never vote or lead. They are numbered just below the late robots. Default: 0, or 2 with the travel fault.',
     0,
     LIMITS.robots - 1,
     2,
   ),
-  pads: count('How many pads a zone has: p1, p2 ...; 1 without it', 1, LIMITS.pads, 1),
+  pads: count(
+    'The number of pads per zone. They are named p1, p2 and so on. Default: 1.',
+    1,
+    LIMITS.pads,
+    1,
+  ),
   corridors: count(
-    'How many corridors lead to the pads, each with room for one robot: w1, w2 ... A pad is reached through its own ' +
-      'and the next, in a ring; none without it',
+    'The number of corridors that lead to the pads, each wide enough for one robot. They are named w1, w2 and so on. ' +
+      'Each pad is reached through the corridor with its number and the next one, in a ring. Default: 0.',
     0,
     LIMITS.corridors,
     1,
@@ -85,7 +104,7 @@ const settings = {
     .optional()
     .meta({
       description:
-        'Who admits robots to the pads; controller without it. Behind corridors pads have controllers, and this is about the corridors',
+        'Whether a pad controller or the robots grant access to each pad. With corridors, this applies to the corridors, and every pad has a controller. Default: controller.',
       examples: ['controller'],
     }),
   anonymous: z
@@ -93,54 +112,60 @@ const settings = {
     .optional()
     .meta({
       description:
-        'Robots are all alike, and draw their places; a few places stay free for disks that are lost. False without it',
+        'Simulates identical robots, which are assigned slots at run time. A few slots stay free for robots that lose their disks. Default: false.',
       examples: [true],
     }),
   radio: z
     .enum(TIMING_PROFILES)
     .optional()
-    .meta({ description: 'The virtual air; lan without it', examples: ['hc12'] }),
+    .meta({ description: 'The radio or network to simulate. Default: lan.', examples: ['hc12'] }),
   links: linksSchema,
   stalls: stallsSchema,
   timing: swarmSchema.shape.timing.meta({
-    description: 'A timing profile, or numbers that differ from one; that of the radio without it',
+    description:
+      "A timing profile, or a profile with individual overrides. By default, the radio's profile is used.",
     examples: ['lan', { profile: 'lan', leaseMs: 3000 }],
   }),
-  zones: count('So many swarms side by side; 1 without it', 1, LIMITS.zones, 1),
-  for: span('How long the run is, in virtual time; 10m without it', '10m').optional(),
+  zones: count('The number of independent zones. Default: 1.', 1, LIMITS.zones, 1),
+  for: span('The duration of the run in simulated time. Default: 10m.', '10m').optional(),
   speed: z
     .number()
     .positive()
     .max(LIMITS.speed)
     .optional()
     .meta({
-      description: 'Bodies live so many times faster than real ones; 60 without it',
+      description:
+        'Robots drive, drain and charge this many times faster than real ones. Default: 60.',
       examples: [60],
     }),
   bodies: z
     .strictObject({
-      work: span('How long a robot works on a charge; 90m without it', '8h').optional(),
+      work: span(
+        'The working time from chargeTo down to requestBelow. Default: 90m.',
+        '8h',
+      ).optional(),
       charge: span(
-        'How long it charges from requestBelow to chargeTo; 30m without it',
+        'The time to charge from requestBelow to chargeTo. Default: 30m.',
         '25m',
       ).optional(),
-      drive: span('What it needs from its work to the pad; 30s without it', '1m').optional(),
+      drive: span('The time to drive from the work area to a pad. Default: 30s.', '1m').optional(),
       near: span(
-        'What it needs from where it waits to the pad; as drive without it: it waits at work',
+        'The time to drive from the waiting position to a pad. By default, robots wait in the work area, so this equals drive.',
         '10s',
       ).optional(),
       rest: probability(
-        'What it draws at rest, of what it does at work; 0.1 without it',
+        'The power that an idle robot draws, as a fraction of its working power. Default: 0.1.',
         0.5,
       ).optional(),
       differ: probability(
-        'Up to this fraction robots work longer or shorter on a charge; 0 without it',
+        'The maximum fraction by which the working time varies between robots. Default: 0.',
         0.5,
       ).optional(),
     })
     .optional()
     .meta({
-      description: 'What robots are like; without it, as those of roost demo, some a little faster',
+      description:
+        'The battery and travel times of the robots. By default, they match roost demo, and some robots are slightly faster.',
       examples: [{ work: '8h', charge: '25m', differ: 0.5 }],
     }),
   drift: z
@@ -149,7 +174,7 @@ const settings = {
     .max(LIMITS.drift)
     .optional()
     .meta({
-      description: 'Clocks are wrong by up to this fraction; the bound of the timing without it',
+      description: 'The maximum clock drift, as a fraction. By default, it equals timing.drift.',
       examples: [0.001],
     }),
   charging: swarmSchema.shape.charging,
@@ -160,36 +185,40 @@ const settings = {
     .array(gain)
     .optional()
     .meta({
-      description: 'Who is louder or fainter for whom, in one direction',
+      description: 'Changes the signal strength between two members, in one direction.',
       examples: [[{ from: 'r1', to: 'r3', gainDb: -20 }]],
     }),
   hidden: z
     .array(
       z
-        .array(member('One of them'))
+        .array(member('A member ID.'))
         .min(2)
         .meta({ examples: [['r1', 'r3']] }),
     )
     .optional()
     .meta({
-      description: 'Members of one list do not hear each other at all',
+      description: 'Groups of members that are out of radio range of each other.',
       examples: [[['r1', 'r3']]],
     }),
   expect: z
     .strictObject({
       promise: z
         .enum(PROMISES)
-        .meta({ description: 'The promise that the run breaks', examples: ['S1'] }),
+        .meta({
+          description: 'The guarantee that the run is expected to violate.',
+          examples: ['S1'],
+        }),
     })
     .optional()
     .meta({
-      description: 'A run that is known to break a promise, with a fault put into the code',
+      description:
+        'Records that this run is known to violate a guarantee, for example to test a deliberate bug.',
       examples: [{ promise: 'S1' }],
     }),
 };
 
 const SCRIPT = {
-  description: 'What happens at which time; nothing without it',
+  description: 'The events to inject, in chronological order.',
   examples: [[{ at: '10s', crash: 'r2', for: '3s' }]],
 };
 

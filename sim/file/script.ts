@@ -42,14 +42,14 @@ function readOne(root: unknown, path: Path): ScenarioEvent | Finding[] {
   const value = valueAt(root, path);
   const text = pathText(path);
   if (!isMapping(value)) {
-    const what = `${text} is ${describe(value)}, not a mapping`;
-    return [{ path, what, mend: 'write for instance - { at: 10s, crash: r2, for: 3s }' }];
+    const what = `${text} must be a mapping, but is ${describe(value)}`;
+    return [{ path, what, mend: 'use the form - { at: 10s, crash: r2, for: 3s }' }];
   }
   const [name, ...others] = NAMES.filter((candidate) => Object.hasOwn(value, candidate));
   if (name === undefined) return [missingEventName(value, path)];
   if (others.length > 0) {
-    const what = `${text} has ${[name, ...others].join(' and ')}`;
-    return [{ path, what, mend: 'make an entry of its own for each' }];
+    const what = `${text} contains more than one event: ${[name, ...others].join(' and ')}`;
+    return [{ path, what, mend: 'use a separate entry for each event' }];
   }
   const given = checkAgainst(EVENT_SCHEMAS[name], root, path);
   if (!Array.isArray(given)) return readEvent(name, given);
@@ -59,7 +59,7 @@ function readOne(root: unknown, path: Path): ScenarioEvent | Finding[] {
 function missingEventName(value: Readonly<Record<string, unknown>>, path: Path): Finding {
   const unknown = Object.keys(value).find((key) => !FIELD_KEYS.has(key));
   if (unknown === undefined) {
-    const what = `${pathText(path)} does not say what happens`;
+    const what = `${pathText(path)} has no event name`;
     return { path, what, mend: `add one of: ${NAMES.join(', ')}` };
   }
   const what = `unknown key '${unknown}' in ${pathText(path)}`;
@@ -69,6 +69,6 @@ function missingEventName(value: Readonly<Record<string, unknown>>, path: Path):
 /** Explains that a frame fault has no time, instead of reporting an unknown key. */
 function explainFrameFaultTime(finding: Finding): Finding {
   if (finding.path.at(-1) !== 'at') return finding;
-  const what = `${pathText(finding.path)} says when, but a frame has its mishap when it is sent`;
-  return { ...finding, what, mend: 'leave out at' };
+  const what = `${pathText(finding.path)} is not allowed, because a frame fault occurs when the frame is sent`;
+  return { ...finding, what, mend: 'remove it' };
 }

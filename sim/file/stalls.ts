@@ -17,23 +17,23 @@ const pattern = z.strictObject({
   every: z
     .string()
     .regex(DURATION_PATTERNS.positive, {
-      error: durationError('write a time above 0 with its unit, for instance 4m'),
+      error: durationError('use a duration greater than 0 with a unit, for example 4m'),
     })
     .optional()
     .meta({
-      description: 'The mean time between two stalls of one member; 4m without it',
+      description: 'The mean time between stalls of each member. Default: 4m.',
       examples: ['4m'],
     }),
   for: z
     .string()
     .regex(DURATION_PATTERNS.positiveRange, {
       error: durationError(
-        'write a time above 0 with its unit, or a range of two, for instance 5s or 1s..8s',
+        'use a duration greater than 0 with a unit, or a range, for example 5s or 1s..8s',
       ),
     })
     .optional()
     .meta({
-      description: 'How long a stall lasts: a time, or a range; 1s..8s without it',
+      description: 'The duration of a stall, as one value or a range. Default: 1s..8s.',
       examples: ['1s..8s', '5s'],
     }),
 });
@@ -43,7 +43,7 @@ export const stallsSchema = z
   .optional()
   .meta({
     description:
-      'Only for radio wifi. During a stall nothing is lost, but everything from and to a member comes late',
+      'Configures the stalls of the wifi radio. During a stall, all frames to and from a member are delayed, but none are lost.',
     examples: [{ every: '4m', for: '1s..8s' }, 'none'],
   });
 
@@ -68,8 +68,8 @@ export function validateStalls(given: StallsFile, radio: RadioName): Finding[] {
   const every = ['stalls', 'every'];
   const range = ['stalls', 'for'];
   if (stallsOf(radio) === null) {
-    const what = `the radio ${radio} has no stalls`;
-    const fix = 'choose the radio wifi, or turn stalls off with stalls: none or --no-stalls';
+    const what = `stalls apply only to the wifi radio, but the radio is ${radio}`;
+    const fix = 'use the wifi radio, or disable stalls with stalls: none or --no-stalls';
     return [{ path: ['stalls'], also: [every, range, ['radio']], what, mend: fix }];
   }
   if (minMs > maxMs) {
@@ -78,11 +78,11 @@ export function validateStalls(given: StallsFile, radio: RadioName): Finding[] {
       {
         path: range,
         what,
-        mend: `write ${formatExactDuration(maxMs)}..${formatExactDuration(minMs)}`,
+        mend: `use ${formatExactDuration(maxMs)}..${formatExactDuration(minMs)}`,
       },
     ];
   }
   if (maxMs < everyMs) return [];
   const what = `a stall of ${formatExactDuration(maxMs)} every ${formatExactDuration(everyMs)} would never end`;
-  return [{ path: every, also: [range], what, mend: 'make stalls shorter, or less frequent' }];
+  return [{ path: every, also: [range], what, mend: 'make stalls shorter or less frequent' }];
 }

@@ -13,6 +13,7 @@ import {
 } from '../../firmware/config/index.ts';
 import { MAX_PADS, type Timing } from '../../src/protocol/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
+import { plural } from '../../src/runtime/format.ts';
 import { FAULT_NAMES, FAULTS, type ScenarioEvent } from '../faults/faults.ts';
 import { scenarioWith } from '../scenario/defaults.ts';
 import { type MemberCounts, slowestRadio } from '../scenario/scenario.ts';
@@ -112,16 +113,16 @@ function forMsIn(value: unknown): number | null {
 
 function validatePadCount({ pads, corridors = 0 }: MemberCounts): ValidationIssue[] {
   if (pads + corridors <= MAX_PADS) return [];
-  const what = `${pads} pads and ${corridors} corridors are more than a zone can have`;
-  const fix = `make them ${MAX_PADS} together at most`;
+  const what = `${plural(pads, 'pad')} and ${plural(corridors, 'corridor')} are too many for one zone`;
+  const fix = `use at most ${MAX_PADS} in total`;
   return [{ path: ['corridors'], also: ['pads'], what, fix }];
 }
 
 function validateScriptZones(value: unknown, events: number): ValidationIssue[] {
   const zones = given(value, 'zones', DEFAULTS.zones);
   if (zones === null || zones === 1 || events === 0) return [];
-  const what = `a script names the members of one zone, and there are ${zones} zones`;
-  const fix = 'write zones: 1, or leave out the script';
+  const what = `a script requires a single zone, but there are ${zones} zones`;
+  const fix = 'set zones: 1, or remove the script';
   return [{ path: ['zones'], also: ['script'], what, fix }];
 }
 
@@ -131,12 +132,12 @@ function validateLateRobots(value: unknown): ValidationIssue[] {
   const visitors = given(value, 'visitors', 0);
   if (robots === null || late === null || visitors === null || late + visitors < robots) return [];
   if (visitors > 0) {
-    const what = `${late} of ${robots} robots come late, and ${visitors} only pass through, so nobody can lead`;
-    const fix = `make them ${robots - 1} together at most`;
+    const what = `no robot can be the leader, because late (${late}) and visitors (${visitors}) leave no voting member among ${plural(robots, 'robot')}`;
+    const fix = `reduce late and visitors to at most ${robots - 1} in total`;
     return [{ path: ['visitors'], also: ['late', 'robots'], what, fix }];
   }
-  const what = `${late} of ${robots} robots come late, so nobody is there at the start`;
-  return [{ path: ['late'], also: ['robots'], what, fix: `write late: ${robots - 1} or less` }];
+  const what = `the swarm would start without members, because late (${late}) is not less than robots (${robots})`;
+  return [{ path: ['late'], also: ['robots'], what, fix: `set late to ${robots - 1} or less` }];
 }
 
 /** Identical robots have no names, so they cannot be added later or visit from another zone. */
@@ -148,8 +149,8 @@ function validateAnonymous(value: unknown): ValidationIssue[] {
     ...FAULT_NAMES.filter((fault) => FAULTS[fault].needs && faults.includes(fault)),
   ];
   if (named.length === 0) return [];
-  const what = `robots that draw their places have no names for ${named.join(' and ')}`;
-  const fix = `leave out either anonymous or ${named.join(' and ')}`;
+  const what = `anonymous cannot be combined with ${named.join(' and ')}, because identical robots have no fixed IDs`;
+  const fix = `remove either anonymous or ${named.join(' and ')}`;
   return [{ path: ['anonymous'], also: ['late', 'visitors', 'faults'], what, fix }];
 }
 

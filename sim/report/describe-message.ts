@@ -19,14 +19,14 @@ export function describeMessage(message: Message, participants: Participants): s
   const fence = 'fence' in message ? show(message.fence) : '';
   switch (message.kind) {
     case 'hello':
-      return message.offPad ? 'has started, and is not on a pad' : 'has started';
+      return message.offPad ? 'after starting, not on a pad' : 'after starting';
     case 'welcome':
       return `to ${names(
         message.answers.map(({ to }) => to),
         participants,
       )}${describeLeaseReport(message.leases, participants)}`;
     case 'request':
-      return `for ${pad}, number ${message.n}, ${formatUrgency(message.urgency)}, knows epoch ${message.epoch}`;
+      return `for ${pad}, number ${message.n}, ${formatUrgency(message.urgency)}, known epoch ${message.epoch}`;
     case 'token':
       return `of ${pad} to ${participants.nameOf(message.to)}, fence ${fence}${describeIssuer(message.fence)}${released(message.released)}${describeQueue(
         message.queue.map(({ robot }) => robot),
@@ -34,28 +34,28 @@ export function describeMessage(message: Message, participants: Participants): s
       )}`;
     case 'hold':
       return `the token of ${pad}, fence ${fence}${
-        message.asking.length > 0 ? `, heard ${names(message.asking, participants)} asking` : ''
+        message.asking.length > 0 ? `, requested by ${names(message.asking, participants)}` : ''
       }`;
     case 'passed':
-      return `on the token of ${pad}, newest fence ${fence}`;
+      return `the token of ${pad}, newest fence ${fence}`;
     case 'stuck':
       return message.disk === 0
-        ? `token of ${pad}, fence ${fence}: the next robot does not take it`
+        ? `token of ${pad}, fence ${fence}: the next robot is not accepting it`
         : `${pad} has lost its disk and needs a newer epoch`;
     case 'enter':
-      return `${pad}? Fence ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
+      return `${pad}, fence ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
     case 'admit':
       return `${participants.nameOf(message.robot)} to ${pad}, fence ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}`;
     case 'refuse':
-      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}; fence ${fence}, highest ${show(message.highest)}, again in ${formatDuration(message.waitMs)}`;
+      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fence ${fence}, highest ${show(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
     case 'exit':
       return `from ${pad}, fence ${fence}`;
     case 'election':
       return `after epoch ${message.epoch}`;
     case 'answer':
-      return `a higher rank is here, epoch ${message.epoch}`;
+      return `from a higher-ranked robot, epoch ${message.epoch}`;
     case 'claim':
-      return `asks for votes in epoch ${message.epoch}`;
+      return `for leadership of epoch ${message.epoch}`;
     case 'vote':
       return `for ${participants.nameOf(message.candidate)} in epoch ${message.epoch}${message.pads
         .map((known, index) =>
@@ -63,30 +63,30 @@ export function describeMessage(message: Message, participants: Participants): s
         )
         .join('')}`;
     case 'coordinator':
-      return `leads epoch ${message.epoch}`;
+      return `of epoch ${message.epoch}`;
     case 'beat':
       return `of epoch ${message.epoch}${message.pads
         .map(({ fence: newest, holder }, index) =>
           // A pad that the BEAT leaves out, as while its holder is docked, has no fence.
           isSame(newest, NO_FENCE)
             ? ''
-            : `, ${participants.pads[index]}: ${show(newest)} with ${holder === null ? 'nobody' : participants.nameOf(holder)}`,
+            : `, ${participants.pads[index]}: ${show(newest)} ${holder === null ? 'with no holder' : `held by ${participants.nameOf(holder)}`}`,
         )
         .join('')}`;
     case 'change':
-      return `${message.made ? 'made' : 'proposed'} under epoch ${message.epoch}: version ${message.version} of the roster, ${describeChange(message, participants)}`;
+      return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: roster version ${message.version}, ${describeChange(message, participants)}`;
     case 'have':
-      return `version ${message.version} of the roster${message.agreed === 0 ? '' : ', and agrees to the next'}`;
+      return `roster version ${message.version}${message.agreed === 0 ? '' : ', agrees to the next version'}`;
     case 'present':
       return message.pads.length === 0
-        ? 'is off the pads'
-        : `stands on ${message.pads.map((pad) => participants.pads[pad]).join(' or ')} without a lease`;
+        ? 'on no pad'
+        : `on ${message.pads.map((pad) => participants.pads[pad]).join(' or ')} without a lease`;
     case 'closed': {
       const pads = (some: readonly number[]) =>
         some.map((pad) => participants.pads[pad]).join(', ');
       const held = message.held.length === 0 ? '' : `, on hold: ${pads(message.held)}`;
-      const draining = message.draining.length === 0 ? '' : `, drained: ${pads(message.draining)}`;
-      return `pads, as said at ${show(message.at)}${held}${draining}`;
+      const draining = message.draining.length === 0 ? '' : `, draining: ${pads(message.draining)}`;
+      return `pads as of ${show(message.at)}${held}${draining}`;
     }
   }
 }
@@ -99,8 +99,8 @@ function describeChange({ change }: Change, participants: Participants): string 
 
 function describeLeaseReport(leases: LeaseReport | undefined, participants: Participants): string {
   if (leases === undefined) return '';
-  if (leases.pads.length === 0) return '; holds no lease';
-  return `; may hold a lease for ${leases.pads.map((pad) => participants.pads[pad]).join(', ')}`;
+  if (leases.pads.length === 0) return ', holds no lease';
+  return `, may hold a lease for ${leases.pads.map((pad) => participants.pads[pad]).join(', ')}`;
 }
 
 function describeIssuer(fence: Fence): string {
@@ -133,10 +133,10 @@ function released(fence: Fence | null): string {
 
 function names(members: readonly number[], participants: Participants): string {
   return members.length === 0
-    ? 'nobody'
+    ? 'no member'
     : members.map((member) => participants.nameOf(member)).join(', ');
 }
 
 function describeQueue(queue: readonly number[], participants: Participants): string {
-  return queue.length === 0 ? '' : `, then ${names(queue, participants)}`;
+  return queue.length === 0 ? '' : `, queue: ${names(queue, participants)}`;
 }

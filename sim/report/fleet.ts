@@ -25,7 +25,7 @@ export function adviceHtml({ problems, advice, adviceNote }: FleetInput): string
 <button type="button" data-copy="advice-${index}">Copy</button></div></li>`,
   );
   return `<section class="card advice" aria-labelledby="advice">
-<h2 id="advice">What to change</h2>
+<h2 id="advice">Recommended changes</h2>
 <p class="problems">${escapeHtml(problems.map(sentence).join(' '))}</p>
 ${items.length === 0 ? '' : `<ol>${items.join('')}</ol>`}
 <p class="aside">${escapeHtml(sentence(adviceNote))}</p>
@@ -39,7 +39,7 @@ export function assumptionsHtml({ assumptions }: FleetInput): string {
       `<li>${escapeHtml(sentence(text)).replace(/(?<=[( ])--[a-z-]+/g, '<code>$&</code>')}</li>`,
   );
   return `<section class="card assumptions" aria-labelledby="assumptions">
-<h2 id="assumptions">What the simulation assumes</h2>
+<h2 id="assumptions">Assumptions</h2>
 <ul>${items.join('')}</ul>
 </section>`;
 }
@@ -50,7 +50,7 @@ export function zonesHtml(fleet: FleetInput): string {
   const note =
     shown.length === zones.length
       ? ''
-      : `<p class="note">The charts show the ${shown.length} of ${formatCount(zones.length)} zones with the lowest batteries.</p>`;
+      : `<p class="note">Of ${formatCount(zones.length)} zones, the charts show the ${shown.length} with the lowest battery levels.</p>`;
   return note + shown.map((zone) => zoneHtml(zone, fleet)).join('\n');
 }
 
@@ -77,7 +77,7 @@ function zoneHtml(history: ZoneHistory, fleet: FleetInput): string {
   });
   const axis = `<div class="row"><div></div>${charts.axis()}</div>`;
   const waits = robots.some(({ longestWaitMs }) => longestWaitMs >= MIN_WAIT_MS)
-    ? row('Robots stopped', waitFacts(history), (label) => charts.queue(label)) + axis
+    ? row('Robots waiting', waitFacts(history), (label) => charts.queue(label)) + axis
     : '<p>No robot had to stop and wait for a pad.</p>';
   return `<section class="card fleet">
 <h2>Battery levels${suffix} (%)</h2>
@@ -126,7 +126,7 @@ function robotFacts(robot: RobotHistory, { endMs }: ZoneHistory): string[] {
   const { workedMs, lowestBattery, dockings, chargesInterrupted, longestWaitMs } = robot;
   return [
     `at work ${formatPercent(workedMs / endMs)}`,
-    `lowest ${lowestBattery} %`,
+    `lowest battery ${lowestBattery} %`,
     plural(dockings, 'docking'),
     ...(chargesInterrupted === 0 ? [] : [`${formatCount(chargesInterrupted)} interrupted`]),
     waitText(longestWaitMs),
@@ -135,7 +135,7 @@ function robotFacts(robot: RobotHistory, { endMs }: ZoneHistory): string[] {
 
 function fleetFacts({ robots }: ZoneHistory): string[] {
   const lowest = robots.reduce((a, b) => (b.lowestBattery < a.lowestBattery ? b : a));
-  return [`lowest ${lowest.lowestBattery} % (${lowest.id})`];
+  return [`lowest battery ${lowest.lowestBattery} % (${lowest.id})`];
 }
 
 function waitFacts({ robots, endMs }: ZoneHistory): string[] {
@@ -163,7 +163,7 @@ function batteryLegend({ robots, windows }: ZoneHistory, hasBands: boolean): str
     ...(hasBands ? [key('charging', 'docked'), key('waiting', 'stopped, waiting for a pad')] : []),
     ...(windows.length === 0 ? [] : [key('window', 'schedule window')]),
     ...some((robot) => robot.chargesInterrupted > 0, key('interrupted', 'charge interrupted')),
-    ...some((robot) => robot.emptyAtMs.length > 0, key('empty', 'ran empty')),
+    ...some((robot) => robot.emptyAtMs.length > 0, key('empty', 'battery empty')),
   ]);
 }
 

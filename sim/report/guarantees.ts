@@ -11,97 +11,98 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
   S1: {
     name: 'mutual exclusion',
     meaning:
-      'At no instant may two robots believe that they may stand on the same pad, whatever faults there are.',
-    look: 'The lane "as believed" shows both beliefs, with the overlap in red. Look at how the second robot got its admission, and which lease of the acceptors should have stood against it.',
+      'Two robots never hold a valid lease for the same pad at the same time, whatever faults occur.',
+    look: 'The "Occupancy" lane shows both leases, with the overlap in red. Check how the second robot was admitted, and which earlier lease should have prevented it.',
   },
   S2: {
-    name: 'one leader in each epoch, and no two tokens with the same fence',
+    name: 'one leader per epoch, and unique fencing tokens',
     meaning:
-      "An epoch has at most one leader, who makes at most one token for each pad. A token that a controller issues has a counter above any leader's, so fences tell the old from the new.",
-    look: 'The lane "Leaders" shows who led in which epoch, and stars mark new tokens. Look at the votes before: who voted twice, or forgot a vote?',
+      "Each epoch has at most one leader, which issues at most one token per pad. A token from a pad controller has a higher counter than any leader's, so fencing tokens always distinguish old tokens from new ones.",
+    look: 'The "Leaders" lane shows the leader of each epoch, and stars mark new tokens. Check the preceding votes for a robot that voted twice or forgot its vote.',
   },
   S3: {
-    name: 'fences only grow',
+    name: 'fencing tokens only increase',
     meaning:
-      'Every entry has a higher fence than all entries that the pad has admitted before, also after the pad has started again.',
-    look: 'The lane "Leases" names the fence of each admission. Look for an acceptor that started again, or lost its disk, just before.',
+      'Every admission to a pad has a higher fencing token than all earlier admissions, even after a restart.',
+    look: 'The "Leases" lane shows the fencing token of each admission. Look for a member that restarted or lost its disk just before it granted a lease.',
   },
   S4: {
-    name: 'the old changes nothing',
+    name: 'stale messages have no effect',
     meaning:
-      'A frame of an older epoch changes nothing that a newer epoch has settled, however late it comes.',
-    look: 'The coloured line under each member is the epoch that it lives in. Look for a frame that crosses from an old colour into a new one, and was obeyed.',
+      'A frame from an older epoch never changes what a newer epoch has decided, however late it arrives.',
+    look: 'The colored line under each member shows its current epoch. Look for a frame that crosses from an older color to a newer one and was acted on.',
   },
   S5: {
-    name: 'promises outlive a restart',
+    name: 'votes and admissions survive a restart',
     meaning:
-      'A member that starts again remembers its votes and admissions. One that has lost its disk takes part only as a new member.',
-    look: 'Grey gaps in the line of a member are the time when it was down. Look at what it wrote to disk before the gap, and at what it said after it.',
+      'A member that restarts remembers its votes and admissions. A member that has lost its disk takes part only as a new member.',
+    look: "Gray gaps in a member's line show when it was down. Compare what it saved before the gap with what it sent afterward.",
   },
   S6: {
-    name: 'power only where it belongs',
+    name: 'no power without a lease',
     meaning:
-      'A pad gives power only under a live lease and not beyond its end; a pad that is not safe to use gives none, and admits nobody.',
-    look: 'The lane "Leases" shows when somebody was admitted, and the lane of the faults when the pad was broken. Look at what the pad did at the end of the lease, or when it broke.',
+      'A pad supplies power only while a lease is valid. A pad that reports a fault supplies no power and admits no robots.',
+    look: 'The "Leases" lane shows when a robot was admitted, and the "Faults" lane shows when the pad had a fault. Check what the pad did when the lease ended or the fault began.',
   },
   S7: {
-    name: 'one roster',
+    name: 'members agree on the roster',
     meaning:
-      'Who belongs to the swarm changes one step at a time, each agreed to by most robots before it and most after it; whoever has missed a step neither leads nor enters by the older list.',
-    look: 'Look for lines that say "goes by version": who went by which one, and who had agreed to it before?',
+      'The roster (the list of members) changes one step at a time, and each step needs a majority of both the old and the new roster. A member that has missed a step cannot lead or be admitted under the old roster.',
+    look: 'Search the transcript for "roster". Check which version each member was using, and which members had agreed to it.',
   },
   S8: {
     name: 'no robot is sent to an occupied pad',
     meaning:
-      'Once a robot has reported that it stands on a pad, and a frame has had the time to arrive, no other robot drives there.',
-    look: 'The lane of the faults shows when the robot came onto the pad. Look for its PRESENT frames after that, and at what the approaching robot did when it heard one.',
+      'Once a robot has reported that it is on a pad, and that report has had time to arrive, no other robot drives to the pad.',
+    look: 'The "Faults" lane shows when the robot arrived on the pad. Look for its PRESENT frames after that, and check what the approaching robot did when it received one.',
   },
   S9: {
-    name: 'a stop holds',
+    name: 'a robot that must stop stays stopped',
     meaning:
-      'A robot with a drive fault, an unknown battery level, or a critical one outside a queue is told to stop, and is not told to move until the cause is gone.',
-    look: 'The lane of the faults shows when the cause began. Look at the phases of the robot after that.',
+      'A robot is commanded to stop if it has a drive fault, if its battery level is unknown, or if its level is critical and it is not queued for a pad. It is not commanded to move until the cause is gone, and it never docks on a pad that it does not fit.',
+    look: 'The "Faults" lane shows when the cause began. Check the phases of the robot after that.',
   },
   L1: {
-    name: 'everybody is served',
+    name: 'every waiting robot gets a pad',
     meaning:
-      'When the faults have stopped and most robots and the pad can hear each other, every robot that waits gets its turn.',
-    look: 'Everything before the heal may have gone wrong; look at the time after it. Who waits (thin bars over the lines), where is the token, and who could move things on but does not?',
+      "Once faults have ended, every waiting robot is admitted if it can reach the pad's controller or, for a pad without one, a majority of the robots.",
+    look: 'Look at the time after the faults ended. Check which robots are waiting (thin bars above their lines), which robot has the token, and which member should act next but does not.',
   },
   L2: {
-    name: 'nobody is overtaken for ever',
-    meaning: 'A request is overtaken only a set number of times, however urgent the others are.',
-    look: 'The lane "Token, queue" shows the queue under its holder. Look at where the robot stands in it, and who is put before it.',
+    name: 'overtaking is limited',
+    meaning:
+      'A request is overtaken at most queue.maxOvertakes times, however urgent the other requests are.',
+    look: 'The "Queue" lane shows the token holder with the waiting robots below it. Check the position of the robot, and which robots are placed ahead of it.',
   },
   L3: {
-    name: 'admissions go on after a crash',
+    name: 'admissions resume after a crash',
     meaning:
-      'When the leader, the holder of the token or both have crashed, admissions go on within a known time.',
-    look: 'Look at the time from the heal to the end: is there a leader, is there a token, and who asks the pad without an answer?',
+      'If the leader, the token holder or both crash, admissions resume within a bounded time.',
+    look: 'Look at the time after the faults ended. Check whether there is a leader and a token, and whether a robot is requesting the pad without getting an answer.',
   },
   L4: {
     name: 'charges finish',
     meaning:
-      'No outage that the docked lease covers interrupts a charge, and once faults stop no robot is interrupted three times in a row.',
-    look: 'The lane "as believed" shows each stay on the pad, and its last line in the transcript gives the reason for leaving. Look at the renewals before it: which ENTER got no ADMIT?',
+      'An outage that the docked lease covers never interrupts a charge. Once faults have ended, no robot is interrupted three times in a row.',
+    look: 'The "Occupancy" lane shows each charging session, and the transcript shows why the robot left. Check the lease renewals before that for an ENTER that got no ADMIT.',
   },
   L5: {
-    name: 'a blocked pad has an alarm',
+    name: 'a blocked pad raises an alarm',
     meaning:
-      'A robot that does not arrive, does not leave, or stands on a pad without a turn raises an alarm that names it, within a known time.',
-    look: 'The lane of the faults shows what happened to the robot. Look for its alarms in the transcript after that.',
+      'A robot that fails to arrive, fails to leave or docks out of turn raises an alarm that identifies it, within a bounded time.',
+    look: 'The "Faults" lane shows what happened to the robot. Look for its alarms in the transcript after that.',
   },
   L6: {
-    name: 'robots really get charged',
+    name: 'batteries are actually charged',
     meaning:
-      'Once faults stop, every battery is charged. No robot keeps leaving a pad with a low battery, and a reported pause neither completes a charge nor blames the pad.',
-    look: 'The batteries in the report are the true levels, and the transcript has the believed ones. Compare them at each exit of the robot.',
+      'Once faults have ended, every battery is charged. No robot repeatedly leaves a pad with a low battery, and a reported charging pause counts neither as a completed charge nor as a pad problem.',
+    look: 'The battery charts show the true levels, and the transcript shows the levels that the robot reported. Compare them each time the robot leaves a pad.',
   },
   crash: {
-    name: 'the code itself failed',
+    name: 'internal error',
     meaning:
-      'No promise was broken: the code threw an error, or time stood still because the same things happened over and over.',
-    look: 'The words of the failure name the place in the code. The last lines of the transcript are what led there.',
+      'No guarantee was violated, but the run could not continue. For example, the code threw an exception, or an endless loop stopped simulated time.',
+    look: 'If the error message has a stack trace, it shows the location in the code. The last lines of the transcript show the events that led to the error.',
   },
 };
 
@@ -109,8 +110,8 @@ export function explainGuarantee(promise: string): GuaranteeText {
   return (
     GUARANTEES[promise] ?? {
       name: promise,
-      meaning: `The run had to keep the promise ${promise}, and did not.`,
-      look: 'The red line marks the moment at which it was seen.',
+      meaning: `The run violated guarantee ${promise}.`,
+      look: 'The red line marks when the violation was detected.',
     }
   );
 }

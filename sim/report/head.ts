@@ -18,20 +18,20 @@ export function headHtml(input: ReportInput): string {
   const { title, failure, notChecked } = input;
   const caveats = notChecked.map(
     ({ promise, why }) =>
-      `<p class="note"><strong>Not checked:</strong> ${escapeHtml(`${promise}, ${why}`)}.</p>`,
+      `<p class="note"><strong>Not checked:</strong> ${escapeHtml(`${promise} ${why}`)}.</p>`,
   );
   return `<header>
-<p class="eyebrow">Roost simulator: report of a run</p>
+<p class="eyebrow">Roost simulation report</p>
 <h1>${verdictHtml(input)} <span class="title">${escapeHtml(title)}</span></h1>
 ${outcomesHtml(input)}
-${failure ? failureHtml(failure) : '<p>Nothing that the protocol promises was broken in this run.</p>'}
+${failure ? failureHtml(failure) : '<p>No protocol guarantee was violated in this run.</p>'}
 ${caveats.join('')}
 </header>`;
 }
 
 export function protocolHtml(input: ReportInput, built: BuiltReport): string {
   const { failure, left, excerpt } = input;
-  return `<h2 class="protocol">The protocol, message by message</h2>
+  return `<h2 class="protocol">Protocol details</h2>
 ${excerpt === null ? '' : `<p class="aside">${escapeHtml(excerpt)}</p>`}
 ${leftOutHtml(left)}
 <div class="cards">
@@ -48,9 +48,9 @@ ${faultsHtml(built, left.allBeforeMs > 0 || excerpt !== null)}
 
 function verdictHtml({ failure, outcomes, fleet }: ReportInput): string {
   if (failure)
-    return `<span class="verdict broken">${failure.promise === 'crash' ? 'The code failed' : `Broken: ${escapeHtml(failure.promise)}`}</span>`;
+    return `<span class="verdict broken">${failure.promise === 'crash' ? 'Internal error' : `Violation: ${escapeHtml(failure.promise)}`}</span>`;
   return outcomeWarning(outcomes) === null && fleet.problems.length === 0
-    ? '<span class="verdict kept">All promises kept</span>'
+    ? '<span class="verdict kept">All guarantees held</span>'
     : '<span class="verdict poor">Poor outcome</span>';
 }
 
@@ -64,7 +64,7 @@ function outcomesHtml({ outcomes: figures, workShare, fleet }: ReportInput): str
     tile('Dockings', dockings),
     tile('Charges completed', chargesCompleted, chargesCompleted === 0),
     tile('Charges interrupted', chargesInterrupted, chargesInterrupted > 0),
-    tile('Robots ran empty', ranEmpty, ranEmpty > 0),
+    tile('Empty batteries', ranEmpty, ranEmpty > 0),
   ];
   const causes = describeCauses(figures).map(
     ([cause, count]) => `<li><b>${formatCount(count)}</b> interrupted: ${escapeHtml(cause)}</li>`,
@@ -79,26 +79,26 @@ function failureHtml({ promise, atMs, what }: NonNullable<ReportInput['failure']
   const { name, meaning, look } = explainGuarantee(promise);
   return `<p class="broke"><strong>At ${secondsOf(atMs)}:</strong> <span>${escapeHtml(what)}</span></p>
 <dl class="meaning">
-<div><dt>${escapeHtml(promise === 'crash' ? 'What this means' : `${promise}, ${name}`)}</dt><dd>${escapeHtml(meaning)}</dd></div>
+<div><dt>${escapeHtml(promise === 'crash' ? 'What this means' : `${promise}: ${name}`)}</dt><dd>${escapeHtml(meaning)}</dd></div>
 <div><dt>Where to look</dt><dd>${escapeHtml(look)}</dd></div>
 </dl>`;
 }
 
 function leftOutHtml({ framesBeforeMs, allBeforeMs }: LeftOut): string {
   if (framesBeforeMs === 0) return '';
-  const frames = `the frames before ${secondsOf(framesBeforeMs)}`;
+  const frames = `frames before ${secondsOf(framesBeforeMs)}`;
   const what =
     allBeforeMs === 0
-      ? `${frames} were left out to keep this page small. All else is there from the start.`
-      : `${frames}, and all before ${secondsOf(allBeforeMs)}, were left out to keep this page small. What began earlier may look as if it began there.`;
-  return `<p class="note"><strong>Not the whole run:</strong> ${what}</p>`;
+      ? `${frames} are omitted to keep this page small. All other events are included.`
+      : `${frames} and all events before ${secondsOf(allBeforeMs)} are omitted to keep this page small. Anything that began earlier may appear to begin at that time.`;
+  return `<p class="note"><strong>Partial trace:</strong> ${what}</p>`;
 }
 
 function figuresHtml({ commit, robots, pads, records, summary, scenario }: ReportInput): string {
   const figures: [string, string | number][] = [
     ['Commit', commit ?? 'unknown'],
     ['Members', `${plural(robots.length, 'robot')}, ${plural(pads.length, 'pad')}`],
-    ['Records', records.length],
+    ['Trace records', records.length],
     ...Object.entries(summary),
   ];
   const rows = figures.map(
@@ -108,15 +108,15 @@ function figuresHtml({ commit, robots, pads, records, summary, scenario }: Repor
   const list = `<dl class="figures">${rows.join('')}</dl>`;
   if (scenario === null) return list;
   return `${list}
-<details><summary>The scenario</summary>
+<details><summary>Scenario</summary>
 <pre id="scenario" tabindex="0">${escapeHtml(scenario)}</pre>
-<button type="button" data-copy="scenario">Copy the scenario</button></details>`;
+<button type="button" data-copy="scenario">Copy scenario</button></details>`;
 }
 
 function storyHtml({ transcript, participants }: BuiltReport, atMs: number): string {
   const lines = lastBefore(transcript, participants.members, atMs, STORY_LINES);
   return `<section class="card" aria-labelledby="story">
-<h2 id="story">What happened last</h2>
+<h2 id="story">Events before the failure</h2>
 <ol class="story">${lines.map(storyLineHtml).join('')}</ol>
 </section>`;
 }
@@ -127,8 +127,7 @@ function storyLineHtml(story: StoryLine): string {
 
 export function storyTextHtml({ who, text, times, others }: StoryLine): string {
   const name = who === '' ? '' : `<b>${escapeHtml(who)}</b> `;
-  const same = others.length === 1 ? '; so does' : '; so do';
-  const more = others.length === 0 ? '' : `${same} ${escapeHtml(others.join(', '))}`;
+  const more = others.length === 0 ? '' : ` (also ${escapeHtml(others.join(', '))})`;
   return `${name}${escapeHtml(text)}${times > 1 ? ` (${times} times)` : ''}${more}`;
 }
 
@@ -150,7 +149,7 @@ function faultsHtml({ spans, transcript }: BuiltReport, isCut: boolean): string 
       ? `<p>${isCut ? 'None in the part of the run that is shown.' : 'None.'}</p>`
       : `<ol class="story long" tabindex="0" aria-labelledby="done">${rows.join('')}</ol>`;
   return `<section class="card" aria-labelledby="done">
-<h2 id="done">Faults that were injected (${faults.length})</h2>
+<h2 id="done">Injected faults (${faults.length})</h2>
 ${list}
 </section>`;
 }

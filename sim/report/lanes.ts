@@ -1,4 +1,5 @@
 /** Builds the lanes of the diagram: faults, leaders, and each pad's beliefs, leases and token. */
+import { plural } from '../../src/runtime/format.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { numberIn } from '../../viewer/hues.ts';
 import { type Bar, type Lane, laneOf } from '../../viewer/model.ts';
@@ -16,6 +17,13 @@ const MAX_ROWS = 6;
 
 /** How many queue positions are shown, including the holder's. */
 const MAX_POSITIONS = 10;
+
+const LEASE_ENDS: Readonly<Record<Belief['end'], string>> = {
+  exit: 'it leaves',
+  'lease over': 'the lease expires',
+  'robot down': 'it goes down',
+  none: 'the end of the trace',
+};
 
 /** All time spans of a run, by kind. */
 export interface RunSpans {
@@ -89,7 +97,7 @@ function faultLane(faults: readonly FaultSpan[], { lineOf }: LaneContext): Lane 
   return laneOf({
     id: 'wrong',
     title: 'Faults',
-    help: 'What was done to the swarm, and for how long.',
+    help: 'The injected faults and their durations.',
     bars,
   });
 }
@@ -107,8 +115,8 @@ function beliefLane(
   const overlaps = clashes.filter((clash) => clash.pad === pad);
   return laneOf({
     id: `beliefs ${pad}`,
-    title: `On ${pad}, as believed`,
-    help: 'Who believes that it may be on the pad: from enter until exit, or until the time that the last admission named. Two at once break S1: red.',
+    title: `Occupancy of ${pad}`,
+    help: 'The robot that considers itself admitted to the pad, until it leaves or its lease expires. An overlap violates mutual exclusion (S1) and is shown in red.',
     bars: [
       ...bars,
       ...overlaps.map(({ fromMs, toMs, robots }) => ({
@@ -119,7 +127,7 @@ function beliefLane(
         index: 0,
         strength: 1,
         label: '',
-        words: `${robots.join(' and ')} both believe that they may be on ${pad}`,
+        words: `${robots.join(' and ')} both hold a lease for ${pad}`,
         line: -1,
       })),
     ],
@@ -135,7 +143,7 @@ function beliefBar(belief: Belief, { lineOf }: LaneContext): Omit<Bar, 'row'> {
     index: numberIn(robot),
     strength: 1,
     label: `${robot} ${fence}`,
-    words: `${robot} believes that it may be on ${pad} with fence ${fence}, renewed ${renewals} times; ends: ${end}`,
+    words: `${robot} holds a lease for ${pad} with fence ${fence}, renewed ${plural(renewals, 'time')}, until ${LEASE_ENDS[end]}`,
     line: lineOf(record),
   };
 }
@@ -157,7 +165,7 @@ function leaseLane(
       index: numberIn(grant.robot),
       strength: grant.acceptors / acceptors,
       label: `${grant.robot} ${grant.fence}${share}`,
-      words: `${acceptors === 1 ? pad : `${grant.acceptors} of ${acceptors} robots`} keeps ${pad} for ${grant.robot}, fence ${grant.fence}`,
+      words: `${pad} is reserved for ${grant.robot} by ${acceptors === 1 ? 'its controller' : `${grant.acceptors} of ${acceptors} robots`}, fence ${grant.fence}`,
       line: lineOf(grant.record),
     };
   });
@@ -166,8 +174,8 @@ function leaseLane(
     title: `Leases for ${pad}`,
     help:
       acceptors === 1
-        ? `Whom the controller of ${pad} has admitted. Its lease outlasts the belief of the robot.`
-        : `How many robots have admitted whom to ${pad}; it takes more than half of them.`,
+        ? `The robot that the controller of ${pad} has admitted. The controller keeps each lease slightly longer than the robot does.`
+        : `The number of robots that have granted each lease for ${pad}. Admission requires a majority.`,
     bars,
   });
 }
@@ -191,15 +199,15 @@ function tokenLane(
       label: position === 0 ? `${robot} ${fence}` : robot,
       words:
         position === 0
-          ? `the token of ${pad} is with ${robot}, newest fence ${fence}`
+          ? `${robot} has the token of ${pad}, newest fence ${fence}`
           : `${robot} is number ${position} in the queue for ${pad}`,
       line: lineOf(record),
     }),
   );
   return laneOf({
     id: `token ${pad}`,
-    title: `Token, queue of ${pad}`,
-    help: `The first row has the token (or is sent it); those below wait in this order. At most ${MAX_POSITIONS} are shown.`,
+    title: `Queue for ${pad}`,
+    help: `The first row shows the robot that has the token or is about to receive it. The rows below show the waiting robots in order. At most ${MAX_POSITIONS} rows are shown.`,
     bars,
   });
 }
@@ -208,7 +216,7 @@ function leaderLane(leaderships: readonly EpochSpan[], { lineOf }: LaneContext):
   return laneOf({
     id: 'leaders',
     title: 'Leaders',
-    help: 'Who believes itself to be the leader. Each epoch has a colour of its own.',
+    help: 'The robots that consider themselves the leader. Each epoch has a different color.',
     bars: inRows(leaderships, ({ member, epoch, fromMs, toMs, record }) => ({
       fromMs,
       toMs,
@@ -235,7 +243,7 @@ function stateBars(
     index: 0,
     strength: 1,
     label: state,
-    words: state === 'down' ? `${member} is down: ${reason}` : `${member} stands still`,
+    words: state === 'down' ? `${member} is down: ${reason}` : `${member} is frozen`,
     line: record < 0 ? -1 : lineOf(record),
   }));
 }
@@ -249,7 +257,7 @@ function epochBars(epochs: readonly EpochSpan[], { participants, lineOf }: LaneC
     index: epoch,
     strength: 1,
     label: `${epoch}`,
-    words: `${member} lives in epoch ${epoch}, leader ${leader}`,
+    words: `${member} is in epoch ${epoch}, with leader ${leader}`,
     line: lineOf(record),
   }));
 }
@@ -263,7 +271,7 @@ function waitBars(waits: readonly Wait[], { participants, lineOf }: LaneContext)
     index: 0,
     strength: 1,
     label: '',
-    words: `${robot} waits for ${pad}${served ? '' : ', and is not served'}`,
+    words: `${robot} is waiting for ${pad}${served ? '' : ' (not admitted)'}`,
     line: lineOf(record),
   }));
 }

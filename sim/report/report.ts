@@ -17,7 +17,7 @@ export type { ReportInput } from './input.ts';
 export function renderReport(input: ReportInput): string {
   const built = buildModel(input);
   const { leftOut } = built.transcript;
-  const body = `<a class="skip" href="#lines">To the transcript</a>
+  const body = `<a class="skip" href="#lines">Skip to the transcript</a>
 ${headHtml(input)}
 <main>
 <div class="overview">
@@ -26,12 +26,14 @@ ${zonesHtml(input.fleet)}
 ${assumptionsHtml(input.fleet)}
 </div>
 ${protocolHtml(input, built)}
-<noscript><p class="note">The picture and the transcript need JavaScript, which is switched off. The table below has the main happenings.</p></noscript>
+<noscript><p class="note">The diagram and the transcript require JavaScript, which is disabled. The table below lists the main events.</p></noscript>
 <div id="board"></div>
 ${tableHtml(built)}
 </main>
-<footer><p>Times are virtual: seconds since the start of the run.${
-    leftOut === 0 ? '' : ` ${leftOut} records that only a replay needs are not shown.`
+<footer><p>Times are in simulated seconds since the start of the run.${
+    leftOut === 0
+      ? ''
+      : ` ${leftOut} trace records that are used only by roost replay are not shown.`
   }</p></footer>
 <script type="application/json" id="model">${embeddedJson(built.model)}</script>`;
   return documentOf({
@@ -57,9 +59,9 @@ function tableHtml({ transcript, participants }: BuiltReport): string {
   const cut =
     leftOut === 0
       ? ''
-      : `<p>The last ${lines.length} of ${lines.length + leftOut}; the transcript has all.</p>`;
-  return `<details class="table"><summary>The main happenings as a table (${lines.length})</summary>
-${cut}<table><caption>Faults, starts and stops, elections, new tokens, entries and exits</caption>
-<thead><tr><th scope="col">Time</th><th scope="col">What happened</th></tr></thead>
+      : `<p>The table shows the last ${lines.length} of ${lines.length + leftOut} events. The transcript has all of them.</p>`;
+  return `<details class="table"><summary>Table of main events (${lines.length})</summary>
+${cut}<table><caption>Faults, starts and stops, elections, new tokens, admissions and departures</caption>
+<thead><tr><th scope="col">Time</th><th scope="col">Event</th></tr></thead>
 <tbody>${rows.join('\n')}</tbody></table></details>`;
 }

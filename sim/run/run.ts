@@ -134,7 +134,7 @@ function advanceZone(swarm: Swarm, untilMs: number): void {
       instantMs = schedule.nowMs;
       eventCount = schedule.eventCount;
     } else if (schedule.eventCount - eventCount > STUCK_AFTER) {
-      throw new Error(`time stands still at ${instantMs} ms`);
+      throw new Error(`simulated time stopped advancing at ${instantMs} ms`);
     }
     return swarm.failure !== null;
   };

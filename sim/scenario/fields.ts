@@ -120,12 +120,13 @@ function text<Property extends string>(
 const itself = (id: string): readonly string[] => [id];
 
 const MEMBER = /^[rpw][1-9]\d?$/;
-const MEMBERS = 'the robots are called r1, r2 ..., the pads p1, p2 ..., the corridors w1, w2 ...';
+const MEMBERS =
+  'use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)';
 const PAD = /^p[1-9]\d?$/;
-const PADS = 'name a pad: p1, p2 ...';
+const PADS = 'use a pad ID, for example p1';
 
 export const member = text('member', MEMBER, MEMBERS, 'r2', itself);
-export const robot = text('robot', /^r[1-9]\d?$/, 'name a robot: r1, r2 ...', 'r2', itself);
+export const robot = text('robot', /^r[1-9]\d?$/, 'use a robot ID, for example r1', 'r2', itself);
 /** A pad that has a controller. */
 export const controller = text('member', PAD, PADS, 'p1', itself);
 
@@ -139,12 +140,12 @@ export const otherMember = text('to', MEMBER, MEMBERS, 'r3', itself);
 export const receiver = text(
   'to',
   /^([rpw][1-9]\d?|all)$/,
-  'name a member, as r1 or p1, or write all',
+  'use all or a member ID, for example r1 or p1',
   'r3',
   (id) => (id === 'all' ? [] : [id]),
 );
 
-const FRAME = 'sender/boot/sequence, for instance r2/3/17';
+const FRAME = 'sender/boot/sequence, for example r2/3/17';
 
 /** The sender in a frame name. A member id is returned unchanged. */
 export function senderOf(name: string): string {
@@ -156,7 +157,7 @@ const sender = (name: string): readonly string[] => [senderOf(name)];
 export const frame = text(
   'frame',
   /^[rpw][1-9]\d?\/[1-9]\d{0,15}\/\d{1,16}$/,
-  `name a frame as a trace does: ${FRAME}`,
+  `use a frame name from a trace: ${FRAME}`,
   'r2/3/17',
   sender,
 );
@@ -165,7 +166,7 @@ export const frame = text(
 export const recorded = text(
   'recorded',
   /^[rpw][1-9]\d?(\/[1-9]\d{0,15}\/\d{1,16})?$/,
-  `name a member, as r2, or a frame: ${FRAME}`,
+  `use a member ID such as r2, or a frame name: ${FRAME}`,
   'r2',
   sender,
 );
@@ -182,21 +183,23 @@ export function everybody(help: string): ScriptField<null, null> {
   return { property: null, help, example: 'all', shape, read: () => null, write: () => 'all' };
 }
 
-const UNITS = 'write 500ms, 12.5s, 10m or 2h';
+const UNITS = 'use a duration such as 500ms, 12.5s, 10m or 2h';
 
 function timeHint(given: string): string {
   const ambiguity = durationAmbiguity(given);
   if (ambiguity !== null) return ambiguity;
-  if (/^-/.test(given)) return 'no time is before the start: leave out the -';
-  return /^\d+(\.\d+)?$/.test(given) ? `it lacks its unit: ${UNITS}` : UNITS;
+  if (/^-/.test(given)) return 'it must not be negative, so remove the minus sign';
+  return /^\d+(\.\d+)?$/.test(given) ? `the unit is missing: ${UNITS}` : UNITS;
 }
 
 function spanHint(given: string): string {
-  return parseTime(given) === 0 && !given.startsWith('-') ? 'it must be above 0' : timeHint(given);
+  return parseTime(given) === 0 && !given.startsWith('-')
+    ? 'it must be greater than 0'
+    : timeHint(given);
 }
 
 function shiftHint(given: string): string {
-  return durationAmbiguity(given) ?? `${UNITS}, with a - for back`;
+  return durationAmbiguity(given) ?? `${UNITS}, with a minus sign to go back in time`;
 }
 
 function time<Property extends string>(
@@ -220,8 +223,14 @@ export const late = time('byMs', SPAN, spanHint, '200ms');
 export const shift = time('byMs', SHIFT, shiftHint, '3s');
 
 /** The optional duration of a fault. */
-export const lasting = optional(span('How long; without it until a heal, or to the end'), null);
-export const down = optional(span('How long; without it for good'), null);
+export const lasting = optional(
+  span('The duration of the fault. By default, it lasts until a heal event or the end of the run.'),
+  null,
+);
+export const down = optional(
+  span('The time until the member restarts. By default, it stays down.'),
+  null,
+);
 
 function number<Property extends string>(
   property: Property,
@@ -306,35 +315,42 @@ function mapping<Property extends string, Value extends object>(
 
 const burst = mapping<'burst', NonNullable<Weather['burst']>>(
   'burst',
-  'Losses in bursts, by their probabilities',
+  'The probabilities that define bursts of frame loss.',
   { begin: 0.02, end: 0.3, loss: 0.9 },
   {
     fields: {
-      begin: probability('begin', 'That a burst begins, for each frame', 0.02),
-      end: probability('end', 'That it ends, for each frame', 0.3),
-      loss: probability('loss', 'That a frame is lost in it', 0.9),
+      begin: probability('begin', 'The probability, per frame, that a burst begins.', 0.02),
+      end: probability('end', 'The probability, per frame, that a burst ends.', 0.3),
+      loss: probability('loss', 'The probability that a frame is lost during a burst.', 0.9),
     },
   },
 );
 
 export const weather = mapping<'weather', Readonly<Weather>>(
   'weather',
-  'How bad the air is from now on, in place of the weather before',
+  'Sets the rates of frame errors. It replaces any earlier weather event.',
   { loss: 0.2 },
   {
     fields: {
-      loss: share('loss', 'Share of the copies of frames that is lost', 0.2),
-      duplication: share('duplication', 'Share that a repeater sends again', 0.1),
-      late: share('late', 'Share that comes late, so that frames overtake each other', 0.1),
-      flips: share('flips', 'Share in which a bit flips', 0.01),
-      cuts: share('cuts', 'Share that is cut short', 0.01),
-      merges: share('merges', 'Share that runs into the next frame', 0.01),
-      lateBy: optional(time('lateMs', SPAN, spanHint, '300ms')('How late at most'), 0),
+      loss: share('loss', 'The fraction of frames that are lost, at each receiver.', 0.2),
+      duplication: share('duplication', 'The fraction of frames that are duplicated.', 0.1),
+      late: share(
+        'late',
+        'The fraction of frames that are delayed, and so arrive out of order.',
+        0.1,
+      ),
+      flips: share('flips', 'The fraction of frames in which a bit is flipped.', 0.01),
+      cuts: share('cuts', 'The fraction of frames that are truncated.', 0.01),
+      merges: share('merges', 'The fraction of frames that are merged with the next frame.', 0.01),
+      lateBy: optional(
+        time('lateMs', SPAN, spanHint, '300ms')('The maximum delay of a late frame.'),
+        0,
+      ),
       burst: optional(burst, null),
     },
     lacks: ({ late = 0, lateBy }) =>
       late === 0 || lateBy !== undefined
         ? null
-        : 'say how late frames are, for instance lateBy: 300ms',
+        : 'late requires a maximum delay, for example lateBy: 300ms',
   },
 );

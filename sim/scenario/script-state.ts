@@ -61,15 +61,15 @@ export class ScriptState {
     const stay = this.stays.get(member)?.get(state);
     if (stay === undefined || stay.untilMs <= atMs) return null;
     const { fromMs, untilMs } = stay;
-    const until = Number.isFinite(untilMs) ? `to ${formatExactDuration(untilMs)}` : 'on';
-    return `${member} is ${state} at this time already, from ${formatExactDuration(fromMs)} ${until}`;
+    const until = Number.isFinite(untilMs) ? `to ${formatExactDuration(untilMs)}` : 'onward';
+    return `${member} is already ${state} from ${formatExactDuration(fromMs)} ${until}`;
   }
 
   /** Validates one side of a partition. */
   separate(side: readonly string[]): string | null {
-    if (side.length === 0) return 'nobody is on this side';
+    if (side.length === 0) return 'the partition lists no members';
     const isAll = this.memberIds?.every((id) => side.includes(id)) ?? false;
-    return isAll ? 'nobody is left on the other side' : null;
+    return isAll ? 'the partition lists every member' : null;
   }
 
   /** Ends every state except a permanent crash. */

@@ -67,14 +67,20 @@ function validateGain(
   const path = ['gains', index];
   const refuse = (what: string, fix: string): ValidationIssue[] => [{ path, also: [], what, fix }];
   if (from === to) {
-    return refuse(`${from} needs no air to hear itself`, 'name two members');
+    return refuse(`from and to are both ${from}`, 'use two different members');
   }
   const first = gains.findIndex((gain) => gain.from === from && gain.to === to);
   if (first < index) {
-    return refuse(`gains.${first} is about ${from} and ${to} too`, 'keep one of the two');
+    return refuse(
+      `gains.${first} already sets the gain from ${from} to ${to}`,
+      'remove one of the two entries',
+    );
   }
   if (hidden.some((group) => group.includes(from) && group.includes(to))) {
-    return refuse(`${to} does not hear ${from} at all, by hidden`, 'keep one of the two');
+    return refuse(
+      `this gain has no effect, because hidden puts ${from} and ${to} out of range of each other`,
+      'remove one of the two entries',
+    );
   }
   return [];
 }
@@ -83,8 +89,8 @@ function validateGain(
 function validateUnique(ids: readonly string[], path: ValidationIssue['path']): ValidationIssue[] {
   return ids.flatMap((id, index): ValidationIssue[] => {
     if (ids.indexOf(id) === index) return [];
-    const what = `${id} stands here for the second time`;
-    return [{ path: [...path, index], also: [], what, fix: 'name each member once' }];
+    const what = `${id} is listed twice`;
+    return [{ path: [...path, index], also: [], what, fix: 'list each member only once' }];
   });
 }
 
@@ -100,16 +106,16 @@ export function validateMention(
   const count = members[`${kind}s`] ?? 0;
   const number = Number(id.slice(1));
   if (kind !== 'robot' && number <= count) {
-    const what = `${path.join('.')} names ${id}, which the robots guard: it has no controller`;
-    const fix = 'name a robot, or write guard: controller';
+    const what = `${path.join('.')} refers to ${id}, which is guarded by the robots and has no controller`;
+    const fix = 'use a robot ID, or set guard: controller';
     return [{ path, also: ['guard'], what, fix }];
   }
   const letter = id.slice(0, 1);
   const all =
     count <= 1 ? `${count === 0 ? 'r' : letter}1` : `one of ${letter}1 to ${letter}${count}`;
-  const what = `${path.join('.')} names ${id}, and there is no such ${kind}`;
-  const raise = number <= LIMITS[`${kind}s`] ? `, or write ${kind}s: ${number}` : '';
-  return [{ path, also: [`${kind}s`], what, fix: `name ${all}${raise}` }];
+  const what = `${path.join('.')} refers to ${kind} ${id}, which does not exist`;
+  const raise = number <= LIMITS[`${kind}s`] ? `, or set ${kind}s: ${number}` : '';
+  return [{ path, also: [`${kind}s`], what, fix: `use ${all}${raise}` }];
 }
 
 /** Null stands for an unreadable event, or for unknown members or an unknown run length. */
@@ -126,13 +132,13 @@ export function validateScriptOrder(
     const path = ['script', index];
     const { do: verb, atMs } = event;
     if (forMs !== null && atMs >= forMs) {
-      const what = `the run ends at ${formatExactDuration(forMs)}, before ${path.join('.')} happens`;
-      const fix = 'let it happen earlier, or make for longer';
+      const what = `${path.join('.')} would never happen, because the run ends at ${formatExactDuration(forMs)}`;
+      const fix = 'use an earlier time, or make the run longer with the for setting';
       found.push({ path: [...path, 'at'], also: ['for'], what, fix });
     }
     if (atMs < latestMs) {
-      const what = `this is before what stands above it, at ${formatExactDuration(latestMs)}`;
-      const fix = 'put what happens in the order of time';
+      const what = `this event is earlier than the previous one, at ${formatExactDuration(latestMs)}`;
+      const fix = 'list the events in chronological order';
       found.push({ path: [...path, 'at'], also: [], what, fix });
       continue;
     }
@@ -144,9 +150,10 @@ export function validateScriptOrder(
         [...path, verb],
       ),
     );
-    const { validate, fix = 'let that end before, or leave one of the two out' } = kindOf(verb);
-    const what = validate?.(event, scriptState) ?? null;
+    const kind = kindOf(verb);
+    const what = kind.validate?.(event, scriptState) ?? null;
     if (what !== null) {
+      const fix = kind.fix?.(event) ?? 'end the earlier event sooner, or remove one of the two';
       found.push({ path: [...path, verb], also: [], what, fix });
     }
   }

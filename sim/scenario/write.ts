@@ -36,7 +36,7 @@ export function scenarioText(scenario: Scenario, comment: readonly string[] = []
 export function failureComment(failure: SeedFailure): string[] {
   const { promise, atMs, what, seed, commit, command } = failure;
   return [
-    `${promise} is broken at ${formatExactDuration(atMs)}: ${what}`,
+    `${promise === 'crash' ? 'internal error' : `${promise} is violated`} at ${formatExactDuration(atMs)}: ${what}`,
     `seed ${seed}, commit ${commit ?? 'unknown'}`,
     `repeat: ${command}`,
   ];

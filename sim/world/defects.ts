@@ -70,7 +70,7 @@ export function distort(truth: BodyReport, defects: Defects, flows: boolean): Bo
     charging: chargingInverted && charging !== null ? !charging : charging,
     ...(pause === 'paused' && { paused: true }),
     fault: driveFault ? 'a wheel is blocked' : null,
-    alarm: isLost ? 'the battery sensor does not answer' : pauseAlarm,
+    alarm: isLost ? 'the battery sensor is not responding' : pauseAlarm,
   };
 }
 

@@ -267,7 +267,7 @@ export class Host implements BodyOwner, SlotHost {
         onFinished: () => this.end(),
         onServiceFrame: () => {},
         onDuplicateIdentity: (reason) =>
-          environment.fail('crash', `${this.name} takes another for its twin: ${reason}`),
+          environment.fail('crash', `${this.name} wrongly detected a duplicate ID: ${reason}`),
       },
       {
         self: index,

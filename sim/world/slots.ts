@@ -82,7 +82,8 @@ export class HostSlots {
       },
       {
         onSettled: (slot) => host.takeSlot(slot, true),
-        onCopied: () => environment.fail('crash', `${host.name} takes its disk for a copy`),
+        onCopied: () =>
+          environment.fail('crash', `${host.name} wrongly detected that its disk is a copy`),
       },
     );
     this.driver.start();

@@ -203,7 +203,7 @@ export class Swarm implements HostEnvironment {
   transmit(host: Host, bytes: Uint8Array): void {
     const frame = this.frames.open(bytes);
     if (typeof frame === 'string') {
-      this.fail('crash', `${host.name} sent a frame that nobody could read: ${frame}`);
+      this.fail('crash', `${host.name} sent a frame that cannot be decoded: ${frame}`);
       return;
     }
     const { message } = frame;
@@ -346,7 +346,7 @@ export class Swarm implements HostEnvironment {
   /** A defect or a person may put a robot on any pad, but its role must not. */
   private checkFit(host: Host, pad: number): void {
     if (!host.fits(pad) && !robotBodyOf(host)?.isOutOfControl)
-      this.fail('S9', `${host.name} docks on ${this.roster.pads[pad]!.id}, which it does not fit`);
+      this.fail('S9', `${host.name} docked on ${this.roster.pads[pad]!.id}, which it does not fit`);
   }
 
   /** A battery is empty: the robot stays where it is until a person finds it. */

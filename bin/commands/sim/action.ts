@@ -49,12 +49,12 @@ export async function run(command: SimCommand): Promise<void> {
   const seeds = seedsOf(range.from, range.to, command.shard ?? { index: 1, count: 1 });
   if (seeds.length === 0)
     throw new ExitError(
-      `there are fewer seeds than shards: ${range.from}..${range.to}`,
+      `this shard has no seeds to run, because ${range.from}..${range.to} has fewer seeds than there are shards; use more seeds or fewer shards`,
       EXIT.usage,
     );
   const hasFile = path !== null || command.config !== undefined;
   if (assumptions && !hasFile && command.robots === undefined && existsSync('swarm.yaml'))
-    say('these are not the robots of swarm.yaml; to simulate those, add -c swarm.yaml');
+    say('swarm.yaml is not used in this run; add -c swarm.yaml to simulate its robots');
   const isMixed = command.seeds !== undefined && !hasFile && !assumptions;
   const keepsHistory =
     seeds.length === 1 && (assumptions !== undefined || command.report !== undefined);
@@ -112,7 +112,7 @@ export async function run(command: SimCommand): Promise<void> {
     const seed = summary.failures[0]?.seed ?? (seeds.length === 1 ? seeds[0] : undefined);
     const messages =
       seed === undefined
-        ? ['no run failed, so there is none to show; name one with --seed']
+        ? ['no file was written, because no run failed; use --seed to record a specific run']
         : await show(command, { task, seed, summary, parts, overview, progress });
     progress.end();
     for (const line of messages) process.stderr.write(`roost: ${line}\n`);
@@ -128,14 +128,14 @@ export async function run(command: SimCommand): Promise<void> {
 function checkOutputs({ trace, report, shrink }: Outputs, { swarm }: Plan): void {
   if (shrink !== undefined && swarm)
     throw new ExitError(
-      "--shrink writes a scenario file, which cannot describe a swarm file's members; use --report or --trace instead",
+      '--shrink cannot be used with a swarm file; use --report or --trace instead',
       EXIT.usage,
     );
   if (swarm)
     for (const path of [trace, report])
       if (path !== undefined && !existsSync(dirname(path)))
         throw new ExitError(
-          `cannot write ${path}: create the folder ${dirname(path)} first`,
+          `cannot write ${path}: directory ${dirname(path)} does not exist; create it first`,
           EXIT.usage,
         );
 }

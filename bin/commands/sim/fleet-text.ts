@@ -42,7 +42,7 @@ export function fleetLines(
     ...(speed === 1
       ? []
       : [
-          `bodies lived ${speed} times faster than real ones, which would wait ${speed} times as long`,
+          `the robots ran at ${speed} times real speed; multiply the waiting times by ${speed} for real robots`,
         ]),
   ];
 }
@@ -55,7 +55,7 @@ function shownRobots(robots: readonly RobotFigures[]): readonly RobotFigures[] {
 type Shown = Pick<RobotFigures, 'longestWaitMs' | 'lowestBattery' | 'workShare'>;
 
 function rowOf(name: string, { longestWaitMs, lowestBattery, workShare }: Shown): string[] {
-  const battery = lowestBattery === null ? 'not told' : `${Math.round(lowestBattery)} %`;
+  const battery = lowestBattery === null ? 'unknown' : `${Math.round(lowestBattery)} %`;
   return [name, formatRoughDuration(longestWaitMs), battery, percent(workShare)];
 }
 
@@ -73,12 +73,12 @@ function padsLine(pads: readonly PadFigures[], nameOf: (pad: PadFigures) => stri
   const busiest = [...pads].sort((a, b) => b.busyShare - a.busyShare).slice(0, WORST);
   const shown = pads.length <= SHOWN ? pads : busiest;
   const list = shown.map((pad) => `${nameOf(pad)} ${percent(pad.busyShare)}`).join(', ');
-  if (shown.length === pads.length) return `busy: ${list} of the time`;
+  if (shown.length === pads.length) return `pad utilization: ${list}`;
   const median = quantile(
     pads.map(({ busyShare }) => busyShare),
     0.5,
   );
-  return `busiest of ${pads.length} pads: ${list} of the time; median ${percent(median)}`;
+  return `utilization of the busiest of ${pads.length} pads: ${list}; median ${percent(median)}`;
 }
 
 function percent(share: number): string {

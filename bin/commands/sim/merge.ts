@@ -18,15 +18,15 @@ export function mergeFiles(paths: readonly string[]): Summary {
     const same = texts.get(text);
     if (same !== undefined)
       throw new ExitError(
-        `${path}: ${same === path ? 'is given twice' : `has the same runs as ${same}`}; give each part once`,
+        `${path}: ${same === path ? 'specified twice' : `contains the same runs as ${same}`}; specify each shard only once`,
         EXIT.config,
       );
     texts.set(text, path);
     const summary = parseSummary(text, path);
     if (total.seeds > 0 && summary.commit !== total.commit)
       throw new ExitError(
-        `${path}: is of commit ${summary.commit}, and the files before it are of ${total.commit}; ` +
-          'merge runs of the same code only',
+        `${path}: produced by commit ${summary.commit}, but the previous files were produced by ${total.commit}; ` +
+          'merge only results from the same commit',
         EXIT.config,
       );
     total = mergeSummaries(total, summary);
@@ -35,7 +35,7 @@ export function mergeFiles(paths: readonly string[]): Summary {
 }
 
 const MAX_BYTES = 64 * 1024 * 1024;
-const HINT = 'give files that roost sim --json has printed';
+const HINT = 'use files that contain the output of roost sim --json';
 
 function readText(path: string): string {
   const { bytes } = readBytes(path, MAX_BYTES, { what: PLAIN, missing: HINT, folder: HINT }, path);
@@ -50,21 +50,21 @@ function parseSummary(text: string, path: string): Summary {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    return bad(`is no JSON (${(error as Error).message})`);
+    return bad(`not valid JSON (${(error as Error).message})`);
   }
-  if (typeof value !== 'object' || value === null) return bad('is no summary of runs');
+  if (typeof value !== 'object' || value === null) return bad('not a simulation summary');
   const summary = value as Summary;
-  if (summary.schemaVersion !== 1) return bad('is of another version of roost');
+  if (summary.schemaVersion !== 1) return bad('produced by an incompatible version of Roost');
   const numbers = ['seeds', 'entries', 'entryFrames', 'deliveries', 'cpuSeconds'] as const;
   const invalid = numbers.find((name) => typeof summary[name] !== 'number');
-  if (invalid !== undefined) return bad(`has no number of ${invalid}`);
+  if (invalid !== undefined) return bad(`${invalid} is missing or not a number`);
   if (!Array.isArray(summary.failures) || typeof summary.frames !== 'object' || !summary.sometimes)
-    return bad('is no summary of runs');
+    return bad('not a simulation summary');
   // Summaries from older releases lack some fields.
   const none = emptySummary(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
-  if (!Array.isArray(whole.robots)) return bad('has no list of robots');
-  if (!hasValidOutcomes(whole)) return bad('has outcomes that are not numbers');
+  if (!Array.isArray(whole.robots)) return bad('robots is not a list');
+  if (!hasValidOutcomes(whole)) return bad('the outcome counts are not numbers');
   return { ...whole, workShare: fleetWorkShare(whole) };
 }
 

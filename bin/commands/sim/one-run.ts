@@ -59,12 +59,12 @@ export function showRun(
   const isZoned = scenario.roster !== undefined && fleet.zones.length > 1;
   if (outputs.trace !== undefined)
     messages.push(
-      `the trace${isZoned ? ` of zone ${scenario.zone}` : ''} is in ${outputs.trace}${isZoned ? '; --set zone=NAME selects another zone' : ''}`,
+      `wrote the trace${isZoned ? ` of zone ${scenario.zone}` : ''} to ${outputs.trace}${isZoned ? '; use --set zone=NAME to select another zone' : ''}`,
     );
   if (outputs.report !== undefined) {
     const verdict = failure
-      ? `${failure.promise} broken at ${formatSeconds(failure.atMs, 3)}`
-      : (outcomeWarning(summary) ?? 'all promises kept');
+      ? `${failure.promise === 'crash' ? 'internal error' : `${failure.promise} violated`} at ${formatSeconds(failure.atMs, 3)}`
+      : (outcomeWarning(summary) ?? 'all guarantees held');
     const size = `${plural(summary.robots.length, 'robot')} and ${plural(summary.pads.length, 'pad')}`;
     const html = renderReport({
       title: isExcerpt
@@ -79,18 +79,18 @@ export function showRun(
       workShare: summary.workShare,
       notChecked: summary.notChecked,
       summary: {
-        entries: summary.entries,
-        'frames heard': summary.deliveries,
-        'trace hash': summary.traceHash!,
+        Admissions: summary.entries,
+        'Frames received': summary.deliveries,
+        'Trace hash': summary.traceHash!,
       },
       fleet,
       excerpt:
         excerptMs === null
           ? null
-          : `The diagram shows the first ${formatRoughDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. --trace records the whole run.`,
+          : `The diagram shows the first ${formatRoughDuration(excerptMs)}${isZoned ? ` in zone ${scenario.zone}` : ''}. Use --trace to record the whole run.`,
     });
     writeFileSync(outputs.report, html);
-    messages.push(`the report is in ${outputs.report}; open it in a browser`);
+    messages.push(`wrote the report to ${outputs.report}; open it in a browser`);
   }
   if (outputs.shrink !== undefined) messages.push(writeShrunk(scenario, outputs.shrink, about));
   return messages;
@@ -117,15 +117,16 @@ function excerptEndMs({ forMs, zone, speed }: Scenario, { zones }: FleetInput): 
 
 function writeShrunk(scenario: Scenario, path: string, { commit, command }: RunOrigin): string {
   const shrunk = shrink(scenario, nodeCrypto);
-  if (!shrunk) return `nothing was broken, so there is nothing to shrink: ${path} is not written`;
+  if (!shrunk)
+    return `${path} was not written: no guarantee was violated, so there is nothing to shrink`;
   const { failure, decisions, tried } = shrunk;
   const comment = failureComment({ ...failure, seed: scenario.seed, commit, command });
   writeFileSync(path, scenarioText(shrunk.scenario, comment));
   if (shrunk.scenario === scenario)
-    return `the decisions of the run alone do not break it again: ${path} has its seed, and nothing is left out`;
+    return `cannot shrink this run, because its recorded faults do not reproduce the violation; wrote the full scenario with its seed to ${path}`;
   return (
-    `decisions of chance: ${decisions}, shrunk to ${shrunk.scenario.script.length} in ${tried} runs: ` +
-    `${path}; repeat: roost sim ${quoted(pathArgument(path))}`
+    `shrank ${plural(decisions, 'fault event')} to ${shrunk.scenario.script.length} in ${plural(tried, 'run')} ` +
+    `and wrote ${path}; repeat: roost sim ${quoted(pathArgument(path))}`
   );
 }
 

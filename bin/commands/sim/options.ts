@@ -5,13 +5,15 @@ import { duration, shard, wholeNumber } from '../../arguments.ts';
 import { addScenarioOptions } from './scenario-options.ts';
 
 const HELP = `
-With -c, the members, timing, links and charging rules come from the swarm file. MQTT and UDP links are a perfect
-network unless you add --radio wifi. --robots and --pads try other numbers. No key or hardware is needed.
+With -c, the members, timing, links and charging rules come from the swarm file. MQTT and UDP links
+are simulated as a perfect network unless you add --radio wifi. Use --robots and --pads to try other
+fleet sizes. No key or hardware is required.
 
-With --seeds, each run also has another number of robots, kind of pad, speed and quality of clocks, unless an
-option or a file says them. --trace, --report and --shrink show the first run that failed. Exit code 6: a promise
-was broken.
+With --seeds and no file, each seed also varies the number of robots, the type of pad, the speed and
+the clock drift, except for values that you set with options. --trace, --report and --shrink apply
+to the first run that fails. The exit code is 6 if a guarantee was violated.
 
+Examples:
   roost sim -c swarm.yaml --radio wifi --work 6h --charge 1h --report day.html
   roost sim --robots 12 --pads 2 --work 4h --job 20min --idle 10min
   roost sim --seed 7 --faults all --report run.html
@@ -22,24 +24,24 @@ export function addSimCommand(program: Command): void {
   addScenarioOptions(
     program
       .command('sim')
-      .description('simulate the swarm, with everything that can go wrong')
-      .argument('[scenario]', 'a scenario file or a swarm file; options override it'),
+      .description('simulate a swarm, with optional fault injection')
+      .argument('[scenario]', 'scenario file or swarm file; options override its settings'),
   )
-    .option('--trace <file>', 'record the run in this file, every radio message too')
-    .option('--report <file>', 'write a web page that shows the run')
-    .option('--shrink <file>', 'write the smallest scenario that still breaks the same promise')
+    .option('--trace <file>', 'write a trace of the run, including every radio message')
+    .option('--report <file>', 'write an HTML report of the run')
+    .option('--shrink <file>', 'write a minimal scenario that reproduces the violation')
     .option(
       '--shard <i/n>',
-      'run only a part of the seeds, as 2/5: the second of five parts',
+      'run only one share of the seeds, for example 2/5 for the second of five',
       shard,
     )
-    .option('--threads <number>', 'how many runs at once', wholeNumber(1, 1024))
+    .option('--threads <number>', 'number of runs to simulate in parallel', wholeNumber(1, 1024))
     .option(
       '--within <time>',
-      'start no new run after this much real time',
+      'stop starting new runs after this much real time',
       duration('10min or 1h30m'),
     )
-    .option('--merge <files...>', 'add up the --json results of several parts')
+    .option('--merge <files...>', 'combine the --json results of several shards')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (scenario, options) => {

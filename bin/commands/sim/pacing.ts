@@ -39,8 +39,8 @@ export function paced(scenario: Scenario): { scenario: Scenario; assumption: str
   return {
     scenario: slowed,
     assumption:
-      `to keep the run short, heartbeats are ${formatRoughDuration(beatMs)} apart${lease}, which can delay a hand-over ` +
-      `(--set timing.beatMs=${timing.beatMs} runs the exact timing)`,
+      `to keep the run short, heartbeats are sent every ${formatRoughDuration(beatMs)}${lease}, which can delay a handover ` +
+      `(use --set timing.beatMs=${timing.beatMs} for the exact timing)`,
   };
 }
 

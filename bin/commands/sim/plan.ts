@@ -45,12 +45,14 @@ export function planOf(
 ): Plan {
   const { config } = flags;
   if (path !== null && config !== undefined)
-    throw new ExitError(`name one file, not both ${path} and -c ${config}`, EXIT.usage);
+    throw new ExitError(`specify either ${path} or -c ${config}, not both`, EXIT.usage);
   const file = config ?? path;
   const written = config === undefined ? peek(path) : readSource(config).value;
   const isSwarm = file !== null && isSwarmFile(written);
   if (config !== undefined && !isSwarm)
-    warn(`${config} has no setting swarm, so it is read as a scenario, which needs no -c`);
+    warn(
+      `${config} has no swarm setting, so it is read as a scenario file; scenario files do not need -c`,
+    );
   const plan = isSwarm ? swarmPlan(file, flags, warn) : scenarioPlan(file, written, flags, warn);
   const { seed } = plan.scenario;
   return { ...plan, seeds: flags.seeds ?? { from: seed, to: seed } };
@@ -121,8 +123,8 @@ function overridesOf({ set = [] }: ScenarioFlags): OptionSetting[] {
     const setting = applySettings(file, [text])[0]!;
     if (setting.path.length > 2)
       throw new ExitError(
-        `${setting.option}: for a scenario, a path has at most two parts, as in charging.chargeTo=80; ` +
-          'to change a swarm file, name it with -c',
+        `${setting.option}: a scenario setting has at most two levels, for example charging.chargeTo=80; ` +
+          'to override a setting in a swarm file, specify the file with -c',
         EXIT.usage,
       );
     return { ...setting, value: valueAt(file, setting.path) } as OptionSetting;

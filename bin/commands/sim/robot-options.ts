@@ -19,25 +19,25 @@ export function addRobotOptions(command: Command): Command {
   return command
     .option(
       '--work <time>',
-      'how long a robot works on a full battery (default: 8h)',
+      'working time on a full battery (default: 8h)',
       duration('8h or "8 hours"'),
     )
     .option(
       '--charge <time>',
-      'how long an empty battery takes to charge (default: 90min)',
+      'time to charge from empty to full (default: 90min)',
       duration('45min or 1h30m'),
     )
+    .option('--drive <time>', 'time to drive to a pad (default: 1min)', duration('30s or 2min'))
+    .option('--job <time>', 'give robots jobs of this mean duration', duration('20min'))
+    .option('--idle <time>', 'mean idle time between jobs (default: 1min)', duration('10min'))
     .option(
-      '--drive <time>',
-      'how long a robot drives to the pad (default: 1min)',
-      duration('30s or 2min'),
+      '--shift <from-to>',
+      'start jobs only during these hours, for example 06:00-22:00',
+      shift,
     )
-    .option('--job <time>', 'robots do jobs of this mean length', duration('20min'))
-    .option('--idle <time>', 'mean idle time between two jobs (default: 1min)', duration('10min'))
-    .option('--shift <from-to>', 'jobs start only in these hours, as 06:00-22:00', shift)
     .option(
       '--start <time>',
-      'when the run starts, as 05:00 or "fri 05:00" (default: mon 00:00)',
+      'simulated start time, for example 05:00 or "fri 05:00" (default: mon 00:00)',
       start,
     );
 }
@@ -46,7 +46,7 @@ function shift(text: string): NonNullable<RobotFlags['shift']> {
   const [from = '', to = '', ...rest] = text.split('-').map((part) => part.trim());
   if (rest.length === 0 && minuteOfDay(from) !== null && minuteOfDay(to) !== null)
     return { from, to };
-  throw new InvalidArgumentError('Write two times of day, for instance 06:00-22:00.');
+  throw new InvalidArgumentError('Use two times of day, for example 06:00-22:00.');
 }
 
 function start(text: string): NonNullable<RobotFlags['start']> {
@@ -57,6 +57,6 @@ function start(text: string): NonNullable<RobotFlags['start']> {
   if (day >= 0 && minute !== null)
     return { typed: text, minuteOfWeek: day * MINUTES_PER_DAY + minute };
   throw new InvalidArgumentError(
-    `Write a time of day with an optional day (${WEEKDAYS.join(', ')}), for instance 05:00 or "fri 05:00".`,
+    `Use a time of day with an optional weekday (${WEEKDAYS.join(', ')}), for example 05:00 or "fri 05:00".`,
   );
 }

@@ -60,7 +60,7 @@ function jobsOf({ jobs }: Scenario, { job, idle, shift }: RobotFlags): Scenario[
     };
   if (idle === undefined && shift === undefined) return undefined;
   throw new ExitError(
-    `--${shift ? 'shift' : 'idle'} applies to robots with jobs; add the length of a job, for instance --job 20min`,
+    `--${shift ? 'shift' : 'idle'} requires --job; add a job duration, for example --job 20min`,
     EXIT.usage,
   );
 }
@@ -75,14 +75,14 @@ export function robotAssumptions(
     formatRoughDuration((100 * ms) / (charging.chargeTo - charging.requestBelow));
   const start = flags.start ? `at ${flags.start.typed}` : 'on Monday at 00:00';
   return [
-    `${differ === 0 ? 'every' : 'an average'} robot works ${fullMs(workMs)} on a full battery (--work), ` +
-      `charges from empty to full in ${fullMs(chargeMs)} (--charge) and drives ${formatRoughDuration(driveMs)} to a pad (--drive)`,
-    `batteries start at random levels and charge at a constant rate; a robot at rest draws ${formatPercent(restShare)} of its working power, and an empty one gets a fresh battery after 30 min`,
+    `${differ === 0 ? 'every' : 'an average'} robot works for ${fullMs(workMs)} on a full battery (--work), ` +
+      `charges from empty to full in ${fullMs(chargeMs)} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
+    `batteries start at random levels and charge at a constant rate, an idle robot draws ${formatPercent(restShare)} of its working power, and an empty battery is replaced after 30 min`,
     jobs
-      ? `jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle) on average` +
-        `${jobs.shift ? `, from ${jobs.shift.from} to ${jobs.shift.to} (--shift)` : ''}; ` +
-        `programs ${jobs.reports ? 'report' : 'do not report'} idle and busy`
-      : 'robots always have work, and report neither idle nor busy (--job, --idle)',
+      ? `on average, jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle)` +
+        `${jobs.shift ? `, from ${jobs.shift.from} to ${jobs.shift.to} (--shift)` : ''}, ` +
+        `and robots ${jobs.reports ? 'report' : 'do not report'} whether they are idle or busy`
+      : 'robots always have work and do not report whether they are idle or busy (--job, --idle)',
     ...(flags.start || schedule?.length || jobs?.shift
       ? [`the run starts ${start} (--start)`]
       : []),

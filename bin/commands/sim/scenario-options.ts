@@ -55,70 +55,82 @@ export interface ScenarioFlags extends RobotFlags {
 /** Adds the options that produce `ScenarioFlags`. */
 export function addScenarioOptions(command: Command): Command {
   command
-    .option('-c, --config <file>', 'simulate the swarm of this swarm file')
-    .option('--set <path=value>', 'override a setting of the file (repeatable)', collect);
+    .option('-c, --config <file>', 'simulate the swarm in this swarm file')
+    .option('--set <path=value>', 'override a setting (repeatable)', collect);
   return addRobotOptions(command)
     .option(
       '--seed <number>',
-      'decides everything that is random: the same number repeats the run',
+      'random seed; the same seed reproduces the same run',
       wholeNumber(0, LIMITS.seed),
     )
     .addOption(
-      new Option('--seeds <range>', 'one run for each of these seeds, as 1..100')
+      new Option('--seeds <range>', 'run once for each seed in this range, for example 1..100')
         .argParser(seedRange)
         .conflicts('seed'),
     )
-    .option('--robots <number>', 'how many robots in a zone', wholeNumber(1, LIMITS.robots))
-    .option('--pads <number>', 'how many charging pads in a zone', wholeNumber(1, LIMITS.pads))
+    .option('--robots <number>', 'number of robots per zone', wholeNumber(1, LIMITS.robots))
+    .option('--pads <number>', 'number of charging pads per zone', wholeNumber(1, LIMITS.pads))
     .option(
       '--corridors <number>',
-      'how many corridors lead to the pads, each with room for one robot',
+      'number of corridors that lead to the pads, each wide enough for one robot',
       wholeNumber(0, LIMITS.corridors),
     )
     .addOption(
-      new Option('--guard <guard>', 'who lets robots onto the pads').choices([
-        'controller',
-        'robots',
-      ]),
+      new Option(
+        '--guard <guard>',
+        'whether a pad controller or the robots grant access to each pad',
+      ).choices(['controller', 'robots']),
     )
-    .option('--anonymous', 'robots are all alike: none has an id of its own')
-    .addOption(new Option('--radio <name>', 'which radio to simulate').choices(TIMING_PROFILES))
+    .option('--anonymous', 'simulate identical robots, which have no preassigned IDs')
+    .addOption(
+      new Option('--radio <name>', 'radio or network to simulate').choices(TIMING_PROFILES),
+    )
     .option(
       '--stall-every <time>',
-      'wifi: mean time between two stalls of a member (default: 4m)',
+      'with --radio wifi, mean time between stalls of each member (default: 4m)',
       duration('30s or 4min'),
     )
     .option(
       '--stall-for <time>',
-      'wifi: how long a stall lasts, as 5s (default: 1s..8s)',
+      'with --radio wifi, duration of a stall, as one value or a range (default: 1s..8s)',
       durationRange,
     )
     .addOption(
-      new Option('--no-stalls', 'wifi: latency and jitter only').conflicts([
+      new Option('--no-stalls', 'with --radio wifi, simulate only latency and jitter').conflicts([
         'stallEvery',
         'stallFor',
       ]),
     )
     .addOption(
-      new Option('--timing <name>', "timing profile, if not the radio's").choices(TIMING_PROFILES),
+      new Option('--timing <name>', "timing profile to use instead of the radio's").choices(
+        TIMING_PROFILES,
+      ),
     )
     .option(
       '--docked-lease <time>',
-      'lease of a docked robot (default: 180s divided by --speed)',
+      'lease duration for a docked robot (default: 180s divided by --speed)',
       duration('90s or 3min'),
     )
-    .option('--zones <number>', 'how many swarms side by side', wholeNumber(1, LIMITS.zones))
+    .option('--zones <number>', 'number of independent zones', wholeNumber(1, LIMITS.zones))
     .option(
       '--for <time>',
-      'length of the run in simulated time (default: 10min; 24h with -c or --work)',
+      'duration of the run in simulated time (default: 10min; 24h with -c or --work)',
       duration('10min, 24h or 7d'),
     )
-    .option('--speed <factor>', 'how many times faster than real ones the robots live', speed)
-    .option('--faults <list>', 'faults mixed at random: all, none, or names as crash,loss', faults);
+    .option(
+      '--speed <factor>',
+      'make robots drive, drain and charge this many times faster than real ones',
+      speed,
+    )
+    .option(
+      '--faults <list>',
+      'faults to inject at random: all, none, or a list such as crash,loss',
+      faults,
+    );
 }
 
 function seedRange(text: string): SeedRange {
-  const hint = `Write two whole numbers from 0 to ${LIMITS.seed}, the lower one first, as 1..100.`;
+  const hint = `Use two whole numbers from 0 to ${LIMITS.seed}, lowest first, for example 1..100.`;
   const match = /^(\d{1,10})\.\.(\d{1,10})$/.exec(text);
   const [from, to] = [Number(match?.[1]), Number(match?.[2])];
   if (match === null || from > to || to > LIMITS.seed) throw new InvalidArgumentError(hint);
@@ -129,16 +141,17 @@ function durationRange(text: string): number[] {
   const bounds = text.split('..').map(parseDuration);
   if (bounds.length <= 2 && bounds.every((ms) => ms !== null)) return bounds;
   const ambiguity = durationAmbiguity(text);
-  if (ambiguity !== null) throw new InvalidArgumentError(`It is ambiguous: ${ambiguity}.`);
+  if (ambiguity !== null)
+    throw new InvalidArgumentError(`The duration is ambiguous: ${ambiguity}.`);
   throw new InvalidArgumentError(
-    'Write a duration with its unit, or a range of two, for instance 5s or 1s..8s.',
+    'Use a duration with a unit, or a range of durations, for example 5s or 1s..8s.',
   );
 }
 
 function speed(text: string): number {
   const factor = positiveNumber(text);
   if (factor <= LIMITS.speed) return factor;
-  throw new InvalidArgumentError(`Write a number of at most ${LIMITS.speed}.`);
+  throw new InvalidArgumentError(`Use a number no greater than ${LIMITS.speed}.`);
 }
 
 function faults(text: string): FaultName[] {
@@ -147,6 +160,6 @@ function faults(text: string): FaultName[] {
   const names = text.split(',').map((name) => name.trim());
   const unknownName = names.find((name) => !known.includes(name));
   if (unknownName === undefined) return faultsOf(names as FaultName[]);
-  const what = unknownName === '' ? 'A name is empty' : `There is no fault '${unknownName}'`;
+  const what = unknownName === '' ? 'A fault name is empty' : `Unknown fault '${unknownName}'`;
   throw new InvalidArgumentError(`${what}; ${suggestion(unknownName, ['none', ...known])}`);
 }

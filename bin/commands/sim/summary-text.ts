@@ -11,7 +11,7 @@ import {
 } from '../../../sim/campaign/index.ts';
 import { SOMETIMES, verdictOf } from '../../../sim/checks/index.ts';
 import { formatExactDuration } from '../../../sim/scenario/index.ts';
-import { formatCount, formatSeconds } from '../../../src/runtime/format.ts';
+import { formatCount, formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { fleetLines } from './fleet-text.ts';
 import { adviceLines, assumptionLines, type Overview } from './overview.ts';
 
@@ -22,9 +22,9 @@ const LABEL_WIDTH = 20;
 const VALUE_WIDTH = 7;
 
 const VERDICT_LABELS = {
-  crash: 'the code itself failed',
-  safety: 'a promise of safety was broken',
-  liveness: 'a promise of progress was broken',
+  crash: 'an internal error occurred',
+  safety: 'a safety guarantee was violated',
+  liveness: 'a liveness guarantee was violated',
 } as const;
 
 export function failureText(failure: SeedFailure, commit: string | null): string {
@@ -60,19 +60,19 @@ export function summaryText(
     '',
     `${countOf(seeds, 'run')} of ${formatExactDuration(Math.round((1000 * simulatedSeconds) / seeds))}` +
       `${seeds === 1 ? '' : ' on average'}: ${verdicts(summary)}`,
-    `${countOf(entries, 'entry', 'entries')}, ${framesPerEntry?.toFixed(2) ?? 'no'} frames for each; ` +
-      `${formatCount(deliveries)} frames heard; ${cpuSeconds.toFixed(1)} s of CPU time`,
+    `${countOf(entries, 'admission')}${framesPerEntry === null ? '' : ` (${framesPerEntry.toFixed(2)} frames each)`}, ` +
+      `${formatCount(deliveries)} frames received, ${cpuSeconds.toFixed(1)} s of CPU time`,
   ];
   if (worstResumptionMs > 0)
     lines.push(
-      `after faults stopped, the next robot was admitted within ${formatSeconds(worstResumptionMs, 3)}`,
+      `after faults ended, the next robot was admitted within ${formatSeconds(worstResumptionMs, 3)}`,
     );
   if (traceHash !== null) lines.push(`trace hash ${traceHash}`);
   if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed, overview?.zones));
   lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
   if (allFaults && seeds >= CAMPAIGN_RUNS) lines.push(...rareStates(summary));
   if (overview && seeds > 1)
-    lines.push('for waiting times and advice, run a single seed with --seed');
+    lines.push('to see waiting times and advice, run a single seed with --seed');
   if (overview) lines.push(...assumptionLines(overview));
   return `${lines.join('\n')}\n`;
 }
@@ -80,16 +80,19 @@ export function summaryText(
 function outcomeLines(summary: Summary): string[] {
   const { outcomes, seeds, runsWithOutcomes, workShare } = summary;
   const atWork = workShare === null ? [] : [row('time at work', formatShare(workShare))];
-  if (runsWithOutcomes === 0) return ['no outcomes: an older release made these runs', ...atWork];
+  if (runsWithOutcomes === 0)
+    return ['no outcomes are available, because these runs are from an older release', ...atWork];
   return [
     row('dockings', outcomes.dockings),
     row('charges completed', outcomes.chargesCompleted),
     row('charges interrupted', outcomes.chargesInterrupted),
     ...describeCauses(summary).map(([cause, count]) => `${row('', count)}  ${cause}`),
-    row('robots ran empty', outcomes.ranEmpty),
+    row('empty batteries', outcomes.ranEmpty),
     ...atWork,
     ...(runsWithOutcomes < seeds
-      ? [`the counts cover ${runsWithOutcomes} of ${seeds} runs: an older release made the others`]
+      ? [
+          `the counts cover ${runsWithOutcomes} of ${seeds} runs, because the others are from an older release`,
+        ]
       : []),
   ];
 }
@@ -100,30 +103,32 @@ function row(label: string, value: number | string): string {
 
 function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {
   return ({ promise, why, runs }) =>
-    `not checked${seeds === 1 ? '' : ` in ${runs} of ${seeds} runs`}: ${promise}, ${why}`;
+    `not checked${seeds === 1 ? '' : ` in ${runs} of ${seeds} runs`}: ${promise} ${why}`;
 }
 
 function verdicts(summary: Summary): string {
   const { failures } = summary;
   const warning = outcomeWarning(summary);
   if (failures.length === 0)
-    return warning === null ? 'every promise was kept' : `${warning}, though no promise was broken`;
+    return warning === null ? 'all guarantees held' : `${warning}, but no guarantee was violated`;
   const counts = (['crash', 'safety', 'liveness'] as const)
     .map((verdict) => ({
       verdict,
       count: failures.filter(({ promise }) => verdictOf(promise) === verdict).length,
     }))
     .filter(({ count }) => count > 0)
-    .map(({ verdict, count }) => `${count} of ${verdict}`);
+    .map(({ verdict, count }) =>
+      plural(count, verdict === 'crash' ? 'internal error' : `${verdict} violation`),
+    );
   return `${failures.length} failed (${counts.join(', ')})`;
 }
 
 function rareStates(summary: Summary): string[] {
   const missed = missedStates(summary);
   const all = Object.keys(SOMETIMES).length;
-  if (missed.length === 0) return [`all ${all} rare states were visited`];
+  if (missed.length === 0) return [`all ${all} rare states were reached`];
   return [
-    `${missed.length} of ${all} rare states were never visited, so this proves less than it seems:`,
+    `${missed.length} of ${all} rare states were never reached, so these runs did not test them:`,
     ...missed.map((name) => `  ${name}: ${SOMETIMES[name]}`),
   ];
 }

@@ -40,9 +40,9 @@ export interface SwarmZone {
 const REFUSED = {
   corridors: 'list the corridors in the file',
   guard: 'use --set pads.0.guard=robots or --set pads.0.guard=controller',
-  anonymous: 'write a number of robots in the file, or use --set robots=12',
-  zones: 'all zones of the file run, and --set zone=NAME selects one',
-  speed: 'its robots run at their real speed, which --work, --charge and --drive describe',
+  anonymous: 'set robots to a number in the file, or use --set robots=12',
+  zones: 'every zone in the file is simulated, unless you select one with --set zone=NAME',
+  speed: 'its robots run at real speed, so describe them with --work, --charge and --drive',
 } as const;
 
 /** A scenario file has none of these keys, and no mapping in `radio`, `robots` or `pads`. */
@@ -121,7 +121,9 @@ function rosterOf({ roster }: SwarmConfig, flags: ScenarioFlags): Roster {
     pads.push({ ...pads.at(-1)!, id: nextId(pads.at(-1)!.id) });
   const corridors = entries.filter(({ id }) => pads.some(({ through }) => through?.includes(id)));
   if (pads.length + corridors.length > MAX_PADS)
-    refuse(`--pads ${pads.length}: a zone has at most ${MAX_PADS} pads and corridors together`);
+    refuse(
+      `--pads ${pads.length}: a zone can have at most ${MAX_PADS} pads and corridors in total`,
+    );
   const visitors = robots.filter(({ visitor }) => visitor);
   return {
     robots: robots.filter(({ visitor }) => !visitor),
@@ -151,12 +153,12 @@ function linksOf(config: SwarmConfig, asked: RadioName | undefined): Partial<Sce
   const isNetwork = asked === 'lan' || asked === 'wifi';
   if (isNetwork && networks.length === 0)
     refuse(
-      `--radio ${asked} applies to MQTT and UDP links, and this swarm has only a serial radio`,
+      `--radio ${asked} applies to MQTT and UDP links, but this swarm has only a serial radio`,
     );
   if (asked !== undefined && !isNetwork && asked !== serial[0])
     refuse(
-      `--radio ${asked}: with a swarm file, --radio is lan or wifi, for its MQTT and UDP links; ` +
-        'to try a serial radio, name it under radio in the file',
+      `--radio ${asked}: with a swarm file, --radio must be lan or wifi and applies to MQTT and UDP links; ` +
+        'to simulate a serial radio, add it under radio in the file',
     );
   const [radio, ...links] = [
     ...networks.map((): RadioName => (isNetwork ? asked : 'lan')),
@@ -177,7 +179,7 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
     );
     if (own.pads && pads.length === 0)
       refuse(
-        `with so few pads ${id} fits none, because it needs ${own.pads.join(' or ')}; raise --pads`,
+        `${id} fits none of the remaining pads, because it needs ${own.pads.join(' or ')}; increase --pads`,
       );
     const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow };
     return [[`r${position + 1}`, { charging: levels, ...(own.pads && { pads }) }] as const];
@@ -205,10 +207,10 @@ function timingOf(config: SwarmConfig, roster: Roster, given: Partial<Timing>): 
 function validateFaults({ faults, visitors }: Scenario): void {
   if (faults.includes('change-members'))
     refuse(
-      '--faults change-members needs robots that are not members yet; use it without a swarm file',
+      '--faults change-members requires robots that are not members yet; use it without a swarm file',
     );
   if (faults.includes('travel') && visitors === 0)
-    refuse('--faults travel needs a robot with visitor: true in every zone that runs');
+    refuse('--faults travel requires a robot with visitor: true in every simulated zone');
 }
 
 function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
@@ -218,8 +220,8 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
   const when = (condition: unknown, text: string): string[] => (condition ? [text] : []);
   const newPads = scenario.roster!.pads.filter(({ id }) => !boards.has(id));
   return [
-    `no program or board runs, and the speed and battery of virtual robots are ignored; ` +
-      `every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest in the file' : ''}`,
+    'robot programs and hardware drivers do not run, the speed and battery settings of simulated robots are ignored, ' +
+      `and every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
     ...when(radio === 'lan', 'the network never stalls (--radio wifi adds stalls)'),
     ...when(
       stalls,
@@ -232,18 +234,21 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
     ),
     ...when(
       others.length > 0,
-      'links fail independently, which two links over one Wi-Fi network do not',
+      'links fail independently, which is not true of two links on the same Wi-Fi network',
     ),
     ...when(
       serialLink(links),
-      `the serial radio has the air time and duty cycle of the profile ${config.timingProfile}, whatever its module's settings, and all members are in range`,
+      `the serial radio has the airtime and duty cycle of the ${config.timingProfile} profile, regardless of its module settings, and all members are in range`,
     ),
     ...when(
       config.anonymous && scenario.faults.length > 0,
-      'identical robots never lose their disks, because all places are in use',
+      'identical robots never lose their disks, because there are no spare slots',
     ),
-    ...when(relays.length > 0, `pads with relay: true do not repeat frames: ${relays.join(', ')}`),
-    ...when(config.places.length > 0, 'every pad is equally far away, whatever its place'),
+    ...when(relays.length > 0, `pads with relay: true do not relay frames (${relays.join(', ')})`),
+    ...when(
+      config.places.length > 0,
+      'all pads are the same distance away, regardless of their place setting',
+    ),
     ...when(
       roster.later?.some(({ out }) => out),
       'robots with added: true are members from the start',
@@ -254,7 +259,7 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
     ),
     ...when(
       newPads.length > 0,
-      'pads that --pads adds are like the last one in the file, and fit every robot',
+      'pads added by --pads are copies of the last pad in the file and fit every robot',
     ),
     ...when(
       charging.timeZone,

@@ -62,7 +62,7 @@ export function advise(question: Question): Advice {
       ),
     );
   if (zones.length > MAX_LISTED_ZONES)
-    problems.push(`the outcome is poor in ${zones.length} zones in all`);
+    problems.push(`${zones.length} zones in total have a poor outcome`);
   // The zones of a scenario are all alike, and only the first can run alone.
   const zone = question.plan.swarm
     ? worst
@@ -121,11 +121,11 @@ class Search {
       advice.push({ change: change.text, effect, command });
     }
     if (advice.length > 0)
-      return { advice, adviceNote: 'each change was simulated on its own, with the same seed' };
+      return { advice, adviceNote: 'each change was simulated separately, with the same seed' };
     const tried = remedies.map(({ name }) => name).join(', ');
     const adviceNote = tried
-      ? `none of these changes helped clearly on its own: ${tried}`
-      : 'roost knows no setting that would improve this';
+      ? `these changes were simulated separately, but none clearly helped: ${tried}`
+      : 'no setting is known to improve this outcome';
     return { advice, adviceNote };
   }
 
@@ -137,7 +137,7 @@ class Search {
     // The runs differ in length, so their totals cannot be compared.
     const isFixed = problemsIn(after).every(({ cause }) => cause !== 'network');
     return isFixed
-      ? `the run keeps every promise to its end, with ${plural(after.leasesLost, 'lost lease')}`
+      ? `the run finishes without violating a guarantee, with ${plural(after.leasesLost, 'lost lease')}`
       : null;
   }
 

@@ -96,7 +96,7 @@ const PROBLEMS: readonly Problem[] = [
     size: ({ leasesLost }) => leasesLost,
     isPoor: ({ leasesLost, dockings }) => leasesLost > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
     describe: ({ leasesLost }) =>
-      `a robot gave up a charge or a trip to a pad ${times(leasesLost)} because its lease was not renewed in time`,
+      `a robot aborted a charge or a trip to a pad ${times(leasesLost)} because its lease was not renewed in time`,
     compare: (before, after) => `lost leases ${insteadOf(after.leasesLost, before.leasesLost)}`,
   },
 ];

@@ -98,7 +98,7 @@ function longerLeases(scenario: Scenario): Change[] {
 
 function secondLink({ scenario, radio }: Subject): Change[] {
   if (scenario.links?.length) return [];
-  const text = 'add a second link to radio, over a separate network';
+  const text = 'add a second link on a separate network to the radio setting';
   if (radio === undefined) return [{ text, set: [`links=[${scenario.stalls ? 'wifi' : 'lan'}]`] }];
   const links = [radio, { mqtt: 'mqtt://second-broker' }].flat();
   return [{ text, set: [`radio=${JSON.stringify(links)}`] }];
@@ -112,7 +112,7 @@ function topUps({ charging }: Scenario): Change[] {
       ? usual
       : Math.round((requestBelow + chargeTo) / 2);
   if (level < topUpBelow + 5) return [];
-  return [setting({ 'charging.topUpBelow': level }, 'so that robots use a pad while it is free')];
+  return [setting({ 'charging.topUpBelow': level }, 'so that robots top up while a pad is free')];
 }
 
 /** Twice the drive. Null if the timeout is that long already. */
@@ -135,7 +135,7 @@ function earlierRequests(
       const topUp = topUpBelow !== undefined &&
         topUpBelow <= level && { 'charging.topUpBelow': level + 10 };
       const values = { 'charging.requestBelow': level, ...topUp, ...approach };
-      return setting(values, 'so that robots ask for a pad with more charge left');
+      return setting(values, 'so that robots request a pad earlier');
     });
 }
 
@@ -149,7 +149,7 @@ function fitAllPads({ roster, fleet = {}, pads: count }: Scenario): Change[] {
   const who = ids.length > 4 ? `${ids.length} robots` : ids.join(', ');
   return [
     {
-      text: `make ${who} fit every pad, and remove the setting pads from ${ids.length === 1 ? 'its entry' : 'their entries'}`,
+      text: `make ${who} fit every pad, and remove the pads setting from ${ids.length === 1 ? 'its entry' : 'their entries'}`,
       set: ids.map((id) => `robots.${id}.pads=${JSON.stringify(pads)}`),
     },
   ];
