@@ -5,7 +5,7 @@ import { addSwarmOptions } from '../../shared-options.ts';
 
 export function addCheckCommand(program: Command): void {
   addSwarmOptions(program.command('check'))
-    .description('validate a swarm file and its key, and print the resulting settings')
+    .description('validate a swarm file and its key')
     .option('--json', 'print the result as JSON')
     .addOption(
       new Option(

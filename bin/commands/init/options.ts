@@ -20,7 +20,7 @@ Examples:
 export function addInitCommand(program: Command): void {
   program
     .command('init')
-    .description('create a swarm: swarm.yaml, its JSON Schema and a key')
+    .description('create a swarm file, its schema and a key')
     .argument('[folder]', 'directory for the new files', '.')
     .option('--swarm <name>', 'name of the swarm (default: the directory name)')
     .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 3)

@@ -7,7 +7,7 @@ const SCHEMAS = ['swarm', 'scenario', 'board-robot', 'board-pad'] as const;
 export function addSchemaCommand(program: Command): void {
   program
     .command('schema')
-    .description('print the JSON Schema of a swarm file, a scenario file or a board file')
+    .description('print the JSON Schema for swarm, scenario or board files')
     .addArgument(new Argument('[file]', 'type of file').choices(SCHEMAS).default('swarm'))
     .action(async (file) => {
       (await import('./action.ts')).run(file);
