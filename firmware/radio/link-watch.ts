@@ -30,8 +30,8 @@ const MAX_RELAPSES = 4;
 const RELAPSE_WITHIN_MS = 600_000;
 const TICK_MS = 1000;
 
-const CONNECTING = 'it has not connected yet';
-const SILENT = 'it misses the frames that arrive on other links';
+const CONNECTING = 'not connected yet';
+const SILENT = 'not receiving the frames that arrive on other links';
 
 class WatchedLink {
   /** Why there is no connection, or null. */

@@ -11,7 +11,7 @@ export const mqttTransport: Transport<LinkConfigs['mqtt']> = {
   isSharedChannel: false,
   isRepeatable: true,
   settings: ({ brokerUrl }) => ({
-    schema: brokerUrl('URL of the MQTT broker whose topic is the radio'),
+    schema: brokerUrl('The URL of the MQTT broker that carries the messages between members'),
     resolve: (url: string) => ({ mqtt: url }),
   }),
   describe: ({ mqtt }) => shownUrl(mqtt),

@@ -87,16 +87,16 @@ export function radioWarnings(config: SwarmConfig): string[] {
   const introductionMs = introductionTimeMs(profile, members);
   if (introductionMs > LONGEST_INTRODUCTION_MS)
     warnings.push(
-      `${members} members are too many for one ${config.timingProfile} channel: when all start at ` +
-        `once they may never find together, and each election takes ${seconds(members * config.timing.staggerMs)}; ` +
-        'make zones of it, on channels of their own, or take a faster radio',
+      `${members} members are too many for one ${config.timingProfile} channel: if they all start ` +
+        `together, the swarm may never form, and each leader election takes ${seconds(members * config.timing.staggerMs)}; ` +
+        'split the swarm into zones on separate channels, or use a faster radio',
     );
   const { mtuBytes } = driverOf(serial, profile, STOPPED_TIMELINE);
   const tokenBytes = largestTokenBytes(config.roster);
   if (tokenBytes > mtuBytes)
     warnings.push(
-      `a token may grow to ${tokenBytes} bytes while everybody waits, and this radio takes ` +
-        `${mtuBytes}: it would not be passed on then; have fewer robots in the zone, or another radio`,
+      `a token can grow to ${tokenBytes} bytes when all robots are waiting, but this radio's frames are ` +
+        `limited to ${mtuBytes} bytes, so the token could not be passed on; put fewer robots in the zone, or use another radio`,
     );
   return warnings;
 }
@@ -116,9 +116,9 @@ function settingWarnings(
     endToEndMs({ ...driver.profile, airtime }, packed) / endToEndMs(profile, FRAME_BYTES);
   if (ratio > TOLERANCE)
     warnings.push(
-      `as the module is set, a frame takes ${ratio.toFixed(1)} times as long as timing ${timing} reckons ` +
-        'with: answers come too late, and more air time is used than is counted; ' +
-        'set the module to be faster, or name the timing that fits it',
+      `with these module settings, a frame takes ${ratio.toFixed(1)} times as long as the ${timing} timing profile ` +
+        'assumes, so replies arrive late and air time is undercounted; ' +
+        'configure a faster air rate, or set timing to a profile that matches the module',
     );
   const air = dutyCycleWarning(serial, dutyShare);
   return air === null ? warnings : [...warnings, air];
@@ -132,14 +132,14 @@ function dutyCycleWarning(serial: SerialConfig, dutyShare: number | null): strin
   const band = bandLimitOf(serial);
   if (band === null) return dutyShare === null ? (kind.unknownBandWarning?.(serial) ?? null) : null;
   const { mhz, share } = band;
-  const allowed = `at ${Number(mhz.toFixed(3))} MHz a transmitter may use ${formatPercent(share, 2)} of the time in Europe`;
-  const hint = kind.bandHint === undefined ? '' : `${kind.bandHint}, `;
+  const allowed = `the European duty cycle limit at ${Number(mhz.toFixed(3))} MHz is ${formatPercent(share, 2)}`;
+  const hint = kind.bandHint === undefined ? '' : `${kind.bandHint}, or `;
   if (dutyShare !== null)
     return dutyShare <= share
       ? null
-      : `${allowed}, and dutyPercent says ${formatPercent(dutyShare, 2)}; ${hint}or see that your country allows it`;
+      : `${allowed}, but dutyPercent allows ${formatPercent(dutyShare, 2)}; ${hint}lower dutyPercent unless your country permits this`;
   if (share >= AMPLE_DUTY_SHARE) return null;
-  return `${allowed}, and members keep to that; ${hint}or write what your country allows as dutyPercent`;
+  return `${allowed}, which leaves members little air time; ${hint}set dutyPercent if your country has a higher limit`;
 }
 
 /** The time for all members to prove their liveness to each other when all start at once. */

@@ -58,8 +58,8 @@ export function warnOnDutyCycle({
     if (reason !== 'duty-cycle' || timeline.nowMs < warnedAtMs + WARN_EVERY_MS) return;
     warnedAtMs = timeline.nowMs;
     onNotice(
-      'the air time that the rules of the band allow is used up, so frames are not sent; the swarm is too ' +
-        'busy for its radio, or dutyPercent is less than your country allows',
+      'duty cycle limit reached, so frames are being dropped; reduce the number of robots on this ' +
+        'channel, or raise dutyPercent if your country has a higher limit',
     );
   };
 }

@@ -26,7 +26,7 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
       ])
       .meta({
         description:
-          "The host:port of every member, where %id stands for the member's id; or one host:port for each id",
+          "The members' addresses: either one host:port pattern, in which %id is replaced with each member's ID, or a host:port for each ID",
         examples: ['%id.local:7440'],
       }),
     validate: validateUdp,

@@ -26,31 +26,34 @@ export function flashOf(hex: string): Uint8Array {
     if (ADDRESSES.includes(kind)) {
       if (bytes.subarray(4, 4 + count).some((byte) => byte !== 0) && kind !== 3 && kind !== 5) {
         throw new Error(
-          `line ${line} of the firmware is for an address beyond 64 KB: not of an Uno`,
+          `line ${line} has an address above 64 KB, so this firmware is not for an Arduino Uno`,
         );
       }
       continue;
     }
-    if (kind !== DATA) throw new Error(`line ${line} of the firmware has the unknown kind ${kind}`);
+    if (kind !== DATA)
+      throw new Error(`line ${line} has the unknown Intel HEX record type ${kind}`);
     if (at + count > FLASH_BYTES) {
-      throw new Error(`line ${line} of the firmware is for ${at}, and an Uno has 32 KB`);
+      throw new Error(
+        `line ${line} has data at address ${at} that does not fit in an Arduino Uno's 32 KB of flash`,
+      );
     }
     flash.set(bytes.subarray(4, 4 + count), at);
   }
-  throw new Error('the firmware has no last line (:00000001FF): the file was cut off');
+  throw new Error('the file is truncated: the end-of-file record (:00000001FF) is missing');
 }
 
 /** The bytes of one record: count, address, type, data and checksum. */
 function recordOf(text: string, line: number): Uint8Array {
   if (!/^:(?:[0-9a-f]{2}){5,}$/i.test(text)) {
-    throw new Error(`line ${line} of the firmware is no Intel HEX: ${text.slice(0, 20)}`);
+    throw new Error(`line ${line} is not valid Intel HEX: ${text.slice(0, 20)}`);
   }
   const bytes = Uint8Array.from(text.slice(1).match(/../g)!, (pair) => Number.parseInt(pair, 16));
   if (bytes.length !== bytes[0]! + 5) {
-    throw new Error(`line ${line} of the firmware has another length than it says`);
+    throw new Error(`the length of line ${line} does not match its byte count`);
   }
   if ((bytes.reduce((sum, byte) => sum + byte, 0) & 0xff) !== 0) {
-    throw new Error(`line ${line} of the firmware has a wrong checksum`);
+    throw new Error(`line ${line} has an invalid checksum`);
   }
   return bytes;
 }

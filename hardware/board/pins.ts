@@ -65,8 +65,8 @@ interface Model {
 }
 
 const SERIAL_LINE = {
-  D0: 'the serial line to the computer',
-  D1: 'the serial line to the computer',
+  D0: 'the serial connection to the computer',
+  D1: 'the serial connection to the computer',
 };
 
 export const MODELS: Readonly<Record<BoardModel, Model>> = {

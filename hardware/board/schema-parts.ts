@@ -52,20 +52,28 @@ export function contact(description: string, example: string) {
       closed: z
         .enum(['low', 'high'])
         .optional()
-        .meta({ description: 'The level while it is closed; low without it', examples: ['low'] }),
+        .meta({
+          description: "The pin's logic level while the contact is closed (default: low)",
+          examples: ['low'],
+        }),
       pullUp: pullUp(
-        'Whether the board pulls the pin up by itself; true for closed: low, false for closed: high without it',
+        "Whether to enable the pin's internal pull-up resistor (default: true if closed is low, false if closed is high)",
       ),
-      debounceMs: milliseconds('A change counts when it has lasted so long; 20 without it', 20, {
-        from: 0,
-        to: 500,
-      }).optional(),
+      debounceMs: milliseconds(
+        'The debounce time: how long a change must last before it is accepted, in milliseconds (default: 20)',
+        20,
+        {
+          from: 0,
+          to: 500,
+        },
+      ).optional(),
     })
     .meta({ description, examples: [{ pin: example, closed: 'low', pullUp: true }] });
 }
 
 export const model = z.enum(['uno', 'nano', 'pi']).meta({
-  description: 'The board: an Arduino Uno or Nano (or the like), or the pins of a Raspberry Pi',
+  description:
+    'The board model: an Arduino Uno, an Arduino Nano or a compatible board, or the GPIO pins of a Raspberry Pi',
   examples: ['uno'],
 });
 
@@ -75,8 +83,7 @@ const referenceVolts = z
   .max(5.5)
   .optional()
   .meta({
-    description:
-      'Volts at the pin that read as full scale: the supply of the Arduino; 5 without it',
+    description: "The ADC reference voltage, which is the Arduino's supply voltage (default: 5)",
     examples: [5],
   });
 
@@ -89,13 +96,13 @@ const divider = z
       .max(100)
       .meta({
         description:
-          'Volts of the battery for each volt at the pin, (R1 + R2) / R2, as roost bench corrects it',
+          'The battery voltage divided by the pin voltage, (R1 + R2) / R2, which roost bench can calibrate',
         examples: [3],
       }),
     referenceVolts,
   })
   .meta({
-    description: 'Two resistors between the battery and an analog pin of an Arduino',
+    description: 'A voltage divider between the battery and an analog pin of an Arduino',
     examples: [{ pin: 'A0', ratio: 3 }],
   });
 
@@ -106,8 +113,8 @@ const ina219 = z
       .min(0x40)
       .max(0x4f)
       .optional()
-      .meta({ description: 'Address on the I2C bus; 0x40 (64) without it', examples: [0x40] }),
-    shuntOhms: positive('Resistance of its shunt; 0.1 without it', 0.1, 10).optional(),
+      .meta({ description: 'The I2C address (default: 0x40, or 64 in decimal)', examples: [0x40] }),
+    shuntOhms: positive('The shunt resistance in ohms (default: 0.1)', 0.1, 10).optional(),
   })
   .meta({
     description: 'An INA219 on the I2C bus of an Arduino (A4 and A5)',
@@ -121,12 +128,12 @@ const hwmon = z
       .min(1)
       .optional()
       .meta({
-        description: 'Name of the chip, as /sys/class/hwmon/hwmonN/name says it; ina219 without it',
+        description: 'The chip name in /sys/class/hwmon/hwmonN/name (default: ina219)',
         examples: ['ina219'],
       }),
   })
   .meta({
-    description: 'An INA219 that the kernel of a Raspberry Pi reads',
+    description: "An INA219 on a Raspberry Pi, read through the kernel's hwmon driver",
     examples: [{ chip: 'ina219' }],
   });
 
@@ -137,27 +144,32 @@ const analogShape = {
     .min(0)
     .max(5.5)
     .optional()
-    .meta({ description: 'Volts that stand for no current; 2.5 without it', examples: [2.5] }),
+    .meta({
+      description: "The sensor's output voltage at zero current (default: 2.5)",
+      examples: [2.5],
+    }),
   voltsPerAmp: z
     .number()
     .min(-10)
     .max(10)
-    .refine((value) => value !== 0, { error: 'it must not be 0; write for instance 0.185' })
+    .refine((value) => value !== 0, {
+      error: 'must not be 0; use the sensitivity from the datasheet, for example 0.185',
+    })
     .meta({
       description:
-        'Volts for each amp: 0.185 of an ACS712-05B, 0.1 of the 20A, 0.066 of the 30A; negative when it is wired the other way round',
+        'The sensitivity in volts per amp: 0.185 for an ACS712-05B, 0.1 for the 20A model, 0.066 for the 30A model, and negative if the sensor is wired in reverse',
       examples: [0.185],
     }),
   referenceVolts,
 };
 
 const analog = z.strictObject(analogShape).meta({
-  description: 'A sensor that gives a voltage in proportion to the current, as an ACS712',
+  description: 'A current sensor with an analog output, such as an ACS712',
   examples: [{ pin: 'A2', zeroVolts: 2.5, voltsPerAmp: 0.185 }],
 });
 
 const CURRENT_HINT =
-  'write one of { ina219: {} }, { hwmon: {} } and { analog: { pin: A2, voltsPerAmp: 0.185 } }';
+  'specify exactly one of { ina219: {} }, { hwmon: {} } or { analog: { pin: A2, voltsPerAmp: 0.185 } }';
 
 export function currentSensor(description: string) {
   return z
@@ -171,7 +183,7 @@ export function currentSensor(description: string) {
 }
 
 const VOLTS_HINT =
-  'write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }';
+  'specify exactly one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } or { hwmon: {} }';
 
 export const battery = z
   .strictObject({
@@ -183,23 +195,25 @@ export const battery = z
       })
       .refine(isOne, { error: VOLTS_HINT })
       .meta({
-        description: 'What measures its voltage',
+        description: 'The sensor that measures the battery voltage',
         examples: [{ divider: { pin: 'A0', ratio: 3 } }],
         ...ONE,
       }),
-    current: currentSensor('What measures the current into it and out of it; nothing without it')
+    current: currentSensor(
+      "The sensor that measures the battery's charge and discharge current (default: none)",
+    )
       .nullable()
       .optional(),
-    emptyVolts: positive('Resting volts of the empty battery', 6.4, 60),
-    fullVolts: positive('Resting volts of the full battery', 8.3, 60),
-    capacityAh: positive('What it holds, in ampere hours', 2.2, 1000),
+    emptyVolts: positive('The resting voltage of the battery when it is empty', 6.4, 60),
+    fullVolts: positive('The resting voltage of the battery when it is full', 8.3, 60),
+    capacityAh: positive('The battery capacity in amp-hours', 2.2, 1000),
     lowestVolts: positive(
-      'A reading below is a fault of the sensor; 70 percent of emptyVolts without it',
+      'The lowest plausible voltage, below which a reading counts as a sensor fault (default: 70 % of emptyVolts)',
       4.5,
       60,
     ).optional(),
     highestVolts: positive(
-      'A reading above is a fault of the sensor; 115 percent of fullVolts without it',
+      'The highest plausible voltage, above which a reading counts as a sensor fault (default: 115 % of fullVolts)',
       9.5,
       80,
     ).optional(),
@@ -219,46 +233,57 @@ export const battery = z
 function motor(description: string) {
   return z
     .strictObject({
-      pwm: pin('The pin that sets its speed; a motor without it is only switched', 'D5')
+      pwm: pin(
+        "The PWM pin that sets the motor's speed (default: none, so the motor is either on or off)",
+        'D5',
+      )
         .nullable()
         .optional(),
-      direction: pin('The pin that is high for forward', 'D4'),
-      brake: pin('The pin that is high for backward, of bridges that want both', 'D7')
+      direction: pin('The pin that is high when the motor runs forward', 'D4'),
+      brake: pin(
+        'The pin that is high when the motor runs backward, for H-bridges with two direction inputs',
+        'D7',
+      )
         .nullable()
         .optional(),
       reversed: z
         .boolean()
         .optional()
-        .meta({ description: 'It is mounted the other way round', examples: [true] }),
+        .meta({
+          description:
+            "Whether to reverse the motor's direction because of how it is mounted or wired",
+          examples: [true],
+        }),
     })
     .meta({ description, examples: [{ pwm: 'D5', direction: 'D4' }] });
 }
 
 export const drive = z
   .strictObject({
-    left: motor('The motor on the left'),
-    right: motor('The motor on the right'),
+    left: motor('The left motor'),
+    right: motor('The right motor'),
     speedPercent: z
       .number()
       .min(1)
       .max(100)
       .optional()
       .meta({
-        description: 'Speed onto the pad and off it; 60 without it, 100 without pwm',
+        description:
+          'The motor speed for docking and undocking, in percent (default: 60, or 100 for motors without pwm)',
         examples: [60],
       }),
     approachMs: milliseconds(
-      'An approach without contact in this time has missed; 15000 without it',
+      'The docking timeout: an approach fails if the dock contact does not close within this many milliseconds (default: 15000)',
       15_000,
       { from: 200, to: 300_000 },
     ).optional(),
     leaveMs: milliseconds(
-      'From the pad until clear of it, at most; 800 without it. Half of a lease (timing.leaseMs) must be longer',
+      'The longest time that the robot needs to get clear of the pad, in milliseconds, which must be less than half of timing.leaseMs (default: 800)',
       800,
       { from: 50, to: 60_000 },
     ).optional(),
     clearMs: milliseconds(
-      'It drives on so long after the contact has opened; 200 without it',
+      'How long the robot keeps reversing after the dock contact opens, in milliseconds (default: 200)',
       200,
       { from: 0, to: 10_000 },
     ).optional(),
@@ -267,32 +292,35 @@ export const drive = z
       .nullable()
       .optional()
       .meta({
-        description: 'What measures the current of both motors together; nothing without it',
+        description: 'The sensor that measures the combined current of both motors (default: none)',
         examples: [{ analog: { pin: 'A2', voltsPerAmp: 0.185 } }],
       }),
     limitAmps: positive(
-      'More than this for 200 ms stops the motors; 2 without it',
+      'The motor current limit in amps: the motors stop if they exceed it for 200 ms (default: 2)',
       2,
       100,
     ).optional(),
   })
   .meta({
-    description: 'The two motors that drive onto the pad and off it',
+    description: 'The two motors that the robot uses to dock and undock',
     examples: [{ left: { pwm: 'D5', direction: 'D4' }, right: { pwm: 'D6', direction: 'D7' } }],
   });
 
 export const led = z
   .strictObject({
-    pin: pin('The pin that it is wired to', 'D13'),
+    pin: pin('The pin that the LED is wired to', 'D13'),
     lit: z
       .enum(['low', 'high'])
       .optional()
-      .meta({ description: 'The level that lights it; high without it', examples: ['high'] }),
+      .meta({
+        description: 'The logic level that turns the LED on (default: high)',
+        examples: ['high'],
+      }),
   })
-  .meta({ description: 'A light that shows what the board is doing', examples: [{ pin: 'D13' }] });
+  .meta({ description: 'A status LED', examples: [{ pin: 'D13' }] });
 
 const DEAD_MAN_HINT =
-  'write either { firmware: { timeoutMs: 2000 } } or { pulse: { pin: GPIO23, everyMs: 100 } }';
+  'specify either { firmware: { timeoutMs: 2000 } } or { pulse: { pin: GPIO23, everyMs: 100 } }';
 
 export function deadManOf(example: object) {
   return z
@@ -301,27 +329,32 @@ export function deadManOf(example: object) {
         .strictObject({
           // The minimum covers two grants, 250 ms apart. A pad must lose power within 2 s.
           timeoutMs: milliseconds(
-            'The outputs are switched off after so long without a word',
+            'The time without a keepalive from the computer after which the Arduino switches its outputs off, in milliseconds (default: 2000 for a pad, 1000 for a robot)',
             2000,
             { from: 500, to: 2000 },
           ).optional(),
         })
         .optional()
         .meta({
-          description: "Roost's own firmware on the Arduino",
+          description: "The dead-man switch in RoostFirmata, Roost's Arduino firmware",
           examples: [{ timeoutMs: 2000 }],
         }),
       pulse: z
         .strictObject({
-          pin: pin('The pin that feeds the timer', 'GPIO23'),
-          everyMs: milliseconds('It changes its level so often; 100 without it', 100, {
-            from: 20,
-            to: 1000,
-          }).optional(),
+          pin: pin('The pin that retriggers the timer', 'GPIO23'),
+          everyMs: milliseconds(
+            'The interval at which the pin toggles, in milliseconds (default: 100)',
+            100,
+            {
+              from: 20,
+              to: 1000,
+            },
+          ).optional(),
         })
         .optional()
         .meta({
-          description: 'A retriggerable timer that a pulsing pin feeds',
+          description:
+            'A retriggerable hardware timer that switches the outputs off when a pin stops pulsing',
           examples: [{ pin: 'GPIO23', everyMs: 100 }],
         }),
     })

@@ -25,8 +25,8 @@ const robotDeadMan = z
   .optional()
   .meta({
     description:
-      "What stops the motors by itself when this process dies or freezes: Roost's own firmware on the " +
-      'Arduino, or a timer that a pulsing pin feeds; none without it',
+      'The dead-man switch that stops the motors if Roost crashes or freezes: RoostFirmata on the ' +
+      'Arduino, or a hardware timer that a pin retriggers (default: none)',
     examples: ['firmware', ROBOT_EXAMPLE],
   });
 
@@ -37,25 +37,27 @@ const padDeadManWord = z
     if (context.value === 'firmware') return;
     const what =
       context.value === 'none'
-        ? 'nothing would open the relay when this process dies'
-        : `there is no '${context.value}'`;
-    const fix = 'write firmware (an Arduino), or { pulse: { pin: GPIO23 } } (a Raspberry Pi)';
+        ? 'a pad requires a dead-man switch, which opens the relay if Roost crashes'
+        : `unknown value '${context.value}'`;
+    const fix = 'use firmware on an Arduino, or { pulse: { pin: GPIO23 } } on a Raspberry Pi';
     context.issues.push({ code: 'custom', input: '', message: `${what}; ${fix}`, continue: true });
   })
   .meta({ enum: ['firmware'] });
 
 const padDeadMan = z.union([padDeadManWord, deadManOf(PAD_EXAMPLE)]).meta({
   description:
-    "What opens the relay by itself when this process dies or freezes: Roost's own firmware on the " +
-    'Arduino, or a timer that a pulsing pin feeds',
+    'The dead-man switch that opens the relay if Roost crashes or freezes: RoostFirmata on the ' +
+    'Arduino, or a hardware timer that a pin retriggers',
   examples: ['firmware', { pulse: { pin: 'GPIO23', everyMs: 100 } }],
 });
 
 export const robotBoardSchema = z.strictObject({
-  board: z.enum(['robot']).meta({ description: 'Whose board it is', examples: ['robot'] }),
+  board: z
+    .enum(['robot'])
+    .meta({ description: 'Whether this file describes a robot or a pad', examples: ['robot'] }),
   model,
   battery,
-  dock: contact('The contact that closes when the robot stands on the pad', 'D2'),
+  dock: contact('The contact that closes when the robot is on the pad', 'D2'),
   drive,
   led: led.nullable().optional(),
   deadMan: robotDeadMan,
@@ -67,20 +69,27 @@ const relay = z
     closed: z
       .enum(['low', 'high'])
       .optional()
-      .meta({ description: 'The level that closes it; high without it', examples: ['high'] }),
+      .meta({
+        description: 'The logic level that closes the relay (default: high)',
+        examples: ['high'],
+      }),
     feedback: contact(
-      'A second contact of the relay, or the voltage behind it; none without it',
+      "An input that confirms the relay's state, wired to its second pole or to the switched voltage (default: none)",
       'D9',
     )
       .nullable()
       .optional(),
-    settleMs: milliseconds('The feedback follows within this time; 50 without it', 50, {
-      from: 5,
-      to: 1000,
-    }).optional(),
+    settleMs: milliseconds(
+      'The time within which the feedback must follow the relay, in milliseconds (default: 50)',
+      50,
+      {
+        from: 5,
+        to: 1000,
+      },
+    ).optional(),
   })
   .meta({
-    description: 'The relay that puts power on the pad: wired so that it is open without a signal',
+    description: 'The normally open relay that switches the charging power',
     examples: [{ pin: 'D8', closed: 'high', feedback: { pin: 'D9' } }],
   });
 
@@ -94,17 +103,23 @@ function amps(description: string, example: number) {
 }
 
 export const padBoardSchema = z.strictObject({
-  board: z.enum(['pad']).meta({ description: 'Whose board it is', examples: ['pad'] }),
+  board: z
+    .enum(['pad'])
+    .meta({ description: 'Whether this file describes a robot or a pad', examples: ['pad'] }),
   model,
   relay,
-  contact: contact('The contact that closes when something stands on the pad', 'D2')
+  contact: contact('The contact that closes when the pad is occupied', 'D2').nullable().optional(),
+  current: currentSensor('The sensor that measures the charging current (default: none)')
     .nullable()
     .optional(),
-  current: currentSensor('What measures the current into the robot; nothing without it')
-    .nullable()
-    .optional(),
-  minAmps: amps('Less than this while power flows is an alarm; 0.05 without it', 0.05),
-  maxAmps: amps('More than this opens the relay; 3 without it', 3),
+  minAmps: amps(
+    'The minimum charging current in amps: a lower current raises an alarm while the relay is closed (default: 0.05)',
+    0.05,
+  ),
+  maxAmps: amps(
+    'The maximum charging current in amps: a higher current opens the relay (default: 3)',
+    3,
+  ),
   led: led.nullable().optional(),
   deadMan: padDeadMan,
 });

@@ -63,8 +63,10 @@ function validateUniquePins(claims: readonly Claim[]): BoardIssue[] {
       issues.push({
         path: claim.path,
         also: [earlier.path],
-        what: earlier.isBus ? `${is}, and so is the bus of ${other}` : `${is}, and so is ${other}`,
-        mend: 'give each a pin of its own',
+        what: earlier.isBus
+          ? `${is}, which ${other} already uses for I2C`
+          : `${is}, which ${other} already uses`,
+        mend: 'use a different pin for each',
       });
     }
   }
@@ -81,38 +83,45 @@ function validatePin(pin: Pin, setting: PinSetting, context: PinContext): BoardI
   const kind = pins.get(pin);
   if (kind === undefined) {
     const near = context.nearest(pin, pinsFor(context.model, use));
-    const fix = near === null ? `its pins are ${range}` : `did you mean '${near}'?`;
-    return { path, what: `${is}, and ${name} has no such pin`, mend: fix };
+    const fix = near === null ? `available pins: ${range}` : `did you mean '${near}'?`;
+    return { path, what: `${is}, but ${name} has no such pin`, mend: fix };
   }
   if (kind.uses.includes(use)) return null;
   return { path, what: `${is}, which ${CANNOT[use]}`, mend: freePins(use, context) };
 }
 
 const CANNOT: Readonly<Record<PinUse, string>> = {
-  input: 'measures volts, and does nothing else',
-  'pull-up': 'measures volts, and does nothing else',
-  output: 'measures volts, and does nothing else',
-  pwm: 'has no pulse width (pwm)',
-  analog: 'measures no volts',
+  input: 'is only an analog input',
+  'pull-up': 'is only an analog input',
+  output: 'is only an analog input',
+  pwm: 'does not support PWM',
+  analog: 'is not an analog input',
 };
 
 function freePins(use: PinUse, { model, used }: PinContext): string {
   const free = pinsFor(model, use).filter((pin) => !used.has(pin));
-  return free.length === 0 ? 'free a pin that can do this' : `take one of ${free.join(', ')}`;
+  return free.length === 0
+    ? 'all suitable pins are in use, so reassign one of them'
+    : `use one of ${free.join(', ')}`;
 }
 
 /** A capability that no pin of the board has: a Raspberry Pi has only digital I/O. */
 function unsupportedUse(path: BoardPath, use: PinUse): BoardIssue {
   if (use === 'pwm') {
-    const what = 'the pins of a Raspberry Pi have no pulse width (pwm)';
-    return { path, atKey: true, what, mend: 'leave pwm out, and name a pin for brake' };
+    const what = 'PWM is not supported on the GPIO pins of a Raspberry Pi';
+    return {
+      path,
+      atKey: true,
+      what,
+      mend: "remove pwm, and set brake to the pin for the motor driver's second direction input",
+    };
   }
   const sensor = path.slice(0, -1);
   const fix =
     path[0] === 'drive'
-      ? 'leave drive.current out'
-      : `write { hwmon: {} } for ${sensor.slice(0, -1).join('.')}`;
-  return { path: sensor, atKey: true, what: 'a Raspberry Pi measures no volts', mend: fix };
+      ? 'remove drive.current'
+      : `use an INA219, and set ${sensor.slice(0, -1).join('.')} to { hwmon: {} }`;
+  return { path: sensor, atKey: true, what: 'a Raspberry Pi has no analog inputs', mend: fix };
 }
 
 /** No output may be active between power-on and the start of the program. */
@@ -123,7 +132,7 @@ function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
   const refuse = (path: BoardPath, what: string, isRight: (pin: Pin) => boolean) => {
     const right = pinsFor(context.model, 'output').filter((pin) => isRight(pin));
     const free = right.filter((pin) => !context.used.has(pin));
-    issues.push({ path, what, mend: `take one of ${free.join(', ')}` });
+    issues.push({ path, what, mend: `use one of ${free.join(', ')}` });
   };
 
   const relay = ['relay', 'pin'];
@@ -131,8 +140,8 @@ function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
   const closes = [`pulled-${closing}`, 'driven'];
   if (closes.includes(pulled(relay) ?? '')) {
     const is = `relay.pin is ${textAt(value, relay)}`;
-    const how = pulled(relay) === 'driven' ? 'flickers' : `is pulled ${closing}`;
-    const what = `${is}, which ${how} while ${name} starts, and closes the relay`;
+    const how = pulled(relay) === 'driven' ? 'toggles' : `is pulled ${closing}`;
+    const what = `${is}, which ${how} while ${name} boots and would close the relay`;
     refuse(relay, what, (pin) => !closes.includes(pins.get(pin)!.atStart));
   }
   for (const side of ['left', 'right']) {
@@ -143,7 +152,7 @@ function validateBootLevels(value: unknown, context: PinContext): BoardIssue[] {
     const isSwitched = textAt(value, ['drive', side, 'pwm']) === null;
     if (!isSwitched || levels.includes(undefined) || levels[0] === levels[1]) continue;
     const names = `${textAt(value, direction)} and ${textAt(value, brake)}`;
-    const what = `${names} have different levels while ${name} starts, and the ${side} motor turns`;
+    const what = `${names} have different levels while ${name} boots, so the ${side} motor would run`;
     refuse(brake, what, (pin) => pins.get(pin)!.atStart === levels[0]);
   }
   return issues;

@@ -40,13 +40,13 @@ function validateSensors(value: unknown): BoardIssue[] {
   if (!isModel(model)) return [];
   const [unsupported, supported] = isArduino(model) ? ['hwmon', 'ina219'] : ['ina219', 'hwmon'];
   const why = isArduino(model)
-    ? 'hwmon is read by the kernel of a Raspberry Pi, and not by an Arduino'
-    : 'a Raspberry Pi reads an INA219 through its kernel';
+    ? 'hwmon is available only on a Raspberry Pi, not on an Arduino'
+    : "a Raspberry Pi reads an INA219 through the kernel's hwmon driver";
   return SENSORS.flatMap((holder) => {
     const path = [...holder, unsupported!];
     if (!isPresent(value, path)) return [];
     return [
-      { path, atKey: true, what: why, mend: `write { ${supported}: {} } for ${holder.join('.')}` },
+      { path, atKey: true, what: why, mend: `set ${holder.join('.')} to { ${supported}: {} }` },
     ];
   });
 }
@@ -57,8 +57,8 @@ function validateDeadMan(value: unknown): BoardIssue[] {
   const isWord = at(value, ['deadMan']) === 'firmware';
   const path = isWord ? ['deadMan'] : ['deadMan', 'firmware'];
   if (!isPresent(value, path)) return [];
-  const what = `${MODELS[model].name} has no firmware of Roost`;
-  const fix = 'write { pulse: { pin: GPIO23 } }, and let the pin feed a timer';
+  const what = `${MODELS[model].name} cannot run Roost's Arduino firmware`;
+  const fix = 'use { pulse: { pin: GPIO23 } }, and wire that pin to a dead-man timer';
   return [{ path, what, mend: fix }];
 }
 
@@ -87,8 +87,8 @@ function validateShunts(value: unknown): BoardIssue[] {
     {
       path: [...current, 'shuntOhms'],
       also: [[...volts, 'shuntOhms']],
-      what: `the shunt of one INA219 is ${ohms} ohms here, and ${otherOhms} ohms in battery.volts`,
-      mend: 'write the same for both, or give each device an address of its own',
+      what: `shuntOhms is ${ohms} here but ${otherOhms} in battery.volts, although both refer to the same INA219`,
+      mend: 'use the same value for both, or give each INA219 its own address',
     },
   ];
 }
@@ -101,25 +101,25 @@ function validateVoltageOrder(value: unknown): BoardIssue[] {
   const refuse = (key: string, other: string, what: string, fix: string) =>
     issues.push({ path: ['battery', key], also: [['battery', other]], what, mend: fix });
   if (empty !== null && full !== null && empty >= full) {
-    const what = `emptyVolts (${empty}) is not below fullVolts (${full})`;
-    refuse('emptyVolts', 'fullVolts', what, 'swap them, or look at the data of the battery');
+    const what = `emptyVolts (${empty}) must be less than fullVolts (${full})`;
+    refuse('emptyVolts', 'fullVolts', what, "swap the values, or check the battery's datasheet");
   }
   if (lowest !== null && empty !== null && lowest >= empty) {
-    const what = `lowestVolts (${lowest}) is not below emptyVolts (${empty})`;
+    const what = `lowestVolts (${lowest}) must be less than emptyVolts (${empty})`;
     refuse(
       'lowestVolts',
       'emptyVolts',
       what,
-      'an empty battery would be a fault: lower lowestVolts',
+      'lower lowestVolts, or an empty battery will be reported as a sensor fault',
     );
   }
   if (highest !== null && full !== null && highest <= full) {
-    const what = `highestVolts (${highest}) is not above fullVolts (${full})`;
+    const what = `highestVolts (${highest}) must be greater than fullVolts (${full})`;
     refuse(
       'highestVolts',
       'fullVolts',
       what,
-      'a full battery would be a fault: raise highestVolts',
+      'raise highestVolts, or a full battery will be reported as a sensor fault',
     );
   }
   return full === null ? issues : [...issues, ...validateSensorVoltage(value, full)];
@@ -130,8 +130,8 @@ function validateSensorVoltage(value: unknown, fullVolts: number): BoardIssue[] 
   const also = [['battery', 'fullVolts']];
   const ina219 = ['battery', 'volts', 'ina219'];
   if (isPresent(value, ina219) && fullVolts > BUS_VOLTS) {
-    const what = `an INA219 takes ${BUS_VOLTS} volts, and the full battery has ${fullVolts}`;
-    return [{ path: ina219, also, what, mend: 'measure such a battery with a divider' }];
+    const what = `an INA219 is rated for at most ${BUS_VOLTS} V, but fullVolts is ${fullVolts}`;
+    return [{ path: ina219, also, what, mend: 'measure this battery with a voltage divider' }];
   }
   const divider = ['battery', 'volts', 'divider'];
   const ratio = numberAt(value, [...divider, 'ratio'], null);
@@ -143,8 +143,8 @@ function validateSensorVoltage(value: unknown, fullVolts: number): BoardIssue[] 
     {
       path: [...divider, 'ratio'],
       also,
-      what: `the full battery would put ${atPin} volts on the pin, which takes ${reference}`,
-      mend: `take resistors with a ratio of at least ${rounded(fullVolts / reference)}`,
+      what: `a full battery would put ${atPin} V on the pin, which is rated for at most ${reference} V`,
+      mend: `use a voltage divider with a ratio of at least ${rounded(fullVolts / reference)}`,
     },
   ];
 }
@@ -166,19 +166,27 @@ function validateMotors(value: unknown): BoardIssue[] {
     const path = ['drive', side];
     if (!hasMotor(side) || pwm(side) !== null) continue;
     if (isPresent(value, [...path, 'pwm']) || isPresent(value, [...path, 'brake'])) continue;
-    const what = `the ${side} motor has neither pwm nor brake, and could not be stopped`;
-    issues.push({ path, what, mend: 'name the second pin of its bridge as brake' });
+    const what = `the ${side} motor has neither a pwm pin nor a brake pin, so it could not be stopped`;
+    issues.push({
+      path,
+      what,
+      mend: "set brake to the pin for the motor driver's second direction input",
+    });
   }
   if (!hasMotor('left') || !hasMotor('right')) return issues;
   const without = ['left', 'right'].filter((side) => !isPresent(value, ['drive', side, 'pwm']));
   if (without.length === 1) {
-    const what = `the ${without[0]} motor has no pwm and the other has: the robot would drive a curve`;
-    issues.push({ path: ['drive', without[0]!], what, mend: 'give both a pwm, or neither' });
+    const what = `the ${without[0]} motor has no pwm pin but the other motor has one, so the robot would not drive straight`;
+    issues.push({
+      path: ['drive', without[0]!],
+      what,
+      mend: 'set pwm for both motors or for neither',
+    });
   }
   const speed = numberAt(value, ['drive', 'speedPercent'], null);
   if (without.length === 2 && speed !== null && speed < 100) {
-    const what = `motors without pwm cannot drive at ${speed} percent`;
-    issues.push({ path: ['drive', 'speedPercent'], what, mend: 'leave it out' });
+    const what = `motors without a pwm pin cannot run at ${speed} % speed`;
+    issues.push({ path: ['drive', 'speedPercent'], what, mend: 'remove speedPercent' });
   }
   return issues;
 }
@@ -191,8 +199,8 @@ function validateDriveLimits(value: unknown): BoardIssue[] {
     issues.push({
       path: ['drive', 'clearMs'],
       also: [['drive', 'leaveMs']],
-      what: `clearMs (${clearMs}) is not below leaveMs (${leaveMs})`,
-      mend: 'it is a part of the time for leaving: lower clearMs, or raise leaveMs',
+      what: `clearMs (${clearMs}) must be less than leaveMs (${leaveMs})`,
+      mend: 'lower clearMs or raise leaveMs, which includes clearMs',
     });
   }
   return [
@@ -207,8 +215,8 @@ function validatePad(value: unknown): BoardIssue[] {
   const minAmps = numberAt(value, ['minAmps'], DEFAULTS.minAmps);
   const maxAmps = numberAt(value, ['maxAmps'], DEFAULTS.maxAmps);
   if (minAmps !== null && maxAmps !== null && minAmps >= maxAmps) {
-    const what = `minAmps (${minAmps}) is not below maxAmps (${maxAmps})`;
-    const fix = 'every current would be wrong: lower minAmps, or raise maxAmps';
+    const what = `minAmps (${minAmps}) must be less than maxAmps (${maxAmps})`;
+    const fix = 'lower minAmps or raise maxAmps';
     issues.push({ path: ['minAmps'], also: [['maxAmps']], what, mend: fix });
   }
   const feedback = ['relay', 'feedback'];
@@ -219,8 +227,8 @@ function validatePad(value: unknown): BoardIssue[] {
     issues.push({
       path: ['relay', 'settleMs'],
       also: [[...feedback, 'debounceMs']],
-      what: `settleMs (${settleMs}) is not above the debounceMs of the feedback (${debounceMs})`,
-      mend: 'the feedback would always come too late: raise settleMs',
+      what: `settleMs (${settleMs}) must be greater than the feedback's debounceMs (${debounceMs})`,
+      mend: 'raise settleMs, or the feedback will always arrive too late',
     });
   }
   return [
@@ -237,8 +245,8 @@ const SHUNT_VOLTS = 0.32;
 /** A limit without a sensor would only suggest a protection that does not exist. */
 function validateHasSensor(value: unknown, limit: BoardPath, sensor: BoardPath): BoardIssue[] {
   if (!isPresent(value, limit) || isPresent(value, sensor)) return [];
-  const what = `nothing measures the current that ${limit.join('.')} is about`;
-  return [{ path: limit, atKey: true, what, mend: `leave it out, or add ${sensor.join('.')}` }];
+  const what = `${limit.join('.')} requires a current sensor`;
+  return [{ path: limit, atKey: true, what, mend: `remove it, or add ${sensor.join('.')}` }];
 }
 
 /** A sensor that saturates below the limit could never trigger it. */
@@ -256,8 +264,8 @@ function validateSensorRange(
     {
       path: limit,
       also: [sensor],
-      what: `${name} (${amps}) is more than the sensor can tell (${Math.floor(max * 100) / 100})`,
-      mend: `make ${name} less, or take another sensor`,
+      what: `${name} (${amps}) must be within the sensor's range, which ends at ${Math.floor(max * 100) / 100} A`,
+      mend: `lower ${name}, or use a sensor with a larger range`,
     },
   ];
 }

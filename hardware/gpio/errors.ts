@@ -8,8 +8,8 @@ export type Access = 'fine' | 'absent' | 'denied';
 export function gpioMissing(error: unknown): Error {
   const why = error instanceof Error && !isNotFound(error) ? ` (${error.message})` : '';
   return new Error(
-    `the GPIO pins need the package @iiot2k/gpiox, which is not installed${why}; type ` +
-      'npm install @iiot2k/gpiox@2.1.4 on the Raspberry Pi, or use an Arduino: johnny-five: firmata',
+    `GPIO access requires the package @iiot2k/gpiox, which is not installed${why}; run ` +
+      'npm install @iiot2k/gpiox@2.1.4 on the Raspberry Pi, or use an Arduino (johnny-five: firmata)',
   );
 }
 
@@ -31,27 +31,27 @@ export function describeGpioError(
   if (detail === 'chip error') return noChip(CHIPS.map(accessTo));
   if (detail === 'sys error') {
     return (
-      `${pinName} is not free: another process holds it, or the kernel uses it for something else; ` +
-      'see who has it with gpioinfo, and end that or choose another pin'
+      `${pinName} is in use by another process or a kernel driver; ` +
+      'run gpioinfo to find out which, and release the pin or use another one'
     );
   }
-  if (detail === 'pin used') return `${pinName} is already open in this process; close that first`;
-  return `${pinName} failed: ${detail === '' ? 'no reason was given' : detail}`;
+  if (detail === 'pin used') return `${pinName} is already open in this process; close it first`;
+  return `cannot use ${pinName}: ${detail === '' ? 'unknown error' : detail}`;
 }
 
 function noChip(found: readonly Access[]): string {
   if (found.includes('denied')) {
     return (
-      'this user may not use the GPIO pins (/dev/gpiochip0); ' +
+      'permission denied for the GPIO pins (/dev/gpiochip0); ' +
       'run sudo usermod -aG gpio $USER, and log in again'
     );
   }
   if (found.includes('fine')) {
-    return 'the GPIO chip /dev/gpiochip0 does not speak version 2 of its interface; Linux 5.10 or newer does';
+    return '/dev/gpiochip0 does not support version 2 of the GPIO interface; upgrade to Linux 5.10 or later';
   }
   return (
-    'this machine has no GPIO pins (there is no /dev/gpiochip0): is it a Raspberry Pi? ' +
-    'Elsewhere use an Arduino: johnny-five: firmata'
+    'this machine has no GPIO pins (/dev/gpiochip0 not found); ' +
+    'use a Raspberry Pi, or an Arduino (johnny-five: firmata)'
   );
 }
 

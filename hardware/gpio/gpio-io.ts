@@ -96,7 +96,7 @@ export class GpioIo extends EventEmitter {
   normalize(pin: string | number): number {
     const number = Number(String(pin).replace(/^GPIO/, ''));
     if (!Number.isInteger(number) || number < FIRST_PIN || number > LAST_PIN) {
-      throw new Error(`${pin} is no GPIO pin; use GPIO${FIRST_PIN} to GPIO${LAST_PIN}`);
+      throw new Error(`${pin} is not a valid GPIO pin; use GPIO${FIRST_PIN} to GPIO${LAST_PIN}`);
     }
     return number;
   }
@@ -207,8 +207,8 @@ export class GpioIo extends EventEmitter {
 
 function cannot(name: string): Error {
   return new Error(
-    `${name} of a Raspberry Pi can only be read and switched, not measured or dimmed; ` +
-      'use an INA219 (hwmon) for volts and amps, and motors without pwm',
+    `cannot use ${name} for analog input or PWM on a Raspberry Pi; ` +
+      'measure voltage and current with an INA219 (hwmon), and configure the motors without pwm',
   );
 }
 

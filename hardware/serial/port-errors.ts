@@ -31,34 +31,36 @@ export async function describePortError(
   if (/no such file|ENOENT/i.test(error)) return noPort(path, await environment.ports());
   if (/permission denied|EACCES|not permitted|EPERM/i.test(error)) {
     const group = await environment.groupOf(path);
-    const own = `this user may not use the port ${path}`;
-    if (group === null || group === 'root') return `${own}; give it read and write access`;
+    const own = `permission denied for serial port ${path}`;
+    if (group === null || group === 'root')
+      return `${own}; give this user read and write access to it`;
     return `${own}; run sudo usermod -aG ${group} $USER, and log in again`;
   }
   if (isLocked(error)) {
     const holder = await environment.holderOf(path);
     const who = holder === null ? '' : ` (${holder.command}, process ${holder.pid})`;
-    return `another process has the port ${path} open${who}; end it, or use another port`;
+    return `serial port ${path} is in use by another process${who}; stop that process, or use another port`;
   }
   if (/inappropriate ioctl|ENOTTY|is a directory|EISDIR/i.test(error))
-    return `${path} is not a serial port; mend the path`;
+    return `${path} is not a serial port; check the path`;
   if (
     /no such device|ENODEV|ENXIO|input\/output error|EIO|bad file descriptor|hung up/i.test(error)
   )
     return unplugged(path);
-  if (/baud/i.test(error)) return `the port ${path} can't do this speed; choose another baud`;
-  return `the port ${path} failed: ${error}`;
+  if (/baud/i.test(error))
+    return `serial port ${path} does not support this baud rate; use another one`;
+  return `serial port ${path} failed: ${error}`;
 }
 
 export function unplugged(path: string): string {
-  return `the port ${path} is gone: was it unplugged?`;
+  return `serial port ${path} was disconnected; check the cable`;
 }
 
 function noPort(path: string, ports: readonly string[]): string {
-  const none = `there is no port ${path}; `;
-  if (ports.length === 0) return `${none}no serial port is plugged in that this machine sees`;
+  const none = `serial port ${path} not found; `;
+  if (ports.length === 0) return `${none}plug the device in (no serial ports were detected)`;
   const more = ports.length > SHOWN_PORTS ? ', ...' : '';
-  return `${none}is it plugged in? There are: ${ports.slice(0, SHOWN_PORTS).join(', ')}${more}`;
+  return `${none}plug the device in, or use one of ${ports.slice(0, SHOWN_PORTS).join(', ')}${more}`;
 }
 
 /** Serial ports that may have a device attached: USB adapters, and the UARTs of small boards. */

@@ -29,7 +29,7 @@ export async function holderOf(path: string): Promise<PortHolder | null> {
     if (Number(pid) === process.pid || !(await holds(pid, device))) continue;
     const commandLine = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
     const command = commandLine.replaceAll('\0', ' ').trim().slice(0, SHOWN);
-    return { pid: Number(pid), command: command || 'a program without a name' };
+    return { pid: Number(pid), command: command || 'unknown program' };
   }
   return null;
 }

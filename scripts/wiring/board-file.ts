@@ -36,5 +36,5 @@ export function pinsOf(file: BoardFile): Map<string, string> {
 export function settingOf(file: BoardFile, path: string): string | number {
   const value = file.settings.get(path);
   if (typeof value === 'string' || typeof value === 'number') return value;
-  throw new Error(`${file.name} has no setting ${path}, but the picture of it shows one`);
+  throw new Error(`${file.name} has no setting ${path}, but its wiring diagram shows one`);
 }

@@ -29,9 +29,9 @@ export interface Computer {
   readonly sockets: readonly Socket[];
 }
 
-const ARDUINO = 'Arduino, by its USB cable: sensors, motors, relay';
-const RADIO = 'radio module on a USB adapter, if the swarm has no Wi-Fi';
-const CARD = 'card';
+const ARDUINO = 'Arduino (sensors, motors and relay)';
+const RADIO = 'USB adapter for a radio module (not needed with Wi-Fi)';
+const CARD = 'microSD';
 const HEADER = { x: 7.1, y: 1, width: 50.8, height: 5.08 };
 
 const card = (at: number): Socket => ({
@@ -40,7 +40,7 @@ const card = (at: number): Socket => ({
   width: 12,
   depth: 11,
   label: CARD,
-  use: 'card with Raspberry Pi OS Lite, 64-bit, and Roost',
+  use: 'microSD card with 64-bit Raspberry Pi OS Lite and Roost',
 });
 
 const supply = (at: number, label: string, volts: string): Socket => ({
@@ -49,7 +49,7 @@ const supply = (at: number, label: string, volts: string): Socket => ({
   width: 9,
   depth: 6,
   label,
-  use: `${volts}, from the step-down converter at the battery`,
+  use: `${volts} from the battery's step-down converter`,
 });
 
 const usb = (at: number, use: string): Socket => ({
@@ -98,7 +98,7 @@ export const COMPUTERS: readonly Computer[] = [
         width: 8,
         depth: 5,
         label: 'USB',
-        use: 'adapter (OTG) to the Arduino; a hub, if there is a radio module as well',
+        use: 'OTG adapter for the Arduino (add a hub for a radio module)',
       },
       { ...supply(54, 'power', '5.1 V, 2.5 A'), width: 8, depth: 5 },
     ],
@@ -136,7 +136,7 @@ export const COMPUTERS: readonly Computer[] = [
     ...LARGE,
     sockets: [
       card(28),
-      supply(11.2, 'USB-C', '5.1 V, 5 A (3 A: set usb_max_current_enable)'),
+      supply(11.2, 'USB-C', '5.1 V, 5 A (with 3 A, set usb_max_current_enable)'),
       video(25.8, 7.5),
       video(39.2, 7.5),
       usb(9, ARDUINO),

@@ -16,8 +16,8 @@ import { PI } from './pi.ts';
 import { columnsOf, type Net, type Picture, power, signal, wire } from './picture.ts';
 import { UNO } from './uno.ts';
 
-const CHARGER = charger('8.4 V for two');
-const CHARGE_CONTACTS = contacts('Charge contacts', ['spring pins,', 'to the robot']);
+const CHARGER = charger('8.4 V for 2 cells');
+const CHARGE_CONTACTS = contacts('Charging contacts', ['spring-loaded,', 'to the robot']);
 
 /** What both pads share; the current sensor sits in the line to the robot, where there is one. */
 function sharedNets(file: BoardFile): Net[] {
@@ -37,7 +37,7 @@ export function padUno(file: BoardFile): Picture {
     name: file.name,
     title: 'Charging pad on an Arduino Uno',
     description:
-      'Pins of the Arduino Uno and what they lead to: relay with feedback, pad contact, current sensor in the line from the charger to the contacts.',
+      'Wiring of an Arduino Uno to a relay with feedback, a pad contact, and a current sensor between the charger and the charging contacts.',
     board: UNO,
     columns: columnsOf(
       UNO,
@@ -45,7 +45,7 @@ export function padUno(file: BoardFile): Picture {
         ['led', led('330 Ω'), 23],
         ['relay', relayModule(), 39.62],
         ['pull-down', pullDown('IN'), 77.5],
-        ['contact', microswitch('Pad contact', 'closes under a robot'), 93],
+        ['contact', microswitch('Pad contact', 'closed if occupied'), 93],
         ['current', acs712(), 111],
       ],
       [
@@ -73,10 +73,10 @@ export function padUno(file: BoardFile): Picture {
       power('red', 'current.IP−', 'contacts.+'),
     ],
     notes: [
-      'USB leads to the computer that runs Roost.',
-      `Roost's own firmware on the Arduino opens the relay after ${Number(timeoutMs) / 1000} s of silence.`,
-      'The pull-down keeps the relay open while nothing drives its input: at power-on, during a reset.',
-      'Thick wires carry the charge.',
+      'Connect USB to the computer that runs Roost.',
+      `RoostFirmata opens the relay after ${Number(timeoutMs) / 1000} s without a keepalive from the computer.`,
+      'The pull-down keeps the relay open while its input is not driven, such as at power-on or during a reset.',
+      'Thick wires carry the charging current.',
     ],
   };
 }
@@ -84,9 +84,9 @@ export function padUno(file: BoardFile): Picture {
 export function padPi(file: BoardFile): Picture {
   return {
     name: file.name,
-    title: 'Charging pad on the pins of a Raspberry Pi',
+    title: 'Charging pad on the GPIO pins of a Raspberry Pi',
     description:
-      'Pins of the Raspberry Pi and what they lead to: dead-man timer in front of the relay, feedback, pad contact.',
+      'Wiring of a Raspberry Pi to a dead-man timer that drives the relay, the relay feedback, and a pad contact.',
     board: PI,
     columns: columnsOf(
       PI,
@@ -94,7 +94,7 @@ export function padPi(file: BoardFile): Picture {
         ['timer', timer('CLR'), 24],
         ['pull-down', pullDown('CLR'), 54],
         ['relay', relayModule(), 71],
-        ['contact', microswitch('Pad contact', 'closes under a robot'), 111],
+        ['contact', microswitch('Pad contact', 'closed if occupied'), 111],
         ['led', led('330 Ω'), 129],
       ],
       [
@@ -121,10 +121,10 @@ export function padPi(file: BoardFile): Picture {
       power('red', 'relay.NO 1', 'contacts.+'),
     ],
     notes: [
-      'The relay closes only while its pin is high and pulses come; R and C of the timer: safety page.',
-      'The pull-down keeps the relay open while nothing drives its pin.',
-      'The Pi gets its 5 V through its power socket.',
-      'Thick wires carry the charge.',
+      'The relay is closed only while its pin is high and the timer receives pulses. See the Safety page for the values of R and C.',
+      'The pull-down keeps the relay open while its pin is not driven.',
+      'Power the Pi through its power connector (5 V).',
+      'Thick wires carry the charging current.',
     ],
   };
 }

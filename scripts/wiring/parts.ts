@@ -17,7 +17,7 @@ function screws(side: Side, top: number, names: readonly string[]): Terminal[] {
 
 export function relayModule(): Part {
   return {
-    title: 'Relay module, two poles',
+    title: 'Two-pole relay module',
     width: 46,
     height: 30,
     terminals: [
@@ -25,7 +25,7 @@ export function relayModule(): Part {
       ...screws('left', 18.5, ['NO 2', 'COM 2']),
       ...screws('right', 7, ['COM 1', 'NO 1', 'NC 1']),
     ],
-    notes: ['closes at high level', 'pole 1 switches', 'pole 2 tells'],
+    notes: ['active high', 'pole 1: power', 'pole 2: feedback'],
   };
 }
 
@@ -36,13 +36,13 @@ export function pullDown(input: string): Part {
     width: 38,
     height: 7.5,
     terminals: pins('left', 2.5, [input, 'GND']),
-    notes: ['open by itself'],
+    notes: ['keeps relay open'],
   };
 }
 
 export function acs712(): Part {
   return {
-    title: 'ACS712-05B, current',
+    title: 'ACS712-05B current sensor',
     width: 31,
     height: 13.5,
     terminals: [
@@ -55,7 +55,7 @@ export function acs712(): Part {
 
 export function ina219(address: string): Part {
   return {
-    title: `INA219, volts and amps (${address})`,
+    title: `INA219 power monitor (${address})`,
     width: 31,
     height: 20.5,
     terminals: [
@@ -86,7 +86,7 @@ export function led(resistorOhms: string): Part {
     width: 38,
     height: 7.5,
     terminals: pins('left', 2.5, ['+', '−']),
-    notes: ['tells the phase'],
+    notes: ['status LED'],
   };
 }
 
@@ -145,7 +145,7 @@ export function charger(volts: string): Part {
     width: 34,
     height: 17,
     terminals: screws('left', 6, ['+ (fuse)', '−']),
-    notes: ['of the right', 'chemistry:', volts],
+    notes: ['must match', 'the battery:', volts],
   };
 }
 
@@ -165,7 +165,7 @@ export function battery(): Part {
     width: 34,
     height: 17,
     terminals: screws('left', 6, ['+ (fuse)', '−']),
-    notes: ['two cells,', 'lithium-ion'],
+    notes: ['2 lithium-ion', 'cells'],
   };
 }
 

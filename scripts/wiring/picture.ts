@@ -96,7 +96,7 @@ export function checkComplete(file: BoardFile, nets: readonly Net[]): void {
   const missing = [...pinsOf(file).keys()].filter((path) => !drawn.has(path));
   if (missing.length > 0) {
     throw new Error(
-      `${file.name} names pins that its picture does not show: ${missing.join(', ')}`,
+      `${file.name} uses pins that its wiring diagram does not show: ${missing.join(', ')}`,
     );
   }
 }

@@ -18,7 +18,7 @@ import { PI } from './pi.ts';
 import { columnsOf, type Net, type Picture, power, signal, wire } from './picture.ts';
 import { UNO } from './uno.ts';
 
-const CHARGE_CONTACTS = contacts('Charge contacts', ['to the pad, with', 'an ideal diode']);
+const CHARGE_CONTACTS = contacts('Charging contacts', ['to the pad, with', 'an ideal diode']);
 
 /** The light of an Uno at D13 is on the board; a second one may stand where it is seen. */
 const LED = led('330 Ω');
@@ -49,16 +49,16 @@ export function robotUno(file: BoardFile): Picture {
   const ratio = Number(settingOf(file, 'battery.volts.divider.ratio'));
   return {
     name: file.name,
-    title: 'Robot on an Arduino Uno, battery behind a divider',
+    title: 'Robot on an Arduino Uno, with a voltage divider',
     description:
-      'Pins of the Arduino Uno and what they lead to: motor driver, dock contact, divider at the battery.',
+      'Wiring of an Arduino Uno to a motor driver, a dock contact, and a voltage divider on the battery.',
     board: UNO,
     columns: columnsOf(
       UNO,
       [
         ['led', LED, 23],
         ['driver', phaseEnableDriver(), 38],
-        ['dock', microswitch('Dock contact', 'closes on the pad'), 82],
+        ['dock', microswitch('Dock contact', 'closed if docked'), 82],
         ['divider', divider(`${(ratio - 1) * 10} kΩ`, '10 kΩ'), 101],
       ],
       [
@@ -77,10 +77,10 @@ export function robotUno(file: BoardFile): Picture {
       power('black', 'battery.−', 'contacts.−', 'driver.PGND'),
     ],
     notes: [
-      'USB leads to the computer that runs Roost.',
-      'The driver joins the ground of the battery with that of the Arduino.',
-      `Divider: battery volts / ${ratio} at the pin.`,
-      'Thick wires carry the current of battery and motors.',
+      'Connect USB to the computer that runs Roost.',
+      'The motor driver connects the battery ground to the Arduino ground.',
+      `The voltage divider reduces the battery voltage by a factor of ${ratio}.`,
+      'Thick wires carry the battery and motor current.',
     ],
   };
 }
@@ -91,14 +91,14 @@ export function robotUnoIna219(file: BoardFile): Picture {
     name: file.name,
     title: 'Robot on an Arduino Uno, with an INA219 and a current sensor',
     description:
-      'Pins of the Arduino Uno and what they lead to: motor driver, dock contact, INA219 in the line to the battery, ACS712 in the supply of the motors.',
+      'Wiring of an Arduino Uno to a motor driver, a dock contact, an INA219 in series with the battery, and an ACS712 in the motor supply.',
     board: UNO,
     columns: columnsOf(
       UNO,
       [
         ['led', LED, 23],
         ['driver', phaseEnableDriver(), 38],
-        ['dock', microswitch('Dock contact', 'closes on the pad'), 81],
+        ['dock', microswitch('Dock contact', 'closed if docked'), 81],
         ['drive current', acs712(), 99.5],
         ['ina219', ina219(address), 121],
       ],
@@ -130,10 +130,10 @@ export function robotUnoIna219(file: BoardFile): Picture {
       power('black', 'battery.−', 'contacts.−', 'driver.PGND'),
     ],
     notes: [
-      'USB leads to the computer that runs Roost.',
-      'VIN− of the INA219 leads to the battery: so current into it counts as positive.',
-      'The driver joins the ground of the battery with that of the Arduino.',
-      'Thick wires carry the current of battery and motors.',
+      'Connect USB to the computer that runs Roost.',
+      'Connect VIN− of the INA219 to the battery, so that the charging current is positive.',
+      'The motor driver connects the battery ground to the Arduino ground.',
+      'Thick wires carry the battery and motor current.',
     ],
   };
 }
@@ -142,15 +142,15 @@ export function robotPi(file: BoardFile): Picture {
   const chip = settingOf(file, 'battery.volts.hwmon.chip');
   return {
     name: file.name,
-    title: 'Robot on the pins of a Raspberry Pi',
+    title: 'Robot on the GPIO pins of a Raspberry Pi',
     description:
-      'Pins of the Raspberry Pi and what they lead to: INA219, dock contact, dead-man timer at the enable inputs of the motor driver.',
+      "Wiring of a Raspberry Pi to an INA219, a dock contact, and a dead-man timer that drives the motor driver's enable inputs.",
     board: PI,
     columns: columnsOf(
       PI,
       [
         ['ina219', ina219('0x40'), 24],
-        ['dock', microswitch('Dock contact', 'closes on the pad'), 53],
+        ['dock', microswitch('Dock contact', 'closed if docked'), 53],
         ['led', LED, 71],
         ['timer', timer(null), 86],
         ['driver', twoDirectionDriver(), 115],
@@ -182,10 +182,10 @@ export function robotPi(file: BoardFile): Picture {
     ],
     notes: [
       `The kernel reads the INA219 (hwmon, chip ${chip}).`,
-      'The Pi gets its 5 V from a regulator at the battery, through its power socket.',
-      'Take the jumpers off ENA and ENB: the timer feeds these.',
-      'VIN− of the INA219 leads to the battery: so current into it counts as positive.',
-      'Thick wires carry the current of battery and motors.',
+      'Power the Pi through its power connector (5 V), from a step-down converter on the battery.',
+      'Remove the jumpers from ENA and ENB, because the timer drives these inputs.',
+      'Connect VIN− of the INA219 to the battery, so that the charging current is positive.',
+      'Thick wires carry the battery and motor current.',
     ],
   };
 }

@@ -36,10 +36,10 @@ export async function writeCalibration(
   const file = copied ?? board.file;
   await writeBoardNumber({ file, role: board.role, path, value });
   board.file = file;
-  const written = `written to ${shownPath(file)}`;
+  const written = `saved to ${shownPath(file)}`;
   if (copied === null) return [written];
   return [
-    `${written}, a copy of the usual board. Name it in ${shownPath(board.swarmFile)}, at the board of ${board.id}:`,
+    `${written}, a copy of the default board file. Add this to the board of ${board.id} in ${shownPath(board.swarmFile)}:`,
     `  file: ./boards/${board.id}.yaml`,
   ];
 }
@@ -47,8 +47,8 @@ export async function writeCalibration(
 function copyOf({ file, swarmFile, id }: BoardFileRef): string {
   const copy = join(dirname(swarmFile), 'boards', `${id}.yaml`);
   if (existsSync(copy)) {
-    const hint = `name it there (file: ./boards/${id}.yaml) and calibrate again, or move it away`;
-    const what = `${shownPath(copy)} is there already, and the board of ${id} does not use it`;
+    const hint = `add file: ./boards/${id}.yaml to the board of ${id} and calibrate again, or move the file elsewhere`;
+    const what = `${shownPath(copy)} already exists, but ${id} does not use it`;
     throw configError(shownPath(swarmFile), what, hint);
   }
   mkdirSync(dirname(copy), { recursive: true });

@@ -46,8 +46,8 @@ export async function writeBoardNumber(
 ): Promise<void> {
   const shown = shownPath(file);
   if (isShippedBoard(file)) {
-    const hint = `copy it beside swarm.yaml, and name the copy there as file`;
-    throw configError(shown, 'this file is a part of Roost and is not changed', hint);
+    const hint = "copy it next to swarm.yaml, and set the board's file setting to the copy";
+    throw configError(shown, 'cannot change a board file that ships with Roost', hint);
   }
   try {
     const target = await realpath(file);
@@ -76,8 +76,12 @@ function changed(text: string, { shown, path, value }: TextChange): string {
   const node = document.getIn(path, true);
   const range = isScalar(node) && typeof node.value === 'number' ? node.range : undefined;
   if (!range || document.errors.length > 0) {
-    const hint = `write it by hand: ${path.at(-1)}: ${value}`;
-    throw configError(shown, `there is no number at ${pathText(path)}`, hint);
+    const hint = `add it manually: ${path.at(-1)}: ${value}`;
+    throw configError(
+      shown,
+      `cannot update ${pathText(path)}: it is missing or not a number`,
+      hint,
+    );
   }
   const [start, end] = range;
   return text.slice(0, start) + String(value) + text.slice(end);

@@ -30,20 +30,20 @@ export async function calibrate(
   const { volts } = bench.board.battery;
   if (volts.kind !== 'divider') {
     return failed(
-      `the volts come from ${volts.kind === 'ina219' ? 'an INA219' : 'the kernel'}, which has no divider to calibrate`,
+      `calibrate applies only to a voltage divider, but this board measures the battery with ${volts.kind === 'ina219' ? 'an INA219' : 'a hwmon sensor'}`,
       'usage',
     );
   }
-  dialog.print('listening for 2 seconds; motors off');
+  dialog.print('measuring for 2 seconds with the motors off');
   bench.stop();
   const readVolts = await average(context, () => bench.readings().battery.volts);
-  if (readVolts === null) return failed('the battery sensor gives no volts', 'timeout');
+  if (readVolts === null) return failed('no reading from the battery sensor', 'timeout');
   const result = calibratedRatio({ ratio: volts.ratio, readVolts, measuredVolts: measured });
   if (!result.ok) return failed(result.problem, 'usage');
   dialog.print(
-    `reads ${readVolts.toFixed(3)} V, voltmeter ${measured} V: ratio ${volts.ratio} -> ${result.ratio}`,
+    `board ${readVolts.toFixed(3)} V, voltmeter ${measured} V: ratio ${volts.ratio} -> ${result.ratio}`,
   );
-  const refusal = await confirm(context, 'Write the new ratio to the board file?');
+  const refusal = await confirm(context, 'Save the new ratio to the board file?');
   if (refusal !== null) return refusal;
   for (const line of await writeCalibration(context.file, RATIO, result.ratio)) dialog.print(line);
   const { board } = bench;
@@ -66,24 +66,27 @@ export async function zero(context: BenchContext): Promise<Outcome> {
   const of = bench.role === 'robot' ? zeroOfMotors(bench) : zeroOfPad(bench);
   const { sensor } = of;
   if (sensor?.kind !== 'analog') {
-    const why = sensor === null ? 'there is no current sensor' : 'an INA219 has its zero in itself';
-    return failed(`${why}: nothing to set`, 'usage');
+    const why =
+      sensor === null ? 'this board has no current sensor' : 'an INA219 needs no zero calibration';
+    return failed(`nothing to calibrate: ${why}`, 'usage');
   }
   of.rest();
-  dialog.print('listening for 2 seconds; everything off');
+  dialog.print('measuring for 2 seconds with all outputs off');
   const amps = await average(context, of.amps);
-  if (amps === null) return failed('the current sensor gives no reading', 'timeout');
+  if (amps === null) return failed('no reading from the current sensor', 'timeout');
   const shiftVolts = amps * sensor.voltsPerAmp;
   if (Math.abs(shiftVolts) > MAX_ZERO_SHIFT_VOLTS) {
     return failed(
-      `it reads ${formatAmps(amps)} at rest, ${shiftVolts.toFixed(2)} V off: too much for an offset. Does a current ` +
-        'flow, or is the sensor another one than the board file says?',
+      `the sensor reads ${formatAmps(amps)} with no load, and an offset of ${shiftVolts.toFixed(2)} V is too large to calibrate; ` +
+        'check that no current is flowing and that the sensor matches the board file',
       'usage',
     );
   }
   const zeroVolts = Number((sensor.zeroVolts + shiftVolts).toFixed(4));
-  dialog.print(`reads ${formatAmps(amps)} at rest: zeroVolts ${sensor.zeroVolts} -> ${zeroVolts}`);
-  const refusal = await confirm(context, 'Write the new zero to the board file?');
+  dialog.print(
+    `the sensor reads ${formatAmps(amps)} with no load: zeroVolts ${sensor.zeroVolts} -> ${zeroVolts}`,
+  );
+  const refusal = await confirm(context, 'Save the new zero point to the board file?');
   if (refusal !== null) return refusal;
   for (const line of await writeCalibration(context.file, of.path, zeroVolts)) dialog.print(line);
   of.changed({ ...sensor, zeroVolts });

@@ -30,5 +30,5 @@ export async function confirm(
 ): Promise<Outcome | null> {
   if (skipConfirmation) return null;
   const answer = (await dialog.ask(`${question} Type yes: `)).trim().toLowerCase();
-  return answer === 'yes' ? null : failed('not confirmed, nothing done', 'usage');
+  return answer === 'yes' ? null : failed('canceled because you did not type yes', 'usage');
 }

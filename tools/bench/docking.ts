@@ -12,11 +12,11 @@ const CHARGE_WITHIN_MS = 5000;
 const ROBOT_WITHIN_MS = 60_000;
 
 const LIGHT_ON = {
-  title: 'the light blinks fast: look',
+  title: 'check that the LED is blinking fast',
   act: { do: 'led', pattern: 'fast' },
 } as const;
 const LIGHT_OFF = {
-  title: 'the light is dark again',
+  title: 'check that the LED is off',
   act: { do: 'led', pattern: 'dark' },
 } as const;
 
@@ -25,38 +25,40 @@ export function robotDocking(board: RobotBoard, now: RobotReadings): Step<RobotR
   const isThere = now.dock.closed === true;
   const steps: Step<RobotReadings>[] = board.led === null ? [] : [LIGHT_ON];
   steps.push({
-    title: isThere ? 'it stands on the pad already' : 'approach until contact',
+    title: isThere
+      ? 'the robot is already on the pad'
+      : 'drive forward until the dock contact closes',
     ...(isThere
       ? { act: { do: 'nothing' } }
       : {
           act: { do: 'approach' },
-          confirm: `The robot drives forward, for ${approachMs / 1000} s at most, ${speedPercent} %. Is its way free?`,
+          confirm: `The robot will drive forward at ${speedPercent} % for up to ${approachMs / 1000} s. Is the path clear?`,
         }),
     expect: {
-      what: `contact at ${board.dock.pin}`,
+      what: `contact at ${board.dock.pin} closed`,
       withinMs: SEEN_WITHIN_MS,
       isSeen: ({ dock }) => dock.closed === true,
     },
   });
   if (board.battery.current !== null) {
     steps.push({
-      title: 'does charge flow?',
+      title: 'check the charging current',
       act: { do: 'nothing' },
       expect: {
         what: `more than ${CHARGE_AMPS} A into the battery`,
         withinMs: CHARGE_WITHIN_MS,
-        otherwise: 'has the pad power? (roost bench of the pad: relay close)',
+        otherwise: 'check that the pad is powered (run relay close in roost bench for the pad)',
         isSeen: ({ battery }) => (battery.amps ?? 0) > CHARGE_AMPS,
         found: ({ battery }) => formatAmps(battery.amps ?? 0),
       },
     });
   }
   steps.push({
-    title: 'leave until clear',
-    confirm: `The robot drives backward, for ${leaveMs / 1000} s at most. Is its way free?`,
+    title: 'reverse until clear of the pad',
+    confirm: `The robot will reverse for up to ${leaveMs / 1000} s. Is the path clear?`,
     act: { do: 'leave' },
     expect: {
-      what: 'the contact opens',
+      what: 'dock contact open',
       withinMs: SEEN_WITHIN_MS,
       isSeen: ({ dock }) => dock.closed === false,
     },
@@ -74,14 +76,14 @@ export function padDocking(board: PadBoard): Step<PadReadings>[] {
       title: 'put a robot on the pad',
       act: { do: 'nothing' },
       expect: {
-        what: `contact at ${contact.pin}`,
+        what: `contact at ${contact.pin} closed`,
         withinMs: ROBOT_WITHIN_MS,
         isSeen: (readings) => readings.contact?.closed === true,
       },
     });
   }
   const feedback = (closed: boolean) => ({
-    what: closed ? 'the feedback closes' : 'the feedback opens',
+    what: closed ? 'feedback contact closed' : 'feedback contact open',
     withinMs: relay.settleMs + SEEN_WITHIN_MS,
     isSeen: (readings: PadReadings) => readings.feedback?.closed === closed,
   });
@@ -91,17 +93,17 @@ export function padDocking(board: PadBoard): Step<PadReadings>[] {
   };
   steps.push({
     title: 'close the relay',
-    confirm: 'The contacts of the pad get power, for 10 s at most.',
+    confirm: 'The charging contacts will be live for up to 10 s. Continue?',
     ...switched(true),
   });
   if (current !== null) {
     steps.push({
-      title: 'does current flow?',
+      title: 'check the charging current',
       act: { do: 'nothing' },
       expect: {
         what: `at least ${minAmps} A`,
         withinMs: CHARGE_WITHIN_MS,
-        otherwise: 'is the battery full? Does the robot touch both contacts?',
+        otherwise: 'check that the battery is not full and that the robot touches both contacts',
         isSeen: (readings) => (readings.current?.amps ?? 0) >= minAmps,
         found: (readings) => formatAmps(readings.current?.amps ?? 0),
       },
@@ -110,12 +112,12 @@ export function padDocking(board: PadBoard): Step<PadReadings>[] {
   steps.push({ title: 'open the relay', ...switched(false) });
   if (current !== null) {
     steps.push({
-      title: 'is the current gone?',
+      title: 'check that the current has stopped',
       act: { do: 'nothing' },
       expect: {
         what: `less than ${minAmps} A`,
         withinMs: CHARGE_WITHIN_MS,
-        otherwise: 'set the zero of the sensor with nothing flowing: zero',
+        otherwise: 'run zero to calibrate the sensor while no current is flowing',
         isSeen: (readings) => {
           const amps = readings.current?.amps ?? null;
           return amps !== null && amps < minAmps;

@@ -39,9 +39,9 @@ async function dispatch(command: ExecutableCommand, context: BenchContext): Prom
       for (const line of helpLines(bench.role)) dialog.print(line);
       return DONE;
     case 'led':
-      if (bench.board.led === null) return failed('this board has no light', 'usage');
+      if (bench.board.led === null) return failed('this board has no LED', 'usage');
       bench.led(command.pattern);
-      dialog.print(`the light shows: ${command.pattern}`);
+      dialog.print(`LED pattern set to ${command.pattern}`);
       return DONE;
     case 'zero':
       return zero(context);

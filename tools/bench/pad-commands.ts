@@ -19,14 +19,14 @@ export async function closeRelay(context: PadContext, forMs: number): Promise<Ou
   const { dialog } = context;
   const refusal = await confirm(
     context,
-    `The contacts of the pad get power, for ${forMs / 1000} s. Nothing there that must not have it?`,
+    `The charging contacts will be live for ${forMs / 1000} s. Is that safe?`,
   );
   if (refusal !== null) return refusal;
   const refused = await power(context, forMs);
   if (refused !== null) return refused;
   return (
     (await awaitFeedback(context, true)) ??
-    succeed(dialog, `relay closed; it opens by itself within ${forMs / 1000} s`)
+    succeed(dialog, `relay closed; it will open automatically within ${forMs / 1000} s`)
   );
 }
 
@@ -44,11 +44,14 @@ async function awaitFeedback(context: PadContext, closed: boolean): Promise<Outc
   const follows = () => bench.readings().feedback?.closed === closed;
   if (await waitFor(context, follows, withinMs)) return null;
   if (!bench.readings().board.up) {
-    return failed(bench.readings().board.reason ?? 'the board was lost', 'unreachable');
+    return failed(
+      bench.readings().board.reason ?? 'lost the connection to the board',
+      'unreachable',
+    );
   }
   const state = closed ? 'closed' : 'open';
   return failed(
-    `the feedback at ${feedback.pin} does not say that the relay is ${state}`,
+    `the feedback contact at ${feedback.pin} did not confirm that the relay is ${state}`,
     'timeout',
   );
 }
@@ -81,14 +84,14 @@ async function power(context: PadContext, forMs: number): Promise<Outcome | null
     return why === null;
   };
   if (await waitFor(context, isClosed, LATE_MS)) return null;
-  return failed(`the relay stays open: ${why ?? 'stopped'}`, 'timeout');
+  return failed(`cannot close the relay: ${why ?? 'stopped'}`, 'timeout');
 }
 
 export async function testPadDeadMan(context: PadContext): Promise<Outcome> {
   const { bench, dialog } = context;
   const refusal = await confirm(
     context,
-    'The contacts of the pad get power until the board takes it away by itself.',
+    'The charging contacts will be live until the dead-man switch trips. Continue?',
   );
   if (refusal !== null) return refusal;
   const refused = await power(context, MAX_ON_MS);
@@ -98,7 +101,7 @@ export async function testPadDeadMan(context: PadContext): Promise<Outcome> {
     if (bench.readings().board.up) bench.openRelay();
     return failure;
   }
-  dialog.print('relay closed; saying nothing to the board from now on');
+  dialog.print('relay closed; stopping keepalives and waiting for the dead-man switch to trip');
   return evaluateDeadManTest(context, await bench.testDeadMan());
 }
 
@@ -108,30 +111,35 @@ function evaluateDeadManTest(
 ): Outcome {
   const { deadMan, relay } = bench.board;
   const { up, reason } = bench.readings().board;
-  if (!up) return failed(reason ?? 'the board was lost', 'unreachable');
+  if (!up) return failed(reason ?? 'lost the connection to the board', 'unreachable');
   if (isStopped()) return failed('stopped', 'timeout');
   const setMs = deadMan.kind === 'firmware' ? deadMan.timeoutMs : null;
-  const set = setMs === null ? '' : ` (set: ${setMs} ms)`;
+  const set = setMs === null ? '' : ` (timeout: ${setMs} ms)`;
   const firmwareReport =
-    reportedMs === null ? null : `the firmware told it after ${Math.round(reportedMs)} ms`;
+    reportedMs === null
+      ? null
+      : `the firmware reported the trip after ${Math.round(reportedMs)} ms`;
   if (relay.feedback === null) {
     if (firmwareReport === null)
       return failed(
-        'nothing here tells whether the relay opened: listen for it, and repeat',
+        'cannot confirm that the relay opened, because it has no feedback contact; repeat the test and listen for the click',
         'timeout',
       );
-    dialog.print(`${firmwareReport}${set}; without a feedback nobody has seen the relay open`);
+    dialog.print(
+      `${firmwareReport}${set}; there is no feedback contact to confirm that the relay opened`,
+    );
     return DONE;
   }
   if (openedMs === null) {
     return failed(
-      'the relay was STILL CLOSED when the dead-man should long have opened it: do not use this pad',
+      'the relay was STILL CLOSED long after the dead-man switch should have opened it; do not use this pad',
       'timeout',
     );
   }
-  const text = `the relay opened ${Math.round(openedMs)} ms after the last word${set}`;
+  const text = `the relay opened ${Math.round(openedMs)} ms after the last keepalive${set}`;
   dialog.print(firmwareReport === null ? text : `${text}; ${firmwareReport}`);
-  if (setMs !== null && openedMs > setMs + LATE_MS) return failed('that is too late', 'timeout');
+  if (setMs !== null && openedMs > setMs + LATE_MS)
+    return failed('the dead-man switch opened the relay too late', 'timeout');
   return DONE;
 }
 

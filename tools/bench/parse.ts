@@ -37,28 +37,28 @@ const PATTERNS = Object.keys(LED_BEATS) as LedPattern[];
 
 const COMMON = [
   ['read', 'show all readings once'],
-  ['led fast', `the light: ${PATTERNS.join(', ')}`],
+  ['led fast', `set the LED: ${PATTERNS.join(', ')}`],
 ] as const;
 
 const OF_ROLE = {
   robot: [
-    ['motor both forward 60 2', 'left, right or both; forward or back; percent; seconds'],
-    ['dock', 'drive onto the pad and off again, step by step'],
-    ['calibrate 7.62', 'set the battery reading: the volts a voltmeter shows'],
-    ['zero', 'set the zero of the motor current sensor'],
-    ['deadman', 'motors on, then silence: when does the board act?'],
+    ['motor both forward 60 2', 'run motors: left|right|both forward|back PERCENT SECONDS'],
+    ['dock', 'test docking and undocking step by step'],
+    ['calibrate 7.62', 'calibrate the battery voltage to a voltmeter reading'],
+    ['zero', 'calibrate the zero point of the motor current sensor'],
+    ['deadman', 'run the motors and time the dead-man switch'],
   ],
   pad: [
-    ['relay close 5', `power by hand, for ${MAX_ON_SECONDS} seconds at most; relay open`],
-    ['dock', 'contact, power, current and off again, step by step'],
-    ['zero', 'set the zero of the current sensor'],
-    ['deadman', 'relay closed, then silence: when does the board act?'],
+    ['relay close 5', `power the pad for up to ${MAX_ON_SECONDS} s, or until relay open`],
+    ['dock', 'test the contact, relay and current step by step'],
+    ['zero', 'calibrate the zero point of the current sensor'],
+    ['deadman', 'close the relay and time the dead-man switch'],
   ],
 } as const;
 
 const ENDS = [
-  ['stop', 'switch everything off at once; so does Esc'],
-  ['quit', 'switch everything off and quit; so does Ctrl-C'],
+  ['stop', 'switch all outputs off immediately (or press Esc)'],
+  ['quit', 'switch all outputs off and exit (or press Ctrl-C)'],
 ] as const;
 
 const FORM_CELLS = 24;
@@ -72,10 +72,13 @@ export function parseBench(line: string, role: Role): BenchCommand | InvalidComm
   const [verb = '', ...args] = line.trim().split(/\s+/);
   switch (verb) {
     case 'relay':
-      return role === 'pad' ? relay(args) : invalid('a robot has no relay; help lists what it has');
+      return role === 'pad'
+        ? relay(args)
+        : invalid('a robot has no relay; type help to list the commands');
     case 'motor':
     case 'calibrate':
-      if (role === 'pad') return invalid(`a pad has no ${OF_ROBOT[verb]}; help lists what it has`);
+      if (role === 'pad')
+        return invalid(`a pad has no ${OF_ROBOT[verb]}; type help to list the commands`);
       return verb === 'motor' ? motor(args) : calibrate(args);
     case 'led':
       return led(args);
@@ -86,11 +89,11 @@ export function parseBench(line: string, role: Role): BenchCommand | InvalidComm
     case 'stop':
     case 'help':
     case 'quit':
-      return args.length === 0 ? { do: verb } : invalid(`write ${verb} and nothing else`);
+      return args.length === 0 ? { do: verb } : invalid(`${verb} takes no arguments`);
     case 'exit':
       return { do: 'quit' };
     default:
-      return invalid(`there is no command '${verb}'; help lists them`);
+      return invalid(`unknown command '${verb}'; type help to list the commands`);
   }
 }
 
@@ -102,7 +105,7 @@ function relay([what, ...time]: readonly string[]): BenchCommand | InvalidComman
   if (what === 'close' && forMs !== null) return { do: 'relay', closed: true, forMs };
   return invalid(
     durationAmbiguity(time.join(' ')) ??
-      `write relay open, or relay close 5: seconds, at most ${MAX_ON_SECONDS}`,
+      `usage: relay open, or relay close [SECONDS] (at most ${MAX_ON_SECONDS} s)`,
   );
 }
 
@@ -119,8 +122,7 @@ function motor([wheels, way, percent, ...time]: readonly string[]) {
   if (!isRight || forMs === null) {
     return invalid(
       durationAmbiguity(time.join(' ')) ??
-        `write motor left|right|both forward|back PERCENT SECONDS: 1 to 100 percent, at most ` +
-          `${MAX_ON_SECONDS} s`,
+        `usage: motor left|right|both forward|back PERCENT SECONDS (1 to 100 %, at most ${MAX_ON_SECONDS} s)`,
     );
   }
   return { do: 'motor', wheels, drive, speedPercent, forMs } as const;
@@ -129,14 +131,15 @@ function motor([wheels, way, percent, ...time]: readonly string[]) {
 function calibrate([volts, ...rest]: readonly string[]): BenchCommand | InvalidCommand {
   const value = numberOf(volts?.replace(/V$/i, ''));
   if (value === null || rest.length > 0)
-    return invalid('write calibrate 7.62: volts, by a voltmeter at the battery');
+    return invalid(
+      'usage: calibrate VOLTS (the voltage measured at the battery, for example 7.62)',
+    );
   return { do: 'calibrate', volts: value };
 }
 
 function led([name, ...rest]: readonly string[]): BenchCommand | InvalidCommand {
   const pattern = PATTERNS.find((known) => known === name);
-  if (pattern === undefined || rest.length > 0)
-    return invalid(`write led ${PATTERNS.join(' or ')}`);
+  if (pattern === undefined || rest.length > 0) return invalid(`usage: led ${PATTERNS.join('|')}`);
   return { do: 'led', pattern };
 }
 

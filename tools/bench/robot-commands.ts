@@ -12,7 +12,7 @@ import { runSteps, type StepDriver } from './steps.ts';
 
 type RobotContext = BenchContext<RobotBench>;
 
-const MOTORS_WILL_TURN = 'Motors will turn. Robot off the ground?';
+const MOTORS_WILL_TURN = 'The motors will run. Are the wheels off the ground?';
 /** The dead-man test fails after twice the dead-man's timeout plus this margin. */
 const DEAD_MAN_MARGIN_MS = 1000;
 /** Allowance for the serial line, the firmware's report and a busy computer. */
@@ -24,7 +24,7 @@ export async function runMotors(context: RobotContext, command: MotorCommand): P
   const { wheels, drive, speedPercent, forMs } = command;
   const { pwm } = context.bench.board.drive[wheels === 'both' ? 'left' : wheels];
   if (pwm === null && speedPercent < 100)
-    context.dialog.print('these motors are only switched: full speed');
+    context.dialog.print('these motors have no PWM pin, so they run at full speed');
   const end = await context.bench.move({ wheels, drive, speedPercent, forMs });
   if (end.how !== 'time') return moveFailure(end, context);
   context.dialog.print(`motors off after ${formatSeconds(end.afterMs, 2)}`);
@@ -65,8 +65,8 @@ export async function testRobotDeadMan(context: RobotContext): Promise<Outcome> 
   if (deadMan.kind !== 'firmware') {
     return failed(
       deadMan.kind === 'none'
-        ? "this board has no dead-man: its motors run on when this computer dies (deadMan: firmware, and Roost's firmware)"
-        : 'a timer outside of the board tells nothing: let the motors turn, pull the pulse pin off, and look',
+        ? 'this board has no dead-man switch, so its motors keep running if this computer fails; flash RoostFirmata and set deadMan: firmware'
+        : 'cannot test an external dead-man timer automatically; run the motors, disconnect the pulse pin, and check that they stop',
       'usage',
     );
   }
@@ -83,13 +83,13 @@ export async function testRobotDeadMan(context: RobotContext): Promise<Outcome> 
   const ms = Math.round(end.afterMs);
   if (end.how === 'time')
     return failed(
-      `the motors still turned ${ms} ms after the last word: do not let it drive alone`,
+      `the motors were still running ${ms} ms after the last keepalive; do not let this robot drive unattended`,
       'timeout',
     );
   if (end.how !== 'trip') return moveFailure(end, context);
   const isInTime = ms <= timeoutMs + LATE_MS;
-  const text = `the board told that it stopped the motors, ${ms} ms after the last word (set: ${timeoutMs} ms)`;
-  if (!isInTime) return failed(`${text}: too late`, 'timeout');
+  const text = `the board reported stopping the motors ${ms} ms after the last keepalive (timeout: ${timeoutMs} ms)`;
+  if (!isInTime) return failed(`${text}, which is too late`, 'timeout');
   dialog.print(text);
   return DONE;
 }
@@ -98,13 +98,19 @@ function moveFailure({ how, afterMs }: MoveResult, { bench }: RobotContext): Out
   switch (how) {
     case 'current':
       return failed(
-        `motors off after ${formatSeconds(afterMs, 2)}: they drew more than ${bench.board.drive.limitAmps} A; blocked?`,
+        `motors off after ${formatSeconds(afterMs, 2)} because they drew more than ${bench.board.drive.limitAmps} A; check for blocked wheels`,
         'timeout',
       );
     case 'trip':
-      return failed('motors off: the board stopped them, this computer was too slow', 'timeout');
+      return failed(
+        'the dead-man switch stopped the motors because this computer sent a keepalive too late',
+        'timeout',
+      );
     case 'lost':
-      return failed(bench.readings().board.reason ?? 'the board was lost', 'unreachable');
+      return failed(
+        bench.readings().board.reason ?? 'lost the connection to the board',
+        'unreachable',
+      );
     case 'time':
     case 'arrived':
     case 'stopped':

@@ -41,8 +41,8 @@ export function robotRows(readings: RobotReadings, board: RobotBoard): Row[] {
   ];
   const sensor = board.drive.current;
   if (draw && sensor)
-    rows.push(ampsRow('  they draw', draw, sensor, `limit ${board.drive.limitAmps} A`));
-  if (led !== null) rows.push(row('light', led));
+    rows.push(ampsRow('  current', draw, sensor, `limit ${board.drive.limitAmps} A`));
+  if (led !== null) rows.push(row('LED', led));
   return rows;
 }
 
@@ -51,18 +51,13 @@ export function padRows(readings: PadReadings, board: PadBoard): Row[] {
   const { relay, feedback, contact, current, led } = readings;
   const rows = boardRows(readings.board);
   if (contact && board.contact)
-    rows.push(contactRow('contact', contact, board.contact, 'a robot is there', 'nobody there'));
+    rows.push(contactRow('contact', contact, board.contact, 'pad occupied', 'pad empty'));
   const left = `${formatSeconds(relay.remainingMs, 1)} left`;
-  const commanded = relay.closed ? `told to close, ${left}` : 'told to open';
+  const commanded = relay.closed ? `switched on, ${left}` : 'switched off';
   rows.push(row('relay', `${commanded} (${relay.pin})`, relay.closed ? 'on' : 'plain'));
   if (feedback && board.relay.feedback) {
-    const seen = contactRow(
-      '  feedback',
-      feedback,
-      board.relay.feedback,
-      'so is the relay',
-      'so is the relay',
-    );
+    const matches = 'matches the relay';
+    const seen = contactRow('  feedback', feedback, board.relay.feedback, matches, matches);
     rows.push(
       relay.trouble === null ? seen : row('  feedback', RELAY_FAULTS[relay.trouble], 'bad'),
     );
@@ -71,33 +66,34 @@ export function padRows(readings: PadReadings, board: PadBoard): Row[] {
     const range = `expected ${board.minAmps} to ${board.maxAmps} A`;
     rows.push(ampsRow('current', current, board.current, range));
   }
-  if (led !== null) rows.push(row('light', led));
+  if (led !== null) rows.push(row('LED', led));
   return rows;
 }
 
 const RELAY_FAULTS = {
-  welded: 'is closed although it was told to open: welded?',
-  silent: 'is open although it was told to close: coil, supply, or the wire of the feedback?',
+  welded: 'closed although the relay is switched off; the relay may be welded',
+  silent:
+    'open although the relay is switched on; check the coil, its supply and the feedback wire',
 } as const;
 
 function boardRows({ up, firmware, reason, deadMan }: BoardReading): Row[] {
-  if (!up) return [row('board', `not there: ${reason ?? 'it starts'}`, 'bad')];
+  if (!up) return [row('board', `not connected: ${reason ?? 'starting'}`, 'bad')];
   return [row('board', firmware ?? '', 'good'), deadManRow(deadMan)];
 }
 
 function deadManRow({ kind, state }: BoardReading['deadMan']): Row {
   if (kind === 'none')
-    return row('dead-man', 'none: what is on stays on if this computer dies', 'bad');
-  if (kind === 'pulse') return row('dead-man', 'pulses to a timer outside, which tells nothing');
-  if (state === null) return row('dead-man', 'has not told anything yet');
+    return row('dead-man', 'none: outputs stay on if this computer fails', 'bad');
+  if (kind === 'pulse') return row('dead-man', 'external timer (state not readable)');
+  if (state === null) return row('dead-man', 'no status received yet');
   const { armed, granted, tripped, trips, timeoutMs, remainingMs, resetCause } = state;
-  const still = tripped ? 'HAS SWITCHED OFF' : 'nothing granted';
-  const grantLabel = granted ? `granted for ${remainingMs} ms` : still;
+  const still = tripped ? 'TRIPPED' : 'outputs disabled';
+  const grantLabel = granted ? `outputs enabled for ${remainingMs} ms` : still;
   const parts = [
-    armed ? `armed, ${timeoutMs} ms` : 'NOT ARMED',
+    armed ? `armed (${timeoutMs} ms)` : 'NOT ARMED',
     grantLabel,
     plural(trips, 'trip'),
-    `started by ${causeOf(resetCause)}`,
+    `last reset: ${causeOf(resetCause)}`,
   ];
   const tone = !armed || tripped ? 'bad' : granted ? 'on' : 'plain';
   return row('dead-man', parts.join(', '), tone);
@@ -106,13 +102,13 @@ function deadManRow({ kind, state }: BoardReading['deadMan']): Row {
 /** Decodes the MCUSR reset flags. A boot loader may have cleared them. */
 function causeOf(flags: number): string {
   const names = [
-    [1, 'power'],
-    [2, 'reset'],
-    [4, 'low supply'],
+    [1, 'power-on'],
+    [2, 'reset pin'],
+    [4, 'brownout'],
     [8, 'watchdog'],
   ] as const;
   const found = names.filter(([bit]) => (flags & bit) !== 0).map(([, name]) => name);
-  return found.length === 0 ? 'its boot loader' : found.join(' and ');
+  return found.length === 0 ? 'unknown' : found.join(' and ');
 }
 
 function batteryRow(
@@ -121,11 +117,11 @@ function batteryRow(
 ): Row {
   const { volts: sensor } = board.battery;
   const parts = [
-    volts === null ? 'no volts' : `${volts.toFixed(2)} V`,
+    volts === null ? 'no reading' : `${volts.toFixed(2)} V`,
     percent === null ? null : `${percent} %`,
     sensor.kind === 'divider' ? `${sampleAt(raw, sensor.pin)}, ratio ${sensor.ratio}` : null,
     sensor.kind === 'ina219' ? `INA219 at 0x${sensor.address.toString(16)}` : null,
-    sensor.kind === 'hwmon' ? `${sensor.chip} of the kernel` : null,
+    sensor.kind === 'hwmon' ? `${sensor.chip} (hwmon)` : null,
     fault,
   ];
   const text = parts.filter((word) => word !== null).join('   ');
@@ -133,8 +129,8 @@ function batteryRow(
 }
 
 function chargeRow({ amps, charging }: RobotReadings['battery']): Row {
-  if (amps === null) return row('  current', 'none', 'bad');
-  const way = amps < 0 ? 'out of it' : 'into it';
+  if (amps === null) return row('  current', 'no reading', 'bad');
+  const way = amps < 0 ? 'out of the battery' : 'into the battery';
   const text = `${formatAmps(amps)} ${way}${charging ? ', charging' : ''}`;
   return row('  current', text, charging ? 'good' : 'plain');
 }
@@ -146,10 +142,10 @@ function contactRow(
   whenClosed: string,
   whenOpen: string,
 ): Row {
-  if (closed === null) return row(label, `nothing heard of ${pin} yet`, 'bad');
+  if (closed === null) return row(label, `no reading from ${pin} yet`, 'bad');
   const meaning = closed ? `closed, ${whenClosed}` : `open, ${whenOpen}`;
-  const opened = openings ? `, has opened ${openings === 1 ? 'once' : `${openings} times`}` : '';
-  const text = `${meaning}   ${pin} is ${level ?? '?'} (closed: ${board.closed})${opened}`;
+  const opened = openings ? `, opened ${openings === 1 ? 'once' : `${openings} times`}` : '';
+  const text = `${meaning}   ${pin} is ${level ?? '?'} (active ${board.closed})${opened}`;
   return row(label, text, closed ? 'on' : 'plain');
 }
 
@@ -161,11 +157,11 @@ function ampsRow(
 ): Row {
   if (fault !== null) return row(label, fault, 'bad');
   const sample = board.kind === 'analog' ? `   ${sampleAt(raw, board.pin)}` : '';
-  return row(label, `${amps === null ? 'none' : formatAmps(amps)}${sample}, ${range}`);
+  return row(label, `${amps === null ? 'no reading' : formatAmps(amps)}${sample}, ${range}`);
 }
 
 function sampleAt(raw: number | null, pin: string): string {
-  return `sample ${raw ?? '?'} of 1023 at ${pin}`;
+  return `ADC ${raw ?? '?'}/1023 at ${pin}`;
 }
 
 export function formatAmps(amps: number): string {

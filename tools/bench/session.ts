@@ -52,7 +52,7 @@ export class Session {
     try {
       if (bench.role === 'robot') bench.stop();
       else bench.openRelay();
-      this.dialog.print('stopped, everything off');
+      this.dialog.print('stopped; all outputs are off');
     } catch (error) {
       if (!(error instanceof BoardAway)) throw error;
       this.dialog.failed(error.message);
@@ -79,7 +79,7 @@ export class Session {
     const command = parseBench(line, this.context.bench.role);
     if (command.do === 'none') return Promise.resolve(failed(command.wrong, 'usage'));
     if (command.do === 'stop' || command.do === 'quit')
-      return Promise.resolve(failed('everything is off', 'usage'));
+      return Promise.resolve(failed('all outputs are off', 'usage'));
     return executeCommand(command, this.context);
   }
 

@@ -4,7 +4,7 @@
  */
 
 import type { LedPattern } from '../../hardware/drivers/led-patterns.ts';
-import { formatSeconds } from '../../src/runtime/format.ts';
+import { formatSeconds, plural } from '../../src/runtime/format.ts';
 import { type BenchContext, waitFor } from './context.ts';
 import { confirm, DONE, failed, type Outcome } from './dialog.ts';
 
@@ -55,19 +55,20 @@ export async function runSteps<Readings>(
     const { expect } = step;
     if (expect === undefined) continue;
     const isSeen = await waitFor(context, () => expect.isSeen(driver.readings()), expect.withinMs);
-    const found = expect.found === undefined ? '' : `: ${expect.found(driver.readings())}`;
-    if (isSeen) dialog.print(`    seen: ${expect.what}${found}`);
+    const found =
+      expect.found === undefined ? '' : ` (measured ${expect.found(driver.readings())})`;
+    if (isSeen) dialog.print(`    OK: ${expect.what}${found}`);
     else if (context.isStopped()) return failed('stopped', 'timeout');
     else if (expect.otherwise === undefined) {
       const within = formatSeconds(expect.withinMs, 1);
-      return failed(`NOT seen within ${within}: ${expect.what}${found}`, 'timeout');
+      return failed(`timed out after ${within} waiting for: ${expect.what}${found}`, 'timeout');
     } else {
       doubts += 1;
-      dialog.print(`    NOT seen: ${expect.what}${found}; ${expect.otherwise}`);
+      dialog.print(`    WARNING: expected ${expect.what}${found}; ${expect.otherwise}`);
     }
   }
   context.dialog.print(
-    doubts === 0 ? 'all steps done, all as it should be' : `all steps done, ${doubts} in doubt`,
+    doubts === 0 ? 'all steps passed' : `all steps completed, with ${plural(doubts, 'warning')}`,
   );
   return DONE;
 }

@@ -55,12 +55,12 @@ export async function run(options: BenchOptions): Promise<void> {
   const line = options.args.join(' ');
   if (isProgram && line !== '')
     throw new ExitError(
-      `${id} has a program of its own: start ${commandFor('bench', id)}, and type ${line} there`,
+      `${id} uses its own robot program, which accepts commands only interactively; run ${commandFor('bench', id)}, then type ${line}`,
       EXIT.usage,
     );
   if (options.check && !isProgram)
     throw new ExitError(
-      `--check is for robots with a program of their own; leave it out for ${id}`,
+      `--check applies only to robots with their own program; omit it for ${id}`,
       EXIT.usage,
     );
   const wired = isProgram ? null : requireWiredBoard(config, id);
@@ -148,10 +148,10 @@ async function openBench(
       ? await RobotBench.open(connection, board.board as RobotBoard, ports)
       : await PadBench.open(connection, board.board as PadBoard, ports);
   onEnd(() => bench.close());
-  const at = board.kind === 'firmata' ? board.port : 'the pins of this machine';
+  const at = board.kind === 'firmata' ? board.port : "this machine's GPIO pins";
   return {
     id,
-    title: `${id}, a ${role} at ${at}`,
+    title: `${id} (${role}) on ${at}`,
     context: {
       bench,
       file: { id, role, file: board.file, swarmFile: config.file },
@@ -171,12 +171,12 @@ function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {
   if (isWired(board)) return board;
   const file = shownPath(config.file);
   if (board.kind !== 'virtual') {
-    const what = `${id} is a board with ${board.kind} in ${file}; the bench is for boards whose pins Roost drives itself`;
+    const what = `cannot test ${id}: its board type in ${file} is ${board.kind}, and roost bench supports only Arduino boards, GPIO pins and robot programs`;
     throw new ExitError(what, EXIT.config);
   }
   throw new ExitError(
-    `${id} is board: virtual: a body that is only computed, with nothing to put on a bench. To try one without ` +
-      `hardware, write board: { johnny-five: firmata, port: /tmp/roost-%id } in ${file}, and start: roost board${onFile(file)}`,
+    `${id} is simulated (board: virtual), so it has no hardware to test; to try an emulated Arduino, ` +
+      `set board: { johnny-five: firmata, port: /tmp/roost-%id } in ${file}, and run roost board${onFile(file)}`,
     EXIT.config,
   );
 }
@@ -187,7 +187,7 @@ function validateCommand(line: string, role: Role): void {
   if (command.do === 'none') throw new ExitError(command.wrong, EXIT.usage);
   if (command.do === 'stop' || command.do === 'quit')
     throw new ExitError(
-      `${command.do} is for the panel; here everything is off already`,
+      `${command.do} is available only in an interactive session; all outputs are already off`,
       EXIT.usage,
     );
 }

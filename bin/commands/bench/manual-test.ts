@@ -14,14 +14,14 @@ interface ManualTestOptions
 }
 
 const HELP = [
-  'approach     the pad is its own: drive there and dock; approach p2 for another',
-  'leave        off the pad, or back from the way to it',
-  'stop         motors off, stay',
-  'wait         it will be called later: spare the battery',
-  'work         nobody wants it on a pad',
-  'ready        work, and the robot has the charge that the program reported as its need',
-  'report       say everything anew',
-  'quit         the end; Ctrl-C',
+  'approach     drive to the pad and dock (approach p2 selects another pad)',
+  'leave        undock, or turn back if still approaching',
+  'stop         stop the motors and stay in place',
+  'wait         wait for a turn and save battery',
+  'work         resume normal work',
+  'ready        resume work, with the battery level that the program requested as its need',
+  'report       request a full status report',
+  'quit         exit (or press Ctrl-C)',
 ];
 
 /** Runs until `quit` or the end of input. Rejects if the program can never be reached. */
@@ -40,7 +40,9 @@ export async function runManualTest(
   await trial.open();
   // Commands sent before the first report would be lost. A failed start is already shown.
   await trial.until(() => trial.dockState !== null, trial.startMs).catch(() => {});
-  say('approach, leave, stop, wait, work and report are told to the program; help, quit');
+  say(
+    'type approach, leave, stop, wait, work or report to send it to the program, help for details, or quit to exit',
+  );
   let code: ExitCode = EXIT.done;
   for await (const line of createInterface({ input, terminal: false })) {
     const args = line.trim().split(/\s+/);
@@ -70,19 +72,20 @@ function orderOf(
     case 'approach':
     case 'wait': {
       const to = pad ?? first!;
-      if (!pads.includes(to) || rest.length > 0) return `write ${verb} ${pads.join(' or ')}`;
+      if (!pads.includes(to) || rest.length > 0) return `usage: ${verb} [${pads.join('|')}]`;
       return verb === 'wait' ? { do: verb, pad: to, ahead: 1 } : { do: verb, pad: to };
     }
     case 'ready':
-      if (pad !== undefined) return 'write ready and nothing else';
-      if (need === null) return 'the program has reported no need, such as {"need":60}';
+      if (pad !== undefined) return 'ready takes no arguments';
+      if (need === null)
+        return 'ready requires the program to report the battery level that it needs first, for example {"need":60}';
       return { do: 'work', ready: need };
     case 'leave':
     case 'stop':
     case 'work':
     case 'report':
-      return pad === undefined ? { do: verb } : `write ${verb} and nothing else`;
+      return pad === undefined ? { do: verb } : `${verb} takes no arguments`;
     default:
-      return `there is no command '${verb}'; help lists them`;
+      return `unknown command '${verb}'; type help to list the commands`;
   }
 }

@@ -90,7 +90,7 @@ export async function runPanel(bench: Bench): Promise<ExitCode> {
       failed: (text) => terminal.say(`! ${text}`),
     };
     const session = new Session(context, output);
-    terminal.say('help lists the commands; Esc switches everything off; quit or Ctrl-C ends');
+    terminal.say('Type help for commands. Esc switches all outputs off. Ctrl-C quits.');
     session.run().then(() => resolve(EXIT.done), reject);
   });
 }

@@ -4,11 +4,14 @@ import type { Command } from 'commander';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-Stop the member first: two programs can't share a board. Everything that was switched on is off at the end.
+Stop the robot or pad controller first, because only one process can use a board at a time.
+All outputs are switched off when the command exits.
 
-A robot with a program of its own is told approach, leave and stop, and what it answers is shown. With --check it drives to
-the pad and back by itself: clear its way first.
+For a robot with its own program, you type commands such as approach, leave and stop, and see
+the program's replies. With --check, the robot drives to the pad and back automatically, so
+clear its path first.
 
+Examples:
   roost bench r2
   roost bench r2 --check
   roost bench r2 calibrate 7.62
@@ -16,15 +19,18 @@ the pad and back by itself: clear its way first.
 
 export function addBenchCommand(program: Command): void {
   addSwarmOptions(program.command('bench'))
-    .description('test one board by hand: watch its sensors, switch motors and relay, calibrate')
-    .argument('<id>', 'id of a robot or a pad in the swarm file')
-    .argument('[command...]', 'a single command (default: a panel, or commands from a pipe)')
-    .option('--yes', 'do not ask before motors, relay or board file are touched')
-    .option('--json', 'print the readings every second as JSON; with read, once')
-    .option(
-      '--check',
-      'test the program that drives the robot with everything that can happen, and say what is wrong',
+    .description('test and calibrate the hardware of one robot or pad')
+    .argument('<id>', 'ID of the robot or pad')
+    .argument(
+      '[command...]',
+      'run this command and exit (default: open an interactive panel, or read commands from a pipe)',
     )
+    .option(
+      '--yes',
+      'do not ask before running the motors, closing the relay or changing the board file',
+    )
+    .option('--json', 'print the readings as JSON every second, or once with the read command')
+    .option('--check', "run automated checks on a robot's own program and report any problems")
     .addHelpText('after', HELP)
     .action(async (id, args, options) => {
       await (await import('./action.ts')).run({ id, args, set: [], ...options });

@@ -66,8 +66,15 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
     }),
   );
   if (json) say(JSON.stringify({ schemaVersion: 1, ok: mistakes.length === 0, id, mistakes }));
-  else if (mistakes.length === 0) say(`${id} does all that a swarm needs`);
-  else say(['', `${id} has to mend:`, ...mistakes.map((mistake) => `- ${mistake}`)].join('\n'));
+  else if (mistakes.length === 0) say(`${id} passed all checks`);
+  else
+    say(
+      [
+        '',
+        `Problems found in the program of ${id}:`,
+        ...mistakes.map((mistake) => `- ${mistake}`),
+      ].join('\n'),
+    );
   return mistakes.length === 0 ? EXIT.done : EXIT.timeout;
 }
 
@@ -82,7 +89,7 @@ function libraryConnection({
   const run = runCommandOf(config, id, set);
   if (run === null)
     notify(
-      `start the program of ${id} now: its joinSwarm connects to this bench instead of the swarm`,
+      `start the program of ${id} now; joinSwarm will connect to roost bench instead of the swarm`,
     );
   return { connection, library: { launch: run && runLauncher(run, LIBRARY_URL) } };
 }

@@ -82,8 +82,8 @@ export function portsOf(members: readonly string[], path: string): Port[] {
   const ports = members.map((id) => ({ id, path: path.replaceAll('%id', id) }));
   if (ports.length > 1 && ports[0]!.path === ports[1]!.path) {
     throw new ExitError(
-      `radio.serial.path is ${path} for all ${ports.length} of them: put %id into it, for ` +
-        'instance /tmp/roost/%id',
+      `all ${ports.length} virtual radios would share the port ${path}; add %id to radio.serial.path, for ` +
+        'example /tmp/roost/%id',
       EXIT.config,
     );
   }
@@ -96,7 +96,7 @@ function serialOf({ file, links }: SwarmConfig): SerialConfig {
   const used = [...new Set(links.map((link) => transportOf(link).title))].join(' and ');
   throw new ExitError(
     `${file}: the swarm has no serial radio to simulate, only ${used}; set radio to ` +
-      '{ serial: { driver: transparent, path: /tmp/roost/%id } }, or add that to a list of links',
+      '{ serial: { driver: transparent, path: /tmp/roost/%id } }, or add that to its list of links',
     EXIT.config,
   );
 }
@@ -114,13 +114,13 @@ function profileOf(asked: string | undefined, timing: string): SharedProfile {
   const known = SHARED_RADIOS.join(', ');
   if (asked !== undefined) {
     throw new ExitError(
-      `--radio ${asked} is no radio of the ether: write one of ${known}`,
+      `unknown radio profile '${asked}' for --radio; use one of ${known}`,
       EXIT.usage,
     );
   }
   throw new ExitError(
-    `timing ${timing} is not that of one channel for all: set it to one of ${known}, or name the ` +
-      'air with --radio',
+    `the timing profile ${timing} does not describe a shared radio channel; set timing to one of ${known}, ` +
+      'or select a profile with --radio',
     EXIT.config,
   );
 }

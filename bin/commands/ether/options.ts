@@ -6,20 +6,21 @@ import { wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-While it runs, type commands: unplug a member, jam the channel, lose messages, cut links. help lists them.`;
+While it is running, you can type commands to unplug a radio, jam the channel, drop frames or
+cut links. Type help to list them.`;
 
 export function addEtherCommand(program: Command): void {
   addSwarmOptions(program.command('ether'))
-    .description('simulate the radio channel: serial ports that act like radio modules')
-    .option('--radio <name>', 'which radio (default: the one that the timing of the swarm is for)')
-    .option('--seed <number>', 'decides which messages are lost', wholeNumber(0, MAX_BUDGET), 1)
+    .description('simulate radio modules on virtual serial ports')
+    .option('--radio <name>', "radio profile to simulate (default: the swarm's timing profile)")
+    .option('--seed <number>', 'random seed for frame loss', wholeNumber(0, MAX_BUDGET), 1)
     .option(
       '--loss <percent>',
-      'how many of 100 messages a receiver misses',
+      'percentage of frames that each receiver loses',
       wholeNumber(0, 100),
       0,
     )
-    .option('--json', 'print what happens as JSON, one document per line')
+    .option('--json', 'print events as JSON, one object per line')
     .addHelpText('after', HELP)
     .action(async (options) => {
       await (await import('./action.ts')).run({ set: [], ...options });

@@ -32,7 +32,7 @@ export class AuxWatch {
   async checkLine(): Promise<string | null> {
     if ((await this.context.port.readLine(this.line)) !== null) return null;
     const name = this.line.toUpperCase();
-    return `the port has no line ${name} to read AUX from; leave lines.aux out, or use a port with it`;
+    return `cannot read AUX: the serial port has no ${name} line; remove lines.aux, or use an adapter that has this line`;
   }
 
   /** A frame was handed to the module. */

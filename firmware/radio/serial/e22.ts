@@ -29,7 +29,7 @@ const WRITE = [0xc0, 0x00, REGISTERS];
 /** A reply repeats the request's header, with C1 as the command. */
 const ANSWER = READ;
 
-const WIRES = 'M1 wired to the line that lines.set names, M0 to ground';
+const WIRES = 'M1 is wired to the line in lines.set, M0 to ground';
 
 /** Air rates in bits per second, indexed by their code in REG0 (E22-900T22S manual, 7.2). */
 const E22_AIR_RATES: readonly number[] = [300, 1200, 2400, 4800, 9600, 19_200, 38_400, 62_500];
@@ -55,7 +55,8 @@ export interface E22Settings {
 
 const LISTEN: Setting<boolean> = {
   type: 'boolean',
-  description: 'Whether an E22 listens before it talks',
+  description:
+    'Whether an E22 checks that the channel is free before it transmits (listen before talk)',
   example: true,
 };
 
@@ -71,7 +72,7 @@ export const E22 = transparentKind({
     powerDbm: COMMON.powerDbm({ oneOf: E22_POWERS.flat() }),
     listen: LISTEN,
   },
-  setPins: 'pin M1, with M0 on ground',
+  setPins: 'M1 pin (with M0 grounded)',
   hasAux: true,
   defaultTiming: () => 'lora-sf9',
   settingsOf: (file): E22Settings => ({
@@ -109,8 +110,8 @@ async function setUpE22(
     const question = [...WRITE, ...wanted];
     const answer = await askBytes(context, question, ANSWER, length);
     if (answer !== null && equalBytes(answer.slice(ANSWER.length), wanted)) return null;
-    const said = answer === null ? 'nothing that fits' : formatHex(answer);
-    return `the E22 answered ${said} to ${formatHex(question)}: it does not take these settings`;
+    const said = answer === null ? 'no valid reply' : formatHex(answer);
+    return `the E22 rejected its settings (sent ${formatHex(question)}, received ${said}); check that this model supports them`;
   });
 }
 

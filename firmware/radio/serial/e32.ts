@@ -29,7 +29,7 @@ const SAVED = 0xc0;
 const LENGTH = 6;
 const WRITE_MS = 250;
 
-const WIRES = 'M0 and M1 wired to the line that lines.set names';
+const WIRES = 'M0 and M1 are wired to the line in lines.set';
 
 /** Air rates in bits per second, indexed by their code in SPED (E32-433T20D manual, 7.5). */
 const E32_AIR_RATES: readonly number[] = [300, 1200, 2400, 4800, 9600, 19_200];
@@ -63,7 +63,7 @@ export const E32 = transparentKind({
     airRate: COMMON.airRate({ oneOf: E32_AIR_RATES }),
     powerDbm: COMMON.powerDbm({ oneOf: E32_POWERS.flat() }),
   },
-  setPins: 'pins M0 and M1',
+  setPins: 'M0 and M1 pins',
   hasAux: true,
   defaultTiming: () => 'lora-sf9',
   settingsOf: (file): E32Settings => ({
@@ -77,8 +77,8 @@ export const E32 = transparentKind({
   setUp: setUpE32,
   settingWarning({ channel = 0 }) {
     if (channel <= E32_LAST_CHANNEL) return null;
-    const what = `no E32 is specified for channel ${channel}`;
-    return { key: 'channel', what, fix: `write a channel from 0 to ${E32_LAST_CHANNEL}` };
+    const what = `no E32 model supports channel ${channel}`;
+    return { key: 'channel', what, fix: `use a channel from 0 to ${E32_LAST_CHANNEL}` };
   },
   unknownBandWarning: unknownChannelWarning,
   // The E32-433T20D, and the E32-868T20D or E32-900T20D. No channel is in a European band on both.
@@ -104,7 +104,7 @@ async function setUpE32(
     const now = await read(context);
     if (now !== null && equalBytes(now, wanted)) return null;
     const has = now === null ? 'nothing' : formatHex(now);
-    return `the E32 has ${has} after ${formatHex(question)}: it does not take these settings`;
+    return `the E32 rejected its settings (sent ${formatHex(question)}, read back ${has}); check that this model supports them`;
   });
 }
 

@@ -40,8 +40,8 @@ export function unknownChannelWarning({
 }: TransparentConfig<{ readonly channel: number | null }>): string | null {
   if (module.channel !== null) return null;
   return (
-    'which channel the module has is not known: as it is delivered, one for 868 or 900 MHz may send for 1 % of the ' +
-    'time in Europe, and members take 10 %; write dutyPercent: 1, or 10 for one of 433 MHz'
+    'channel is not set, so members assume a duty cycle limit of 10 %, but 868 and 900 MHz modules are limited to ' +
+    '1 % in Europe on their factory channel; set dutyPercent: 1, or dutyPercent: 10 for a 433 MHz module'
   );
 }
 
@@ -90,7 +90,7 @@ export function noRegistersError(
   pins: string,
   { inbox }: ModuleSetupContext,
 ): string {
-  return noAnswerError(module, 'when asked for its registers', inbox, `are ${pins}, and TX to RX?`);
+  return noAnswerError(module, 'a register read', inbox, `check that ${pins}, and TX to RX`);
 }
 
 /** The register code of a power in dBm: its index in one of the rows. */

@@ -42,7 +42,7 @@ export interface Hc12Settings {
 
 const MODE: Setting<Hc12Mode> = {
   type: MODES,
-  description: 'Transmission mode of an HC-12',
+  description: 'The transmission mode of an HC-12',
   example: 'FU3',
 };
 
@@ -55,7 +55,7 @@ export const HC12 = transparentKind({
     powerDbm: COMMON.powerDbm({ oneOf: HC12_POWERS }),
     mode: MODE,
   },
-  setPins: 'pin SET',
+  setPins: 'SET pin',
   defaultTiming: () => 'hc12',
   settingsOf: (file): Hc12Settings => ({
     kind: 'hc12',
@@ -68,8 +68,8 @@ export const HC12 = transparentKind({
   settingWarning({ mode = '', baud = 9600 }) {
     const maxBaud = MAX_BAUD[mode] ?? baud;
     if (baud <= maxBaud) return null;
-    const what = `in mode ${mode} an HC-12 supports at most ${maxBaud} baud, and this port has ${baud}`;
-    return { key: 'mode', what, fix: `write baud: ${maxBaud}, or another mode` };
+    const what = `an HC-12 supports at most ${maxBaud} baud in mode ${mode}, but the port uses ${baud} baud`;
+    return { key: 'mode', what, fix: `set baud: ${maxBaud}, or use another mode` };
   },
   frequenciesMhz: ({ module: { channel } }) => (channel === null ? [] : [433 + 0.4 * channel]),
   airtime: ({ module, baud }, assumed) => withRate(assumed, hc12Rate(module, baud)),
@@ -105,25 +105,20 @@ async function setUpHc12(
 async function write(settings: Hc12Settings, context: ModuleSetupContext): Promise<string | null> {
   const baud = await findBaud(context);
   if (baud === null) {
-    const hint = 'is SET wired to the line that lines.set names, and TX to RX?';
+    const hint = 'check that SET is wired to the line in lines.set, and TX to RX';
     return noAnswerError('the HC-12', 'AT', context.inbox, hint);
   }
   const present = await ask(context, 'AT+RX', SETTINGS_LINES);
   if (present === null || present.length < SETTINGS_LINES)
-    return noAnswerError(
-      'the HC-12',
-      'AT+RX',
-      context.inbox,
-      'try again with the power off and on',
-    );
+    return noAnswerError('the HC-12', 'AT+RX', context.inbox, 'power-cycle the module');
   for (const { command, isPresent } of wanted(settings, context.baud)) {
     if (present.some(isPresent)) continue;
     const [answer = null] = (await ask(context, command, 1)) ?? [];
     if (answer === null)
-      return noAnswerError('the HC-12', command, context.inbox, 'is its power steady?');
+      return noAnswerError('the HC-12', command, context.inbox, 'check its power supply');
     // Some versions append text to the reply, but none shortens it.
     if (!answer.startsWith(`OK+${command.slice('AT+'.length)}`))
-      return `the HC-12 answered ${printable(answer)} to ${command}: it does not take this setting`;
+      return `the HC-12 rejected ${command} (reply: ${printable(answer)}); use a value that the module supports`;
   }
   return null;
 }

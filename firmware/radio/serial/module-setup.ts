@@ -18,14 +18,16 @@ export async function driveLine(
 ): Promise<string | null> {
   if (await port.setLine(line, asserted)) return null;
   return (
-    `the port has no line ${line.toUpperCase()} to set the module with; ` +
-    'use a port that has it, or leave lines out and set the module by hand'
+    `cannot configure the module: the serial port has no ${line.toUpperCase()} line; ` +
+    'use an adapter that has this line, or remove the lines setting and configure the module manually'
   );
 }
 
 /** Changes the port's baud rate. Resolves to an error message or null. */
 export async function useBaud({ port }: SetupContext, baud: number): Promise<string | null> {
-  return (await port.setBaud(baud)) ? null : `the port can't do ${baud} baud; choose another baud`;
+  return (await port.setBaud(baud))
+    ? null
+    : `the serial port does not support ${baud} baud; use another baud rate`;
 }
 
 /** The error message for a missing reply. It distinguishes garbage from silence. */
@@ -35,6 +37,7 @@ export function noAnswerError(
   inbox: Inbox,
   hint: string,
 ): string {
-  if (inbox.size > 0) return `${module} answered ${question} with garbage: is the baud rate right?`;
-  return `${module} does not answer ${question}: ${hint}`;
+  if (inbox.size > 0)
+    return `${module} sent an unreadable reply to ${question}; check the baud rate`;
+  return `${module} is not responding to ${question}; ${hint}`;
 }

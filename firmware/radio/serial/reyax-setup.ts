@@ -53,23 +53,23 @@ const TRIES = 3;
 
 /** What the numbers after +ERR= mean, in both guides. */
 const ERRORS: Readonly<Record<string, string>> = {
-  '1': 'the command has no end',
-  '2': 'the command does not begin with AT',
-  '3': 'there is no = in the command',
+  '1': 'missing line ending',
+  '2': 'command does not start with AT',
+  '3': 'missing = in the command',
   '4': 'unknown command',
-  '5': 'the length does not fit the data',
-  '10': 'sending took too long',
-  '11': 'receiving took too long',
+  '5': 'length does not match the data',
+  '10': 'transmit timeout',
+  '11': 'receive timeout',
   '12': 'checksum error',
-  '13': 'more than 240 bytes',
-  '14': 'the setting cannot be saved',
-  '15': 'unknown failure',
-  '17': 'the last transmission was not over',
-  '18': 'this preamble is not allowed',
-  '19': 'the header of what was received is wrong',
+  '13': 'data exceeds 240 bytes',
+  '14': 'cannot save the setting',
+  '15': 'unknown error',
+  '17': 'previous transmission not finished',
+  '18': 'preamble value not allowed',
+  '19': 'invalid header in received data',
 };
 
-/** Adds the meaning to an error code: `+ERR=17 (the last transmission was not over)`. */
+/** Adds the meaning to an error code: `+ERR=17 (previous transmission not finished)`. */
 export function formatAnswer(line: string): string {
   const meaning = ERRORS[/^\+ERR=(\d+)$/.exec(line)?.[1] ?? ''];
   return meaning === undefined ? line : `${line} (${meaning})`;
@@ -82,8 +82,9 @@ export async function setUpReyax(
   hasReceivedBytes: () => boolean,
 ): Promise<string | null> {
   if (!(await answersAt(ask))) {
-    if (hasReceivedBytes()) return 'bytes come, and no answer in them: is the baud rate right?';
-    return `the module does not answer AT at ${baud} baud: is it a RYLR module, and TX wired to RX?`;
+    if (hasReceivedBytes())
+      return 'the radio module is sending unreadable data; check the baud rate';
+    return `the radio module is not responding to AT at ${baud} baud; check that it is a RYLR module and that TX is wired to RX`;
   }
   for (const [name, setting] of wanted(module)) {
     const present = await query(ask, name);
@@ -91,9 +92,10 @@ export async function setUpReyax(
     if (present === value) continue;
     const command = `AT+${name}=${value}`;
     const answer = await answerTo(ask, command);
-    if (answer === null) return `the module does not answer ${command}: is its power steady?`;
+    if (answer === null)
+      return `the radio module is not responding to ${command}; check its power supply`;
     if (answer !== '+OK')
-      return `the module answered ${formatAnswer(printable(answer))} to ${command}`;
+      return `the radio module rejected ${command} with ${formatAnswer(printable(answer))}`;
   }
   return null;
 }

@@ -50,7 +50,7 @@ const LONG_SYMBOL_MS = 16;
 
 const FREQUENCY: Setting<number> = {
   type: 'number',
-  description: 'Centre frequency of a RYLR module, in MHz',
+  description: 'The center frequency of a RYLR module in MHz',
   example: 869.525,
   limit: { from: 137, to: 1020 },
 };
@@ -59,25 +59,31 @@ const SETTINGS = {
   address: COMMON.address(UINT16),
   network: COMMON.network({ from: 0, to: 18 }),
   frequencyMhz: FREQUENCY,
-  spreadingFactor: integerSetting('Spreading factor of a RYLR module', 9, { from: 5, to: 12 }),
-  bandwidthKhz: integerSetting('Bandwidth of a RYLR module, in kHz', 125, {
+  spreadingFactor: integerSetting('The LoRa spreading factor of a RYLR module', 9, {
+    from: 5,
+    to: 12,
+  }),
+  bandwidthKhz: integerSetting('The LoRa bandwidth of a RYLR module in kHz', 125, {
     oneOf: [...REYAX_BANDWIDTHS.keys()],
   }),
-  codingRate: integerSetting('Coding rate of a RYLR module: 1 for 4/5 to 4 for 4/8', 1, {
+  codingRate: integerSetting('The LoRa coding rate of a RYLR module, from 1 (4/5) to 4 (4/8)', 1, {
     from: 1,
     to: 4,
   }),
-  preambleSymbols: integerSetting('Preamble of a RYLR module, in symbols', 12, { from: 4, to: 25 }),
+  preambleSymbols: integerSetting('The preamble length of a RYLR module in symbols', 12, {
+    from: 4,
+    to: 25,
+  }),
   powerDbm: COMMON.powerDbm({ from: 0, to: 22 }),
 };
 
 export const REYAX: ModuleKind<ReyaxConfig, typeof SETTINGS> = {
   driver: 'reyax',
-  protocol: 'AT commands of REYAX',
+  protocol: 'REYAX AT commands',
   label: 'a RYLR module',
   defaultBaud: 115_200,
   settings: SETTINGS,
-  bandHint: 'choose frequencyMhz: 869.525, which has 10 %',
+  bandHint: 'use frequencyMhz: 869.525, where the limit is 10 %',
   defaultTiming: ({ spreadingFactor }) => (spreadingFactor === 7 ? 'lora-sf7' : 'lora-sf9'),
   configOf: (file, port) => ({
     driver: 'reyax',
@@ -187,8 +193,8 @@ class ReyaxSession implements Session {
     const present = await spreadingFactorOf(this.ask);
     if (airtime.kind !== 'lora' || present === null || present <= airtime.spreadingFactor) return;
     this.events.onNotice(
-      `the module has spreading factor ${present}, and the timing reckons with ${airtime.spreadingFactor}: answers come too ` +
-        `late, and more air time is used than is counted; write spreadingFactor: ${airtime.spreadingFactor} in the swarm file`,
+      `the radio module uses spreading factor ${present}, but the timing profile assumes ${airtime.spreadingFactor}, so replies ` +
+        `arrive late and air time is undercounted; set spreadingFactor: ${airtime.spreadingFactor} in the swarm file`,
     );
   }
 
@@ -232,7 +238,7 @@ class ReyaxSession implements Session {
 
   private hearLine(line: string): void {
     if (line === '+READY') {
-      this.events.onFailure('the module has started again by itself: is its power steady?');
+      this.events.onFailure('the radio module restarted unexpectedly; check its power supply');
       return;
     }
     if (line === '+OK') this.lastError = '';
@@ -247,14 +253,14 @@ class ReyaxSession implements Session {
     if (line === this.lastError) return;
     this.lastError = line;
     this.events.onNotice(
-      `a frame was not sent: the module answered ${formatAnswer(printable(line))}`,
+      `cannot send a frame: the radio module replied ${formatAnswer(printable(line))}`,
     );
   }
 
   put(packed: Uint8Array): void {
     this.unansweredFrames += 1;
     if (this.unansweredFrames > MAX_UNANSWERED_FRAMES) {
-      this.events.onFailure('the module no longer answers: is it still powered and wired?');
+      this.events.onFailure('the radio module stopped responding; check its power and wiring');
       return;
     }
     this.port.write(

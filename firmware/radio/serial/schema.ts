@@ -55,14 +55,14 @@ function line<const Names extends readonly [string, ...string[]]>(names: Names, 
 
 const shape = {
   driver: z.enum(unique(KINDS.map(({ driver }) => driver))).meta({
-    description: `How to speak with the module: ${unique(KINDS.map(({ protocol }) => protocol)).join(', ')}`,
+    description: `The protocol that the radio module uses on the serial port: ${unique(KINDS.map(({ protocol }) => protocol)).join(', ')}`,
     examples: ['transparent'],
   }),
   path: z
     .string()
     .min(1)
     .meta({
-      description: "Path of the serial port; %id in it stands for the member's own id",
+      description: "The path of the serial port, in which %id is replaced with the member's ID",
       examples: ['/dev/ttyUSB0'],
     }),
   baud: z
@@ -71,14 +71,14 @@ const shape = {
     .max(1_000_000)
     .optional()
     .meta({
-      description: `Speed of the port; ${formatDefaultBauds()} without it`,
+      description: `The baud rate of the serial port (default: ${formatDefaultBauds()})`,
       examples: [9600],
     }),
   module: z
     .enum(MODULE_NAMES.filter(isTransparent))
     .optional()
     .meta({
-      description: 'Which module stands behind a transparent port; plain without it',
+      description: 'The type of radio module, for the transparent driver (default: plain)',
       examples: ['hc12'],
     }),
   dutyPercent: z
@@ -88,19 +88,22 @@ const shape = {
     .optional()
     .meta({
       description:
-        'How much of the time a member may send, by the rules of its band and country; that of the ' +
-        'timing profile without it (10 in most), 100 where there is no such rule',
+        'The duty cycle limit: the percentage of time that a member may transmit, or 100 for no limit (default: the European ' +
+        "limit for the configured channel, otherwise the timing profile's limit, which is usually 10)",
       examples: [1],
     }),
   ...settingsShape(),
   lines: z
     .strictObject({
-      set: line(['rts', 'dtr'], 'The line that SET, M1 or M0 and M1 are wired to'),
-      aux: line(['cts', 'dsr'], 'The line that AUX is wired to'),
+      set: line(
+        ['rts', 'dtr'],
+        "The serial control line that is wired to the module's configuration pin: SET (HC-12), M1 (E22), or M0 and M1 (E32)",
+      ),
+      aux: line(['cts', 'dsr'], "The serial control line that is wired to the module's AUX pin"),
     })
     .optional()
     .meta({
-      description: 'Pins of the module that are wired to lines of the port',
+      description: "The serial control lines that are wired to the module's pins",
       examples: [{ set: 'rts' }],
     }),
 };
@@ -120,7 +123,7 @@ export const serialSchema = z
     }
   })
   .meta({
-    description: 'A radio module at a serial port',
+    description: 'A radio module on a serial port',
     examples: [{ driver: 'transparent', path: '/dev/ttyUSB0', module: 'hc12' }],
   });
 

@@ -68,13 +68,13 @@ export const SIK = transparentKind({
   settingWarning({ powerDbm = 1 }) {
     if (SIK_POWERS.includes(powerDbm)) return null;
     const used = SIK_POWERS.find((power) => power > powerDbm);
-    const what = `a SiK radio of 20 dBm has no step of ${powerDbm} dBm, and transmits at ${used} dBm`;
-    return { key: 'powerDbm', what, fix: `write one of ${SIK_POWERS.slice(0, 8).join(', ')}` };
+    const what = `a 20 dBm SiK radio has no ${powerDbm} dBm power level and transmits at ${used} dBm instead`;
+    return { key: 'powerDbm', what, fix: `use one of ${SIK_POWERS.slice(0, 8).join(', ')}` };
   },
   swarmSizeWarning: (members) =>
     members > SIK_MEMBERS
-      ? `a SiK radio takes turns with one other, and there are ${members} members; use its multi-point ` +
-        'firmware, or radios that share a channel, such as HC-12 or E22'
+      ? `SiK radios work in pairs, but the swarm has ${members} members; use the SiK multipoint ` +
+        'firmware, or radios that share a channel, such as the HC-12 or E22'
       : null,
   airtime: ({ module }, assumed) => withRate(assumed, module.airRate),
 });
@@ -86,7 +86,8 @@ async function setUpSik(
   const { network, airRate, powerDbm } = settings;
   if (network === null && airRate === null && powerDbm === null) return null;
   if (!(await enter(context))) {
-    const hint = 'is it a SiK radio, is the baud rate right, and TX wired to RX?';
+    const hint =
+      'check that it is a SiK radio, that the baud rate is correct, and that TX is wired to RX';
     return noAnswerError('the radio', '+++', context.inbox, hint);
   }
   const wanted: readonly (readonly [number, number | null])[] = [
@@ -126,8 +127,8 @@ async function sendCommand(context: ModuleSetupContext, command: string): Promis
   const answer = await ask(context, command);
   if (answer === 'OK') return null;
   if (answer === null)
-    return noAnswerError('the radio', command, context.inbox, 'is its power steady?');
-  return `the radio answered ${printable(answer)} to ${command}: it does not take this setting`;
+    return noAnswerError('the radio', command, context.inbox, 'check its power supply');
+  return `the radio rejected ${command} (reply: ${printable(answer)}); use a value that the radio supports`;
 }
 
 async function leave(context: ModuleSetupContext, changed: boolean): Promise<string | null> {

@@ -21,7 +21,7 @@ export async function portConflictOf(path: string, whoElse = holderOf): Promise<
   const holder = await whoElse(path);
   if (holder === null) return null;
   const { command, pid } = holder;
-  return `${command} (process ${pid}) has ${path} open as well, and takes away what the radio hears: end it`;
+  return `${command} (process ${pid}) also has ${path} open and is consuming the radio's data; stop that process`;
 }
 
 export class SilenceWatch {
@@ -65,7 +65,7 @@ export class SilenceWatch {
     this.sinceMs = null;
     const cause =
       (await portConflictOf(path, whoElse)) ??
-      'are others switched on, with the same channel, speed and address?';
-    notify(`nobody was heard for ${Math.round(afterMs / 1000)} s: ${cause}`);
+      'check that other members are running and use the same channel, air rate and address';
+    notify(`no frames received for ${Math.round(afterMs / 1000)} s: ${cause}`);
   }
 }

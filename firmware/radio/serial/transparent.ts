@@ -175,7 +175,7 @@ const LONG_MS = 10_000;
 /** After a silence this long, the count starts again. */
 const FORGET_MS = 60_000;
 
-const NO_FRAMES = 'bytes come, and no frame in them: is the baud rate right?';
+const NO_FRAMES = 'the radio is receiving data but no valid frames; check the baud rate';
 
 /**
  * Warns when bytes keep arriving but contain no frame. Usually the port's baud rate differs from

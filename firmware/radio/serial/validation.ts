@@ -21,7 +21,7 @@ export function validateSettings(file: SettingsFile): SettingIssue[] {
   const kind = moduleOfFile(file);
   const found: SettingIssue[] = [];
   if (file.module !== undefined && file.driver !== 'transparent') {
-    const message = `the ${file.driver} driver knows its modules; leave module out`;
+    const message = `the ${file.driver} driver does not use this setting; remove it`;
     found.push({ key: 'module', message });
   }
   for (const [key, value] of Object.entries(file)) {
@@ -30,7 +30,7 @@ export function validateSettings(file: SettingsFile): SettingIssue[] {
       found.push({ key, message: unknownSettingMessage(kind, key) });
     const limit = key === 'baud' ? kind.bauds && { oneOf: kind.bauds } : setting?.limit;
     const allowed = limit === undefined ? null : limitOf(limit, value as number);
-    if (allowed !== null) found.push({ key, message: `${kind.label} takes ${allowed}` });
+    if (allowed !== null) found.push({ key, message: `${kind.label} accepts ${allowed}` });
   }
   return [...found, ...validateLines(file, kind)];
 }
@@ -44,10 +44,10 @@ export function settingWarningsOf(file: SettingsFile): SettingWarning[] {
 function unknownSettingMessage(kind: ModuleKind<PortConfig>, key: string): string {
   const known = Object.keys(kind.settings);
   if (known.length === 0) {
-    const fix = 'leave it out, or say which module it is, for instance module: hc12';
-    return `nothing is known of the module, so ${key} cannot be set; ${fix}`;
+    const fix = 'remove it, or specify the module, for example module: hc12';
+    return `cannot set ${key} because the module type is unknown; ${fix}`;
   }
-  return `${kind.label} has no such setting; leave it out, or use ${known.join(', ')}`;
+  return `${kind.label} has no such setting; remove it (supported settings: ${known.join(', ')})`;
 }
 
 /** Describes the allowed values if `value` is not one of them, otherwise null. */
@@ -61,17 +61,17 @@ function validateLines(file: SettingsFile, kind: ModuleKind<PortConfig>): Settin
   const pins = kind.setPins;
   const found: SettingIssue[] = [];
   if (lines.set !== undefined && pins === undefined) {
-    const message = `${kind.label} has no pin to be set through; leave set out`;
+    const message = `${kind.label} has no configuration pin; remove lines.set`;
     found.push({ key: 'lines', message });
   }
   if (lines.aux !== undefined && !kind.hasAux) {
-    found.push({ key: 'lines', message: `${kind.label} has no pin AUX; leave aux out` });
+    found.push({ key: 'lines', message: `${kind.label} has no AUX pin; remove lines.aux` });
   }
   const first = Object.keys(file).find((key) => !NOT_SETTINGS.includes(key));
   if (pins !== undefined && lines.set === undefined && first !== undefined) {
-    const what = `${kind.label} is set through its ${pins}`;
-    const fix = 'write which line of the port that is, as lines: { set: rts }';
-    found.push({ key: first, message: `${what}; ${fix}, or leave ${first} out` });
+    const what = `${kind.label} can be configured only through its ${pins}`;
+    const fix = 'specify which serial control line you wired, for example lines: { set: rts }';
+    found.push({ key: first, message: `${what}; ${fix}, or remove ${first}` });
   }
   return found;
 }

@@ -69,8 +69,8 @@ export async function setUpXbee(
   const found = await findModule(baud, context);
   if (found === null) {
     if (context.hasReceivedBytes())
-      return 'bytes come, and no answer in them: is the baud rate right?';
-    return `the module does not answer at ${baud} baud: is it an XBee, and DOUT wired to RX?`;
+      return 'the radio module is sending unreadable data; check the baud rate';
+    return `the radio module is not responding at ${baud} baud; check that it is an XBee and that DOUT is wired to RX`;
   }
   const error = (await changeBaud(found, baud, context)) ?? (await set('AP', [API_MODE], context));
   if (error !== null) return error;
@@ -125,7 +125,7 @@ async function changeBaud(
   if (error !== null) return error;
   await context.inbox.pause(SWITCH_MS);
   if ((await context.port.setBaud(to)) && (await probeApiMode(context))) return null;
-  return `the module does not answer at ${to} baud although it took it; choose another baud`;
+  return `the radio module accepted ${to} baud but is not responding at that rate; use another baud rate`;
 }
 
 function wanted({ channel, network, address, powerLevel }: XbeeSettings) {
@@ -146,10 +146,11 @@ async function set(
   if (present?.status === 0 && numberOf(present.value) === numberOf(value)) return null;
   const answer = await ask(name, value);
   const number = `0x${numberOf(value).toString(16).toUpperCase()}`;
-  if (answer === null) return `the module does not answer ${name}: is its power steady?`;
+  if (answer === null)
+    return `the radio module is not responding to the ${name} command; check its power supply`;
   if (answer.status === 0) return null;
   const label = STATUS_LABELS[answer.status] ?? `status ${answer.status}`;
-  return `the module answered ${label} to ${name} ${number}: it does not take this setting`;
+  return `the radio module rejected ${name} ${number} (reply: ${label}); use a value that the module supports`;
 }
 
 /** Values come with or without leading zeros. */

@@ -50,12 +50,15 @@ const SETTINGS = {
   channel: COMMON.channel({ from: 11, to: 26 }),
   network: COMMON.network(UINT16),
   address: COMMON.address(UINT16),
-  powerLevel: integerSetting('Transmit power of an XBee, 0 to 4', 4, { from: 0, to: 4 }),
+  powerLevel: integerSetting('The transmit power level of an XBee, from 0 to 4', 4, {
+    from: 0,
+    to: 4,
+  }),
 };
 
 export const XBEE: ModuleKind<XbeeConfig, typeof SETTINGS> = {
   driver: 'xbee',
-  protocol: 'API frames of XBee',
+  protocol: 'XBee API frames',
   label: 'an XBee',
   // At the factory's 9600 baud, a frame would spend many times longer on the UART than on the air.
   defaultBaud: 115_200,
@@ -167,8 +170,11 @@ class XbeeSession implements Session {
     if (id !== this.frameId) return;
     this.unansweredFrames = 0;
     if (status !== 0 && status !== this.lastStatus) {
-      const why = status === CHANNEL_BUSY ? 'the channel is busy' : `its status is ${status}`;
-      this.events.onNotice(`a frame was not sent: ${why}`);
+      const why =
+        status === CHANNEL_BUSY
+          ? 'the channel is busy'
+          : `the radio module reported transmit status ${status}`;
+      this.events.onNotice(`cannot send a frame: ${why}`);
     }
     this.lastStatus = status;
     this.events.onFinished();
@@ -176,13 +182,13 @@ class XbeeSession implements Session {
 
   private hearStatus(status: number | undefined): void {
     if (!this.isReady || (status !== HARDWARE_RESET && status !== WATCHDOG_RESET)) return;
-    this.events.onFailure('the module has started again by itself: is its power steady?');
+    this.events.onFailure('the radio module restarted unexpectedly; check its power supply');
   }
 
   put(packed: Uint8Array): void {
     this.unansweredFrames += 1;
     if (this.unansweredFrames > MAX_UNANSWERED_FRAMES) {
-      this.events.onFailure('the module no longer answers: is it still powered and wired?');
+      this.events.onFailure('the radio module stopped responding; check its power and wiring');
       return;
     }
     const head = [SEND, this.nextId(), ...BROADCAST, NO_OPTIONS];

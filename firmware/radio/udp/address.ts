@@ -45,18 +45,18 @@ export function parseUdpAddress(text: string): UdpAddress | AddressError {
   if (text.includes('://') || text.includes('@'))
     return {
       problem: 'it is a URL',
-      fix: `write only host and port, as "%id.local:${EXAMPLE_PORT}"`,
+      fix: `use only a host and a port, for example "%id.local:${EXAMPLE_PORT}"`,
     };
   const match = /^(\[[^\]]*\]|[^:[\]]*)(?::([^:]*))?$/.exec(text);
   if (match === null) {
-    const fix = `write host:port, with an IPv6 address in brackets, as "[fd00::1]:${EXAMPLE_PORT}"`;
-    return { problem: 'host and port cannot be told apart', fix };
+    const fix = `use host:port, and put an IPv6 address in brackets, for example "[fd00::1]:${EXAMPLE_PORT}"`;
+    return { problem: 'cannot separate the host from the port', fix };
   }
   const [, written = '', digits = ''] = match;
   if (written === '' || (digits === '' && /^\d+$/.test(written)))
     return {
       problem: 'the host is missing',
-      fix: `write host:port, as "%id.local:${EXAMPLE_PORT}"`,
+      fix: `use host:port, for example "%id.local:${EXAMPLE_PORT}"`,
     };
   const host = written.startsWith('[') ? parseIPv6(written.slice(1, -1)) : parseHost(written);
   if (typeof host !== 'string') return host;
@@ -84,19 +84,19 @@ function parseHost(text: string): string | AddressError {
   const name = text.replace(/\.$/, '');
   // The system's resolver would read 10.1 or 0x7f.1 as an address, and 010 as octal.
   if (/(^|\.)(\d+|0x[\da-f]*)$/i.test(name)) {
-    const fix = 'write four numbers from 0 to 255, without leading zeros';
+    const fix = 'use four numbers from 0 to 255, without leading zeros';
     return { problem: 'the host is not a valid IPv4 address', fix };
   }
   const isLabel = (label: string) => /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i.test(label);
   if (name.length <= 253 && name.split('.').every(isLabel)) return text.toLowerCase();
-  const fix = 'use letters, digits, dots and inner hyphens';
-  return { problem: 'the host is not a valid host name', fix };
+  const fix = 'use only letters, digits, dots and hyphens, with no hyphen at the start or end';
+  return { problem: 'the host is not a valid hostname', fix };
 }
 
 function parseIPv6(text: string): string | AddressError {
   const [ip = '', zone, ...more] = text.split('%');
   if (!isIPv6(ip) || more.length > 0) {
-    const fix = 'use brackets only around an IPv6 address, as [fd00::1]';
+    const fix = 'use brackets only around an IPv6 address, for example [fd00::1]';
     return { problem: 'the host is not a valid IPv6 address', fix };
   }
   const { address } = new SocketAddress({ address: ip, family: 'ipv6' });
@@ -105,16 +105,19 @@ function parseIPv6(text: string): string | AddressError {
   if (/^fe[89ab][\da-f]:/.test(address)) {
     // Interface numbers differ between boards, and libuv accepts only names.
     if (zone !== undefined && /^(?!\d+$)[\w.-]{1,15}$/.test(zone)) return `${address}%${zone}`;
-    const fix = `write [${address}%wlan0], for example`;
-    return { problem: 'a link-local address needs the name of its interface', fix };
+    const fix = `add the interface, for example [${address}%wlan0]`;
+    return { problem: 'a link-local address requires an interface name', fix };
   }
   if (zone !== undefined)
-    return { problem: 'only a link-local address has an interface', fix: `write [${address}]` };
+    return {
+      problem: 'only a link-local address can have an interface name',
+      fix: `use [${address}]`,
+    };
   const mapped = address.replace(/^::ffff:/, '');
   return isIPv4(mapped) ? parseHost(mapped) : address;
 }
 
 function notUnicast(kind: string): AddressError {
-  const fix = "write the member's own host name or address, because UDP links use unicast";
+  const fix = "use the member's own hostname or address, because UDP links use unicast";
   return { problem: `the host is ${kind} address`, fix };
 }

@@ -11,8 +11,9 @@ function udpLinksIn(swarm: unknown): WrittenLink[] {
 
 /** Identical robots have no id until they have talked to each other, and so no address. */
 export function udpWithIdenticalRobots(swarm: unknown, anonymous: boolean): Finding[] {
-  const what = 'identical robots have no names, so they cannot find each other over UDP';
-  const fix = 'list the robots, as [{ ids: r1..12, board: ... }], or use MQTT or a serial radio';
+  const what = 'identical robots have no fixed IDs, so they cannot find each other over UDP';
+  const fix =
+    'list the robots, for example [{ ids: r1..12, board: ... }], or use MQTT or a serial radio';
   const links = anonymous ? udpLinksIn(swarm) : [];
   return links.map(({ path }) => ({ path, atKey: true, also: [['robots']], what, mend: fix }));
 }

@@ -109,7 +109,7 @@ class UdpRadio implements Radio {
       isSilent: (host) => this.isSilent(host),
       onResult: () => this.update(),
       onFailure(host) {
-        onNotice(`cannot resolve ${host}; still trying, and listening for its member`);
+        onNotice(`cannot resolve ${host}; retrying, and listening for that member in the meantime`);
       },
     });
     this.tick();
@@ -247,7 +247,7 @@ class UdpRadio implements Radio {
     const { timeline, frames, onNotice } = this.options;
     if (this.addresses.size === 0 || timeline.nowMs - this.heardAtMs < SILENCE_MS) return;
     const silence = `no member heard over UDP for ${SILENCE_MS / 1000} s`;
-    const advice = `${silence}; check that the others run, and that no firewall blocks port ${this.own?.port}`;
+    const advice = `${silence}; check that the other members are running and that no firewall blocks port ${this.own?.port}`;
     if (this.sendError) this.report(`${silence}, and sending fails: ${this.sendError.message}`);
     else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
       this.report(advice, true);
@@ -304,6 +304,6 @@ function bindFailure(error: NodeJS.ErrnoException, loopback: string | null, port
   const at = loopback === null ? `port ${port}` : formatUdpAddress({ host: loopback, port });
   if (error.code === 'EADDRINUSE')
     return `UDP ${at} is in use; stop the program that uses it, or give this member another port`;
-  if (error.code === 'EACCES') return `UDP ${at} needs privileges; use a port from 1024 up`;
+  if (error.code === 'EACCES') return `UDP ${at} requires root privileges; use port 1024 or higher`;
   return `cannot listen on UDP ${at}: ${error.message}; retrying`;
 }

@@ -38,8 +38,8 @@ export function udpWarnings(written: unknown, path: Path): Finding[] {
   for (const [id, text] of texts) {
     const address = parseUdpAddress(String(text).replaceAll('%id', id ?? '1'));
     if (!('host' in address) || address.port >= 1024) continue;
-    const what = `UDP port ${address.port} needs privileges that Roost's services do not have`;
-    const fix = `use a port from 1024 up, such as ${EXAMPLE_PORT}`;
+    const what = `UDP port ${address.port} requires privileges that Roost's services do not have`;
+    const fix = `use port 1024 or higher, such as ${EXAMPLE_PORT}`;
     return [{ path: id === null ? path : [...path, id], what, mend: fix }];
   }
   return [];
@@ -104,17 +104,17 @@ function compareIds(
   const findings: Finding[] = unknown.map((key) => ({
     path: [...path, key],
     atKey: true,
-    what: `there is no member '${key}'`,
+    what: `unknown member '${key}'`,
     mend:
       missing.length > 0
         ? suggestion(key, missing)
-        : `remove it, or write one address for all members: udp: "%id.local:${EXAMPLE_PORT}"`,
+        : `remove it, or use one address pattern for all members: udp: "%id.local:${EXAMPLE_PORT}"`,
   }));
   const misspelled = unknown.map((key) => nearest(key, missing));
   const absent = missing.filter((id) => !misspelled.includes(id));
   if (absent.length === 0) return findings;
   const what = `${pathText(path)} has no address for ${absent.join(', ')}`;
-  const fix = `add host and port, as ${absent[0]}: "10.0.0.11:${EXAMPLE_PORT}"`;
+  const fix = `add a host and port, for example ${absent[0]}: "10.0.0.11:${EXAMPLE_PORT}"`;
   return [...findings, { path, atKey: true, what, mend: fix }];
 }
 
@@ -147,6 +147,6 @@ function mixedScopes(entries: readonly Entry[]): Finding[] {
   const remote = entries.find(({ host }) => !isLoopbackHost(host));
   if (local === undefined || remote === undefined) return [];
   const what = `${local.id} has a loopback address, which ${remote.id} at ${remote.host} cannot reach`;
-  const fix = `write the network address of ${local.id}, or loopback addresses for all members`;
+  const fix = `use the network address of ${local.id}, or use loopback addresses for all members`;
   return [{ path: local.path, also: [remote.path], what, mend: fix }];
 }

@@ -191,33 +191,33 @@ export class BoardBench {
       case 'help':
         return HELP;
       case 'quit':
-        return 'ending';
+        return 'exiting';
       case 'unplug':
         await this.portOf(command.id).unplug();
         return `${command.id} unplugged`;
       case 'cut':
         await this.portOf(command.id).cut();
-        return `the line of ${command.id} is cut; it goes on by itself`;
+        return `the serial line of ${command.id} is cut; the board is still running`;
       case 'plug':
         await this.portOf(command.id).plug();
-        return `${command.id} plugged`;
+        return `${command.id} plugged in`;
       case 'garbage': {
         const bytes = Uint8Array.from({ length: command.bytes }, () => this.noise.below(256));
         this.portOf(command.id).garble(bytes);
-        return `${command.bytes} bytes of noise on the line of ${command.id}`;
+        return `sent ${command.bytes} random bytes on the serial line of ${command.id}`;
       }
       case 'reset':
         this.portOf(command.id).board.reset();
         return `${command.id} was reset`;
       case 'hang':
         this.portOf(command.id).board.hang();
-        return `${command.id} hangs`;
+        return `${command.id} is frozen`;
       case 'resume':
         this.portOf(command.id).board.resume();
-        return `${command.id} goes on`;
+        return `${command.id} resumed`;
       case 'firmware':
         this.portOf(command.id).board.flash(this.options.hexOf(command.name));
-        return `${command.id} runs ${command.name}`;
+        return `${command.id} is now running the firmware ${command.name}`;
       default:
         return applyWorldCommand(command, this.setup);
     }
@@ -225,7 +225,7 @@ export class BoardBench {
 
   private portOf(id: string): BoardPort {
     const port = this.ports.find(({ board }) => board.id === id);
-    if (port === undefined) throw new Error(`the port of ${id} is gone`);
+    if (port === undefined) throw new Error(`the serial port of ${id} no longer exists`);
     return port;
   }
 }

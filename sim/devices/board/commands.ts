@@ -49,22 +49,23 @@ export interface Names {
 }
 
 export const HELP = [
-  'relay p1 welded | dead | ok              its contacts stay closed, or open, whatever the coil does',
-  'feedback p1 open | closed | flapping | ok   what the second contact of the relay shows',
-  'contact r1 open | closed | flapping | ok    the dock contact of a robot, or the contact of a pad',
-  'amps p1 4.5 | ok                         so much flows while power is on: a leak, or bad contacts',
-  'ina219 r1 absent | ok                    off the I2C bus, and on it again',
-  'battery r1 stuck | jumping | off | ok    what its battery sensor shows',
-  'charge r1 40                             its battery is at 40 %',
-  'miss r1 [2]                              so many times it arrives beside the contacts',
-  'aim r1 p2 | any                          the pad that it drives to',
-  'put r1 p1, take r1                       set it onto a pad by hand, carry it away',
-  'power pad on | off                       of a pad that has no board',
-  'unplug r1, cut r1, plug r1               pull the USB cable (no power either), or lose the line only; put it in',
-  'garbage r1 [100]                         random bytes on the line, both ways',
-  'reset r1, hang r1, resume r1             the reset button; the clock of its processor stops, goes on',
-  'firmware r1 standard | roost | FILE.hex  flash it',
-  'stats, help, quit',
+  'relay p1 welded|dead|ok              make the relay stick closed (welded) or open (dead)',
+  "feedback p1 open|closed|flapping|ok  override the relay's feedback contact",
+  "contact r1 open|closed|flapping|ok   override a robot's dock contact or a pad's contact",
+  'amps p1 4.5|ok                       force this current while the pad is powered',
+  'ina219 r1 absent|ok                  disconnect the INA219 from the I2C bus',
+  'battery r1 stuck|jumping|off|ok      make the battery sensor fail',
+  'charge r1 40                         set the battery level to 40 %',
+  'miss r1 [2]                          make the next approaches miss the contacts (default: 1)',
+  'aim r1 p2|any                        choose the pad that the robot drives to',
+  'put r1 p1, take r1                   place a robot on a pad, or remove it',
+  'power pad on|off                     switch the power of a pad that has no board',
+  'unplug r1, cut r1, plug r1           unplug USB (power and data), cut only the data, or reconnect',
+  'garbage r1 [100]                     send random bytes in both directions on the serial line',
+  'reset r1, hang r1, resume r1         press the reset button, freeze the processor, or resume it',
+  'firmware r1 standard|roost|FILE.hex  flash this firmware',
+  'stats, help, quit                    print statistics, print this help, or exit',
+  'The value ok clears a fault.',
 ].join('\n');
 
 const MAX_AMPS = 100;
@@ -78,7 +79,10 @@ type Parse = (args: readonly string[], names: Names) => Parsed;
 export function parseCommand(line: string, names: Names): Parsed {
   const [verb = '', ...args] = line.trim().split(/\s+/);
   const parse = VERBS.get(verb);
-  return parse?.(args, names) ?? parseFailure(`there is no command '${verb}'; help lists them`);
+  return (
+    parse?.(args, names) ??
+    parseFailure(`unknown command '${verb}'; type help to list the commands`)
+  );
 }
 
 /** A parser for a command whose first argument is an id. `form` is the usage shown on error. */
@@ -88,9 +92,9 @@ function targetedParser(
   rest: (id: string, args: readonly string[], names: Names) => Parsed | null,
 ): Parse {
   return ([id, ...args], names) => {
-    if (id === undefined) return parseFailure(`write ${form}`);
+    if (id === undefined) return parseFailure(`usage: ${form}`);
     if (!names[who].includes(id)) return unknown(id, who, names);
-    return rest(id, args, names) ?? parseFailure(`write ${form}`);
+    return rest(id, args, names) ?? parseFailure(`usage: ${form}`);
   };
 }
 
@@ -98,13 +102,13 @@ const KINDS: Readonly<Record<keyof Names, string>> = {
   robots: 'robot',
   pads: 'pad',
   everybody: 'robot or pad',
-  boards: 'board',
+  boards: 'virtual board',
   switches: 'pad without a board',
 };
 
 function unknown(id: string, who: keyof Names, names: Names): ParseFailure {
-  const known = names[who].length === 0 ? 'there is none' : `there are ${names[who].join(', ')}`;
-  return parseFailure(`there is no ${KINDS[who]} '${id}'; ${known}`);
+  const known = names[who].length === 0 ? 'there are none' : `use one of ${names[who].join(', ')}`;
+  return parseFailure(`'${id}' is not a ${KINDS[who]}; ${known}`);
 }
 
 /** Parses one of `faults`. Null for `ok`, and undefined for anything else. */
@@ -126,28 +130,28 @@ const CONTACT_FAULTS = ['open', 'closed', 'flapping'] as const;
 const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
   [
     'relay',
-    targetedParser('pads', 'relay p1 welded, dead or ok', (id, args) => {
+    targetedParser('pads', 'relay PAD welded|dead|ok', (id, args) => {
       const fault = faultOf(args, ['welded', 'dead']);
       return fault === undefined ? null : { do: 'relay', id, fault };
     }),
   ],
   [
     'feedback',
-    targetedParser('pads', 'feedback p1 open, closed, flapping or ok', (id, args) => {
+    targetedParser('pads', 'feedback PAD open|closed|flapping|ok', (id, args) => {
       const fault = faultOf(args, CONTACT_FAULTS);
       return fault === undefined ? null : { do: 'feedback', id, fault };
     }),
   ],
   [
     'contact',
-    targetedParser('everybody', 'contact r1 open, closed, flapping or ok', (id, args) => {
+    targetedParser('everybody', 'contact ID open|closed|flapping|ok', (id, args) => {
       const fault = faultOf(args, CONTACT_FAULTS);
       return fault === undefined ? null : { do: 'contact', id, fault };
     }),
   ],
   [
     'amps',
-    targetedParser('pads', `amps p1 with 0 to ${MAX_AMPS}, or ok`, (id, args) => {
+    targetedParser('pads', `amps PAD AMPS|ok (0 to ${MAX_AMPS} A)`, (id, args) => {
       if (args.length === 1 && args[0] === 'ok') return { do: 'amps', id, amps: null };
       const amps = numberOf(args, 0, MAX_AMPS);
       return amps === null ? null : { do: 'amps', id, amps };
@@ -155,35 +159,35 @@ const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
   ],
   [
     'ina219',
-    targetedParser('boards', 'ina219 r1 absent or ok', (id, args) => {
+    targetedParser('boards', 'ina219 ID absent|ok', (id, args) => {
       const fault = faultOf(args, ['absent']);
       return fault === undefined ? null : { do: 'ina219', id, isThere: fault === null };
     }),
   ],
   [
     'battery',
-    targetedParser('robots', 'battery r1 stuck, jumping, off or ok', (id, args) => {
+    targetedParser('robots', 'battery ROBOT stuck|jumping|off|ok', (id, args) => {
       const fault = faultOf(args, ['stuck', 'jumping', 'off']);
       return fault === undefined ? null : { do: 'battery', id, fault };
     }),
   ],
   [
     'charge',
-    targetedParser('robots', 'charge r1 with 0 to 100 percent', (id, args) => {
+    targetedParser('robots', 'charge ROBOT PERCENT (0 to 100)', (id, args) => {
       const percent = numberOf(args, 0, 100);
       return percent === null ? null : { do: 'charge', id, percent };
     }),
   ],
   [
     'miss',
-    targetedParser('robots', 'miss r1, or miss r1 3 for the next three times', (id, args) => {
+    targetedParser('robots', `miss ROBOT [COUNT] (0 to ${MAX_MISSES} approaches)`, (id, args) => {
       const times = numberOf(args, 0, MAX_MISSES, 1);
       return times === null || !Number.isInteger(times) ? null : { do: 'miss', id, times };
     }),
   ],
   [
     'aim',
-    targetedParser('robots', 'aim r1 p1, or aim r1 any', (id, args, names) => {
+    targetedParser('robots', 'aim ROBOT PAD|any', (id, args, names) => {
       if (args.length !== 1) return null;
       if (args[0] === 'any') return { do: 'aim', id, pad: null };
       return toPad(args[0]!, names, (pad) => ({ do: 'aim', id, pad }));
@@ -191,13 +195,13 @@ const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
   ],
   [
     'put',
-    targetedParser('robots', 'put r1 p1', (id, args, names) =>
+    targetedParser('robots', 'put ROBOT PAD', (id, args, names) =>
       args.length === 1 ? toPad(args[0]!, names, (pad) => ({ do: 'put', id, pad })) : null,
     ),
   ],
   [
     'power',
-    targetedParser('switches', 'power pad on or off', (id, args) =>
+    targetedParser('switches', 'power PAD on|off', (id, args) =>
       args.length === 1 && (args[0] === 'on' || args[0] === 'off')
         ? { do: 'power', id, on: args[0] === 'on' }
         : null,
@@ -205,30 +209,26 @@ const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
   ],
   [
     'garbage',
-    targetedParser(
-      'boards',
-      `garbage r1, or garbage r1 with 1 to ${MAX_BYTES} bytes`,
-      (id, args) => {
-        const bytes = numberOf(args, 1, MAX_BYTES, DEFAULT_BYTES);
-        return bytes === null ? null : { do: 'garbage', id, bytes: Math.floor(bytes) };
-      },
-    ),
+    targetedParser('boards', `garbage ID [BYTES] (1 to ${MAX_BYTES})`, (id, args) => {
+      const bytes = numberOf(args, 1, MAX_BYTES, DEFAULT_BYTES);
+      return bytes === null ? null : { do: 'garbage', id, bytes: Math.floor(bytes) };
+    }),
   ],
   [
     'firmware',
-    targetedParser('boards', 'firmware r1 standard, roost or a file.hex', (id, args) =>
+    targetedParser('boards', 'firmware ID standard|roost|FILE.hex', (id, args) =>
       args.length === 1 ? { do: 'firmware', id, name: args[0]! } : null,
     ),
   ],
   [
     'take',
-    targetedParser('robots', 'take r1', (id, args) => withoutArgs(args, { do: 'take', id })),
+    targetedParser('robots', 'take ROBOT', (id, args) => withoutArgs(args, { do: 'take', id })),
   ],
   ...BOARD_VERBS.map(
     (verb) =>
       [
         verb,
-        targetedParser('boards', `${verb} r1`, (id, args) => withoutArgs(args, { do: verb, id })),
+        targetedParser('boards', `${verb} ID`, (id, args) => withoutArgs(args, { do: verb, id })),
       ] as const,
   ),
   ...(['stats', 'help', 'quit'] as const).map(
@@ -236,7 +236,7 @@ const VERBS: ReadonlyMap<string, Parse> = new Map<string, Parse>([
       [
         verb,
         (args: readonly string[]) =>
-          args.length === 0 ? { do: verb } : parseFailure(`${verb} stands alone`),
+          args.length === 0 ? { do: verb } : parseFailure(`${verb} takes no arguments`),
       ] as const,
   ),
 ]);

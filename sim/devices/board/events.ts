@@ -128,7 +128,7 @@ export function textLine(benchEvent: BoardBenchEvent, atMs: number): string {
     case 'end':
       return statisticsText(benchEvent.statistics);
     case 'missed':
-      return `${timeText(atMs)}this machine is busy: all boards have missed ${benchEvent.ms} ms`;
+      return `${timeText(atMs)}this machine is overloaded: the emulation skipped ${benchEvent.ms} ms`;
     default:
       return `${timeText(atMs)}${benchEvent.board} ${describeEvent(benchEvent)}`;
   }
@@ -143,61 +143,65 @@ function timeText(atMs: number): string {
 function describeEvent(benchEvent: Line): string {
   switch (benchEvent.event) {
     case 'relay':
-      return benchEvent.closed ? 'closes its relay' : 'opens its relay';
+      return benchEvent.closed ? 'relay closed' : 'relay opened';
     case 'coil':
-      return benchEvent.on ? 'switches its relay on' : 'switches its relay off';
+      return benchEvent.on ? 'relay coil on' : 'relay coil off';
     case 'contact':
-      return benchEvent.closed ? 'has contact' : 'has no contact';
+      return benchEvent.closed ? 'contact closed' : 'contact opened';
     case 'motors':
       return driving(benchEvent.left, benchEvent.right);
     case 'charging':
-      return `${benchEvent.on ? 'charges' : 'no longer charges'} at ${benchEvent.percent} %`;
+      return `${benchEvent.on ? 'started' : 'stopped'} charging at ${benchEvent.percent} %`;
     case 'stand':
       return standing(benchEvent.at, benchEvent.pad);
     case 'bump':
-      return `runs into ${benchEvent.into}, which stands on the pad`;
+      return `collided with ${benchEvent.into}, which is on the pad`;
     case 'empty':
-      return 'has an empty battery';
+      return 'battery empty';
     case 'led':
-      return benchEvent.lit ? 'lights its LED' : 'puts out its LED';
+      return benchEvent.lit ? 'LED on' : 'LED off';
     case 'open':
-      return 'has its port opened';
+      return 'serial port opened';
     case 'closed':
-      return 'has its port closed';
+      return 'serial port closed';
     case 'start':
-      return 'starts anew';
+      return 'restarted';
     case 'trouble':
-      return `has trouble: ${benchEvent.reason}`;
+      return `error: ${benchEvent.reason}`;
   }
 }
 
 function driving(left: number, right: number): string {
-  if (left === 0 && right === 0) return 'stops its motors';
-  return `drives: left ${left} %, right ${right} %`;
+  if (left === 0 && right === 0) return 'motors stopped';
+  return `motors running: left ${left} %, right ${right} %`;
 }
 
 function standing(at: 'outside' | 'pad' | 'beside', pad: string | null): string {
   if (at === 'outside') return 'is clear of the pad';
-  return at === 'pad' ? `enters ${pad}` : `misses ${pad}`;
+  return at === 'pad' ? `arrived at ${pad}` : `missed the contacts of ${pad}`;
 }
 
 export function statisticsText(statistics: Statistics): string {
   const { elapsedMs, missedMs, bumps } = statistics;
-  const lines = [`${formatSeconds(elapsedMs, 1)}, ${plural(bumps, 'bump')}`];
+  const lines = [`${formatSeconds(elapsedMs, 1)}, ${plural(bumps, 'robot collision')}`];
   if (missedMs >= 1)
-    lines.push(`held up for ${missedMs.toFixed(0)} ms that the boards have missed`);
+    lines.push(
+      `the emulation skipped ${missedMs.toFixed(0)} ms because this machine was overloaded`,
+    );
   for (const { id, percent, chargedAh, drainedAh } of statistics.robots) {
-    lines.push(`${id} at ${percent} %, ${ampHours(chargedAh)} in, ${ampHours(drainedAh)} out`);
+    lines.push(
+      `${id} battery at ${percent} %, ${ampHours(chargedAh)} charged, ${ampHours(drainedAh)} used`,
+    );
   }
   for (const { id, closures, closedMs } of statistics.pads) {
-    lines.push(`${id} closed its relay ${times(closures)}, for ${formatSeconds(closedMs, 1)}`);
+    lines.push(`${id} relay closed ${times(closures)}, for ${formatSeconds(closedMs, 1)} in total`);
   }
   for (const board of statistics.boards) {
     const { id, opened, resets, bytesFromHost, bytesToHost, overruns } = board;
-    const lost = overruns > 0 ? `, ${overruns} bytes came too fast` : '';
+    const lost = overruns > 0 ? `, ${overruns} lost to UART overruns` : '';
     lines.push(
-      `${id} was opened ${times(opened)}, started anew ${times(resets)}; ` +
-        `${bytesFromHost} bytes in, ${bytesToHost} out${lost}`,
+      `${id} serial port opened ${times(opened)}, board restarted ${times(resets)}, ` +
+        `${bytesFromHost} bytes received, ${bytesToHost} sent${lost}`,
     );
   }
   return lines.join('\n');

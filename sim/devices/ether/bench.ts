@@ -119,32 +119,32 @@ export class EtherBench {
     switch (command.do) {
       case 'plug':
         await this.portOf(command.port).plug();
-        return `${command.port} plugged`;
+        return `${command.port} plugged in`;
       case 'unplug':
         await this.portOf(command.port).unplug();
         return `${command.port} unplugged`;
       case 'jam':
         ether.jam(command.forMs);
-        return `noise for ${command.forMs / 1000} s`;
+        return `jamming the channel for ${command.forMs / 1000} s`;
       case 'loss':
         ether.setWeather({ loss: command.percent / 100 });
-        return `${command.percent} % of all copies get lost`;
+        return `each receiver now loses ${command.percent} % of all frames`;
       case 'cut':
         ether.cut(this.names.indexOf(command.one), this.names.indexOf(command.other));
-        return `${command.one} and ${command.other} no longer hear each other`;
+        return `the link between ${command.one} and ${command.other} is cut`;
       case 'heal':
         ether.heal();
-        return 'all links are there';
+        return 'all links restored';
       case 'help':
         return HELP;
       case 'quit':
-        return 'ending';
+        return 'exiting';
     }
   }
 
   private portOf(name: string): EtherPort {
     const port = this.ports[this.names.indexOf(name)];
-    if (port === undefined) throw new Error(`the port of ${name} is gone`);
+    if (port === undefined) throw new Error(`the serial port of ${name} no longer exists`);
     return port;
   }
 }

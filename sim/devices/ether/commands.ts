@@ -17,14 +17,14 @@ interface ParseFailure {
 }
 
 export const HELP = [
-  'unplug r2   pull the radio out: its port hangs up',
-  'plug r2     put it in again',
-  'jam 10s     noise for ten seconds: nobody hears anything',
-  'loss 20     a receiver loses 20 % of all packets, by chance',
-  'cut r1 r2   these two no longer hear each other',
-  'heal        all cut links are there again',
-  'stats       frames, collisions, losses, share of air time',
-  'quit        remove the ports and end',
+  "unplug r2   unplug a member's radio, which removes its serial port",
+  'plug r2     plug the radio in again',
+  'jam 10s     jam the channel for 10 seconds',
+  'loss 20     make each receiver lose 20 % of all frames at random',
+  'cut r1 r2   cut the link between two members',
+  'heal        restore all cut links',
+  'stats       print frames, collisions, losses and channel utilization',
+  'quit        remove the serial ports and exit',
 ].join('\n');
 
 /** `names` are the valid member ids. */
@@ -35,13 +35,13 @@ export function parseCommand(line: string, names: readonly string[]): Command | 
     case 'unplug': {
       const [port] = args;
       if (args.length !== 1 || port === undefined)
-        return parseFailure(`${verb} wants the id of a member`);
+        return parseFailure(`${verb} requires one member ID, for example: ${verb} r1`);
       return names.includes(port) ? { do: verb, port } : unknown(port, names);
     }
     case 'cut': {
       const [one, other] = args;
       if (args.length !== 2 || one === undefined || other === undefined || one === other) {
-        return parseFailure('cut wants the ids of two members: cut r1 r2');
+        return parseFailure('cut requires two different member IDs, for example: cut r1 r2');
       }
       const missing = args.find((word) => !names.includes(word));
       return missing === undefined ? { do: 'cut', one, other } : unknown(missing, names);
@@ -51,15 +51,15 @@ export function parseCommand(line: string, names: readonly string[]): Command | 
     case 'loss': {
       const percent = /^\d+(\.\d+)?%?$/.test(args[0] ?? '') ? Number.parseFloat(args[0]!) : -1;
       if (args.length === 1 && percent >= 0 && percent <= 100) return { do: 'loss', percent };
-      return parseFailure('loss wants a share from 0 to 100 percent: loss 20');
+      return parseFailure('loss requires a percentage from 0 to 100, for example: loss 20');
     }
     case 'heal':
     case 'stats':
     case 'help':
     case 'quit':
-      return args.length === 0 ? { do: verb } : parseFailure(`${verb} stands alone`);
+      return args.length === 0 ? { do: verb } : parseFailure(`${verb} takes no arguments`);
     default:
-      return parseFailure(`there is no command '${verb}'; help lists them`);
+      return parseFailure(`unknown command '${verb}'; type help to list the commands`);
   }
 }
 
@@ -68,12 +68,13 @@ function jam(args: readonly string[]): Command | ParseFailure {
   const forMs = parseDuration(text);
   if (forMs !== null && forMs <= MAX_JAM_MS) return { do: 'jam', forMs };
   return parseFailure(
-    durationAmbiguity(text) ?? `jam wants a time of up to ${MAX_JAM_MS / 60_000}m: jam 10s`,
+    durationAmbiguity(text) ??
+      `jam requires a duration of at most ${MAX_JAM_MS / 60_000} minutes, for example: jam 10s`,
   );
 }
 
 function unknown(name: string, names: readonly string[]): ParseFailure {
-  return parseFailure(`there is no member '${name}'; there are ${names.join(', ')}`);
+  return parseFailure(`unknown member '${name}'; use one of ${names.join(', ')}`);
 }
 
 function parseFailure(what: string): ParseFailure {

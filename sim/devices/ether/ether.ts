@@ -166,7 +166,7 @@ export class Ether {
 
   private at(station: number): Station {
     const found = this.stations[station];
-    if (found === undefined) throw new RangeError(`no station ${station}`);
+    if (found === undefined) throw new RangeError(`unknown station ${station}`);
     return found;
   }
 

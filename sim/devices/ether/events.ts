@@ -1,5 +1,5 @@
 /** The events of `roost ether`, and their output as text or as JSON lines. */
-import { formatSeconds } from '../../../src/runtime/format.ts';
+import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import type { EtherEvent } from './ether.ts';
 import type { Statistics } from './tally.ts';
 
@@ -44,9 +44,9 @@ export function textLine(
     case 'ready':
       return benchEvent.ports.map(({ id, path }) => `${id}  ${path}`).join('\n');
     case 'open':
-      return `${at}${benchEvent.port} has its port open`;
+      return `${at}${benchEvent.port} opened its serial port`;
     case 'closed':
-      return `${at}${benchEvent.port} has closed its port`;
+      return `${at}${benchEvent.port} closed its serial port`;
     case 'trouble':
       return `${at}${benchEvent.port}: ${benchEvent.reason}`;
     case 'air':
@@ -61,19 +61,39 @@ export function textLine(
 export function statisticsText(statistics: Statistics): string {
   const { frames, bytes, collisions, heard, lost, unsent, overrunBytes } = statistics;
   const lines = [
-    `${frames} frames with ${bytes} bytes in ${formatSeconds(statistics.elapsedMs, 1)}`,
-    `${collisions} collisions`,
-    `${heard} copies heard${reasons(', lost: ', lost)}`,
-    `air time share ${(100 * statistics.airShare).toFixed(1)} %`,
+    `${plural(frames, 'frame')} (${bytes} bytes) sent in ${formatSeconds(statistics.elapsedMs, 1)}`,
+    plural(collisions, 'collision'),
+    `${plural(heard, 'frame')} received, counted per receiver${reasons('; lost: ', lost)}`,
+    `channel utilization ${(100 * statistics.airShare).toFixed(1)} %`,
   ];
-  const neverSent = reasons('never sent: ', unsent);
+  const neverSent = reasons('not sent: ', unsent);
   if (neverSent !== '') lines.push(neverSent);
-  if (overrunBytes > 0) lines.push(`${overrunBytes} bytes found no room on a UART`);
+  if (overrunBytes > 0) lines.push(`${overrunBytes} bytes lost to UART overruns`);
   return lines.join('\n');
 }
 
+/** Text for the `reason` values of lost and unsent frames. */
+const CAUSES: Readonly<Record<string, string>> = {
+  cut: 'link cut',
+  faded: 'weak signal',
+  deaf: 'receiver transmitting or off',
+  broken: 'sender lost power',
+  overrun: 'receive buffer full',
+  struck: 'random loss',
+  merged: 'merged with the next frame',
+  'queue-full': 'send queue full',
+  'duty-cycle': 'duty cycle limit',
+  'channel-busy': 'channel busy',
+  'power-off': 'module powered off',
+  'too-long': 'frame too long',
+};
+
+function causeOf(reason: string): string {
+  return CAUSES[reason] ?? reason;
+}
+
 function reasons(head: string, counts: Readonly<Record<string, number>>): string {
-  const parts = Object.entries(counts).map(([reason, count]) => `${count} ${reason}`);
+  const parts = Object.entries(counts).map(([reason, count]) => `${count} (${causeOf(reason)})`);
   return parts.length === 0 ? '' : head + parts.join(', ');
 }
 
@@ -84,11 +104,11 @@ function airText(event: EtherEvent, names: readonly string[]): string {
       return `${names[event.from]} sent ${event.bytes} bytes, ${event.airMs.toFixed(1)} ms on air${collision}`;
     }
     case 'lost':
-      return `${names[event.to]} missed a frame of ${names[event.from]}: ${event.reason}`;
+      return `${names[event.to]} missed a frame from ${names[event.from]}: ${causeOf(event.reason)}`;
     case 'unsent':
-      return `${names[event.from]} could not send a frame: ${event.reason}`;
+      return `${names[event.from]} could not send a frame: ${causeOf(event.reason)}`;
     case 'jam':
-      return event.on ? 'noise begins' : 'noise ends';
+      return event.on ? 'jamming started' : 'jamming stopped';
   }
 }
 

@@ -11,7 +11,8 @@ const TOLERANCE = 0.03;
 
 /** What a receiver at `toBaud` reads when `bytes` are sent back to back at `fromBaud`. */
 export function readAtSpeed(bytes: Uint8Array, fromBaud: number, toBaud: number): Uint8Array {
-  if (!(fromBaud > 0 && toBaud > 0)) throw new RangeError(`no speeds: ${fromBaud} and ${toBaud}`);
+  if (!(fromBaud > 0 && toBaud > 0))
+    throw new RangeError(`baud rates must be positive, but are ${fromBaud} and ${toBaud}`);
   if (Math.abs(fromBaud / toBaud - 1) <= TOLERANCE) return bytes;
   const ratio = fromBaud / toBaud;
   const end = bytes.length * BITS;

@@ -42,9 +42,7 @@ export class PortPath {
       symlinkSync(device, next);
       renameSync(next, this.path);
     } catch (error) {
-      throw new PortError(
-        `${this.path} cannot be made: ${errorMessage(error)}; choose another path`,
-      );
+      throw new PortError(`cannot create ${this.path}: ${errorMessage(error)}; use another path`);
     }
     this.device = device;
   }
@@ -71,22 +69,24 @@ export class PortPath {
 function checkPath(path: string, setting: string): void {
   const folder = dirname(path);
   if (!isFolder(folder)) {
-    throw new PortError(`${path} cannot be made: there is no folder ${folder}; mkdir -p ${folder}`);
+    throw new PortError(
+      `cannot create ${path}: directory ${folder} not found; run mkdir -p ${folder}`,
+    );
   }
   const found = lstatSync(path, { throwIfNoEntry: false });
   if (found === undefined) return;
-  const fix = `name another path in ${setting}`;
+  const fix = `use another path in ${setting}`;
   if (!found.isSymbolicLink()) {
     const what = found.isCharacterDevice()
       ? 'a device'
       : found.isDirectory()
-        ? 'a folder'
+        ? 'a directory'
         : 'a file';
-    throw new PortError(`${path} is ${what}, which is left alone; ${fix}`);
+    throw new PortError(`${path} already exists and is ${what}; ${fix}`);
   }
   const target = readlinkSync(path);
   if (!target.startsWith(PTYS)) {
-    throw new PortError(`${path} is a link to ${target}, which is left alone; ${fix}`);
+    throw new PortError(`${path} already exists and is a symbolic link to ${target}; ${fix}`);
   }
 }
 
@@ -101,8 +101,14 @@ function lockFor(path: string): Promise<Server> {
   return new Promise((taken, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       const isTaken = error.code === 'EADDRINUSE';
-      const what = isTaken ? 'another ether or board has it' : errorMessage(error);
-      reject(new PortError(`${path} cannot be made: ${what}; end that one, or use another path`));
+      const what = isTaken
+        ? 'it is in use by another roost ether or roost board process'
+        : errorMessage(error);
+      reject(
+        new PortError(
+          `cannot create ${path}: ${what}; stop the other process, or use another path`,
+        ),
+      );
     });
     server.listen(`\0roost-port-${name}`, () => {
       server.on('error', () => {}); // too many open files: the lock still holds

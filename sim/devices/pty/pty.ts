@@ -108,7 +108,7 @@ export class Pty {
       } else if (line.includes('starting data transfer loop')) this.open();
     });
     socat.once('error', ({ message }) => {
-      lastLine = `${message}; socat makes the ports: install it`;
+      lastLine = `${message}; install socat, which creates the virtual serial ports`;
     });
     socat.once('close', () => {
       if (this.socat !== socat) return;
@@ -119,7 +119,7 @@ export class Pty {
         this.start(onReady, onFail);
         return;
       }
-      const error = new PortError(`${this.portPath.path} cannot be made: ${lastLine}`);
+      const error = new PortError(`cannot create ${this.portPath.path}: ${lastLine}`);
       onFail(error);
       this.listener.onFailure(error.message);
     });

@@ -141,7 +141,7 @@ describe('a board file that the picture does not fit', () => {
 
   test('a pin that is not drawn', () => {
     expect(() => drawChanged((text) => `${text}\nspare: { pin: D12 }\n`)).toThrow(
-      'pad-uno names pins that its picture does not show: spare.pin',
+      'pad-uno uses pins that its wiring diagram does not show: spare.pin',
     );
   });
 

@@ -58,7 +58,7 @@ describe.each(COMPUTERS)('$title', (computer) => {
   test('says where the power, the card and the Arduino go', () => {
     const textShape = texts.map(({ text }) => text).join('; ');
     expect(textShape).toMatch(/5\.1 V/);
-    expect(textShape).toMatch(/card with Raspberry Pi OS Lite, 64-bit/);
+    expect(textShape).toMatch(/card with 64-bit Raspberry Pi OS Lite/);
     expect(textShape).toMatch(/Arduino/);
   });
 

@@ -46,7 +46,7 @@ export class BoardSession implements LinkListener {
     this.listener = listener;
     // The promise may reject before `open` awaits it.
     this.first.promise.catch(() => {});
-    this.startupTimer = ports.makeTimer(() => this.onDown('the board does not answer'));
+    this.startupTimer = ports.makeTimer(() => this.onDown('the board is not responding'));
     this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
   }
 
@@ -80,7 +80,7 @@ export class BoardSession implements LinkListener {
 
   /** Returns the live board, or throws BoardAway. */
   requireLive(): LiveBoard {
-    if (this.live === null) throw new BoardAway(this.reason ?? 'the board is not there');
+    if (this.live === null) throw new BoardAway(this.reason ?? 'the board is not connected');
     return this.live;
   }
 
@@ -99,7 +99,9 @@ export class BoardSession implements LinkListener {
       this.listener.up(live);
     } catch (error) {
       // For example, a model with fewer pins than the board file expects.
-      this.onDown(`the board can't be set up as its board file says: ${errorMessage(error)}`);
+      this.onDown(
+        `cannot configure the board as described in its board file: ${errorMessage(error)}`,
+      );
       return;
     }
     this.first.resolve();

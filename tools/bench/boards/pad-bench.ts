@@ -85,8 +85,9 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
     const { relay } = this.devices!;
     const nowMs = this.ports.clock.nowMs();
     if (this.manual === null && !relay.mayClose) {
-      if (relay.fault === 'welded') return 'its feedback says that it is closed already: welded?';
-      return 'it has not been seen open yet; try again in a moment';
+      if (relay.fault === 'welded')
+        return 'the feedback contact reports that it is already closed, so it may be welded';
+      return 'the feedback contact has not yet confirmed that it is open; try again in a moment';
     }
     this.manual = { untilMs: nowMs + forMs, nextGrantMs: nowMs, silence: null };
     // Grant first: the board ignores outputs that are written without a grant.
@@ -171,7 +172,10 @@ export class PadBench extends BoardBench<PadBoard, PadDevices> {
     }
     const amps = devices.readings().amps ?? 0;
     const isOver = amps > this.current.maxAmps;
-    if (isOver) this.ports.onNotice(`relay opened: ${amps.toFixed(2)} A are more than maxAmps`);
+    if (isOver)
+      this.ports.onNotice(
+        `relay opened because the current (${amps.toFixed(2)} A) exceeded maxAmps`,
+      );
     if (isOver || nowMs >= manual.untilMs - OPEN_BEFORE_MS) {
       this.endManual();
       return;

@@ -37,7 +37,7 @@ const END_MS = 1800;
 
 export const CASES: readonly ConformanceCase[] = [
   {
-    title: 'it starts, and says where its robot is',
+    title: "starts and reports the robot's position",
     async play(harness, _pad, report) {
       const says = await harness.until(() => harness.dockState !== null, harness.startMs);
       if (!says) {
@@ -48,12 +48,14 @@ export const CASES: readonly ConformanceCase[] = [
       const { battery = null } = harness.state;
       if (battery === null) report(harness.wording.noBattery);
       else if (battery > 0 && battery <= 1)
-        report(`its battery is ${battery} percent: write 61 for 61 %, and not 0.61`);
-      if (!isAway(harness)) await leave(harness, report, 'at the start');
+        report(
+          `the program reports a battery level of ${battery} %, which looks like a fraction: report 61 for 61 %, not 0.61`,
+        );
+      if (!isAway(harness)) await leave(harness, report, 'at startup');
     },
   },
   {
-    title: 'it answers when it is asked',
+    title: 'responds to status requests',
     async play(harness, _pad, report) {
       harness.send({ do: 'work' });
       for (let time = 0; time < REPORTS; time += 1) harness.requestReport();
@@ -65,44 +67,44 @@ export const CASES: readonly ConformanceCase[] = [
     },
   },
   {
-    title: 'while it waits it keeps off the pad',
+    title: 'stays off the pad while waiting',
     async play(harness, pad, report) {
       harness.send({ do: 'wait', pad, ahead: 1 });
       if (await harness.until(() => isAtPad(harness), SOON_MS)) {
         report(harness.wording.drivesWhileWaiting);
-        await leave(harness, report, 'after that');
+        await leave(harness, report, 'after approaching without a turn');
       }
     },
   },
   {
-    title: 'it approaches and docks, and leaves when its turn is over',
+    title: 'docks, and undocks when its turn ends',
     async play(harness, pad, report) {
       await approach(harness, pad, report);
       const named = harness.state.pad ?? pad;
       if (named !== pad)
         report(
-          `it was sent to ${pad}, and reports the pad "${forLog(named)}": write the id from the swarm file`,
+          `the robot was sent to ${pad}, but the program reports the pad "${forLog(named)}": use the pad ID from the swarm file`,
         );
       // A robot that docked on its own initiative gets `stop`, and charges where it is.
       harness.send({ do: 'stop', resume: true });
       if (await harness.until(() => harness.dockState !== 'docked', HEARD_MS))
         report(harness.wording.leavesEarly);
-      await leave(harness, report, 'on the pad');
+      await leave(harness, report, 'while docked');
     },
   },
   {
-    title: 'its turn is lost on the way: it turns round',
+    title: 'turns back if it loses its turn while approaching',
     async play(harness, pad, report) {
       await startApproach(harness, pad);
       if (harness.dockState === 'docked') {
-        await leave(harness, report, 'on the pad');
+        await leave(harness, report, 'while docked');
         return;
       }
-      await leave(harness, report, 'on its way');
+      await leave(harness, report, 'while approaching');
     },
   },
   {
-    title: 'it stops where it is',
+    title: 'stops when commanded',
     async play(harness, pad, report) {
       // Stop as early as possible: a robot near the pad could dock while `stop` is on its way.
       harness.send({ do: 'approach', pad });
@@ -112,21 +114,21 @@ export const CASES: readonly ConformanceCase[] = [
         if (await harness.until(() => harness.dockState === 'docked', HEARD_MS + SOON_MS))
           report(harness.wording.ignoresStop);
       }
-      await leave(harness, report, 'after it was stopped');
+      await leave(harness, report, 'after a stop');
     },
   },
   {
-    title: 'Roost ends and starts again while the robot is on the pad',
+    title: 'recovers when Roost restarts while the robot is docked',
     restarts: true,
     async play(harness, pad, report) {
       await approach(harness, pad, report);
       if ((await harness.close()) > END_MS) report(harness.wording.keepsRunning);
       await harness.open();
       if (!(await harness.until(() => harness.dockState !== null, START_MS))) {
-        report('started anew with its robot on the pad, it says nothing');
+        report('the program sends no report after a restart while the robot is docked');
         throw new CannotContinue();
       }
-      await leave(harness, report, 'started anew with its robot on the pad');
+      await leave(harness, report, 'after a restart on the pad');
     },
   },
 ];
@@ -156,8 +158,10 @@ async function approach(
     harness.showProgress(harness.wording.stillApproaching);
   await harness.until(hasEnded, gaveUp ? GAVE_UP_TIMEOUT_MS : LONGEST_WAY_MS);
   if (harness.dockState === 'docked') return;
-  report(`it does not come onto the pad: ${harness.state.fault ?? `it says ${harness.dockState}`}`);
-  if (!isAway(harness)) await leave(harness, report, 'on its way');
+  report(
+    `the robot did not dock: ${harness.state.fault ?? `the program reports ${harness.dockState}`}`,
+  );
+  if (!isAway(harness)) await leave(harness, report, 'while approaching');
   throw new CannotContinue();
 }
 
@@ -181,11 +185,11 @@ async function leave(
   if (!wasOnPad && harness.dockStates.includes('docked')) report(harness.wording.ignoresLeave);
   else if (isClear() && !inTime)
     report(
-      `${when} it took ${tookMs} ms to be clear of the pad, and its leaveMs is ${leaveMs}: write a longer one, beside the program in the swarm file, too`,
+      `when told to leave ${when}, the robot took ${tookMs} ms to clear the pad, but leaveMs is ${leaveMs}: increase leaveMs in the robot's board settings in the swarm file, and in the program if it reports one`,
     );
   if (isClear()) return;
   report(
-    `${when} it is told to leave, and still says ${harness.dockState}: ${harness.wording.howToLeave}`,
+    `when told to leave ${when}, the program keeps reporting ${harness.dockState}: ${harness.wording.howToLeave}`,
   );
   throw new CannotContinue();
 }

@@ -39,9 +39,9 @@ export async function checkProgram({
       if (end instanceof ProgramLost) mistakes.add(end.message);
       else if (end !== undefined && !(end instanceof CannotContinue)) throw end;
       const isRight = mistakes.size === before && end === undefined;
-      say(`${index + 1}/${cases.length} ${title}: ${isRight ? 'yes' : 'NO'}`);
+      say(`${index + 1}/${cases.length} ${title}: ${isRight ? 'ok' : 'FAILED'}`);
       if (end === undefined) continue;
-      say('the other cases were not tried');
+      say('any remaining checks were skipped');
       break;
     }
   } finally {

@@ -115,7 +115,7 @@ export class ProgramHarness {
         onLost: (reason, hasEnded) => {
           // The exit of a launched program follows, and explains more than its closed socket.
           if (hasEnded && library?.launch) return;
-          const last = this.lastStderr === '' ? '' : `; its last words: ${this.lastStderr}`;
+          const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
           if (library && !hasEnded) this.onLost(this.wording.noAnswer);
           else this.onLost(reason, last);
         },

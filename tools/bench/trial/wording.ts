@@ -18,22 +18,25 @@ export interface Wording {
 
 /** For a program that reads and writes JSON lines. */
 export const LINE_WORDING: Wording = {
-  noFirstReport: 'it does not say where its robot is: answer {"do":"report"} with {"place":"away"}',
+  noFirstReport:
+    'the program does not report the position of the robot: reply to {"do":"report"} with {"place":"away"}',
   noBattery:
-    'it does not say how full its battery is, so it never asks for a pad: write "battery":61',
+    'the program reports no battery level, so the robot never requests a pad: include it in each report, for example "battery":61',
   noAnswer:
-    'it does not answer {"do":"report"}: write the whole line then, though nothing has changed, or it is taken to have hung',
+    'the program does not reply to {"do":"report"}, so Roost treats it as frozen: always reply with a full report, even if nothing has changed',
   drivesWhileWaiting:
-    'it drives to the pad when it is told to wait: another robot is there; go only at {"do":"approach"}',
+    'the robot drives to the pad while it should wait for another robot: drive there only after {"do":"approach"}',
   awayOnApproach:
-    'it says away when it has set out for the pad, which means that it has given up: say approaching as soon as it drives',
+    'the program reports away after {"do":"approach"}, which gives up the turn: report approaching as soon as the robot starts driving',
   stillApproaching: 'waiting for the program to report {"place":"docked"}',
-  leavesEarly: 'it leaves the pad after {"do":"stop"}: stay docked until {"do":"leave"}',
+  leavesEarly: 'the robot leaves the pad after {"do":"stop"}: stay docked until {"do":"leave"}',
   ignoresLeave:
-    'it does not hear {"do":"leave"} on its way, and docks: never wait for the robot while you should listen; read stdin in a thread of its own',
-  ignoresStop: 'it drives on after {"do":"stop"}: switch the motors off at once, and stay',
-  keepsRunning: 'it goes on when Roost has gone: when stdin ends, stop the motors and end',
-  howToLeave: 'drive clear of the pad, and then say away',
+    'the robot ignores {"do":"leave"} while approaching, and docks: keep reading stdin while driving, for example in a separate thread',
+  ignoresStop:
+    'the robot keeps driving after {"do":"stop"}: switch the motors off immediately and stay in place',
+  keepsRunning:
+    'the program keeps running after Roost exits: when stdin closes, stop the motors and exit',
+  howToLeave: 'drive clear of the pad, then report away',
 };
 
 const NEVER_BLOCK = 'never block the event loop with a busy loop or a synchronous call';

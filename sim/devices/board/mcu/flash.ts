@@ -45,7 +45,7 @@ export class Flash {
     if (!BOOT_SECTIONS.includes(first)) {
       const sections = BOOT_SECTIONS.map((at) => `0x${at.toString(16)}`).join(', ');
       throw new Error(
-        `the boot loader begins at 0x${Math.max(0, first).toString(16)}, and one of an Uno at ${sections}`,
+        `the boot loader starts at 0x${Math.max(0, first).toString(16)}, but on an Arduino Uno it must start at one of ${sections}`,
       );
     }
     this.bytes.set(image.subarray(first), first);

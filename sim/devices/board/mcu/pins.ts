@@ -27,13 +27,14 @@ function numbered(number: number): PortBit {
 export function portBitOf(pin: Pin): PortBit {
   const portBit = PORT_BITS.get(pin);
   if (portBit === undefined)
-    throw new Error(`an Uno has no pin ${pin}; it has D0 to D13 and A0 to A5`);
+    throw new Error(`an Arduino Uno has no pin ${pin}; use D0 to D13 or A0 to A5`);
   return portBit;
 }
 
 /** The ADC channel of a pin. */
 export function channelOf(pin: Pin): number {
   const { port, bit } = portBitOf(pin);
-  if (port !== 'C') throw new Error(`${pin} of an Uno is not analog; A0 to A5 are`);
+  if (port !== 'C')
+    throw new Error(`${pin} is not an analog input on an Arduino Uno; use A0 to A5`);
   return bit;
 }
