@@ -56,7 +56,7 @@ export function updateListener(options: UpdateListenerOptions): TelemetryExtensi
       const name = topics.get(topic);
       if (name === undefined) return;
       // A retained message would be delivered again at every reconnect.
-      if (retained) return log.warn(`update: a retained ${name} is not heeded`);
+      if (retained) return log.warn(`update: ignoring a retained ${name} message`);
       if (updates === null && name !== 'order') return;
       load().then((loaded) => loaded.onMessage(name, payload), logError);
     },

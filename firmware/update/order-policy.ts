@@ -31,29 +31,29 @@ const MAX_CLOCK_AHEAD_MS = 24 * 3_600_000;
  */
 export function refusalReason(order: Order, board: BoardFacts): string | null {
   if (order.swarm !== board.swarm || order.member !== board.member) {
-    return `it is for ${order.member} of ${order.swarm}, and this is ${board.member} of ${board.swarm}`;
+    return `the update is for ${order.member} in swarm ${order.swarm}, but this is ${board.member} in swarm ${board.swarm}`;
   }
   if (order.serial <= board.lastSerial) {
-    return 'it is no newer than an order that this board took before; order the update again';
+    return 'the update request is not newer than the last one that this board accepted; send the update again';
   }
   // Accepting a serial from the future would block all later orders until that time.
   if (board.isClockSet && order.serial > board.nowMs + MAX_CLOCK_AHEAD_MS) {
     return (
-      `it was signed at ${new Date(order.serial).toISOString()}, and it is ${new Date(board.nowMs).toISOString()}; ` +
-      'set the clock of the machine that orders it'
+      `the update request is dated ${new Date(order.serial).toISOString()}, but the board's time is ${new Date(board.nowMs).toISOString()}; ` +
+      'correct the clock of the computer that sent it'
     );
   }
   if (board.nowMs > order.expires) {
     return (
-      `it was good until ${new Date(order.expires).toISOString()}, and by the clock of this board ` +
-      `it is ${new Date(board.nowMs).toISOString()}; order the update again, or set the clock`
+      `the update request expired at ${new Date(order.expires).toISOString()}, and the board's time ` +
+      `is ${new Date(board.nowMs).toISOString()}; send the update again, or correct the board's clock`
     );
   }
   if (order.arch !== board.arch) {
-    return `it is built for ${order.arch}, and this board is ${board.arch}; build it for that`;
+    return `the release is built for ${order.arch}, but this board is ${board.arch}; build it for ${board.arch}`;
   }
   if (!order.downgrade && compareVersions(order.version, board.version) < 0) {
-    return `version ${order.version} is older than ${board.version}, which runs; say --downgrade if you mean it`;
+    return `version ${order.version} is older than the running version ${board.version}; use --downgrade to install it anyway`;
   }
   return null;
 }

@@ -102,22 +102,23 @@ function readSigned<T>(
   key: KeyObject,
   check: (value: unknown) => T | string,
 ): SignedText<T> | string {
-  if (payload.length > MAX_ORDER_BYTES) return `it is longer than ${MAX_ORDER_BYTES} bytes`;
+  if (payload.length > MAX_ORDER_BYTES)
+    return `the request is larger than ${MAX_ORDER_BYTES} bytes`;
   const text = Buffer.from(payload).toString('utf8');
   const [line, signature, rest, ...more] = text.split('\n');
   if (line === undefined || signature === undefined || rest !== '' || more.length > 0) {
-    return 'it does not have the form of one';
+    return 'the request is malformed';
   }
   // Verify the signature first, so that unauthenticated input is never parsed.
   const bytes = Buffer.from(line);
   if (!verifySignature(purpose, bytes, Buffer.from(signature, 'base64'), key)) {
-    return 'its signature is not by the release key that this member trusts';
+    return 'the request is not signed with the release key that this member trusts';
   }
   let parsed: unknown;
   try {
     parsed = JSON.parse(line);
   } catch {
-    return 'it is signed, but no JSON';
+    return 'the request is not valid JSON';
   }
   const value = check(parsed);
   return typeof value === 'string' ? value : { value, id: idOf(line), text };
@@ -161,10 +162,10 @@ function orderOf(value: unknown): Order | string {
   if (problem !== null) return problem;
   const order = value as Order;
   if (order.release !== `${order.version}-${order.sums.slice(0, 12)}`) {
-    return 'its release has another name than its version and its list give';
+    return 'the release ID in the request does not match its version and checksum';
   }
   if (totalBytes(order) > MAX_RELEASE_BYTES) {
-    return `its release has more than ${MAX_RELEASE_BYTES} bytes`;
+    return `the release is larger than ${MAX_RELEASE_BYTES} bytes`;
   }
   return order;
 }
@@ -192,16 +193,18 @@ function validateFields(
   checks: Readonly<Record<string, (value: unknown) => boolean>>,
 ) {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return 'it is signed, but no object';
+    return 'the request is not a JSON object';
   }
   const unfit = Object.keys(checks).find(
     (key) => !Object.hasOwn(value, key) || !checks[key]!((value as Record<string, unknown>)[key]),
   );
   if (unfit === 'schemaVersion')
-    return 'it is of another version of Roost; flash this member over ssh';
-  if (unfit !== undefined) return `its ${unfit} cannot be right`;
+    return 'the request comes from an incompatible version of Roost; flash this member over SSH';
+  if (unfit !== undefined) return `the request has a missing or invalid ${unfit} field`;
   const odd = Object.keys(value).find((key) => !Object.hasOwn(checks, key));
-  return odd === undefined ? null : 'it says something that this version does not know';
+  return odd === undefined
+    ? null
+    : 'the request has a field that this version of Roost does not support';
 }
 
 function matches(pattern: RegExp): (value: unknown) => boolean {

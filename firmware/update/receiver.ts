@@ -91,7 +91,7 @@ export class UpdateReceiver {
     if (text === null) return;
     const order = readOrder(text, this.key);
     if (typeof order === 'string') {
-      log.warn(`update: the order that was there is given up: ${order}`);
+      log.warn(`update: discarding the interrupted update: ${order}`);
       return folder.clear();
     }
     // Members on one machine may share a state folder. A board has only one member.
@@ -169,7 +169,7 @@ export class UpdateReceiver {
     const { swarm, id, version, board, folder, log } = this.options;
     const order = readOrder(payload, this.key);
     const refuse = (message: string): void => {
-      log.warn(`update: an order was refused: ${message}`);
+      log.warn(`update: rejected: ${message}`);
       // Not retained, so that it does not replace the progress of a running update.
       const release = typeof order === 'string' ? null : order.value.release;
       const named = { order: orderIdOf(payload), release, phase: 'refused' as const, message };
@@ -180,16 +180,16 @@ export class UpdateReceiver {
       return this.publishProgress(true);
     if (!board.isBoard) {
       return refuse(
-        'this member does not run from a release on a board; roost flash --ssh puts one there',
+        'this member was not installed with roost flash; install it with roost flash --ssh first',
       );
     }
     if (board.ownsSwarmFile) {
       return refuse(
-        'its swarm file belongs to the member, so its release key is not to be trusted; flash it once over ssh',
+        'the swarm file on the board is owned by the service user, so its release key cannot be trusted; flash the board over SSH once',
       );
     }
     if (this.order !== null && this.download === null) {
-      return refuse(`the board is busy with ${this.order.value.release}; order it again later`);
+      return refuse(`the board is still installing ${this.order.value.release}; try again later`);
     }
     const { isClockSet } = board;
     const nowMs = this.options.wallMs();
@@ -199,7 +199,7 @@ export class UpdateReceiver {
     if (refusal !== null) return refuse(refusal);
     await folder.make();
     await folder.saveOrder(order.text, order.value.serial);
-    log.info(`update: ${order.value.release} was ordered, by order ${order.id}`);
+    log.info(`update: downloading ${order.value.release} (request ${order.id})`);
     this.order = order;
     await this.receive(order);
     this.publishProgress(true);
@@ -247,7 +247,7 @@ export class UpdateReceiver {
     const free = await folder.freeBytes();
     if (free < needed) {
       return this.fail(
-        `there is no room for it: ${megabytes(free)} are free, and ${megabytes(needed)} are needed`,
+        `not enough disk space: ${megabytes(needed)} required, ${megabytes(free)} free`,
       );
     }
     this.lengths = lacking;
@@ -287,7 +287,7 @@ export class UpdateReceiver {
     download.recordChunk(sha256, data.length, performance.now());
     if (download.isWhole(sha256) && !(await this.options.folder.finish(sha256))) {
       // Every chunk had a valid signature, so the disk must have corrupted the file.
-      this.options.log.warn('update: a file was damaged on this board, and is asked for again');
+      this.options.log.warn('update: a downloaded file is corrupted on disk; downloading it again');
       download.restart(sha256);
     }
     if (!download.isDone) return this.requestRanges(order, download);
@@ -296,7 +296,7 @@ export class UpdateReceiver {
   }
 
   private async handOver(order: SignedOrder): Promise<void> {
-    this.options.log.info(`update: ${order.value.release} is there, and the guard takes over`);
+    this.options.log.info(`update: downloaded ${order.value.release}; starting the installation`);
     await this.options.folder.markReady(order.id);
     this.awaitGuard();
     this.publishProgress(true);
@@ -313,7 +313,9 @@ export class UpdateReceiver {
     const isLate = performance.now() - this.handedMs > GUARD_TIMEOUT_MS;
     if (result?.order !== order.id) {
       if (!isLate) return;
-      return this.fail('the guard of this board does not take it; is roost-update.path enabled?');
+      return this.fail(
+        'the installation did not start; check that roost-update.path is enabled on the board',
+      );
     }
     const { phase, reason } = result;
     if (FINAL_PHASES.includes(phase)) return this.end(phase, reason);
@@ -325,7 +327,7 @@ export class UpdateReceiver {
   private async handleAbort(payload: Uint8Array): Promise<void> {
     const abort = readAbort(payload, this.key);
     if (typeof abort === 'string') {
-      return this.options.log.warn(`update: a word to give up was not heeded: ${abort}`);
+      return this.options.log.warn(`update: ignoring a request to cancel: ${abort}`);
     }
     const { swarm, member, abort: id } = abort.value;
     if (swarm !== this.options.swarm || member !== this.options.id || id !== this.order?.id) return;
@@ -390,9 +392,9 @@ function isSame(one: Progress, other: Progress | null): boolean {
 
 function describeError(error: Error): string {
   const { code } = error as NodeJS.ErrnoException;
-  if (code === 'ENOSPC') return 'the disk of the board is full; free some space';
-  if (code === 'EROFS') return 'the file system of the board is read-only';
-  return `it failed on the board: ${error.message}`;
+  if (code === 'ENOSPC') return "the board's disk is full; free some space";
+  if (code === 'EROFS') return "the board's file system is read-only";
+  return `error on the board: ${error.message}`;
 }
 
 function megabytes(bytes: number): string {

@@ -42,8 +42,9 @@ export function newReleaseKeyText(): string {
 export function readReleaseKey(path: string): KeyObject {
   const bytes = readSecret(path, {
     what: 'the release key',
-    missing: 'bring it, or for a swarm that has none type: roost keygen --release',
-    folder: 'name the file itself',
+    missing:
+      'copy it to this path, or create one with roost keygen --release if the swarm has none',
+    folder: 'specify the key file, not its directory',
   });
   return parsePastedText(bytes, shownPath(path), (text) => parseReleaseKey(text, path));
 }
@@ -57,8 +58,8 @@ function parseReleaseKey(text: string, path: string): KeyObject {
   }
   throw configError(
     shownPath(path),
-    'this is no release key',
-    'name the file that roost keygen --release has written',
+    'not a valid release key',
+    'use the file created by roost keygen --release',
   );
 }
 
@@ -74,7 +75,7 @@ export function publicKeyText(privateKey: KeyObject): string {
  */
 export function publicKeyOf(text: string): KeyObject {
   const bytes = publicKeyBytes(text);
-  if (bytes === null) throw new TypeError('this is no public key of a release');
+  if (bytes === null) throw new TypeError('invalid public release key');
   return createPublicKey({
     key: Buffer.concat([SPKI_START, bytes]),
     format: 'der',

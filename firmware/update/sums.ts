@@ -28,14 +28,14 @@ export function listName(kind: ListKind): string {
 export function readSums(bytes: Uint8Array, kind: ListKind = 'release'): ReleaseFile[] | string {
   const format = FORMATS[kind];
   const lines = Buffer.from(bytes).toString().split('\n');
-  if (lines.pop() !== '') return 'its last line has no end';
-  if (lines.length > MAX_FILES) return `it has more than ${MAX_FILES} lines`;
+  if (lines.pop() !== '') return 'the last line does not end with a newline';
+  if (lines.length > MAX_FILES) return `more than ${MAX_FILES} lines`;
   const files: ReleaseFile[] = [];
   const paths = new Set([format.name]);
   for (const [index, line] of lines.entries()) {
     const [, sha256, path] = format.line.exec(line) ?? [];
     if (sha256 === undefined || path === undefined || paths.has(path) || !staysInside(path)) {
-      return `its line ${index + 1} is not the hash and the path of a file of its own`;
+      return `line ${index + 1} must contain a SHA-256 hash and a unique relative path`;
     }
     paths.add(path);
     files.push({ sha256, path });
@@ -60,9 +60,11 @@ export function listedFiles(
   kind: ListKind,
 ): ListedFiles | string {
   const files = readSums(bytes, kind);
-  if (typeof files === 'string') return `the list of the ${kind} is wrong: ${files}`;
+  if (typeof files === 'string') return `invalid checksum list for the ${kind}: ${files}`;
   const sizes = sizesByHash(files, ordered.sizes);
-  return sizes === null ? `the order and the list of its ${kind} do not fit` : { files, sizes };
+  return sizes === null
+    ? `the file sizes in the update request do not match the checksum list of the ${kind}`
+    : { files, sizes };
 }
 
 /** Maps each hash to its file size. Returns null if `files` and `sizes` do not match. */

@@ -42,11 +42,11 @@ export async function takeUpdate(
   board: BoardFacts,
 ): Promise<TakenUpdate> {
   const text = await readBounded(join(folder, 'order'), MAX_ORDER_BYTES);
-  if (text === null) throw new UpdateRefused('there is no order with it', null);
+  if (text === null) throw new UpdateRefused('the signed update request is missing', null);
   const order = readOrder(text, key);
-  if (typeof order === 'string') throw new UpdateRefused(`the order is refused: ${order}`, null);
+  if (typeof order === 'string') throw new UpdateRefused(`verification failed: ${order}`, null);
   const refusal = refusalReason(order.value, board);
-  if (refusal !== null) throw new UpdateRefused(`the order is refused: ${refusal}`, order.id);
+  if (refusal !== null) throw new UpdateRefused(`verification failed: ${refusal}`, order.id);
 
   const { files, received } = await verifyList(folder, order.id, order.value, 'release');
   for (const { sha256, path } of files) {
@@ -96,7 +96,10 @@ async function verifyList(
 ): Promise<VerifiedList> {
   const list = await readBounded(join(folder, 'files', ordered.sums), ordered.sumsBytes);
   if (list === null || sha256(list) !== ordered.sums) {
-    throw new UpdateRefused(`the list of the ${kind} is not the one that was signed`, orderId);
+    throw new UpdateRefused(
+      `the checksum list of the ${kind} does not match the signed update request`,
+      orderId,
+    );
   }
   const listed = listedFiles(list, ordered, kind);
   if (typeof listed === 'string') throw new UpdateRefused(listed, orderId);
@@ -106,7 +109,10 @@ async function verifyList(
     const there = await lstat(path).catch(() => null);
     if (there === null) continue;
     if (!there.isFile() || there.size !== bytes || (await sha256OfFile(path)) !== hash) {
-      throw new UpdateRefused(`the file ${hash.slice(0, 12)} is not what was signed`, orderId);
+      throw new UpdateRefused(
+        `file ${hash.slice(0, 12)} does not match its signed checksum`,
+        orderId,
+      );
     }
     received.set(hash, path);
   }

@@ -70,17 +70,17 @@ export function assertDeployable(config: SwarmConfig, id: string): void {
   const board = boardOf(config, id);
   const refusal = (what: string, fix: string) => configError(shownPath(config.file), what, fix);
   if (board.kind === 'socket' && CONTROL_CHARACTER.test(board.written))
-    throw refusal(`the socket of ${id} has a control character in its path`, 'remove it');
+    throw refusal(`the socket path of ${id} contains a control character`, 'remove it');
   if (board.kind !== 'own') return;
   if (board.run === undefined)
     throw refusal(
-      `${id} has board: own without run, so its board would have nothing to start`,
-      'write board: { own: true, run: [node, ./rover.ts] }',
+      `${id} uses board: own without run, so the board would have no program to start`,
+      'set run, for example board: { own: true, run: [node, ./rover.ts] }',
     );
   if (config.anonymous && id === IDENTICAL_ID)
     throw refusal(
-      'identical robots cannot use board: own, because joinSwarm needs a fixed id',
-      'list the robots by id, or use board: { program: [...] }',
+      'identical robots cannot use board: own, because joinSwarm needs a fixed ID',
+      'list the robots by ID, or use board: { program: [...] }',
     );
 }
 

@@ -41,7 +41,7 @@ export async function lockBoard(shell: BoardShell): Promise<BoardLock> {
   throw new FlashError(
     'refused',
     said === 'taken'
-      ? `${shell.shown}: somebody is flashing it just now; wait for the end of that`
-      : `${shell.shown}: its lock cannot be had: ${said.trim()}`,
+      ? `${shell.shown}: another roost flash is running on this board; try again when it has finished`
+      : `${shell.shown}: cannot lock the board for flashing: ${said.trim()}`,
   );
 }

@@ -80,7 +80,7 @@ export function changedText(
   for (const { path, to } of changes) {
     if (to === undefined) continue;
     const node = nodeAt(document, path);
-    if (!node?.range) throw new Error(`${file} says nothing at ${path.join('.')}`);
+    if (!node?.range) throw new Error(`${file}: setting ${path.join('.')} not found`);
     splices.set(node.range[0], { end: endOf(node), to: JSON.stringify(to) });
   }
   let changed = text;

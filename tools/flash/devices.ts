@@ -20,15 +20,15 @@ export async function warnOfDevices(
   for (const [device, group] of GROUPS)
     if (devices.some((path) => device.test(path)) && !groups.includes(group))
       warn(
-        `${shell.shown} has no group ${group}, so the member may not use ${devices.find((path) => device.test(path))}: ` +
-          `a system of Raspberry Pi has it; elsewhere: ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and a udev rule`,
+        `${shell.shown} has no ${group} group, so the service may not be able to open ${devices.find((path) => device.test(path))}; ` +
+          `run ${shell.manualCommand(`sudo groupadd --system ${group}`)}, and assign the device to the group with a udev rule`,
       );
   const script = 'for device; do [ -e "$device" ] || echo "$device"; done';
   const { stdout } = await shell.run(script, { args: devices });
   for (const device of stdout.split('\n').filter((line) => line !== '')) {
     const hint = device.startsWith('/dev/gpiochip')
-      ? 'the swarm file gives it the pins of a Raspberry Pi'
-      : 'plug it in, or mend the port in the swarm file';
-    warn(`${shell.shown} has no ${device}: ${hint}`);
+      ? 'the swarm file expects the GPIO pins of a Raspberry Pi'
+      : 'plug it in, or correct the port in the swarm file';
+    warn(`${device} not found on ${shell.shown}; ${hint}`);
   }
 }

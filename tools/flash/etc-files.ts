@@ -117,8 +117,8 @@ function memberToFlash(config: SwarmConfig, id: string): MemberIndex {
   if (anonymous && id === IDENTICAL_ID) return 0;
   const member = findMember(config, id);
   if (!anonymous || !isRobot(roster, member)) return member;
-  const what = `its robots are all alike and draw their places, so no board can be made ${id}`;
-  throw configError(shownPath(file), what, `flash each of them as ${IDENTICAL_ID}`);
+  const what = `cannot flash a board as ${id}, because identical robots choose their slots at run time`;
+  throw configError(shownPath(file), what, `flash every robot with the ID ${IDENTICAL_ID}`);
 }
 
 /** Files from outside the swarm file's folder move into `etc/`, where a program file may be. */
@@ -130,7 +130,7 @@ function assertSeparate({ file }: SwarmConfig, etc: readonly EtcFile[], { files 
   if (clash === undefined) return;
   throw configError(
     shownPath(file),
-    `the board needs the path of the program's file ${clash.path} for its configuration`,
+    `the program file ${clash.path} conflicts with a configuration file on the board`,
     'rename the file',
   );
 }
@@ -139,8 +139,8 @@ function needController({ roster, file }: SwarmConfig, id: string): void {
   if (roster.pads.find((pad) => pad.id === id)?.guard === 'controller') return;
   throw configError(
     shownPath(file),
-    `pad ${id} is guarded by the robots, so it has no board that could be flashed`,
-    'flash the robots, or set its guard to controller',
+    `pad ${id} has no controller to flash (guard: robots)`,
+    'flash only the robots, or set guard: controller for this pad',
   );
 }
 
@@ -197,9 +197,9 @@ function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 't
 }
 
 function movedText({ path, to }: Change): string {
-  if (to === undefined) return `${path.join('.')} is omitted from the swarm file on the board`;
+  if (to === undefined) return `omitting ${path.join('.')} from the board's copy of the swarm file`;
   const text = typeof to === 'string' ? to : JSON.stringify(to);
-  return `${path.join('.')} is ${text} in the swarm file on the board`;
+  return `setting ${path.join('.')} to ${text} in the board's copy of the swarm file`;
 }
 
 function memberEnv(
@@ -251,8 +251,8 @@ function localBrokers({ links, telemetry }: SwarmConfig): string[] {
   return named.length === 0
     ? []
     : [
-        `${named.join(' and ')} in the swarm file name localhost, which on the board is the board itself; ` +
-          'name the machine of the broker as the robots find it',
+        `the broker address in ${named.join(' and ')} is localhost, so the board will try to connect to itself; ` +
+          "use the broker's hostname or IP address on the robots' network",
       ];
 }
 
@@ -263,7 +263,7 @@ function localUdpAddresses(config: SwarmConfig): string[] {
   if (ids.length === 0) return [];
   return [
     `radio.udp gives ${ids.join(', ')} a loopback address, which no other board can reach; ` +
-      `write udp: "%id.local:7440", or each board's address on the network`,
+      `use udp: "%id.local:7440", or each board's network address`,
   ];
 }
 

@@ -92,6 +92,32 @@ export function parseFacts(text: string): Facts {
   };
 }
 
+/** Keep the wording equal to `health_text` in the guard's `slots`. */
+const HEALTH_WORDS: Readonly<Record<string, string>> = {
+  'radio=joined': 'radio connected',
+  'radio=up': 'radio up (no peers)',
+  'radio=down': 'radio down',
+  'store=ok': 'storage OK',
+  'store=trouble': 'storage failing',
+  'body=ok': 'hardware OK',
+  'body=lost': 'hardware or program not responding',
+};
+
+/** Describes a member's health, such as `radio connected, storage OK, hardware OK`. */
+export function healthText(health: Facts['health']): string {
+  if (Object.keys(health).length === 0) return 'not running';
+  const { radio, store = 'unknown', body = 'unknown' } = health;
+  return [
+    radioText(radio),
+    HEALTH_WORDS[`store=${store}`] ?? `storage ${store}`,
+    HEALTH_WORDS[`body=${body}`] ?? `hardware ${body}`,
+  ].join(', ');
+}
+
+export function radioText(radio = 'unknown'): string {
+  return HEALTH_WORDS[`radio=${radio}`] ?? `radio ${radio}`;
+}
+
 export interface PreflightOptions {
   readonly shell: Pick<BoardShell, 'shown' | 'manualCommand'>;
   readonly id: string;
@@ -111,30 +137,30 @@ export function checkFacts(facts: Facts, demands: PreflightOptions): void {
   };
   if (facts.init !== 'systemd')
     refuse(
-      `its first process is ${facts.init || 'not known'} and not systemd, which starts and watches the firmware; ` +
-        'install Raspberry Pi OS or Debian on it',
+      `Roost requires systemd, but the init system is ${facts.init || 'unknown'}; ` +
+        'install Raspberry Pi OS or Debian',
     );
   if (facts.isReadOnly)
     refuse(
-      'its root file system cannot be written (a read-only overlay?); make it writable (raspi-config, Performance ' +
-        'Options, Overlay File System), and look with dmesg whether the card is broken',
+      'the root file system is read-only; disable the overlay (raspi-config > Performance ' +
+        'Options > Overlay File System), or check dmesg for SD card errors',
     );
   if (facts.id !== null && facts.id !== id && !force)
     refuse(
-      `that board is ${facts.id}, not ${id}; look at the address, or make it ${id} with --force (and see that ` +
-        `${facts.id} runs nowhere else)`,
+      `this board is ${facts.id}, not ${id}; check the address, or use --force to replace ${facts.id} with ${id} (make sure that ` +
+        `no other board runs ${id})`,
     );
   const offMs = facts.clockMs === null ? 0 : facts.clockMs - nowMs;
   if (Math.abs(offMs) > MAX_CLOCK_SKEW_MS) {
     const hand = shell.manualCommand(`sudo date -u -s @${Math.round(nowMs / 1000)}`);
     refuse(
-      `its clock is ${spanText(Math.abs(offMs))} ${offMs > 0 ? 'ahead of' : 'behind'} this machine's, so certificates and ` +
-        `traces would not fit; set it, for instance: ${hand} (for good: timedatectl set-ntp true)`,
+      `the board's clock is ${spanText(Math.abs(offMs))} ${offMs > 0 ? 'ahead of' : 'behind'} this machine's, which affects certificate checks and ` +
+        `trace timestamps; set it with ${hand}, or enable time synchronization with timedatectl set-ntp true`,
     );
   }
   if (facts.trial !== null)
     refuse(
-      `deployment ${facts.trial} is on trial there just now; wait for its end: ${commandFor('flash', id, '--status')}`,
+      `the health check of deployment ${facts.trial} is still running; wait until it finishes (see ${commandFor('flash', id, '--status')})`,
     );
 }
 
@@ -148,15 +174,15 @@ export function checkFit(
   if (manifest.arch !== facts.arch)
     throw new FlashError(
       'refused',
-      `${shown}: the package is for ${manifest.arch}, and the board is ${facts.arch || 'of a kind that it does not say'}${
-        facts.arch === 'armhf' ? ' (a 32-bit system; put the 64-bit one on its card)' : ''
-      }; build the right one with roost build --arch, or leave out --image; nothing was changed on the board`,
+      `${shown}: the package is built for ${manifest.arch}, but the board's architecture is ${facts.arch || 'unknown'}${
+        facts.arch === 'armhf' ? ' (32-bit; install a 64-bit operating system)' : ''
+      }; build a matching package with roost build --arch, or omit --image; nothing was changed on the board`,
     );
   const freeBytes = (facts.freeKib ?? Number.POSITIVE_INFINITY) * 1024;
   if (freeBytes < bytesNeeded)
     throw new FlashError(
       'refused',
-      `${shown}: ${formatBytes(bytesNeeded)} of free space are needed, and there are ${formatBytes(freeBytes)}; make room ` +
+      `${shown}: not enough disk space (${formatBytes(bytesNeeded)} required, ${formatBytes(freeBytes)} free); free some space ` +
         '(sudo apt-get clean, sudo journalctl --vacuum-size=50M); nothing was changed on the board',
     );
 }

@@ -12,7 +12,7 @@ import { commandFor } from '../../firmware/index.ts';
 import { allRobots, type Roster } from '../../src/protocol/index.ts';
 import { type BoardLock, lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
-import type { Facts } from './facts.ts';
+import { type Facts, healthText } from './facts.ts';
 import type { FlashReport } from './flash-board.ts';
 import { FlashError } from './flash-error.ts';
 
@@ -116,11 +116,11 @@ function unsettled(
   now: ReadonlyMap<string, Facts['health']>,
 ): FlashError {
   const what = isAlone
-    ? `${id} runs the new release, and hears nobody of the swarm`
-    : `since ${id} runs the new release, ${worse.map((one) => `${one.id} is worse off (${healthText(now.get(one.id)!)})`).join(', ')}`;
+    ? `${id} is running the new release, but cannot reach any other member`
+    : `after ${id} was updated, ${worse.map((one) => `${one.id} became unhealthy (${healthText(now.get(one.id)!)})`).join(', ')}`;
   return new FlashError(
     'time-out',
-    `${shell.shown}: ${what}; look at the swarm (roost top), and take ${id} back if it is the release: ` +
+    `${shell.shown}: ${what}; check the swarm with roost top, and roll back ${id} if the update is the cause: ` +
       commandFor('flash', id, `--rollback --ssh ${shell.shown}`),
   );
 }
@@ -138,11 +138,6 @@ function isWorse(before: Facts['health'], now: Facts['health']): boolean {
   return !runs(now) || fell || broke('store') || broke('body');
 }
 
-function healthText(health: Facts['health']): string {
-  if (!runs(health)) return 'it does not run';
-  return `radio ${health.radio}, store ${health.store}, body ${health.body}`;
-}
-
 function withList(
   { ids, dryRun }: FlashAllRequest,
   boards: readonly Board[],
@@ -154,9 +149,11 @@ function withList(
   const isEarly = boards.length < ids.length;
   const missing = ids[boards.length];
   const list = isEarly
-    ? `Nothing was flashed: ${missing} cannot be. Leave it out with --without ${missing}, or mend that.`
-    : `Done: ${done.join(', ') || 'nobody'}. Not done: ${notDone.join(', ') || 'nobody'}.${
-        dryRun ? '' : ' The same command goes on, and passes over those that have the release.'
+    ? `No boards were flashed, because ${missing} is not available. Fix the problem, or skip it with --without ${missing}.`
+    : `Completed: ${done.join(', ') || 'none'}. Remaining: ${notDone.join(', ') || 'none'}.${
+        dryRun
+          ? ''
+          : ' Run the same command again to continue; it skips boards that are up to date.'
       }`;
   const members = { done: isEarly ? [] : done, notDone: isEarly ? ids : notDone };
   return new FlashError(error.kind, `${error.message}\n${list}`, {

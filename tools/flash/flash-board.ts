@@ -14,7 +14,7 @@ import { lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
 import { warnOfDevices } from './devices.ts';
 import type { Etc } from './etc-files.ts';
-import { checkFacts, checkFit, type Facts, type PreservedSettings } from './facts.ts';
+import { checkFacts, checkFit, type Facts, type PreservedSettings, radioText } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
 import { warnOfHostNames } from './host-names.ts';
@@ -126,7 +126,7 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     program.version === (facts.program?.version ?? null) && program.changed.length === 0;
   if (isSameBase && isSameProgram && isHealthy(facts)) {
     const what = program.version === null ? 'configuration' : 'configuration and program';
-    log(`${id} runs ${release.id} with this ${what} already: nothing to do`);
+    log(`${id} is already running ${release.id} with this ${what}; nothing to do`);
     return {
       ...base,
       verdict: 'unchanged',
@@ -150,12 +150,12 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   if (dryRun) {
     const configuration = etc.files.map(({ path }) => path).join(', ');
     const what = isProgramOnly ? 'only the program' : `${release.id} with ${configuration}`;
-    log(`would deploy ${what}, and try it`);
+    log(`would deploy ${what}, then run the health check`);
     return { ...base, ...sent, verdict: 'planned', deployment: null, health: facts.health };
   }
   if (!isProgramOnly) await send(request, guard, release, load, before);
   if (program.hasNewRequirements)
-    log('installing the requirements on the board; this may take minutes');
+    log('installing the Python requirements on the board; this can take several minutes');
   const deploy = (): Promise<number> =>
     isProgramOnly
       ? guard.deploy(release.id, '--program', etcTar(program.files))
@@ -170,11 +170,12 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     need: isOtherWire ? ISOLATED_HEALTH : demandOfOlderGuard(facts, etc),
     formerPid: facts.health.pid,
   });
-  if (health.lostlinks) request.warn(`${id} runs without redundancy: no ${health.lostlinks}`);
+  if (health.lostlinks)
+    request.warn(`${id} is running without full redundancy; links down: ${health.lostlinks}`);
   // A UDP link is up as soon as its port is open, which proves little.
   if (etc.udp !== null && health.radio === 'up')
     log(
-      `${id} hears no other member yet. That is expected for the first board; otherwise run ` +
+      `${id} has not heard from any other member yet. This is expected for the first board; otherwise run ` +
         shell.manualCommand('sudo -u roost roost doctor'),
     );
   return { ...base, ...sent, verdict: 'good', deployment, health };
@@ -184,8 +185,8 @@ function factsLine({ arch, freeKib, current, id, health }: Facts): string {
   const runs =
     current === null
       ? 'no firmware yet'
-      : `${id ?? 'nobody'} on ${current.release} (deployment ${current.deployment})`;
-  const radio = health.radio === undefined ? '' : `, radio ${health.radio}`;
+      : `${id ?? 'unknown member'} running ${current.release} (deployment ${current.deployment})`;
+  const radio = health.radio === undefined ? '' : `, ${radioText(health.radio)}`;
   return `${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
 }
 
@@ -229,7 +230,7 @@ function describeTransfer(
 ): string {
   const all = files.length + 1;
   const what = paths.length === all ? `all ${all}` : `${paths.length} of ${all}`;
-  return `${id}: ${what} files ${dryRun ? 'would be' : 'are'} sent, ${formatBytes(bytes)}`;
+  return `${id}: ${dryRun ? 'would send' : 'sending'} ${what} files (${formatBytes(bytes)})`;
 }
 
 async function send(
@@ -243,7 +244,7 @@ async function send(
   await beforeSwitch(request, before, guard.bootstrap());
   const tar = releaseTar(folder, paths, (sent) => request.onBytes(Math.min(sent, bytes), bytes));
   await beforeSwitch(request, before, guard.receive(id, tar));
-  request.log(`sent in ${formatSeconds(performance.now() - beganMs, 1)}, and found whole there`);
+  request.log(`sent and verified in ${formatSeconds(performance.now() - beganMs, 1)}`);
 }
 
 /** Adds to any FlashError before the switch that the board still runs its previous release. */
@@ -256,14 +257,10 @@ async function beforeSwitch<T>(
     return await act;
   } catch (error) {
     if (!(error instanceof FlashError)) throw error;
-    const runs = before === null ? 'runs no firmware yet, as before' : `still runs ${before}`;
-    const again = error.kind === 'refused' ? '' : '; type the same command again to go on';
-    throw new FlashError(
-      error.kind,
-      `${error.message}; nothing was switched: ${shell.shown} ${runs}${again}`,
-      {
-        cause: error,
-      },
-    );
+    const runs = before === null ? 'still has no firmware' : `is still running ${before}`;
+    const again = error.kind === 'refused' ? '' : '; run the same command again to resume';
+    throw new FlashError(error.kind, `${error.message}; ${shell.shown} ${runs}${again}`, {
+      cause: error,
+    });
   }
 }

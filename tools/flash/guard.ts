@@ -108,7 +108,7 @@ export class Guard {
     if (Number.isInteger(deployment) && deployment > 0) return deployment;
     throw new FlashError(
       'refused',
-      `${this.shell.shown}: its guard names no deployment: ${stdout}`,
+      `${this.shell.shown}: expected a deployment number from slots deploy, but got: ${stdout}`,
     );
   }
 
@@ -142,7 +142,7 @@ export class Guard {
   }
 
   async rollback(onLine: (line: string) => void): Promise<void> {
-    await this.call(['rollback', 'by hand'], { onLine });
+    await this.call(['rollback', 'requested manually'], { onLine });
   }
 
   /**
@@ -179,7 +179,8 @@ export class Guard {
   private async query(command: string): Promise<string> {
     if (this.isInstalled || this.folder !== null) return (await this.call([command])).stdout;
     const script = this.own.get('slots');
-    if (script === undefined) throw new Error('there is no guard to send');
+    if (script === undefined)
+      throw new Error('the slots script is missing from this Roost installation');
     const ran = await this.shell.run('exec sh -s -- "$@"', {
       args: [command],
       asRoot: true,
@@ -209,7 +210,7 @@ export class Guard {
 }
 
 function cutOff({ shown }: BoardShell): FlashError {
-  return new FlashError('unreachable', `${shown}: the connection broke`);
+  return new FlashError('unreachable', `${shown}: connection lost`);
 }
 
 /** Parses `good 4`, `rolled-back 4 it ended with exit code 1` or `trial`. */

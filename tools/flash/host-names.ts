@@ -27,7 +27,7 @@ export function mdnsHostname(name: string | undefined): string | null {
 export function hostnameProblem({ id, udp }: UdpHost, actual: string): string | null {
   const wanted = mdnsHostname(udp?.host);
   if (wanted === null || wanted.toLowerCase() === actual.split('.')[0]!.toLowerCase()) return null;
-  return `the others look for ${id} at ${udp!.host}, but its board has the hostname ${actual}`;
+  return `other members expect ${id} at ${udp!.host}, but its board has the hostname ${actual}`;
 }
 
 export async function warnOfHostNames(
@@ -41,11 +41,13 @@ export async function warnOfHostNames(
   const problem = hostnameProblem(etc, hostname);
   if (problem !== null) {
     const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.udp.host)}`;
-    warn(`${problem}; change radio.udp, or run ${shell.manualCommand(rename)} and reboot it`);
+    warn(
+      `${problem}; change radio.udp, or run ${shell.manualCommand(rename)} and reboot the board`,
+    );
   }
   if (missing.length > 0)
     warn(
-      `${shell.shown} has no working ${missing.join(' or ')}, which the .local names in radio.udp need; ` +
-        `run ${shell.manualCommand('sudo apt install avahi-daemon libnss-mdns')}, or write IP addresses`,
+      `${shell.shown} has no working ${missing.join(' or ')}, which is required for the .local names in radio.udp; ` +
+        `run ${shell.manualCommand('sudo apt install avahi-daemon libnss-mdns')}, or use IP addresses`,
     );
 }

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { lockBoard } from './board-lock.ts';
 import { type BoardShell, logIndented } from './board-shell.ts';
-import type { Facts } from './facts.ts';
+import { type Facts, healthText } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles, type Verdict } from './guard.ts';
 
@@ -51,15 +51,15 @@ export async function rollBack(request: RollBackRequest): Promise<RolledBack> {
     const refuse = (what: string): never => {
       throw new FlashError('refused', `${shell.shown}: ${what}; nothing was changed`);
     };
-    if (current === null) return refuse('no release is on this board yet');
-    if (there !== null && there !== id) return refuse(`that board is ${there}, not ${id}`);
-    if (previous === null && trial === null) return refuse('there is nothing on it to go back to');
-    log(`${id} at ${shell.shown} runs ${current.release}; going back`);
+    if (current === null) return refuse('no release is installed on this board');
+    if (there !== null && there !== id) return refuse(`this board is ${there}, not ${id}`);
+    if (previous === null && trial === null)
+      return refuse('there is no previous deployment to roll back to');
+    log(`rolling back ${id} at ${shell.shown} from ${current.release}`);
     await guard.rollback((line) => logIndented(log, line));
     const facts = await awaitRestart(guard, request);
     const { release, deployment } = facts.current!;
-    const { radio = 'unknown', store = 'unknown', body = 'unknown' } = facts.health;
-    log(`${id} runs ${release}: radio ${radio}, store ${store}, body ${body}`);
+    log(`${id} is running ${release}: ${healthText(facts.health)}`);
     return {
       id,
       board: shell.shown,
@@ -81,8 +81,8 @@ async function awaitRestart(guard: Guard, { shell, id, waitMs }: RollBackRequest
     if (performance.now() > untilMs)
       throw new FlashError(
         'time-out',
-        `${shell.shown}: ${id} is back on ${facts.current?.release ?? 'nothing'}, and does not run after ` +
-          `${Math.round(waitMs / 1000)} s; look at it: ${shell.manualCommand(`journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
+        `${shell.shown}: ${id} was rolled back to ${facts.current?.release ?? 'an empty installation'}, but did not start within ` +
+          `${Math.round(waitMs / 1000)} s; check its log: ${shell.manualCommand(`journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
       );
     await sleep(ASK_EVERY_MS);
   }

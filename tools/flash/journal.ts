@@ -52,7 +52,7 @@ export function parseFailedLog(text: string, formerPid?: string): string[] {
 
 /** The member logs JSON lines, with the message in `msg`. */
 function plain(message: unknown): string {
-  if (typeof message !== 'string') return '(bytes that are no text)';
+  if (typeof message !== 'string') return '(binary data)';
   try {
     const { level, msg } = JSON.parse(message) as { level?: unknown; msg?: unknown };
     return typeof msg === 'string' ? `${level}: ${msg}` : message;

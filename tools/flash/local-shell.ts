@@ -10,10 +10,7 @@ export async function openLocalShell(signal?: AbortSignal): Promise<BoardShell> 
   if (!isRoot) {
     const tried = await runProgram(['sh', '-c', 'sudo -n true'], {});
     if (tried.code !== 0)
-      throw new FlashError(
-        'refused',
-        'this machine: only root may put a release on it; type the command again with sudo in front',
-      );
+      throw new FlashError('refused', '--here requires root; run the command again with sudo');
   }
   return {
     shown: 'this machine',
@@ -24,7 +21,7 @@ export async function openLocalShell(signal?: AbortSignal): Promise<BoardShell> 
       const [program, ...rest] = argv as [string, ...string[]];
       const ending = options.isCleanup ? undefined : signal;
       const end = await runProgram([program, ...rest], { ...options, signal: ending });
-      if (ending?.aborted) throw new FlashError('interrupted', 'this machine: broken off');
+      if (ending?.aborted) throw new FlashError('interrupted', 'this machine: interrupted');
       return { ...end, isCut: end.code === null };
     },
     close: async () => {},

@@ -41,8 +41,8 @@ export function boardKey(
   const warning =
     copied.member === id
       ? null
-      : `${id} is given a copy of the swarm's key, so it can't take part in a change of key; for a key of its own type ` +
-        'roost keygen --master, and flash again (docs/run/keys.md)';
+      : `${id} gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run ` +
+        'roost keygen --master and flash again (see docs/run/keys.md)';
   return { text: `${formatKeyFile(copied)}\n`, warning };
 }
 
@@ -61,7 +61,7 @@ function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardK
       throw configError(
         shownPath(swarms),
         `${id} was revoked`,
-        `if it is a new robot of that name, or was found again, type: ${commandFor('join', id, '--readmit --out -')}, and flash again`,
+        `if the robot was replaced or recovered, run ${commandFor('join', id, '--readmit --out -')} and flash again`,
       );
     return { text: `${formatKeyFile(memberFile(administrator, member))}\n`, warning: null };
   }

@@ -132,8 +132,8 @@ function contentOf(path: string): Buffer {
     const { code } = error as NodeJS.ErrnoException;
     throw configError(
       shownPath(path),
-      code === 'ENOENT' ? 'there is no such file' : `the file cannot be read (${code})`,
-      'mend the path in the swarm file',
+      code === 'ENOENT' ? 'file not found' : `cannot read the file (${code})`,
+      'correct the path in the swarm file',
     );
   }
 }

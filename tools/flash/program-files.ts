@@ -63,7 +63,7 @@ export function programOf(
   for (const board of boards) {
     addCommand(collector, commandOf(board), dirname(config.file));
     for (const path of ('files' in board && board.files) || [])
-      addScript(collector, collector.require(path, 'this entry in the files'));
+      addScript(collector, collector.require(path, 'this files entry'));
   }
   const requirements = boards.flatMap((one) => ('requirements' in one && one.requirements) || []);
   const record = requirements.slice(0, 1).map((path) => addRequirements(collector, path));
@@ -128,7 +128,7 @@ function addCommand(collector: Collector, command: readonly string[], folder: st
   }
   for (const path of command.filter((word) => word.startsWith(folder + sep)))
     collector.warnings.add(
-      `${path} is an absolute path, so it is not deployed; to deploy it, write .${path.slice(folder.length)}`,
+      `${path} is an absolute path, so it is not deployed; to deploy it, use .${path.slice(folder.length)}`,
     );
 }
 
@@ -233,7 +233,7 @@ function addRequirements(collector: Collector, written: string): ProgramFile {
 
 function requireText(collector: Collector, path: string, role: string): string {
   if (collector.stat(path)?.isDirectory())
-    throw configError(path, `${role} is a folder`, 'name the file itself');
+    throw configError(path, `${role} is a directory`, 'specify a file instead');
   const content = collector.files.get(collector.require(path, role))?.content ?? Buffer.alloc(0);
   // `pip freeze > requirements.txt` writes UTF-16 in PowerShell.
   return content.toString(content[0] === 0xff && content[1] === 0xfe ? 'utf16le' : 'utf8');

@@ -41,7 +41,12 @@ export async function runProgram(
   signal?.addEventListener('abort', kill, { once: true });
   const ended = new Promise<number | null>((resolve, reject) => {
     child.once('error', ({ message }) =>
-      reject(new FlashError('unreachable', `${program} cannot be run: ${message}; install it`)),
+      reject(
+        new FlashError(
+          'unreachable',
+          `cannot run ${program}: ${message}; check that it is installed`,
+        ),
+      ),
     );
     child.once('close', resolve);
   });

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor } from '../../firmware/index.ts';
 import { type BoardShell, logIndented } from './board-shell.ts';
 import type { Etc } from './etc-files.ts';
-import type { Facts } from './facts.ts';
+import { type Facts, healthText } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import type { Guard, Verdict } from './guard.ts';
 import { lastLogLines } from './journal.ts';
@@ -15,6 +15,8 @@ import { lastLogLines } from './journal.ts';
 /** How long to keep polling for the verdict after the trial's time is up. */
 const VERDICT_GRACE_MS = 60_000;
 const ASK_EVERY_MS = 1000;
+/** The guard's reason when the radio reaches no peer. Released guards use the second wording. */
+const NO_PEERS = /no other swarm member is reachable|radio is up, not joined/;
 const CHANGED_LINK =
   '\nTo move a running swarm to another link, first flash all members with both links in radio, then remove the old one.';
 
@@ -45,18 +47,17 @@ export async function runTrial(
   { release, deployment, before, role, need, formerPid }: Switch,
 ): Promise<Facts['health']> {
   const { shell, id, waitMs, log } = request;
-  log(`deployment ${deployment}: switching, and waiting for ${id} to get well`);
+  log(`starting deployment ${deployment} and waiting for ${id} to pass its health check`);
   const verdict = await watch(request, guard, deployment, need);
   if (verdict.end === 'good') {
     const { health } = await guard.facts();
-    const { radio = 'unknown', store = 'unknown', body = 'unknown' } = health;
-    log(`${id} runs ${release}: radio ${radio}, store ${store}, body ${body}`);
+    log(`${id} is running ${release}: ${healthText(health)}`);
     return health;
   }
   if (verdict.end === 'rolled-back') {
     const lines = await lastLogLines(shell, { role, deployment, formerPid });
-    const logTail = lines.length === 0 ? '' : `\nIts log:\n  ${lines.join('\n  ')}`;
-    const hint = verdict.reason.includes('radio is up, not joined') ? CHANGED_LINK : '';
+    const logTail = lines.length === 0 ? '' : `\nLast log lines:\n  ${lines.join('\n  ')}`;
+    const hint = NO_PEERS.test(verdict.reason) ? CHANGED_LINK : '';
     throw new FlashError(
       'rolled-back',
       `${shell.shown}: ${rollbackText(release, before, deployment, verdict.reason)}${hint}${logTail}`,
@@ -64,8 +65,8 @@ export async function runTrial(
   }
   throw new FlashError(
     'time-out',
-    `${shell.shown}: no verdict on deployment ${deployment} after ${Math.round((waitMs + VERDICT_GRACE_MS) / 1000)} s; the board ` +
-      `decides by itself: ${commandFor('flash', id, '--status')}`,
+    `${shell.shown}: timed out after ${Math.round((waitMs + VERDICT_GRACE_MS) / 1000)} s waiting for the health check of deployment ${deployment}; the board ` +
+      `will keep it or roll it back automatically. Check the result with ${commandFor('flash', id, '--status')}`,
   );
 }
 
@@ -76,10 +77,12 @@ function rollbackText(
   reason: string,
 ): string {
   if (before === release)
-    return `deployment ${deployment} failed its health check and was rolled back (${reason}); the board runs its previous program and configuration again`;
+    return `deployment ${deployment} failed its health check and was rolled back (${reason}); the board is running its previous program and configuration again`;
   const now =
-    before === null ? 'nothing runs on the board, as before' : `the board runs ${before} again`;
-  return `${release} did not get well and was taken back (${reason}); ${now}`;
+    before === null
+      ? 'there is no previous release, so Roost is not running on the board'
+      : `the board is running ${before} again`;
+  return `${release} failed its health check and was rolled back (${reason}); ${now}`;
 }
 
 /** The board continues the trial on its own, so a broken connection is simply retried. */
@@ -92,7 +95,7 @@ async function watch(
   const { shell, id, waitMs, log } = request;
   const untilMs = performance.now() + waitMs + VERDICT_GRACE_MS;
   const state =
-    `the switch to deployment ${deployment} has begun, and the board brings it to its end by itself, one way or the other: ` +
+    `the board has started deployment ${deployment} and will keep it or roll it back automatically. Check the result with ` +
     commandFor('flash', id, '--status');
   let answer: Verdict = { end: 'trial' };
   try {
@@ -101,7 +104,8 @@ async function watch(
       need,
       onLine: (line) => logIndented(log, line),
     });
-    if (ran.isCut) log(`the connection to ${shell.shown} broke; the board goes on by itself`);
+    if (ran.isCut)
+      log(`lost the connection to ${shell.shown}; the health check continues on the board`);
     for (;;) {
       answer = await guard.result().catch((error: unknown) => {
         const isAway = error instanceof FlashError && error.kind === 'unreachable';

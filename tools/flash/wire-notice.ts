@@ -17,8 +17,8 @@ export function wireNotice(
   if (wire === running) return null;
   const age = wire > running ? 'newer' : 'older';
   return (
-    `release ${version} speaks wire version ${wire}, ${age} than version ${running} of those that run: until all have it, ` +
-    'members of the two do not hear each other. No pad is given twice, but robots on the wrong side wait: charge ' +
-    'them before, and flash all without a pause'
+    `release ${version} uses wire protocol version ${wire}, which is ${age} than the running version ${running}. Members on different ` +
+    'versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so ' +
+    'charge them first and flash all boards in one session'
   );
 }

@@ -90,7 +90,10 @@ export function boardSetupOf(command: BoardCommand): BoardSetup {
 function swarmSetup(command: BoardCommand): BoardSetup {
   const { config: file, set, board } = command;
   if (board !== undefined) {
-    throw new ExitError('--board is for one board alone: add --pty PATH', EXIT.usage);
+    throw new ExitError(
+      '--board requires --pty PATH, because it applies to a single board',
+      EXIT.usage,
+    );
   }
   const config = loadSwarm(file, { set });
   const { roster } = config;
@@ -104,7 +107,7 @@ function swarmSetup(command: BoardCommand): BoardSetup {
   ];
   if (members.length === 0) {
     throw new ExitError(
-      `${config.file}: no member has an Arduino; for a virtual one write ` +
+      `${config.file}: no member uses an Arduino; to simulate one, set ` +
         'board: { johnny-five: firmata, port: /tmp/roost/%id }',
       EXIT.config,
     );
@@ -147,7 +150,10 @@ function withFirmware(
   { firmware, bootLoader }: BoardCommand,
 ) {
   if (board.model === 'pi') {
-    throw new ExitError('a Raspberry Pi has no firmware; virtual boards are Arduinos', EXIT.config);
+    throw new ExitError(
+      'roost board can simulate only Arduinos, but the board file describes a Raspberry Pi',
+      EXIT.config,
+    );
   }
   const usual = board.deadMan.kind === 'firmware' ? 'roost' : 'standard';
   const hex = firmware === 'none' ? null : checked(() => firmwareText(firmware ?? usual));
@@ -167,7 +173,7 @@ function checked(read: () => string): string {
 }
 
 /** Debian's arduino-core-avr package has boot loaders, for example. */
-const NO_LOADER = 'name the HEX file of a boot loader';
+const NO_LOADER = 'specify the HEX file of a boot loader';
 
 /** Checks that the boot loader begins at an address where the chip starts, and returns it. */
 function validateBootLoader(bootLoader: string | null): string | null {

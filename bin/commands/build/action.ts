@@ -59,7 +59,7 @@ function makeFolder(out: string): void {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== 'EEXIST' && code !== 'ENOTDIR') throw error;
     throw new ExitError(
-      `--out ${shownPath(out)}: there is a file of that name; name a folder`,
+      `--out ${shownPath(out)}: not a directory; specify a directory for the packages`,
       EXIT.config,
     );
   }
@@ -74,7 +74,7 @@ async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> 
   const { version } = tree.manifest;
   const contents = await contentFiles(tree);
   const files: WrittenFile[] = [];
-  log(`packing ${tree.id} for ${arch}`);
+  log(`packaging ${tree.id} for ${arch}`);
   for (const kind of PACKAGE_KINDS) {
     const file = await packageFile(tree, kind);
     files.push(write(out, file.slice(file.lastIndexOf('/') + 1), readFileSync(file)));
@@ -99,13 +99,13 @@ function write(out: string, name: string, bytes: Buffer): WrittenFile {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOSPC')
       throw new ExitError(
-        `${shownPath(path)}: the disk is full, and ${formatBytes(bytes.length)} are needed for this file alone; make room, ` +
-          'or name another folder with --out',
+        `${shownPath(path)}: not enough disk space for this file (${formatBytes(bytes.length)}); free some space, ` +
+          'or choose another directory with --out',
         EXIT.config,
       );
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
       throw new ExitError(
-        `${shownPath(path)}: there is a folder of that name; move it away`,
+        `${shownPath(path)}: a directory with this name already exists; move or remove it`,
         EXIT.config,
       );
     throw error;
@@ -121,13 +121,23 @@ function log(line: string): void {
   process.stderr.write(`roost: ${line}\n`);
 }
 
+/** Labels for the text output. The groups' own names are part of the JSON output. */
+const GROUP_LABELS: Readonly<Record<string, string>> = {
+  runtime: 'Node.js runtime',
+  'native parts': 'native modules',
+  program: 'Roost code',
+  'page of the monitor': 'monitor web page',
+  'boards and firmwares': 'board files and Arduino firmware',
+  'units and guard': 'systemd units and update scripts',
+};
+
 function releaseText({ id, arch, bytes, contents, files }: BuiltRelease): string {
   const rows = contents.map((group) => {
     const count = plural(group.files, 'file');
-    return `  ${group.name.padEnd(32)} ${formatBytes(group.bytes).padStart(10)}  ${count}`;
+    return `  ${(GROUP_LABELS[group.name] ?? group.name).padEnd(32)} ${formatBytes(group.bytes).padStart(10)}  ${count}`;
   });
   const paths = files.map(
     (file) => `  ${formatBytes(file.bytes).padStart(10)}  ${file.sha256}  ${file.path}`,
   );
-  return `${[`release ${id} for ${arch}: ${formatBytes(bytes)} on the board`, ...rows, 'written, with their SHA-256:', ...paths].join('\n')}\n`;
+  return `${[`release ${id} for ${arch}: ${formatBytes(bytes)} installed`, ...rows, 'files written (size, SHA-256, path):', ...paths].join('\n')}\n`;
 }

@@ -7,10 +7,12 @@ export function addBuildCommand(program: Command): void {
   program
     .command('build')
     .description(
-      'make the firmware packages for robot boards: a .deb, a tarball, a bill of materials',
+      'build firmware packages for Linux boards: a .deb, a tarball and a bill of materials',
     )
-    .addOption(new Option('--arch <arch>', 'only for this kind of machine').choices(ARCHITECTURES))
-    .option('--out <folder>', 'where to write them', 'dist')
+    .addOption(
+      new Option('--arch <arch>', 'build only for this architecture').choices(ARCHITECTURES),
+    )
+    .option('--out <folder>', 'output directory', 'dist')
     .option('--json', 'print the result as JSON')
     .action(async (options) => {
       await (await import('./action.ts')).run(options);

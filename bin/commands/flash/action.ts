@@ -27,12 +27,15 @@ export async function run(command: FlashCommand): Promise<void> {
   const [method] = asked;
   if (method === undefined)
     throw new ExitError(
-      'say how to reach the board: --ssh user@host, --sd FOLDER, --ota, --arduino PORT or --here',
+      'a flashing method is required; use --ssh user@host, --sd FOLDER, --ota, --arduino PORT or --here',
       EXIT.usage,
     );
   if (asked.length > 1) {
     const options = asked.map(([option]) => option).join(' and ');
-    throw new ExitError(`${options} are two ways to a board; say one`, EXIT.usage);
+    throw new ExitError(
+      `${options} cannot be used together; choose one flashing method`,
+      EXIT.usage,
+    );
   }
   const [, , load] = method;
   const go = await load();

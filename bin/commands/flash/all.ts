@@ -57,14 +57,20 @@ export async function run(command: FlashCommand): Promise<void> {
 
 function checkOptions({ id, ssh, status, rollback, monitor }: FlashCommand): void {
   const usage = (message: string) => new ExitError(message, EXIT.usage);
-  if (id !== undefined) throw usage(`${id} or --all: say one`);
+  if (id !== undefined)
+    throw usage(`--all cannot be used with a member ID; remove either ${id} or --all`);
   if (!namesMembers(ssh!))
-    throw usage(`with --all the address needs the place of the id: --ssh pi@%id.local, not ${ssh}`);
+    throw usage(
+      `--all requires %id in the SSH address, but got ${ssh}; use, for example, --ssh pi@%id.local`,
+    );
   if (status || rollback)
     throw usage(
-      `--${status ? 'status' : 'rollback'} is for one board: roost flash ID --ssh ADDRESS --${status ? 'status' : 'rollback'}`,
+      `--${status ? 'status' : 'rollback'} cannot be used with --all; use roost flash ID --ssh ADDRESS --${status ? 'status' : 'rollback'}`,
     );
-  if (monitor) throw usage('one board runs the monitor: roost flash ID --monitor');
+  if (monitor)
+    throw usage(
+      '--monitor cannot be used with --all; enable it on one board with roost flash ID --monitor',
+    );
 }
 
 function summary(reports: readonly FlashReport[]): string {
@@ -72,7 +78,7 @@ function summary(reports: readonly FlashReport[]): string {
     reports.filter((report) => report.verdict === verdict).map(({ id }) => id);
   const parts = [
     ['flashed', by('good')],
-    ['had it already', by('unchanged')],
+    ['already up to date', by('unchanged')],
     ['would be flashed', by('planned')],
   ] as const;
   return parts

@@ -42,7 +42,7 @@ export function arduinoPlan(command: FlashCommand): ArduinoPlan {
 function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: FlashCommand): void {
   if (rollback) {
     throw new ExitError(
-      'an Arduino keeps one firmware, so there is none to go back to; --firmware says which one it gets',
+      '--rollback cannot be used with --arduino, because an Arduino stores only one firmware; choose the firmware with --firmware',
       EXIT.usage,
     );
   }
@@ -57,7 +57,7 @@ function checkOptions({ all, rollback, ota, ssh, sd, here, image, monitor }: Fla
   ].find(([given]) => given !== undefined && given !== false);
   if (other !== undefined) {
     throw new ExitError(
-      `${other[1]} is not for an Arduino: flash that first, and the computer it hangs on with a command of its own`,
+      `${other[1]} cannot be used with --arduino; flash the Arduino first, then flash its host computer with a separate command`,
       EXIT.usage,
     );
   }
@@ -73,7 +73,7 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   if (radio !== undefined && deviceOf(radio) === deviceOf(path)) {
     throw new FlashError(
       'refused',
-      `${path} is the port of the radio module of ${id} (${where}); name that of its Arduino`,
+      `${path} is the radio module of ${id} according to ${where}; specify the port of its Arduino instead`,
     );
   }
   const board = config.boards.get(id)!;
@@ -82,8 +82,8 @@ function needOf({ id, config: file, set }: FlashCommand, path: string): string |
   const what = bodyOf(board).label(board);
   throw new FlashError(
     'refused',
-    `${id} has no Arduino: its board in ${where} is ${what}; write board: { johnny-five: firmata, port: ... } there, ` +
-      `or leave out the id: roost flash --arduino ${path}`,
+    `${id} does not use an Arduino (its board in ${where} is ${what}); set board: { johnny-five: firmata, port: ... }, ` +
+      `or omit the ID: roost flash --arduino ${path}`,
   );
 }
 

@@ -47,16 +47,16 @@ export function createArduinoReporter(
 function textOf(step: Step, title: string): string {
   switch (step) {
     case 'look':
-      return 'asking the board what it runs';
+      return 'detecting the installed firmware';
     case 'reach':
-      return 'resetting it, and looking for its boot loader';
+      return 'resetting the board and connecting to the boot loader';
     case 'compare':
-      return `comparing its flash with ${title}`;
+      return `comparing the flash memory with ${title}`;
     case 'write':
       return `writing ${title}`;
     case 'verify':
-      return 'reading it back';
+      return 'verifying the flash memory';
     case 'ask':
-      return 'asking the new firmware who it is';
+      return 'checking that the new firmware responds';
   }
 }

@@ -45,8 +45,8 @@ async function refusePortInUse(path: string): Promise<void> {
   if (holder === null) return;
   throw new FlashError(
     'refused',
-    `${path} is in use by process ${holder.pid} (${holder.command}); end it first. A member that runs as a service ` +
-      'stops with: sudo systemctl stop roost-robot (or roost-pad)',
+    `${path} is in use by process ${holder.pid} (${holder.command}); stop that process first. If it is a Roost service, ` +
+      'run: sudo systemctl stop roost-robot (or roost-pad)',
   );
 }
 
@@ -86,7 +86,7 @@ async function flash(
       dryRun: command.dryRun ?? false,
       force: command.force ?? false,
       openPort: openBoardPort,
-      confirm: () => confirm(`Put ${title} over it?`),
+      confirm: () => confirm(`Overwrite it with ${title}?`),
       onFound: (found) => reporter.log(`${path}: ${describeFirmware(found)}`),
       onProgress(next, doneBytes, ofBytes) {
         step = next;
@@ -103,9 +103,9 @@ function documentOf(
   { found, bootLoader, did, now }: ProgramResult,
 ): FlashResult {
   const texts = {
-    written: `${path}: ${title} was written and read back (${image.length} bytes); the board says: ${answer(now)}`,
-    same: `${path}: ${title} was on it already, byte for byte; nothing was written`,
-    nothing: `${path}: would get ${title} (${image.length} bytes); nothing was written`,
+    written: `${path}: wrote and verified ${title} (${image.length} bytes); the board reports ${answer(now)}`,
+    same: `${path}: ${title} is already installed; nothing was written`,
+    nothing: `${path}: would write ${title} (${image.length} bytes); nothing was written`,
   };
   const verdicts = { written: 'good', same: 'unchanged', nothing: 'planned' };
   return {
@@ -131,16 +131,16 @@ function shown(identity: Identity | null): object | null {
 }
 
 function describeFirmware({ identity, empty, noise }: ExistingFirmware): string {
-  if (identity !== null) return `it runs ${describe(identity)}`;
-  if (empty) return 'it is empty';
-  if (noise) return 'what it runs speaks no Firmata, but something else';
+  if (identity !== null) return `running ${describe(identity)}`;
+  if (empty) return 'no firmware installed';
+  if (noise) return 'running unknown firmware that sends data other than Firmata';
   return empty === null
-    ? 'what it runs, if anything, does not speak Firmata'
-    : 'what it runs does not speak Firmata';
+    ? 'no Firmata response; the board is blank or runs other firmware'
+    : 'running unknown firmware that does not respond to Firmata';
 }
 
 function answer(identity: Identity | null): string {
-  return identity === null ? 'nothing in Firmata' : describe(identity);
+  return identity === null ? 'no Firmata version' : describe(identity);
 }
 
 function stateAfter(step: Step): string {
@@ -150,10 +150,10 @@ function stateAfter(step: Step): string {
     case 'compare':
       return 'nothing was written';
     case 'write':
-      return 'its firmware is half written, and its boot loader is still there: run the same command again';
+      return 'the firmware is only partly written, but the boot loader is intact; run the same command again';
     case 'verify':
     case 'ask':
-      return 'the firmware is written, and was not checked: run the same command again';
+      return 'the firmware was written but not verified; run the same command again';
   }
 }
 

@@ -29,7 +29,7 @@ export function askSecret(
         }
         if (key === '\u0003' || key === '\u0004') {
           end();
-          reject(new ExitError('nothing was done', EXIT.usage));
+          reject(new ExitError('canceled; nothing was changed', EXIT.usage));
           return;
         }
         if (key === '\u007f' || key === '\b') typed = [...typed].slice(0, -1).join('');

@@ -9,7 +9,7 @@ import { FIRMWARES, firmwareHex } from '../../../sim/devices/board/index.ts';
 export function firmwareText(name: string): string {
   const known = FIRMWARES.find((firmware) => firmware === name);
   return known === undefined
-    ? hexFile(name, `write ${FIRMWARES.join(', ')} or a HEX file`)
+    ? hexFile(name, `use ${FIRMWARES.join(', ')} or the path of a HEX file`)
     : firmwareHex(known);
 }
 
@@ -20,7 +20,7 @@ export function hexFile(path: string, hint: string): string {
     text = cleanText(readFileSync(path));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    const why = code === 'ENOENT' ? 'there is no such file' : `it cannot be read (${code})`;
+    const why = code === 'ENOENT' ? 'file not found' : `cannot read the file (${code})`;
     throw new Error(`firmware ${path}: ${why}; ${hint}`);
   }
   if (typeof text !== 'string') throw new Error(`firmware ${path}: ${text.what}; ${hint}`);

@@ -4,9 +4,10 @@ import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
-import type { Facts, PreservedSettings } from '../../../tools/flash/facts.ts';
+import { type Facts, healthText, type PreservedSettings } from '../../../tools/flash/facts.ts';
 import { flashBoard } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
+import type { Verdict } from '../../../tools/flash/guard.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus, rollBack } from '../../../tools/flash/installed-board.ts';
 import { programVersion } from '../../../tools/flash/program-files.ts';
@@ -84,11 +85,14 @@ export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): strin
     Boolean,
   );
   if (modes.length > 1)
-    throw new ExitError(`${modes.join(' and ')} are two things; say one`, EXIT.usage);
+    throw new ExitError(`${modes.join(' and ')} cannot be used together; choose one`, EXIT.usage);
   if (all)
-    throw new ExitError('--all needs a way to every board: --ssh user@%id.local', EXIT.usage);
+    throw new ExitError(
+      '--all requires an SSH address for every board; use --ssh user@%id.local',
+      EXIT.usage,
+    );
   if (id !== undefined) return id;
-  throw new ExitError('say which member: roost flash ID', EXIT.usage);
+  throw new ExitError('a member ID is required: roost flash ID', EXIT.usage);
 }
 
 async function status(shell: BoardShell, command: FlashCommand, id: string): Promise<FlashResult> {
@@ -97,34 +101,29 @@ async function status(shell: BoardShell, command: FlashCommand, id: string): Pro
   const rows: [string, string][] = [
     ['member', facts.id === null ? 'none yet' : `${facts.role} ${facts.id}`],
     [
-      'runs',
+      'running',
       current === null ? 'no firmware yet' : `${current.release}, deployment ${current.deployment}`,
     ],
     ...programRows(facts, command, id),
     [
-      'before',
+      'previous',
       previous === null
-        ? 'nothing to go back to'
-        : `${previous.release ?? 'a release'}, deployment ${previous.deployment}`,
+        ? 'none (cannot roll back)'
+        : `${previous.release ?? 'unknown release'}, deployment ${previous.deployment}`,
     ],
-    ['trial', trial === null ? 'none' : `deployment ${trial} has still to prove itself`],
-    ['last trial', verdict.end === 'rolled-back' ? `taken back: ${verdict.reason}` : verdict.end],
-    [
-      'health',
-      Object.keys(health).length === 0
-        ? 'no member runs'
-        : `radio ${health.radio}, store ${health.store}, body ${health.body}`,
-    ],
-    ...(health.lostlinks ? [['lost links', health.lostlinks] as [string, string]] : []),
+    ...(trial === null ? [] : [['checking', `deployment ${trial}`] as [string, string]]),
+    ['last check', verdictText(verdict)],
+    ['health', healthText(health)],
+    ...(health.lostlinks ? [['links down', health.lostlinks] as [string, string]] : []),
     [
       'board',
-      `${arch}, ${freeKib === null ? 'space not known' : `${formatBytes(freeKib * 1024)} free`}`,
+      `${arch}, ${freeKib === null ? 'free space unknown' : `${formatBytes(freeKib * 1024)} free`}`,
     ],
   ];
   if (facts.id !== null && facts.id !== id)
     throw new FlashError(
       'refused',
-      `${shell.shown}: that board is ${facts.id}, not ${id}; look at the address`,
+      `${shell.shown}: this board is ${facts.id}, not ${id}; check the address`,
     );
   return {
     id,
@@ -141,6 +140,11 @@ async function status(shell: BoardShell, command: FlashCommand, id: string): Pro
   };
 }
 
+function verdictText(verdict: Verdict): string {
+  if (verdict.end === 'rolled-back') return `rolled back: ${verdict.reason}`;
+  return { good: 'passed', trial: 'in progress', none: 'none' }[verdict.end];
+}
+
 /** The board's program, compared with the one on this machine. No row if neither has one. */
 function programRows({ program }: Facts, command: FlashCommand, id: string): [string, string][] {
   const onBoard =
@@ -149,11 +153,12 @@ function programRows({ program }: Facts, command: FlashCommand, id: string): [st
     const local = programVersion(etcOf({ ...command, status: false }, id).program.files);
     if (local === (program?.version ?? null))
       return local === null ? [] : [['program', `${onBoard}, same as on this machine`]];
-    return [['program', `${onBoard}; this machine has ${local ?? 'none'}`]];
+    const here = local === null ? 'no program' : `version ${local}`;
+    return [['program', `${onBoard}; this machine has ${here}`]];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return [
-      ['program', `${onBoard}; the one on this machine cannot be deployed: ${error.message}`],
+      ['program', `${onBoard}; the version on this machine cannot be deployed: ${error.message}`],
     ];
   }
 }

@@ -5,7 +5,7 @@ import { commaSeparated, duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-If the member does not run well within --wait, the board goes back to what it had. It keeps the last two releases.
+If the member does not pass its health check within --wait, the board rolls back automatically. It keeps the last two releases.
 
   roost flash r3 --ssh pi@r3.local
   roost flash --all --ssh pi@%id.local
@@ -15,53 +15,60 @@ If the member does not run well within --wait, the board goes back to what it ha
 
 export function addFlashCommand(program: Command): void {
   addSwarmOptions(program.command('flash'))
-    .description('put the firmware on a board')
-    .argument('[id]', 'id of the robot or the pad in the swarm file')
-    .option('--ssh <address>', 'over ssh: user@host; %id stands for the id of the member')
-    .option('--sd <folder>', 'onto a card with Raspberry Pi OS: the folder of its boot partition')
-    .option('--ota', 'over MQTT, to a member that runs')
-    .option('--arduino <port>', 'onto an Arduino at this serial port')
-    .option('--here', 'onto this machine itself')
-    .option('--image <file>', 'a package of roost build; without it, one is built')
-    .option('--all', 'the whole swarm, one after the other, pads last')
-    .option('--without <ids>', 'with --all: leave these out (id,id)', commaSeparated)
-    .option('--dry-run', 'only tell what would be done')
-    .option('--rollback', 'back to what was on the board before')
-    .option('--status', 'only tell what is on the board')
+    .description('install or update the firmware on a board')
+    .argument('[id]', 'ID of a robot or pad in the swarm file')
+    .option('--ssh <address>', "flash over SSH to user@host; %id is replaced with the member's ID")
+    .option('--sd <folder>', 'write to the mounted boot partition of a Raspberry Pi OS card')
+    .option('--ota', 'update a running member over MQTT')
+    .option('--arduino <port>', 'flash the Arduino on this serial port')
+    .option('--here', 'install on this machine')
+    .option('--image <file>', 'use this package from roost build instead of building one')
+    .option('--all', 'flash all members one at a time, pads last')
+    .option('--without <ids>', 'with --all: skip these members (comma-separated)', commaSeparated)
+    .option('--dry-run', 'show what would be done without changing anything')
+    .option('--rollback', 'roll back to the previous deployment')
+    .option('--status', 'show what is installed on the board')
     .addOption(
-      new Option('--wait <time>', 'how long the member may take until it runs well')
+      new Option('--wait <time>', 'time allowed for the member to pass its health check')
         .argParser(duration('90s or 5min'))
         .default(60_000, '1m'),
     )
-    .option('--monitor', 'the board also runs the monitor')
-    .option('--no-monitor', 'the board no longer runs the monitor')
+    .option('--monitor', 'also run the monitor on this board')
+    .option('--no-monitor', 'stop running the monitor on this board')
     .option(
       '--host <name>',
-      'with --sd: the host name (default: the .local name in radio.udp, or the id)',
+      'with --sd: hostname (default: the .local name in radio.udp, or the ID)',
     )
-    .option('--user <name>', 'with --sd: the user to log in as', 'roost-admin')
+    .option('--user <name>', 'with --sd: login user to create', 'roost-admin')
     .option(
       '--ssh-key <file>',
-      'with --sd: the public key that may log in (default: yours in ~/.ssh)',
+      'with --sd: SSH public key to authorize (default: your key in ~/.ssh)',
     )
-    .option('--wifi <network>', 'with --sd: the Wi-Fi to join')
+    .option('--wifi <network>', 'with --sd: name of the Wi-Fi network to join')
     .option(
       '--wifi-password-file <file>',
-      'with --sd: its password is the first line (- for stdin); without it, asked for',
+      'with --sd: read the Wi-Fi password from this file (- for stdin) instead of prompting',
     )
-    .option('--country <code>', 'with --sd: whose rules the Wi-Fi obeys, two letters')
+    .option('--country <code>', 'with --sd: two-letter country code for Wi-Fi regulations')
     .addOption(
-      new Option('--os <release>', 'with --sd: of which Raspberry Pi OS the card is')
+      new Option('--os <release>', 'with --sd: Raspberry Pi OS release on the card')
         .choices(['auto', 'trixie', 'bookworm'])
         .default('auto'),
     )
-    .option('--release-key <file>', 'with --ota: the key that signs (default: release.key)')
-    .option('--downgrade', 'with --ota: allow an older version than the one that runs')
-    .option('--abort', 'with --ota: cancel the update that is under way')
-    .option('--firmware <name>', 'with --arduino: roost, standard or a HEX file', parseFirmware)
+    .option(
+      '--release-key <file>',
+      'with --ota: private key that signs the update (default: release.key)',
+    )
+    .option('--downgrade', 'with --ota: allow a version older than the running one')
+    .option('--abort', 'with --ota: cancel the update in progress')
+    .option(
+      '--firmware <name>',
+      'with --arduino: firmware to write (roost, standard or a HEX file)',
+      parseFirmware,
+    )
     .option(
       '--force',
-      'also replace another member, settings of others on a card, or unknown firmware',
+      "overwrite another member's board, existing SD card settings or unknown Arduino firmware",
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
@@ -72,5 +79,5 @@ export function addFlashCommand(program: Command): void {
 
 function parseFirmware(text: string): string {
   if (text === 'roost' || text === 'standard' || text.endsWith('.hex')) return text;
-  throw new InvalidArgumentError('Write roost, standard, or the path of a .hex file.');
+  throw new InvalidArgumentError('Use roost, standard, or the path of a .hex file.');
 }

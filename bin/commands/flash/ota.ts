@@ -117,16 +117,16 @@ function report(
   const result = { id, verdict, release, bytes, ...(program === null ? {} : { program }) };
   if (isOutdated(command, reporter, id, board.configuration ?? null)) {
     reporter.warn(
-      `${id} ${verdict === 'planned' ? 'would run' : 'runs'} ${update}, but its configuration ` +
-        'differs from yours. The swarm file, keys and grants do not travel over MQTT; flash the ' +
-        'board over ssh or with a card',
+      `${id} ${verdict === 'planned' ? 'would run' : 'is running'} ${update}, but its configuration ` +
+        'differs from yours. The swarm file, keys and permissions cannot be updated over MQTT; ' +
+        'flash the board over SSH or with an SD card',
     );
     return { ...result, outdated: true };
   }
   const lines = {
-    good: `${id} is well with ${update}`,
-    unchanged: `${id} runs ${update} already`,
-    planned: `${id} would be given ${update}; what its board has already is not sent`,
+    good: `${id} passed its health check and is running ${update}`,
+    unchanged: `${id} is already running ${update}`,
+    planned: `would update ${id} to ${update}, sending only the files that the board does not have`,
   };
   reporter.log(lines[verdict]);
   return result;
@@ -156,20 +156,22 @@ function isOutdated(
 }
 
 function stoppedAt(error: FlashError, members: readonly FlashResult[]): FlashError {
-  const done = members.map(({ id }) => id).join(', ') || 'nobody';
-  const message = `${error.message}. Stopped there; done so far: ${done}. The same command goes on`;
+  const done = members.map(({ id }) => id).join(', ') || 'none';
+  const message = `${error.message}. Members updated so far: ${done}. Run the same command again to continue`;
   return new FlashError(error.kind, message, { cause: error, details: { members } });
 }
 
 function checkOptions({ id, all, abort, status, rollback, monitor }: FlashCommand): void {
   const usage = (message: string) => new ExitError(message, EXIT.usage);
   if (all && (id !== undefined || abort))
-    throw usage('--all is for all, and to give up none; name one member');
-  if (!all && id === undefined) throw usage('say which member: roost flash ID --ota');
+    throw usage(
+      '--all cannot be used with a member ID or --abort; remove --all and specify one member',
+    );
+  if (!all && id === undefined) throw usage('a member ID is required: roost flash ID --ota');
   const odd = [status && '--status', rollback && '--rollback', monitor && '--monitor'].find(
     Boolean,
   );
-  if (odd) throw usage(`${odd} needs a shell on the board: use --ssh in place of --ota`);
+  if (odd) throw usage(`${odd} requires shell access to the board; use --ssh instead of --ota`);
 }
 
 function ownerOf(config: SwarmConfig, id: string) {
@@ -182,16 +184,17 @@ function ownerOf(config: SwarmConfig, id: string) {
 function requireOtaRoute(config: SwarmConfig, id: string): void {
   findMember(config, id);
   const why = otaObstacle(config, id);
-  if (why !== null) throw new FlashError('refused', `${why}; flash it over ssh, or with a card`);
+  if (why !== null)
+    throw new FlashError('refused', `${why}; flash over SSH or with an SD card instead`);
 }
 
 /** Why the member cannot be updated over MQTT, or null if it can. */
 function otaObstacle({ telemetry, roster }: SwarmConfig, id: string): string | null {
-  if (telemetry === null) return 'the swarm file names no broker for telemetry';
+  if (telemetry === null) return 'updates over MQTT require a telemetry broker in the swarm file';
   if (telemetry.gateway !== null && telemetry.gateway !== id)
-    return `${id} has a radio and no network: ${telemetry.gateway} speaks for it, and files are too large for that`;
+    return `${id} reaches the broker only through the radio gateway ${telemetry.gateway}, which cannot forward updates`;
   const isPassive = roster.pads.some((pad) => pad.id === id && pad.guard === 'robots');
-  return isPassive ? `pad ${id} is guarded by the robots, and has no board` : null;
+  return isPassive ? `pad ${id} has no controller to update (guard: robots)` : null;
 }
 
 /** The signing key. Throws unless it matches the public key in the swarm file. */
@@ -201,14 +204,14 @@ function trustedKey({ releaseKey }: FlashCommand, config: SwarmConfig): KeyObjec
   if (config.update === null) {
     throw new FlashError(
       'refused',
-      `${file} names no release key, so its members take no updates over MQTT; type roost keygen --release, put the line ` +
-        'that it prints into the file, and flash each board over ssh once',
+      `${file} has no update.publicKey, which updates over MQTT require; run roost keygen --release, add the line ` +
+        'that it prints to the file, and flash each board over SSH once',
     );
   }
   const key = readReleaseKey(path);
   if (publicKeyText(key) === config.update.publicKey) return key;
   throw new FlashError(
     'refused',
-    `${shownPath(path)} is not the key that ${file} names as update.publicKey; name the right one with --release-key`,
+    `${shownPath(path)} does not match update.publicKey in ${file}; specify the matching key with --release-key`,
   );
 }

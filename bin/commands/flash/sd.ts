@@ -44,7 +44,7 @@ import { type FlashResult, runAndReport } from './result.ts';
 /** A first boot, including joining the Wi-Fi, takes longer than a restart. */
 const FIRST_WAIT_MS = 120_000;
 const NEEDS_NETWORK =
-  'the board installs the requirements at its first boot, and needs the internet then, unless they are all local wheels';
+  'the board needs internet access on its first boot to install the Python requirements, unless they are all local wheels';
 
 export async function run(command: FlashCommand): Promise<void> {
   const interruption = listenForInterruption();
@@ -73,7 +73,8 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   checkFreeSpace(card, plan);
   for (const warning of etc.warnings) reporter.warn(warning);
   const misnamed = hostnameProblem(etc, settings.host);
-  if (misnamed !== null) reporter.warn(`${misnamed}; make radio.udp and --host agree`);
+  if (misnamed !== null)
+    reporter.warn(`${misnamed}; change radio.udp or --host so that they match`);
   for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
   if (program.version !== null) reporter.log(describeProgram(program, isDry));
@@ -81,7 +82,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (!isDry) {
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
     const size = formatBytes(bytesOf(plan));
-    reporter.log(`wrote ${plan.files.length} files, ${size}, and read them back`);
+    reporter.log(`wrote and verified ${plan.files.length} files (${size})`);
   }
   const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings);
   return { ...documentOf(card, plan, request, isDry), program: program.version, text };
@@ -92,10 +93,13 @@ function usage(message: string): ExitError {
 }
 
 function checkOptions(command: FlashCommand): void {
-  if (command.all) throw usage('a card is for one member: roost flash ID --sd FOLDER');
+  if (command.all)
+    throw usage(
+      '--all cannot be used with --sd; write one card per member with roost flash ID --sd FOLDER',
+    );
   if (command.rollback)
     throw usage(
-      'a card has nothing to go back to; a board that runs has: roost flash ID --ssh ADDRESS --rollback',
+      '--rollback cannot be used with --sd; roll back a running board with roost flash ID --ssh ADDRESS --rollback',
     );
   const wifiOnly = [
     ['--country', command.country],
@@ -103,10 +107,10 @@ function checkOptions(command: FlashCommand): void {
   ] as const;
   for (const [option, value] of wifiOnly)
     if (value !== undefined && command.wifi === undefined)
-      throw usage(`${option} goes with --wifi NETWORK`);
+      throw usage(`${option} requires --wifi NETWORK`);
   if (command.wifi !== undefined && command.country === undefined)
     throw usage(
-      'say in which country the board is, such as --country DE: without it the Wi-Fi stays off (rules differ)',
+      '--wifi requires --country, for example --country DE; Raspberry Pi OS keeps Wi-Fi off until a country is set',
     );
 }
 
@@ -130,8 +134,8 @@ async function wifiFrom(command: FlashCommand): Promise<Wifi | null> {
 
 const PASSWORD_FILE = {
   what: 'the password',
-  missing: 'mend the path given with --wifi-password-file',
-  folder: 'name the file with --wifi-password-file',
+  missing: 'check the path given with --wifi-password-file',
+  folder: 'pass a file to --wifi-password-file',
 };
 
 async function passwordFrom(ssid: string, file: string | undefined): Promise<string> {
@@ -141,21 +145,21 @@ async function passwordFrom(ssid: string, file: string | undefined): Promise<str
   }
   if (process.stdin.isTTY !== true)
     throw usage(
-      `the password of ${ssid} is asked for on a terminal; elsewhere, give it in a file: --wifi-password-file FILE ` +
-        '(an empty one for an open network)',
+      `cannot prompt for the Wi-Fi password of ${ssid} without a terminal; use --wifi-password-file FILE ` +
+        '(an empty file for an open network)',
     );
-  return askSecret(`password of ${ssid} (empty for an open network): `);
+  return askSecret(`Wi-Fi password for ${ssid} (empty for an open network): `);
 }
 
 const SYSTEMS = { trixie: 'Raspberry Pi OS Trixie', bookworm: 'Raspberry Pi OS Bookworm' };
 
 function keptText({ kept }: CardPlan): string {
-  return kept.map(({ path, as }) => `  ${path} is kept as ${as}\n`).join('');
+  return kept.map(({ path, as }) => `  ${path} is backed up as ${as}\n`).join('');
 }
 
 function dryText({ folder, os }: Card, plan: CardPlan, id: string): string {
   const files = plan.files.map(({ path, what }) => `  ${path.padEnd(34)} ${what}\n`).join('');
-  return `${folder}: ${SYSTEMS[os]}; would write for ${id}:\n${files}${keptText(plan)}`.trimEnd();
+  return `${folder}: ${SYSTEMS[os]}; would write these files for ${id}:\n${files}${keptText(plan)}`.trimEnd();
 }
 
 function nextSteps(
@@ -164,14 +168,19 @@ function nextSteps(
   id: string,
   { host, user, wifi }: CardSettings,
 ): string {
-  const network = wifi === null ? 'a network cable in it' : `the Wi-Fi ${wifi.ssid} around it`;
+  const network =
+    wifi === null
+      ? 'with a network cable connected'
+      : `within range of the Wi-Fi network ${wifi.ssid}`;
   const minutes =
-    os === 'trixie' ? 'two to three minutes' : 'three to four minutes (it boots three times)';
-  return `${keptText(plan)}The card is ready for ${id}. Until the first boot it holds the key of ${id}: do not lose it.
-  1. Eject it, put it into the board, and switch that on, with ${network}.
+    os === 'trixie'
+      ? 'two to three minutes'
+      : 'three to four minutes (the board boots three times)';
+  return `${keptText(plan)}The card is ready for ${id}. Keep it safe: until the first boot, anyone who reads it can copy the key of ${id}.
+  1. Eject the card, insert it into the board, and power the board on ${network}.
   2. Wait ${minutes}.
-  3. Look: ${commandFor('flash', id, `--status --ssh ${user}@${host}.local`)}
-If nothing comes up, put the card back in here and type: ${commandFor('flash', id, `--status --sd ${quoted(shownPath(folder))}`)}`;
+  3. Check the result: ${commandFor('flash', id, `--status --ssh ${user}@${host}.local`)}
+If the board does not respond, put the card back into this computer and run: ${commandFor('flash', id, `--status --sd ${quoted(shownPath(folder))}`)}`;
 }
 
 function documentOf(

@@ -30,7 +30,7 @@ export async function run(folder: string, { config: path, last }: UpdateVerifyOp
   needRootsOwn(path);
   const { swarm, update } = loadSwarm(path);
   if (update === null) {
-    throw new ExitError('the swarm file of this board names no release key', EXIT.config);
+    throw new ExitError('the swarm file on this board has no update.publicKey', EXIT.config);
   }
   const member = memberOf(join(dirname(path), 'member.env'));
   try {
@@ -61,7 +61,7 @@ function needRootsOwn(path: string): void {
     const { uid, mode } = statSync(one);
     if (uid === 0 && (mode & 0o022) === 0) continue;
     throw new ExitError(
-      `${one}: others than root may change it, so its release key is not to be trusted; flash over ssh`,
+      `${one}: writable by users other than root, so the release key cannot be trusted; flash the board over SSH`,
       EXIT.config,
     );
   }
@@ -69,7 +69,7 @@ function needRootsOwn(path: string): void {
 
 function memberOf(path: string): string {
   const id = /^ROOST_ID=([A-Za-z0-9_-]{1,32})$/m.exec(readFileSync(path, 'utf8'))?.[1];
-  if (id === undefined) throw new ExitError(`${path}: there is no ROOST_ID in it`, EXIT.config);
+  if (id === undefined) throw new ExitError(`${path}: ROOST_ID is missing or invalid`, EXIT.config);
   return id;
 }
 
@@ -83,5 +83,8 @@ function serialIn(path: string): number {
   }
   // A damaged file must not count as 0, which would accept every update ever signed.
   if (/^\d{1,16}$/.test(text)) return Number(text);
-  throw new ExitError(`${path}: this is no serial; flash over ssh, and remove it`, EXIT.config);
+  throw new ExitError(
+    `${path}: invalid update serial number; remove this file, and flash the board over SSH`,
+    EXIT.config,
+  );
 }

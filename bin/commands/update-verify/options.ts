@@ -5,10 +5,12 @@ import type { Command } from 'commander';
 export function addUpdateVerifyCommand(program: Command): void {
   program
     .command('update-verify', { hidden: true })
-    .description('for the guard of a board: whether an update is whole and meant')
-    .argument('<folder>', 'a copy of the update that the member cannot reach')
+    .description(
+      'verify the signature and files of a downloaded update (used internally on a board)',
+    )
+    .argument('<folder>', 'directory with a copy of the update that the member cannot modify')
     .requiredOption('-c, --config <file>', 'the swarm file')
-    .requiredOption('--last <file>', 'file with the serial of the order that was taken last')
+    .requiredOption('--last <file>', 'file with the serial number of the last accepted update')
     .action(async (folder, options) => {
       await (await import('./action.ts')).run(folder, options);
     });

@@ -29,7 +29,7 @@ prepare_access() {
   fi
   # `systemctl cat` complains about a dangling link.
   [ -n "$directives" ] || [ -L "$UNITS/roost-robot.service.d/$ACCESS_LINK" ] || return 0
-  printf '%s\n[Service]\n%s' '# Generated from the swarm file. For settings of your own, use systemctl edit.' "$directives" \
+  printf '%s\n[Service]\n%s' '# Generated from the swarm file. To add custom settings, use systemctl edit.' "$directives" \
     >"$access_home/$ACCESS_CONF" || refuse_deployment 'the disk is full'
   link_access
 }
@@ -81,11 +81,11 @@ grant_group() {
   gid=$(getent group "$2" | cut -d : -f 3)
   if [ -z "$gid" ]; then
     [ "$1" != optional-group ] || return 0
-    refuse_deployment "this board has no group $2; correct the swarm file, or run: sudo groupadd --system $2"
+    refuse_deployment "group $2 does not exist on this board; correct the swarm file, or run: sudo groupadd --system $2"
   fi
   for privileged in $PRIVILEGED_GROUPS; do
     [ "$gid" != "$(getent group "$privileged" | cut -d : -f 3)" ] ||
-      refuse_deployment "the group $2 gives control of the whole board; create a separate group"
+      refuse_deployment "group $2 is not allowed because it gives full control of the board; create a separate group"
   done
   granted_groups="$granted_groups,$gid"
   add_directive "SupplementaryGroups=$2"
@@ -122,30 +122,30 @@ start_own_program() {
 
 grant_device() {
   require_form device "$1" '/dev(/[A-Za-z0-9_:+@-][A-Za-z0-9_.:+@-]*)+'
-  [ -e "$ROOT$1" ] || refuse_deployment "this board has no device $1; plug it in, or correct allow.devices"
+  [ -e "$ROOT$1" ] || refuse_deployment "device $1 not found on this board; plug it in, or correct allow.devices"
   case $(real_path "$1") in
     /dev/mem | /dev/kmem | /dev/port) refuse_deployment "$1 exposes all memory, including the keys; remove it from allow.devices" ;;
   esac
-  [ -c "$ROOT$1" ] || refuse_deployment "$1 is not a character device; mount a disk and name its folder in allow.folders"
-  member_can -r "$1" || refuse_deployment "the user $MEMBER_USER may not open $1 ($(owners_of "$1")); add its group to allow.groups, or give it one with a udev rule"
+  [ -c "$ROOT$1" ] || refuse_deployment "$1 is not a character device; to use a disk, mount it and add the mount point to allow.folders"
+  member_can -r "$1" || refuse_deployment "user $MEMBER_USER has no permission to open $1 ($(owners_of "$1")); add the device's group to allow.groups, or assign it a group with a udev rule"
   add_directive "DeviceAllow=$1 rw"
 }
 
 grant_folder() {
   [ -d "$ROOT$1" ] ||
-    refuse_deployment "this board has no folder $(plain "$1"); correct allow.folders, or run: sudo install -d -o $MEMBER_USER '$(plain "$1")'"
+    refuse_deployment "directory $(plain "$1") not found on this board; correct allow.folders, or run: sudo install -d -o $MEMBER_USER '$(plain "$1")'"
   target=$(real_path "$1")
   case $target in
-    [!/]* | *[\"\'\\%[:cntrl:]]*) refuse_deployment "the path of the folder $(plain "$1") has quotes, backslashes or percent signs; rename it" ;;
+    [!/]* | *[\"\'\\%[:cntrl:]]*) refuse_deployment "the path of $(plain "$1") must not contain quotes, backslashes or percent signs; rename the directory" ;;
   esac
   for kept in $PROTECTED_FOLDERS $HIDDEN_FOLDERS; do
     kept=$(real_path "$kept")
     if is_within "$target" "$kept" || is_within "$kept" "$target"; then
-      refuse_deployment "the folder $(plain "$1") would open $kept, which cannot be granted; use a folder below /srv"
+      refuse_deployment "cannot grant access to $(plain "$1") because it overlaps the protected directory $kept; use a directory under /srv"
     fi
   done
   member_can -w "$target" ||
-    refuse_deployment "the user $MEMBER_USER may not write to $(plain "$1") ($(owners_of "$1")); add its group to allow.groups, or run: sudo chown $MEMBER_USER '$(plain "$1")'"
+    refuse_deployment "user $MEMBER_USER has no permission to write to $(plain "$1") ($(owners_of "$1")); add the directory's group to allow.groups, or run: sudo chown $MEMBER_USER '$(plain "$1")'"
   # With `-`, the robot still starts and charges when the folder's disk is missing.
   add_directive "ReadWritePaths=\"-$target\""
 }
@@ -158,14 +158,14 @@ place_socket() {
     *)
       case $(real_path "$1") in /run/roost/* | /var/lib/roost/* | /var/lib/roost-data/* | /dev/shm/*) return 0 ;; esac
       has_custom_sandbox ||
-        refuse_deployment "the service cannot create the socket $(plain "$1"); write socket: ./run/%id.sock, which is /etc/roost/run/ID.sock on a board"
+        refuse_deployment "the service cannot create the socket $(plain "$1"); use socket: ./run/%id.sock, which is /etc/roost/run/ID.sock on a board"
       return 0
       ;;
   esac
   socket=$access_home/etc/${1#/etc/roost/}
   [ ! -L "$socket" ] || rm "$socket"
   if [ -e "$socket" ] || ! mkdir -p "${socket%/*}" 2>/dev/null; then
-    refuse_deployment "a deployed file is in the way of the socket $(plain "$1"); write socket: ./run/%id.sock"
+    refuse_deployment "a deployed file conflicts with the socket path $(plain "$1"); use socket: ./run/%id.sock"
   fi
   ln -s "/run/roost/$(get ROOST_ID "$access_home/etc/member.env").sock" "$socket"
 }
@@ -181,7 +181,7 @@ check_command() {
     *)
       # The PATH of the units. A board that is a folder runs the commands of this machine.
       for searched in "$access_home/venv/bin" $SYSTEM_PATH "$access_home/release/bin"; do [ ! -x "$searched/$1" ] || return 0; done
-      refuse_deployment "this board has no command $(plain "$1"); install it (sudo apt install ...), or write its absolute path in the swarm file"
+      refuse_deployment "command $(plain "$1") not found on this board; install it (sudo apt install ...), or use its absolute path in the swarm file"
       ;;
   esac
 }
@@ -191,11 +191,11 @@ check_program_file() {
   case $1 in /etc/roost/* | /opt/roost/*) return 0 ;; esac
   for hidden in $HIDDEN_FOLDERS; do
     if is_within "$1" "$hidden" || is_within "$(real_path "$1")" "$hidden"; then
-      refuse_deployment "the service cannot see $hidden, where $(plain "$1") is; put the program beside the swarm file and write a relative path, or move it to /opt"
+      refuse_deployment "$(plain "$1") is in $hidden, which the service cannot access; put the program next to the swarm file and use a relative path, or move it to /opt"
     fi
   done
-  [ -e "$ROOT$1" ] || [ -e "$1" ] || refuse_deployment "this board has no file $(plain "$1"); install it, or correct the swarm file"
-  member_can "$2" "$1" || refuse_deployment "the user $MEMBER_USER may not run $(plain "$1") ($(owners_of "$1")); make it and its folders accessible with chmod o+rX"
+  [ -e "$ROOT$1" ] || [ -e "$1" ] || refuse_deployment "file $(plain "$1") not found on this board; install it, or correct the swarm file"
+  member_can "$2" "$1" || refuse_deployment "user $MEMBER_USER has no permission to run $(plain "$1") ($(owners_of "$1")); make the file and its parent directories accessible with chmod o+rX"
 }
 
 # An operator's own drop-in may make paths work that the shipped sandbox hides. The trial then decides.

@@ -6,14 +6,14 @@ CHECK_WITHIN_S=120
 
 run_deploy() {
   id=${1:-}
-  is_release_id "$id" || misused "'$(plain "$id")' is no release"
+  is_release_id "$id" || misused "invalid release ID '$(plain "$id")'"
   case ${2:---keep-etc} in
     --etc | --keep-etc | --program) how=${2:---keep-etc} ;;
-    *) misused "'$(plain "$2")' is not --etc, --keep-etc or --program" ;;
+    *) misused "unknown option '$(plain "$2")': expected --etc, --keep-etc or --program" ;;
   esac
   lock
   no_trial
-  is_whole "$RELEASES/$id" "$id" || die "release $id is not whole on this board; flash again"
+  is_whole "$RELEASES/$id" "$id" || die "release $id is missing or corrupted on this board; flash it again"
   make_places
   clear_deployments
   mkdir "$UNFINISHED"
@@ -38,21 +38,21 @@ run_deploy() {
 # Unpacks the tar on standard input into a new folder. The second argument names its content in messages.
 unpack() {
   mkdir "$1"
-  (umask 077 && tar -x -p -f - -C "$1" --no-same-owner >&2) || refuse_deployment "$2 came only half; flash again"
+  (umask 077 && tar -x -p -f - -C "$1" --no-same-owner >&2) || refuse_deployment "the transfer of $2 was incomplete; flash the board again"
   strange=$(find "$1" ! -type f ! -type d -printf '%P ' | head -c 300)
-  [ -z "$strange" ] || refuse_deployment "$2 has links or devices in it: $(plain "$strange")"
+  [ -z "$strange" ] || refuse_deployment "$2 must not contain links or device files: $(plain "$strange")"
 }
 
 take_etc() {
   unpack "$UNFINISHED/etc" 'the configuration'
   for file in swarm.yaml member.env; do
-    [ -f "$UNFINISHED/etc/$file" ] || refuse_deployment "the configuration has no $file"
+    [ -f "$UNFINISHED/etc/$file" ] || refuse_deployment "$file is missing from the configuration"
   done
 }
 
 keep_etc() {
   [ -f "$CURRENT/etc/member.env" ] ||
-    refuse_deployment 'there is no configuration on this board yet; roost flash brings one'
+    refuse_deployment 'this board has no configuration yet; install one with roost flash'
   cp -a "$CURRENT/etc/." "$UNFINISHED/etc"
   # What another release compiled is not for this one.
   rm -f "$UNFINISHED"/etc/swarm.yaml.compiled*
@@ -60,18 +60,18 @@ keep_etc() {
 
 refuse_deployment() {
   rm -rf "$UNFINISHED"
-  die "$*; what runs was not changed"
+  die "$*; nothing was deployed"
 }
 
 check_member_env() {
   ! grep -Evq '^ROOST_[A-Z_]+=[ -~]*$' "$1" ||
-    refuse_deployment 'member.env has a line that is not ROOST_SOMETHING=VALUE'
+    refuse_deployment 'member.env: every line must have the form ROOST_NAME=VALUE'
   case $(get ROOST_ROLE "$1") in
     robot | pad) ;;
-    *) refuse_deployment "member.env: ROOST_ROLE is '$(plain "$(get ROOST_ROLE "$1")")'; it is robot or pad" ;;
+    *) refuse_deployment "member.env: ROOST_ROLE must be robot or pad, not '$(plain "$(get ROOST_ROLE "$1")")'" ;;
   esac
   case $(get ROOST_ID "$1") in
-    '' | *[!A-Za-z0-9_-]*) refuse_deployment 'member.env: ROOST_ID is not the id of a member' ;;
+    '' | *[!A-Za-z0-9_-]*) refuse_deployment 'member.env: ROOST_ID is not a valid member ID' ;;
   esac
 }
 
@@ -122,7 +122,7 @@ check_configuration() {
   [ "$code" != 0 ] || { rm -f "$folder/said"; return 0; }
   said=$(tail -n 6 "$folder/said" | tr '\n' ' ')
   rm -rf "$folder"
-  die "the release refuses the configuration: $(plain "$said"); what runs was not changed"
+  die "the configuration is not valid for this release: $(plain "$said"); nothing was deployed"
 }
 
 # What Node.js makes of the member's code is kept beside its configuration, and read at each start. It has to be made by

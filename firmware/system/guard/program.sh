@@ -13,21 +13,21 @@ NOT_PROGRAM='^(swarm\.yaml[^/]*|member\.env|program\.list|roost-(access\.[^/]*|r
 take_program() {
   sent=$UNFINISHED/sent
   unpack "$sent" 'the program'
-  [ -f "$sent/program.list" ] || refuse_deployment 'the program has no program.list'
+  [ -f "$sent/program.list" ] || refuse_deployment 'program.list is missing from the program'
   check_program_list "$sent/program.list"
   program_paths "$sent" | sort >"$UNFINISHED/listed"
   unlisted=$(find "$sent" -type f ! -path "$sent/program.list" -printf '%P\n' | sort | comm -23 - "$UNFINISHED/listed" | head -n 3)
-  [ -z "$unlisted" ] || refuse_deployment "the program has files that program.list does not name: $(plain "$unlisted")"
+  [ -z "$unlisted" ] || refuse_deployment "the program contains files that are not listed in program.list: $(plain "$unlisted")"
   if [ -f "$UNFINISHED/etc/program.list" ]; then program_paths "$UNFINISHED/etc"; else copied_by_hand; fi |
     in_folder "$UNFINISHED/etc" rm -f --
   rm -f "$UNFINISHED/etc/program.list"
   find "$UNFINISHED/etc" -mindepth 1 -type d -empty -delete
   while IFS= read -r path; do
     if [ -e "$UNFINISHED/etc/$path" ] || [ -L "$UNFINISHED/etc/$path" ]; then
-      refuse_deployment "$(plain "$path") belongs to the configuration, and a program cannot replace it"
+      refuse_deployment "$(plain "$path") is a configuration file and cannot be replaced by a program file"
     fi
   done <"$UNFINISHED/listed"
-  cp -R "$sent/." "$UNFINISHED/etc" || refuse_deployment 'the program does not fit next to the configuration'
+  cp -R "$sent/." "$UNFINISHED/etc" || refuse_deployment 'cannot copy the program into the configuration directory'
   rm -rf "$sent" "$UNFINISHED/listed"
 }
 
@@ -56,19 +56,19 @@ complete_program() {
   program_paths "$etc" | sort | comm -12 - "$UNFINISHED/kept" | while IFS= read -r path; do
     [ -e "$etc/$path" ] || [ ! -f "$CURRENT/etc/$path" ] || printf '%s\n' "$path"
   done | in_folder "$CURRENT/etc" cp --parents -t "$etc" -- ||
-    refuse_deployment 'the unchanged files of the program cannot be copied; is the disk full?'
+    refuse_deployment 'cannot copy the unchanged program files; check whether the disk is full'
   rm "$UNFINISHED/kept"
   damaged=$(cd "$etc" && sha256sum --strict --quiet -c program.list 2>/dev/null) ||
-    refuse_deployment "files of the program are missing or damaged: $(plain "$damaged"); flash over SSH to send them again"
+    refuse_deployment "program files are missing or corrupted: $(plain "$damaged"); flash over SSH to send them again"
 }
 
 check_program_list() {
   if grep -aEvq '^[0-9a-f]{64} [ *][^\\[:cntrl:]]+$' "$1" || [ -n "$(tail -c 1 "$1")" ] ||
     cut -c 67- "$1" | grep -aEq '(^|/)\.{0,2}(/|$)|^-$'; then
-    refuse_deployment 'program.list is not a list of checksums and relative paths'
+    refuse_deployment 'program.list must contain only checksums and relative paths'
   fi
   reserved=$(cut -c 67- "$1" | grep -aE "$NOT_PROGRAM" | head -n 3)
-  [ -z "$reserved" ] || refuse_deployment "$(plain "$reserved") cannot be part of a program"
+  [ -z "$reserved" ] || refuse_deployment "$(plain "$reserved") is a reserved name and cannot be part of a program"
 }
 
 # The member may read its program, but not change it. With --keep-etc a file may have been deleted by hand, which must not
@@ -87,7 +87,7 @@ install_requirements() {
   record=$UNFINISHED/etc/program.requirements
   [ -f "$record" ] || return 0
   python=$(python3 -VV 2>/dev/null) ||
-    refuse_deployment 'the program has requirements, but the board has no Python; run there: sudo apt-get install python3-venv'
+    refuse_deployment 'the program has Python requirements, but Python is not installed; run on the board: sudo apt-get install python3-venv'
   name=$({ echo "$python" && cat "$record"; } | sha256sum | cut -c 1-12)
   ln -s "../../venvs/$name" "$UNFINISHED/venv"
   [ ! -f "$VENVS/$name.complete" ] || return 0
@@ -97,7 +97,7 @@ install_requirements() {
   [ -n "$ROOT" ] || [ "$(id -u)" != 0 ] || chown "$MEMBER_USER:" "$venv"
   # Packages from apt, such as picamera2, stay visible.
   run_installer python3 -m venv --system-site-packages "$venv" ||
-    refuse_requirements 'a virtual environment cannot be created; run on the board: sudo apt-get install python3-venv'
+    refuse_requirements 'cannot create a Python virtual environment; run on the board: sudo apt-get install python3-venv'
   # /tmp may be too small for a large wheel.
   as_member mkdir "$venv/tmp"
   run_installer env TMPDIR="$venv/tmp" "$venv/bin/python" -m pip install --quiet --no-input --no-cache-dir \

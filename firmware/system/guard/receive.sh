@@ -10,12 +10,12 @@ PARTIAL=$RELEASES/.partial
 
 run_receive() {
   id=${1:-}
-  is_release_id "$id" || misused "'$(plain "$id")' is no release"
+  is_release_id "$id" || misused "invalid release ID '$(plain "$id")'"
   lock
   no_trial
   if is_whole "$RELEASES/$id" "$id"; then
     cat >/dev/null
-    note "release $id is here already"
+    note "release $id is already installed"
     return
   fi
   clear_incoming
@@ -27,9 +27,9 @@ run_receive() {
 
 run_adopt() {
   from=${1:-}
-  [ -f "$from/SHA256SUMS" ] || misused "'$(plain "$from")' is not the folder of a release"
+  [ -f "$from/SHA256SUMS" ] || misused "'$(plain "$from")' is not a release directory"
   id=$(get_version "$from")-$(sha256sum <"$from/SHA256SUMS" | cut -c 1-12)
-  is_release_id "$id" || die "$from/manifest.json names no version"
+  is_release_id "$id" || die "$from/manifest.json does not contain a valid version"
   make_places
   lock
   no_trial
@@ -40,13 +40,13 @@ run_adopt() {
   fi
   now=$(number_of "$CURRENT")
   if [ -z "$now" ]; then
-    note "release $id is here; it gets its configuration by roost flash"
+    note "release $id is installed; run roost flash to configure this board"
     return
   fi
   start_units_at_boot
   if [ "$(release_of "$now")" = "$id" ]; then
     ! has_systemd || start_members
-    note "release $id runs already"
+    note "release $id is already running"
     return
   fi
   unlock
@@ -68,40 +68,40 @@ clear_incoming() {
 explain_half() {
   if [ "$(free_kib)" -lt 2048 ]; then
     rm -rf "$INCOMING" "$PARTIAL"
-    die "the disk is full; make room (sudo apt-get clean, sudo journalctl --vacuum-size=50M) and flash again; what runs was not changed"
+    die "the disk is full, so nothing was deployed; free some space (sudo apt-get clean, sudo journalctl --vacuum-size=50M) and flash the board again"
   fi
-  die 'the release came only half; flash again, and what is here already is not sent again; what runs was not changed'
+  die 'the transfer of the release was incomplete, so nothing was deployed; flash the board again to resume it'
 }
 
 refuse_release() {
   rm -rf "$INCOMING"
-  die "$*; what runs was not changed"
+  die "$*; nothing was deployed"
 }
 
 # INCOMING has the list and what was sent. Then it is the release.
 finish_release() {
   id=$1
   strange=$(find "$INCOMING" ! -type f ! -type d -printf '%P ' | head -c 300)
-  [ -z "$strange" ] || refuse_release "the release has links or devices in it: $(plain "$strange")"
+  [ -z "$strange" ] || refuse_release "the release must not contain links or device files: $(plain "$strange")"
   [ -f "$INCOMING/SHA256SUMS" ] || explain_half
-  is_list "$INCOMING/SHA256SUMS" || refuse_release 'SHA256SUMS is not a list of sums as roost build writes it'
+  is_list "$INCOMING/SHA256SUMS" || refuse_release 'SHA256SUMS is not a valid checksum list'
   is_named "$INCOMING" "$id" ||
-    refuse_release "SHA256SUMS is not that of release $id: it was changed on its way, or this is another release"
+    refuse_release "SHA256SUMS does not match release $id: it was modified in transit, or belongs to another release"
   link_missing
   others=$(cd "$INCOMING" && find . -type f ! -path ./SHA256SUMS -printf '%P\n' | sort |
     comm -23 - "$RELEASES/.listed" | head -n 3 | tr '\n' ' ')
-  [ -z "$others" ] || refuse_release "the release has files that its list doesn't name: $(plain "$others")"
+  [ -z "$others" ] || refuse_release "the release contains files that are not listed in SHA256SUMS: $(plain "$others")"
   missing=$(cd "$INCOMING" && find . -type f -printf '%P\n' | sort | comm -13 - "$RELEASES/.listed" | head -n 3 | tr '\n' ' ')
   [ -z "$missing" ] || explain_half
   damaged=$(cd "$INCOMING" && sha256sum --strict --quiet -c SHA256SUMS 2>/dev/null | head -n 3 | tr '\n' ' ') || true
-  [ -z "$damaged" ] || refuse_release "the release is damaged: $(plain "$damaged")"
+  [ -z "$damaged" ] || refuse_release "the release is corrupted: $(plain "$damaged")"
   check_arch "$INCOMING"
   set_modes "$INCOMING"
   settle
   in_place "$id"
   rm -rf "$PARTIAL" "$RELEASES/.listed" "$RELEASES/.here"
   settle
-  note "release $id is here, whole"
+  note "release $id received and verified"
 }
 
 # Lines "<sha256>  <path>", in order of their paths, without one that leads elsewhere.
@@ -142,9 +142,9 @@ get_version() {
 check_arch() {
   built=$(sed -n 's/.*"arch": *"\([^"]*\)".*/\1/p' "$1/manifest.json" 2>/dev/null | head -n 1)
   [ "$built" = "$(architecture)" ] ||
-    refuse_release "this release is for $(plain "${built:-no known kind of machine}"), and this board is $(architecture)"
+    refuse_release "this release is built for $(plain "${built:-an unknown architecture}"), but this board is $(architecture)"
   version=$(get_version "$1")
-  [ "${id%-*}" = "$version" ] || refuse_release "this is version $(plain "$version"), and not release $id"
+  [ "${id%-*}" = "$version" ] || refuse_release "version $(plain "$version") in manifest.json does not match release $id"
 }
 
 set_modes() {

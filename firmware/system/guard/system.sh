@@ -13,11 +13,11 @@ WANTS=$UNITS/multi-user.target.wants
 
 run_bootstrap() {
   if ! has_systemd && [ ! -d "$ROOT/etc/systemd/system" ]; then
-    die "the first process here is $(init) and not systemd, which starts and watches the firmware; install Raspberry Pi OS or Debian"
+    die "Roost requires systemd, but the init system is $(init); install Raspberry Pi OS or Debian"
   fi
   lock
   make_places
-  say "this board can take a release; flash it"
+  say "this board is ready for roost flash"
 }
 
 # All that a release needs around it. Changes nothing where that is so already.
@@ -42,7 +42,7 @@ make_user() {
   [ -z "$ROOT" ] && [ "$(id -u)" = 0 ] || return 0
   id "$MEMBER_USER" >/dev/null 2>&1 ||
     useradd --system --user-group --no-create-home --home-dir /var/lib/roost --shell /usr/sbin/nologin \
-      --comment 'firmware of a charging swarm' "$MEMBER_USER"
+      --comment 'Roost firmware' "$MEMBER_USER"
   for group in $DEVICE_GROUPS; do
     ! getent group "$group" >/dev/null || id -nG "$MEMBER_USER" | grep -qw "$group" || usermod -aG "$group" "$MEMBER_USER"
   done
@@ -51,7 +51,7 @@ make_user() {
 # A link, unless something that isn't ours is there already.
 link_own() {
   [ "$(readlink "$1" 2>/dev/null)" != "$2" ] || return 0
-  if [ -e "$1" ] && [ ! -L "$1" ]; then die "$1 is there already and not ours; move it away and try again"; fi
+  if [ -e "$1" ] && [ ! -L "$1" ]; then die "$1 already exists and was not created by Roost; move it and try again"; fi
   point "$1" "$2"
 }
 
@@ -125,7 +125,7 @@ run_remove() {
   unlink_own "$ROOT/etc/roost"
   unlink_own "$ROOT/usr/bin/roost"
   ! has_systemd || systemctl_ daemon-reload
-  say 'the firmware is stopped and starts no more; releases, configuration and state are kept in /opt/roost and /var/lib/roost'
+  say 'the Roost services are stopped and disabled; releases, configuration and state are kept in /opt/roost and /var/lib/roost'
 }
 
 unlink_own() {

@@ -1,4 +1,4 @@
-# A deployment proves itself, or is taken back.
+# The trial period of a deployment: it passes its health check, or is rolled back.
 #
 # The file `trial` is the whole memory of it: which deployment, from which one, what is asked of its health, and how far
 # this has come. Every step can be done twice. So whoever asked may go away, and the power may fail: the unit
@@ -10,7 +10,7 @@
 
 TRIAL_UNIT=roost-trial.service
 DEFAULT_WAIT_S=60
-# Well means: for so long, in one life.
+# The member must stay healthy for this long, without a restart.
 STAY_S=${ROOST_STAY_S:-5}
 # A user's program that freezes after its first answer is noticed only after six seconds.
 PROGRAM_STAY_S=${ROOST_STAY_S:-8}
@@ -24,7 +24,7 @@ RETRY_S=${ROOST_RETRY_S:-30}
 
 run_try() {
   number=${1:-}
-  if ! is_number "$number" || [ ! -d "$DEPLOYMENTS/$number" ]; then misused "there is no deployment '$(plain "$number")'"; fi
+  if ! is_number "$number" || [ ! -d "$DEPLOYMENTS/$number" ]; then misused "deployment '$(plain "$number")' not found"; fi
   shift
   wait_s=$DEFAULT_WAIT_S
   need=''
@@ -32,16 +32,16 @@ run_try() {
     case $1 in
       --wait) wait_s=${2:-} ;;
       --need) need=${2:-} ;;
-      *) misused "there is no option '$(plain "$1")'" ;;
+      *) misused "unknown option '$(plain "$1")'" ;;
     esac
-    [ $# -ge 2 ] || misused "$1 needs a value"
+    [ $# -ge 2 ] || misused "$1 requires a value"
     shift 2
   done
-  is_number "$wait_s" || misused "--wait $(plain "$wait_s") is no number of seconds"
-  if [ -n "$need" ]; then is_need "$need" || misused "--need $(plain "$need") is not like radio=up,store=ok,body=ok"; fi
+  is_number "$wait_s" || misused "invalid --wait '$(plain "$wait_s")': expected a number of seconds"
+  if [ -n "$need" ]; then is_need "$need" || misused "invalid --need '$(plain "$need")': expected a list such as radio=up,store=ok,body=ok"; fi
   lock
   no_trial
-  [ -x "$DEPLOYMENTS/$number/release/bin/roost" ] || die "deployment $number has no release; flash again"
+  [ -x "$DEPLOYMENTS/$number/release/bin/roost" ] || die "the release of deployment $number is missing; flash the board again"
   need=$(need_for "$number" "$need")
   from=$(number_of "$CURRENT")
   [ "$from" != "$number" ] || from=$(number_of "$PREVIOUS")
@@ -52,12 +52,12 @@ run_try() {
   printf '%s\n' "deployment=$number" "from=$from" "wait=$wait_s" "need=$need" boots=0 state=switch | replace "$TRIAL"
   start_units_at_boot
   if ! has_systemd; then
-    note "systemd does not run here; deployment $number is tried at the next boot"
+    note "systemd is not running; deployment $number will start at the next boot"
     return
   fi
   systemctl_ daemon-reload
   unlock
-  systemctl_ start --no-block "$TRIAL_UNIT" || die "$TRIAL_UNIT does not start; deployment $number is tried at the next boot"
+  systemctl_ start --no-block "$TRIAL_UNIT" || die "cannot start $TRIAL_UNIT; deployment $number will start at the next boot"
   trap - HUP INT TERM PIPE
   watch_trial "$number"
 }
@@ -66,7 +66,7 @@ run_try() {
 no_trial() {
   [ -f "$TRIAL" ] || return 0
   ! has_systemd || systemctl_ start --no-block "$TRIAL_UNIT" || true
-  die "deployment $(get deployment "$TRIAL") is on trial just now; wait for its end (slots result)"
+  die "the health check of deployment $(get deployment "$TRIAL") is still running; try again when it has finished (see slots result)"
 }
 
 is_need() {
@@ -141,7 +141,7 @@ run_trial() {
   boots=$(($(get boots "$TRIAL") + 1))
   keep_in_trial boots "$boots"
   if ! is_number "$number" || [ ! -d "$DEPLOYMENTS/$number/etc" ]; then
-    note "the file $TRIAL names no deployment; it is removed"
+    note "removing $TRIAL, which does not refer to an existing deployment"
     rm -f "$TRIAL"
     return
   fi
@@ -150,7 +150,7 @@ run_trial() {
     back) verdict_back "$(get reason "$TRIAL")" ;;
     *)
       if [ "$boots" -ge "$MOST_BOOTS" ]; then
-        verdict_back "the board started $boots times, and it didn't get well"
+        verdict_back "the board booted $boots times without passing the health check"
         return
       fi
       switch_to_trial
@@ -160,7 +160,7 @@ run_trial() {
 }
 
 switch_to_trial() {
-  tell "stops the member that runs, and starts deployment $number, release $(release_of "$number")"
+  tell "Switching to deployment $number (release $(release_of "$number"))"
   lock 300
   # After a boot in between it has been switched already.
   if [ "$(get state "$TRIAL")" = switch ]; then
@@ -174,18 +174,18 @@ switch_to_trial() {
   start_members
 }
 
-# Waits; on descriptor 8, why it was not well.
+# Waits until the member is healthy. On failure, writes the reason to descriptor 8.
 wait_for_health() {
   unit=$(member_unit)
   need=$(get need "$TRIAL")
-  [ -n "$need" ] || tell 'the member before was not well in any way, so it is enough that this one runs'
+  [ -n "$need" ] || tell 'The previous deployment failed every health check, so the new one only has to keep running'
   kind=$(program_kind "$number")
   if [ -n "$kind" ]; then stay_s=$PROGRAM_STAY_S; else stay_s=$STAY_S; fi
   end=$(($(uptime_s) + $(get wait "$TRIAL") + stay_s - STAY_S))
   since=''
   well_run=''
   failed=''
-  why='it does not start'
+  why='service did not start'
   told=''
   while [ -f "$TRIAL" ]; do
     # Of the last one that failed: systemd forgets it when it starts the next.
@@ -198,17 +198,17 @@ wait_for_health() {
     esac
     restarts=$(show "$unit" NRestarts)
     if [ "${restarts:-0}" -ge "$MOST_RESTARTS" ] || [ "$(show "$unit" ActiveState)" = failed ]; then
-      why="it ends by itself again and again (${failed:-$(ended "$unit" "$(exit_code "$unit")")})"
+      why="service keeps exiting (${failed:-$(ended "$unit" "$(exit_code "$unit")")})"
       break
     fi
     if pid=$(member_pid); then
       losses=$(get losses "$HEALTH")
       if [ "$kind" = program ] && [ "${losses:-0}" -ge "$MOST_RESTARTS" ]; then
-        why='the program keeps exiting or does not answer'
+        why="$(body_name) keeps exiting or is not responding"
         break
       fi
       why=$(unmet "$need")
-      [ "$why" = "$told" ] || [ -z "$why" ] || tell "not well yet: $why"
+      [ "$why" = "$told" ] || [ -z "$why" ] || tell "Health check failing: $why"
       told=$why
       # A program that crashes and restarts between two looks is not healthy either.
       run=$pid
@@ -218,23 +218,39 @@ wait_for_health() {
       [ -n "$why" ] && well_run='' || well_run=$run
     else
       well_run=''
-      why="it does not get ready (${failed:-$(ended "$unit")})"
+      why="service did not become ready (${failed:-$(ended "$unit")})"
     fi
     [ "$(uptime_s)" -lt "$end" ] || break
     sleep 0.5
   done
-  [ -n "$why" ] || why="it was well for too short a time"
+  [ -n "$why" ] || why="service did not stay healthy for $stay_s s"
   plain "$why$(journal_hint "$unit" "$started_at")" >&8
   return 1
 }
 
-# What of the demands is not met, in words; nothing when all are.
+# Describes the requirements in $1 that are not met. Prints nothing if all are.
 unmet() {
   said=''
   for demand in $(echo "$1" | tr , ' '); do
-    has_health "$demand" || said="$said${said:+, and }${demand%%=*} is $(get "${demand%%=*}" "$HEALTH"), not ${demand#*=}"
+    has_health "$demand" || said="$said${said:+, }$(failure_text "$demand")"
   done
   printf '%s' "$said"
+}
+
+# tools/flash/trial.ts matches the text for a radio without peers.
+failure_text() {
+  case $1:$(get radio "$HEALTH") in
+    radio=joined:up) echo 'no other swarm member is reachable' ;;
+    radio=*) echo 'radio link down' ;;
+    store=*) echo 'cannot save state to disk' ;;
+    *) echo "$(body_name) not responding" ;;
+  esac
+}
+
+# What `body` in the health file stands for in deployment $number, such as "robot program".
+body_name() {
+  if [ -n "$(program_kind "$number")" ]; then part=program; else part=hardware; fi
+  echo "$(get ROOST_ROLE "$DEPLOYMENTS/$number/etc/member.env") $part"
 }
 
 # Process id of the member when it runs and says so itself; fails otherwise.
@@ -266,9 +282,9 @@ journal_hint() {
     is_program && /[^ ]/ { written = $0 }
     /^[A-Za-z0-9_.]*(Error|Exception)( \[[A-Z_]+\])?(:|$)/ { error = $0 }
     END {
-      if (error != "") print "; its last error: " error
-      else if (written != "") print "; the program wrote: " written
-      else if (last != "") print "; its last line: " last
+      if (error != "") print "; last error: " error
+      else if (written != "") print "; last program output: " written
+      else if (last != "") print "; last log line: " last
     }' | cut -c 1-320
 }
 
@@ -292,7 +308,7 @@ verdict_good() {
   clear_releases
   settle
   echo "good $number" | replace "$RESULT"
-  tell "deployment $number is well: $(grep -E '^(radio|store|body)=' "$HEALTH" 2>/dev/null | tr '\n' ' ')"
+  tell "Health check passed for deployment $number: $(health_text)"
   rm -f "$TRIAL"
   settle
 }
@@ -315,18 +331,18 @@ verdict_back() {
   start_units_at_boot
   echo "rolled-back $number $(plain "$1")" | replace "$RESULT"
   if [ -n "$from" ]; then
-    tell "rolled back to deployment $from, release $(release_of "$from"): $(plain "$1")"
+    tell "Rolled back to deployment $from (release $(release_of "$from")): $(plain "$1")"
   else
-    tell "taken back; nothing ran before it, so nothing runs now: $(plain "$1")"
+    tell "Stopped deployment $number (no previous deployment to roll back to): $(plain "$1")"
   fi
   # While the file exists, an interrupted rollback is repeated. A start that fails must not keep it there for ever.
-  [ -z "$from" ] || start_members || tell "could not start deployment $from; see journalctl -u $(member_unit)"
+  [ -z "$from" ] || start_members || tell "Cannot start deployment $from; see journalctl -u $(member_unit)"
   rm -f "$TRIAL"
   settle
 }
 
 run_rollback() {
-  reason=$(plain "${1:-by hand}")
+  reason=$(plain "${1:-requested manually}")
   lock
   if [ -f "$TRIAL" ]; then
     number=$(get deployment "$TRIAL")
@@ -339,9 +355,9 @@ run_rollback() {
   fi
   number=$(number_of "$CURRENT")
   before=$(number_of "$PREVIOUS")
-  [ -n "${number:+$before}" ] || die 'there is nothing to go back to on this board'
+  [ -n "${number:+$before}" ] || die 'cannot roll back: this board has no previous deployment'
   is_whole "$RELEASES/$(release_of "$before")" "$(release_of "$before")" ||
-    die "release $(release_of "$before"), to which this would go back, is damaged; flash instead"
+    die "cannot roll back: the previous release $(release_of "$before") is corrupted; flash the board instead"
   stop_members
   echo "$reason" | replace "$DEPLOYMENTS/$number/rolled-back"
   rm -f "$DEPLOYMENTS/$before/rolled-back"
@@ -351,7 +367,7 @@ run_rollback() {
   settle
   start_units_at_boot
   start_members
-  say "runs deployment $before, release $(release_of "$before") again; was $(release_of "$number")"
+  say "Rolled back to deployment $before (release $(release_of "$before")) from release $(release_of "$number")"
 }
 
 # The body of roost-rollback.service: the member has broken down so often that systemd gave up.
@@ -363,14 +379,14 @@ run_crashed() {
   case $(show "$unit" Result) in
     start-limit-hit)
       if [ "${restarts:-0}" -lt "$LOOP_RESTARTS" ]; then
-        note 'the member was started by hand very often, so systemd refused; it is started now'
+        note 'the service reached the systemd start limit after repeated manual restarts; starting it again'
         start_members
         return
       fi
       ;;
     timeout)
       if [ "${restarts:-0}" -lt "$LOOP_RESTARTS" ]; then
-        note 'the member was told to stop, and had to be killed; that is no crash loop'
+        note 'the service did not stop in time and was killed; not rolling back, because this is not a crash loop'
         return
       fi
       ;;
@@ -378,10 +394,10 @@ run_crashed() {
   before=$(number_of "$PREVIOUS")
   # Only once, and not to what was given up before: else two bad ones would take turns for ever.
   if [ -n "$before" ] && [ -z "$(bad_of "$before")" ]; then
-    run_rollback "it crashed again and again ($(ended "$unit"))$(journal_hint "$unit")"
+    run_rollback "service keeps crashing ($(ended "$unit"))$(journal_hint "$unit")"
     return
   fi
-  note "the member crashes again and again, and there is nothing good to go back to: it is started again in $RETRY_S s"
+  note "the service keeps crashing, and there is no working deployment to roll back to; restarting it in $RETRY_S s"
   sleep "$RETRY_S"
   start_members
 }

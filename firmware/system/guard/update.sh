@@ -72,7 +72,7 @@ deploy_update() {
 # With the last line of what went wrong.
 refuse_update() {
   why=$(grep -v '^ *$' "$TAKEN/why" | tail -n 1 | sed 's/^[a-z]*: //')
-  note "the update was refused: $(plain "$why")"
+  note "update rejected: $(plain "$why")"
   update_is refused '' "$why"
 }
 

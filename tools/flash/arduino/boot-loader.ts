@@ -86,8 +86,7 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
       await client.close();
       throw new ProgrammerError(
         'refused',
-        `the board at ${path} has ${name}, and this firmware is for the ATmega328P of an Uno or a Nano; nothing was ` +
-          'written',
+        `the board at ${path} has ${name}, but this firmware requires the ATmega328P of an Uno or Nano; nothing was written`,
       );
     }
     const enters = await client.enter().then(
@@ -96,12 +95,12 @@ async function identify(client: Stk500Client, path: string): Promise<string> {
     );
     if (enters) return name;
   }
-  const why = client.lost ?? 'no answer';
+  const why = client.lost ?? 'timed out';
   await client.close();
   throw new ProgrammerError(
     'unreachable',
-    `the boot loader of the board at ${path} answered, and then no more (${why}); nothing was written: try again, with ` +
-      'another cable if it happens again',
+    `the boot loader at ${path} stopped responding (${why}); nothing was written. Try again, and ` +
+      'replace the USB cable if the error persists',
   );
 }
 

@@ -66,7 +66,7 @@ export async function program(options: ProgramOptions): Promise<ProgramResult> {
     if (image.length > bootLoader.room) {
       throw new ProgrammerError(
         'refused',
-        `the firmware takes ${image.length} bytes, and the boot loader at ${path} leaves ${bootLoader.room}; nothing was written`,
+        `the firmware is too large: ${image.length} bytes, but the board at ${path} has room for ${bootLoader.room}; nothing was written`,
       );
     }
     const there = await matchingBytes(bootLoader, image, options);
@@ -109,21 +109,21 @@ async function reach(options: ProgramOptions, probed: ProbeResult): Promise<Boot
 function silence(path: string, { identity }: ProbeResult): string {
   if (identity !== null) {
     return (
-      `the board at ${path} runs ${describe(identity)}, but its boot loader does not answer; nothing was written. ` +
-      'Press its reset button just when this command says that it looks for it; a board of another kind than Uno or ' +
-      'Nano (Mega, Leonardo, ...) is flashed with the Arduino IDE'
+      `the board at ${path} is running ${describe(identity)}, but its boot loader is not responding; nothing was written. ` +
+      'Try again, and press the reset button when "connecting to the boot loader" appears. For boards other than ' +
+      'the Uno and Nano (such as the Mega or Leonardo), use the Arduino IDE'
     );
   }
   return (
-    `no boot loader of an Arduino Uno or Nano answers at ${path}; nothing was written. Is it the port of the Arduino, ` +
-    'and not that of the radio module? A board of another kind (Mega, Leonardo, ...) is flashed with the Arduino IDE'
+    `no Arduino Uno or Nano boot loader responded at ${path}; nothing was written. Check that this port is the Arduino ` +
+    'and not the radio module. For other boards (such as the Mega or Leonardo), use the Arduino IDE'
   );
 }
 
 function unknown(path: string): string {
   return (
-    `what is on the board at ${path} speaks no Firmata, so it may be somebody's own program; nothing was written. ` +
-    'If it may go, add --force'
+    `the board at ${path} contains unknown firmware, which may be a sketch that you want to keep; nothing was written. ` +
+    'Use --force to overwrite it'
   );
 }
 
@@ -159,8 +159,8 @@ async function write({ client }: BootLoader, image: Image, options: ProgramOptio
     } catch {
       throw new ProgrammerError(
         'unreachable',
-        `the board at ${path} stopped answering after ${at} of ${image.length} bytes${because(client.lost)}; its ` +
-          'firmware is half written, and its boot loader is still there: run the same command again',
+        `the board at ${path} stopped responding after ${at} of ${image.length} bytes were written${because(client.lost)}. The ` +
+          'firmware is incomplete, but the boot loader is intact; run the same command again',
       );
     }
   }
@@ -180,8 +180,8 @@ async function verify(
     if (mismatchAt === null) continue;
     throw new ProgrammerError(
       'unreachable',
-      `what was written to the board at ${path} reads back differently at byte ${mismatchAt}; its boot loader is still ` +
-        'there: run the same command again, with another cable or another board if it happens again',
+      `verification of the board at ${path} failed at byte ${mismatchAt}. The boot loader is intact; ` +
+        'run the same command again, and replace the USB cable or the board if the error persists',
     );
   }
   onProgress('verify', image.length, image.length);
@@ -196,7 +196,7 @@ async function pageAt(
   return client.readPage(at).catch(() => {
     throw new ProgrammerError(
       'unreachable',
-      `the board at ${path} stopped answering when ${at} of ${image.length} bytes were read back${because(client.lost)}; ${hint}`,
+      `the board at ${path} stopped responding after ${at} of ${image.length} bytes were read${because(client.lost)}; ${hint}`,
     );
   });
 }
@@ -220,10 +220,10 @@ async function ask(options: ProgramOptions): Promise<Identity | null> {
   );
   if (expected === null || identity?.name.replace(/\.(ino|cpp)$/, '') === expected) return identity;
   const says =
-    identity === null ? 'it does not answer' : `it says that it is ${describe(identity)}`;
+    identity === null ? 'does not respond' : `identifies itself as ${describe(identity)}`;
   throw new ProgrammerError(
     'unreachable',
-    `the firmware is on the board at ${path} and reads back as it should, but ${says} where ${expected} was ` +
-      'expected; pull its cable and put it in again, then run the same command with --dry-run',
+    `the firmware was written to ${path} and verified, but the board ${says} (expected ${expected}); ` +
+      'unplug and reconnect the board, then run the same command with --dry-run',
   );
 }

@@ -4,18 +4,18 @@
 
 import { configError } from '../../../firmware/config/index.ts';
 
-const HINT = 'run it on your computer, from the npm package or a checkout';
+const HINT = 'run it on your computer, using the npm package or a source checkout';
 
 /** Replaces the action of an omitted command. */
 export function run(): never {
-  throw configError('this command', 'it is not part of the release on a board', HINT);
+  throw configError('this command', 'not available in the firmware installed on a board', HINT);
 }
 
 export function buildRelease(): never {
   throw configError(
     'roost flash',
-    'a board cannot build a release',
-    'name a package with --image, which roost build makes on your computer',
+    'cannot build a release on a board',
+    'run roost build on your computer, and pass the package with --image',
   );
 }
 

@@ -38,7 +38,7 @@ async function* tarOf(entries: readonly ArchiveEntry[]): AsyncGenerator<Uint8Arr
       mtime: TIME,
       type: content === null ? 'Directory' : 'File',
     }).encode(header, 0);
-    if (needsMore) throw new Error(`${path} is too long a name for an archive`);
+    if (needsMore) throw new Error(`${path}: the name is too long for an archive`);
     yield header;
     for (let at = 0; bytes !== null && at < bytes.length; at += PIECE)
       yield bytes.subarray(at, at + PIECE);

@@ -73,7 +73,7 @@ export function assetsPlugin(entryPoints: Readonly<Record<string, string>>): Plu
           return {
             errors: [
               {
-                text: `${place} reads files by its own place: name them in tools/flash/build/assets.ts`,
+                text: `${place} reads files relative to its own location; list them in tools/flash/build/assets.ts`,
               },
             ],
           };

@@ -120,5 +120,9 @@ async function copyInto(release: string, path: string, from: string): Promise<vo
 }
 
 function damagedError(file: string): Error {
-  return configError(file, 'this file of Roost is missing or modified', 'install Roost again');
+  return configError(
+    file,
+    'this file in the Roost installation is missing or modified',
+    'reinstall Roost',
+  );
 }

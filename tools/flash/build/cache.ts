@@ -38,8 +38,8 @@ export async function ensureCached(folder: string, { isValid, write }: CacheEntr
       if (!UNWRITABLE.includes(error.code ?? '')) throw error;
       throw configError(
         cacheFolder(),
-        `the cache folder cannot be written (${error.code})`,
-        'set XDG_CACHE_HOME to a writable folder',
+        `cannot write to the cache directory (${error.code})`,
+        'set XDG_CACHE_HOME to a writable directory',
       );
     });
   try {

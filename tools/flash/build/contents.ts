@@ -54,5 +54,5 @@ export function contentsText({ id }: ReleaseTree, files: readonly ContentFile[])
   const lines = files.map(
     ({ path, bytes, sha256 }) => `${String(bytes).padStart(10)}  ${sha256}  ${path}\n`,
   );
-  return `release ${id}; ${SUMS_FILE} lists the same files\n${lines.join('')}`;
+  return `Contents of release ${id} (the same files as in ${SUMS_FILE})\n${lines.join('')}`;
 }

@@ -41,13 +41,13 @@ const STUBS: readonly Stub[] = [
     name: 'lru-cache',
     by: ['mqtt'],
     instead: `exports.LRUCache = class {
-        constructor() { throw new Error('this bundle speaks no MQTT 5'); }
+        constructor() { throw new Error('this bundle does not support MQTT 5'); }
       };`,
   },
   {
     // The native addon of cbor-x speeds up long strings, which frames do not contain.
     name: 'cbor-extract',
-    instead: "throw new Error('left out of the bundle');",
+    instead: "throw new Error('this module is not included in the firmware bundle');",
   },
 ];
 

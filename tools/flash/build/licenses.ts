@@ -10,11 +10,11 @@ export function licensesText(parts: readonly Part[]): string {
   const own = readFileSync(join(CHECKOUT, 'LICENSE'), 'utf8');
   const others = parts.map((part) => {
     const text = licenseText(part) ?? part.description ?? '';
-    const license = part.license ?? 'its package names no license';
+    const license = part.license ?? 'no license declared';
     return licenseSection(`${part.name} ${part.version}: ${license}`, text);
   });
   return [
-    `Roost is under the following license. It holds parts of others, each under its own.\n\n${own.trim()}\n`,
+    `Roost is distributed under the following license. It includes third-party components, each under its own license.\n\n${own.trim()}\n`,
     ...others,
   ].join('');
 }

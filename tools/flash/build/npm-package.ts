@@ -74,7 +74,7 @@ async function unpack(
       `the archive does not have the pinned hash (expected ${pin.integrity}, got ${actual})`,
       isSupplied
         ? `delete it, or replace it with the result of: npm pack ${spec}`
-        : 'the registry or a proxy serves a different file, so check: npm config get registry',
+        : 'the registry or a proxy returned a different file; check the output of: npm config get registry',
     );
   }
   const { x: extract } = await import('tar');
@@ -82,7 +82,7 @@ async function unpack(
   extract({ file: archive, cwd: folder, strip: 1, filter, strict: true, sync: true });
   if (!isSupplied) await rm(archive);
   if (!(await hasPinnedFiles(folder, pin)))
-    throw new Error(`the files of ${pin.name} do not have the hashes in pins.ts`);
+    throw new Error(`the files of ${pin.name} do not match the hashes in pins.ts`);
 }
 
 /** Runs npm in the user's folder, so that their registry, proxy and credentials apply. */
@@ -92,12 +92,12 @@ async function download(
   log: (line: string) => void,
 ): Promise<string> {
   const spec = `${pin.name}@${pin.version}`;
-  log(`fetching ${spec} with npm (only once)`);
+  log(`downloading ${spec} with npm (first build only)`);
   const args = ['pack', spec, '--pack-destination', folder, ...PACK_OPTIONS];
   await promisify(execFile)('npm', args, { timeout: TIMEOUT_MS }).catch((error: NpmError) => {
     throw new FlashError(
       'unreachable',
-      `${spec} cannot be fetched: ${reasonOf(error)}; it is needed once: connect to the npm ` +
+      `cannot download ${spec}: ${reasonOf(error)}. The first build needs this package; connect to the npm ` +
         `registry (test with: npm ping), or run "npm pack ${spec}" on another computer and copy ` +
         `the result to ${suppliedArchive(pin)}`,
       { cause: error },
@@ -114,7 +114,7 @@ interface NpmError extends Error {
 
 function reasonOf({ code, killed, stderr = '' }: NpmError): string {
   if (code === 'ENOENT') return 'npm is not on the PATH';
-  if (killed) return `npm did not finish within ${TIMEOUT_MS / 60_000} minutes`;
+  if (killed) return `npm timed out after ${TIMEOUT_MS / 60_000} minutes`;
   const npmCode = /^npm (?:ERR!|error) code (\S+)/m.exec(stderr)?.[1];
   return `npm failed with ${npmCode ?? (stderr.trim().split('\n')[0] || `exit code ${code}`)}`;
 }

@@ -99,9 +99,9 @@ Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6 (>= 8), systemd, passwd, util-li
 Section: electronics
 Priority: optional
 Roost-Release: ${id}
-Description: firmware with which a swarm of robots shares charging pads
- A robot or a pad of the swarm on this board, with the runtime that it was tested with. It is configured by
- roost flash, or by hand in /etc/roost; what a new release does not manage is taken back.
+Description: firmware that lets a swarm of robots share charging pads
+ Runs a Roost robot or pad controller on this board, using the bundled Node.js runtime. Configure it
+ with roost flash. A new release that fails its health check is rolled back automatically.
 `;
 }
 

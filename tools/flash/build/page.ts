@@ -15,7 +15,7 @@ export async function buildPage(folder: string): Promise<string[]> {
     [join(CHECKOUT, 'monitor/page/build.ts'), folder],
     { env, timeout: TIMEOUT_MS },
   ).catch((error: Error & { readonly stderr?: string }) => {
-    throw new Error(`the page of the monitor could not be built: ${error.stderr || error.message}`);
+    throw new Error(`cannot build the monitor page: ${error.stderr || error.message}`);
   });
   return JSON.parse(stdout).packages;
 }

@@ -57,7 +57,7 @@ function standardFirmata(): Part {
     version: '2.3',
     license: 'LGPL-2.1-or-later',
     description:
-      'firmware for the Arduino Uno, as Arduino 1.0.6 built it; sources: https://github.com/firmata/arduino',
+      'Firmware for the Arduino Uno, built with Arduino 1.0.6. Source code: https://github.com/firmata/arduino',
     sha512: createHash('sha512').update(hex).digest('hex'),
     folder: null,
     role: 'firmware',

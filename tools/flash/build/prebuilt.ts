@@ -33,7 +33,7 @@ export async function prebuiltFolder(log: (line: string) => void): Promise<strin
   return cachedBuild(`prebuilt-${(await fingerprint()).slice(0, 16)}`, {
     isValid: (folder) => isIntact(folder).catch(() => false),
     write: (folder) => {
-      log('building the release from the sources');
+      log('building the release from source');
       return writePrebuilt(folder);
     },
   });

@@ -44,7 +44,7 @@ function componentOf(cdx: CycloneDx, part: Part): InstanceType<CycloneDx['Models
   };
   const [scope, bare] = name.startsWith('@') ? name.split('/', 2) : [undefined, name];
   const licenses = new cdx.Contrib.License.Factories.LicenseFactory((text) => {
-    if (!EXPRESSION.test(text)) throw new Error(`${text} is no SPDX expression`);
+    if (!EXPRESSION.test(text)) throw new Error(`${text} is not a valid SPDX license expression`);
   });
   return new cdx.Models.Component(types[role], bare!, {
     ...(scope === undefined ? {} : { group: scope }),

@@ -105,7 +105,7 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   let { program: given } = request;
   if (given instanceof ConfigError) {
     if (hasProgram) throw given;
-    warn(`the program of ${owner.id} is not sent: ${given.message}`);
+    warn(`skipping the program of ${owner.id}: ${given.message}`);
     given = localProgram([]);
   }
   const program = given;
@@ -132,14 +132,14 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   };
 
   if (board.release !== release.id && programObstacle(board, program, request) !== null) {
-    log(`${owner.id} cannot take the program yet, so the release comes first`);
+    log(`${owner.id} cannot receive the program yet; sending the release first`);
     await send();
     if (dryRun && board.program === undefined) return outcome();
-    if (!dryRun) log(`${owner.id} runs ${release.id}`);
+    if (!dryRun) log(`${owner.id} is running ${release.id}`);
   }
   const obstacle = programObstacle(board, program, request);
   if (obstacle !== null && !hasProgram) {
-    warn(`the program of ${owner.id} is not sent: ${obstacle}`);
+    warn(`skipping the program of ${owner.id}: ${obstacle}`);
     return { ...outcome(), program: null };
   }
   if (obstacle !== null) {
@@ -155,8 +155,8 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   if (dryRun || board.program === undefined || board.program === program.id) return outcome();
   throw new FlashError(
     'refused',
-    `${owner.id} runs ${release.id}, but its board did not install the program; run the same ` +
-      'command again, or flash it over ssh',
+    `${owner.id} is running ${release.id}, but its board did not install the program; run the same ` +
+      'command again, or flash it over SSH',
   );
 }
 
@@ -170,15 +170,15 @@ function programObstacle(
   if (board.program === undefined) {
     return `the release on ${owner.id} cannot receive programs; send a newer release`;
   }
-  const fix = 'flash the board over ssh or with a card';
+  const fix = 'flash the board over SSH or with an SD card';
   if (board.command !== command) {
     return (
       `the swarm file on ${owner.id} starts a different command than yours, ` +
-      `and it does not travel over MQTT; ${fix}`
+      `and cannot be updated over MQTT; ${fix}`
     );
   }
   if (program.id === board.program || isFileList(program.ordered)) return null;
-  return `an update holds up to ${MAX_FILES} files and ${MAX_RELEASE_BYTES / 2 ** 20} MiB; ${fix}`;
+  return `an update over MQTT is limited to ${MAX_FILES} files and ${MAX_RELEASE_BYTES / 2 ** 20} MiB; ${fix}`;
 }
 
 /** Runs one order until its verdict is good. Returns the size of the files that the board lacked. */
@@ -197,7 +197,7 @@ async function sendOrder(
   const sender = new Sender({ release, program, order, key, chunkBytes, publish });
   connection.onWant = (payload) => sender.handleWant(payload);
   try {
-    request.log(`orders ${describeUpdate(release.id, program?.id ?? null)} for ${owner.id}`);
+    request.log(`sending ${describeUpdate(release.id, program?.id ?? null)} to ${owner.id}`);
     const first = await sendUntilAnswered(connection, request, 'order', order.text, (progress) =>
       progress.order === order.id ? progress : null,
     );
@@ -218,7 +218,7 @@ async function fitToBroker(
   if (limit < orderBytes) {
     throw new FlashError(
       'refused',
-      `the update's order of ${orderBytes} bytes is too large for the broker; ${raiseSizeLimit(wanted)}`,
+      `the update request (${orderBytes} bytes) is too large for the broker; ${raiseSizeLimit(wanted)}`,
     );
   }
   if (limit < wanted)
@@ -241,13 +241,13 @@ export async function abortUpdate(options: SendUpdateOptions): Promise<string> {
   await awaitBoardInfo(connection, options);
   const { progress } = connection;
   if (progress === null || progress.order === null || FINAL_PHASES.includes(progress.phase)) {
-    throw new FlashError('refused', `no update of ${owner.id} is under way`);
+    throw new FlashError('refused', `no update is in progress on ${owner.id}`);
   }
   const id = progress.order;
   const tooLate = () =>
     new FlashError(
       'refused',
-      `${owner.id} has all of ${progress.release} already, and its board tries it; wait for the end`,
+      `too late to cancel: ${owner.id} has already downloaded ${progress.release} and is installing it; wait for the result`,
     );
   if (progress.phase !== 'receiving') throw tooLate();
   const abort = { schemaVersion: 1, swarm: owner.swarm, member: owner.id, abort: id } as const;
@@ -274,7 +274,7 @@ async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
   const isUp = await eventually(options, connectMs, () => connection.isUp);
   if (isUp) return connection;
   await connection.close();
-  throw new FlashError('unreachable', connection.downReason ?? 'the broker does not answer');
+  throw new FlashError('unreachable', connection.downReason ?? 'the broker is not responding');
 }
 
 /** Reads the member's retained messages. Throws unless it is online and accepts updates. */
@@ -293,23 +293,26 @@ async function awaitBoardInfo(
   if (availability === null) {
     throw new FlashError(
       'unreachable',
-      `the broker knows nothing of ${id}: it was never there, or this user may not hear it`,
+      `the broker has no status for ${id}; either ${id} has never connected, or your broker user cannot read its topics`,
     );
   }
   if (availability !== 'online') {
-    throw new FlashError('unreachable', `${id} is offline; start it, or flash it over ssh`);
+    throw new FlashError('unreachable', `${id} is offline; start it, or flash it over SSH`);
   }
   if (board !== null) return board;
   throw new FlashError(
     'refused',
-    `${id} takes no updates over MQTT: the swarm file on its board has to name the release key (update: { publicKey: ... }), ` +
-      'and the broker has to let it tell (roost init -c swarm.yaml --mosquitto FOLDER); flash it over ssh once',
+    `${id} does not accept updates over MQTT; add update.publicKey to the swarm file, allow the update topics on the broker ` +
+      '(roost init -c swarm.yaml --mosquitto FOLDER), and flash the board over SSH once',
   );
 }
 
 function knownArch({ arch }: UpdateBoard, id: string): Manifest['arch'] {
   if (arch === 'arm64' || arch === 'amd64') return arch;
-  throw new FlashError('refused', `${id} runs on ${arch}, for which there is no release`);
+  throw new FlashError(
+    'refused',
+    `${id} has the unsupported architecture ${arch}; releases exist only for arm64 and amd64`,
+  );
 }
 
 /** Fails fast on what the member would also refuse. */
@@ -319,14 +322,14 @@ function refuseEarly(release: LocalRelease, board: UpdateBoard, options: SendUpd
   if (arch !== board.arch) {
     throw new FlashError(
       'refused',
-      `this release is for ${arch}, and the board of ${id} is ${board.arch}`,
+      `this release is built for ${arch}, but the board of ${id} is ${board.arch}`,
     );
   }
   if (board.publicKey === publicKeyText(options.key)) return;
   throw new FlashError(
     'refused',
-    `${id} trusts another release key than the one that would sign this; bring the right one (--release-key), or flash ` +
-      'the new public key over ssh',
+    `${id} trusts a different release key; specify that key with --release-key, or install ` +
+      'the new public key by flashing over SSH',
   );
 }
 
@@ -352,8 +355,8 @@ async function sendUntilAnswered(
   const { id } = options.owner;
   throw new FlashError(
     'time-out',
-    `${id} does not answer. Its swarm file must name the release key (update: { publicKey: ... }) when it starts, and ` +
-      `the broker must let it hear updates (roost init -c swarm.yaml --mosquitto FOLDER)`,
+    `${id} did not respond to the update request; check that it was started with update.publicKey in its swarm file, and ` +
+      'that the broker lets it read the update topics (roost init -c swarm.yaml --mosquitto FOLDER)',
   );
 }
 
@@ -391,21 +394,21 @@ async function followProgress(
     if (other !== null) {
       throw new FlashError(
         'refused',
-        `somebody else has ordered ${other} for ${owner.id} meanwhile`,
+        `this update was superseded: another client sent ${other} to ${owner.id}`,
       );
     }
     const nowMs = performance.now();
     if (handedMs === null && nowMs - connection.heardMs > silenceMs) {
       const problem = connection.isUp
-        ? `${owner.id} has gone silent`
+        ? `${owner.id} stopped responding`
         : (connection.downReason ?? '');
-      const hint = 'it keeps what has arrived, and the same command goes on with it';
+      const hint = 'run the same command again to resume the transfer';
       throw new FlashError(connection.isUp ? 'time-out' : 'unreachable', `${problem}; ${hint}`);
     }
     if (handedMs !== null && nowMs - handedMs > guardMs + waitMs) {
       throw new FlashError(
         'time-out',
-        `${owner.id} has not told what came of it; its board goes back by itself when it does not get well`,
+        `timed out waiting for the update result from ${owner.id}; the board rolls back automatically if the health check fails`,
       );
     }
     await pause(options);
@@ -413,25 +416,31 @@ async function followProgress(
 }
 
 function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: string): void {
-  const why = message ?? 'it does not say why';
+  const why = message ?? 'no reason given';
   const details = { bytes, totalBytes };
   if (phase === 'refused') {
-    throw new FlashError('refused', `${id} refuses it: ${why}; it runs what it ran`, { details });
+    throw new FlashError(
+      'refused',
+      `${id} rejected the update: ${why}; it is still running the previous version`,
+      { details },
+    );
   }
   if (phase === 'rolled-back') {
-    const text = `${id} did not get well, and runs what it ran before: ${why}`;
+    const text = `${id} failed its health check and rolled back to the previous version: ${why}`;
     throw new FlashError('rolled-back', text, { details });
   }
   if (phase === 'aborted') {
-    throw new FlashError('refused', `somebody gave up this update of ${id}`, { details });
+    throw new FlashError('refused', `the update of ${id} was canceled by another client`, {
+      details,
+    });
   }
 }
 
 /** Messages for the intermediate phases. The command reports the final one. */
 function describePhase(phase: Phase, { program }: Order): string | null {
-  if (phase === 'checking') return 'all has arrived; its board checks it';
+  if (phase === 'checking') return 'download complete; verifying the update';
   if (phase !== 'trial') return null;
-  return `the new ${program === undefined ? 'release' : 'program'} starts, and has to get well`;
+  return `starting the new ${program === undefined ? 'release' : 'program'} and running the health check`;
 }
 
 /** Resolves to whether `condition` became true in time. Rejects on Ctrl-C. */
@@ -453,7 +462,7 @@ async function pause({ signal, owner }: SendUpdateOptions): Promise<void> {
   if (!signal.aborted) return;
   throw new FlashError(
     'interrupted',
-    `stopped here. ${owner.id} keeps what has arrived: the same command goes on with it, --abort gives it up; what it ` +
-      'has as a whole its board tries all the same',
+    `interrupted. Run the same command again to resume, or add --abort to cancel the update. If ${owner.id} ` +
+      'has already received all files, it installs them anyway',
   );
 }

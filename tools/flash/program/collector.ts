@@ -88,16 +88,16 @@ export class Collector {
     const path =
       this.inside(written) ??
       refuse(
-        "is not a relative path inside the swarm file's folder",
+        "must be a relative path inside the swarm file's directory",
         'move it there, or create a link to it there',
       );
     const stats = this.stat(path) ?? refuse('does not exist', 'create it, or correct the path');
     if (this.isConfiguration(path)) return path;
-    if (RESERVED.test(path)) refuse('has a name that Roost uses on the board', 'rename it');
+    if (RESERVED.test(path)) refuse('has a name that is reserved on the board', 'rename it');
     if (this.isInVirtualEnvironment(path))
       refuse(
         'belongs to a virtual environment, which works only on this machine',
-        'run python3 instead, and list the packages with requirements: ./requirements.txt',
+        'use python3 as the command, and list the packages with requirements: ./requirements.txt',
       );
     const reason = this.add(path, stats, isClutter, []);
     if (reason !== null)
@@ -130,7 +130,8 @@ export class Collector {
     // Keys and state are expected next to the swarm file, and need no warning.
     if (this.privateFiles.byLocation(absolute, path) !== null) return;
     const reason = this.add(...args);
-    if (reason !== null) this.warnings.add(`${shownPath(absolute)} ${reason}, so it is left out`);
+    if (reason !== null)
+      this.warnings.add(`${shownPath(absolute)} ${reason}, so it is not deployed`);
   }
 
   /** Returns why `path` was not added, or null. `parents` are the real folders above it. */
@@ -170,14 +171,16 @@ export class Collector {
     const real = realPath(absolute);
     const above = path === '.' ? parents : [realPath(this.folder), ...parents];
     if (above.some((parent) => join(parent, sep).startsWith(join(real, sep))))
-      return 'links to a folder that contains it';
+      return 'is a link to one of its parent directories';
     for (const name of this.read(absolute, () => readdirSync(absolute)).sort()) {
       const child = posix.join(path, name);
       if (isClutter(name)) continue;
       if (FOREIGN_FOLDER_MARKS.some((mark) => existsSync(join(absolute, name, mark)))) continue;
       const stats = this.stat(child);
       if (stats === null)
-        this.warnings.add(`${shownPath(join(absolute, name))} is a broken link, so it is left out`);
+        this.warnings.add(
+          `${shownPath(join(absolute, name))} is a broken link, so it is not deployed`,
+        );
       else if (!stats.isSocket()) this.addOrSkip(child, stats, isClutter, [...parents, real]);
     }
     return null;
@@ -189,7 +192,7 @@ export class Collector {
     } catch (error) {
       throw configError(
         shownPath(absolute),
-        `this part of the program of ${this.id} cannot be read (${(error as NodeJS.ErrnoException).code})`,
+        `cannot read this part of the program of ${this.id} (${(error as NodeJS.ErrnoException).code})`,
         'fix its permissions, or remove it from the program',
       );
     }

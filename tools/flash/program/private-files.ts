@@ -24,7 +24,7 @@ const NAMES: readonly Rule[] = [
   [/\.(password|passwd)$/i, 'a password file'],
   [/^\.env(\..*|rc)?$|\.env$/i, 'an environment file'],
   [/^\.(git|hg|svn)$/, 'version control data'],
-  [/^\.(ssh|gnupg|aws|netrc|npmrc|pypirc)$/, 'a store of credentials'],
+  [/^\.(ssh|gnupg|aws|netrc|npmrc|pypirc)$/, 'a credential store'],
   [/\.log(\.\d+)?(\.gz)?$|^nohup\.out$/i, 'a log'],
   [/^mosquitto\.db$/, "a broker's database"],
 ];
@@ -76,7 +76,7 @@ export class PrivateFiles {
       }
       // State may share a folder with the program. Its files are then recognized by content.
       if (!`${this.folder}${sep}`.startsWith(join(realPath(state), sep)))
-        this.locations.set(realPath(state), "the members' state");
+        this.locations.set(realPath(state), "the swarm's state directory");
     }
   }
 
@@ -88,7 +88,7 @@ export class PrivateFiles {
     for (let at = real; !`${this.folder}${sep}`.startsWith(join(at, sep)); at = dirname(at)) {
       const known = this.locations.get(at);
       if (known !== undefined) return at === real ? known : `part of ${known}`;
-      if (existsSync(join(at, 'roost.passwd'))) return "part of a broker's folder";
+      if (existsSync(join(at, 'roost.passwd'))) return "part of a broker's configuration directory";
       if (basename(at) === '') break;
     }
     return named?.[1] ?? null;

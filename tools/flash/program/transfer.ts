@@ -50,14 +50,15 @@ export function planProgram(
 /** A dry run names every file, so that the user can see what would leave this machine. */
 export function describeProgram(transfer: ProgramTransfer, isDryRun: boolean): string {
   const { version, command, changed, totalFiles, bytes } = transfer;
-  const verb = isDryRun ? 'would be' : 'are';
-  if (version === null) return `the files of the previous program ${verb} removed`;
+  const verb = isDryRun ? 'would send' : 'sending';
+  if (version === null)
+    return `${isDryRun ? 'would remove' : 'removing'} the files of the previous program`;
   const name = `program ${version}${command.length > 0 ? ` (${command.join(' ')})` : ''}`;
-  if (changed.length === 0) return `${name}: the board has all its files`;
+  if (changed.length === 0) return `${name}: all files are already on the board`;
   const shown = isDryRun ? changed : changed.slice(0, MAX_SHOWN_PATHS);
   const more = changed.length > shown.length ? ` and ${changed.length - shown.length} more` : '';
   const count = `${changed.length} of ${totalFiles} files`;
-  return `${name}: ${count} ${verb} sent, ${formatBytes(bytes)}: ${shown.join(', ')}${more}`;
+  return `${name}: ${verb} ${count} (${formatBytes(bytes)}): ${shown.join(', ')}${more}`;
 }
 
 function sizeOf(files: readonly { readonly content: Buffer }[]): number {

@@ -16,7 +16,7 @@ interface OpenRelease extends ReleaseTree, AsyncDisposable {}
 
 /** The release's folder inside the Debian package. */
 const DEB_FOLDER = 'usr/lib/roost/release/';
-const REBUILD_HINT = 'bring it here once more, or make it with: roost build';
+const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
 /** Limit on the unpacked size. The runtime alone takes 130 MB. */
 const MAX_BYTES = 1 << 30;
 
@@ -28,11 +28,7 @@ export async function readRelease(path: string): Promise<OpenRelease> {
   const shown = shownPath(path);
   const found = await stat(path).catch(() => null);
   if (found === null)
-    throw configError(
-      shown,
-      'there is no such file',
-      'name a package that roost build has written',
-    );
+    throw configError(shown, 'file not found', 'specify a package created by roost build');
   if (found.isDirectory()) {
     const tree = await readTree(resolve(path), shown);
     return { ...tree, [Symbol.asyncDispose]: async () => {} };
@@ -54,8 +50,8 @@ async function unpack(path: string, shown: string, folder: string): Promise<void
   if (!/\.(?:tar\.gz|tgz)$/.test(path))
     throw configError(
       shown,
-      'this is neither a .deb nor a .tar.gz',
-      'name a package that roost build has written',
+      'not a .deb or .tar.gz file',
+      'specify a package created by roost build',
     );
   return unpackTar(Readable.from([bytes]).pipe(createGunzip()), shown, folder, /^[^/]+\//);
 }
@@ -66,7 +62,7 @@ async function unpackDeb(bytes: Buffer, shown: string, folder: string): Promise<
   if (data === undefined)
     throw configError(
       shown,
-      'this is no Debian package that roost build has written, or only half of one',
+      'this Debian package is truncated or was not created by roost build',
       REBUILD_HINT,
     );
   const tar = Readable.from([data.bytes]).pipe(createZstdDecompress());
@@ -110,7 +106,7 @@ async function unpackTar(
       if (error.code === 'ENOSPC' || error.code === 'EACCES') throw error;
       throw configError(
         shown,
-        `it cannot be unpacked: it was changed, or came here only half (${error.message})`,
+        `cannot unpack the package because it is corrupted or truncated (${error.message})`,
         REBUILD_HINT,
       );
     },
@@ -118,7 +114,7 @@ async function unpackTar(
   if (odd !== null)
     throw configError(
       shown,
-      `it holds ${JSON.stringify(odd)}, which no release does`,
+      `the package contains the unexpected entry ${JSON.stringify(odd)}`,
       REBUILD_HINT,
     );
 }

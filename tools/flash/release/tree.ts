@@ -22,7 +22,7 @@ export interface ReleaseTree {
   readonly files: readonly ReleaseFile[];
 }
 
-const REBUILD_HINT = 'bring it here once more, or make it with: roost build';
+const REBUILD_HINT = 'copy the package again, or rebuild it with roost build';
 const MAX_PATHS_SHOWN = 3;
 
 /**
@@ -34,12 +34,12 @@ export async function readTree(folder: string, shown = shownPath(folder)): Promi
   if (sums === null)
     throw configError(
       shown,
-      `this is no release: it has no ${SUMS_FILE}`,
-      'name what roost build has written',
+      `not a Roost release: ${SUMS_FILE} is missing`,
+      'specify a package created by roost build',
     );
   const files = parseSums(sums.toString('latin1'));
   if (files === null)
-    throw configError(shown, `its ${SUMS_FILE} is not what roost build writes`, REBUILD_HINT);
+    throw configError(shown, `${SUMS_FILE} is not a valid checksum list`, REBUILD_HINT);
   await compare(folder, files, shown);
   const manifest = parseManifest(
     await readFile(join(folder, MANIFEST_FILE), 'utf8').catch(() => ''),
@@ -47,7 +47,7 @@ export async function readTree(folder: string, shown = shownPath(folder)): Promi
   if (manifest === null)
     throw configError(
       shown,
-      `its ${MANIFEST_FILE} is not that of a release that this version knows`,
+      `${MANIFEST_FILE} is invalid or comes from an unsupported version of Roost`,
       REBUILD_HINT,
     );
   return { id: releaseId(manifest.version, sums), folder, manifest, files };
@@ -62,19 +62,19 @@ async function compare(
   const listed = new Set(files.map(({ path }) => path));
   complain(
     shown,
-    'it lacks',
+    'missing files:',
     [...listed].filter((path) => !there.has(path)),
   );
   complain(
     shown,
-    'its list does not name',
+    `files not listed in ${SUMS_FILE}:`,
     [...there].filter((path) => path !== SUMS_FILE && !listed.has(path)),
   );
   const damaged: string[] = [];
   for (const { path, sha256 } of files) {
     if ((await sha256OfFile(join(folder, path))) !== sha256) damaged.push(path);
   }
-  complain(shown, 'it was changed, or damaged on its way:', damaged);
+  complain(shown, 'modified or corrupted files:', damaged);
 }
 
 function complain(shown: string, what: string, paths: readonly string[]): void {
@@ -100,7 +100,7 @@ async function pathsBelow(folder: string): Promise<Set<string>> {
         const path = join(entry.parentPath, entry.name).slice(
           folder.replace(/\/+$/, '').length + 1,
         );
-        return entry.isFile() ? path : `${path} (no plain file)`;
+        return entry.isFile() ? path : `${path} (not a regular file)`;
       })
       .sort(byPath),
   );

@@ -21,8 +21,8 @@ export async function cardPackage(
   if (arch !== ARCH)
     throw configError(
       shownPath(image ?? release.folder),
-      `this package is for ${arch}, and a Raspberry Pi needs ${ARCH}`,
-      `make one with roost build --arch ${ARCH}, or leave --image out`,
+      `this package is built for ${arch}, but a Raspberry Pi needs ${ARCH}`,
+      `build one with roost build --arch ${ARCH}, or omit --image`,
     );
   const { packageBytes } = await import('../build/packages.ts');
   const content = image?.endsWith('.deb')

@@ -42,8 +42,8 @@ export function readCard(folder: string, os: CardOs | 'auto'): Card {
   if (!/(^|\s)root=/.test(cmdline))
     throw configError(
       join(folder, 'cmdline.txt'),
-      'it does not say where the system is (root=)',
-      'write the card anew with Raspberry Pi Imager',
+      'the root= parameter is missing',
+      'rewrite the card with Raspberry Pi Imager',
     );
   checkWritable(folder);
   const { bavail, bsize } = statfsSync(folder);
@@ -58,14 +58,14 @@ function namesIn(folder: string): ReadonlySet<string> {
     if (code === 'ENOENT')
       throw configError(
         folder,
-        'there is no such folder',
-        'put the card in, and name the folder where its boot partition is mounted, such as /media/you/bootfs',
+        'directory not found',
+        'insert the card and specify the mount point of its boot partition, for example /media/you/bootfs',
       );
     if (code === 'ENOTDIR')
       throw configError(
         folder,
-        'this is a file or a device, not a folder',
-        'name the folder where the boot partition of the card is mounted, such as /media/you/bootfs',
+        'this is a file or a device, not a directory',
+        "specify the mount point of the card's boot partition, for example /media/you/bootfs",
       );
     throw error;
   }
@@ -73,12 +73,12 @@ function namesIn(folder: string): ReadonlySet<string> {
 
 function noBootPartition(folder: string, names: ReadonlySet<string>, missing: string[]) {
   const what = names.has('etc')
-    ? 'this is the system partition of a card (rootfs), not its boot partition'
-    : `this is not the boot partition of a card with Raspberry Pi OS: it has no ${missing.join(' and no ')}`;
+    ? "this is the card's root partition (rootfs), not its boot partition"
+    : `not a Raspberry Pi OS boot partition (missing ${missing.join(' and ')})`;
   return configError(
     folder,
     what,
-    'name the folder of the partition called bootfs; file managers show it when the card is put in',
+    'specify the mount point of the bootfs partition, which your file manager shows when you insert the card',
   );
 }
 
@@ -88,16 +88,12 @@ function checkBits(folder: string, names: ReadonlySet<string>): void {
   if (other === undefined && names.has('kernel8.img')) return;
   const [what, where] =
     other === undefined
-      ? ['there is no kernel of 64 bits (kernel8.img)', folder]
+      ? ['no 64-bit kernel (kernel8.img) found', folder]
       : [
-          'this is a Raspberry Pi OS of 32 bits, and the firmware needs one of 64',
+          'this card has 32-bit Raspberry Pi OS, but Roost requires the 64-bit version',
           join(folder, other),
         ];
-  throw configError(
-    where,
-    what,
-    'write the card with Raspberry Pi OS Lite (64-bit), and try again',
-  );
+  throw configError(where, what, 'write Raspberry Pi OS Lite (64-bit) to the card, and try again');
 }
 
 function releaseOf(folder: string, names: ReadonlySet<string>, issue: string): CardOs {
@@ -111,12 +107,12 @@ function releaseOf(folder: string, names: ReadonlySet<string>, issue: string): C
 }
 
 function unknownOs(folder: string, issue: string): ConfigError {
-  const what = issue === '' ? 'there is no issue.txt' : `its issue.txt says: ${issue}`;
+  const what = issue === '' ? 'issue.txt is missing' : `issue.txt: ${issue}`;
   return configError(
     folder,
-    `which system this is cannot be told; ${what}`,
-    'write the card with Raspberry Pi OS Lite (64-bit) of Trixie or Bookworm; for an image of your own that works ' +
-      'like one of them, say --os trixie or --os bookworm',
+    `cannot detect the operating system release (${what})`,
+    'write Raspberry Pi OS Lite (64-bit) Trixie or Bookworm to the card; for a custom image based on ' +
+      'one of them, use --os trixie or --os bookworm',
   );
 }
 
@@ -129,13 +125,13 @@ function checkWritable(folder: string): void {
       throw configError(
         folder,
         'the card is mounted read-only',
-        'push the lock at its edge back, or put it in again; a damaged partition is mended by fsck.vfat',
+        "check the card's write-protect switch and reinsert it, or repair the partition with fsck.vfat",
       );
     if (code === 'EACCES' || code === 'EPERM')
       throw configError(
         folder,
-        'you may not write there',
-        'have the file manager mount the card, or run this as root',
+        'no permission to write to this directory',
+        'mount the card with your file manager, or run this command as root',
       );
     throw error;
   }

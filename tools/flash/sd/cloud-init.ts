@@ -24,11 +24,15 @@ export const cloudInit: Writer = {
   files(card, request) {
     const { settings, job } = request;
     const files = [
-      textFile('user-data', userData(request), 'host name, user, SSH key, and what to run'),
+      textFile('user-data', userData(request), 'hostname, user, SSH key and first-boot command'),
       ...networkFile(card, settings.wifi),
       ...cmdlineFile(card, request),
       // Written last: a new instance id makes cloud-init run all its steps again.
-      textFile('meta-data', `# ${MARK}\ninstance-id: ${job}\n`, 'that this is a new board'),
+      textFile(
+        'meta-data',
+        `# ${MARK}\ninstance-id: ${job}\n`,
+        'new instance ID, which makes cloud-init run again',
+      ),
     ];
     return files;
   },
@@ -59,10 +63,10 @@ function isOurs(text: string): boolean {
 export function userData({ id, settings }: CardRequest): string {
   const keys = settings.sshKeys.map((key) => `    - ${yamlText(key)}`).join('\n');
   return `#cloud-config
-# ${MARK} for ${id}. No secrets belong here: cloud-init keeps copies.
+# ${MARK} for ${id}. Do not add secrets here, because cloud-init keeps copies.
 hostname: ${yamlText(settings.host)}
 manage_etc_hosts: true
-# In place of the default user, with its groups.
+# Replaces the default user and keeps its groups.
 user:
   name: ${yamlText(settings.user)}
   shell: /bin/bash
@@ -84,13 +88,15 @@ runcmd:
 function networkFile({ folder }: Card, wifi: Wifi | null): PlannedFile[] {
   const path = join(folder, 'network-config');
   if (wifi !== null) {
-    const what = `the Wi-Fi ${wifi.ssid}; ${wifi.key === null ? 'it has no password' : 'its key is wiped at the first boot'}`;
+    const what = `Wi-Fi network ${wifi.ssid} (${wifi.key === null ? 'no password' : 'key is wiped on first boot'})`;
     return [
       { ...textFile('network-config', networkConfig(wifi), what), isSecret: wifi.key !== null },
     ];
   }
   if (!existsSync(path) || !isOurs(readFileSync(path, 'utf8'))) return [];
-  return [textFile('network-config', `# ${MARK}: no Wi-Fi\n`, 'no Wi-Fi')];
+  return [
+    textFile('network-config', `# ${MARK}: no Wi-Fi\n`, 'clears the previous Wi-Fi settings'),
+  ];
 }
 
 export function networkConfig({ ssid, key, country }: Wifi): string {
@@ -119,7 +125,9 @@ network:
 function cmdlineFile({ cmdline }: Card, { settings }: CardRequest): PlannedFile[] {
   const base = withoutTokens(cmdline, /^ds=nocloud/);
   const next = settings.wifi === null ? base : withRegion(base, settings.wifi.country);
-  return next === cmdline ? [] : [textFile('cmdline.txt', `${next}\n`, 'the country of the Wi-Fi')];
+  return next === cmdline
+    ? []
+    : [textFile('cmdline.txt', `${next}\n`, 'kernel command line with the Wi-Fi country')];
 }
 
 function textFile(path: string, text: string, what: string): PlannedFile {

@@ -25,7 +25,7 @@ const RETRY_S = 30;
 
 /** Not a oneshot unit, so neither the boot nor ssh logins wait for it. */
 const UNIT_TEXT = `[Unit]
-Description=Set this board up as a member of a Roost swarm
+Description=Roost first-boot setup
 After=cloud-config.service NetworkManager.service network.target
 ConditionPathExists=${STATE_FOLDER}/${SCRIPT_NAME}
 StartLimitIntervalSec=0
@@ -43,7 +43,7 @@ export function firstBootScript(request: CardRequest): string {
   const { id, job, waitMs, settings, etcTar } = request;
   const { release, sha256: packageSha256 } = request.package;
   return `#!/bin/sh
-# ${MARK} for ${id}: installs the firmware at the first boot.
+# ${MARK} for ${id}: installs the firmware on the first boot.
 
 set -u
 umask 077
@@ -82,7 +82,7 @@ esac
 }
 
 const ARM = `
-# Takes the configuration to the system's own partition, durably, and only then from the card.
+# Copies the configuration to the root partition, syncs it, and only then wipes it from the boot partition.
 take() {
   if [ -f "$STATE/job" ] && [ "$(cat "$STATE/job")" != "$JOB" ]; then drop_state; fi
   mkdir -p "$STATE" && chmod 700 "$STATE" && echo "$JOB" >"$STATE/job" || return 1
@@ -93,7 +93,7 @@ take() {
   fi
   wipe "$HERE/etc.tar"
   matches "$ETC_SHA256" "$STATE/etc.tar" && return 0
-  say "the configuration of $ID on this card is damaged; flash the card again"
+  say "the configuration of $ID on this card is corrupted; flash the card again"
   return 1
 }
 
@@ -104,10 +104,10 @@ drop_state() {
 
 arm() {
   if ! take; then
-    # What could not be taken is not left on the card for ever either.
+    # After the last attempt, wipe the key even though it could not be copied.
     echo try >>"$HERE/tries"
     [ "$(wc -l <"$HERE/tries")" -lt ${MAX_STARTS} ] || wipe "$HERE/etc.tar"
-    say "the configuration of $ID could not be taken from the card; is the system's partition full or read-only?"
+    say "cannot copy the configuration of $ID from the boot partition; check whether the root partition is full or read-only"
     return 1
   fi
   cp "$0" "$STATE/${SCRIPT_NAME}.part" && mv "$STATE/${SCRIPT_NAME}.part" "$STATE/${SCRIPT_NAME}" || return 1
@@ -123,7 +123,7 @@ END
 `;
 
 const RUN = `
-# The end of what a program said, in one line.
+# Prints the end of a log file as one line.
 said() {
   tail -n 3 "$1" | tr -s '\\n ' ' '
 }
@@ -131,11 +131,11 @@ said() {
 fail() {
   say "$*"
   if [ "$starts" -ge ${MAX_STARTS} ]; then
-    say "this was try $starts of ${MAX_STARTS}; $ID is not set up, and its key was removed: mend the cause and flash the card again"
+    say "attempt $starts of ${MAX_STARTS} failed, so $ID is not set up and its key was removed; fix the error above and flash the card again"
     finish
     exit 0
   fi
-  say "try $starts of ${MAX_STARTS}; the next one comes in ${RETRY_S} s, or at the next boot"
+  say "attempt $starts of ${MAX_STARTS} failed; retrying in ${RETRY_S} s or at the next boot"
   exit 1
 }
 
@@ -143,12 +143,12 @@ run() {
   starts=$(($(cat "$STATE/starts" 2>/dev/null || echo 0) + 1))
   echo "$starts" >"$STATE/starts"
   sync -f "$STATE"
-  say "setting this board up as $ID with release $RELEASE"
+  say "setting up this board as $ID with release $RELEASE"
   if [ ! -f "$STATE/done" ]; then
     wifi_on
     install_package
     deploy
-    say "$ID is set up; its key is no longer on this partition"
+    say "$ID is set up; its key was removed from the boot partition"
     : >"$STATE/done"
     sync -f "$STATE"
   fi
@@ -166,7 +166,7 @@ SLOTS=$ROOT${PACKAGED}/guard/slots
 
 install_package() {
   [ ! -f "$STATE/installed" ] || return 0
-  matches "$PACKAGE_SHA256" "$PACKAGE" || fail "the package of the firmware on this card is damaged; flash the card again"
+  matches "$PACKAGE_SHA256" "$PACKAGE" || fail "the firmware package on this card is corrupted; flash the card again"
   export DEBIAN_FRONTEND=noninteractive
   dpkg --configure -a >/dev/null 2>&1 || true
   dpkg -i "$PACKAGE" >"$STATE/dpkg.log" 2>&1 || fail "dpkg: $(said "$STATE/dpkg.log")"
@@ -174,19 +174,19 @@ install_package() {
   : >"$STATE/installed"
 }
 
-# Only the store is asked for: whether the radio and the board answer is told, and no reason to be without a firmware.
+# Requires only working storage. Radio and hardware problems are logged, but must not leave the board without firmware.
 deploy() {
   wait_for_trial
   number=$(cat "$STATE/deployment" 2>/dev/null)
-  # The guard went on with the trial after a power cut.
+  # The health check may have resumed and passed after a power failure.
   if [ -n "$number" ] && [ "$("$SLOTS" result)" = "good $number" ]; then return 0; fi
   "$SLOTS" deploy "$RELEASE" --etc <"$STATE/etc.tar" >"$STATE/deploy.out" 2>"$STATE/deploy.log" ||
-    fail "the configuration was not taken: $(said "$STATE/deploy.log")"
+    fail "cannot deploy the configuration: $(said "$STATE/deploy.log")"
   number=$(tail -n 1 "$STATE/deploy.out")
   echo "$number" >"$STATE/deployment"
   sync -f "$STATE"
   "$SLOTS" try "$number" --wait "$WAIT_S" --need store=ok >"$STATE/try.log" 2>&1 ||
-    fail "$ID did not get well: $(said "$STATE/try.log")"
+    fail "$ID failed its health check: $(said "$STATE/try.log")"
   say "$(grep . "$STATE/try.log" | tail -n 1)"
 }
 
@@ -198,16 +198,16 @@ wait_for_trial() {
   done
 }
 
-# cloud-init keeps what it has read, and writes it into logs: the key of the Wi-Fi is where it is used, and nowhere else.
+# Removes the Wi-Fi key from the boot partition, and from the copies and logs that cloud-init keeps.
 forget_wifi() {
   file=$BOOT/network-config
   [ -f "$file" ] && grep -q '^# ${MARK}' "$file" || return 0
   key=$(sed -n 's/^ *password: "\\([0-9a-f]*\\)"$/\\1/p' "$file")
-  echo '# ${MARK}; applied, and emptied after the first boot' >"$STATE/network-config"
+  echo '# ${MARK}; applied on the first boot, then cleared' >"$STATE/network-config"
   wipe "$file"
   cp "$STATE/network-config" "$file"
   [ -n "$key" ] || return 0
-  # As long as it was: one of these files is binary.
+  # Keep the same length, because one of these files is binary.
   nothing=$(printf %s "$key" | tr 0-9a-f x)
   grep -rlF -e "$key" "$ROOT/var/lib/cloud" "$ROOT/var/log" "$ROOT/run/cloud-init" 2>/dev/null | while read -r copy; do
     LC_ALL=C sed -i "s/$key/$nothing/g" "$copy" || true
@@ -218,9 +218,9 @@ finish() {
   forget_wifi
   wipe "$HERE/etc.tar"
   rm -rf "$HERE"
-  # Before the state goes: without it, the script on the card would begin anew.
+  # Sync before removing the state, or a surviving script on the boot partition would start over.
   sync -f "$BOOT"
-  # Before the unit goes, which would do this again.
+  # Wipe before removing the unit, which repeats this step after a power failure.
   wipe "$STATE/etc.tar"
   "$SYSTEMCTL" disable "$UNIT" >/dev/null 2>&1 || true
   rm -f "$ROOT/etc/systemd/system/$UNIT"

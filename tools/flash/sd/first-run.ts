@@ -35,8 +35,8 @@ export const firstRun: Writer = {
     const line = [wifi === null ? base : withRegion(base, wifi.country), ...OURS].join(' ');
     return [
       ...(wifi === null ? [] : [keyfile(wifi)]),
-      file(`${PAYLOAD_FOLDER}/${RUN_NAME}`, firstRunScript(request), 'host name, user, SSH key'),
-      file('cmdline.txt', `${line}\n`, 'that the script is run at the next boot'),
+      file(`${PAYLOAD_FOLDER}/${RUN_NAME}`, firstRunScript(request), 'hostname, user and SSH key'),
+      file('cmdline.txt', `${line}\n`, 'runs the setup script on the next boot'),
     ];
   },
   foreign({ folder, cmdline }) {
@@ -52,10 +52,10 @@ function file(path: string, text: string, what: string): PlannedFile {
 }
 
 function keyfile(wifi: Wifi): PlannedFile {
-  const wiped = wifi.key === null ? 'it has no password' : 'its key is wiped at the first boot';
+  const wiped = wifi.key === null ? 'no password' : 'key is wiped on first boot';
   const path = `${PAYLOAD_FOLDER}/${KEYFILE_NAME}`;
   return {
-    ...file(path, keyfileText(wifi), `the Wi-Fi ${wifi.ssid}; ${wiped}`),
+    ...file(path, keyfileText(wifi), `Wi-Fi network ${wifi.ssid} (${wiped})`),
     isSecret: wifi.key !== null,
   };
 }
@@ -84,7 +84,7 @@ addr-gen-mode=default
 
 export function firstRunScript({ id, settings }: CardRequest): string {
   return `#!/bin/sh
-# ${MARK} for ${id}: name, user and Wi-Fi of this board, at its first boot.
+# ${MARK} for ${id}: sets the hostname, user and Wi-Fi network on the first boot.
 
 set -u
 umask 022
@@ -112,8 +112,8 @@ set_host() {
   fi
 }
 
-# The image has a first user without a password, who is given the name; a card that ran before may have others. Its program
-# also ends the question for a user on the screen, with which anybody at a keyboard would take the board.
+# Renames the image's default user, or creates the user on a card that has booted before. userconf also disables the
+# console prompt for a new user, which would let anyone with a keyboard take over the board.
 set_user() {
   id=$(id -u "$NEW_USER" 2>/dev/null)
   if [ -x "$ROOT/usr/lib/userconf-pi/userconf" ] && getent passwd 1000 >/dev/null && [ "\${id:-1000}" = 1000 ]; then
@@ -177,7 +177,7 @@ restore_cmdline() {
 
 attempt() {
   "$@" && return 0
-  say "$1 did not work; the next steps go on without it"
+  say "setup step $1 failed; continuing with the next step"
 }
 
 attempt set_host
@@ -185,11 +185,11 @@ attempt set_user
 attempt set_ssh
 attempt set_wifi
 attempt sh "$HERE/${SCRIPT_NAME}" arm
-# Should that fail, as Raspberry Pi OS itself does it: a board that came here again and again would be lost.
-restore_cmdline || sed -i 's/ systemd[.][^ ]*//g' "$BOOT/cmdline.txt" || say "mend cmdline.txt by hand: take out what begins with systemd."
+# If the in-place edit fails, use sed as Raspberry Pi OS does. Otherwise the board would be stuck in a boot loop.
+restore_cmdline || sed -i 's/ systemd[.][^ ]*//g' "$BOOT/cmdline.txt" || say "cannot restore cmdline.txt; edit it and remove all parameters that start with 'systemd.'"
 rm -f "$HERE/${RUN_NAME}"
 sync
-say "name, user and Wi-Fi are set; the board boots again, and installs the firmware then"
+say "hostname, user and Wi-Fi are set; rebooting to install the firmware"
 exit 0
 `;
 }

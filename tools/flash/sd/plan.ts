@@ -28,9 +28,9 @@ export function planCard(card: Card, request: CardRequest, force: boolean): Card
   if (foreign.length > 0 && !force)
     throw configError(
       card.folder,
-      `the card has been set up by somebody else already: ${foreign.join(', ')}`,
-      'write it anew with Raspberry Pi Imager and skip its customisation; or with --force these settings are put ' +
-        'aside as NAME.before-roost',
+      `the card already has settings from another tool: ${foreign.join(', ')}`,
+      'rewrite it with Raspberry Pi Imager and skip OS customization, or use --force to back up these files ' +
+        'as NAME.before-roost and replace them',
     );
   return {
     os: card.os,
@@ -56,19 +56,19 @@ function payload(request: CardRequest): PlannedFile[] {
       path: `${PAYLOAD_FOLDER}/${deb.release}.deb`,
       content: deb.content,
       isSecret: false,
-      what: 'the firmware',
+      what: 'firmware package',
     },
     {
       path: `${PAYLOAD_FOLDER}/etc.tar`,
       content: etcTar,
       isSecret: true,
-      what: `the configuration of ${request.id} with its key; wiped at the first boot`,
+      what: `configuration and key of ${request.id} (wiped on first boot)`,
     },
     {
       path: `${PAYLOAD_FOLDER}/${SCRIPT_NAME}`,
       content: Buffer.from(firstBootScript(request)),
       isSecret: false,
-      what: 'what the board does at its first boot',
+      what: 'first-boot installation script',
     },
   ];
 }

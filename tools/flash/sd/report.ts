@@ -39,9 +39,11 @@ export function reportOf({ folder, os }: Card): CardReport {
 
 function stateOf(isWaiting: boolean, holdsKey: boolean, log: readonly string[]): string {
   if (holdsKey && log.length === 0)
-    return 'ready for a first boot that has not been; it holds the key of a member';
-  if (holdsKey) return 'the first boot did not take the key from it';
+    return "the board has not booted yet; the card still contains the member's key";
+  if (holdsKey) return "first-boot setup failed; the member's key is still on the boot partition";
   if (isWaiting)
-    return 'the first boot began and is not done yet; the key is no longer on this partition';
-  return log.length > 0 ? 'the first boot is done' : 'nothing of roost is on it';
+    return 'first-boot setup started but has not finished; the key is no longer on the boot partition';
+  return log.length > 0
+    ? 'first-boot setup has finished'
+    : 'roost flash has not written to this card';
 }

@@ -43,8 +43,8 @@ export function checkHost(host: string): string {
   if (/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/i.test(host)) return host;
   throw configError(
     `--host ${host}`,
-    'this is no host name',
-    'use letters, digits and hyphens, 63 at most, and no hyphen at either end; give another with --host',
+    'not a valid hostname',
+    'set --host to a name of up to 63 letters, digits and hyphens that does not start or end with a hyphen',
   );
 }
 
@@ -53,14 +53,14 @@ export function checkUser(user: string): string {
   if (TAKEN.has(user))
     throw configError(
       `--user ${user}`,
-      'this user belongs to the system or to the firmware',
-      'take another, such as pi or roost-admin',
+      'this username is reserved by the system or by Roost',
+      'choose another name, for example pi or roost-admin',
     );
   if (/^[a-z][a-z0-9-]{0,31}$/.test(user)) return user;
   throw configError(
     `--user ${user}`,
-    'this is no user name',
-    'use lower-case letters, digits and hyphens, 32 at most, with a letter first',
+    'not a valid username',
+    'use up to 32 lowercase letters, digits and hyphens, starting with a letter',
   );
 }
 
@@ -70,8 +70,8 @@ const PUBLIC_KEY =
 
 const KEY_FILE = {
   what: PLAIN,
-  missing: 'name a public key with --ssh-key',
-  folder: 'name the file of a public key with --ssh-key',
+  missing: 'specify a public key with --ssh-key',
+  folder: 'pass a public key file to --ssh-key',
 };
 
 /** Reads the public keys in `path`, or else the user's default ssh key. Throws ConfigError. */
@@ -81,8 +81,8 @@ export function readSshKeys(path: string | null, home = homedir()): string[] {
   if (file === undefined)
     throw configError(
       '--ssh-key',
-      'there is no public key in ~/.ssh to log in with',
-      'make one with ssh-keygen -t ed25519, or name the file of another with --ssh-key',
+      'no SSH public key found in ~/.ssh',
+      'create one with ssh-keygen -t ed25519, or specify a key file with --ssh-key',
     );
   const where = shownPath(file);
   const { bytes } = readBytes(file, MAX_SETTINGS_BYTES, KEY_FILE);
@@ -94,7 +94,7 @@ function parseSshKeys(text: string, where: string): string[] {
     throw configError(
       where,
       'this is a private key, which must not leave this machine',
-      `give the public one: --ssh-key ${quoted(`${where}.pub`)}`,
+      `use the public key instead: --ssh-key ${quoted(`${where}.pub`)}`,
     );
   const lines = text.split(/\r?\n/).map((line) => line.trim());
   const keys = lines.filter((line) => line !== '' && !line.startsWith('#'));
@@ -102,11 +102,11 @@ function parseSshKeys(text: string, where: string): string[] {
   if (keys.length > 0 && invalid === undefined) return keys;
   const what =
     invalid === undefined
-      ? 'there is no key in it'
-      : `this line is no key: ${invalid.slice(0, 40)}`;
+      ? 'the file contains no public key'
+      : `not a valid SSH public key: ${invalid.slice(0, 40)}`;
   throw configError(
     where,
     what,
-    'a public key is one line, such as: ssh-ed25519 AAAA... you@laptop',
+    'use one key per line, for example: ssh-ed25519 AAAA... you@laptop',
   );
 }

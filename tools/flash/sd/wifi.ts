@@ -40,9 +40,13 @@ export function checkSsid(ssid: string): void {
   if (bytes > 0 && bytes <= SSID_BYTES && !hasControls(ssid) && ssid.isWellFormed()) return;
   const what =
     bytes > SSID_BYTES
-      ? `the name of a network has ${SSID_BYTES} bytes at most, and this one has ${bytes}`
-      : 'this cannot be the name of a network';
-  throw configError(`--wifi ${JSON.stringify(ssid)}`, what, 'write it as your phone shows it');
+      ? `the network name must be at most ${SSID_BYTES} bytes long, but has ${bytes}`
+      : 'not a valid network name';
+  throw configError(
+    `--wifi ${JSON.stringify(ssid)}`,
+    what,
+    "enter the name exactly as it appears in your phone's Wi-Fi list",
+  );
 }
 
 function keyOf(ssid: string, password: string): string | null {
@@ -52,11 +56,11 @@ function keyOf(ssid: string, password: string): string | null {
     return pbkdf2Sync(password, Buffer.from(ssid), ROUNDS, KEY_BYTES, 'sha1').toString('hex');
   const [odd] = oddCharacters(password);
   throw configError(
-    'the password of the Wi-Fi',
+    'Wi-Fi password',
     odd === undefined
-      ? `this one of ${password.length} characters cannot be one`
+      ? `invalid length (${password.length} characters)`
       : `at character ${odd + 1}, ${describeOddCharacter(password[odd]!)[0]}`,
-    'it has 8 to 63 plain characters; the file holds it in its first line, and nothing else',
+    'use 8 to 63 printable ASCII characters; in a password file, put only the password on the first line',
   );
 }
 
@@ -68,9 +72,9 @@ export function countryOf(text: string): string {
     return code;
   throw configError(
     `--country ${text}`,
-    'this is no country',
-    'write its two letters of ISO 3166, such as DE, GB (not UK) or US: without the right one the Wi-Fi stays off, ' +
-      'or sends where it may not',
+    'not a valid country code',
+    'use the two-letter ISO 3166 code, for example DE, GB (not UK) or US; with the wrong code, Wi-Fi stays off ' +
+      'or uses channels that are not permitted',
   );
 }
 

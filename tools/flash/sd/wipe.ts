@@ -8,7 +8,7 @@
 import { closeSync, fsyncSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 
 /** The shell function `wipe FILE`. A missing file is not an error. */
-export const WIPE = `# On flash memory the old content may stay in the chip, but no computer can read it any more.
+export const WIPE = `# Overwrites and removes a file. Old data may remain in the flash chip, but a card reader cannot access it.
 wipe() {
   [ -f "$1" ] || return 0
   wipe_blocks=$(($(stat -c %s "$1") / 4096 + 1))

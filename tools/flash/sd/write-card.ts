@@ -37,8 +37,8 @@ export function checkFreeSpace({ folder, freeBytes }: Card, plan: CardPlan): voi
   if (freeBytes >= needed) return;
   throw configError(
     folder,
-    `the boot partition has ${mebibytes(freeBytes)} MiB free, and ${mebibytes(needed)} are needed`,
-    'remove what does not belong there, or write the card anew with Raspberry Pi Imager',
+    `not enough space on the boot partition: ${mebibytes(needed)} MiB required, ${mebibytes(freeBytes)} MiB free`,
+    'remove files that you do not need, or rewrite the card with Raspberry Pi Imager',
   );
 }
 
@@ -96,28 +96,25 @@ function dropParts(folder: string, { files }: CardPlan): void {
 }
 
 const WRITE_ERRORS: Readonly<Record<string, readonly [string, string]>> = {
-  ENOSPC: [
-    'there is no room left on it',
-    'remove what does not belong there, or take a larger card',
-  ],
+  ENOSPC: ['no space left', 'remove files that you do not need, or use a larger card'],
   EROFS: [
-    'it is read-only now',
-    'put it in again; a partition that stays so is mended by fsck.vfat',
+    'the partition became read-only',
+    'reinsert the card; if it stays read-only, repair the partition with fsck.vfat',
   ],
-  EIO: ['it does not answer', 'put it in again; if that does not help, take another card'],
-  ENODEV: ['it is not there any more', 'put it in again, and start anew'],
-  ENOENT: ['it is not there any more', 'put it in again, and start anew'],
+  EIO: ['I/O error', 'reinsert the card, and replace it if the error persists'],
+  ENODEV: ['it was removed or unmounted', 'reinsert the card and run the command again'],
+  ENOENT: ['it was removed or unmounted', 'reinsert the card and run the command again'],
 };
 
 function toWriteError(folder: string, error: unknown, isAborted: boolean): unknown {
   if (isAborted)
-    return new FlashError('interrupted', `${folder}: broken off; the card is as it was`, {
+    return new FlashError('interrupted', `${folder}: interrupted; the card was not changed`, {
       cause: error,
     });
   const known = WRITE_ERRORS[(error as NodeJS.ErrnoException).code ?? ''];
   return known === undefined
     ? error
-    : configError(folder, `the card cannot be written: ${known[0]}`, known[1]);
+    : configError(folder, `cannot write to the card: ${known[0]}`, known[1]);
 }
 
 /** Writes a file under its temporary name. Yields the size of each synced chunk. */
@@ -141,8 +138,8 @@ async function readBack(folder: string, { path, content }: PlannedFile): Promise
   if (written === sha256(content)) return;
   throw configError(
     shownPath(join(folder, path)),
-    'the card does not give back what was written on it',
-    'take another card',
+    'verification failed: the data on the card differs from what was written',
+    'use another card',
   );
 }
 

@@ -11,7 +11,7 @@ export function boardAddress(typed: string, id: string): string {
   if (PLAIN.test(address) || URL_FORM.test(address)) return address;
   throw new FlashError(
     'refused',
-    `'${address}' is no address for ssh; write user@host, ssh://user@host:port, or a name of ~/.ssh/config`,
+    `'${address}' is not a valid SSH address; use user@host, ssh://user@host:port, or a host alias from ~/.ssh/config`,
   );
 }
 

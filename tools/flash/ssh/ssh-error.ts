@@ -21,31 +21,33 @@ const KNOWN_ERRORS: readonly KnownError[] = [
   {
     pattern: /HOST IDENTIFICATION HAS CHANGED/,
     say: (address) =>
-      'its host key is another one than before. Either the system on its card is new, or this is another machine under ' +
-      `that name, or somebody is in between. When you know that it is the board, type: ssh-keygen -R '${hostOf(address)}' and log in once by hand`,
+      'the SSH host key has changed. The board may have been reinstalled, another machine may be using its name, ' +
+      `or the connection may be intercepted. If you are sure that this is the board, run ssh-keygen -R '${hostOf(address)}' and log in manually once`,
   },
   {
     pattern: /Host key verification failed|No .* host key is known/,
     say: (address) =>
-      `its host key is not known here; log in once by hand, compare the key and say yes: ssh ${address}`,
+      `unknown SSH host key; log in manually once to verify and accept it: ssh ${address}`,
   },
   {
     pattern: /Permission denied|Too many authentication failures/,
-    say: (address) => `it does not let this user in; give it your key with: ssh-copy-id ${address}`,
+    say: (address) =>
+      `SSH authentication failed; install your public key with: ssh-copy-id ${address}`,
   },
   {
     pattern: /Could not resolve hostname|Name or service not known/,
     say: () =>
-      'there is no machine of that name; look at the name, and whether the board is on (NAME.local needs mDNS on both)',
+      'cannot resolve the hostname; check the spelling and that the board is on (.local names require mDNS on both machines)',
   },
   {
     pattern: /Connection refused/,
     say: () =>
-      'it is there, but takes no ssh; switch ssh on (on a Raspberry Pi: sudo systemctl enable --now ssh)',
+      'connection refused; enable SSH on the board (on a Raspberry Pi: sudo systemctl enable --now ssh)',
   },
   {
     pattern: /timed out|No route to host|Network is unreachable|Host is down/,
-    say: () => 'it does not answer; look whether the board is on, and in this network',
+    say: () =>
+      'the host is not responding; check that the board is on and connected to this network',
   },
 ];
 
@@ -54,6 +56,7 @@ export function sshError(address: string, stderr: string): FlashError {
   const known = KNOWN_ERRORS.find(({ pattern }) => pattern.test(stderr));
   const last = stderr.trim().split('\n').at(-1) ?? '';
   const what =
-    known?.say(address) ?? `ssh says: ${last || 'nothing'}; try it by hand: ssh ${address}`;
+    known?.say(address) ??
+    `SSH failed: ${last || 'no error message'}; try connecting manually: ssh ${address}`;
   return new FlashError('unreachable', `${address}: ${what}`);
 }

@@ -59,7 +59,7 @@ export async function openSshShell(options: SshOptions): Promise<BoardShell> {
     if (seen.code !== 0)
       throw new FlashError(
         'unreachable',
-        `${options.address}: there is no shell that runs commands: ${errorSummary(seen)}`,
+        `${options.address}: cannot run shell commands on the board: ${errorSummary(seen)}`,
       );
     const root = await rootAccess(seen.stdout, options, (argv, first) =>
       connection.send(argv, { first }),
@@ -108,7 +108,7 @@ class Connection implements BoardShell {
   ): Promise<CommandResult> {
     const { address, onStderr } = this.options;
     const signal = more.isCleanup ? undefined : this.options.signal;
-    if (signal?.aborted) throw new FlashError('interrupted', `${address}: broken off`);
+    if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
     const wasOpen = this.isOpen;
     const command = shellCommand(argv);
     const end = await runProgram([this.program(), ...this.settings(), '--', address, command], {
@@ -118,7 +118,7 @@ class Connection implements BoardShell {
       // Show stderr to the user only while connecting. Later it belongs to the command.
       ...(wasOpen ? {} : { onStderr }),
     });
-    if (signal?.aborted) throw new FlashError('interrupted', `${address}: broken off`);
+    if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
     if (end.code !== SSH_FAILED) {
       this.isOpen = true;
       return { ...end, isCut: end.code === null };

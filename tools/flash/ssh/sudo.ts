@@ -51,18 +51,18 @@ export async function rootAccess(
   if (user === '0') return { by: 'being-root' };
   if (sudo === 'free') return { by: 'sudo' };
   const hint =
-    'log in as a user who may, or let this one: put "USER ALL=(ALL) NOPASSWD: ALL" into a file in /etc/sudoers.d there';
+    'log in as a user with root access, or add "USER ALL=(ALL) NOPASSWD: ALL" to a file in /etc/sudoers.d on the board';
   if (sudo !== 'asks')
     throw new FlashError(
       'refused',
-      `${address}: this user is not root, and there is no sudo; ${hint}`,
+      `${address}: this user is not root, and sudo is not installed; ${hint}`,
     );
   if (!isInteractive)
     throw new FlashError(
       'refused',
-      `${address}: sudo asks for a password there (or does not let this user), and nobody is here to type it; ${hint}`,
+      `${address}: this user cannot run sudo without a password, and there is no terminal to prompt for one; ${hint}`,
     );
-  const password = await askSecret(`Password of ${address} for sudo: `);
+  const password = await askSecret(`sudo password for ${address}: `);
   const access: RootAccess = { by: 'password', password };
   const { argv, first } = sudoPrefix(access);
   const tried = await send([...argv, 'true'], first);
@@ -70,6 +70,6 @@ export async function rootAccess(
   const may = /not in the sudoers|not allowed|may not run sudo/.test(tried.stderr);
   throw new FlashError(
     'refused',
-    `${address}: ${may ? 'this user may not use sudo' : 'sudo does not take that password'}; ${hint}`,
+    `${address}: ${may ? 'this user is not allowed to use sudo' : 'incorrect sudo password'}; ${hint}`,
   );
 }
