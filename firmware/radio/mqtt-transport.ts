@@ -11,7 +11,7 @@ export const mqttTransport: Transport<LinkConfigs['mqtt']> = {
   isSharedChannel: false,
   isRepeatable: true,
   settings: ({ brokerUrl }) => ({
-    schema: brokerUrl('The URL of the MQTT broker that carries the messages between members'),
+    schema: brokerUrl('The URL of the MQTT broker that carries the messages between members.'),
     resolve: (url: string) => ({ mqtt: url }),
   }),
   describe: ({ mqtt }) => shownUrl(mqtt),

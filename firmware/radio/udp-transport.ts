@@ -26,7 +26,7 @@ export const udpTransport: Transport<LinkConfigs['udp']> = {
       ])
       .meta({
         description:
-          "The members' addresses: either one host:port pattern, in which %id is replaced with each member's ID, or a host:port for each ID",
+          "The UDP addresses of the members. Use one host:port pattern, in which %id is replaced with each member's ID, or map each ID to a host:port.",
         examples: ['%id.local:7440'],
       }),
     validate: validateUdp,

@@ -48,19 +48,19 @@ function pullUp(description: string) {
 export function contact(description: string, example: string) {
   return z
     .strictObject({
-      pin: pin('The pin that the contact is wired to', example),
+      pin: pin('The pin that the contact is wired to.', example),
       closed: z
         .enum(['low', 'high'])
         .optional()
         .meta({
-          description: "The pin's logic level while the contact is closed (default: low)",
+          description: "The pin's logic level while the contact is closed. Defaults to low.",
           examples: ['low'],
         }),
       pullUp: pullUp(
-        "Whether to enable the pin's internal pull-up resistor (default: true if closed is low, false if closed is high)",
+        "Whether to enable the pin's internal pull-up resistor. Defaults to true if closed is low, false if closed is high.",
       ),
       debounceMs: milliseconds(
-        'The debounce time: how long a change must last before it is accepted, in milliseconds (default: 20)',
+        'The debounce time in milliseconds. Shorter changes are ignored. Defaults to 20.',
         20,
         {
           from: 0,
@@ -73,7 +73,7 @@ export function contact(description: string, example: string) {
 
 export const model = z.enum(['uno', 'nano', 'pi']).meta({
   description:
-    'The board model: an Arduino Uno, an Arduino Nano or a compatible board, or the GPIO pins of a Raspberry Pi',
+    'The board model: an Arduino Uno, an Arduino Nano or a compatible board, or the GPIO pins of a Raspberry Pi.',
   examples: ['uno'],
 });
 
@@ -83,26 +83,26 @@ const referenceVolts = z
   .max(5.5)
   .optional()
   .meta({
-    description: "The ADC reference voltage, which is the Arduino's supply voltage (default: 5)",
+    description: "The ADC reference voltage, which is the Arduino's supply voltage. Defaults to 5.",
     examples: [5],
   });
 
 const divider = z
   .strictObject({
-    pin: pin('The analog pin between the two resistors', 'A0'),
+    pin: pin('The analog pin between the two resistors.', 'A0'),
     ratio: z
       .number()
       .min(1)
       .max(100)
       .meta({
         description:
-          'The battery voltage divided by the pin voltage, (R1 + R2) / R2, which roost bench can calibrate',
+          'The battery voltage divided by the pin voltage, or (R1 + R2) / R2. You can calibrate it with roost bench.',
         examples: [3],
       }),
     referenceVolts,
   })
   .meta({
-    description: 'A voltage divider between the battery and an analog pin of an Arduino',
+    description: 'A voltage divider between the battery and an analog pin of an Arduino.',
     examples: [{ pin: 'A0', ratio: 3 }],
   });
 
@@ -113,11 +113,14 @@ const ina219 = z
       .min(0x40)
       .max(0x4f)
       .optional()
-      .meta({ description: 'The I2C address (default: 0x40, or 64 in decimal)', examples: [0x40] }),
-    shuntOhms: positive('The shunt resistance in ohms (default: 0.1)', 0.1, 10).optional(),
+      .meta({
+        description: 'The I2C address. Defaults to 0x40, or 64 in decimal.',
+        examples: [0x40],
+      }),
+    shuntOhms: positive('The shunt resistance in ohms. Defaults to 0.1.', 0.1, 10).optional(),
   })
   .meta({
-    description: 'An INA219 on the I2C bus of an Arduino (A4 and A5)',
+    description: 'An INA219 on the I2C bus of an Arduino (A4 and A5).',
     examples: [{ address: 0x40, shuntOhms: 0.1 }],
   });
 
@@ -128,24 +131,24 @@ const hwmon = z
       .min(1)
       .optional()
       .meta({
-        description: 'The chip name in /sys/class/hwmon/hwmonN/name (default: ina219)',
+        description: 'The chip name in /sys/class/hwmon/hwmonN/name. Defaults to ina219.',
         examples: ['ina219'],
       }),
   })
   .meta({
-    description: "An INA219 on a Raspberry Pi, read through the kernel's hwmon driver",
+    description: "An INA219 on a Raspberry Pi, read through the kernel's hwmon driver.",
     examples: [{ chip: 'ina219' }],
   });
 
 const analogShape = {
-  pin: pin('The analog pin that the sensor is wired to', 'A2'),
+  pin: pin('The analog pin that the sensor is wired to.', 'A2'),
   zeroVolts: z
     .number()
     .min(0)
     .max(5.5)
     .optional()
     .meta({
-      description: "The sensor's output voltage at zero current (default: 2.5)",
+      description: "The sensor's output voltage at zero current. Defaults to 2.5.",
       examples: [2.5],
     }),
   voltsPerAmp: z
@@ -157,14 +160,14 @@ const analogShape = {
     })
     .meta({
       description:
-        'The sensitivity in volts per amp: 0.185 for an ACS712-05B, 0.1 for the 20A model, 0.066 for the 30A model, and negative if the sensor is wired in reverse',
+        'The sensitivity in volts per amp. It is 0.185 for an ACS712-05B, 0.1 for the 20A model and 0.066 for the 30A model. Use a negative value if the sensor is wired in reverse.',
       examples: [0.185],
     }),
   referenceVolts,
 };
 
 const analog = z.strictObject(analogShape).meta({
-  description: 'A current sensor with an analog output, such as an ACS712',
+  description: 'A current sensor with an analog output, such as an ACS712.',
   examples: [{ pin: 'A2', zeroVolts: 2.5, voltsPerAmp: 0.185 }],
 });
 
@@ -195,31 +198,29 @@ export const battery = z
       })
       .refine(isOne, { error: VOLTS_HINT })
       .meta({
-        description: 'The sensor that measures the battery voltage',
+        description: 'The sensor that measures the battery voltage.',
         examples: [{ divider: { pin: 'A0', ratio: 3 } }],
         ...ONE,
       }),
-    current: currentSensor(
-      "The sensor that measures the battery's charge and discharge current (default: none)",
-    )
+    current: currentSensor("The sensor that measures the battery's charge and discharge current.")
       .nullable()
       .optional(),
-    emptyVolts: positive('The resting voltage of the battery when it is empty', 6.4, 60),
-    fullVolts: positive('The resting voltage of the battery when it is full', 8.3, 60),
-    capacityAh: positive('The battery capacity in amp-hours', 2.2, 1000),
+    emptyVolts: positive('The resting voltage of the battery when it is empty.', 6.4, 60),
+    fullVolts: positive('The resting voltage of the battery when it is full.', 8.3, 60),
+    capacityAh: positive('The battery capacity in amp-hours.', 2.2, 1000),
     lowestVolts: positive(
-      'The lowest plausible voltage, below which a reading counts as a sensor fault (default: 70 % of emptyVolts)',
+      'The lowest plausible battery voltage. A lower reading counts as a sensor fault. Defaults to 70 % of emptyVolts.',
       4.5,
       60,
     ).optional(),
     highestVolts: positive(
-      'The highest plausible voltage, above which a reading counts as a sensor fault (default: 115 % of fullVolts)',
+      'The highest plausible battery voltage. A higher reading counts as a sensor fault. Defaults to 115 % of fullVolts.',
       9.5,
       80,
     ).optional(),
   })
   .meta({
-    description: 'The battery and its sensors',
+    description: 'The battery and its sensors.',
     examples: [
       {
         volts: { divider: { pin: 'A0', ratio: 3 } },
@@ -234,14 +235,14 @@ function motor(description: string) {
   return z
     .strictObject({
       pwm: pin(
-        "The PWM pin that sets the motor's speed (default: none, so the motor is either on or off)",
+        "The PWM pin that sets the motor's speed. Without it, the motor is either on or off.",
         'D5',
       )
         .nullable()
         .optional(),
-      direction: pin('The pin that is high when the motor runs forward', 'D4'),
+      direction: pin('The pin that is high when the motor runs forward.', 'D4'),
       brake: pin(
-        'The pin that is high when the motor runs backward, for H-bridges with two direction inputs',
+        'The pin that is high when the motor runs backward, for H-bridges with two direction inputs.',
         'D7',
       )
         .nullable()
@@ -251,7 +252,7 @@ function motor(description: string) {
         .optional()
         .meta({
           description:
-            "Whether to reverse the motor's direction because of how it is mounted or wired",
+            "Whether to reverse the motor's direction because of how it is mounted or wired.",
           examples: [true],
         }),
     })
@@ -260,8 +261,8 @@ function motor(description: string) {
 
 export const drive = z
   .strictObject({
-    left: motor('The left motor'),
-    right: motor('The right motor'),
+    left: motor('The left motor.'),
+    right: motor('The right motor.'),
     speedPercent: z
       .number()
       .min(1)
@@ -269,21 +270,21 @@ export const drive = z
       .optional()
       .meta({
         description:
-          'The motor speed for docking and undocking, in percent (default: 60, or 100 for motors without pwm)',
+          'The motor speed for docking and undocking, in percent. Defaults to 60, or 100 for motors without pwm.',
         examples: [60],
       }),
     approachMs: milliseconds(
-      'The docking timeout: an approach fails if the dock contact does not close within this many milliseconds (default: 15000)',
+      'The docking timeout in milliseconds. An approach fails if the dock contact does not close within this time. Defaults to 15000.',
       15_000,
       { from: 200, to: 300_000 },
     ).optional(),
     leaveMs: milliseconds(
-      'The longest time that the robot needs to get clear of the pad, in milliseconds, which must be less than half of timing.leaseMs (default: 800)',
+      'The longest time that the robot needs to get clear of the pad, in milliseconds. It must be less than half of timing.leaseMs. Defaults to 800.',
       800,
       { from: 50, to: 60_000 },
     ).optional(),
     clearMs: milliseconds(
-      'How long the robot keeps reversing after the dock contact opens, in milliseconds (default: 200)',
+      'How long the robot keeps reversing after the dock contact opens, in milliseconds. Defaults to 200.',
       200,
       { from: 0, to: 10_000 },
     ).optional(),
@@ -292,32 +293,32 @@ export const drive = z
       .nullable()
       .optional()
       .meta({
-        description: 'The sensor that measures the combined current of both motors (default: none)',
+        description: 'The sensor that measures the combined current of both motors.',
         examples: [{ analog: { pin: 'A2', voltsPerAmp: 0.185 } }],
       }),
     limitAmps: positive(
-      'The motor current limit in amps: the motors stop if they exceed it for 200 ms (default: 2)',
+      'The motor current limit in amps. The motors stop if they exceed it for 200 ms. Defaults to 2.',
       2,
       100,
     ).optional(),
   })
   .meta({
-    description: 'The two motors that the robot uses to dock and undock',
+    description: 'The two motors that the robot uses to dock and undock.',
     examples: [{ left: { pwm: 'D5', direction: 'D4' }, right: { pwm: 'D6', direction: 'D7' } }],
   });
 
 export const led = z
   .strictObject({
-    pin: pin('The pin that the LED is wired to', 'D13'),
+    pin: pin('The pin that the LED is wired to.', 'D13'),
     lit: z
       .enum(['low', 'high'])
       .optional()
       .meta({
-        description: 'The logic level that turns the LED on (default: high)',
+        description: 'The logic level that turns the LED on. Defaults to high.',
         examples: ['high'],
       }),
   })
-  .meta({ description: 'A status LED', examples: [{ pin: 'D13' }] });
+  .meta({ description: 'A status LED.', examples: [{ pin: 'D13' }] });
 
 const DEAD_MAN_HINT =
   'specify either { firmware: { timeoutMs: 2000 } } or { pulse: { pin: GPIO23, everyMs: 100 } }';
@@ -329,21 +330,21 @@ export function deadManOf(example: object) {
         .strictObject({
           // The minimum covers two grants, 250 ms apart. A pad must lose power within 2 s.
           timeoutMs: milliseconds(
-            'The time without a keepalive from the computer after which the Arduino switches its outputs off, in milliseconds (default: 2000 for a pad, 1000 for a robot)',
+            'The timeout in milliseconds. The Arduino switches its outputs off if the computer sends no keepalive for this long. Defaults to 2000 for a pad, 1000 for a robot.',
             2000,
             { from: 500, to: 2000 },
           ).optional(),
         })
         .optional()
         .meta({
-          description: "The dead-man switch in RoostFirmata, Roost's Arduino firmware",
+          description: "The dead-man switch in RoostFirmata, Roost's Arduino firmware.",
           examples: [{ timeoutMs: 2000 }],
         }),
       pulse: z
         .strictObject({
-          pin: pin('The pin that retriggers the timer', 'GPIO23'),
+          pin: pin('The pin that retriggers the timer.', 'GPIO23'),
           everyMs: milliseconds(
-            'The interval at which the pin toggles, in milliseconds (default: 100)',
+            'The interval at which the pin toggles, in milliseconds. Defaults to 100.',
             100,
             {
               from: 20,
@@ -354,7 +355,7 @@ export function deadManOf(example: object) {
         .optional()
         .meta({
           description:
-            'A retriggerable hardware timer that switches the outputs off when a pin stops pulsing',
+            'A retriggerable hardware timer that switches the outputs off when a pin stops pulsing.',
           examples: [{ pin: 'GPIO23', everyMs: 100 }],
         }),
     })

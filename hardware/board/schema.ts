@@ -25,8 +25,8 @@ const robotDeadMan = z
   .optional()
   .meta({
     description:
-      'The dead-man switch that stops the motors if Roost crashes or freezes: RoostFirmata on the ' +
-      'Arduino, or a hardware timer that a pin retriggers (default: none)',
+      'The dead-man switch that stops the motors if Roost crashes or freezes. Use firmware on an ' +
+      'Arduino with RoostFirmata, or pulse for a hardware timer. Defaults to none.',
     examples: ['firmware', ROBOT_EXAMPLE],
   });
 
@@ -46,18 +46,18 @@ const padDeadManWord = z
 
 const padDeadMan = z.union([padDeadManWord, deadManOf(PAD_EXAMPLE)]).meta({
   description:
-    'The dead-man switch that opens the relay if Roost crashes or freezes: RoostFirmata on the ' +
-    'Arduino, or a hardware timer that a pin retriggers',
+    'The dead-man switch that opens the relay if Roost crashes or freezes. Use firmware on an ' +
+    'Arduino with RoostFirmata, or pulse for a hardware timer.',
   examples: ['firmware', { pulse: { pin: 'GPIO23', everyMs: 100 } }],
 });
 
 export const robotBoardSchema = z.strictObject({
   board: z
     .enum(['robot'])
-    .meta({ description: 'Whether this file describes a robot or a pad', examples: ['robot'] }),
+    .meta({ description: 'Whether this file describes a robot or a pad.', examples: ['robot'] }),
   model,
   battery,
-  dock: contact('The contact that closes when the robot is on the pad', 'D2'),
+  dock: contact('The contact that closes when the robot is on the pad.', 'D2'),
   drive,
   led: led.nullable().optional(),
   deadMan: robotDeadMan,
@@ -65,22 +65,22 @@ export const robotBoardSchema = z.strictObject({
 
 const relay = z
   .strictObject({
-    pin: pin('The pin that the relay is wired to', 'D8'),
+    pin: pin('The pin that the relay is wired to.', 'D8'),
     closed: z
       .enum(['low', 'high'])
       .optional()
       .meta({
-        description: 'The logic level that closes the relay (default: high)',
+        description: 'The logic level that closes the relay. Defaults to high.',
         examples: ['high'],
       }),
     feedback: contact(
-      "An input that confirms the relay's state, wired to its second pole or to the switched voltage (default: none)",
+      "An input that confirms the relay's state, wired to its second pole or to the switched voltage.",
       'D9',
     )
       .nullable()
       .optional(),
     settleMs: milliseconds(
-      'The time within which the feedback must follow the relay, in milliseconds (default: 50)',
+      'The time within which the feedback must follow the relay, in milliseconds. Defaults to 50.',
       50,
       {
         from: 5,
@@ -89,7 +89,7 @@ const relay = z
     ).optional(),
   })
   .meta({
-    description: 'The normally open relay that switches the charging power',
+    description: 'The normally open relay that switches the charging power.',
     examples: [{ pin: 'D8', closed: 'high', feedback: { pin: 'D9' } }],
   });
 
@@ -105,19 +105,17 @@ function amps(description: string, example: number) {
 export const padBoardSchema = z.strictObject({
   board: z
     .enum(['pad'])
-    .meta({ description: 'Whether this file describes a robot or a pad', examples: ['pad'] }),
+    .meta({ description: 'Whether this file describes a robot or a pad.', examples: ['pad'] }),
   model,
   relay,
-  contact: contact('The contact that closes when the pad is occupied', 'D2').nullable().optional(),
-  current: currentSensor('The sensor that measures the charging current (default: none)')
-    .nullable()
-    .optional(),
+  contact: contact('The contact that closes when the pad is occupied.', 'D2').nullable().optional(),
+  current: currentSensor('The sensor that measures the charging current.').nullable().optional(),
   minAmps: amps(
-    'The minimum charging current in amps: a lower current raises an alarm while the relay is closed (default: 0.05)',
+    'The minimum charging current in amps. A lower current raises an alarm while the relay is closed. Defaults to 0.05.',
     0.05,
   ),
   maxAmps: amps(
-    'The maximum charging current in amps: a higher current opens the relay (default: 3)',
+    'The maximum charging current in amps. A higher current opens the relay. Defaults to 3.',
     3,
   ),
   led: led.nullable().optional(),

@@ -136,7 +136,7 @@ export const COMPUTERS: readonly Computer[] = [
     ...LARGE,
     sockets: [
       card(28),
-      supply(11.2, 'USB-C', '5.1 V, 5 A (with 3 A, set usb_max_current_enable)'),
+      supply(11.2, 'USB-C', '5.1 V, 5 A (or 3 A with usb_max_current_enable)'),
       video(25.8, 7.5),
       video(39.2, 7.5),
       usb(9, ARDUINO),

@@ -56,7 +56,7 @@ export interface E22Settings {
 const LISTEN: Setting<boolean> = {
   type: 'boolean',
   description:
-    'Whether an E22 checks that the channel is free before it transmits (listen before talk)',
+    'Whether an E22 checks that the channel is free before it transmits (listen before talk).',
   example: true,
 };
 

@@ -42,7 +42,7 @@ export interface Hc12Settings {
 
 const MODE: Setting<Hc12Mode> = {
   type: MODES,
-  description: 'The transmission mode of an HC-12',
+  description: 'The transmission mode of an HC-12.',
   example: 'FU3',
 };
 

@@ -118,11 +118,11 @@ export const UINT16: Limit = { from: 0, to: 65_535 };
 /** Settings that several modules have, each with its own limit. */
 export const COMMON = {
   channel: (limit: Limit) =>
-    integerSetting('The radio channel, which must be the same for all members', 3, limit),
+    integerSetting('The radio channel, which must be the same for all members.', 3, limit),
   network: (limit: Limit) =>
-    integerSetting('The network ID, which must be the same for all members', 7, limit),
+    integerSetting('The network ID, which must be the same for all members.', 7, limit),
   address: (limit: Limit) =>
-    integerSetting('The module address, which must be the same for all members', 0, limit),
-  powerDbm: (limit: Limit) => integerSetting('The transmit power in dBm', 14, limit),
-  airRate: (limit: Limit) => integerSetting('The air data rate in bits per second', 4800, limit),
+    integerSetting('The module address, which must be the same for all members.', 0, limit),
+  powerDbm: (limit: Limit) => integerSetting('The transmit power in dBm.', 14, limit),
+  airRate: (limit: Limit) => integerSetting('The air data rate in bits per second.', 4800, limit),
 };

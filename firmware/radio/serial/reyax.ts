@@ -50,7 +50,7 @@ const LONG_SYMBOL_MS = 16;
 
 const FREQUENCY: Setting<number> = {
   type: 'number',
-  description: 'The center frequency of a RYLR module in MHz',
+  description: 'The center frequency of a RYLR module in MHz.',
   example: 869.525,
   limit: { from: 137, to: 1020 },
 };
@@ -59,18 +59,18 @@ const SETTINGS = {
   address: COMMON.address(UINT16),
   network: COMMON.network({ from: 0, to: 18 }),
   frequencyMhz: FREQUENCY,
-  spreadingFactor: integerSetting('The LoRa spreading factor of a RYLR module', 9, {
+  spreadingFactor: integerSetting('The LoRa spreading factor of a RYLR module.', 9, {
     from: 5,
     to: 12,
   }),
-  bandwidthKhz: integerSetting('The LoRa bandwidth of a RYLR module in kHz', 125, {
+  bandwidthKhz: integerSetting('The LoRa bandwidth of a RYLR module in kHz.', 125, {
     oneOf: [...REYAX_BANDWIDTHS.keys()],
   }),
-  codingRate: integerSetting('The LoRa coding rate of a RYLR module, from 1 (4/5) to 4 (4/8)', 1, {
+  codingRate: integerSetting('The LoRa coding rate of a RYLR module, from 1 (4/5) to 4 (4/8).', 1, {
     from: 1,
     to: 4,
   }),
-  preambleSymbols: integerSetting('The preamble length of a RYLR module in symbols', 12, {
+  preambleSymbols: integerSetting('The preamble length of a RYLR module in symbols.', 12, {
     from: 4,
     to: 25,
   }),

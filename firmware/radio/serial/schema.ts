@@ -55,14 +55,14 @@ function line<const Names extends readonly [string, ...string[]]>(names: Names, 
 
 const shape = {
   driver: z.enum(unique(KINDS.map(({ driver }) => driver))).meta({
-    description: `The protocol that the radio module uses on the serial port: ${unique(KINDS.map(({ protocol }) => protocol)).join(', ')}`,
+    description: `The protocol that the radio module uses on the serial port: ${unique(KINDS.map(({ protocol }) => protocol)).join(', ')}.`,
     examples: ['transparent'],
   }),
   path: z
     .string()
     .min(1)
     .meta({
-      description: "The path of the serial port, in which %id is replaced with the member's ID",
+      description: "The path of the serial port, in which %id is replaced with the member's ID.",
       examples: ['/dev/ttyUSB0'],
     }),
   baud: z
@@ -71,14 +71,14 @@ const shape = {
     .max(1_000_000)
     .optional()
     .meta({
-      description: `The baud rate of the serial port (default: ${formatDefaultBauds()})`,
+      description: `The baud rate of the serial port. Defaults to ${formatDefaultBauds()}.`,
       examples: [9600],
     }),
   module: z
     .enum(MODULE_NAMES.filter(isTransparent))
     .optional()
     .meta({
-      description: 'The type of radio module, for the transparent driver (default: plain)',
+      description: 'The type of radio module, for the transparent driver. Defaults to plain.',
       examples: ['hc12'],
     }),
   dutyPercent: z
@@ -88,8 +88,8 @@ const shape = {
     .optional()
     .meta({
       description:
-        'The duty cycle limit: the percentage of time that a member may transmit, or 100 for no limit (default: the European ' +
-        "limit for the configured channel, otherwise the timing profile's limit, which is usually 10)",
+        'The duty cycle limit, as the percentage of time that a member may transmit. Use 100 for no limit. Defaults to the European ' +
+        "limit for the configured channel if known, and otherwise to the timing profile's limit, which is usually 10.",
       examples: [1],
     }),
   ...settingsShape(),
@@ -97,13 +97,13 @@ const shape = {
     .strictObject({
       set: line(
         ['rts', 'dtr'],
-        "The serial control line that is wired to the module's configuration pin: SET (HC-12), M1 (E22), or M0 and M1 (E32)",
+        "The serial control line that is wired to the module's configuration pin: SET (HC-12), M1 (E22), or M0 and M1 (E32).",
       ),
-      aux: line(['cts', 'dsr'], "The serial control line that is wired to the module's AUX pin"),
+      aux: line(['cts', 'dsr'], "The serial control line that is wired to the module's AUX pin."),
     })
     .optional()
     .meta({
-      description: "The serial control lines that are wired to the module's pins",
+      description: "The serial control lines that are wired to the module's pins.",
       examples: [{ set: 'rts' }],
     }),
 };
@@ -123,7 +123,7 @@ export const serialSchema = z
     }
   })
   .meta({
-    description: 'A radio module on a serial port',
+    description: 'A radio module on a serial port.',
     examples: [{ driver: 'transparent', path: '/dev/ttyUSB0', module: 'hc12' }],
   });
 

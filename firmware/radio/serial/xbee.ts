@@ -50,7 +50,7 @@ const SETTINGS = {
   channel: COMMON.channel({ from: 11, to: 26 }),
   network: COMMON.network(UINT16),
   address: COMMON.address(UINT16),
-  powerLevel: integerSetting('The transmit power level of an XBee, from 0 to 4', 4, {
+  powerLevel: integerSetting('The transmit power level of an XBee, from 0 to 4.', 4, {
     from: 0,
     to: 4,
   }),
