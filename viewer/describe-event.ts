@@ -78,7 +78,7 @@ export function describeEvent(record: TraceRecord, ofWorld: boolean): string | n
   return format ? format(record) : null;
 }
 
-const URGENCIES = ['routine', 'low urgency', 'high urgency', 'critical'] as const;
+const URGENCIES = ['routine', 'low urgency', 'high urgency', 'critical urgency'] as const;
 
 export function formatUrgency(urgency: number): string {
   return URGENCIES[urgency] ?? `urgency ${urgency}`;
@@ -98,7 +98,7 @@ const SERVICES: Readonly<Record<string, string>> = {
 
 /** `done` also ends a drive through a corridor, where no robot charges. */
 function formatExitReason(reason: string): string {
-  return reason === 'done' ? 'it has left' : exitText(reason);
+  return reason === 'done' ? 'it has finished' : exitText(reason);
 }
 
 function describeWait(record: TraceRecord): string {

@@ -86,7 +86,7 @@ describe('times in words', () => {
       '12 s',
     ]);
     expect(spanText({ fromMs: 500, toMs: 2500 }, null)).toBe('0.50 s to 2.50 s (2 s)');
-    expect(timeText(Number.NaN, 0)).toBe('not known');
+    expect(timeText(Number.NaN, 0)).toBe('unknown');
   });
 
   test.each([

@@ -66,16 +66,16 @@ describe('the data', () => {
   test('tells the lines of a trace as sentences', () => {
     const sentenceAt = (atMs: number) => sentenceOf(broken, broken.lineAt(atMs));
     expect(sentenceAt(1001)).toMatchInlineSnapshot(
-      `"sends ENTER p1? Fence (1,2), attempt 1 → heard by r2 p1; lost: collision (r3)"`,
+      `"sends ENTER p1? Fence (1,2), attempt 1 → received by r2 p1; lost: collision (r3)"`,
     );
     expect(sentenceAt(1001.25)).toMatchInlineSnapshot(
-      `"hears ENTER p1? Fence (1,2), attempt 1, from r1"`,
+      `"receives ENTER p1? Fence (1,2), attempt 1 from r1"`,
     );
     expect(sentenceAt(3100.25)).toMatchInlineSnapshot(
-      `"does not get ENTER p1? Fence (1,2), attempt 2, from r1 (cut, the link between the two is down)"`,
+      `"does not receive ENTER p1? Fence (1,2), attempt 2 from r1 (cut: the link between the two is down)"`,
     );
     expect(lineText(broken, broken.lineAt(3601))).toMatchInlineSnapshot(
-      `"3.601 s  r3 makes a new token for p1 with fence (2,1): nothing was heard of the holder"`,
+      `"3.601 s  r3 creates a new token for p1 with fencing token (2,1): the token holder is not responding"`,
     );
   });
 });
@@ -132,7 +132,7 @@ describe('buttons and keys', () => {
   test('lead to what broke the promise with one press, and closer with the next', () => {
     const there = after(first, 'wrong');
     expect(sentenceOf(broken, lineAfter(there))).toMatchInlineSnapshot(
-      `"S1 is broken: r2 may be on the pad beside r1"`,
+      `"guarantee S1 is violated: r2 may be on the pad beside r1"`,
     );
     expect(there.view.fromMs).toBeLessThan(5000);
     expect(there.view.toMs).toBeGreaterThan(5000);

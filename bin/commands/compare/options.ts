@@ -22,7 +22,7 @@ Examples:
 export function addCompareCommand(program: Command): void {
   program
     .command('compare')
-    .description('compare Roost with classic distributed algorithms in the simulator')
+    .description('compare Roost with classic mutual exclusion algorithms')
     .addArgument(new Argument('[topic]', 'experiment to run').choices(Object.keys(TOPICS)))
     .addOption(
       new Option('--profile <name>', 'network and deployment to simulate (default: lan)').choices(
@@ -43,7 +43,7 @@ export function addCompareCommand(program: Command): void {
     .option('--seed <number>', 'random seed (default: 1)', wholeNumber(0, MAX_BUDGET))
     .option('--report <file>', 'write an HTML report with charts')
     .option(
-      '--pictures <folder>',
+      '--pictures <dir>',
       'write an SVG message diagram of each algorithm to this directory, and exit',
     )
     .option('--json', 'print the result as JSON')

@@ -9,7 +9,7 @@ export function addExploreCommand(program: Command): void {
   const budget = wholeNumber(0, MAX_BUDGET);
   program
     .command('explore')
-    .description('model-check the protocol on a small swarm (for developers)')
+    .description('model-check the protocol in a small swarm (for developers)')
     .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_MODEL_ROBOTS))
     .addOption(
       new Option(

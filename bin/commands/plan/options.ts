@@ -38,7 +38,7 @@ export function addPlanCommand(program: Command): void {
         .argParser(distance)
         .conflicts('drive'),
     )
-    .option('-c, --config <file>', 'swarm file to read (default: swarm.yaml, if needed)')
+    .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if needed)')
     .option('--set <path=value>', 'override a setting (repeatable)', collect)
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)

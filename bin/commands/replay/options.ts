@@ -5,7 +5,7 @@ import type { Command } from 'commander';
 export function addReplayCommand(program: Command): void {
   program
     .command('replay')
-    .description('replay a recorded trace and report where this version behaves differently')
+    .description('replay a recorded trace and report differences')
     .argument('<trace>', 'trace file recorded with --trace-frames')
     .option('--member <id>', 'replay only this member')
     .option('--json', 'print the result as JSON')

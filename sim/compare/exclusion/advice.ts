@@ -59,6 +59,6 @@ export function adviceFor(
   const advice =
     `Recommended for ${name}: ${best.algorithm} (${describe(best)}). ` +
     `${only} stayed safe and kept making progress under every tested fault.`;
-  if (cheapest === best) return `${advice} No other fair algorithm performs better.`;
+  if (cheapest === best) return `${advice} No fair alternative performs better.`;
   return `${advice} If failures are not a concern, ${cheapest.algorithm} performs better (${describe(cheapest)}).`;
 }

@@ -48,8 +48,8 @@ async function look(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light' });
 }
 
-const selected = (page: Page) => page.getByRole('region', { name: 'The selected line' });
-const shown = (page: Page) => page.getByLabel('The time that is shown');
+const selected = (page: Page) => page.getByRole('region', { name: 'Selected event' });
+const shown = (page: Page) => page.getByLabel('Visible time range');
 const line = (page: Page, text: string | RegExp) =>
   page.locator('.v-row', { hasText: text }).first();
 const isSelected = (page: Page, time: string) =>
@@ -73,7 +73,7 @@ describe('a report', () => {
     await selected(page).getByText('S1').waitFor();
     await page.getByRole('button', { name: '3.000 s' }).first().click();
     await isSelected(page, '3.000 s');
-    await page.getByRole('button', { name: 'What went wrong' }).click();
+    await page.getByRole('button', { name: 'Go to problem' }).click();
     await selected(page).getByText('S1').waitFor();
     // There are colours in the picture, and not only a ground.
     const colours = `(() => {
@@ -107,7 +107,7 @@ describe('a report', () => {
     await page.keyboard.press('End');
     await selected(page).getByText('S1').waitFor();
     expect(await textOf(selected(page).locator('.v-facts'))).toMatchInlineSnapshot(
-      `"No member knows of this. Select a line of a member to see what it could have known of."`,
+      `"This is a simulator event, which no member can observe. Select a member's event to see its possible causes and effects."`,
     );
 
     const before = await shown(page).textContent();
@@ -186,7 +186,7 @@ describe("the monitor's timeline", () => {
     const { page } = opened;
     await page.evaluate(STILL);
     await line(page, '(7,1)').click();
-    await page.getByRole('button', { name: 'Look closer' }).click();
+    await page.getByRole('button', { name: 'Zoom to selection' }).click();
     await line(page, /TOKEN.*r1.*p1/).waitFor();
     const follow = page.getByRole('button', { name: 'Follow live' });
     expect(await follow.getAttribute('aria-pressed')).toBe('false');
@@ -329,7 +329,7 @@ describe("the monitor's timeline", () => {
     around = crowdedAround;
     await page.evaluate(`location.hash = '#timeline?at=${nowMs}&window=50000'`);
     expect(await textOf(page.locator('.v-many'))).toMatchInlineSnapshot(
-      `"Too many frames for arrows: blue bars show how many were sent, red ones how many were lost. Zoom in to see each."`,
+      `"Too many frames to draw individually. Blue bars count sent frames and red bars count lost frames. Zoom in for details."`,
     );
     // Only the rows on the screen are in the page. `bench/page.ts` measures the time of a redraw.
     const rows = page.locator('.v-row');

@@ -153,16 +153,14 @@ test('nothing happens beyond its budget', () => {
   });
   expect([...all].sort()).toMatchInlineSnapshot(`
     [
+      "0",
+      "1",
       "10",
+      "2",
+      "3",
       "8",
       "9",
-      "crash",
-      "leave",
-      "off",
-      "start",
       "time-out",
-      "time-out:",
-      "want",
     ]
   `);
 });
@@ -177,7 +175,7 @@ test('a path reads like a transcript', () => {
   });
   const path: number[] = [];
   let state = model.initial();
-  for (const wanted of ['want the pad: 0', ...'request token enter admit'.split(' ')]) {
+  for (const wanted of ['0 requests the pad', ' request ', ' token ', ' enter ', ' admit ']) {
     const choice = choicesIn(model, state).find(({ action }) =>
       labelOf(model, state, action).includes(wanted),
     )!;
@@ -186,14 +184,16 @@ test('a path reads like a transcript', () => {
   }
   expect(explain(model, path)).toMatchInlineSnapshot(`
     [
-      "want the pad: r1 -> r1 says REQUEST epoch 2",
-      "deliver REQUEST epoch 2 from r1 to all -> r3 says TOKEN (2,2) for r1",
-      "deliver TOKEN (2,2) for r1 from r3 to all -> r1 says ENTER (2,3) attempt 1",
-      "deliver ENTER (2,3) attempt 1 from r1 to all -> p1 says ADMIT (2,3) attempt 1 for r1",
+      "r1 requests the pad -> r1 sends REQUEST epoch 2",
+      "deliver REQUEST epoch 2 from r1 to all -> r3 sends TOKEN (2,2) for r1",
+      "deliver TOKEN (2,2) for r1 from r3 to all -> r1 sends ENTER (2,3) attempt 1",
+      "deliver ENTER (2,3) attempt 1 from r1 to all -> p1 sends ADMIT (2,3) attempt 1 for r1",
       "deliver ADMIT (2,3) attempt 1 for r1 from p1 to all",
     ]
   `);
-  expect(() => explain(model, [...path, ...path])).toThrow('step 6 of the path is not possible');
+  expect(() => explain(model, [...path, ...path])).toThrow(
+    'step 6 of the path is not valid in this model',
+  );
 });
 
 test('an order in which things happen makes no difference to where they lead', () => {

@@ -46,7 +46,7 @@ describe('a line', () => {
   it('that was cut in the middle of the trace', () => {
     const cut = trace.with(9, trace[9]!.slice(0, 40));
     expect(refusalAt(10, cut).replace(cut[9]!, 'CUT')).toMatchInlineSnapshot(
-      `"this is no JSON: CUT; a line that was cut or overwritten cannot be replayed: keep what stands before it (head -n PREVIOUS)"`,
+      `"invalid JSON: CUT; the line may be truncated or corrupted, so replay only the lines before it (head -n PREVIOUS)"`,
     );
   });
 
@@ -64,7 +64,7 @@ describe('a line', () => {
 
   it('is missing', () => {
     expect(refusalAt(7, trace.toSpliced(6, 3))).toMatchInlineSnapshot(
-      `"record 10 of r1 follows its record 6: those between are missing; the disk was full, or lines were taken out: keep what stands before it (head -n PREVIOUS)"`,
+      `"records from r1 are missing: the sequence number jumps from 6 to 10; the disk was full or lines were removed, so replay only the lines before this one (head -n PREVIOUS)"`,
     );
   });
 });
@@ -75,27 +75,27 @@ describe('a trace', () => {
       '{"v":1,"t":1,"mono":1,"from":"r1","boot":1,"seq":1,"event":"boot","reason":"x"}',
     ];
     expect(refusalAt(1, events)).toMatchInlineSnapshot(
-      `"r1 was recorded without --trace-frames, or its beginning is missing; record it anew with --trace-frames, into a new file"`,
+      `"r1 was recorded without --trace-frames, or the start of its trace is missing; record a new trace file with --trace-frames"`,
     );
   });
 
   it('whose beginning is missing', () => {
     expect(refusalAt(1, trace.slice(1))).toMatchInlineSnapshot(
-      `"the beginning of r1 is missing: its 'life' record should stand before this one; give the trace from its first line, recorded with --trace-frames by this version of roost"`,
+      `"the startup record ('life') of r1 is missing before this line; use a complete trace, recorded with --trace-frames by this version of Roost"`,
     );
   });
 
   it('that goes on with a run without frames', () => {
     const boot = { ...JSON.parse(trace[3]!), seq: 1, event: 'boot', reason: 'restart' };
     expect(refusalAt(21, [...trace.slice(0, 20), JSON.stringify(boot)])).toMatchInlineSnapshot(
-      `"here r1 starts again without a 'life' record: this run was recorded without --trace-frames; keep what stands before it (head -n PREVIOUS), or record it anew"`,
+      `"r1 restarts without a startup record ('life'), so this run was recorded without --trace-frames; replay only the lines before this one (head -n PREVIOUS), or record a new trace"`,
     );
   });
 
   it('that has nothing in it, or only the world', () => {
     const nothing = refusal([]);
     expect(nothing).toMatchInlineSnapshot(
-      `"null: there is no record of a member in it; record one with --trace FILE --trace-frames"`,
+      `"null: no member records found; record a trace with --trace FILE --trace-frames"`,
     );
     const world = '{"v":1,"t":1,"mono":1,"from":"world","boot":0,"seq":1,"event":"heal"}';
     expect(refusal([world])).toBe(nothing);
@@ -103,7 +103,7 @@ describe('a trace', () => {
 
   it('that has nothing of the member that is asked for', () => {
     expect(refusal(trace, 'r9')).toMatchInlineSnapshot(
-      `"null: there is nothing of r9 in it; it has records of r1"`,
+      `"null: no records found for r9; the trace has records for r1"`,
     );
   });
 
@@ -112,7 +112,7 @@ describe('a trace', () => {
     const lines = [first, ...rest.map((record) => ({ ...record, seq: record.seq - 1 }))];
     const shifted = lines.map((record) => JSON.stringify(record));
     expect(refusalAt(2, shifted)).toMatchInlineSnapshot(
-      `"r1 does something before it was given anything; the lines before are missing or in another order: give the trace as it was written"`,
+      `"r1 has an output record before its first input record; earlier lines are missing or out of order, so use the unmodified trace"`,
     );
   });
 });

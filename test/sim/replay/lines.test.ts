@@ -27,7 +27,7 @@ it('names the line that is not in UTF-8', async () => {
   const error = read(Buffer.from('{}\n{ü}\n', 'latin1'));
   await expect(error).rejects.toMatchObject({ line: 2 });
   await expect(error).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[TraceError: this is not in UTF-8, as a program wrote it that copied the file; give a file that was written by --trace, as it is]`,
+    `[TraceError: invalid UTF-8 (the encoding may have changed when the file was copied); use the original file recorded with --trace]`,
   );
 });
 
@@ -57,6 +57,6 @@ it('a line without an end is no trace', async () => {
   await expect(
     read(Buffer.alloc(17 * 1024 * 1024, 0x61)),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[TraceError: this line has no end; give a file that was written by --trace]`,
+    `[TraceError: line is too long to be a trace record; use a file recorded with --trace]`,
   );
 });

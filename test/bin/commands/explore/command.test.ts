@@ -19,7 +19,7 @@ test('a bound that holds: counts, and exit code 0', async () => {
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   expect(withoutCounts(stdout)).toMatchInlineSnapshot(`
     "given: N states, N transitions, depth 3
-    no promise was broken: N states, N transitions, N states a second
+    no violations found: N states, N transitions, N states per second
     "
   `);
 });
@@ -40,8 +40,8 @@ test('a search that is given up says so', async () => {
   const { code, stdout } = await roostHere(['explore', '--depth', '9', '--max-states', '500']);
   expect(code).toBe(0);
   expect(withoutCounts(stdout)).toMatchInlineSnapshot(`
-    "given: N states, N transitions, depth 4; not complete: --max-states was reached
-    no promise was broken in the part that was searched: N states, N transitions, N states a second
+    "given: N states, N transitions, depth 4 (incomplete: reached the --max-states limit)
+    no violations found, but the search is incomplete: N states, N transitions, N states per second
     "
   `);
 });
@@ -54,12 +54,12 @@ test('a broken promise: the shortest path, and exit code 6', async () => {
   expect(code).toBe(6);
   expect(stdout.replaceAll(/\d[\d,]* (states|transitions)/g, 'N $1')).toMatchInlineSnapshot(`
     "given: N states, N transitions, depth 3
-      broken: S2: two robots hold the token of one epoch
-      the shortest path to it, 3 steps from the calm swarm:
-         1  want the pad: r1 -> r1 says REQUEST epoch 2
-         2  deliver REQUEST epoch 2 from r1 to all -> r3 says TOKEN (2,2) for r1
-         3  deliver TOKEN (2,2) for r1 from r3 to all -> r1 says ENTER (2,3) attempt 1
-    a promise was broken: N states, N transitions, N states a second
+      violated: S2: two robots hold the token of one epoch
+      shortest counterexample (3 steps from an idle swarm):
+         1  r1 requests the pad -> r1 sends REQUEST epoch 2
+         2  deliver REQUEST epoch 2 from r1 to all -> r3 sends TOKEN (2,2) for r1
+         3  deliver TOKEN (2,2) for r1 from r3 to all -> r1 sends ENTER (2,3) attempt 1
+    a guarantee was violated: N states, N transitions, N states per second
     "
   `);
 });

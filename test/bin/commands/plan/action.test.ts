@@ -23,7 +23,7 @@ test.each([
 test('the text starts with the problem', async () => {
   const { stdout } = await plan('--work 20min --drive 15min');
   expect(stdout.split('\n')[0]).toMatchInlineSnapshot(
-    `"The robots do not reach a pad. If they did:"`,
+    `"The robots run out of battery before they reach a pad. This estimate ignores that problem:"`,
   );
 });
 
@@ -63,5 +63,5 @@ pads: [{ id: p1, board: virtual }, { id: p2, board: virtual }]
   );
   expect((await roostHere(['plan'], { cwd: folder })).stdout).toMatchSnapshot();
   const { code, stderr } = await roostHere(['plan', '--pads', '1'], { cwd: folder });
-  expect([code, stderr]).toEqual([2, expect.stringContaining('r1 fits none')]);
+  expect([code, stderr]).toEqual([2, expect.stringContaining('r1 cannot use')]);
 });

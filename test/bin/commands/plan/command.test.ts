@@ -13,31 +13,37 @@ test('says whether the pads will do, and what will', async () => {
   const { code, stdout, stderr } = await plan('--robots', '12', '--pads', '2');
   expect([code, stderr]).toEqual([0, '']);
   expect(stdout).toMatchInlineSnapshot(`
-    "2 pads will not do for 12 robots: each is busy 90 % of the time; a robot waits 24 min on average, and once in 100 times longer than 1 h 37 min.
+    "2 pads are not enough for 12 robots. Each pad is in use 90 % of the time.
+    The average wait is 24 min, and 1 in 100 waits is longer than 1 h 37 min.
     12 robots need 3 pads.
-    2 pads are enough for up to 10 robots.
+    2 pads can serve up to 10 robots.
 
-    pads  busy  average wait  1 in 100 longer than  at work  waiting
-       2  90 %  24 min        1 h 37 min            78 %     7 %
-       3  63 %  5 min         43 min                83 %     2 %
+    pads  in use  average wait  p99 wait    at work  waiting
+       2  90 %    24 min        1 h 37 min  78 %     7 %
+       3  63 %    5 min         43 min      83 %     2 %
 
-    Reckoned with: 8 h of work on a full battery (--work), 90 min to charge an empty one (--charge),
-    1 min to the pad (--drive or --distance). Robots ask for a pad at 35 % and charge up to 90 %, at any time of the day.
-    Pads will do when robots wait for at most 5 % of their time.
+    Assumptions:
+      A full battery lasts 8 h (--work), and a full charge takes 90 min (--charge).
+      The drive to a pad takes 1 min (--drive or --distance).
+      Robots request a pad at 35 % and charge to 90 %.
+      There are enough pads if robots spend at most 5 % of their time waiting.
     "
   `);
   const { stdout: enough } = await plan('--robots', '12', '--pads', '3');
   expect(enough).toMatchInlineSnapshot(`
-    "3 pads will do for 12 robots: each is busy 63 % of the time; a robot waits 5 min on average, and once in 100 times longer than 43 min.
-    3 pads are enough for up to 17 robots, so there could be 5 more.
+    "3 pads are enough for 12 robots. Each pad is in use 63 % of the time.
+    The average wait is 5 min, and 1 in 100 waits is longer than 43 min.
+    3 pads can serve up to 17 robots, so you can add 5 more.
 
-    pads  busy  average wait  1 in 100 longer than  at work  waiting
-       3  63 %  5 min         43 min                83 %     2 %
-       4  48 %  1 min         25 min                84 %     under 1 %
+    pads  in use  average wait  p99 wait  at work  waiting
+       3  63 %    5 min         43 min    83 %     2 %
+       4  48 %    1 min         25 min    84 %     under 1 %
 
-    Reckoned with: 8 h of work on a full battery (--work), 90 min to charge an empty one (--charge),
-    1 min to the pad (--drive or --distance). Robots ask for a pad at 35 % and charge up to 90 %, at any time of the day.
-    Pads will do when robots wait for at most 5 % of their time.
+    Assumptions:
+      A full battery lasts 8 h (--work), and a full charge takes 90 min (--charge).
+      The drive to a pad takes 1 min (--drive or --distance).
+      Robots request a pad at 35 % and charge to 90 %.
+      There are enough pads if robots spend at most 5 % of their time waiting.
     "
   `);
 });

@@ -36,7 +36,7 @@ describe('a trace that the code follows', () => {
     const { code, stdout, stderr } = await replay(file('good.ndjson', whole(lines)));
     expect([code, stderr]).toEqual([0, '']);
     expect(withoutCounts(stdout)).toMatchInlineSnapshot(`
-      "good.ndjson: N lives of IDS, N steps, N outputs: all as it was recorded
+      "good.ndjson: replay matches the recording (N runs of IDS, N steps, N outputs)
       "
     `);
   });
@@ -63,9 +63,9 @@ describe('a trace that the code follows', () => {
     const { code, stdout, stderr } = await replay(file('cut.ndjson', text.slice(0, -20)));
     expect([code, stdout]).toEqual([0, expect.stringMatching(/^cut\.ndjson: /)]);
     expect(stderr.replace(`:${lines.length}:`, ':LAST:')).toMatchInlineSnapshot(`
-  "roost: cut.ndjson:LAST: the last line was cut while it was written; it is left out
-  "
-`);
+      "roost: cut.ndjson:LAST: ignoring the last line, which is truncated
+      "
+    `);
   });
 
   test('of another version is replayed all the same, and that is said', async () => {
@@ -73,9 +73,9 @@ describe('a trace that the code follows', () => {
     const { code, stderr } = await replay(file('older.ndjson', older));
     expect(code).toBe(0);
     expect(stderr.replace(version, 'VERSION')).toMatchInlineSnapshot(`
-  "roost: older.ndjson was recorded with roost 0.0.9, and this is roost VERSION
-  "
-`);
+      "roost: older.ndjson was recorded with Roost 0.0.9, but this is Roost VERSION
+      "
+    `);
   });
 });
 
@@ -94,11 +94,11 @@ describe('a trace that the code does not follow', () => {
     const [head, recorded, now, change, end] = stdout.split('\n');
     expect(head).toContain(`odd.ndjson:${number}: `);
     expect(recorded).toMatch(/^ {2}recorded {2}\{.*"urgency":3/);
-    expect(now).toMatch(/^ {2}now {7}\{.*"urgency":[0-2]/);
+    expect(now).toMatch(/^ {2}replayed {2}\{.*"urgency":[0-2]/);
     expect(change).toMatch(/^ {2}changed {3}message\.urgency: 3 -> [0-2]$/);
     expect(withoutCounts(`${head}\n${end}`)).toMatchInlineSnapshot(`
-      "odd.ndjson:N: here IDS does something else than was recorded
-      odd.ndjson: N lives of IDS, N steps, N outputs as recorded before that"
+      "odd.ndjson:N: IDS behaves differently from the recording
+      odd.ndjson: N difference found (matched until then: N runs of IDS, N steps, N outputs)"
     `);
   });
 
@@ -147,9 +147,9 @@ describe('a trace that is no good ends with 3', () => {
     const { code, stdout, stderr } = await roost(['replay', name], { cwd: folder });
     expect([code, stdout]).toEqual([3, '']);
     expect(stderr).toMatchInlineSnapshot(`
-  "roost: zeros:1: this line has no end; give a file that was written by --trace
-  "
-`);
+      "roost: zeros:1: line is too long to be a trace record; use a file recorded with --trace
+      "
+    `);
   });
 
   test('without the member that is asked for', async () => {
@@ -167,9 +167,9 @@ describe('a trace that is no good ends with 3', () => {
     const { code, stdout, stderr } = await replay('.');
     expect([code, stdout]).toEqual([3, '']);
     expect(stderr).toMatchInlineSnapshot(`
-  "roost: . is a folder; give one of the traces in it, for instance ./r1.ndjson
-  "
-`);
+      "roost: . is a directory; specify a trace file, for example ./r1.ndjson
+      "
+    `);
   });
 });
 

@@ -19,25 +19,25 @@ test('a page says what an election costs, what stops it, and how it grows', () =
   const nobody = { framesPerElection: null, worstFrames: null, electionMs: null, worstMs: null };
   const text = electionText(PROFILES.lan[0]!, [row, { ...row, ...nobody, robots: 9 }]);
   expect(text).toMatchInlineSnapshot(`
-    "lan: robots over an MQTT broker; 5 of them, one frame reaches all
-    The leader crashes: what it takes until all follow another one.
+    "lan: robots connected through an MQTT broker (5 members, broadcast)
+    Cost of electing a new leader after the leader crashes:
 
-    algorithm  frames  at worst  paper  formula            time    at worst
-    Bully         9.5        11     11  N (N - 1) / 2 + 1  592 ms  1.91 s
+    algorithm  frames  max frames  theory  formula            time    max time
+    Bully         9.5          11      11  N (N - 1) / 2 + 1  592 ms  1.91 s
 
-    When something else goes wrong, with 7 of them: the time until all follow one leader.
+    Time until all members agree on a leader after a fault (7 members):
     algorithm  loss    freeze  restart
     Bully      UNSAFE  stuck   100 ms
 
-    loss: the leader crashes, and a tenth of all frames is lost for a while
-    freeze: the leader stands still until others have given it up, and goes on as if nothing had happened
-    restart: the leader crashes, and starts again at once without what it had in memory
+    loss: the leader crashes while 10 % of all frames are being lost
+    freeze: the leader freezes until the others suspect it, then resumes without noticing the pause
+    restart: the leader crashes and restarts immediately, losing its in-memory state
 
-    frames, usually  N = 5  N = 9
-    Bully              9.5  -
+    median frames  N = 5  N = 9
+    Bully            9.5  -
 
-    frames at worst  N = 5  N = 9
-    Bully               11  -
+    max frames  N = 5  N = 9
+    Bully          11  -
     "
   `);
 });

@@ -23,7 +23,7 @@ describe('the advice for a place', () => {
 
   test('is the cheapest of those that withstood everything, with the price of safety', () => {
     expect(adviceFor(lan!, [cheapButStuck, dear, row('right', {})])).toMatchInlineSnapshot(
-      `"On lan, use right: it went on, and never let two onto the pad, whatever was tried, with 4 frames for an entry; where nothing ever fails, cheap does with 1 frame for an entry."`,
+      `"Recommended for lan: right (4 frames per entry). It stayed safe and kept making progress under every tested fault. If failures are not a concern, cheap performs better (1 frame per entry)."`,
     );
   });
 
@@ -31,20 +31,20 @@ describe('the advice for a place', () => {
     expect(
       adviceFor(lan!, [row('right', { framesPerEntry: 0.5 }), cheapButStuck]),
     ).toMatchInlineSnapshot(
-      `"On lan, use right: it alone went on, and never let two onto the pad, whatever was tried, with 0.5 frames for an entry, and none of the others does better."`,
+      `"Recommended for lan: right (0.5 frames per entry). It is the only algorithm that stayed safe and kept making progress under every tested fault. No fair alternative performs better."`,
     );
   });
 
   test('is not taken in by whoever lets the same robot in again and again', () => {
     const greedy = row('greedy', { framesPerEntry: 0.1, fairness: 0.3 });
-    expect(adviceFor(lan!, [greedy, dear])).toMatch(/^[^:]*\bdear:/);
-    expect(adviceFor(lan!, [greedy, cheapButStuck])).toMatch(/^[^:]*\bgreedy:/);
+    expect(adviceFor(lan!, [greedy, dear])).toMatch(/^[^:]*: dear \(/);
+    expect(adviceFor(lan!, [greedy, cheapButStuck])).toMatch(/^[^:]*: greedy \(/);
   });
 
   test('goes by the delay where that matters', () => {
     const [room] = PROFILES['ar-room'];
     const quick = row('quick', { framesPerEntry: 20, clientDelayMs: 1 });
-    expect(adviceFor(room!, [dear, quick])).toMatch(/^[^:]*\bquick:/);
+    expect(adviceFor(room!, [dear, quick])).toMatch(/^[^:]*: quick \(/);
   });
 
   test('is none where nothing withstood everything, or nobody got in', () => {

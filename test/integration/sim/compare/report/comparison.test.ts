@@ -129,7 +129,7 @@ test('faults: what fails with one number of robots, fails', async () => {
   const cells = page.locator('.faults tbody tr').first().locator('td');
   expect(await cells.allTextContents()).toMatchInlineSnapshot(`
     [
-      "✕ two at once",
+      "✕ unsafe",
       "‖ stuck",
       "✓ 1.5 s",
     ]

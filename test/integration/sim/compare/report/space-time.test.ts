@@ -42,7 +42,7 @@ test.each(candidates(nodeCrypto))(
   '$name: the leader has crashed, one of the others leads, and all the rest follow',
   (candidate) => {
     const { stations, bars, arrows } = recordElection(candidate, 5);
-    const crashed = stations.findIndex((name) => name.endsWith(', crashed'));
+    const crashed = stations.findIndex((name) => name.endsWith(' (crashed)'));
     expect(bars.map(({ station }) => station).toSorted()).toEqual(
       [0, 1, 2, 3, 4].filter((robot) => robot !== crashed),
     );
@@ -68,7 +68,7 @@ const story: SpaceTime = {
 
 test('it is told in words, too, in order of time', () => {
   expect(describeDiagram(story)).toMatchInlineSnapshot(
-    `"r<1 says request to r2 and r3. r2 says a<b to r<1. r<1: leads."`,
+    `"r<1 sends request to r2 and r3. r2 sends a<b to r<1. r<1: leads."`,
   );
 });
 
