@@ -94,16 +94,16 @@ export function parseFacts(text: string): Facts {
 
 /** Keep the wording equal to `health_text` in the guard's `slots`. */
 const HEALTH_WORDS: Readonly<Record<string, string>> = {
-  'radio=joined': 'radio connected',
-  'radio=up': 'radio up (no peers)',
-  'radio=down': 'radio down',
+  'radio=joined': 'radio joined',
+  'radio=up': 'radio connected (no peers)',
+  'radio=down': 'radio disconnected',
   'store=ok': 'storage OK',
   'store=trouble': 'storage failing',
   'body=ok': 'hardware OK',
   'body=lost': 'hardware or program not responding',
 };
 
-/** Describes a member's health, such as `radio connected, storage OK, hardware OK`. */
+/** Describes a member's health, such as `radio joined, storage OK, hardware OK`. */
 export function healthText(health: Facts['health']): string {
   if (Object.keys(health).length === 0) return 'not running';
   const { radio, store = 'unknown', body = 'unknown' } = health;

@@ -13,10 +13,10 @@ While it runs, you can type commands to inject faults, such as a welded relay or
 
 export function addBoardCommand(program: Command): void {
   addSwarmOptions(program.command('board'))
-    .description('emulate Arduinos on virtual serial ports, with simulated robots and pads')
+    .description('simulate Arduino boards on virtual serial ports')
     .option(
       '--pty <path>',
-      'emulate a single board on this port (default: all boards of the swarm)',
+      'simulate a single board on this port (default: all boards of the swarm)',
     )
     .option('--board <file>', 'with --pty: the board file (default: robot-uno)')
     .option(

@@ -6,9 +6,7 @@ import { ARCHITECTURES } from '../flash/command.ts';
 export function addBuildCommand(program: Command): void {
   program
     .command('build')
-    .description(
-      'build firmware packages for Linux boards: a .deb, a tarball and a bill of materials',
-    )
+    .description('build firmware packages (.deb, tarball and SBOM)')
     .addOption(
       new Option('--arch <arch>', 'build only for this architecture').choices(ARCHITECTURES),
     )

@@ -5,11 +5,9 @@ import type { Command } from 'commander';
 export function addUpdateVerifyCommand(program: Command): void {
   program
     .command('update-verify', { hidden: true })
-    .description(
-      'verify the signature and files of a downloaded update (used internally on a board)',
-    )
+    .description('verify the signature and contents of an update (internal)')
     .argument('<folder>', 'directory with a copy of the update that the member cannot modify')
-    .requiredOption('-c, --config <file>', 'the swarm file')
+    .requiredOption('-c, --config <file>', 'path to the swarm file')
     .requiredOption('--last <file>', 'file with the serial number of the last accepted update')
     .action(async (folder, options) => {
       await (await import('./action.ts')).run(folder, options);

@@ -241,7 +241,7 @@ unmet() {
 failure_text() {
   case $1:$(get radio "$HEALTH") in
     radio=joined:up) echo 'no other swarm member is reachable' ;;
-    radio=*) echo 'radio link down' ;;
+    radio=*) echo 'radio disconnected' ;;
     store=*) echo 'cannot save state to disk' ;;
     *) echo "$(body_name) not responding" ;;
   esac
