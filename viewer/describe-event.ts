@@ -48,7 +48,7 @@ const MEMBER_EVENTS: Readonly<Record<string, EventFormatter>> = {
     `switches to version ${numberOf(record, 'version') ?? '?'} of the member list (${text(record, 'change')} ${text(record, 'who')})`,
   alarm: (record) => `raises an alarm: ${text(record, 'reason')}`,
   drop: (record) =>
-    `drops an invalid frame (${numberOf(record, 'bytes') ?? '?'} bytes): ${text(record, 'reason')}`,
+    `drops a frame of ${numberOf(record, 'bytes') ?? '?'} bytes: ${text(record, 'reason')}`,
   persist: (record) => `saves its state to disk: ${JSON.stringify(record.change ?? {})}`,
   reboot: (record) => `changes its boot number to ${numberOf(record, 'next') ?? '?'}`,
   twin: (record) => `detects a duplicate ID: ${text(record, 'reason')}`,

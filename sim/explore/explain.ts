@@ -124,7 +124,7 @@ export function labelOf(model: SwarmModel, state: Int32Array, action: number): s
   const kind = kindOf(action);
   if (kind === ACTION.pass)
     return describePass(model, state, partOf(action)).replace(/.* ms to /, 'time-out ');
-  if (kind < ACTION.pass) return `${partOf(action)} ${VERBS[kind]}`;
+  if (kind < ACTION.pass) return `${VERBS[kind]} ${partOf(action)}`;
   const { from, message } = model.locals.said(messageOfAction(action));
   return `${kind} ${message.kind} ${from} ${maskOfAction(action)}`;
 }

@@ -19,6 +19,25 @@ export function jsonRoundTrip(record: UnstampedRecord): UnstampedRecord {
   return JSON.parse(JSON.stringify(record)) as UnstampedRecord;
 }
 
+/** By event: the field with a message for people, whose wording may differ between releases. */
+const MESSAGE_FIELDS: ReadonlyMap<unknown, string> = new Map([
+  ['alarm', 'reason'],
+  ['twin', 'reason'],
+  ['reply', 'error'],
+]);
+
+/** Whether a replayed record matches the recorded one, apart from the wording of its message. */
+export function matchesRecord(recorded: UnstampedRecord, replayed: UnstampedRecord): boolean {
+  const field = MESSAGE_FIELDS.get(recorded.event);
+  if (field === undefined) return isSame(recorded, replayed);
+  const comparable: Record<string, unknown> = { ...replayed };
+  if (typeof recorded[field] === 'string' && typeof replayed[field] === 'string')
+    comparable[field] = recorded[field];
+  // Older releases recorded alarms without a code.
+  if (!('code' in recorded)) delete comparable.code;
+  return isSame(recorded, comparable);
+}
+
 /** Deep equality of JSON values; the order of fields does not count. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;

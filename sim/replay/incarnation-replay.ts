@@ -14,7 +14,7 @@ import type { Crypto } from '../../src/wire/crypto.ts';
 import { FrameCodec, MAX_FRAME_BYTES } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import type { ServiceFrameKind } from '../../src/wire/service-frames.ts';
-import { isSame, jsonRoundTrip, type UnstampedRecord, withoutStamp } from './compare.ts';
+import { jsonRoundTrip, matchesRecord, type UnstampedRecord, withoutStamp } from './compare.ts';
 import { inputOf, serviceFrameOf, withDefaults } from './inputs.ts';
 import type { Line } from './line.ts';
 import { isOwnServiceFrame } from './service-frames.ts';
@@ -112,7 +112,7 @@ export class IncarnationReplay {
       this.handleExtraOutput(got);
       return;
     }
-    if (!isSame(this.translateIds(withoutStamp(next.record)), got)) {
+    if (!matchesRecord(this.translateIds(withoutStamp(next.record)), got)) {
       this.differ(next, got);
       return;
     }

@@ -63,6 +63,8 @@ const bodyReport = z.object({
   // Missing in older traces.
   charging: z.boolean().nullable().default(null),
   alarm: z.string().nullable().default(null),
+  faultCode: z.string().exactOptional(),
+  alarmCode: z.string().exactOptional(),
   reachMs: z.record(z.string(), duration).optional(),
   leaveMs: duration.optional(),
   activity: z.enum(['idle', 'busy']).optional(),
@@ -81,6 +83,8 @@ const padReport = z.object({
   isNoLoad: z.boolean().optional(),
   fault: z.string().nullable(),
   alarm: z.string().nullable().default(null),
+  faultCode: z.string().exactOptional(),
+  alarmCode: z.string().exactOptional(),
 });
 
 const start = {

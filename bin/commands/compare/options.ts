@@ -43,7 +43,7 @@ export function addCompareCommand(program: Command): void {
     .option('--seed <number>', 'random seed (default: 1)', wholeNumber(0, MAX_BUDGET))
     .option('--report <file>', 'write an HTML report with charts')
     .option(
-      '--pictures <dir>',
+      '--pictures <folder>',
       'write an SVG message diagram of each algorithm to this directory, and exit',
     )
     .option('--json', 'print the result as JSON')

@@ -153,13 +153,15 @@ test('nothing happens beyond its budget', () => {
   });
   expect([...all].sort()).toMatchInlineSnapshot(`
     [
-      "0",
-      "1",
       "10",
-      "2",
-      "3",
       "8",
       "9",
+      "crashes",
+      "handles",
+      "has",
+      "requests",
+      "restarts",
+      "starts",
       "time-out",
     ]
   `);
@@ -175,7 +177,7 @@ test('a path reads like a transcript', () => {
   });
   const path: number[] = [];
   let state = model.initial();
-  for (const wanted of ['0 requests the pad', ' request ', ' token ', ' enter ', ' admit ']) {
+  for (const wanted of ['requests the pad 0', ' request ', ' token ', ' enter ', ' admit ']) {
     const choice = choicesIn(model, state).find(({ action }) =>
       labelOf(model, state, action).includes(wanted),
     )!;
