@@ -63,7 +63,7 @@ export function programOf(
   for (const board of boards) {
     addCommand(collector, commandOf(board), dirname(config.file));
     for (const path of ('files' in board && board.files) || [])
-      addScript(collector, collector.require(path, 'this files entry'));
+      addScript(collector, collector.require(path, 'this entry in the files list'));
   }
   const requirements = boards.flatMap((one) => ('requirements' in one && one.requirements) || []);
   const record = requirements.slice(0, 1).map((path) => addRequirements(collector, path));

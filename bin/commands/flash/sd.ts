@@ -177,7 +177,7 @@ function nextSteps(
       ? 'two to three minutes'
       : 'three to four minutes (the board boots three times)';
   return `${keptText(plan)}The card is ready for ${id}. Keep it safe: until the first boot, anyone who reads it can copy the key of ${id}.
-  1. Eject the card, insert it into the board, and power the board on ${network}.
+  1. Eject the card and insert it into the board. Power up the board ${network}.
   2. Wait ${minutes}.
   3. Check the result: ${commandFor('flash', id, `--status --ssh ${user}@${host}.local`)}
 If the board does not respond, put the card back into this computer and run: ${commandFor('flash', id, `--status --sd ${quoted(shownPath(folder))}`)}`;

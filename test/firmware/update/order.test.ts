@@ -47,8 +47,8 @@ describe('an order', () => {
     );
     expect([malformed, forged]).toMatchInlineSnapshot(`
       [
-        "it does not have the form of one",
-        "its signature is not by the release key that this member trusts",
+        "the request is malformed",
+        "the request is not signed with the release key that this member trusts",
       ]
     `);
     fc.assert(
@@ -109,9 +109,11 @@ describe('a list', () => {
 
   test('not with a path twice, or cut off', () => {
     expect(list(`${hash}  a`, `${sums}  a`)).toMatchInlineSnapshot(
-      `"its line 2 is not the hash and the path of a file of its own"`,
+      `"line 2 must contain a SHA-256 hash and a unique relative path"`,
     );
-    expect(readSums(Buffer.from(`${hash}  a`))).toMatchInlineSnapshot(`"its last line has no end"`);
+    expect(readSums(Buffer.from(`${hash}  a`))).toMatchInlineSnapshot(
+      `"the last line does not end with a newline"`,
+    );
   });
 
   test('whose sizes do not fit', () => {

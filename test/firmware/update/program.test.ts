@@ -57,12 +57,12 @@ describe('root', () => {
     [
       'a changed file',
       (at) => writeFileSync(join(at, 'files', sha256('two')), 'TWO'),
-      /is not what was signed/,
+      /does not match its signed checksum/,
     ],
     [
       'a changed list',
       (at) => writeFileSync(join(at, 'files', program.ordered.sums), ''),
-      /list of the program is not the one/,
+      /list of the program does not match the signed/,
     ],
     ['a withheld file', (at) => rmSync(join(at, 'files', sha256('two'))), /drive\.py is missing/],
     [
@@ -96,7 +96,7 @@ describe('an order', async () => {
     expect(read(order.text)).toMatchObject({ value: { program: program.ordered } });
     const list = program.contents.get(program.ordered.sums)!.toString();
     const withoutBit = sha256(list.replace('*start.sh', ' start.sh'));
-    expect(read(order.text.replace(program.ordered.sums, withoutBit))).toMatch(/signature/);
+    expect(read(order.text.replace(program.ordered.sums, withoutBit))).toMatch(/not signed with/);
   });
 
   test('without a program has no such field, which earlier releases would refuse', async () => {
@@ -111,7 +111,7 @@ describe('an order', async () => {
     { ...program.ordered, owner: 'root' },
   ])('with a malformed program is refused (%#)', (malformed) => {
     const { text } = signOrder({ ...order.value, program: malformed } as Order, KEY);
-    expect(read(text)).toBe('its program cannot be right');
+    expect(read(text)).toBe('the request has a missing or invalid program field');
   });
 });
 

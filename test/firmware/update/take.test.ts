@@ -97,14 +97,14 @@ describe('refused is', () => {
     await expect(
       take({ lastSerial: order.value.serial }),
     ).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[UpdateRefused: the order is refused: it is no newer than an order that this board took before; order the update again]`,
+      `[UpdateRefused: verification failed: the update request is not newer than the last one that this board accepted; send the update again]`,
     );
   });
 
   test('an older version, however it came here', async () => {
     await handedOver();
     await expect(take({ version: '1.0.0' })).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[UpdateRefused: the order is refused: version 0.2.0 is older than 1.0.0, which runs; say --downgrade if you mean it]`,
+      `[UpdateRefused: verification failed: version 0.2.0 is older than the running version 1.0.0; use --downgrade to install it anyway]`,
     );
   });
 
@@ -115,7 +115,7 @@ describe('refused is', () => {
         time: /\d{4}-\d\d-\d\d[T ][\d:.]+Z?/g,
       }),
     ).toMatchInlineSnapshot(
-      `"UpdateRefused: the order is refused: it was signed at <time>, and it is <time>; set the clock of the machine that orders it"`,
+      `"UpdateRefused: verification failed: the update request is dated <time>, but the board's time is <time>; correct the clock of the computer that sent it"`,
     );
     // A board without an RTC boots in the past, and must still accept the order.
     expect(await take({ isClockSet: false })).toMatchObject({ order: { id: order.id } });
@@ -124,7 +124,7 @@ describe('refused is', () => {
   test('an order for another member of the swarm', async () => {
     await handedOver({ member: 'r2' });
     await expect(take()).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[UpdateRefused: the order is refused: it is for r2 of orchard, and this is r1 of orchard]`,
+      `[UpdateRefused: verification failed: the update is for r2 in swarm orchard, but this is r1 in swarm orchard]`,
     );
   });
 });

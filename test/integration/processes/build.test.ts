@@ -267,7 +267,7 @@ describe('unpacked, without the checkout', () => {
     });
     expect([...new Set(errors)]).toMatchInlineSnapshot(`
       [
-        "roost: this command: it is not part of the release on a board; run it on your computer, from the npm package or a checkout",
+        "roost: this command: not available in the firmware installed on a board; run it on your computer, using the npm package or a source checkout",
       ]
     `);
   });
@@ -335,7 +335,7 @@ describe('the installed npm package', () => {
       const original = readFileSync(file);
       writeFileSync(file, '');
       expect(run('build', '--arch', ARCH).stderr).toContain(
-        `${file}: this file of Roost is missing or modified`,
+        `${file}: this file in the Roost installation is missing or modified`,
       );
       writeFileSync(file, original);
       const { status, stdout, stderr } = run('build', '--arch', ARCH, '--out', 'out', '--json');
@@ -357,7 +357,7 @@ describe('what cannot be is told', () => {
     writeFileSync(join(scratch, 'file'), '');
     const error = said('--out', 'file');
     expect(error).toMatchInlineSnapshot(
-      `"roost: --out file: there is a file of that name; name a folder"`,
+      `"roost: --out file: not a directory; specify a directory for the packages"`,
     );
     expect(said('--out', 'file/below').replace('file/below', 'file')).toBe(error);
   });
@@ -378,7 +378,7 @@ describe('what cannot be is told', () => {
     const { status, stderr } = roost(['build', '--arch', other, '--out', 'out-3'], { env });
     expect(status, stderr).toBe(4);
     expect(finalError(stderr).trim()).toMatch(
-      /^roost: node-linux-\S+ cannot be fetched: npm failed with ECONNREFUSED; .* copy the result to \S+\/no-cache\/roost\/npm\/node-linux-\S+\.tgz$/,
+      /^roost: cannot download node-linux-\S+: npm failed with ECONNREFUSED\. .* copy the result to \S+\/no-cache\/roost\/npm\/node-linux-\S+\.tgz$/,
     );
     expect(readdirSync(join(scratch, 'out-3'))).toEqual([]);
   });
@@ -389,7 +389,7 @@ describe('what cannot be is told', () => {
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'none', full]);
     try {
       expect(said('--out', 'full').replace(/roost_\S+\.deb/, '<package>')).toMatchInlineSnapshot(
-        `"roost: full/<package>: the disk is full, and <size> are needed for this file alone; make room, or name another folder with --out"`,
+        `"roost: full/<package>: not enough disk space for this file (<size>); free some space, or choose another directory with --out"`,
       );
       expect(readdirSync(full)).toEqual([]);
     } finally {

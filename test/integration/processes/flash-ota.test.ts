@@ -345,7 +345,7 @@ describe('what is refused', () => {
     expect({ code, document }).toMatchObject({ code: 5, document: { verdict: 'rolled-back' } });
     // The state of the unit depends on the moment at which the guard looks.
     expect(errorOf(said).replace(/\(.*(exit code \d+)\)/, '($1)')).toMatchInlineSnapshot(
-      `"roost: r1 did not get well, and runs what it ran before: it ends by itself again and again (exit code 7)"`,
+      `"roost: r1 failed its health check and rolled back to the previous version: service keeps exiting (exit code 7)"`,
     );
     await settled();
     expect(board.current()).toBe(running);
@@ -368,7 +368,7 @@ describe('what is refused', () => {
     const { code, said } = await ended(changed);
     expect(code, said).toBe(3);
     expect(errorOf(said)).toMatchInlineSnapshot(
-      `"roost: r1 refuses it: the file 222b0bd51fce is not what was signed; it runs what it ran"`,
+      `"roost: r1 rejected the update: file 222b0bd51fce does not match its signed checksum; it is still running the previous version"`,
     );
     expect(board.current()).toBe(running);
     await settled();
@@ -384,7 +384,7 @@ describe('what is refused', () => {
     rmSync(update, { recursive: true });
     cpSync(kept, update, { recursive: true });
     expect(stableText(await takeUpdate(), { root })).toMatchInlineSnapshot(
-      `"slots: the update was refused: the order is refused: it is no newer than an order that this board took before; order the update again"`,
+      `"slots: update rejected: verification failed: the update request is not newer than the last one that this board accepted; send the update again"`,
     );
     expect(board.current()).toBe(next.id);
     rmSync(join(update, 'order'));
@@ -407,7 +407,7 @@ describe('what is refused', () => {
     const { code, said } = await ended(flash(first, '--release-key', other));
     expect(code, said).toBe(3);
     expect(errorOf(said)).toMatchInlineSnapshot(
-      `"roost: <laptop>/other.key is not the key that <laptop>/swarm.yaml names as update.publicKey; name the right one with --release-key"`,
+      `"roost: <laptop>/other.key does not match update.publicKey in <laptop>/swarm.yaml; specify the matching key with --release-key"`,
     );
   });
 
@@ -427,7 +427,7 @@ describe('what is refused', () => {
     expect(await child.ended).toMatchObject({ code: 4 });
     others[0] = member('robot', 'r2');
     expect(errorOf(child.log())).toMatchInlineSnapshot(
-      `"roost: r2 is offline; start it, or flash it over ssh"`,
+      `"roost: r2 is offline; start it, or flash it over SSH"`,
     );
   });
 });
@@ -446,7 +446,9 @@ test('an update is given up with --abort, by the owner of the key', async () => 
   expect(await run('abort', [ROOST, ...args]).ended).toMatchObject({ code: 0 });
   const { code, said } = await ended(sending);
   expect(code, said).toBe(3);
-  expect(errorOf(said)).toMatchInlineSnapshot(`"roost: somebody gave up this update of r1"`);
+  expect(errorOf(said)).toMatchInlineSnapshot(
+    `"roost: the update of r1 was canceled by another client"`,
+  );
   await settled();
   expect(readdirSync(join(update, 'files'))).toEqual([]);
   expect(board.current()).toBe(running);
@@ -495,12 +497,12 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     const starting = ['--set', 'robots.0.board={ program: [sh, ./other.sh], leaveMs: 1000 }'];
     const missing = await ended(flash(sent, ...starting));
     expect(missing).toMatchObject({ code: 0, document: { verdict: 'good', release: sent.id } });
-    expect(missing.said).toMatch(/warning: .*is not sent.*other\.sh/);
+    expect(missing.said).toMatch(/warning: skipping the program of r1.*other\.sh/);
     writeFileSync(join(laptop, 'other.sh'), DRIVE);
     const different = await ended(flash(sent, ...starting));
     expect(different).toMatchObject({ code: 0, document: { verdict: 'unchanged' } });
     expect(different.document).not.toHaveProperty('program');
-    expect(different.said).toMatch(/warning: .*is not sent.*different command/);
+    expect(different.said).toMatch(/warning: skipping the program of r1.*different command/);
   });
 
   test('reaches a board of an earlier release after the release, in one command', async () => {
@@ -576,7 +578,7 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
       flash(next, '--set', 'robots.0.board.program=[sh, ./drive.sh, fast]'),
     );
     expect(other).toMatchObject({ code: 3, document: { verdict: 'refused' } });
-    expect(errorOf(other.said)).toMatch(/program was not sent.*different command.*over ssh/);
+    expect(errorOf(other.said)).toMatch(/program was not sent.*different command.*over SSH/);
     const stale = await ended(flash(next, '--set', 'charging.chargeTo=91'));
     expect(stale).toMatchObject({ code: 0, document: { verdict: 'unchanged', outdated: true } });
     expect(stale.said).toMatch(/^roost: warning: .*configuration differs from yours[^\n]*\n$/);

@@ -30,7 +30,7 @@ describe('a board', () => {
     const bare = snapshot();
     const dry = await flash('r1', '--image', 'one', '--dry-run');
     expect(dry).toMatchObject({ code: 0, stdout: '' });
-    expect(dry.stderr).toMatch(new RegExp(`${first}: all \\d+ files would be sent`));
+    expect(dry.stderr).toMatch(new RegExp(`${first}: would send all \\d+ files`));
     expect(snapshot()).toBe(bare);
 
     const done = await flash('r1', '--image', 'one', '--json');

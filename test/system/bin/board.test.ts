@@ -309,7 +309,7 @@ test('a swarm without an Arduino has no board to be virtual', async () => {
   const outcome = await roost(['board', '-c', file]);
   expect(outcome.code).toBe(3);
   expect(outcome.stderr.replace(file, 'swarm.yaml')).toMatchInlineSnapshot(`
-    "roost: swarm.yaml: no member has an Arduino; for a virtual one write board: { johnny-five: firmata, port: /tmp/roost/%id }
+    "roost: swarm.yaml: no member uses an Arduino; to simulate one, set board: { johnny-five: firmata, port: /tmp/roost/%id }
     "
   `);
 });

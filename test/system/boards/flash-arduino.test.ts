@@ -169,7 +169,7 @@ describe('a flashing', () => {
       expect(signal).toBe('SIGINT');
       // On a busy machine all of it may be written before the signal is there.
       expect(child.log()).toMatch(
-        /(half written, and its boot loader is still there|written, and was not checked): run the same/,
+        /(partly written, but the boot loader is intact|written but not verified); run the same/,
       );
       const again = await flash(port, '--firmware', 'standard');
       expect(again).toMatchObject({ code: 0, document: { firmware: STANDARD_FIRMATA } });
@@ -211,7 +211,7 @@ describe('what is refused', () => {
     const { code, log } = await flash(port);
     expect(code).toBe(3);
     expect(stableText(finalError(log), { port, pid: `${holder.pid}` })).toMatchInlineSnapshot(
-      `"roost: <port> is in use by process <pid> (sleep 600); end it first. A member that runs as a service stops with: sudo systemctl stop roost-robot (or roost-pad)"`,
+      `"roost: <port> is in use by process <pid> (sleep 600); stop that process first. If it is a Roost service, run: sudo systemctl stop roost-robot (or roost-pad)"`,
     );
   });
 
@@ -231,7 +231,7 @@ describe('what is refused', () => {
     const { code, log } = await flash('/dev/null', '--firmware', 'blink');
     expect(code).toBe(2);
     expect(finalError(log).trim()).toMatchInlineSnapshot(`
-      "roost: option '--firmware <name>' argument 'blink' is invalid. Write roost, standard, or the path of a .hex file.
+      "roost: option '--firmware <name>' argument 'blink' is invalid. Use roost, standard, or the path of a .hex file.
       Type: roost help flash"
     `);
   });
@@ -259,10 +259,10 @@ describe('what is refused', () => {
     const errorOf = async (id: string, path: string) =>
       stableText(finalError((await flash(path, id, '-c', file)).log), { folder });
     expect(await errorOf('r1', port)).toMatchInlineSnapshot(
-      `"roost: <folder>/radio is the port of the radio module of r1 (<folder>/swarm.yaml); name that of its Arduino"`,
+      `"roost: <folder>/radio is the radio module of r1 according to <folder>/swarm.yaml; specify the port of its Arduino instead"`,
     );
     expect(await errorOf('r1', '/dev/null')).toMatchInlineSnapshot(
-      `"roost: r1 has no Arduino: its board in <folder>/swarm.yaml is a body that is only computed; write board: { johnny-five: firmata, port: ... } there, or leave out the id: roost flash --arduino /dev/null"`,
+      `"roost: r1 does not use an Arduino (its board in <folder>/swarm.yaml is simulated); set board: { johnny-five: firmata, port: ... }, or omit the ID: roost flash --arduino /dev/null"`,
     );
     expect(await errorOf('r9', '/dev/null')).toContain("'r9'");
   });

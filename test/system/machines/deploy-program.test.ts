@@ -112,7 +112,7 @@ async function robotCharges(): Promise<void> {
 test('a Python robot is deployed, edited, given dependencies, and rolled back when it breaks', async () => {
   const first = await flashAll();
   expect(first.code, first.stderr).toBe(0);
-  expect(first.stderr).toMatch(/2 of 2 files are sent, .*: drive\.py, motors\.py/);
+  expect(first.stderr).toMatch(/sending 2 of 2 files \(.*\): drive\.py, motors\.py/);
   await robotCharges();
 
   edit('drive.py', 'import motors\n', 'import motors; print("version 2", file=sys.stderr)\n');
@@ -122,8 +122,8 @@ test('a Python robot is deployed, edited, given dependencies, and rolled back wh
   expect(second.code, second.stderr).toBe(0);
   console.log(`deploy-program: a one-line change sent ${sent} bytes to the board`);
   expect(sent).toBeLessThan(100_000);
-  expect(second.stderr).toMatch(/1 of 2 files are sent, .*: drive\.py\n/);
-  expect(second.stderr).toContain('flashed: r1; had it already: p1');
+  expect(second.stderr).toMatch(/sending 1 of 2 files \(.*\): drive\.py\n/);
+  expect(second.stderr).toContain('flashed: r1; already up to date: p1');
   await robotLogs(/version 2/);
 
   writeWheel(join(farm, 'wheels'), 'gears', '1.0');
@@ -146,7 +146,7 @@ test('a Python robot is deployed, edited, given dependencies, and rolled back wh
   expect(broken.stderr).not.toContain('gears 1.0');
   await robotLogs(/gears 1\.0/);
   const status = await type('flash', 'r1', '--ssh', 'pi@r1', '--status');
-  expect(status.stdout).toMatch(/^program +\w{12}, 5 files; this machine has \w{12}$/m);
+  expect(status.stdout).toMatch(/^program +\w{12}, 5 files; this machine has version \w{12}$/m);
 }, 900_000);
 
 test("a card holds the program, and no other member's secrets", async () => {

@@ -48,7 +48,7 @@ describe.concurrent('a board', () => {
     const first = await flash(board, good);
     expect(first.stderr).not.toMatch(/denied|fail/i);
     expect(first).toMatchObject({ code: 0 });
-    expect(first.stdout).toContain('radio=up store=ok body=ok');
+    expect(first.stdout).toContain('radio connected (no peers), storage OK, hardware OK');
     expect(await result(board)).toBe('good 1');
     expect(await running(board)).toBe(good.id);
     report(`bare board: ${first.stdout.trim().split('\n').at(-1)}`);
@@ -63,7 +63,7 @@ describe.concurrent('a board', () => {
 
     const bad = [
       ['exits', /^rolled-back 2 .*exit code 7.*cannot find my left wheel$/],
-      ['offline', /^rolled-back 3 .*radio.*down/],
+      ['offline', /^rolled-back 3 radio disconnected/],
     ] as const;
     for (const [does, reason] of bad) {
       const { code } = await flash(
@@ -133,7 +133,7 @@ describe.concurrent('a board', () => {
     await board.powerCut();
     await board.boot();
     await until('its verdict', async () => (await result(board)) !== 'trial', TIMEOUT_MS);
-    expect(await result(board)).toMatch(/^rolled-back 2 .*radio.*down/);
+    expect(await result(board)).toMatch(/^rolled-back 2 radio disconnected/);
     await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
     expect(await running(board)).toBe(good.id);
     report(`a trial went on after a power cut: ${await result(board)}`);

@@ -99,12 +99,12 @@ beforeAll(async () => {
 });
 
 const PROGRAM = 'board: { program: [node, ./probe.mjs] }';
-const GOOD = /deployment \d+ is well/;
+const GOOD = /Health check passed for deployment \d+/;
 
 test('a first deployment whose program crashes is taken back, with the error', async () => {
   const files = { 'probe.mjs': 'motors.start();' };
   expect(await deploy(PROGRAM, files, '--need store=ok')).toMatch(
-    /taken back.*ReferenceError: motors is not defined/,
+    /no previous deployment to roll back to.*ReferenceError: motors is not defined/,
   );
 });
 
@@ -117,7 +117,9 @@ test('grants come and go with their deployment, and the data folder stays', asyn
   const granting = (groups: string) =>
     `board: { program: [node, ./probe.mjs], allow: { devices: [camera, can, gpiomem, /dev/full], groups: [${groups}], folders: [/srv/my maps] } }`;
   await board.run('groupadd maps; install -d -g maps -m 770 "/srv/my maps"');
-  expect(await deploy(granting(''), files)).toMatch(/may not write to .*group maps.*not changed/);
+  expect(await deploy(granting(''), files)).toMatch(
+    /no permission to write to .*group maps.*nothing was deployed/,
+  );
   expect(await show('MainPID')).toBe(pid);
 
   expect(await deploy(granting('maps'), files)).toMatch(GOOD);
@@ -138,7 +140,9 @@ test("socket: another user's service connects, and the body is lost without it",
   const files = { 'drive.mjs': CLIENT };
   await board.run(recipe('useradd'));
   // As on a new card, where the program's service is not installed yet.
-  expect(await deploy(settings, files, '--need store=ok')).toMatch(/is well: .*body=lost/);
+  expect(await deploy(settings, files, '--need store=ok')).toMatch(
+    /Health check passed .*program not responding/,
+  );
 
   // This board has no Python.
   const unit = recipe('PartOf=').replace(
@@ -147,7 +151,7 @@ test("socket: another user's service connects, and the body is lost without it",
   );
   await board.run('cat >/etc/systemd/system/rover.service', { input: unit });
   await board.run(recipe('systemctl enable'));
-  expect(await deploy(settings, files)).toMatch(/is well: .*body=ok/);
+  expect(await deploy(settings, files)).toMatch(/Health check passed .*hardware OK/);
   expect(await board.run('stat -Lc "%G %a" /etc/roost/run/r1.sock')).toBe('rover 660');
 });
 

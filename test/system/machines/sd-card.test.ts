@@ -123,7 +123,7 @@ describe('Trixie', () => {
     expect(await board.run('cloud-init status --wait; netplan get wifis.wlan0')).toContain(
       'the \\"barn\\"',
     );
-    expect(report(card)).toMatch(/radio=(up|joined) store=ok body=ok/);
+    expect(report(card)).toMatch(/radio (connected \(no peers\)|joined), storage OK, hardware OK/);
     tell(report(card).trim());
 
     await board.reboot();
@@ -217,8 +217,8 @@ describe('Bookworm', () => {
     expect(readFileSync(join(card.folder, 'cmdline.txt'), 'utf8').trim()).toBe(
       `${CMDLINES.bookworm} cfg80211.ieee80211_regdom=DE`,
     );
-    expect(report(card)).toMatch(/name, user and Wi-Fi are set/);
-    expect(report(card)).not.toMatch(/did not work/);
+    expect(report(card)).toMatch(/hostname, user and Wi-Fi are set/);
+    expect(report(card)).not.toMatch(/setup step .* failed/);
     expect(await holding(board, card.key)).toEqual(['/var/lib/roost-first-boot/etc.tar']);
     expect(await holding(board, WIFI.key!)).toEqual([
       '/etc/NetworkManager/system-connections/roost-wifi.nmconnection',
@@ -252,7 +252,7 @@ describe('a card that cannot be written', () => {
       ({ message }) => message,
     );
     expect(stableText(noRoom, { card: full })).toMatchInlineSnapshot(
-      `"<card>: the card cannot be written: there is no room left on it; remove what does not belong there, or take a larger card"`,
+      `"<card>: cannot write to the card: no space left; remove files that you do not need, or use a larger card"`,
     );
     expect(readdirSync(full).sort()).toEqual([
       'cmdline.txt',
@@ -273,7 +273,7 @@ describe('a card that cannot be written', () => {
       ({ message }) => message,
     );
     expect(stableText(readOnly, { card: locked })).toMatchInlineSnapshot(
-      `"<card>: the card is mounted read-only; push the lock at its edge back, or put it in again; a damaged partition is mended by fsck.vfat"`,
+      `"<card>: the card is mounted read-only; check the card's write-protect switch and reinsert it, or repair the partition with fsck.vfat"`,
     );
   });
 });

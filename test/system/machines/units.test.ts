@@ -230,7 +230,7 @@ describe('no crash loop, so the guard leaves the firmware alone', () => {
     const said = () => board.run('journalctl -q -o cat -u roost-rollback');
     await until(
       'the guard looks',
-      async () => (await said()).includes('started by hand'),
+      async () => (await said()).includes('repeated manual restarts'),
       WITHIN_MS,
     );
     await untilReady('roost-robot');
@@ -249,7 +249,7 @@ describe('no crash loop, so the guard leaves the firmware alone', () => {
     const said = () => board.run('journalctl -q -o cat -u roost-rollback');
     await until(
       'the guard looks',
-      async () => (await said()).includes('had to be killed'),
+      async () => (await said()).includes('did not stop in time and was killed'),
       WITHIN_MS,
     );
     expect(await deployment()).toBe(before);

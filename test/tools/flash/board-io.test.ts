@@ -43,7 +43,7 @@ test('the log of a failed trial is plain text, without repeats or lines of the f
     [
       "error: no such pin",
       "a plain line",
-      "(bytes that are no text)",
+      "(binary data)",
     ]
   `);
   expect(parseFailedLog(entry('a', 'nothing ran before it'))).toEqual(['nothing ran before it']);
@@ -112,16 +112,16 @@ test('ports and pins that a board has not, or may not use, are told with the men
   await warnOfDevices({ shell, warn }, ['/dev/null', '/dev/ttyNone 7'], ['dialout']);
   expect(said).toMatchInlineSnapshot(`
     [
-      "pi@r3 has no /dev/ttyNone 7: plug it in, or mend the port in the swarm file",
+      "/dev/ttyNone 7 not found on pi@r3; plug it in, or correct the port in the swarm file",
     ]
   `);
   said.length = 0;
   await warnOfDevices({ shell, warn }, ['/dev/gpiochipNone'], []);
   expect(said[0]).toMatchInlineSnapshot(
-    `"pi@r3 has no group gpio, so the member may not use /dev/gpiochipNone: a system of Raspberry Pi has it; elsewhere: ssh pi@r3 sudo groupadd --system gpio, and a udev rule"`,
+    `"pi@r3 has no gpio group, so the service may not be able to open /dev/gpiochipNone; run ssh pi@r3 sudo groupadd --system gpio, and assign the device to the group with a udev rule"`,
   );
   expect(said[1]).toMatchInlineSnapshot(
-    `"pi@r3 has no /dev/gpiochipNone: the swarm file gives it the pins of a Raspberry Pi"`,
+    `"/dev/gpiochipNone not found on pi@r3; the swarm file expects the GPIO pins of a Raspberry Pi"`,
   );
   said.length = 0;
   await warnOfDevices({ shell, warn }, [], []);

@@ -97,7 +97,7 @@ describe('the files of a member', () => {
   test('without a master hold a copy of the key, with a warning', () => {
     const etc = swarm().of('r1');
     expect(etc.warnings.join()).toMatchInlineSnapshot(
-      `"r1 is given a copy of the swarm's key, so it can't take part in a change of key; for a key of its own type roost keygen --master, and flash again (docs/run/keys.md)"`,
+      `"r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/run/keys.md)"`,
     );
     expect(loadStartKeys(onBoard(etc), 'r1', {})).toMatchObject({ kek: null });
   });
@@ -213,7 +213,7 @@ describe('warnings and refusals', () => {
       'r1',
     );
     expect(warnings.join()).toMatchInlineSnapshot(
-      `"radio.mqtt in the swarm file name localhost, which on the board is the board itself; name the machine of the broker as the robots find it"`,
+      `"the broker address in radio.mqtt is localhost, so the board will try to connect to itself; use the broker's hostname or IP address on the robots' network"`,
     );
   });
 
@@ -254,7 +254,7 @@ describe('warnings and refusals', () => {
         CASE_FOLDER,
       ),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/<case>/orchard/swarm.key: r2 was revoked; if it is a new robot of that name, or was found again, type: roost join r2 --readmit --out -, and flash again"`,
+      `"ConfigError: <scratch>/<case>/orchard/swarm.key: r2 was revoked; if the robot was replaced or recovered, run roost join r2 --readmit --out - and flash again"`,
     );
     expect(of('r1').role).toBe('robot');
   });
@@ -299,7 +299,7 @@ describe('robots that are all alike', () => {
         CASE_FOLDER,
       ),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/<case>/orchard/swarm.yaml: its robots are all alike and draw their places, so no board can be made robot-3; flash each of them as robot"`,
+      `"ConfigError: <scratch>/<case>/orchard/swarm.yaml: cannot flash a board as robot-3, because identical robots choose their slots at run time; flash every robot with the ID robot"`,
     );
   });
 });

@@ -144,7 +144,7 @@ describe('it stops', () => {
     expect(error.kind).toBe('rolled-back');
     expect(error.message).toMatchInlineSnapshot(`
       "pi@r2: was taken back
-      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+      Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
     `);
     expect(error.details).toEqual({ done: ['r1'], notDone: ['r2', 'p1'] });
   });
@@ -155,8 +155,8 @@ describe('it stops', () => {
         id === 'r1' && flashed.includes('r1') ? { ...WELL, radio: 'up' } : WELL,
     });
     expect(error.message).toMatchInlineSnapshot(`
-      "pi@r1: r1 runs the new release, and hears nobody of the swarm; look at the swarm (roost top), and take r1 back if it is the release: roost flash r1 --rollback --ssh pi@r1
-      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+      "pi@r1: r1 is running the new release, but cannot reach any other member; check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
+      Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
     `);
     expect(error.details).toMatchObject({ done: ['r1'] });
   });
@@ -167,8 +167,8 @@ describe('it stops', () => {
         id === 'p1' && flashed.includes('r1') ? { ...WELL, body: 'lost' } : WELL,
     });
     expect(error.message).toMatchInlineSnapshot(`
-      "pi@r1: since r1 runs the new release, p1 is worse off (radio joined, store ok, body lost); look at the swarm (roost top), and take r1 back if it is the release: roost flash r1 --rollback --ssh pi@r1
-      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+      "pi@r1: after r1 was updated, p1 became unhealthy (radio joined, storage OK, hardware or program not responding); check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
+      Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
     `);
   });
 
@@ -178,8 +178,8 @@ describe('it stops', () => {
         id === 'r2' && flashed.includes('r1') ? {} : WELL,
     });
     expect(error.message).toMatchInlineSnapshot(`
-      "pi@r1: since r1 runs the new release, r2 is worse off (it does not run); look at the swarm (roost top), and take r1 back if it is the release: roost flash r1 --rollback --ssh pi@r1
-      Done: r1. Not done: r2, p1. The same command goes on, and passes over those that have the release."
+      "pi@r1: after r1 was updated, r2 became unhealthy (not running); check the swarm with roost top, and roll back r1 if the update is the cause: roost flash r1 --rollback --ssh pi@r1
+      Completed: r1. Remaining: r2, p1. Run the same command again to continue; it skips boards that are up to date."
     `);
   });
 });

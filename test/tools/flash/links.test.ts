@@ -39,7 +39,9 @@ test.each([
 
 test('loopback is flagged in any link and node', async () => {
   const local = (radio: unknown, more?: object) =>
-    etcOf(radio, more).warnings.flatMap((text) => /^(radio|telemetry)\.\w+/.exec(text)?.[0] ?? []);
+    etcOf(radio, more).warnings.flatMap(
+      (text) => /(radio|telemetry)\.\w+(?= is localhost| gives)/.exec(text)?.[0] ?? [],
+    );
   expect(local([HUB, UDP])).toEqual([]);
   expect(local([HUB, { mqtt: 'mqtt://[::1]' }, (await loopbackUdp()).link])).toEqual([
     'radio.mqtt',
@@ -86,8 +88,8 @@ describe('host names', () => {
     expect(await warnings([HUB, UDP], 'R1.lan\n')).toEqual([]);
     expect(await warnings([HUB, UDP], 'raspberrypi\nlibnss-mdns\n')).toMatchInlineSnapshot(`
       [
-        "the others look for r1 at r1.local, but its board has the hostname raspberrypi; change radio.udp, or run sudo hostnamectl set-hostname r1 and reboot it",
-        "the board has no working libnss-mdns, which the .local names in radio.udp need; run sudo apt install avahi-daemon libnss-mdns, or write IP addresses",
+        "other members expect r1 at r1.local, but its board has the hostname raspberrypi; change radio.udp, or run sudo hostnamectl set-hostname r1 and reboot the board",
+        "the board has no working libnss-mdns, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon libnss-mdns, or use IP addresses",
       ]
     `);
   });
@@ -109,6 +111,6 @@ describe('host names', () => {
       roost('flash', 'r1', '--sd', card, '--ssh-key', 'id.pub', '--image', 'release', ...args);
     expect((await flash()).stderr).not.toContain('hostname');
     expect(readFileSync(join(card, 'user-data'), 'utf8')).toContain('hostname: "farm-r1"');
-    expect((await flash('--host', 'rover')).stderr).toContain('look for r1 at farm-r1.local');
+    expect((await flash('--host', 'rover')).stderr).toContain('expect r1 at farm-r1.local');
   });
 });

@@ -113,7 +113,7 @@ describe('a program consists of', () => {
     const board = 'program: [/opt/rover/venv/bin/python, /opt/rover/drive.py]';
     expect(program(board)).toMatchObject({ files: [], warnings: [] });
     expect(program(`program: [python3, "${folder}/drive.py"]`).warnings).toEqual([
-      expect.stringContaining('write ./drive.py'),
+      expect.stringContaining('use ./drive.py'),
     ]);
   });
 
@@ -191,7 +191,9 @@ describe('private files', () => {
     symlinkSync('..', join(folder, 'parent'));
     const { files, warnings } = program('program: [python3, drive.py], files: [.]');
     expect(files.map(({ path }) => path)).toEqual(['drive.py', 'maps/ü 1.pgm', 'shared/arm.py']);
-    expect(warnings.join('\n')).toContain('settings.py contains a swarm key, so it is left out');
+    expect(warnings.join('\n')).toContain(
+      'settings.py contains a swarm key, so it is not deployed',
+    );
   });
 
   test('are refused when files names them', () => {
@@ -218,12 +220,12 @@ test.each([
   ['program: [./gone]', /gone: the program of r1 does not exist/],
   ['socket: s, files: [gone]', /gone: .* does not exist/],
   ['socket: s, requirements: gone.txt', /gone\.txt: the requirements file of r1 does not exist/],
-  ['socket: s, requirements: venv2', /is a folder/],
+  ['socket: s, requirements: venv2', /is a directory/],
   ['program: [python3, ../drive.py]', /create a link/],
   ['program: [./plain.sh]', /chmod \+x/],
   ['program: [./windows.sh]', /LF line endings/],
   ['program: [venv/bin/python]', /requirements: /],
-  ['socket: s, files: [member.env]', /a name that Roost uses/],
+  ['socket: s, files: [member.env]', /a name that is reserved/],
 ])('%s is refused, except for a status report', (board, message) => {
   put({ 'plain.sh': '', 'member.env': '', 'venv/pyvenv.cfg': '', 'venv2/a': '' });
   put({ 'windows.sh': '#!/bin/sh\r\n', 'venv/bin/python': '' }, 0o755);

@@ -48,14 +48,14 @@ describe('roost flash --sd', () => {
     const dry = await flash('r1', ...given(card), ...wifi, '--dry-run');
     expect(dry).toMatchObject({ code: 0 });
     expect(normalized(dry.stdout, card)).toMatchInlineSnapshot(`
-      "CARD: Raspberry Pi OS Trixie; would write for r1:
-        roost/RELEASE.deb  the firmware
-        roost/etc.tar                      the configuration of r1 with its key; wiped at the first boot
-        roost/first-boot.sh                what the board does at its first boot
-        user-data                          host name, user, SSH key, and what to run
-        network-config                     the Wi-Fi Anna's barn; its key is wiped at the first boot
-        cmdline.txt                        the country of the Wi-Fi
-        meta-data                          that this is a new board
+      "CARD: Raspberry Pi OS Trixie; would write these files for r1:
+        roost/RELEASE.deb  firmware package
+        roost/etc.tar                      configuration and key of r1 (wiped on first boot)
+        roost/first-boot.sh                first-boot installation script
+        user-data                          hostname, user, SSH key and first-boot command
+        network-config                     Wi-Fi network Anna's barn (key is wiped on first boot)
+        cmdline.txt                        kernel command line with the Wi-Fi country
+        meta-data                          new instance ID, which makes cloud-init run again
       "
     `);
     expect(existsSync(join(card, 'roost'))).toBe(false);
@@ -63,13 +63,13 @@ describe('roost flash --sd', () => {
     const written = await flash('r1', ...given(card), ...wifi);
     expect(written).toMatchObject({ code: 0 });
     expect(normalized(written.stderr + written.stdout, card)).toMatchInlineSnapshot(`
-      "roost: warning: r1 is given a copy of the swarm's key, so it can't take part in a change of key; for a key of its own type roost keygen --master, and flash again (docs/run/keys.md)
-      roost: wrote 7 files, N kB, and read them back
-      The card is ready for r1. Until the first boot it holds the key of r1: do not lose it.
-        1. Eject it, put it into the board, and switch that on, with the Wi-Fi Anna's barn around it.
+      "roost: warning: r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/run/keys.md)
+      roost: wrote and verified 7 files (N kB)
+      The card is ready for r1. Keep it safe: until the first boot, anyone who reads it can copy the key of r1.
+        1. Eject the card, insert it into the board, and power the board on within range of the Wi-Fi network Anna's barn.
         2. Wait two to three minutes.
-        3. Look: roost flash r1 --status --ssh roost-admin@r1.local
-      If nothing comes up, put the card back in here and type: roost flash r1 --status --sd card-1
+        3. Check the result: roost flash r1 --status --ssh roost-admin@r1.local
+      If the board does not respond, put the card back into this computer and run: roost flash r1 --status --sd card-1
       "
     `);
     expect(readFileSync(join(card, 'network-config'), 'utf8')).toMatch(
@@ -77,9 +77,9 @@ describe('roost flash --sd', () => {
     );
     const status = await flash('--sd', card, '--status');
     expect(normalized(status.stdout, card)).toMatchInlineSnapshot(`
-  "CARD: Raspberry Pi OS Trixie; ready for a first boot that has not been; it holds the key of a member
-  "
-`);
+      "CARD: Raspberry Pi OS Trixie; the board has not booted yet; the card still contains the member's key
+      "
+    `);
   });
 
   test('with --json, one document', async () => {
@@ -174,7 +174,7 @@ describe('a secret that is asked for', () => {
   test('may be refused with Ctrl-C', async () => {
     const { answer, modes } = asked(['abc\u0003']);
     await expect(answer).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ExitError: nothing was done]`,
+      `[ExitError: canceled; nothing was changed]`,
     );
     expect(modes).toEqual([true, false]);
   });

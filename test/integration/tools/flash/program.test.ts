@@ -64,7 +64,7 @@ test('only changed files are sent, and the program rolls back with its deploymen
   put({ 'drive.sh': 'two' });
   rmSync(join(folder, 'farm/lib/old'), { recursive: true });
   chmodSync(join(folder, 'farm', LONG), 0o755);
-  expect((await flash({ dryRun: true })).log).toMatch(/1 of 2 files would be sent, .*: drive\.sh/);
+  expect((await flash({ dryRun: true })).log).toMatch(/would send 1 of 2 files \(.*\): drive\.sh/);
   const second = await flash();
   expect(second.filesSent).toBe(2);
   expect(board.facts().get('program')).toBe(second.program);
@@ -83,7 +83,7 @@ test('files edited on the board are restored, and a new release keeps the progra
   await flash();
   writeFileSync(onBoard('map'), 'south');
   writeFileSync(onBoard('../release/lib/runtime'), 'damaged');
-  expect((await flash()).log).toMatch(/1 of 2 files are sent, .*: map/);
+  expect((await flash()).log).toMatch(/sending 1 of 2 files \(.*\): map/);
   expect([readFileSync(onBoard('map'), 'utf8'), modeOf('drive.sh')]).toEqual(['north', 0o755]);
   rmSync(onBoard('map'));
   const next = makeFakeRelease(folder, { version: '1.1.0' });
@@ -143,13 +143,13 @@ test('the guard takes only a complete program that leaves the configuration alon
       return [deploy([path]), 'cannot be part of a program'] as const;
     }),
     ...['boards/r1.yaml', 'boards', 'login'].map((path) => {
-      return [deploy([path]), 'belongs to the configuration'] as const;
+      return [deploy([path]), 'is a configuration file'] as const;
     }),
-    [deploy(['login/a']), 'does not fit'],
+    [deploy(['login/a']), 'cannot copy the program'],
     [deploy(['../a'], []), 'relative paths'],
-    [deploy(['a'], []), 'missing or damaged'],
-    [deploy(['a'], [file('a', 'other')]), 'missing or damaged'],
-    [deploy([], [file('a')]), 'does not name: a'],
+    [deploy(['a'], []), 'missing or corrupted'],
+    [deploy(['a'], [file('a', 'other')]), 'missing or corrupted'],
+    [deploy([], [file('a')]), 'not listed in program.list: a'],
   ] as const;
   for (const [{ code, stderr }, reason] of refusals)
     expect([code, stderr.trim().split('\n').at(-1)]).toEqual([1, expect.stringContaining(reason)]);

@@ -56,25 +56,25 @@ describe('before the switch', () => {
   });
 
   test.each([
-    ['group no-such-group', /no group no-such-group.*groupadd/],
-    ['socket-group root', /control of the whole board/],
+    ['group no-such-group', /group no-such-group does not exist.*groupadd/],
+    ['socket-group root', /full control of the board/],
     ['group lp User=root', /invalid line/],
-    ['folder /srv/none', /no folder \/srv\/none.*install -d/],
-    ['folder /srv/keys', /would open \/opt\/roost/],
-    ['folder /srv/rover', /would open \/home/],
-    ['folder /srv/a"b', /has quotes/],
-    ['device /dev/lidar', /no device \/dev\/lidar/],
+    ['folder /srv/none', /directory \/srv\/none not found.*install -d/],
+    ['folder /srv/keys', /protected directory \/opt\/roost/],
+    ['folder /srv/rover', /protected directory \/home/],
+    ['folder /srv/a"b', /must not contain quotes/],
+    ['device /dev/lidar', /device \/dev\/lidar not found/],
     ['device /dev/sda', /not a character device/],
     ['class 1', /invalid line/],
     ['family AF_PACKET', /invalid line/],
     ['User=root', /invalid line/],
-    ['command python9', /no command python9/],
+    ['command python9', /command python9 not found/],
     ['command ./drive', /missing or not executable/],
-    ['script /home/pi/drive.py', /cannot see \/home.*relative path/],
-    ['script /srv/rover/drive.py', /cannot see \/home/],
-    ['script /opt/rover/drive.py', /no file \/opt\/rover\/drive\.py/],
-    ['socket /tmp/r1.sock', /write socket: \.\/run\/%id\.sock/],
-    ['socket /etc/roost/swarm.key', /in the way of the socket/],
+    ['script /home/pi/drive.py', /is in \/home, which the service cannot access.*relative path/],
+    ['script /srv/rover/drive.py', /is in \/home, which the service cannot access/],
+    ['script /opt/rover/drive.py', /file \/opt\/rover\/drive\.py not found/],
+    ['socket /tmp/r1.sock', /use socket: \.\/run\/%id\.sock/],
+    ['socket /etc/roost/swarm.key', /conflicts with the socket path/],
   ])('refuses %s', (line, message) => {
     const { code, stderr } = deploy(line);
     expect([code, stderr]).toEqual([1, expect.stringMatching(message)]);
@@ -163,12 +163,12 @@ for n in $(seq 3000); do printf '%s\\n' pid=$$ store=ok ${lines} >new; mv new he
 
   test('fails with its exception if it does not answer, whatever --need says', () => {
     expect(resultWith('body=lost', 'program', '2')).toMatch(
-      /^rolled-back 1 .*; its last error: NameError: name 'motors' is not defined$/,
+      /^rolled-back 1 robot program not responding; last error: NameError: name 'motors' is not defined$/,
     );
   });
 
   test('ends early if it keeps exiting', () => {
-    expect(resultWith('body=ok losses=2', 'program')).toMatch(/^rolled-back 1 the program keeps/);
+    expect(resultWith('body=ok losses=2', 'program')).toMatch(/^rolled-back 1 robot program keeps/);
   });
 
   test('fails if it keeps reconnecting between two looks', () => {

@@ -38,7 +38,7 @@ test('a source file that reads by its own place, and that nobody has named, stop
     normalize(await rejectionOf(attempt), { checkout: `${process.cwd()}/` }),
   ).toMatchInlineSnapshot(`
     "Error: Build failed with 1 error:
-    <stdin>:1:7: ERROR: [plugin: assets] tools/flash/build/checkout.ts reads files by its own place: name them in tools/flash/build/assets.ts"
+    <stdin>:1:7: ERROR: [plugin: assets] tools/flash/build/checkout.ts reads files relative to its own location; list them in tools/flash/build/assets.ts"
   `);
 });
 

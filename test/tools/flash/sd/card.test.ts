@@ -26,7 +26,7 @@ describe('a folder that was named as a card', () => {
     const folder = card('bookworm', 'own-image');
     rmSync(join(folder, 'issue.txt'));
     expect(normalize(thrownBy(() => readCard(folder, 'auto')))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/own-image: which system this is cannot be told; there is no issue.txt; write the card with Raspberry Pi OS Lite (64-bit) of Trixie or Bookworm; for an image of your own that works like one of them, say --os trixie or --os bookworm"`,
+      `"ConfigError: <scratch>/own-image: cannot detect the operating system release (issue.txt is missing); write Raspberry Pi OS Lite (64-bit) Trixie or Bookworm to the card; for a custom image based on one of them, use --os trixie or --os bookworm"`,
     );
     expect(readCard(folder, 'bookworm').os).toBe('bookworm');
   });
@@ -35,21 +35,21 @@ describe('a folder that was named as a card', () => {
     expect(
       normalize(thrownBy(() => readCard(join(scratch, 'nowhere'), 'auto'))),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/nowhere: there is no such folder; put the card in, and name the folder where its boot partition is mounted, such as /media/you/bootfs"`,
+      `"ConfigError: <scratch>/nowhere: directory not found; insert the card and specify the mount point of its boot partition, for example /media/you/bootfs"`,
     );
     const file = join(scratch, 'file');
     writeFileSync(file, '');
     expect(normalize(thrownBy(() => readCard(file, 'auto')))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/file: this is a file or a device, not a folder; name the folder where the boot partition of the card is mounted, such as /media/you/bootfs"`,
+      `"ConfigError: <scratch>/file: this is a file or a device, not a directory; specify the mount point of the card's boot partition, for example /media/you/bootfs"`,
     );
     const pictures = join(scratch, 'pictures');
     mkdirSync(pictures);
     expect(normalize(thrownBy(() => readCard(pictures, 'auto')))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/pictures: this is not the boot partition of a card with Raspberry Pi OS: it has no config.txt and no cmdline.txt; name the folder of the partition called bootfs; file managers show it when the card is put in"`,
+      `"ConfigError: <scratch>/pictures: not a Raspberry Pi OS boot partition (missing config.txt and cmdline.txt); specify the mount point of the bootfs partition, which your file manager shows when you insert the card"`,
     );
     mkdirSync(join(pictures, 'etc'));
     expect(normalize(thrownBy(() => readCard(pictures, 'auto')))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/pictures: this is the system partition of a card (rootfs), not its boot partition; name the folder of the partition called bootfs; file managers show it when the card is put in"`,
+      `"ConfigError: <scratch>/pictures: this is the card's root partition (rootfs), not its boot partition; specify the mount point of the bootfs partition, which your file manager shows when you insert the card"`,
     );
   });
 
@@ -57,12 +57,12 @@ describe('a folder that was named as a card', () => {
     const empty = card('trixie', 'empty-cmdline');
     writeFileSync(join(empty, 'cmdline.txt'), '\n');
     expect(normalize(thrownBy(() => readCard(empty, 'auto')))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/empty-cmdline/cmdline.txt: it does not say where the system is (root=); write the card anew with Raspberry Pi Imager"`,
+      `"ConfigError: <scratch>/empty-cmdline/cmdline.txt: the root= parameter is missing; rewrite the card with Raspberry Pi Imager"`,
     );
     const kernelless = card('trixie', 'kernelless');
     rmSync(join(kernelless, 'kernel8.img'));
     expect(normalize(thrownBy(() => readCard(kernelless, 'auto')))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/kernelless: there is no kernel of 64 bits (kernel8.img); write the card with Raspberry Pi OS Lite (64-bit), and try again"`,
+      `"ConfigError: <scratch>/kernelless: no 64-bit kernel (kernel8.img) found; write Raspberry Pi OS Lite (64-bit) to the card, and try again"`,
     );
   });
 });

@@ -84,7 +84,7 @@ describe('the SSH key', () => {
   test("is the user's own where none is named", () => {
     mkdirSync(join(scratch, '.ssh'));
     expect(normalize(thrownBy(() => readSshKeys(null, scratch)))).toMatchInlineSnapshot(
-      `"ConfigError: --ssh-key: there is no public key in ~/.ssh to log in with; make one with ssh-keygen -t ed25519, or name the file of another with --ssh-key"`,
+      `"ConfigError: --ssh-key: no SSH public key found in ~/.ssh; create one with ssh-keygen -t ed25519, or specify a key file with --ssh-key"`,
     );
     writeFileSync(join(scratch, '.ssh', 'id_rsa.pub'), `ssh-rsa ${'C'.repeat(300)}= me\n`);
     expect(readSshKeys(null, scratch)[0]).toMatch(/^ssh-rsa/);
@@ -105,10 +105,10 @@ describe('the SSH key', () => {
     expect(
       normalize(thrownBy(() => readSshKeys(join(scratch, 'nowhere.pub')))),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/nowhere.pub: there is no such file; name a public key with --ssh-key"`,
+      `"ConfigError: <scratch>/nowhere.pub: file not found; specify a public key with --ssh-key"`,
     );
     expect(normalize(thrownBy(() => readSshKeys(scratch)))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>: this is a folder; name the file of a public key with --ssh-key"`,
+      `"ConfigError: <scratch>: expected a file, but found a directory; pass a public key file to --ssh-key"`,
     );
   });
 });

@@ -114,7 +114,7 @@ describe('writing a card', () => {
     expect(
       normalize(await rejectionOf(writeCard(card, plan, { onBytes: spoil, signal }))),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/five/roost/etc.tar: the card does not give back what was written on it; take another card"`,
+      `"ConfigError: <scratch>/five/roost/etc.tar: verification failed: the data on the card differs from what was written; use another card"`,
     );
     expect(contentOf(folder)).toEqual(before);
   });
@@ -129,7 +129,7 @@ describe('writing a card', () => {
     expect(
       normalize(await rejectionOf(writeCard(card, plan, { onBytes, signal: controller.signal }))),
     ).toMatchInlineSnapshot(
-      `"FlashError: <scratch>/broken-off: broken off; the card is as it was"`,
+      `"FlashError: <scratch>/broken-off: interrupted; the card was not changed"`,
     );
     expect(contentOf(folder)).toEqual(before);
   });
@@ -141,7 +141,7 @@ describe('writing a card', () => {
     expect(
       normalize(thrownBy(() => checkFreeSpace({ ...card, freeBytes: 39 * 1024 * 1024 }, plan))),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/six: the boot partition has 39 MiB free, and 40 are needed; remove what does not belong there, or write the card anew with Raspberry Pi Imager"`,
+      `"ConfigError: <scratch>/six: not enough space on the boot partition: 40 MiB required, 39 MiB free; remove files that you do not need, or rewrite the card with Raspberry Pi Imager"`,
     );
   });
 });

@@ -90,7 +90,7 @@ async function fetchProgram(): Promise<string> {
 test("the project's registry and token apply, and only a damaged cache is fetched again", async () => {
   const program = await fetchProgram();
   await fetchProgram();
-  expect(log).toEqual(['fetching @farm/runtime@1.0.0 with npm (only once)']);
+  expect(log).toEqual(['downloading @farm/runtime@1.0.0 with npm (first build only)']);
   writeFileSync(program, 'damaged');
   expect(readFileSync(await fetchProgram(), 'utf8')).toBe('genuine');
 });
@@ -106,7 +106,7 @@ test('an archive with another hash is refused, and nothing is kept', async () =>
 test('without access to the registry, the error says where to put the archive', async () => {
   writeNpmrc('expired');
   const { message } = await fetchProgram().catch((error) => error);
-  expect(message).toContain('cannot be fetched: npm failed with E401');
+  expect(message).toContain('cannot download @farm/runtime@1.0.0: npm failed with E401');
   const [, archive] = /"npm pack @farm\/runtime@1.0.0" .* the result to (.*)$/.exec(message)!;
   writeFileSync(archive!, genuine.subarray(0, 50));
   await expect(fetchProgram()).rejects.toThrow(`${archive}: the archive does not have the pinned`);
@@ -119,7 +119,7 @@ test('a missing npm and an unusable cache folder are named', async () => {
   vi.stubEnv('PATH', join(home, 'empty'));
   await expect(fetchProgram()).rejects.toThrow('npm is not on the PATH');
   vi.stubEnv('XDG_CACHE_HOME', join(home, 'package.json'));
-  await expect(fetchProgram()).rejects.toThrow('set XDG_CACHE_HOME to a writable folder');
+  await expect(fetchProgram()).rejects.toThrow('set XDG_CACHE_HOME to a writable directory');
 });
 
 test('the installed runtime is used only if it has the pinned hashes', async () => {
@@ -128,6 +128,6 @@ test('the installed runtime is used only if it has the pinned hashes', async () 
   expect(await npmPackage(runtime, () => {})).toContain(`/node_modules/${runtime.name}`);
   expect(existsSync(join(home, 'roost'))).toBe(false);
   await expect(npmPackage({ ...runtime, files: pin.files }, () => {})).rejects.toThrow(
-    'cannot be fetched',
+    'cannot download',
   );
 });

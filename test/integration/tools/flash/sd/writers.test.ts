@@ -136,7 +136,7 @@ describe('Trixie', () => {
     ]);
     writeFileSync(join(folder, 'user-data'), '#cloud-config\n: [');
     const cable = { settings: { ...request.settings, wifi: null } };
-    expect(() => planOf(folder, cable)).toThrow(/already: user-data;/);
+    expect(() => planOf(folder, cable)).toThrow(/another tool: user-data;/);
     const plan = planOf(folder, cable, true);
     expect(paths(plan)).not.toContain('network-config');
   });
@@ -228,7 +228,7 @@ describe('Bookworm', () => {
       join(folder, 'cmdline.txt'),
       `${CMDLINES.bookworm} systemd.run=/boot/firstrun.sh systemd.run_success_action=reboot systemd.unit=kernel-command-line.target\n`,
     );
-    expect(() => planOf(folder)).toThrow(/already: firstrun.sh, cmdline.txt;/);
+    expect(() => planOf(folder)).toThrow(/another tool: firstrun.sh, cmdline.txt;/);
     const plan = planOf(folder, {}, true);
     expect(plan.kept).toEqual([{ path: 'firstrun.sh', as: 'firstrun.sh.before-roost' }]);
     expect(textOf(plan, 'cmdline.txt')).not.toContain('=/boot/firstrun.sh');

@@ -83,7 +83,7 @@ class Board {
       'slots',
       `case $1 in
       deploy) cat >"$ROOST_ROOT/given.part"; ${fakes.deploy ?? 'mv "$ROOST_ROOT/given.part" "$ROOST_ROOT/given"; echo 1'} ;;
-      try) ${fakes.try ?? 'echo "good 1" >"$ROOST_ROOT/result"; echo "deployment 1 is well: radio=joined"'} ;;
+      try) ${fakes.try ?? 'echo "good 1" >"$ROOST_ROOT/result"; echo "Health check passed for deployment 1: radio joined"'} ;;
       result) [ ! -f "$ROOST_ROOT/result" ] || cat "$ROOST_ROOT/result" ;;
     esac`,
       'usr/lib/roost/release/guard/slots',
@@ -195,7 +195,7 @@ describe('the first boot', () => {
     expect(readdirSync(board.boot).sort()).toEqual(['network-config', 'roost-first-boot.txt']);
     expect(existsSync(join(board.root, 'var/lib/roost-first-boot'))).toBe(false);
     expect(board.hasUnit).toBe(false);
-    expect(board.report).toMatch(/deployment 1 is well: radio=joined/);
+    expect(board.report).toMatch(/Health check passed for deployment 1: radio joined/);
     expect(board.reportEnd()).toMatchInlineSnapshot(
       `"r3 is set up; its key is no longer on this partition"`,
     );
