@@ -85,16 +85,29 @@ function figuresOf(
     value: (run: Measured) => number,
   ) => figure(`${radio}, ${robots} robots: ${what}`, unit, runs.map(value));
   return [
-    made('air time of an entry', 'ms', busy, ({ books }) => books.entryMs / books.entries),
-    made('air time of an entry, by arithmetic', 'ms', busy, ({ minimum }) => minimum.airMs),
-    made('channel in use, idle', '%', idle, ({ books, spanMs }) => (100 * books.airMs) / spanMs),
-    made('channel in use, busy', '%', busy, ({ books, spanMs }) => (100 * books.airMs) / spanMs),
-    made('copies that collided, busy', '%', busy, ({ collidedShare }) => 100 * collidedShare),
-    made('entries', '/min', busy, ({ books, spanMs }) => (MINUTE_MS * books.entries) / spanMs),
-    made('entries, by arithmetic', '/min', busy, ({ minimum }) => MINUTE_MS / minimum.cycleMs),
-    made('entries that the duty cycle allows for long', '/min', busy, (run) =>
-      allowed(profile, run),
+    made('air time per entry', 'ms', busy, ({ books }) => books.entryMs / books.entries),
+    made('air time per entry, calculated', 'ms', busy, ({ minimum }) => minimum.airMs),
+    made(
+      'channel utilization, idle',
+      '%',
+      idle,
+      ({ books, spanMs }) => (100 * books.airMs) / spanMs,
     ),
+    made(
+      'channel utilization, busy',
+      '%',
+      busy,
+      ({ books, spanMs }) => (100 * books.airMs) / spanMs,
+    ),
+    made(
+      'deliveries lost to collisions, busy',
+      '%',
+      busy,
+      ({ collidedShare }) => 100 * collidedShare,
+    ),
+    made('entries', '/min', busy, ({ books, spanMs }) => (MINUTE_MS * books.entries) / spanMs),
+    made('entries, calculated', '/min', busy, ({ minimum }) => MINUTE_MS / minimum.cycleMs),
+    made('entries sustainable under the duty cycle', '/min', busy, (run) => allowed(profile, run)),
   ];
 }
 

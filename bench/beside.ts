@@ -44,7 +44,9 @@ function compare(
     rates.before.push(rateOf(folder, command, of));
     rates.now.push(rateOf(ROOT, command, of));
     const [before, now] = [rates.before.at(-1)!, rates.now.at(-1)!];
-    progress(`roost ${command}, ${run}/${RUNS}: ${before.toFixed(0)}, and now ${now.toFixed(0)}`);
+    progress(
+      `roost ${command}, ${run}/${RUNS}: ${before.toFixed(0)} before, ${now.toFixed(0)} now`,
+    );
   }
   const name = `roost ${command}: ${of} per CPU second`;
   return [
@@ -59,7 +61,7 @@ function rateOf(folder: string, command: string, of: string): number {
   const { stdout, stderr, status } = spawnSync('bash', ['-c', timed, 'bash', ...roost], {
     encoding: 'utf8',
   });
-  if (status !== 0) throw new Error(`roost ${command}: ended with ${status}: ${stderr}`);
+  if (status !== 0) throw new Error(`roost ${command} exited with code ${status}: ${stderr}`);
   const [user, system] = stderr.trim().split('\n').at(-1)!.split(' ').map(Number);
   return (JSON.parse(stdout) as Record<string, number>)[of]! / (user! + system!);
 }

@@ -35,7 +35,7 @@ export async function boards(): Promise<Figure[]> {
         runs.map((run) => run.boards),
       ),
       figure(
-        `emulated boards, ${name}: time that is skipped as idle`,
+        `emulated boards, ${name}: idle time skipped`,
         '%',
         runs.map((run) => run.skippedPercent),
       ),
@@ -66,7 +66,7 @@ function measure(firmware: FirmwareName) {
   // Two values of three bytes, ten times a second: a board that says less is no board at work.
   const expected = BOARDS * 6 * 10 * (MEASURED_MS / 1000);
   if (output < expected * 0.9)
-    throw new Error(`the boards said ${output} bytes and not ${expected}`);
+    throw new Error(`the boards sent ${output} bytes, expected ${expected}`);
   const skipped = made.reduce((sum, board, i) => sum + board.skippedMs - skippedMs[i]!, 0);
   return {
     boards: (BOARDS * MEASURED_MS * 1000) / (user + system),

@@ -21,8 +21,8 @@ const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 const WEEK = { robots: 17, pads: 1, days: 7 };
 
 const SETTINGS = {
-  before: (options: WeekOptions) => weekOf('level', options),
-  after: (options: WeekOptions) => weekWith(RECOMMENDED_CHARGING, options),
+  'level rule': (options: WeekOptions) => weekOf('level', options),
+  'recommended rules': (options: WeekOptions) => weekWith(RECOMMENDED_CHARGING, options),
 };
 
 function rowOf(week: Scenario) {
@@ -36,8 +36,8 @@ const percent = (share: number): string => (100 * share).toFixed(2);
 /** The table of `roost compare policies --robots 17` for ten seeds. */
 export async function policies(): Promise<Figure[]> {
   const weeks = SEEDS.map((seed) => {
-    const week = SETTINGS.after({ ...WEEK, seed });
-    const before = rowOf(SETTINGS.before({ ...WEEK, seed }));
+    const week = SETTINGS['recommended rules']({ ...WEEK, seed });
+    const before = rowOf(SETTINGS['level rule']({ ...WEEK, seed }));
     const dispatcher = dispatcherRow(week, DOCKING_BUDGET * before.visits);
     return { seed, limit: noWaitingLimit(week), before, after: rowOf(week), dispatcher };
   });
@@ -48,25 +48,29 @@ export async function policies(): Promise<Figure[]> {
     ),
   ]);
   const head = ['seed', 'pad load', 'limit', 'level', 'init', 'dispatcher'];
-  progress(`% at work / ran empty / visits\n${columns(head, rows)}`);
+  progress(`time at work (%) / empty batteries / dockings\n${columns(head, rows)}`);
   const feasible = weeks.filter(({ limit }) => limit.hasCapacity);
   const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
     figure(`17 robots, enough capacity: ${name}`, unit, feasible.map(value));
   return [
-    of('at work before', '%', ({ before }) => 100 * before.workShare),
-    of('at work after', '%', ({ after }) => 100 * after.workShare),
+    of('time at work, level rule', '%', ({ before }) => 100 * before.workShare),
+    of('time at work, recommended rules', '%', ({ after }) => 100 * after.workShare),
     of(
-      'below the limit',
+      'gap to the no-waiting limit',
       'points',
       ({ limit, after }) => 100 * (limit.workShare - after.workShare),
     ),
     of(
-      'below the dispatcher',
+      'gap to a central dispatcher',
       'points',
       (week) => 100 * (week.dispatcher.workShare - week.after.workShare),
     ),
-    of('ran empty', 'times', ({ after }) => after.ranEmpty),
-    of('dockings, after to before', 'ratio', ({ before, after }) => after.visits / before.visits),
+    of('empty batteries', 'times', ({ after }) => after.ranEmpty),
+    of(
+      'dockings, recommended rules relative to level rule',
+      'ratio',
+      ({ before, after }) => after.visits / before.visits,
+    ),
   ];
 }
 
@@ -90,7 +94,7 @@ export async function fleetSize(): Promise<Figure[]> {
       return robots;
     });
     progress(`${name}, by seed: ${sizes.join(', ')}`);
-    return figure(`robots on one pad at 90 % work, ${name}`, 'robots', sizes);
+    return figure(`robots per pad at 90 % time at work, ${name}`, 'robots', sizes);
   });
 }
 
@@ -106,10 +110,10 @@ export async function shift(): Promise<Figure[]> {
     const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
       figure(`${rules}: ${name}`, unit, weeks.map(value));
     return [
-      of('jobs done', 'a week', ({ done }) => done),
-      of('jobs interrupted', 'a week', ({ interrupted }) => interrupted),
-      of('dockings', 'a week', ({ dockings }) => dockings),
-      of('ran empty', 'a week', ({ ranEmpty }) => ranEmpty),
+      of('jobs completed', 'per week', ({ done }) => done),
+      of('jobs interrupted', 'per week', ({ interrupted }) => interrupted),
+      of('dockings', 'per week', ({ dockings }) => dockings),
+      of('empty batteries', 'per week', ({ ranEmpty }) => ranEmpty),
       of(
         'mean battery at shift start',
         '%',

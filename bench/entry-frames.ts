@@ -21,7 +21,8 @@ export function minimumCost(codec: FrameCodec, robots: number, profile: SharedPr
   const fence = { epoch: 3, counter: 100 };
   const sizeOf = (message: Message): number => {
     const frame = codec.seal({ source: 0, boot: 2, sequence: 1000 }, message);
-    if (frame === null) throw new Error(`no frame holds ${message.kind} of ${robots} robots`);
+    if (frame === null)
+      throw new Error(`a ${message.kind} message for ${robots} robots does not fit in a frame`);
     return frame.length;
   };
   const request = sizeOf({

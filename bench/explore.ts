@@ -17,7 +17,7 @@ export async function explore(): Promise<Figure[]> {
     );
     const { user, system } = process.cpuUsage(before);
     rates.push((1e6 * states) / (user + system));
-    progress(`explore: ${states} states, ${rates.at(-1)!.toFixed(0)} for each CPU second`);
+    progress(`explore: ${states} states, ${rates.at(-1)!.toFixed(0)} per CPU second`);
   }
   return [figure('explore, all rounds, states per CPU second', '1/s', rates)];
 }

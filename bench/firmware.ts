@@ -100,8 +100,8 @@ async function measured(programs: readonly Program[]): Promise<Figure[]> {
   return (['peakMb', 'userMs'] as const).flatMap((what) => {
     const isMemory = what === 'peakMb';
     const title = isMemory
-      ? 'firmware-rss, most resident memory'
-      : 'firmware-start, user CPU to ready';
+      ? 'firmware-rss, peak resident memory'
+      : 'firmware-start, user CPU time until ready';
     const values = (index: number) => costs[index]!.map((cost) => cost[what]);
     const usual = quantile(
       bare!.map((cost) => cost[what]),
@@ -113,7 +113,7 @@ async function measured(programs: readonly Program[]): Promise<Figure[]> {
         ? []
         : [
             figure(
-              `${title}: ${name} to bare`,
+              `${title}: ${name} relative to bare Node.js`,
               'times',
               values(index).map((value) => value / usual),
             ),
@@ -133,7 +133,7 @@ async function userMsToReady(program: Program): Promise<number> {
   process.kill(Number(readFileSync(children, 'utf8')), 'SIGKILL');
   await child.ended;
   const seconds = /^(\d+[.,]\d+)$/m.exec(child.told())?.[1];
-  if (seconds === undefined) throw new Error(`bash told no time: ${child.told()}`);
+  if (seconds === undefined) throw new Error(`bash reported no CPU time: ${child.told()}`);
   return Number(seconds.replace(',', '.')) * 1000;
 }
 
@@ -168,7 +168,7 @@ function startUnder(shell: readonly string[], { name, argv, env, ready }: Progra
       until(
         `${name} is ready: ${ready.join(', ')}`,
         () => {
-          if (child.exitCode !== null) throw new Error(`${name} ended: ${log}`);
+          if (child.exitCode !== null) throw new Error(`${name} exited: ${log}`);
           return ready.every((argv) => log.includes(argv));
         },
         START_MS,

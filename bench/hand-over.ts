@@ -44,7 +44,7 @@ export async function handOver(): Promise<Figure[]> {
       runs.map(({ p99Ms }) => p99Ms),
     ),
     figure(
-      'hand-over, entries',
+      'hand-over, entry rate',
       '1/s',
       runs.map((one) => one.entriesPerSecond),
     ),

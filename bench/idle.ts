@@ -33,8 +33,8 @@ export async function idle(): Promise<Figure[]> {
       await ear.close();
     });
     figures.push(
-      figure(`idle, ${robots} robots: share of a core, each`, '%', shares),
-      figure(`idle, ${robots} robots: frames per beat`, 'frames', perBeat),
+      figure(`idle, ${robots} robots: CPU use per robot`, '%', shares),
+      figure(`idle, ${robots} robots: frames per heartbeat`, 'frames', perBeat),
     );
   }
   return figures;
@@ -45,7 +45,7 @@ async function settle(swarm: Swarm): Promise<void> {
   const leader = swarm.robots.at(-1)!;
   swarm.startAll();
   await swarm.line(
-    `${leader} leads`,
+    `${leader} is the leader`,
     ({ event, leader: who, from }) => event === 'leader' && who === leader && from === 'r1',
     0,
     60_000,

@@ -40,11 +40,11 @@ async function measure(robots: number, link: string): Promise<Figure[]> {
     // Separate boards start in parallel. Here each process waits, frozen, until all have loaded.
     for (const id of swarm.members.toReversed()) {
       swarm.start(id);
-      await swarm.line(`${id} runs`, ({ from }) => from === id, 0);
+      await swarm.line(`${id} is running`, ({ from }) => from === id, 0);
       await swarm.freeze(id);
     }
     for (const id of swarm.members) swarm.thaw(id);
-    await swarm.line('a robot charges', ({ phase }) => phase === 'charging', 0);
+    await swarm.line('a robot is charging', ({ phase }) => phase === 'charging', 0);
     await sleep(SETTLE_MS);
     const usedMs = () => swarm.robots.reduce((sum, id) => sum + cpuMs(swarm.process(id).pid), 0);
     for (let run = 1; run <= RUNS; run += 1) {
@@ -60,8 +60,8 @@ async function measure(robots: number, link: string): Promise<Figure[]> {
     await swarm.dispose();
   }
   return [
-    figure(`${link}, ${robots} robots: share of a core, each`, '%', shares),
-    ...(isUdp ? [figure(`${link}, ${robots} robots: datagrams of the swarm`, '1/s', rates)] : []),
+    figure(`${link}, ${robots} robots: CPU use per robot`, '%', shares),
+    ...(isUdp ? [figure(`${link}, ${robots} robots: total datagrams`, '1/s', rates)] : []),
   ];
 }
 

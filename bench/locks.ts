@@ -35,8 +35,8 @@ const HAND_OVER: readonly Quantity<HandOvers>[] = [
   ['hand-over, median', 'ms', ({ busy }) => busy.medianMs],
   ['hand-over, p99', 'ms', ({ busy }) => busy.p99Ms],
   ['entries', '1/s', ({ busy }) => busy.entriesPerSecond],
-  ['sections of 20 ms: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
-  ['sections of 20 ms: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
+  ['20 ms hold: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
+  ['20 ms hold: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
 ];
 
 const QUANTITIES: readonly Quantity<Measured>[] = [
@@ -45,28 +45,28 @@ const QUANTITIES: readonly Quantity<Measured>[] = [
   ['entries', '1/s', ({ busy }) => busy.entriesPerSecond],
   ['bytes per entry', 'B', ({ busy }) => busy.bytesPerEntry],
   ["Jain's fairness", '1', ({ busy }) => busy.fairness],
-  ['sections of 20 ms: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
-  ['sections of 20 ms: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
-  ['sections of 20 ms: wait, p99', 'ms', ({ sections }) => sections.waitP99Ms],
-  ["sections of 20 ms: Jain's fairness", '1', ({ sections }) => sections.fairness],
-  ['entry while nobody else asks', 'ms', ({ aloneMs }) => aloneMs],
-  ['next entry after kill -9 inside', 'ms', ({ recoveriesMs }) => recoveriesMs],
+  ['20 ms hold: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
+  ['20 ms hold: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
+  ['20 ms hold: wait, p99', 'ms', ({ sections }) => sections.waitP99Ms],
+  ["20 ms hold: Jain's fairness", '1', ({ sections }) => sections.fairness],
+  ['uncontended acquisition', 'ms', ({ aloneMs }) => aloneMs],
+  ['recovery after kill -9 of the holder', 'ms', ({ recoveriesMs }) => recoveriesMs],
 ];
 
 export async function locks(): Promise<Figure[]> {
   const columns = await compare([...SYSTEMS, ...CLUSTERS], ROUNDS, measure, QUANTITIES);
   const [ours, ...baselines] = columns.slice(0, SYSTEMS.length);
   const clusters = columns.slice(SYSTEMS.length);
-  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...baselines])}`);
-  progress(`the same beside clusters\n${comparison([ours!, ...clusters])}`);
-  progress(`what each promises (docs/algorithms/locks.md)\n${markdown(GUARANTEES)}`);
+  progress(`medians, with the ratio to Roost in parentheses\n${comparison([ours!, ...baselines])}`);
+  progress(`compared with server clusters\n${comparison([ours!, ...clusters])}`);
+  progress(`guarantees of each system (docs/algorithms/locks.md)\n${markdown(GUARANTEES)}`);
   return figuresOf(columns);
 }
 
 /** A shorter comparison of the hand-over alone, with Roost over UDP. */
 export async function udpHandOver(): Promise<Figure[]> {
   const [ours, ...baselines] = await compare(QUEUES, UDP_ROUNDS, measureHandOvers, HAND_OVER);
-  progress(`medians, and in brackets how many times ours\n${comparison([ours!, ...baselines])}`);
+  progress(`medians, with the ratio to Roost in parentheses\n${comparison([ours!, ...baselines])}`);
   return figuresOf([ours!, ...baselines]);
 }
 

@@ -52,7 +52,7 @@ const names =
 const unknown = names.filter((name) => !Object.hasOwn(BENCHES, name));
 if (unknown.length > 0) {
   const known = Object.keys(BENCHES).join(', ');
-  process.stderr.write(`bench: there is no '${unknown.join()}'; there are: ${known}\n`);
+  process.stderr.write(`bench: unknown benchmark '${unknown.join()}'; use one of: ${known}\n`);
   process.exit(2);
 }
 

@@ -34,7 +34,7 @@ export async function member(): Promise<Figure[]> {
       if (round >= WARM_ROUNDS) costs[index]!.push(cost);
     }
   return SIZES.map((robots, index) =>
-    figure(`a robot among ${robots}, processor time for a heard frame`, 'µs', costs[index]!),
+    figure(`${robots} robots: CPU time per received frame`, 'µs', costs[index]!),
   );
 }
 
@@ -56,7 +56,7 @@ function recordInputs(robots: number): RecordedInputs {
   };
   const scenario = scenarioWith({ robots, speed: SPEED, forMs: FOR_MS });
   new Run(scenario, { crypto: nodeCrypto, traceFrames: true, observe: () => [listener] }).advance();
-  progress(`member: a robot among ${robots} was told ${steps.length} things`);
+  progress(`member, ${robots} robots: recorded ${steps.length} inputs for one robot`);
   return { incarnation: incarnation!, steps };
 }
 

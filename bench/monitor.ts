@@ -37,7 +37,7 @@ export async function monitor(): Promise<Figure[]> {
   try {
     const [recording, [filled]] = await Promise.all([
       recordZone(PLAY_MS + STAGGER_MS, PLAY_MS),
-      once(filler, 'message').finally(() => progress('monitor: the history is filled')),
+      once(filler, 'message').finally(() => progress('monitor: finished filling the history')),
     ]);
     const onDisk = join(folder, 'full.sqlite');
     copyFileSync(path, onDisk);
@@ -63,6 +63,6 @@ function fillFigures({ written, kept, peakBytes }: FilledHistory): Figure[] {
     figure(`${name}, charges kept`, '', [kept.charges]),
     figure(`${name}, alarms written`, '', [written.alarms]),
     figure(`${name}, alarms kept`, '', [kept.alarms]),
-    figure(`${name}, largest size on disk`, 'MiB', [peakBytes / 2 ** 20]),
+    figure(`${name}, peak size on disk`, 'MiB', [peakBytes / 2 ** 20]),
   ];
 }

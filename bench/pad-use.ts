@@ -35,12 +35,15 @@ const TIMING = {
 const NEAR_MS = 10_000;
 
 export async function padUse(): Promise<Figure[]> {
-  return [measure('waiting at work', 2 * MINUTE_MS), measure('waiting near the pad', NEAR_MS)];
+  return [
+    measure('robots wait at their work site', 2 * MINUTE_MS),
+    measure('robots wait near the pad', NEAR_MS),
+  ];
 }
 
 function measure(where: string, nearMs: number): Figure {
   const shares = SEEDS.map((seed) => 100 * shareInUse(seed, nearMs));
-  const made = figure(`a wanted pad in use, ${where}`, '%', shares);
+  const made = figure(`pad utilization under demand, ${where}`, '%', shares);
   progress(`${made.name}: ${made.median.toFixed(1)} %`);
   return made;
 }

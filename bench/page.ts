@@ -43,14 +43,16 @@ export async function page(): Promise<Figure[]> {
       threads.push(thread);
       processes.push(process);
       const shares = `thread ${thread.toFixed(1)} %, process ${process.toFixed(1)} %`;
-      progress(`page, ${load.robots} robots, ${run}/${RUNS}: ${shares}, ${deltas} changes`);
+      progress(`page, ${load.robots} robots, ${run}/${RUNS}: ${shares}, ${deltas} updates`);
     }
-    const name = `page, ${load.robots} robots: share of a core`;
-    figures.push(figure(`${name}, its thread`, '%', threads));
-    figures.push(figure(`${name}, its process`, '%', processes));
+    const name = `page, ${load.robots} robots: CPU use`;
+    figures.push(figure(`${name}, main thread`, '%', threads));
+    figures.push(figure(`${name}, whole process`, '%', processes));
   }
-  figures.push(figure('page, 2000 robots: sort by id', 'ms', sortTimesMs()));
-  figures.push(figure('page, timeline of 5000 stays: redraw', 'ms', await redrawTimesMs()));
+  figures.push(figure('page, 2000 robots: sort by ID', 'ms', sortTimesMs()));
+  figures.push(
+    figure('page, timeline of 5000 charging sessions: redraw', 'ms', await redrawTimesMs()),
+  );
   return figures;
 }
 
@@ -128,7 +130,10 @@ async function measure(load: Load): Promise<Measured> {
     changes.stop();
     const seconds = (after.atMs - before.atMs) / 1000;
     const deltas = after.deltas - before.deltas;
-    if (deltas < 8 * seconds) throw new Error(`only ${deltas} changes in ${seconds} s: no measure`);
+    if (deltas < 8 * seconds)
+      throw new Error(
+        `the page received only ${deltas} updates in ${seconds} s, too few to measure`,
+      );
     return {
       thread: (100 * (after.thread - before.thread)) / seconds,
       process: (100 * (after.process - before.process)) / seconds,

@@ -74,7 +74,7 @@ export async function plan(): Promise<Figure[]> {
     pairs.map(({ planned, simulated }) => 100 * (planned[of] - simulated[of]));
   const minutes = (of: 'waitMs' | 'longWaitMs') =>
     pairs.map(({ planned, simulated }) => (planned[of] - simulated[of]) / MINUTE_MS);
-  const head = ['fleet', 'pads busy', 'at work', 'average wait', '1 in 100 waits'];
+  const head = ['fleet', 'pads busy', 'at work', 'average wait', 'p99 wait'];
   const rows = pairs.map(({ fleet, planned, simulated }) => [
     fleet,
     ...(['busyShare', 'workShare'] as const).map(
@@ -86,10 +86,10 @@ export async function plan(): Promise<Figure[]> {
   ]);
   progress(`planned / simulated\n${columns(head, rows)}`);
   return [
-    figure('planned less simulated: pads busy', '% of the time', share('busyShare')),
-    figure('planned less simulated: robots at work', '% of the time', share('workShare')),
-    figure('planned less simulated: average wait', 'min', minutes('waitMs')),
-    figure('planned less simulated: the longest wait of 100', 'min', minutes('longWaitMs')),
+    figure('planned minus simulated: pads busy', '% of the time', share('busyShare')),
+    figure('planned minus simulated: robots at work', '% of the time', share('workShare')),
+    figure('planned minus simulated: average wait', 'min', minutes('waitMs')),
+    figure('planned minus simulated: p99 wait', 'min', minutes('longWaitMs')),
   ];
 }
 

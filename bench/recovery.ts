@@ -63,7 +63,7 @@ export async function recovery(): Promise<Figure[]> {
   });
   return [
     ...[...times].map(([name, values]) => figure(`recovery ${name}`, 'ms', values)),
-    figure('recovery bound without a robot on the pad', 'ms', [boundMs(ROBOTS)]),
+    figure('recovery bound when the pad is free', 'ms', [boundMs(ROBOTS)]),
   ];
 }
 
@@ -90,7 +90,7 @@ async function settle(swarm: Swarm): Promise<void> {
   for (const id of swarm.members) if (!swarm.processes.get(id)?.isAlive()) swarm.start(id);
   if (swarm.leader() !== LEADER)
     await swarm.line(
-      `${LEADER} leads`,
+      `${LEADER} is the leader`,
       ({ event, leader, from }) => event === 'leader' && leader === LEADER && from === NEXT,
       since,
       60_000,
@@ -146,7 +146,11 @@ async function killInside(swarm: Swarm, times: Times, lease: string): Promise<vo
   const until = swarm
     .lines()
     .findLast(({ from, event }) => from === HOLDER && (event === 'enter' || event === 'renew'))!;
-  note(times, `after kill -9 on the pad, past the end of the ${lease}`, enteredAtMs - until.until!);
+  note(
+    times,
+    `after kill -9 on the pad, from the expiry of the ${lease}`,
+    enteredAtMs - until.until!,
+  );
   await leave(swarm, NEXT);
 }
 
@@ -159,8 +163,9 @@ async function restartInside(swarm: Swarm, times: Times): Promise<void> {
   const startedAtMs = monoMs();
   swarm.start(HOLDER);
   const free = await swarm.line('the pad is free', ({ event }) => event === 'release', since);
-  if (free.reason !== 'restarted') throw new Error(`the pad was freed by ${free.reason}`);
+  if (free.reason !== 'restarted')
+    throw new Error(`the pad was released for an unexpected reason: ${free.reason}`);
   const boot = swarm.lines().findLast(({ from, event }) => from === HOLDER && event === 'boot')!;
-  note(times, 'after a restart on the pad, from the start of the process', free.mono - startedAtMs);
-  note(times, 'after a restart on the pad, from its boot', free.mono - boot.mono);
+  note(times, 'after a restart on the pad, from process start', free.mono - startedAtMs);
+  note(times, 'after a restart on the pad, from the boot event', free.mono - boot.mono);
 }

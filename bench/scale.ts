@@ -45,12 +45,12 @@ interface Cost {
 }
 
 const MEASURES: readonly [key: keyof Cost, what: string, unit: string][] = [
-  ['cpuMs', 'processor time per robot and simulated hour', 'ms'],
-  ['heard', 'frames heard per robot and simulated second', ''],
+  ['cpuMs', 'CPU time per robot and simulated hour', 'ms'],
+  ['heard', 'frames received per robot and simulated second', ''],
   ['heapKb', 'memory per robot', 'kB'],
   ['framesPerEntry', 'frames per entry', ''],
   ['waitP50Ms', 'wait, median', 'ms'],
-  ['waitP95Ms', 'wait, 95 of 100 are shorter', 'ms'],
+  ['waitP95Ms', 'wait, p95', 'ms'],
 ];
 
 export async function scale(): Promise<Figure[]> {

@@ -24,12 +24,12 @@ export async function simulator(): Promise<Figure[]> {
       runs(busyPad),
     ),
     figure(
-      'simulator, 2,000 robots in 40 zones, simulated per wall time',
+      'simulator, 2,000 robots in 40 zones, speed relative to real time',
       's/s',
       runs(fortyZones, 3),
     ),
     figure(
-      'simulator, heap after a simulated day beside after an hour',
+      'simulator, heap after one simulated day relative to one hour',
       'MB',
       runs(dayOfMemory, 1),
     ),

@@ -73,24 +73,27 @@ async function measure(pads: number, guard: 'controller' | 'robots'): Promise<Fi
     for (const [at, id] of swarm.robots.entries()) {
       const nodes = Array.from({ length: robots[at]!.nodes }, () => openMeter(swarm, traffic[at]!));
       swarm.start(id, { set: [`telemetry.mqtt=${JSON.stringify(await Promise.all(nodes))}`] });
-      await swarm.line(`${id} runs`, ({ from }) => from === id, 0);
+      await swarm.line(`${id} is running`, ({ from }) => from === id, 0);
     }
     // One at a time, so that each robot chooses a free pad.
     const operator = await swarm.connect();
-    await swarm.line('a robot leads', ({ event }) => event === 'leader', 0);
+    await swarm.line('a leader is elected', ({ event }) => event === 'leader', 0);
     for (const id of swarm.robots.slice(WORKERS.length)) {
       await swarm.until(`${id} is online`, () => traffic[swarm.robots.indexOf(id)]!.some(isState));
       await operator.publishAsync(`roost/orchard/robots/${id}/cmd/charge`, '{}');
       await swarm.line(`${id} enters`, ({ event, from }) => event === 'enter' && from === id, 0);
     }
     const charging = () => swarm.lines().filter(({ phase }) => phase === 'charging').length;
-    await swarm.until(`${pads} robots charge`, () => charging() >= pads);
+    await swarm.until(`${pads} robots are charging`, () => charging() >= pads);
     progress(`${pads} pads are busy; measuring for ${MEASURED_MS / 1000} s`);
     const mark = swarm.mark();
     for (const chunks of traffic) chunks.length = 0;
     await sleep(MEASURED_MS);
     const phaseChange = swarm.lines().find(({ event }, at) => at >= mark && event === 'body');
-    if (phaseChange) throw new Error(`the swarm was not steady: ${JSON.stringify(phaseChange)}`);
+    if (phaseChange)
+      throw new Error(
+        `the swarm changed state during the measurement: ${JSON.stringify(phaseChange)}`,
+      );
 
     return [...WORKERS, CHARGER].flatMap((kind) => {
       const rates = traffic.filter((_, at) => robots[at] === kind).map(dailyRates);

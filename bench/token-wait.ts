@@ -37,25 +37,36 @@ type MakeSender = (schedule: Schedule, put: (frame: Uint8Array) => void) => Send
 export async function tokenWait(): Promise<Figure[]> {
   return [
     // While the first of them is in the module: later there would be fewer.
-    measure('naive', naive, busyMs(PROFILE, REPORT_BYTES)),
-    measure('two classes, reports uncut', twoClasses(REPORT_BYTES, 1), MINUTE_MS),
+    measure('naive', 'first come, first served', naive, busyMs(PROFILE, REPORT_BYTES)),
+    measure(
+      'two classes, reports uncut',
+      'token first, whole reports',
+      twoClasses(REPORT_BYTES, 1),
+      MINUTE_MS,
+    ),
     measure(
       `two classes, pieces of ${REPORT_PIECE_BYTES} B`,
+      `token first, reports in ${REPORT_PIECE_BYTES} B fragments`,
       twoClasses(REPORT_FRAME_BYTES, 1),
       MINUTE_MS,
     ),
-    measure('the same at the usual pace', twoClasses(REPORT_FRAME_BYTES), MINUTE_MS),
-    measure('idle floor', silent, MINUTE_MS),
+    measure(
+      'the same at the usual pace',
+      'token first, fragments, normal report rate',
+      twoClasses(REPORT_FRAME_BYTES),
+      MINUTE_MS,
+    ),
+    measure('idle floor', 'no telemetry', silent, MINUTE_MS),
   ];
 }
 
-/** Hands over one token for each run, at some moment within `withinMs`. */
-function measure(name: string, makeSender: MakeSender, withinMs: number): Figure {
-  const random = new Chance(1, `token wait, ${name}`);
+/** Sends one token per run, at a random time within `withinMs`. `stream` seeds those times. */
+function measure(stream: string, label: string, makeSender: MakeSender, withinMs: number): Figure {
+  const random = new Chance(1, `token wait, ${stream}`);
   const waits = Array.from({ length: TOKENS }, () =>
     waitMs(makeSender, random.between(0, withinMs)),
   );
-  const made = figure(`a token on an HC-12 behind telemetry: ${name}`, 'ms', waits);
+  const made = figure(`token delay behind telemetry on an HC-12: ${label}`, 'ms', waits);
   progress(`${made.name}: ${made.median.toFixed(0)} ms`);
   return made;
 }
@@ -102,7 +113,7 @@ function twoClasses(frameBytes: number, reportShare?: number): MakeSender {
       completion: 'computed',
       put,
       onUnsent: (_frame, reason) => {
-        throw new Error(`token-wait: unsent, ${reason}`);
+        throw new Error(`token-wait: a frame was not sent (${reason})`);
       },
       ...(reportShare === undefined ? {} : { reportShare }),
     });

@@ -10,10 +10,10 @@ const root = join(import.meta.dirname, '..');
 const bin = join(root, 'node_modules/.bin');
 
 const steps: readonly { readonly name: string; readonly command: readonly string[] }[] = [
-  { name: 'types of src, without any platform', command: [join(bin, 'tsc'), '-p', 'src'] },
-  { name: 'types of everything', command: [join(bin, 'tsc'), '-p', '.'] },
+  { name: 'types: src, without platform APIs', command: [join(bin, 'tsc'), '-p', 'src'] },
+  { name: 'types: whole project', command: [join(bin, 'tsc'), '-p', '.'] },
   {
-    name: 'types of pages, in a browser',
+    name: 'types: browser code',
     command: [join(bin, 'tsc'), '-p', 'monitor/page'],
   },
   {

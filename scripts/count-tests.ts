@@ -39,15 +39,20 @@ export function countTests(result: unknown, exitCode: number | null): TestCount 
       failures.push(`${name}\n    ${firstLines(message)}`);
   }
   if (failures.length > 0) return { passed, failures };
-  if (result === null) return { passed, failures: ['a run of vitest left no result'] };
+  if (result === null) return { passed, failures: ['vitest wrote no results'] };
   if (exitCode !== 0 && (passed > 0 || exitCode === null))
-    return { passed, failures: [`vitest ended with ${exitCode ?? 'a signal'}: see above`] };
+    return {
+      passed,
+      failures: [
+        `vitest exited with ${exitCode === null ? 'a signal' : `code ${exitCode}`}: see above`,
+      ],
+    };
   return { passed, failures };
 }
 
 const LINES = 4;
 
 function firstLines(message = ''): string {
-  const said = message.trim() || 'it said nothing';
+  const said = message.trim() || '(no error message)';
   return said.split('\n').slice(0, LINES).join('\n    ');
 }

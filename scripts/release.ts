@@ -28,7 +28,8 @@ function validate(version: string, next: string): string[] {
     .map((section) => section.split(/\s/)[1]!)
     .find((other) => !isPlainVersion(other) || semver.gte(other, version));
   return [
-    git('status', '--porcelain') !== '' && 'the work tree has changes; commit or remove them',
+    git('status', '--porcelain') !== '' &&
+      'the working tree has uncommitted changes; commit or discard them',
     git('branch', '--show-current') !== 'main' && 'releases are made from main; switch to it',
     (lock.version !== version || lock.packages[''].version !== version) &&
       `package-lock.json is not at ${version}; run npm install`,
@@ -37,8 +38,10 @@ function validate(version: string, next: string): string[] {
       newest.slice(heading.length).trim() === '' &&
       `${CHANGELOG} lists no changes for ${version}; describe them`,
     notOlder && `${version} is not newer than ${notOlder} in ${CHANGELOG}; raise the version`,
-    git('tag', '--list', `v${version}`) !== '' && `the tag v${version} exists; raise the version`,
-    existsSync(`test/released/${version}`) && `test/released/${version} exists; raise the version`,
+    git('tag', '--list', `v${version}`) !== '' &&
+      `the tag v${version} already exists; raise the version`,
+    existsSync(`test/released/${version}`) &&
+      `test/released/${version} already exists; raise the version`,
     !(isPlainVersion(next) && semver.gt(next, version)) &&
       `--next ${next} must be a version such as 1.2.3 that is newer than ${version}`,
   ].filter((problem) => typeof problem === 'string');

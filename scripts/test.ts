@@ -79,7 +79,7 @@ async function vitest(groups: readonly Group[], inBackground: boolean): Promise<
   try {
     result = JSON.parse(readFileSync(resultFile, 'utf8'));
   } catch (error) {
-    console.error(`the tests left no result: ${String(error)}`);
+    console.error(`cannot read the test results: ${String(error)}`);
   }
   return countTests(result, exitCode);
 }
@@ -107,12 +107,13 @@ try {
 
 const passed = counts.reduce((sum, count) => sum + count.passed, 0);
 const failures = counts.flatMap((count) => count.failures);
-if (passed + failures.length === 0) console.error('no test ran: does the filter match a file?');
+if (passed + failures.length === 0)
+  console.error('no tests ran; check that the filter matches a file');
 process.exitCode = failures.length > 0 || passed === 0 ? 1 : 0;
 // Failures are repeated here, because the output of later tests has scrolled them away.
 for (const failure of failures)
   process.stdout.write(`failed: ${failure.replaceAll(`${root}/`, '')}\n`);
 if (failures.length > 0 && process.env.ROOST_SEED)
-  process.stdout.write(`repeat with ROOST_SEED=${process.env.ROOST_SEED}\n`);
+  process.stdout.write(`to reproduce, set ROOST_SEED=${process.env.ROOST_SEED}\n`);
 if (!selection.isFiltered) process.stdout.write(notRunNotice(tiers));
 process.stdout.write(`${passed} passed, ${failures.length} failed\n`);

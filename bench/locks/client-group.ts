@@ -81,7 +81,7 @@ export class ClientGroup {
   private mustLive(): void {
     for (const child of this.processes.values()) {
       const expected = this.killed.some(({ from }) => from === child.id);
-      if (!expected && !child.isAlive()) throw new Error(`${child.id} has ended: ${child.log()}`);
+      if (!expected && !child.isAlive()) throw new Error(`${child.id} exited: ${child.log()}`);
     }
   }
 

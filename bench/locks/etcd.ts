@@ -35,7 +35,7 @@ export async function openEtcd(address: string): Promise<Lock> {
   const lease = granted.ID;
   const renewals = leases.LeaseKeepAlive();
   renewals.on('data', ({ TTL }) => {
-    if (TTL === '0') throw new Error('etcd has ended the lease');
+    if (TTL === '0') throw new Error('the etcd lease expired');
   });
   setInterval(() => renewals.write({ ID: lease }), RENEW_MS);
 

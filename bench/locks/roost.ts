@@ -12,7 +12,7 @@ export async function openRoost(id: string, file: string): Promise<Lock> {
     file,
     onEnter: () => entered(),
     onExit() {
-      if (!left) throw new Error(`${id} had to leave the pad`);
+      if (!left) throw new Error(`${id} was forced to leave the pad`);
       left();
       left = null;
     },

@@ -130,12 +130,12 @@ async function start(
   };
   const listens = (port: number) => () => {
     const dead = children.find((child) => !child.isAlive());
-    if (dead) throw new Error(`${name} has ended: ${dead.log()}`);
+    if (dead) throw new Error(`${name} exited: ${dead.log()}`);
     return accepts(port);
   };
   try {
     for (const port of ports)
-      await until(`${name} listens on ${port}`, listens(port), START_WITHIN_MS);
+      await until(`${name} is listening on port ${port}`, listens(port), START_WITHIN_MS);
   } catch (error) {
     await dispose();
     throw error;

@@ -26,8 +26,8 @@ const JAVA_MS = 30_000;
 export const SYSTEMS: readonly System[] = [
   { name: 'Roost', client: 'roost', start: () => startRoost(CLIENTS) },
   { name: 'Redlock', client: 'redlock', start: () => startRedis(5) },
-  { name: 'Redlock, quick', client: 'redlock-quick', start: () => startRedis(5) },
-  { name: 'one Redis, quick', client: 'redlock-quick', start: () => startRedis(1) },
+  { name: 'Redlock, fast retry', client: 'redlock-quick', start: () => startRedis(5) },
+  { name: 'single Redis, fast retry', client: 'redlock-quick', start: () => startRedis(1) },
   { name: 'etcd', client: 'etcd', start: () => startEtcd(1) },
   { name: 'ZooKeeper', client: 'zookeeper', start: () => startZookeeper(1), warmUpMs: JAVA_MS },
 ];

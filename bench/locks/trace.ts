@@ -18,7 +18,9 @@ export function overlaps(lines: readonly Line[]): string[] {
     if (event === 'exit' || event === 'killed') inside.delete(from);
     if (event !== 'enter') continue;
     if (inside.size > 0)
-      violations.push(`${from} came in at ${mono.toFixed(3)} with ${[...inside].join()} inside`);
+      violations.push(
+        `${from} acquired the lock at ${mono.toFixed(3)} while ${[...inside].join()} held it`,
+      );
     inside.add(from);
   }
   return violations;

@@ -14,7 +14,7 @@ export async function openZookeeper(address: string): Promise<Lock> {
   const { promise: connected, resolve } = Promise.withResolvers<void>();
   client.once('connected', resolve);
   client.once('expired', () => {
-    throw new Error('ZooKeeper has ended the session');
+    throw new Error('the ZooKeeper session expired');
   });
   client.connect();
   await connected;
@@ -31,7 +31,7 @@ export async function openZookeeper(address: string): Promise<Lock> {
       for (;;) {
         const queue = await answer<string[]>((done) => client.getChildren(FOLDER, done));
         const position = queue.sort().indexOf(own);
-        if (position < 0) throw new Error(`ZooKeeper has lost ${own}`);
+        if (position < 0) throw new Error(`ZooKeeper node ${own} not found`);
         if (position === 0) return;
         const before = `${FOLDER}/${queue[position - 1]}`;
         const gone = Promise.withResolvers<unknown>();

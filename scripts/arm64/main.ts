@@ -51,7 +51,7 @@ function readJson(path: string): unknown {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
-    console.error(`the tests left no result: ${String(error)}`);
+    console.error(`cannot read the test results: ${String(error)}`);
     return null;
   }
 }

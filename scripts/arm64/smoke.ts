@@ -19,9 +19,9 @@ interface Program {
 
 export const PROGRAMS: readonly Program[] = [
   { name: '@iiot2k/gpiox loads', step: packageAlone },
-  { name: 'a machine without GPIO pins is told so', step: noGpio },
+  { name: 'a machine without GPIO pins reports an error', step: noGpio },
   {
-    name: 'roost pad on GPIO pins keeps its relay open, sends by radio, and gives its pins back',
+    name: 'roost pad on GPIO keeps its relay open, transmits, and releases its pins',
     step: padOnPins,
   },
 ];
@@ -30,7 +30,7 @@ export const PROGRAMS: readonly Program[] = [
 async function packageAlone(arm: ArmMachine): Promise<string | null> {
   const program = "console.log(typeof require('@iiot2k/gpiox').init_gpio, process.arch)";
   const { text } = await finish(arm.start(['-e', program]), STEP_MS);
-  return text.includes('function arm64') ? null : `@iiot2k/gpiox does not load: ${text}`;
+  return text.includes('function arm64') ? null : `cannot load @iiot2k/gpiox: ${text}`;
 }
 
 /** On a machine without pins the plugin says so, and what to do. */
@@ -46,7 +46,7 @@ async function noGpio(arm: ArmMachine): Promise<string | null> {
     io.digitalWrite(17, 0);`;
   const args = ['--input-type=module', '-e', program];
   const { text } = await finish(arm.start(args), STEP_MS);
-  return text.includes('this machine has no GPIO pins') ? null : `it says instead: ${text}`;
+  return text.includes('this machine has no GPIO pins') ? null : `unexpected output: ${text}`;
 }
 
 /**
@@ -75,8 +75,8 @@ async function padOnPins(arm: ArmMachine): Promise<string | null> {
     pad.kill('SIGTERM');
     const { exitCode, text } = await ending;
     frames.destroy();
-    if (heard === 0) return `no frame came out of the radio; it said: ${text}`;
-    if (exitCode !== 0) return `it ended with ${exitCode}: ${text}`;
+    if (heard === 0) return `the pad sent no frame; its output was: ${text}`;
+    if (exitCode !== 0) return `the pad exited with code ${exitCode}: ${text}`;
   } finally {
     pad?.kill('SIGKILL');
     wire.kill();
@@ -84,7 +84,7 @@ async function padOnPins(arm: ArmMachine): Promise<string | null> {
   const log = readFileSync(chipLog, 'latin1');
   const of = (pin: number) =>
     [...log.matchAll(RegExp(` ${pin} (.)\\n`, 'g'))].map(([, what]) => what).join('');
-  return /^l+-$/.test(of(17)) && /^i-$/.test(of(22)) ? null : `the pins have seen: ${log}`;
+  return /^l+-$/.test(of(17)) && /^i-$/.test(of(22)) ? null : `unexpected pin activity: ${log}`;
 }
 
 /** By this machine: it is a file like any other. */
@@ -96,13 +96,14 @@ function writeSwarm(arm: ArmMachine, path: string): void {
     .replace(/path: *[^ ,}\n]+/, `path: ${path}`)
     .replace('id: p1, board: virtual', 'id: p1, board: { johnny-five: gpio }');
   if (!swarm.includes(path) || !swarm.includes('gpio'))
-    throw new Error(`the swarm is not as roost init was known to write it:\n${swarm}`);
+    throw new Error(`roost init wrote an unexpected swarm file:\n${swarm}`);
   writeFileSync(file, swarm);
 }
 
 async function until(condition: () => boolean): Promise<void> {
   for (let tries = 0; !condition(); tries++) {
-    if (tries > 100) throw new Error('socat made no ports; run scripts/provision');
+    if (tries > 100)
+      throw new Error('socat did not create the serial ports; run scripts/provision');
     await sleep(100);
   }
 }

@@ -21,7 +21,9 @@ export async function packageTypes(): Promise<string> {
       '--outDir',
       separate,
     ]).catch((error: Error & { readonly stdout?: string }) => {
-      throw new Error(`the types of the package: ${error.stdout || error.message}`);
+      throw new Error(
+        `cannot build the package's type declarations: ${error.stdout || error.message}`,
+      );
     });
     const [{ rolldown }, { dts }] = await Promise.all([
       import('rolldown'),

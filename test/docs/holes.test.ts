@@ -17,7 +17,7 @@ const tree = treeOf(lock, ROOTS);
 
 /** The rows of the list: the packages of each, and whether they are loaded for a board. */
 function rows(): { packages: string[]; loaded: boolean }[] {
-  const section = read('docs/inside/dependencies.md').split('## Known holes')[1]!;
+  const section = read('docs/inside/dependencies.md').split('## Known vulnerabilities')[1]!;
   return [...section.matchAll(/^\| (`.+?`) \| (yes|no) \|/gm)].map(([, packages, loaded]) => ({
     packages: [...packages!.matchAll(/`([^`]+)`/g)].map(([, name]) => name!),
     loaded: loaded === 'yes',

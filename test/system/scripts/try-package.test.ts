@@ -14,6 +14,6 @@ it('installs as users install it, and starts', { timeout: 600_000 }, () => {
     env: { ...Object.fromEntries(shell), PATH: PATH.join(':') },
     encoding: 'utf8',
   });
-  expect(stderr + stdout).toMatch(/it starts: 5 of 5\n$/);
+  expect(stderr + stdout).toMatch(/5 of 5 installations passed\n$/);
   expect(status).toBe(0);
 });
