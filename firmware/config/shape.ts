@@ -173,8 +173,8 @@ function meantBy(value: unknown, expected: string): string | null {
 function typeMismatch(path: Path, expected: string, context: SchemaContext): ShapeFinding {
   const value = valueAt(context.root, path);
   const [example] = metaOf(path, context).examples;
-  // An example that starts with a digit is an amount with a unit, such as 30s.
-  if (typeof value === 'number' && typeof example === 'string' && /^\d/.test(example)) {
+  // An example that starts with a number is an amount such as 30s, unless it is a time of day.
+  if (typeof value === 'number' && typeof example === 'string' && /^\d+(?![\d:])/.test(example)) {
     return {
       path,
       what: `${pathText(path)} needs a unit, but is ${describe(value)}`,
@@ -247,7 +247,7 @@ function exampleOf(path: Path, context: SchemaContext, verb = 'use'): string {
   const example = isRank ? index + 1 : metaOf(path, context).examples[0];
   if (example === undefined) return `${verb} a valid value`;
   const last = path.at(-1);
-  const name = typeof last === 'string' ? `${last}: ` : '- ';
+  const name = typeof last === 'string' ? `${last}: ` : '';
   return `for example, ${verb} ${name}${inline(example)}`;
 }
 

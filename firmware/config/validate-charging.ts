@@ -104,7 +104,7 @@ function windowMistakes(value: unknown): Finding[] {
   return windowsOf(value).flatMap(({ path, window }): Finding[] => {
     const { from, to, requestBelow, topUpBelow, chargeTo } = window;
     if (minuteOfDay(from) === MINUTES_PER_DAY) {
-      const mend = 'use from: "00:00", and move any days forward by one';
+      const mend = 'use from: "00:00" on the next day';
       return [{ path: [...path, 'from'], what: 'a window cannot start at 24:00', mend }];
     }
     if (minuteOfDay(from) === minuteOfDay(to)) {

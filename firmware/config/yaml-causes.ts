@@ -70,7 +70,9 @@ export function lookalike(text: string): Cause | null {
 function typesetIn(value: string): Cause | null {
   const [first] = value;
   if (TYPESET_START.test(value)) {
-    const plain = /[\u2013\u2014\u2212\u2022]/.test(first!) ? '-' : '"';
+    const plain = /[\u2013\u2014\u2212\u2022]/.test(first!)
+      ? 'a hyphen (-)'
+      : 'a straight quote (")';
     return {
       offset: 0,
       what: `found the typographic character '${first}'`,

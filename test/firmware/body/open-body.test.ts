@@ -120,7 +120,7 @@ test('a program that joins by itself is not started', async () => {
   expect(
     normalize(await rejectionOf(openRobot(contextOf(config, 1), nobody))),
   ).toMatchInlineSnapshot(
-    `"BoardError: r2 takes part from a program of its own (board: own): start that, or write board: { program: [...] }"`,
+    `"BoardError: r2 runs inside your own program (board: own); start that program, or use board: { program: [...] }"`,
   );
   await expect(openPad(contextOf(config, 2), nobody)).rejects.toThrow('board: own');
 });

@@ -79,12 +79,12 @@ describe('values are kept as they are typed, or told', () => {
   test('with --set, as well', () => {
     expect(aboutSet('zone=0012')).toMatchInlineSnapshot(`
       "
-      --set zone=0012: zone is the number 12, not text; write it in quotes: zone: "0012"
+      --set zone=0012: zone must be a string, but is the number 12; put the value in quotes: zone: "0012"
       "
     `);
     expect(aboutSet('zone=*a')).toMatchInlineSnapshot(`
       "
-      --set zone=*a: this cannot be resolved: Unresolved alias (the anchor must be set before the alias): a; write it out without & and *
+      --set zone=*a: cannot load the YAML: Unresolved alias (the anchor must be set before the alias): a; replace the anchors (&) and aliases (*) with plain values
       "
     `);
   });
@@ -259,9 +259,9 @@ describe('too much', () => {
     expect(readYaml(`${keys}\nk7: 2`)).toMatchInlineSnapshot(`
       [
         {
-          "mend": "keep one of the two",
+          "mend": "remove one of the two",
           "offset": 88890,
-          "what": "this key stands here for the second time",
+          "what": "duplicate setting",
         },
       ]
     `);

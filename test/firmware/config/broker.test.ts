@@ -116,7 +116,7 @@ describe('contradictions', () => {
     );
     expect(reported).toMatchInlineSnapshot(`
       "
-      swarm.yaml:4:16: the URL names a user or a password, and so does broker.user; take USER:PASSWORD@ out of the URL, or user and passwordFile out of broker
+      swarm.yaml:4:16: credentials are set both in the URL and in broker.user; remove USER:PASSWORD@ from the URL, or remove broker.user and broker.passwordFile
       "
     `);
     expect(reported).not.toContain('secret');
@@ -131,7 +131,7 @@ describe('contradictions', () => {
     const x = 'broker: { user: robot, passwordFile: ./%id.password }';
     expect(complaint(withLines({ x }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:17: all members are the user 'robot', and each has a password file of its own; write %id in the user too, or take it out of passwordFile
+      swarm.yaml:10:17: all members log in as 'robot', but each has a separate password file; add %id to broker.user, or remove it from broker.passwordFile
       "
     `);
   });
@@ -139,7 +139,7 @@ describe('contradictions', () => {
   test('an authority for what is not encrypted', () => {
     expect(complaint(withLines({ x: 'broker: { caFile: ca.crt }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:19: nobody looks at a certificate at mqtt://localhost:1883, which is not encrypted; write mqtts: or wss: in the URL, or leave caFile out
+      swarm.yaml:10:19: broker.caFile is set, but the connection to mqtt://localhost:1883 does not use TLS; use an mqtts:// or wss:// URL, or remove caFile
       "
     `);
   });
@@ -149,9 +149,9 @@ describe('contradictions', () => {
     expect(complaint(withLines({ x }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
-        swarm.yaml:10:11: unknown key 'usr' in broker; did you mean 'user'?
-        swarm.yaml:10:33: broker.passwordFile is the number 3, not text; write for instance passwordFile: "./broker/%id.password"
-        swarm.yaml:10:44: broker.caFile is empty; write for instance caFile: ./broker/ca.crt
+        swarm.yaml:10:11: unknown setting 'usr' in broker; did you mean 'user'?
+        swarm.yaml:10:33: broker.passwordFile must be a string, but is the number 3; for example, use passwordFile: "./broker/%id.password"
+        swarm.yaml:10:44: broker.caFile must not be empty; for example, use caFile: ./broker/ca.crt
       "
     `);
   });

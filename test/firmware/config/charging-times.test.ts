@@ -54,8 +54,8 @@ test('a time that looks like seconds gets a warning', () => {
   const { warnings } = load([FAST, 'own'], 'charging.approachMs=120', 'charging.settleMs=0.5');
   expect(warnings).toMatchInlineSnapshot(`
     [
-      "--set charging.approachMs=120: approachMs is 120 milliseconds, which is too short for a real robot; for 120 seconds write approachMs: 120000",
-      "--set charging.settleMs=0.5: settleMs is 0.5 milliseconds, which is too short for a real robot; for 0.5 seconds write settleMs: 500",
+      "--set charging.approachMs=120: approachMs is 120 milliseconds, which is too short for a real robot; for 120 seconds, use approachMs: 120000",
+      "--set charging.settleMs=0.5: settleMs is 0.5 milliseconds, which is too short for a real robot; for 0.5 seconds, use settleMs: 500",
     ]
   `);
 });

@@ -164,7 +164,7 @@ describe('a member', () => {
     expect(config.zone).toBe('north');
     expect(normalize(stale)).toMatchInlineSnapshot(`
       [
-        "<scratch>/etc/swarm.yaml.compiled.json: <scratch>/etc/swarm.yaml has changed since; the swarm file is read anew, which takes longer",
+        "<scratch>/etc/swarm.yaml.compiled.json: this cached configuration is out of date, because <scratch>/etc/swarm.yaml has changed; loading the swarm file instead, which is slower",
       ]
     `);
   });

@@ -38,7 +38,7 @@ test('an order of names that would end in a deadlock', () => {
   const text = swarm(['id: pad-1, through: [corridor]', 'id: pad-2'], '{ id: corridor }');
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
-    swarm.yaml:10:19: 'corridor' comes before 'pad-1', and robots take what they need in the order of names: one with the corridor and one on the pad could wait for each other for ever (deadlock); give the corridor a name that comes after pad-1, for instance pad-1-way
+    swarm.yaml:10:19: corridor 'corridor' sorts before pad 'pad-1', which could cause a deadlock because robots reserve pads and corridors in the order of their IDs; rename the corridor so that it sorts after pad-1, for example pad-1-way
     "
   `);
 });
@@ -47,13 +47,13 @@ test('a corridor that is not there, and one that leads nowhere', () => {
   expect(complaint(swarm(['id: p1, through: [wya-1]'], '{ id: way-1 }'))).toMatchInlineSnapshot(`
     "
     swarm.yaml has 2 problems
-      swarm.yaml:8:41: there is no corridor 'wya-1'; did you mean 'way-1'?
-      swarm.yaml:9:19: corridor way-1 leads to no pad; write through: [way-1] at each pad behind it, or leave it out
+      swarm.yaml:8:41: unknown corridor 'wya-1'; did you mean 'way-1'?
+      swarm.yaml:9:19: corridor way-1 does not lead to any pad; add through: [way-1] to each pad that it leads to, or remove the corridor
     "
   `);
   expect(complaint(swarm(['id: p1, through: [way-1]'], null))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:8:41: there is no corridor 'way-1'; add corridors: [{ id: way-1 }], or leave through out
+    swarm.yaml:8:41: unknown corridor 'way-1'; add corridors: [{ id: way-1 }], or remove the through setting
     "
   `);
 });
@@ -62,7 +62,7 @@ test('a pad that nobody feels robots on', () => {
   const pads = ['id: p1, through: [way-1]', 'id: p2, guard: robots'];
   expect(complaint(swarm(pads, '{ id: way-1 }'))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:9:38: pad p2 has no controller, and there are corridors: a robot that has to wait for one could not leave before others are admitted; write guard: controller
+    swarm.yaml:9:38: pad p2 needs a controller because the zone has corridors: otherwise a second robot could be admitted while the first is still waiting to leave; set guard: controller
     "
   `);
 });
@@ -72,8 +72,8 @@ test('a name twice, and more than a zone can have', () => {
   expect(complaint(swarm(pads, '{ id: r1 }'))).toMatchInlineSnapshot(`
     "
     swarm.yaml has 2 problems
-      swarm.yaml:20:12: there are pads and corridors, 13 of them; a zone has 12 at most; make two zones of it
-      swarm.yaml:20:19: robots.0 has the id 'r1' too; give each robot and each pad an id of its own
+      swarm.yaml:20:12: a zone can have at most 12 pads and corridors in total, but this one has 13; split it into two zones
+      swarm.yaml:20:19: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID
     "
   `);
 });
@@ -85,7 +85,7 @@ test('a lease that ends in the corridor', () => {
   );
   expect(complaint(`${text}\ntiming: { leaseMs: 2000 }`)).toMatchInlineSnapshot(`
     "
-    swarm.yaml:11:20: a lease of 2000 ms is too short for a robot that takes 10500 ms to leave the pad and the corridors that lead there; make leaseMs more than 21000
+    swarm.yaml:11:20: leaseMs (2000) is too short for a robot that takes 10500 ms to leave the pad and its corridors; set leaseMs to more than 21000
     "
   `);
 });

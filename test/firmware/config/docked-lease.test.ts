@@ -34,7 +34,7 @@ test.each<[string, string[], string[], number[]]>([
 test('a docked lease below the ordinary one is an error with its location and fix', () => {
   expect(about('timing: { leaseMs: 5000, dockedLeaseMs: 180 }')).toMatchInlineSnapshot(`
     "
-    swarm.yaml:10:41: a docked lease of 180 ms is shorter than the ordinary lease of 5000 ms; make dockedLeaseMs at least 5000, or remove it to get the default
+    swarm.yaml:10:41: dockedLeaseMs (180) must not be less than leaseMs (5000); set dockedLeaseMs to at least 5000, or remove it to use the default
     "
   `);
 });
@@ -42,7 +42,7 @@ test('a docked lease below the ordinary one is an error with its location and fi
 test('it is compared with the lease that follows from an unstated leaveMs', () => {
   expect(aboutSet('robots.r1.board=own', 'timing.dockedLeaseMs=10000')).toMatchInlineSnapshot(`
     "
-    --set timing.dockedLeaseMs=10000: a docked lease of 10000 ms is shorter than the ordinary lease of 30000 ms; make dockedLeaseMs at least 30000, or remove it to get the default
+    --set timing.dockedLeaseMs=10000: dockedLeaseMs (10000) must not be less than leaseMs (30000); set dockedLeaseMs to at least 30000, or remove it to use the default
     "
   `);
 });

@@ -31,12 +31,12 @@ test('robots come first, then pads', () => {
 test('an id that is nearly right', () => {
   expect(complaint('houler')).toMatchInlineSnapshot(`
     "
-    /etc/roost/swarm.yaml: there is no member 'houler'; did you mean 'hauler'? (the robots are scout, hauler; the pads are dock, mat)
+    /etc/roost/swarm.yaml: unknown member 'houler'; did you mean 'hauler'? (robots: scout, hauler; pads: dock, mat)
     "
   `);
   expect(complaint('dokc', 'pad')).toMatchInlineSnapshot(`
     "
-    /etc/roost/swarm.yaml: there is no pad 'dokc'; did you mean 'dock'? (the robots are scout, hauler; the pads are dock, mat)
+    /etc/roost/swarm.yaml: unknown pad 'dokc'; did you mean 'dock'? (robots: scout, hauler; pads: dock, mat)
     "
   `);
 });
@@ -44,12 +44,12 @@ test('an id that is nearly right', () => {
 test('an id that is nothing like it', () => {
   expect(complaint('r1', 'robot')).toMatchInlineSnapshot(`
     "
-    /etc/roost/swarm.yaml: there is no robot 'r1'; the robots are scout, hauler; the pads are dock, mat
+    /etc/roost/swarm.yaml: unknown robot 'r1'; use an ID from the file (robots: scout, hauler; pads: dock, mat)
     "
   `);
   expect(complaint('')).toMatchInlineSnapshot(`
     "
-    /etc/roost/swarm.yaml: there is no member ''; the robots are scout, hauler; the pads are dock, mat
+    /etc/roost/swarm.yaml: unknown member ''; use an ID from the file (robots: scout, hauler; pads: dock, mat)
     "
   `);
 });
@@ -57,12 +57,12 @@ test('an id that is nothing like it', () => {
 test('a pad where a robot is wanted, and the other way round', () => {
   expect(complaint('dock', 'robot')).toMatchInlineSnapshot(`
     "
-    /etc/roost/swarm.yaml: 'dock' is a pad and not a robot; type: roost pad dock, or name a robot: scout, hauler
+    /etc/roost/swarm.yaml: 'dock' is a pad, not a robot; run roost pad dock, or specify a robot: scout, hauler
     "
   `);
   expect(complaint('scout', 'pad')).toMatchInlineSnapshot(`
     "
-    /etc/roost/swarm.yaml: 'scout' is a robot and not a pad; type: roost robot scout, or name a pad: dock, mat
+    /etc/roost/swarm.yaml: 'scout' is a robot, not a pad; run roost robot scout, or specify a pad: dock, mat
     "
   `);
 });

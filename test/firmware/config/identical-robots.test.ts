@@ -38,22 +38,22 @@ describe('a count of robots', () => {
 test('what is wrong with it is told once, where it stands', () => {
   expect(complaint(withLines({ robots: 'robots: 0' }))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:5:9: robots is the number 0; it must be at least 1
+    swarm.yaml:5:9: robots must be at least 1, but is 0; use a higher value
     "
   `);
   expect(complaint(withLines({ robots: 'robots: 65' }))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:5:9: robots is the number 65; it must be at most 64
+    swarm.yaml:5:9: robots must be at most 64, but is 65; use a lower value
     "
   `);
   expect(complaint(withLines({ robots: 'robots: 2.5' }))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:5:9: robots is the number 2.5, not a list or a number or a mapping; write for instance robots: [{ id: r1, rank: 1, board: virtual }]
+    swarm.yaml:5:9: robots must be a list or a number or a mapping, but is the number 2.5; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
     "
   `);
   expect(complaint(withLines({ robots: 'robots: { count: 3 }' }))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:5:9: robots.board is missing (the hardware: virtual is a body that is only computed, johnny-five drives an Arduino (firmata) or the pins of a Raspberry Pi (gpio), program and socket lead to a program of your own, and own is one that joins the swarm by itself); add for instance board: virtual
+    swarm.yaml:5:9: robots.board is required (the hardware that this member controls); for example, add board: virtual
     "
   `);
   const board = '{ johnny-five: gpio, file: ./none.yaml }';
@@ -61,7 +61,7 @@ test('what is wrong with it is told once, where it stands', () => {
     complaint(withLines({ robots: `robots: { count: 3, board: ${board} }` })),
   ).toMatchInlineSnapshot(`
     "
-    swarm.yaml:5:55: none.yaml: there is no such file; mend the path, or leave file out for the usual board
+    swarm.yaml:5:55: none.yaml: file not found; correct the path, or remove the file setting to use the default wiring
     "
   `);
 });

@@ -103,10 +103,10 @@ describe('a key file', () => {
   test('is nothing when it is cut short', () => {
     for (let length = 0; length < LINE.length; length += 1)
       expect(typeof parseKeyFile(LINE.slice(0, length))).toBe('string');
-    expect(parseKeyFile(LINE.slice(0, 100))).toMatchInlineSnapshot(`"it is cut short"`);
-    expect(parseKeyFile(LINE.slice(0, -1))).toMatchInlineSnapshot(`"its checksum does not fit"`);
+    expect(parseKeyFile(LINE.slice(0, 100))).toMatchInlineSnapshot(`"the content is truncated"`);
+    expect(parseKeyFile(LINE.slice(0, -1))).toMatchInlineSnapshot(`"checksum mismatch"`);
     expect(parseKeyFile(LINE.replace('roost-key-1', 'roost-key-2'))).toMatchInlineSnapshot(
-      `"it is of a later version of Roost"`,
+      `"unsupported key format from a newer version of Roost"`,
     );
   });
 
@@ -119,7 +119,7 @@ describe('a key file', () => {
 
   test('with a valid checksum and invalid content is rejected', () => {
     expect(invalidContent()).toMatchInlineSnapshot(
-      `"its checksum fits, but what it says makes no sense"`,
+      `"the checksum matches, but the content is invalid"`,
     );
   });
 

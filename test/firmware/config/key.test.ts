@@ -62,7 +62,7 @@ describe('a key in a file', () => {
     const key = { file: join(folder, 'none.key') };
     expect(complaint(() => loadKey({ key }))).toMatchInlineSnapshot(`
       "
-      none.key: there is no key; copy it from another member, or for a new swarm type: roost keygen none.key
+      none.key: key not found; copy it from another member, or for a new swarm run: roost keygen none.key
       "
     `);
   });
@@ -72,7 +72,7 @@ describe('a key in a file', () => {
     mkdirSync(file, { mode: 0o700 });
     expect(complaint(() => loadKey({ key: { file } }))).toMatchInlineSnapshot(`
       "
-      folder.key: this is a folder; name the file as key: { file: ... }
+      folder.key: expected a file, but found a directory; set key.file to the path of the key file
       "
     `);
   });
@@ -80,7 +80,7 @@ describe('a key in a file', () => {
   test('empty', () => {
     expect(complaint(() => loadKey(keyFile('')))).toMatchInlineSnapshot(`
       "
-      swarm.key: the file is empty; a key is 64 hex digits; copy the file of another member again, or for a new swarm remove it and type: roost keygen swarm.key
+      swarm.key: the file is empty; copy the file from another member again, or for a new swarm delete it and run: roost keygen swarm.key
       "
     `);
   });
@@ -88,7 +88,7 @@ describe('a key in a file', () => {
   test('too short, too long, or cut in half', () => {
     expect(complaint(() => loadKey(keyFile(`${HEX.slice(2)}\n`)))).toMatchInlineSnapshot(`
       "
-      swarm.key: its 63 bytes are not a key; a key is 64 hex digits; copy the file of another member again, or for a new swarm remove it and type: roost keygen swarm.key
+      swarm.key: not a valid key (63 bytes, expected 64 hex digits); copy the file from another member again, or for a new swarm delete it and run: roost keygen swarm.key
       "
     `);
     const invalid = [`${HEX}00`, KEY.slice(1), Buffer.concat([KEY, KEY]), HEX.slice(32)];
@@ -100,12 +100,12 @@ describe('a key in a file', () => {
   test('a card that lost its content', () => {
     expect(complaint(() => loadKey(keyFile(new Uint8Array(32))))).toMatchInlineSnapshot(`
       "
-      swarm.key: all bytes of the key are the same; make one with roost keygen
+      swarm.key: invalid key: all of its bytes are the same; generate a key with roost keygen
       "
     `);
     expect(complaint(() => loadKey(keyFile('f'.repeat(64))))).toMatchInlineSnapshot(`
       "
-      swarm.key: all bytes of the key are the same; make one with roost keygen
+      swarm.key: invalid key: all of its bytes are the same; generate a key with roost keygen
       "
     `);
   });
@@ -126,17 +126,17 @@ describe('a key in the environment', () => {
   test('none, and a wrong one, which is not shown', () => {
     expect(complaint(() => loadKey(config, {}))).toMatchInlineSnapshot(`
       "
-      ROOST_KEY in the environment: there is no key in it; type: export ROOST_KEY=$(roost keygen -)
+      environment variable ROOST_KEY: no key is set; set it to the swarm key, or for a new swarm run: export ROOST_KEY=$(roost keygen -)
       "
     `);
     expect(complaint(() => loadKey(config, { ROOST_KEY: 'hunter2' }))).toMatchInlineSnapshot(`
       "
-      ROOST_KEY in the environment: its 7 characters are not a key; give 32 bytes as 64 hex digits, as roost keygen - prints them, or in base64
+      environment variable ROOST_KEY: not a valid key (7 characters); use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints
       "
     `);
     expect(complaint(() => loadKey(config, { ROOST_KEY: HEX.slice(1) }))).toMatchInlineSnapshot(`
       "
-      ROOST_KEY in the environment: its 63 characters are not a key; give 32 bytes as 64 hex digits, as roost keygen - prints them, or in base64
+      environment variable ROOST_KEY: not a valid key (63 characters); use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints
       "
     `);
   });

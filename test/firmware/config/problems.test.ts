@@ -36,35 +36,35 @@ state: ''
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
     swarm.yaml has 29 problems
-      swarm.yaml:1:8: swarm is text 'or chard'; use 1 to 32 letters, digits, - or _
-      swarm.yaml:2:1: unknown key 'zoen'; did you mean 'zone'?
-      swarm.yaml:3:6: key is { file: ./swarm.key, env: KEY }; write either { file: ./swarm.key } or { env: ROOST_KEY }
-      swarm.yaml:4:18: radio.serial.path is missing (path of the serial port; %id in it stands for the member's own id); add for instance path: /dev/ttyUSB0
-      swarm.yaml:5:20: telemetry.mqtt: 'http:' is no way to reach a broker; write its URL like mqtt://HOST:1883, with mqtts:, ws: or wss: for the other ways
-      swarm.yaml:5:55: telemetry.homeAssistant is the number 1, not true or false; write for instance homeAssistant: true
-      swarm.yaml:5:67: telemetry.vda5050 is text '3.1'; did you mean '2.1'?
-      swarm.yaml:6:20: timing.profile is text 'lna'; did you mean 'lan'?
-      swarm.yaml:6:34: timing.leaseMs is text '3s', not a number; write for instance leaseMs: 2000
-      swarm.yaml:6:38: unknown key 'leasMs' in timing; did you mean 'leaseMs'?
-      swarm.yaml:6:57: timing.slotMs is the number -1; it must be above 0
-      swarm.yaml:6:68: timing.drift is the number 0.1; it must be at most 0.05
-      swarm.yaml:8:31: robots.0.board is text 'virtul'; did you mean 'virtual'?
-      swarm.yaml:9:21: robots.1.rank is the number 1.5, not a whole number; write for instance rank: 2
-      swarm.yaml:9:53: robots.1.board.virtual.speed is the number 0; it must be above 0
-      swarm.yaml:9:56: unknown key 'batery' in robots.1.board.virtual; did you mean 'battery'?
-      swarm.yaml:10:11: robots.0 has the id 'r1' too; give each robot and each pad an id of its own
-      swarm.yaml:10:37: robots.2.board.johnny-five is text 'firmta'; did you mean 'firmata'?
-      swarm.yaml:11:5: robots.3 is text 'r3', not a mapping; write for instance - { id: r1, rank: 1, board: virtual }
-      swarm.yaml:12:11: robots.4.id is the number 7, not text; write it in quotes: id: "7"
-      swarm.yaml:12:20: robots.0 has rank 1 too; give each robot a rank of its own
-      swarm.yaml:12:30: robots.4.board is the number 3, not a name or a mapping; write for instance board: virtual
-      swarm.yaml:14:11: robots.1 has the id 'r2' too; give each robot and each pad an id of its own
-      swarm.yaml:14:35: unknown key 'battery' in pads.0.board.virtual; write one of: speed
-      swarm.yaml:14:58: pads.0.guard is text 'control'; did you mean 'controller'?
-      swarm.yaml:15:46: criticalBelow (99) is not below requestBelow (95); every request would be urgent: lower criticalBelow
-      swarm.yaml:15:50: charging.chargeTo is empty, not a number; write for instance chargeTo: 90
-      swarm.yaml:16:8: queue is the number 3, not a mapping; write for instance queue: { maxOvertakes: 4 }
-      swarm.yaml:17:8: state is empty; write for instance state: ./state
+      swarm.yaml:1:8: invalid value for swarm: 'or chard'; use 1 to 32 letters, digits, - or _
+      swarm.yaml:2:1: unknown setting 'zoen'; did you mean 'zone'?
+      swarm.yaml:3:6: invalid value for key: { file: ./swarm.key, env: KEY }; use either { file: ./swarm.key } or { env: ROOST_KEY }
+      swarm.yaml:4:18: radio.serial.path is required (path of the serial port; %id in it stands for the member's own id); for example, add path: /dev/ttyUSB0
+      swarm.yaml:5:20: telemetry.mqtt: unsupported broker URL scheme 'http:'; use the form mqtt://HOST:1883 (or mqtts://, ws:// or wss://)
+      swarm.yaml:5:55: telemetry.homeAssistant must be true or false, but is the number 1; for example, use homeAssistant: true
+      swarm.yaml:5:67: invalid value for telemetry.vda5050: '3.1'; did you mean '2.1'?
+      swarm.yaml:6:20: invalid value for timing.profile: 'lna'; did you mean 'lan'?
+      swarm.yaml:6:34: timing.leaseMs must be a number, but is the string '3s'; for example, use leaseMs: 2000
+      swarm.yaml:6:38: unknown setting 'leasMs' in timing; did you mean 'leaseMs'?
+      swarm.yaml:6:57: timing.slotMs must be greater than 0, but is -1; use a higher value
+      swarm.yaml:6:68: timing.drift must be at most 0.05, but is 0.1; use a lower value
+      swarm.yaml:8:31: invalid value for robots.0.board: 'virtul'; did you mean 'virtual'?
+      swarm.yaml:9:21: robots.1.rank must be a whole number, but is the number 1.5; for example, use rank: 2
+      swarm.yaml:9:53: robots.1.board.virtual.speed must be greater than 0, but is 0; use a higher value
+      swarm.yaml:9:56: unknown setting 'batery' in robots.1.board.virtual; did you mean 'battery'?
+      swarm.yaml:10:11: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID
+      swarm.yaml:10:37: invalid value for robots.2.board.johnny-five: 'firmta'; did you mean 'firmata'?
+      swarm.yaml:11:5: robots.3 must be a mapping, but is the string 'r3'; for example, use - { id: r1, rank: 1, board: virtual }
+      swarm.yaml:12:11: robots.4.id must be a string, but is the number 7; put the value in quotes: id: "7"
+      swarm.yaml:12:20: rank 1 is already used by robots.0; give each robot a unique rank
+      swarm.yaml:12:30: robots.4.board must be a string or a mapping, but is the number 3; for example, use board: virtual
+      swarm.yaml:14:11: the ID 'r2' is already used by robots.1; give each robot, pad and corridor a unique ID
+      swarm.yaml:14:35: unknown setting 'battery' in pads.0.board.virtual; use one of: speed
+      swarm.yaml:14:58: invalid value for pads.0.guard: 'control'; did you mean 'controller'?
+      swarm.yaml:15:46: criticalBelow (99) must be less than requestBelow (95); lower criticalBelow, or a robot would already be critical when it requests a pad
+      swarm.yaml:15:50: charging.chargeTo must be a number, but is empty; for example, use chargeTo: 90
+      swarm.yaml:16:8: queue must be a mapping, but is the number 3; for example, use queue: { maxOvertakes: 4 }
+      swarm.yaml:17:8: state must not be empty; for example, use state: ./state
     "
   `);
 });
@@ -73,28 +73,28 @@ describe('text that is not YAML', () => {
   test('a key twice', () => {
     expect(complaint('swarm: a\nzone: b\nswarm: c\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:3:1: this key stands here for the second time; keep one of the two
+      swarm.yaml:3:1: duplicate setting; remove one of the two
       "
     `);
   });
   test('a tab', () => {
     expect(complaint('robots:\n\t- id: r1\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:2:1: this is not YAML: Tabs are not allowed as indentation; indent with spaces
+      swarm.yaml:2:1: invalid YAML: Tabs are not allowed as indentation; indent with spaces
       "
     `);
   });
   test('a quote that does not end', () => {
     expect(complaint('swarm: "orchard\nzone: east\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:3:1: this is not YAML: Missing closing "quote; look for a missing colon, quote, bracket or comma near this line
+      swarm.yaml:3:1: invalid YAML: Missing closing "quote; check for a missing colon, quote, bracket or comma near this line
       "
     `);
   });
   test('a bracket that does not end', () => {
     expect(complaint('key: { file: a\nzone: east\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:2:1: this is not YAML: Flow map in block collection must be sufficiently indented and end with a }; give the lines of one mapping or list the same indentation
+      swarm.yaml:2:1: invalid YAML: Flow map in block collection must be sufficiently indented and end with a }; indent all entries of a mapping or list by the same amount
       "
     `);
   });
@@ -103,50 +103,50 @@ describe('text that is not YAML', () => {
       complaint('robots:\n  - id: r1\n    rank: 1\n   board: virtual\n'),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:4:1: this is not YAML: Sequence item without - indicator; look for a missing colon, quote, bracket or comma near this line
+      swarm.yaml:4:1: invalid YAML: Sequence item without - indicator; check for a missing colon, quote, bracket or comma near this line
       "
     `);
   });
   test('two documents', () => {
     expect(complaint('swarm: a\n---\nswarm: b\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:2:1: a second document begins here; keep one, without --- between parts
+      swarm.yaml:2:1: a second YAML document starts here; remove the --- separator
       "
     `);
   });
   test('a tag', () => {
     expect(complaint('swarm: !important a\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:1:8: this is not YAML: Unresolved tag: !important; leave out the tag that begins with !
+      swarm.yaml:1:8: invalid YAML: Unresolved tag: !important; remove the tag that starts with !
       "
     `);
   });
   test('an anchor that is not there, and one within itself', () => {
     expect(complaint('swarm: *a\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:1:1: this cannot be resolved: Unresolved alias (the anchor must be set before the alias): a; write it out without & and *
+      swarm.yaml:1:1: cannot load the YAML: Unresolved alias (the anchor must be set before the alias): a; replace the anchors (&) and aliases (*) with plain values
       "
     `);
     expect(complaint('swarm: &a [*a]\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:1:1: this cannot be resolved: it is nested too deeply, or within itself; write it out without & and *
+      swarm.yaml:1:1: cannot load the YAML: it is nested too deeply, or an anchor contains itself; replace the anchors (&) and aliases (*) with plain values
       "
     `);
   });
   test('nothing, and something else', () => {
     expect(complaint('')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:1:1: the file is empty; begin with a line such as swarm: orchard, or let roost init write one
+      swarm.yaml:1:1: the file is empty; add settings such as swarm: orchard, or create a swarm file with roost init
       "
     `);
     expect(complaint('# later\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:1:1: the file is empty; begin with a line such as swarm: orchard, or let roost init write one
+      swarm.yaml:1:1: the file is empty; add settings such as swarm: orchard, or create a swarm file with roost init
       "
     `);
     expect(complaint('- swarm\n')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:1:1: the file is not a mapping of settings; begin with a line such as swarm: orchard, or let roost init write one
+      swarm.yaml:1:1: the file must contain a YAML mapping of settings; add settings such as swarm: orchard, or create a swarm file with roost init
       "
     `);
   });
@@ -161,14 +161,14 @@ describe('a file that cannot be read', () => {
   test('none', () => {
     expect(complaintAbout(join(folder, 'none.yaml'))).toMatchInlineSnapshot(`
       "
-      none.yaml: there is no such file; mend the path given with -c, or let roost init write one
+      none.yaml: file not found; check the path given with -c, or create a swarm file with roost init
       "
     `);
   });
   test('a folder', () => {
     expect(complaintAbout(`${folder}/.`)).toMatchInlineSnapshot(`
       "
-      .: this is a folder; name the file in it, for instance swarm.yaml
+      .: expected a file, but found a directory; specify the swarm file in it, for example swarm.yaml
       "
     `);
   });
@@ -183,7 +183,7 @@ describe('a file that cannot be read', () => {
     try {
       expect(complaintAbout(file)).toMatchInlineSnapshot(`
         "
-        shut.yaml: this user may not read the file; type: chmod u+r shut.yaml
+        shut.yaml: cannot read the file: permission denied; run: chmod u+r shut.yaml
         "
       `);
     } finally {
@@ -196,39 +196,39 @@ describe('names', () => {
   test('unknown keys, with the nearest or all', () => {
     expect(about('pads: [{ id: p1, bord: virtual }]')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:18: unknown key 'bord' in pads.0; did you mean 'board'?
+      swarm.yaml:8:18: unknown setting 'bord' in pads.0; did you mean 'board'?
       "
     `);
     expect(about('pads: [{ id: p1, board: virtual, colour: red }]')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:34: unknown key 'colour' in pads.0; write one of: id, addedAfter, board, guard, through, place, relay
+      swarm.yaml:8:34: unknown setting 'colour' in pads.0; use one of: id, addedAfter, board, guard, through, place, relay
       "
     `);
     expect(complaint(withLines({ x: 'chargign: { chargeTo: 80 }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown key 'chargign'; did you mean 'charging'?
+      swarm.yaml:10:1: unknown setting 'chargign'; did you mean 'charging'?
       "
     `);
     expect(complaint(withLines({ x: 'timing: { LeaseMS: 3000 }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:11: unknown key 'LeaseMS' in timing; did you mean 'leaseMs'?
+      swarm.yaml:10:11: unknown setting 'LeaseMS' in timing; did you mean 'leaseMs'?
       "
     `);
   });
   test('keys that mean something to JavaScript', () => {
     expect(complaint(withLines({ x: '__proto__: { zone: x }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown key '__proto__'; write one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
+      swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(complaint(withLines({ x: 'constructor: 1' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown key 'constructor'; write one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
+      swarm.yaml:10:1: unknown setting 'constructor'; use one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(aboutSet('__proto__.polluted=1')).toMatchInlineSnapshot(`
       "
-      --set __proto__.polluted=1: unknown key '__proto__'; write one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
+      --set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, radio, telemetry, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();
@@ -236,22 +236,22 @@ describe('names', () => {
   test('names of profiles and guards', () => {
     expect(complaint(withLines({ x: 'timing: lora-sf8' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:9: timing is text 'lora-sf8'; did you mean 'lora-sf7'?
+      swarm.yaml:10:9: invalid value for timing: 'lora-sf8'; did you mean 'lora-sf7'?
       "
     `);
     expect(complaint(withLines({ x: 'timing: bluetooth' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:9: timing is text 'bluetooth'; write one of: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars
+      swarm.yaml:10:9: invalid value for timing: 'bluetooth'; use one of: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars
       "
     `);
     expect(complaint(withLines({ x: 'timing: toString' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:9: timing is text 'toString'; write one of: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars
+      swarm.yaml:10:9: invalid value for timing: 'toString'; use one of: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars
       "
     `);
     expect(complaint(withLines({ x: 'timing: [lan]' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:9: timing is a list, not a name or a mapping; write for instance timing: lan
+      swarm.yaml:10:9: timing must be a string or a mapping, but is a list; for example, use timing: lan
       "
     `);
   });
@@ -269,15 +269,15 @@ describe('members', () => {
     expect(complaint(withLines({ robots: 'robots: []', pads: 'pads: []' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:5:9: robots is empty; write for instance robots: [{ id: r1, rank: 1, board: virtual }]
-        swarm.yaml:6:7: pads is empty; write for instance pads: [{ id: p1, board: virtual, guard: controller }]
+        swarm.yaml:5:9: robots must not be empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
+        swarm.yaml:6:7: pads must not be empty; for example, use pads: [{ id: p1, board: virtual, guard: controller }]
       "
     `);
     expect(complaint(withLines({ robots: 'robots:', pads: '' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:1:1: pads is missing (the charging pads, in the same order for every member); add for instance pads: [{ id: p1, board: virtual, guard: controller }]
-        swarm.yaml:5:1: robots is empty, not a list or a number or a mapping; write for instance robots: [{ id: r1, rank: 1, board: virtual }]
+        swarm.yaml:1:1: pads is required (the charging pads of the zone, listed in the same order on every member); for example, add pads: [{ id: p1, board: virtual, guard: controller }]
+        swarm.yaml:5:1: robots must be a list or a number or a mapping, but is empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
       "
     `);
   });
@@ -297,9 +297,9 @@ describe('members', () => {
     expect(complaint(text)).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
-        swarm.yaml:7:21: robots.0 has rank 2 too; give each robot a rank of its own
-        swarm.yaml:10:11: pads.0 has the id 'p1' too; give each robot and each pad an id of its own
-        swarm.yaml:11:11: robots.0 has the id 'r1' too; give each robot and each pad an id of its own
+        swarm.yaml:7:21: rank 2 is already used by robots.0; give each robot a unique rank
+        swarm.yaml:10:11: the ID 'p1' is already used by pads.0; give each robot, pad and corridor a unique ID
+        swarm.yaml:11:11: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID
       "
     `);
   });
@@ -312,14 +312,14 @@ describe('members', () => {
     const list = (name: string, lines: string[]) => `${name}:\n${lines.join('\n')}`;
     expect(about(list('robots', robots))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:6:3: there are 65 robots; a zone has 64 at most, so make several of it
+      swarm.yaml:6:3: a zone can have at most 64 robots, but this one has 65; split it into several zones
       "
     `);
     const full = { robots: list('robots', robots.slice(1)), pads: list('pads', pads.slice(1)) };
     expect(complaint(withLines(full))).toBe('nothing');
     expect(complaint(withLines({ ...full, pads: list('pads', pads) }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:71:3: there are 13 pads; a zone has 12 pads at most; make two zones of it
+      swarm.yaml:71:3: a zone can have at most 12 pads, but this one has 13; split it into two zones
       "
     `);
   });
@@ -331,18 +331,18 @@ describe('numbers that contradict each other', () => {
     expect(complaint(withLines({ x: text }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:10:41: chargeTo (90) is not above requestBelow (90); a robot that has charged would ask again at once: raise chargeTo
-        swarm.yaml:10:60: criticalBelow (90) is not below requestBelow (90); every request would be urgent: lower criticalBelow
+        swarm.yaml:10:41: chargeTo (90) must be greater than requestBelow (90); raise chargeTo, or a robot would request a pad again right after charging
+        swarm.yaml:10:60: criticalBelow (90) must be less than requestBelow (90); lower criticalBelow, or a robot would already be critical when it requests a pad
       "
     `);
     expect(complaint(withLines({ x: 'charging: { requestBelow: 5 }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:27: criticalBelow (10) is not below requestBelow (5); every request would be urgent: lower criticalBelow
+      swarm.yaml:10:27: criticalBelow (10) must be less than requestBelow (5); lower criticalBelow, or a robot would already be critical when it requests a pad
       "
     `);
     expect(complaint(withLines({ x: 'charging: { chargeTo: 101 }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:23: charging.chargeTo is the number 101; it must be at most 100
+      swarm.yaml:10:23: charging.chargeTo must be at most 100, but is 101; use a lower value
       "
     `);
   });
@@ -350,9 +350,9 @@ describe('numbers that contradict each other', () => {
     expect(complaint(withLines({ x: 'timing: { leaseMs: 90 }' }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
-        swarm.yaml:10:20: a lease of 90 ms is shorter than four slots of 25 ms; it would end before it could be renewed: make leaseMs at least 100
-        swarm.yaml:10:20: a lease of 90 ms is too short for a robot that takes 500 ms to leave the pad; make leaseMs more than 1000
-        swarm.yaml:10:20: a lease of 90 ms is not longer than a beat of 300 ms; make leaseMs several times beatMs
+        swarm.yaml:10:20: leaseMs (90) must be at least 4 times slotMs (25), or a lease would expire before it could be renewed; set leaseMs to at least 100
+        swarm.yaml:10:20: leaseMs (90) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
+        swarm.yaml:10:20: leaseMs (90) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
       "
     `);
   });
@@ -361,7 +361,7 @@ describe('numbers that contradict each other', () => {
     expect(about(slow)).toBe('nothing');
     expect(about(slow, ['timing.leaseMs=2000'])).toMatchInlineSnapshot(`
       "
-      --set timing.leaseMs=2000: a lease of 2000 ms is too short for a robot that takes 2000 ms to leave the pad; make leaseMs more than 4000
+      --set timing.leaseMs=2000: leaseMs (2000) is too short for a robot that takes 2000 ms to leave the pad; set leaseMs to more than 4000
       "
     `);
     expect(about(slow, ['timing.leaseMs=4001'])).toBe('nothing');
@@ -371,8 +371,8 @@ describe('numbers that contradict each other', () => {
     expect(complaint(withLines({ x: text }))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:10:19: a retry after 60 ms comes before a slot of 400 ms is over; every frame would be sent twice: make retryMs at least two slots
-        swarm.yaml:10:19: a beat of 300 ms is not longer than a slot of 400 ms; nobody could answer in between: make beatMs at least ten slots
+        swarm.yaml:10:19: retryMs (60) must not be less than slotMs (400), or every frame would be sent twice; set retryMs to at least twice slotMs
+        swarm.yaml:10:19: beatMs (300) must be greater than slotMs (400), or members could not reply between heartbeats; set beatMs to at least 10 times slotMs
       "
     `);
   });
@@ -385,7 +385,7 @@ describe('numbers that contradict each other', () => {
   test('a bad number is not compared as well', () => {
     expect(complaint(withLines({ x: 'timing: { slotMs: -4000 }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:19: timing.slotMs is the number -4000; it must be above 0
+      swarm.yaml:10:19: timing.slotMs must be greater than 0, but is -4000; use a higher value
       "
     `);
   });
@@ -397,24 +397,24 @@ describe('telemetry beyond topics', () => {
   test('a version of VDA 5050 is text, so that 3.0 does not become 3', () => {
     expect(reported('vda5050: 3.0')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:39: telemetry.vda5050 is the number 3; write one of: "2.1", "3.0"
+      swarm.yaml:10:39: invalid value for telemetry.vda5050: 3; use one of: "2.1", "3.0"
       "
     `);
     expect(reported('vda5050: "2.0"')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:39: telemetry.vda5050 is text '2.0'; did you mean '2.1'?
+      swarm.yaml:10:39: invalid value for telemetry.vda5050: '2.0'; did you mean '2.1'?
       "
     `);
   });
   test('Home Assistant is there, or it is not', () => {
     expect(reported('homeAssistant: localhost')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:45: telemetry.homeAssistant is text 'localhost', not true or false; write for instance homeAssistant: true
+      swarm.yaml:10:45: telemetry.homeAssistant must be true or false, but is the string 'localhost'; for example, use homeAssistant: true
       "
     `);
     expect(reported('homeassistant: true')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:30: unknown key 'homeassistant' in telemetry; did you mean 'homeAssistant'?
+      swarm.yaml:10:30: unknown setting 'homeassistant' in telemetry; did you mean 'homeAssistant'?
       "
     `);
   });
@@ -434,15 +434,15 @@ describe('--set', () => {
     expect(aboutSet('timing.leaseMs=300', 'robots.1.rank=1', 'zone=a b')).toMatchInlineSnapshot(`
       "
       swarm.yaml has 4 problems
-        --set zone=a b: zone is text 'a b'; use 1 to 32 letters, digits, - or _
-        --set robots.1.rank=1: robots.0 has rank 1 too; give each robot a rank of its own
-        --set timing.leaseMs=300: a lease of 300 ms is too short for a robot that takes 500 ms to leave the pad; make leaseMs more than 1000
-        --set timing.leaseMs=300: a lease of 300 ms is not longer than a beat of 300 ms; make leaseMs several times beatMs
+        --set zone=a b: invalid value for zone: 'a b'; use 1 to 32 letters, digits, - or _
+        --set robots.1.rank=1: rank 1 is already used by robots.0; give each robot a unique rank
+        --set timing.leaseMs=300: leaseMs (300) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
+        --set timing.leaseMs=300: leaseMs (300) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
       "
     `);
     expect(aboutSet('charging.requestBelow=95')).toMatchInlineSnapshot(`
       "
-      --set charging.requestBelow=95: chargeTo (90) is not above requestBelow (95); a robot that has charged would ask again at once: raise chargeTo
+      --set charging.requestBelow=95: chargeTo (90) must be greater than requestBelow (95); raise chargeTo, or a robot would request a pad again right after charging
       "
     `);
   });
@@ -453,10 +453,10 @@ describe('--set', () => {
     expect(aboutSet('zone', '=x', 'a..b=1', 'zone={')).toMatchInlineSnapshot(`
       "
       the command line has 4 problems
-        --set zone: there is no = in it; write path=value, for instance --set timing.leaseMs=3000
-        --set =x: the path before = has an empty part; write path=value, for instance --set timing.leaseMs=3000
-        --set a..b=1: the path before = has an empty part; write path=value, for instance --set timing.leaseMs=3000
-        --set zone={: the value is not YAML: Flow map must end with a }; look for a missing colon, quote, bracket or comma near this line
+        --set zone: missing '='; use path=value, for example --set timing.leaseMs=3000
+        --set =x: the setting name is empty or has an empty part; use path=value, for example --set timing.leaseMs=3000
+        --set a..b=1: the setting name is empty or has an empty part; use path=value, for example --set timing.leaseMs=3000
+        --set zone={: invalid YAML: Flow map must end with a }; check for a missing colon, quote, bracket or comma near this line
       "
     `);
   });
@@ -472,29 +472,29 @@ describe('--set', () => {
     ).toMatchInlineSnapshot(`
       "
       the command line has 4 problems
-        --set robots.r3.rank=1: there is no 'r3' in robots; did you mean 'r1'?
-        --set robots.2.rank=1: there is no '2' in robots; count from 0 to 1
-        --set robots.x=1: there is no 'x' in robots; write one of: r1, r2
-        --set zone.east=1: zone is text 'east', and has no part 'east'; set zone as a whole
+        --set robots.r3.rank=1: robots has no entry 'r3'; did you mean 'r1'?
+        --set robots.2.rank=1: robots has no entry '2'; use an index from 0 to 1
+        --set robots.x=1: robots has no entry 'x'; use one of: r1, r2
+        --set zone.east=1: zone is the string 'east', so it has no setting 'east'; set the whole value of zone instead
       "
     `);
     expect(aboutSet('timng.beatMs=1')).toMatchInlineSnapshot(`
       "
-      --set timng.beatMs=1: unknown key 'timng'; did you mean 'timing'?
+      --set timng.beatMs=1: unknown setting 'timng'; did you mean 'timing'?
       "
     `);
   });
   test('an option that contradicts the file', () => {
     expect(aboutSet('key.env=KEY')).toMatchInlineSnapshot(`
       "
-      --set key.env=KEY: key is { file: ./swarm.key, env: KEY }; write either { file: ./swarm.key } or { env: ROOST_KEY }
+      --set key.env=KEY: invalid value for key: { file: ./swarm.key, env: KEY }; use either { file: ./swarm.key } or { env: ROOST_KEY }
       "
     `);
   });
   test('a board that does not exist', () => {
     expect(aboutSet('robots.0.board.virtul.speed=2')).toMatchInlineSnapshot(`
       "
-      --set robots.0.board.virtul.speed=2: unknown key 'virtul' in robots.0.board; did you mean 'virtual'?
+      --set robots.0.board.virtul.speed=2: unknown setting 'virtul' in robots.0.board; did you mean 'virtual'?
       "
     `);
   });
@@ -512,17 +512,17 @@ test('problems can be read by a program', () => {
         {
           "column": 7,
           "line": 2,
-          "mend": "write it in quotes: zone: "3"",
+          "mend": "put the value in quotes: zone: "3"",
           "path": "zone",
-          "what": "zone is the number 3, not text",
+          "what": "zone must be a string, but is the number 3",
           "where": "<scratch>/swarm.yaml:2:7",
         },
         {
           "column": null,
           "line": null,
-          "mend": "write it in quotes: swarm: "4"",
+          "mend": "put the value in quotes: swarm: "4"",
           "path": "swarm",
-          "what": "swarm is the number 4, not text",
+          "what": "swarm must be a string, but is the number 4",
           "where": "--set swarm=4",
         },
       ]

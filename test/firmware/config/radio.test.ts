@@ -123,15 +123,15 @@ describe('contradictions', () => {
   test('timing of a network', () => {
     expect(of({ x: 'timing: lan' })).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:9: lan is no timing of a radio; name what the module is like: hc12, sik, lora-sf7, lora-sf9, xbee
+      swarm.yaml:10:9: the timing profile lan cannot be used with a serial radio; use the profile that best matches the module: hc12, sik, lora-sf7, lora-sf9, xbee
       "
     `);
     expect(of({ x: 'timing: { profile: mars, leaseMs: 3000 }' })).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
-        swarm.yaml:10:20: mars is no timing of a radio; name what the module is like: hc12, sik, lora-sf7, lora-sf9, xbee
-        swarm.yaml:10:35: a lease of 3000 ms is shorter than four slots of 1200000 ms; it would end before it could be renewed: make leaseMs at least 4800000
-        swarm.yaml:10:35: a lease of 3000 ms is not longer than a beat of 12000000 ms; make leaseMs several times beatMs
+        swarm.yaml:10:20: the timing profile mars cannot be used with a serial radio; use the profile that best matches the module: hc12, sik, lora-sf7, lora-sf9, xbee
+        swarm.yaml:10:35: leaseMs (3000) must be at least 4 times slotMs (1200000), or a lease would expire before it could be renewed; set leaseMs to at least 4800000
+        swarm.yaml:10:35: leaseMs (3000) must be greater than the heartbeat interval beatMs (12000000); set leaseMs to several times beatMs
       "
     `);
   });
@@ -140,19 +140,19 @@ describe('contradictions', () => {
     const passive = 'pads: [{ id: p1, board: virtual, guard: robots }]';
     expect(of({ x: 'telemetry: { mqtt: mqtt://h }', pads: passive })).toMatchInlineSnapshot(`
       "
-      swarm.yaml:9:12: no pad has a controller that could speak for the robots over MQTT; name a member with a network as gateway, or leave telemetry out
+      swarm.yaml:9:12: telemetry over a serial radio needs a gateway, but no pad has a controller to act as one; set telemetry.gateway to a member with a network connection, or remove telemetry
       "
     `);
     expect(
       of({ x: 'telemetry: { mqtt: mqtt://h, gateway: p1 }', pads: passive }),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:9:39: pad p1 has no controller that could speak for the robots; name a robot, or a pad with a controller
+      swarm.yaml:9:39: pad p1 cannot be the gateway, because it has no controller; choose a robot, or a pad with a controller
       "
     `);
     expect(of({ x: 'telemetry: { mqtt: mqtt://h, gateway: r9 }' })).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:39: there is no member 'r9'; name one: r1, r2, p1
+      swarm.yaml:10:39: unknown member 'r9'; use one of: r1, r2, p1
       "
     `);
   });
@@ -162,7 +162,7 @@ describe('contradictions', () => {
       of({ pads: 'pads: [{ id: p1, board: virtual, guard: robots, relay: true }]' }),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:56: pad p1 has no controller that could repeat frames; leave relay out, or give it a controller
+      swarm.yaml:8:56: pad p1 cannot be a repeater, because it has no controller; remove relay, or set guard: controller
       "
     `);
     expect(
@@ -172,7 +172,7 @@ describe('contradictions', () => {
       }),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:41: over MQTT everybody hears everybody, and nothing is to be repeated; leave relay out
+      swarm.yaml:8:41: relay applies only to serial radios, and this swarm uses MQTT; remove relay
       "
     `);
   });

@@ -19,7 +19,7 @@ test('what is none', () => {
     complaint(withUpdate('MFYMDspwGJYFxLmQtWMEm7kwz5c2ZHM0pEqUQg2MsOY=')),
   ).toMatchInlineSnapshot(`
     "
-    swarm.yaml:11:22: update.publicKey is a key itself; write it as roost keygen --release has printed it: ed25519:...
+    swarm.yaml:11:22: invalid value for update.publicKey: a secret key (not shown); use the ed25519:... value that roost keygen --release printed
     "
   `);
   expect(complaint(withLines({ telemetry: TELEMETRY, x: 'update: {}' }))).toMatch(/publicKey/);
@@ -28,7 +28,7 @@ test('what is none', () => {
 test('nothing to hear of updates by', () => {
   expect(complaint(withUpdate(GOOD, 'telemetry:'))).toMatchInlineSnapshot(`
     "
-    swarm.yaml:11:1: updates come over the broker of telemetry, and there is none; add telemetry: { mqtt: ... }, or take update out
+    swarm.yaml:11:1: updates over MQTT require a telemetry broker; add telemetry: { mqtt: ... }, or remove update
     "
   `);
 });

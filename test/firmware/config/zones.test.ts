@@ -85,72 +85,72 @@ describe('what is wrong is told with its place', () => {
   test('which of them is meant', () => {
     expect(complaint(TWO)).toMatchInlineSnapshot(`
       "
-      swarm.yaml: it has 2 zones, and this is about one; say which one: --set zone=east
+      swarm.yaml: this command works on one zone, but the file has 2; select one, for example with --set zone=east
       "
     `);
     expect(complaint(TWO, ['zone=est'])).toMatchInlineSnapshot(`
       "
-      --set zone=est: swarm.yaml has no such zone; did you mean 'east'?
+      --set zone=est: zone not found in swarm.yaml; did you mean 'east'?
       "
     `);
     expect(normalize(thrownBy(() => load(TWO, { member: 'r12' })))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/swarm.yaml: there is no member 'r12' in any of its 2 zones; did you mean 'r1'?"`,
+      `"ConfigError: <scratch>/swarm.yaml: member 'r12' not found in any of the 2 zones; did you mean 'r1'?"`,
     );
     expect(normalize(thrownBy(() => load(TWO, { member: 'nobody' })))).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/swarm.yaml: there is no member 'nobody' in any of its 2 zones; look at what roost check says"`,
+      `"ConfigError: <scratch>/swarm.yaml: member 'nobody' not found in any of the 2 zones; run roost check to list the zones and their members"`,
     );
   });
 
   test('in a zone', () => {
     expect(about('timing: { l', 'timin: { l', ['zone=west'])).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:5: unknown key 'timin'; did you mean 'timing'?
+      swarm.yaml:10:5: unknown setting 'timin'; did you mean 'timing'?
       "
     `);
     expect(about('leaseMs: 3000', 'leaseMs: 30', ['zone=west'])).toMatchInlineSnapshot(`
       "
       swarm.yaml has 3 problems
-        swarm.yaml:10:24: a lease of 30 ms is shorter than four slots of 25 ms; it would end before it could be renewed: make leaseMs at least 100
-        swarm.yaml:10:24: a lease of 30 ms is too short for a robot that takes 500 ms to leave the pad; make leaseMs more than 1000
-        swarm.yaml:10:24: a lease of 30 ms is not longer than a beat of 300 ms; make leaseMs several times beatMs
+        swarm.yaml:10:24: leaseMs (30) must be at least 4 times slotMs (25), or a lease would expire before it could be renewed; set leaseMs to at least 100
+        swarm.yaml:10:24: leaseMs (30) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
+        swarm.yaml:10:24: leaseMs (30) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
       "
     `);
     expect(about('  west:', '  we st:', ['zone=we st'])).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:5:14: pads.0.id is text 'we st-p1'; use 1 to 32 letters, digits, - or _
-        swarm.yaml:9:3: zone is text 'we st'; use 1 to 32 letters, digits, - or _
+        swarm.yaml:5:14: invalid value for pads.0.id: 'we st-p1'; use 1 to 32 letters, digits, - or _
+        swarm.yaml:9:3: invalid value for zone: 'we st'; use 1 to 32 letters, digits, - or _
       "
     `);
     expect(about('r08..11', 'r1..3')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:16: r1 of zone west is in zone east too; give it an id of its own, for instance with %zone in it, which stands for the zone's name; a robot that only passes through is a visitor: true
+      swarm.yaml:13:16: the ID r1 is used in both zone east and zone west; make the ID unique, for example by including %zone, or set visitor: true if the robot only passes through
       "
     `);
     expect(
       about('ids: r08..11,', 'id: r1, visitor: true, rank: 3,', ['zone=west']),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:34: a visitor never leads; leave out rank
+      swarm.yaml:13:34: a visitor cannot have a rank, because it never leads; remove rank
       "
     `);
     expect(
       about('ids: r08..11,', 'id: r1, visitor: true, added: true,', ['zone=west']),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:34: a visitor is never added to the zone; leave out added
+      swarm.yaml:13:34: a visitor cannot be marked as added, because it never becomes a voting member; remove added
       "
     `);
     expect(about('ids: r08..11,', 'id: east-p1, visitor: true,')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:15: east-p1 visits zone west, and is a pad of zone east; give the robot another id
+      swarm.yaml:13:15: visitor east-p1 in zone west has the same ID as a pad in zone east; give the robot a different ID
       "
     `);
     expect(
       about('r08..11, board: virtual', 'r08..11, board: virtul', ['zone=west']),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:32: robots.1.board is text 'virtul'; did you mean 'virtual'?
+      swarm.yaml:13:32: invalid value for robots.1.board: 'virtul'; did you mean 'virtual'?
       "
     `);
   });
@@ -158,32 +158,32 @@ describe('what is wrong is told with its place', () => {
   test('in ranges', () => {
     expect(about('r08..11', 'r8-11')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:16: ids is text 'r8-11'; write the first id and the last number, as r1..50
+      swarm.yaml:13:16: ids must be a range, but is the string 'r8-11'; use the first ID and the last number, for example r1..50
       "
     `);
     expect(about('r08..11', 'r11..8')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:16: ids is text 'r11..8'; write the first id and the last number, as r1..50
+      swarm.yaml:13:16: ids must be a range, but is the string 'r11..8'; use the first ID and the last number, for example r1..50
       "
     `);
     expect(about('r08..11', 'r1..999999999')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:16: 'r1..999999999' are too many members; write the first id and the last number, as r1..50
+      swarm.yaml:13:16: the range 'r1..999999999' has too many members; use the first ID and the last number, for example r1..50
       "
     `);
     expect(about('ids: r08..11', 'ids: r08..11, rank: 3')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:16: these robots would share a rank; leave out rank, or write them apart
+      swarm.yaml:13:16: all robots in this range would have the same rank; remove rank, or list the robots individually
       "
     `);
     expect(about('ids: r08..11', 'ids: r08..11, id: r3')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:13:16: there is an id as well; keep id or ids
+      swarm.yaml:13:16: id and ids cannot be used together; remove one of them
       "
     `);
     expect(about('r08..11', 'r100..164', ['zone=west'])).toMatchInlineSnapshot(`
       "
-      swarm.yaml:12:7: there are 66 robots; a zone has 64 at most, so make several of it
+      swarm.yaml:12:7: a zone can have at most 64 robots, but this one has 66; split it into several zones
       "
     `);
   });
@@ -191,27 +191,27 @@ describe('what is wrong is told with its place', () => {
   test('in the zones as such', () => {
     expect(about(/zones:.*/s, 'zones: [east, west]')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:6:8: zones is a list, not a mapping; write for instance zones: { east: {}, west: {} }
+      swarm.yaml:6:8: zones must be a mapping, but is a list; for example, use zones: { east: {}, west: {} }
       "
     `);
     expect(about(/zones:.*/s, 'zones: {}')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:6:8: zones is empty; write for instance zones: { east: {}, west: {} }
+      swarm.yaml:6:8: zones must not be empty; for example, use zones: { east: {}, west: {} }
       "
     `);
     expect(about(/zones:.*/s, 'zones: { east: 3 }')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:6:16: zones.east is the number 3, not a mapping; write east: {}, or what is its own
+      swarm.yaml:6:16: zones.east must be a mapping, but is the number 3; use east: {}, or list the settings that this zone overrides
       "
     `);
     expect(about('timing: lan', 'zone: east')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:4:1: there are zones as well; keep one of the two
+      swarm.yaml:4:1: zone and zones cannot be used together; remove one of them
       "
     `);
     expect(about('timing: {', 'swarm: {')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:5: a zone has no swarm of its own; write it for the whole swarm, or leave it out
+      swarm.yaml:10:5: swarm cannot be set inside a zone; move it to the top level, or remove it
       "
     `);
   });
@@ -220,8 +220,8 @@ describe('what is wrong is told with its place', () => {
     writeFileSync(file, FORTY.replace('%zone.local', '').replace('speed: 600', 'speed: -1'));
     expect(normalize(thrownBy(() => loadZones(file, { env: {} })))).toMatchInlineSnapshot(`
       "ConfigError: <scratch>/swarm.yaml has 2 problems
-        <scratch>/swarm.yaml:3:16: radio.mqtt: the broker's URL names no host; write it like mqtt://HOST:1883, with mqtts:, ws: or wss: for the other ways
-        <scratch>/swarm.yaml:4:60: robots.0.board.virtual.speed is the number -1; it must be above 0"
+        <scratch>/swarm.yaml:3:16: radio.mqtt: the broker URL has no host; use the form mqtt://HOST:1883 (or mqtts://, ws:// or wss://)
+        <scratch>/swarm.yaml:4:60: robots.0.board.virtual.speed must be greater than 0, but is -1; use a higher value"
     `);
   });
 });

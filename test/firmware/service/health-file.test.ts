@@ -76,7 +76,7 @@ test('where it cannot be written, that is said once, and it is written when it c
   file.write({ ...HEALTH, store: 'trouble' });
   expect(normalize(reported)).toMatchInlineSnapshot(`
     [
-      "health: <scratch>/c/health cannot be written: ENOENT: no such file or directory, open '<scratch>/c/health.new'",
+      "cannot write the health file <scratch>/c/health: ENOENT: no such file or directory, open '<scratch>/c/health.new'",
     ]
   `);
   mkdirSync(directory);

@@ -127,7 +127,7 @@ describe('a member as a service', () => {
     vi.advanceTimersByTime(1000);
     const first = reported();
     expect(first).toMatchInlineSnapshot(
-      `"READY=1STATUS=working; radio hears nobody yet; leader r2; the state cannot be saved"`,
+      `"READY=1STATUS=working; radio connected, no other members heard yet; leader r2; cannot save state"`,
     );
     member.changed();
     vi.advanceTimersByTime(1000);
@@ -136,7 +136,7 @@ describe('a member as a service', () => {
     for (let i = 0; i < 50; i += 1) member.changed();
     vi.advanceTimersByTime(1000);
     expect(reported().slice(first.length)).toMatchInlineSnapshot(
-      `"STATUS=charging; radio hears nobody yet; no leader; the state cannot be saved; no charge flows on p1"`,
+      `"STATUS=charging; radio connected, no other members heard yet; no leader; cannot save state; no charge flows on p1"`,
     );
     member.close();
   });
@@ -155,7 +155,7 @@ describe('a member as a service', () => {
     expect(feeds()).toBe(2);
     expect(errors).toMatchInlineSnapshot(`
       [
-        "the member's next step is 20 s overdue: the watchdog is not fed",
+        "the main loop is stalled (20 s overdue); systemd will restart the service unless it recovers",
       ]
     `);
     member.close();
@@ -191,7 +191,7 @@ describe('a member as a service', () => {
     expect(text()).toBe('READY=1STATUS=no brokerWATCHDOG=1STATUS=connected');
     expect(warnings).toMatchInlineSnapshot(`
       [
-        "the hub stands still: the watchdog is not fed",
+        "the monitor's main loop is stalled; systemd will restart the service unless it recovers",
       ]
     `);
     idleMs = 50;

@@ -89,7 +89,7 @@ describe('the alarm of a loop', () => {
       expect(timer.stalled(), `${nowMs}`).toBeNull();
     }
     world.nowMs = 9001;
-    expect(timer.stalled()).toMatchInlineSnapshot(`"the member's next step is 7 s overdue"`);
+    expect(timer.stalled()).toMatchInlineSnapshot(`"the main loop is stalled (7 s overdue)"`);
     timer.set(9100);
     expect(timer.stalled()).toBeNull();
   });

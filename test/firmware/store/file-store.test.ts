@@ -218,7 +218,7 @@ describe('a state that cannot be read', () => {
         { folder },
       ),
     ).toMatchInlineSnapshot(
-      `"StoreError: cannot load <folder>/r1.state: it is a folder, not a file (EISDIR); move that folder away"`,
+      `"StoreError: cannot load <folder>/r1.state: it is a directory, not a file (EISDIR); move or rename that directory"`,
     );
   });
 
@@ -227,10 +227,10 @@ describe('a state that cannot be read', () => {
     writeFileSync(file, '');
     const open = (folder: string) => openFileStore({ folder, id: 'r1', onError: noError });
     expect(normalize(thrownBy(() => open(join(file, 'state'))))).toMatchInlineSnapshot(
-      `"StoreError: cannot make the folder <scratch>/a-file/state: a part of the path is a file (ENOTDIR); move that file, or name another folder as state:"`,
+      `"StoreError: cannot create the directory <scratch>/a-file/state: part of the path is a file, not a directory (ENOTDIR); move that file, or set state to a different directory"`,
     );
     expect(normalize(thrownBy(() => open(file)))).toMatchInlineSnapshot(
-      `"StoreError: cannot make the folder <scratch>/a-file: a file of that name stands there (EEXIST); move that file, or name another folder as state:"`,
+      `"StoreError: cannot create the directory <scratch>/a-file: a file with that name already exists (EEXIST); move that file, or set state to a different directory"`,
     );
   });
 });
@@ -297,7 +297,7 @@ test('a folder that vanishes: told with the mend', async () => {
   const save = store.save(bytes(1));
   await until('the trouble is told', () => reported.length > 0);
   expect(normalize(reported[0], { folder })).toMatchInlineSnapshot(
-    `"cannot save <folder>/r1.state: the folder is gone (ENOENT); make it again, or restart to have it made"`,
+    `"cannot save <folder>/r1.state: the directory no longer exists (ENOENT); create it again, or restart Roost to recreate it"`,
   );
   mkdirSync(folder);
   await save;

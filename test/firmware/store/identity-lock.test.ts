@@ -50,7 +50,7 @@ test('a second process is told at once who is in the way', async () => {
   const error = await refusal(folder, 'r1');
   expect(error).toMatchObject({ id: 'r1', folder, pid: first.pid });
   expect(normalize(error.message, { folder, pid: `${first.pid}` })).toMatchInlineSnapshot(
-    `"r1 already runs: process <pid> uses the state in <folder>; stop it (kill <pid>; kill -9 if it is frozen), or give this one another id or another state folder"`,
+    `"r1 is already running: process <pid> is using the state in <folder>; stop it (kill <pid>, or kill -9 <pid> if it is frozen), or use a different ID or state directory"`,
   );
 });
 
@@ -90,7 +90,7 @@ test('on Windows a member says where to run it', async () => {
   await expect(
     acquireIdentity(newFolder(), 'r1', 'win32'),
   ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[StoreError: robots and pads do not run on Windows: use WSL, which is Linux (https://learn.microsoft.com/windows/wsl/install)]`,
+    `[StoreError: robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)]`,
   );
 });
 
@@ -132,7 +132,7 @@ test('a number left by a dead process, or none, is not named', async () => {
     const error = await refusal(folder, 'r1');
     expect(error.pid).toBeNull();
     expect(normalize(error.message, { folder })).toMatchInlineSnapshot(
-      `"r1 already runs: another process uses the state in <folder>; stop it, or give this one another id or another state folder"`,
+      `"r1 is already running: another process is using the state in <folder>; stop it, or use a different ID or state directory"`,
     );
   }
   rmSync(join(folder, 'r1.pid'));

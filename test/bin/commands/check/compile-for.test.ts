@@ -63,7 +63,7 @@ test('a checkout has no releases to compile for', async () => {
   const outcome = await roost(['check', '-c', file, '--compile-for', file]);
   expect(outcome).toMatchObject({ code: 2, stdout: '' });
   expect(outcome.stderr).toMatchInlineSnapshot(`
-    "roost: --compile-for makes a configuration for the release that runs it, and this is a checkout; boards do it by themselves
+    "roost: --compile-for works only in an installed release, not in a source checkout; boards run it automatically during an update
     "
   `);
 });

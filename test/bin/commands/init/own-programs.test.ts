@@ -85,8 +85,8 @@ test('an id that was read as an option gets a hint', async () => {
   expect(code).toBe(2);
   expect(stderr).toMatchInlineSnapshot(`
     "roost: unknown option '-r1'
-    If -r1 is an id, put it after the options and two dashes: -- -r1
-    Type: roost help up
+    If -r1 is an ID, put it last, after two dashes: -- -r1
+    For usage, run: roost help up
     "
   `);
 });

@@ -31,9 +31,9 @@ describe('pins', () => {
       dock: { pin: D2 -> dock: { pin: d2
         b.yaml:19:14: dock.pin is d2, and an Arduino Uno has no such pin; did you mean 'D2'?
       dock: { pin: D2 -> dock: { pin: 2
-        b.yaml:19:14: dock.pin is the number 2, not text; write for instance pin: D2
+        b.yaml:19:14: dock.pin must be a string, but is the number 2; for example, use pin: D2
       dock: { pin: D2 -> dock: { pin: ""
-        b.yaml:19:14: dock.pin is empty; write for instance pin: D2
+        b.yaml:19:14: dock.pin must not be empty; for example, use pin: D2
       dock: { pin: D2 -> dock: { pin: D0
         b.yaml:19:14: dock.pin is D0, the serial line to the computer; take one of D2, D3, D8, D9, D10, D11, D12, A1, A2, A3, A4, A5
       dock: { pin: D2 -> dock: { pin: GPIO17
@@ -145,7 +145,7 @@ describe('pins', () => {
       complaint('board: pad\nrelay: { pin: X }\nled: { pin: X }\ndeadMan: firmware', 'pad'),
     ).toMatchInlineSnapshot(`
       "b.yaml has 2 problems
-        b.yaml:1:1: model is missing (the board: an Arduino Uno or Nano (or the like), or the pins of a Raspberry Pi); add for instance model: uno
+        b.yaml:1:1: model is required (the board: an Arduino Uno or Nano (or the like), or the pins of a Raspberry Pi); for example, add model: uno
         b.yaml:3:13: led.pin is X, and so is relay.pin; give each a pin of its own"
     `);
   });
@@ -218,9 +218,9 @@ describe('numbers that contradict each other', () => {
       ratio: 3.0 -> ratio: 1.7, referenceVolts: 4.8
         b.yaml:13:39: the full battery would put 4.89 volts on the pin, which takes 4.8; take resistors with a ratio of at least 1.73
       ratio: 3.0 -> ratio: 0.5
-        b.yaml:13:39: battery.volts.divider.ratio is the number 0.5; it must be at least 1
+        b.yaml:13:39: battery.volts.divider.ratio must be at least 1, but is 0.5; use a higher value
       emptyVolts: 6.4 -> emptyVolts: -1
-        b.yaml:14:15: battery.emptyVolts is the number -1; it must be above 0
+        b.yaml:14:15: battery.emptyVolts must be greater than 0, but is -1; use a higher value
       "
     `);
     expect(
@@ -239,7 +239,7 @@ describe('numbers that contradict each other', () => {
       current: { ina219: { address: 0x40, shuntOhms: 0.1 } -> current: { ina219: { address: 0x41, shuntOhms: 0.01 }
         nothing
       address: 0x40 -> address: 40
-        b.yaml:13:31: battery.volts.ina219.address is the number 40; it must be at least 64
+        b.yaml:13:31: battery.volts.ina219.address must be at least 64, but is 40; use a higher value
       "
     `);
   });
@@ -259,9 +259,9 @@ describe('numbers that contradict each other', () => {
       clearMs: 200 -> clearMs: 800
         b.yaml:28:12: clearMs (800) is not below leaveMs (800); it is a part of the time for leaving: lower clearMs, or raise leaveMs
       speedPercent: 60 -> speedPercent: 0
-        b.yaml:25:17: drive.speedPercent is the number 0; it must be at least 1
+        b.yaml:25:17: drive.speedPercent must be at least 1, but is 0; use a higher value
       approachMs: 15000 -> approachMs: 15
-        b.yaml:26:15: drive.approachMs is the number 15; it must be at least 200
+        b.yaml:26:15: drive.approachMs must be at least 200, but is 15; use a higher value
       clearMs: 200 -> limitAmps: 2
         b.yaml:28:3: nothing measures the current that drive.limitAmps is about; leave it out, or add drive.current
       left: { pwm: D5, direction: D4 } -> left: { direction: D4 }
@@ -284,7 +284,7 @@ describe('numbers that contradict each other', () => {
       limitAmps: 2 -> limitAmps: 14
         b.yaml:31:14: limitAmps (14) is more than the sensor can tell (13.51); make limitAmps less, or take another sensor
       limitAmps: 2 -> limitAmps: 0
-        b.yaml:31:14: drive.limitAmps is the number 0; it must be above 0
+        b.yaml:31:14: drive.limitAmps must be greater than 0, but is 0; use a higher value
       voltsPerAmp: 0.185 -> voltsPerAmp: 0
         b.yaml:30:62: drive.current.analog.voltsPerAmp: it must not be 0; write for instance 0.185
       zeroVolts: 2.5 -> zeroVolts: 4.9
@@ -322,7 +322,7 @@ describe('numbers that contradict each other', () => {
       settleMs: 50 -> settleMs: 20
         b.yaml:15:13: settleMs (20) is not above the debounceMs of the feedback (20); the feedback would always come too late: raise settleMs
       settleMs: 50 -> settleMs: 5000
-        b.yaml:15:13: relay.settleMs is the number 5000; it must be at most 1000
+        b.yaml:15:13: relay.settleMs must be at most 1000, but is 5000; use a lower value
       current: { analog: { pin: A0, zeroVolts: 2.5, voltsPerAmp: 0.185 } } -> 
         b.yaml has 2 problems
         b.yaml:22:1: nothing measures the current that minAmps is about; leave it out, or add current
@@ -348,15 +348,15 @@ describe('sensors and boards that do not go together', () => {
       volts: { divider: { pin: A0, ratio: 3.0 } } -> volts: { hwmon: {} }
         b.yaml:13:12: hwmon is read by the kernel of a Raspberry Pi, and not by an Arduino; write { ina219: {} } for battery.volts
       volts: { divider: { pin: A0, ratio: 3.0 } } -> volts: {}
-        b.yaml:13:10: battery.volts is {}; write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }
+        b.yaml:13:10: invalid value for battery.volts: {}; write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }
       volts: { divider: { pin: A0, ratio: 3.0 } } -> volts: { ina219: {}, hwmon: {} }
         b.yaml has 2 problems
-        b.yaml:13:10: battery.volts is { ina219: {}, hwmon: {} }; write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }
+        b.yaml:13:10: invalid value for battery.volts: { ina219: {}, hwmon: {} }; write one of { divider: { pin: A0, ratio: 3 } }, { ina219: {} } and { hwmon: {} }
         b.yaml:13:24: hwmon is read by the kernel of a Raspberry Pi, and not by an Arduino; write { ina219: {} } for battery.volts
       emptyVolts: 6.4 -> current: 3
         b.yaml has 2 problems
-        b.yaml:13:3: battery.emptyVolts is missing (resting volts of the empty battery); add for instance emptyVolts: 6.4
-        b.yaml:14:12: battery.current is the number 3, not a mapping; write for instance current: { ina219: { address: 64 } }
+        b.yaml:13:3: battery.emptyVolts is required (resting volts of the empty battery); for example, add emptyVolts: 6.4
+        b.yaml:14:12: battery.current must be a mapping, but is the number 3; for example, use current: { ina219: { address: 64 } }
       "
     `);
     expect(
@@ -366,7 +366,7 @@ describe('sensors and boards that do not go together', () => {
       current: { hwmon: { chip -> current: { ina219: { chip
         b.yaml has 2 problems
         b.yaml:13:14: a Raspberry Pi reads an INA219 through its kernel; write { hwmon: {} } for battery.current
-        b.yaml:13:24: unknown key 'chip' in battery.current.ina219; write one of: address, shuntOhms
+        b.yaml:13:24: unknown setting 'chip' in battery.current.ina219; use one of: address, shuntOhms
       "
     `);
     expect(complaints('pad-pi', ['current: { ina219: {} }'])).toMatchInlineSnapshot(`
@@ -391,7 +391,7 @@ describe('sensors and boards that do not go together', () => {
       deadMan: { pulse: { pin: GPIO23, everyMs: 100 } } -> deadMan: { firmware: {} }
         b.yaml:23:22: a Raspberry Pi has no firmware of Roost; write { pulse: { pin: GPIO23 } }, and let the pin feed a timer
       everyMs: 100 -> everyMs: 5
-        b.yaml:23:43: deadMan.pulse.everyMs is the number 5; it must be at least 20
+        b.yaml:23:43: deadMan.pulse.everyMs must be at least 20, but is 5; use a higher value
       "
     `);
   });
@@ -414,19 +414,19 @@ describe('sensors and boards that do not go together', () => {
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan: none
         b.yaml:29:10: deadMan: nothing would open the relay when this process dies; write firmware (an Arduino), or { pulse: { pin: GPIO23 } } (a Raspberry Pi)
       deadMan: { firmware: { timeoutMs: 2000 } } -> 
-        b.yaml:7:1: deadMan is missing (what opens the relay by itself when this process dies or freezes: Roost's own firmware on the Arduino, or a timer that a pulsing pin feeds); add for instance deadMan: firmware
+        b.yaml:7:1: deadMan is required (what opens the relay by itself when this process dies or freezes: Roost's own firmware on the Arduino, or a timer that a pulsing pin feeds); for example, add deadMan: firmware
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan:
-        b.yaml:29:1: deadMan is empty, not a name or a mapping; write for instance deadMan: firmware
+        b.yaml:29:1: deadMan must be a string or a mapping, but is empty; for example, use deadMan: firmware
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan: firmwar
         b.yaml:29:10: deadMan: there is no 'firmwar'; write firmware (an Arduino), or { pulse: { pin: GPIO23 } } (a Raspberry Pi)
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan: 3
-        b.yaml:29:10: deadMan is the number 3, not a name or a mapping; write for instance deadMan: firmware
+        b.yaml:29:10: deadMan must be a string or a mapping, but is the number 3; for example, use deadMan: firmware
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan: {}
-        b.yaml:29:10: deadMan is {}; write either { firmware: { timeoutMs: 2000 } } or { pulse: { pin: GPIO23, everyMs: 100 } }
+        b.yaml:29:10: invalid value for deadMan: {}; write either { firmware: { timeoutMs: 2000 } } or { pulse: { pin: GPIO23, everyMs: 100 } }
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan: { firmware: { timeoutMs: 9000 } }
-        b.yaml:29:35: deadMan.firmware.timeoutMs is the number 9000; it must be at most 2000
+        b.yaml:29:35: deadMan.firmware.timeoutMs must be at most 2000, but is 9000; use a lower value
       deadMan: { firmware: { timeoutMs: 2000 } } -> deadMan: { pulse: {} }
-        b.yaml:29:19: deadMan.pulse.pin is missing (the pin that feeds the timer); add for instance pin: GPIO23
+        b.yaml:29:19: deadMan.pulse.pin is required (the pin that feeds the timer); for example, add pin: GPIO23
       "
     `);
   });
@@ -448,17 +448,17 @@ deadMan: maybe
       ),
     ).toMatchInlineSnapshot(`
       "b.yaml has 11 problems
-        b.yaml:1:8: board is text 'robto'; did you mean 'robot'?
-        b.yaml:2:8: model is text 'mega'; write one of: uno, nano, pi
-        b.yaml:3:1: unknown key 'batery'; did you mean 'battery'?
-        b.yaml:4:7: dock is text 'D2', not a mapping; write for instance dock: { pin: D2, closed: low, pullUp: true }
-        b.yaml:5:8: drive.right is missing (the motor on the right); add for instance right: { pwm: D5, direction: D4 }
-        b.yaml:5:16: drive.left.direction is missing (the pin that is high for forward); add for instance direction: D4
-        b.yaml:5:23: drive.left.pwm is the number 5, not text; write for instance pwm: D5
-        b.yaml:5:28: unknown key 'speed' in drive; write one of: left, right, speedPercent, approachMs, leaveMs, clearMs, current, limitAmps
-        b.yaml:5:48: drive.leaveMs is text 'fast', not a number; write for instance leaveMs: 800
-        b.yaml:6:23: led.lit is text 'on'; write one of: low, high
-        b.yaml:7:10: deadMan is text 'maybe'; write one of: none, firmware"
+        b.yaml:1:8: invalid value for board: 'robto'; did you mean 'robot'?
+        b.yaml:2:8: invalid value for model: 'mega'; use one of: uno, nano, pi
+        b.yaml:3:1: unknown setting 'batery'; did you mean 'battery'?
+        b.yaml:4:7: dock must be a mapping, but is the string 'D2'; for example, use dock: { pin: D2, closed: low, pullUp: true }
+        b.yaml:5:8: drive.right is required (the motor on the right); for example, add right: { pwm: D5, direction: D4 }
+        b.yaml:5:16: drive.left.direction is required (the pin that is high for forward); for example, add direction: D4
+        b.yaml:5:23: drive.left.pwm must be a string, but is the number 5; for example, use pwm: D5
+        b.yaml:5:28: unknown setting 'speed' in drive; use one of: left, right, speedPercent, approachMs, leaveMs, clearMs, current, limitAmps
+        b.yaml:5:48: drive.leaveMs must be a number, but is the string 'fast'; for example, use leaveMs: 800
+        b.yaml:6:23: invalid value for led.lit: 'on'; use one of: low, high
+        b.yaml:7:10: invalid value for deadMan: 'maybe'; use one of: none, firmware"
     `);
   });
 
@@ -475,14 +475,14 @@ maxAmps: -1
       ),
     ).toMatchInlineSnapshot(`
       "b.yaml has 8 problems
-        b.yaml:1:1: model is missing (the board: an Arduino Uno or Nano (or the like), or the pins of a Raspberry Pi); add for instance model: uno
-        b.yaml:1:1: deadMan is missing (what opens the relay by itself when this process dies or freezes: Roost's own firmware on the Arduino, or a timer that a pulsing pin feeds); add for instance deadMan: firmware
-        b.yaml:2:10: unknown key 'pni' in relay; did you mean 'pin'?
-        b.yaml:2:27: relay.closed is text 'yes'; write one of: low, high
-        b.yaml:2:61: relay.feedback.pullUp is text 'up', not true or false; write for instance pullUp: true
-        b.yaml:3:10: contact is the number 2, not a mapping; write for instance contact: { pin: D2, closed: low, pullUp: true }
-        b.yaml:4:20: current.analog.voltsPerAmp is missing (volts for each amp: 0.185 of an ACS712-05B, 0.1 of the 20A, 0.066 of the 30A; negative when it is wired the other way round); add for instance voltsPerAmp: 0.185
-        b.yaml:5:10: maxAmps is the number -1; it must be at least 0"
+        b.yaml:1:1: model is required (the board: an Arduino Uno or Nano (or the like), or the pins of a Raspberry Pi); for example, add model: uno
+        b.yaml:1:1: deadMan is required (what opens the relay by itself when this process dies or freezes: Roost's own firmware on the Arduino, or a timer that a pulsing pin feeds); for example, add deadMan: firmware
+        b.yaml:2:10: unknown setting 'pni' in relay; did you mean 'pin'?
+        b.yaml:2:27: invalid value for relay.closed: 'yes'; use one of: low, high
+        b.yaml:2:61: relay.feedback.pullUp must be true or false, but is the string 'up'; for example, use pullUp: true
+        b.yaml:3:10: contact must be a mapping, but is the number 2; for example, use contact: { pin: D2, closed: low, pullUp: true }
+        b.yaml:4:20: current.analog.voltsPerAmp is required (volts for each amp: 0.185 of an ACS712-05B, 0.1 of the 20A, 0.066 of the 30A; negative when it is wired the other way round); for example, add voltsPerAmp: 0.185
+        b.yaml:5:10: maxAmps must be at least 0, but is -1; use a higher value"
     `);
   });
 
@@ -493,11 +493,11 @@ maxAmps: -1
       ),
     ).toMatchInlineSnapshot(`
       [
-        "b.yaml:1:1: the file is empty; begin with a line such as board: robot, or copy one of hardware/boards",
-        "b.yaml:1:1: the file is not a mapping of settings; begin with a line such as board: robot, or copy one of hardware/boards",
-        "b.yaml:1:1: the file is not a mapping of settings; begin with a line such as board: robot, or copy one of hardware/boards",
-        "b.yaml:1:14: this is not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]; give the lines of one mapping or list the same indentation",
-        "b.yaml:1:1: the file is empty; begin with a line such as board: robot, or copy one of hardware/boards",
+        "b.yaml:1:1: the file is empty; start the file with board: robot or board: pad, or copy an example from hardware/boards",
+        "b.yaml:1:1: the file must contain a YAML mapping of settings; start the file with board: robot or board: pad, or copy an example from hardware/boards",
+        "b.yaml:1:1: the file must contain a YAML mapping of settings; start the file with board: robot or board: pad, or copy an example from hardware/boards",
+        "b.yaml:1:14: invalid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]; indent all entries of a mapping or list by the same amount",
+        "b.yaml:1:1: the file is empty; start the file with board: robot or board: pad, or copy an example from hardware/boards",
       ]
     `);
   });

@@ -110,53 +110,53 @@ test('mistakes are told with their mend', () => {
   expect(`\n${reported.join('')}`).toMatchInlineSnapshot(`
     "
     { program: python3 ./drive.py }
-    swarm.yaml:5:38: robots.0.board.program is text 'python3 ./drive.py', not a list; write for instance program: [python3, ./drive.py]
+    swarm.yaml:5:38: robots.0.board.program must be a list, but is the string 'python3 ./drive.py'; for example, use program: [python3, ./drive.py]
     { program: [] }
-    swarm.yaml:5:38: robots.0.board.program is empty; write for instance program: [python3, ./drive.py]
+    swarm.yaml:5:38: robots.0.board.program must not be empty; for example, use program: [python3, ./drive.py]
     { program: [./drive.py, --speed, 3] }
-    swarm.yaml:5:60: robots.0.board.program.2 is the number 3, not text; write it in quotes: "3"
+    swarm.yaml:5:60: robots.0.board.program.2 must be a string, but is the number 3; put the value in quotes: "3"
     { program: [~/drive.py] }
-    swarm.yaml:5:39: robots.0.board.program.0: only a shell expands '~'; write /home/ann/drive.py
+    swarm.yaml:5:39: robots.0.board.program.0: '~' is not expanded here; use /home/ann/drive.py
     { program: [./drive.py], socket: ./r1.sock }
-    swarm.yaml:5:60: robots.0.board.socket: the board is program already; keep program or socket
+    swarm.yaml:5:60: robots.0.board.socket: socket cannot be combined with program; remove one of them
     { program: [./drive.py], port: /dev/ttyACM0 }
-    swarm.yaml:5:58: robots.0.board.port: program has no port; leave it out
+    swarm.yaml:5:58: robots.0.board.port: port does not apply to a board of type program; remove it
     { socket: ~/r1.sock }
-    swarm.yaml:5:37: robots.0.board.socket: only a shell expands '~'; write /home/ann/r1.sock
+    swarm.yaml:5:37: robots.0.board.socket: '~' is not expanded here; use /home/ann/r1.sock
     { socket: ./r1.sock, leaveMs: 0 }
-    swarm.yaml:5:57: robots.0.board.leaveMs is the number 0; it must be above 0
+    swarm.yaml:5:57: robots.0.board.leaveMs must be greater than 0, but is 0; use a higher value
     { leaveMs: 900 }
-    swarm.yaml:5:27: robots.0.board is { leaveMs: 900 }; write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
+    swarm.yaml:5:27: invalid value for robots.0.board: { leaveMs: 900 }; use virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
     { ros2: localhost:9090 }
-    swarm.yaml:5:35: robots.0.board.ros2 is text 'localhost:9090'; write the URL of rosbridge, as ws://localhost:9090
+    swarm.yaml:5:35: invalid value for robots.0.board.ros2: 'localhost:9090'; use the URL of rosbridge, such as ws://localhost:9090
     { ros2: "ws://localhost:9090", topic: x }
-    swarm.yaml:5:58: unknown key 'topic' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
+    swarm.yaml:5:58: unknown setting 'topic' in robots.0.board; use one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
     { plug: shelly, topic: barn }
     swarm.yaml has 2 problems
-      swarm.yaml:5:29: unknown key 'plug' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
-      swarm.yaml:5:43: unknown key 'topic' in robots.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
+      swarm.yaml:5:29: unknown setting 'plug' in robots.0.board; use one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
+      swarm.yaml:5:43: unknown setting 'topic' in robots.0.board; use one of: virtual, johnny-five, port, file, program, socket, own, ros2, leaveMs, files, requirements, allow, group, docks, battery, namespace, backwards, dockPoses, dockType, waitingPose, detectDocking, run
     { ros2: "ws://localhost:9090", docks: { p9: north }, leaveMs: 900 }
-    swarm.yaml:5:71: there is no pad p9; write the id of a pad before the name of its dock: p1
+    swarm.yaml:5:71: unknown pad 'p9'; list each dock name under one of these pad IDs: p1
     { ros2: "ws://localhost:9090", docks: { p1: 7 }, leaveMs: 900 }
-    swarm.yaml:5:71: robots.0.board.docks.p1 is the number 7, not text; write for instance p1: north_wall
+    swarm.yaml:5:71: robots.0.board.docks.p1 must be a string, but is the number 7; for example, use p1: north_wall
     { ros2: "ws://localhost:9090", battery: "battery state", leaveMs: 900 }
-    swarm.yaml:5:67: robots.0.board.battery is text 'battery state'; write the name of a topic, as /battery_state
+    swarm.yaml:5:67: invalid value for robots.0.board.battery: 'battery state'; use a ROS topic name, such as /battery_state
     { program: [./drive.py], docks: { p1: north } }
-    swarm.yaml:5:59: robots.0.board.docks: program has no docks; leave it out
+    swarm.yaml:5:59: robots.0.board.docks: docks does not apply to a board of type program; remove it
     { plug: shelly }
-    swarm.yaml:8:25: pads.0.board.topic: a plug is known by its topic; add for instance topic: plug-barn
+    swarm.yaml:8:25: pads.0.board.topic: an MQTT topic is required for a smart plug; for example, add topic: plug-barn
     { plug: sonoff, topic: barn }
-    swarm.yaml:8:33: pads.0.board.plug is text 'sonoff'; write one of: shelly, tasmota
+    swarm.yaml:8:33: invalid value for pads.0.board.plug: 'sonoff'; use one of: shelly, tasmota
     { plug: shelly, topic: "barn/#" }
-    swarm.yaml:8:48: pads.0.board.topic is text 'barn/#'; write the topic of the plug without blanks, + and #
+    swarm.yaml:8:48: invalid value for pads.0.board.topic: 'barn/#'; use the plug's MQTT topic, without spaces, + or #
     { topic: barn }
-    swarm.yaml:8:25: pads.0.board is { topic: barn }; write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
+    swarm.yaml:8:25: invalid value for pads.0.board: { topic: barn }; use virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
     { program: [./pad.sh], leaveMs: 3 }
-    swarm.yaml:8:48: unknown key 'leaveMs' in pads.0.board; write one of: virtual, johnny-five, port, file, program, socket, own, files, requirements, allow, group, run, plug, topic, outlet, minWatts, broker
+    swarm.yaml:8:48: unknown setting 'leaveMs' in pads.0.board; use one of: virtual, johnny-five, port, file, program, socket, own, files, requirements, allow, group, run, plug, topic, outlet, minWatts, broker
     { plug: tasmota, topic: barn, outlet: 0 }
-    swarm.yaml:8:63: pads.0.board.outlet is the number 0; it must be at least 1
+    swarm.yaml:8:63: pads.0.board.outlet must be at least 1, but is 0; use a higher value
     { plug: tasmota, topic: barn, broker: localhost }
-    swarm.yaml:8:63: pads.0.board.broker: the broker's URL cannot be read; write it like mqtt://HOST:1883, with mqtts:, ws: or wss: for the other ways
+    swarm.yaml:8:63: pads.0.board.broker: not a valid broker URL; use the form mqtt://HOST:1883 (or mqtts://, ws:// or wss://)
     "
   `);
 });
@@ -174,7 +174,7 @@ test('a plug needs a broker, and a radio without one is none', () => {
   });
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
-    swarm.yaml:8:33: a smart plug needs an MQTT broker, and radio has no MQTT link; add the plug's broker to its board, for instance broker: mqtt://localhost:1883
+    swarm.yaml:8:33: a smart plug needs an MQTT broker, and radio has no MQTT link; add the plug's broker to the pad's board setting, for example broker: mqtt://localhost:1883
     "
   `);
 });
@@ -184,7 +184,7 @@ test('bare contacts have nobody who would switch a charger', () => {
     about('pads: [{ id: p1, guard: robots, board: { plug: shelly, topic: barn } }]'),
   ).toMatchInlineSnapshot(`
     "
-    swarm.yaml:8:40: pad p1 is guarded by the robots, and nobody drives its board; write board: virtual, or guard: controller
+    swarm.yaml:8:40: pad p1 has guard: robots, so it has no controller to operate its hardware; set board: virtual or guard: controller
     "
   `);
 });

@@ -61,35 +61,35 @@ test('each mistake is reported with its location and a fix', () => {
   expect(`\n${errors.join('')}a lease of 25 s${shortLease}`).toMatchInlineSnapshot(`
     "
     dockPoses: { p9: { x: 2.5, y: -1, yaw: 1.57 } }
-    swarm.yaml:5:75: there is no pad p9; write the id of a pad before the pose of its dock: p1
+    swarm.yaml:5:75: unknown pad 'p9'; list each dock pose under one of these pad IDs: p1
     dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }, docks: { p1: north }
     swarm.yaml:5:75: pad p1 has both a dock name and a dock pose; remove it from docks or from dockPoses
     dockPoses: { x: 2.5, y: -1, yaw: 1.57 }
     swarm.yaml has 4 problems
-      swarm.yaml:5:69: robots.0.board.dockPoses: the pad is missing; write for instance dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }
-      swarm.yaml:5:74: robots.0.board.dockPoses.x is the number 2.5, not a mapping; write for instance x: { x: 2.5, y: -1, yaw: 1.57 }
-      swarm.yaml:5:82: robots.0.board.dockPoses.y is the number -1, not a mapping; write for instance y: { x: 2.5, y: -1, yaw: 1.57 }
-      swarm.yaml:5:91: robots.0.board.dockPoses.yaw is the number 1.57, not a mapping; write for instance yaw: { x: 2.5, y: -1, yaw: 1.57 }
+      swarm.yaml:5:69: robots.0.board.dockPoses: each pose must be listed under a pad ID; for example, use dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }
+      swarm.yaml:5:74: robots.0.board.dockPoses.x must be a mapping, but is the number 2.5; for example, use x: { x: 2.5, y: -1, yaw: 1.57 }
+      swarm.yaml:5:82: robots.0.board.dockPoses.y must be a mapping, but is the number -1; for example, use y: { x: 2.5, y: -1, yaw: 1.57 }
+      swarm.yaml:5:91: robots.0.board.dockPoses.yaw must be a mapping, but is the number 1.57; for example, use yaw: { x: 2.5, y: -1, yaw: 1.57 }
     dockPoses: { p1: [2.5, -1, 0] }
-    swarm.yaml:5:75: robots.0.board.dockPoses.p1 is a list, not a mapping; write for instance p1: { x: 2.5, y: -1, yaw: 1.57 }
+    swarm.yaml:5:75: robots.0.board.dockPoses.p1 must be a mapping, but is a list; for example, use p1: { x: 2.5, y: -1, yaw: 1.57 }
     dockPoses: { p1: { x: 2.5, y: -1 } }
-    swarm.yaml:5:75: robots.0.board.dockPoses.p1.yaw is missing (heading in radians); add for instance yaw: 1.57
+    swarm.yaml:5:75: robots.0.board.dockPoses.p1.yaw is required (the heading, in radians); for example, add yaw: 1.57
     dockPoses: { p1: { x: 2.5, y: -1, yaw: 90 } }
-    swarm.yaml:5:97: robots.0.board.dockPoses.p1.yaw is the number 90; write the angle in radians, from -6.3 to 6.3: 90 degrees are 1.57
+    swarm.yaml:5:97: invalid value for robots.0.board.dockPoses.p1.yaw: 90; use radians from -6.3 to 6.3 (90 degrees is 1.57)
     waitingPose: { x: .inf, y: 0, yaw: 0 }
-    swarm.yaml:5:76: robots.0.board.waitingPose.x is the number Infinity, not a number; write for instance x: 2.5
+    swarm.yaml:5:76: robots.0.board.waitingPose.x must be a number, but is the number Infinity; for example, use x: 2.5
     waitingPose: { x: 1, y: 0, theta: 0 }
     swarm.yaml has 2 problems
-      swarm.yaml:5:71: robots.0.board.waitingPose.yaw is missing (heading in radians); add for instance yaw: 1.57
-      swarm.yaml:5:85: unknown key 'theta' in robots.0.board.waitingPose; write one of: x, y, yaw
+      swarm.yaml:5:71: robots.0.board.waitingPose.yaw is required (the heading, in radians); for example, add yaw: 1.57
+      swarm.yaml:5:85: unknown setting 'theta' in robots.0.board.waitingPose; use one of: x, y, yaw
     dockPoses: { p1: { x: 2.5, y: -1, yaw: 1.57 } }, waitingPose: { x: 2.5, y: -1.7, yaw: 0 }
-    swarm.yaml:5:120: waitingPose is less than 1 m from the dock of pad p1; choose a place where the robot does not block the dock
+    swarm.yaml:5:120: waitingPose is less than 1 m from the dock of pad p1; choose a position where the robot does not block the dock
     dockType: ""
-    swarm.yaml:5:68: robots.0.board.dockType is empty; write for instance dockType: simple_charging_dock
+    swarm.yaml:5:68: robots.0.board.dockType must not be empty; for example, use dockType: simple_charging_dock
     detectDocking: never
-    swarm.yaml:5:73: robots.0.board.detectDocking is text 'never', not true or false; write detectDocking: false
+    swarm.yaml:5:73: robots.0.board.detectDocking must be true or false, but is the string 'never'; use detectDocking: false
     a lease of 25 s
-    swarm.yaml:8:20: a lease of 25000 ms is too short for a robot that takes 20000 ms to leave the pad; make leaseMs more than 40000
+    swarm.yaml:8:20: leaseMs (25000) is too short for a robot that takes 20000 ms to leave the pad; set leaseMs to more than 40000
     "
   `);
 });

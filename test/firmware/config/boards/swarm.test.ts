@@ -93,19 +93,19 @@ describe('what comes out', () => {
     expect(load({ robots: robots(entry) }).timing.leaseMs).toBe(3000);
     expect(about(robots(UNO, entry), ['timing.leaseMs=2000'])).toMatchInlineSnapshot(`
       "
-      --set timing.leaseMs=2000: a lease of 2000 ms is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs of boards/r1.yaml); make leaseMs more than 2000
+      --set timing.leaseMs=2000: leaseMs (2000) is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs in boards/r1.yaml); set leaseMs to more than 2000
       "
     `);
     expect(
       complaint(withLines({ robots: robots(entry), x: 'timing: { leaseMs: 1700 }' })),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:20: a lease of 1700 ms is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs of boards/r1.yaml); make leaseMs more than 2000
+      swarm.yaml:8:20: leaseMs (1700) is too short for a robot that takes 1000 ms to leave the pad (drive.leaveMs in boards/r1.yaml); set leaseMs to more than 2000
       "
     `);
     expect(about(robots(UNO), ['timing.leaseMs=1600'])).toMatchInlineSnapshot(`
       "
-      --set timing.leaseMs=1600: a lease of 1600 ms is too short for a robot that takes 800 ms to leave the pad (drive.leaveMs of the usual board); make leaseMs more than 1600
+      --set timing.leaseMs=1600: leaseMs (1600) is too short for a robot that takes 800 ms to leave the pad (drive.leaveMs in the default board file); set leaseMs to more than 1600
       "
     `);
   });
@@ -131,31 +131,31 @@ describe('mistakes', () => {
     expect(`\n${reported.join('')}`).toMatchInlineSnapshot(`
       "
       {}
-      swarm.yaml:8:25: pads.0.board is {}; write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
+      swarm.yaml:8:25: invalid value for pads.0.board: {}; use virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
       { virtual: {}, johnny-five: gpio }
-      swarm.yaml:8:53: pads.0.board.johnny-five: the board is virtual already; keep virtual or johnny-five
+      swarm.yaml:8:53: pads.0.board.johnny-five: johnny-five cannot be combined with virtual; remove one of them
       { virtual: {}, port: /dev/x }
-      swarm.yaml:8:46: pads.0.board.port: a virtual board has no port; leave it out
+      swarm.yaml:8:46: pads.0.board.port: port does not apply to a virtual board; remove it
       { virtual: {}, file: x.yaml }
-      swarm.yaml:8:46: pads.0.board.file: a virtual board has no file; leave it out
+      swarm.yaml:8:46: pads.0.board.file: file does not apply to a virtual board; remove it
       { port: /dev/x }
-      swarm.yaml:8:25: pads.0.board is { port: /dev/x }; write virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
+      swarm.yaml:8:25: invalid value for pads.0.board: { port: /dev/x }; use virtual, { johnny-five: firmata, port: /dev/ttyACM0 } or { program: [python3, ./drive.py] }
       { johnny-five: firmata }
-      swarm.yaml:8:25: pads.0.board.port: an Arduino is at a serial port; add for instance port: /dev/ttyACM0
+      swarm.yaml:8:25: pads.0.board.port: a serial port is required for an Arduino; for example, add port: /dev/ttyACM0
       { johnny-five: gpio, port: /dev/x }
-      swarm.yaml:8:52: pads.0.board.port: the pins of a Raspberry Pi have no port; leave it out
+      swarm.yaml:8:52: pads.0.board.port: johnny-five: gpio does not use a serial port; remove port
       { johnny-five: arduino }
-      swarm.yaml:8:40: pads.0.board.johnny-five is text 'arduino'; write one of: firmata, gpio
+      swarm.yaml:8:40: invalid value for pads.0.board.johnny-five: 'arduino'; use one of: firmata, gpio
       { johnny-fve: firmata, port: /dev/x }
-      swarm.yaml:8:27: unknown key 'johnny-fve' in pads.0.board; did you mean 'johnny-five'?
+      swarm.yaml:8:27: unknown setting 'johnny-fve' in pads.0.board; did you mean 'johnny-five'?
       { johnny-five: firmata, port: 3, file: [a] }
       swarm.yaml has 2 problems
-        swarm.yaml:8:55: pads.0.board.port is the number 3, not text; write for instance port: /dev/ttyACM0
-        swarm.yaml:8:64: pads.0.board.file is a list, not text; write for instance file: ./boards/r1.yaml
+        swarm.yaml:8:55: pads.0.board.port must be a string, but is the number 3; for example, use port: /dev/ttyACM0
+        swarm.yaml:8:64: pads.0.board.file must be a string, but is a list; for example, use file: ./boards/r1.yaml
       { johnny-five: firmata, port: "" }
-      swarm.yaml:8:55: pads.0.board.port is empty; write for instance port: /dev/ttyACM0
+      swarm.yaml:8:55: pads.0.board.port must not be empty; for example, use port: /dev/ttyACM0
       firmata
-      swarm.yaml:8:25: pads.0.board is text 'firmata'; write one of: virtual, own
+      swarm.yaml:8:25: invalid value for pads.0.board: 'firmata'; use one of: virtual, own
       "
     `);
   });
@@ -163,17 +163,17 @@ describe('mistakes', () => {
   test('with --set on a virtual board', () => {
     expect(about(pad('virtual'), ['pads.p1.board.port=/dev/x'])).toMatchInlineSnapshot(`
       "
-      --set pads.p1.board.port=/dev/x: pads.0.board.port: a virtual board has no port; leave it out
+      --set pads.p1.board.port=/dev/x: pads.0.board.port: port does not apply to a virtual board; remove it
       "
     `);
     expect(about(pad('virtual'), ['pads.p1.board.johnny-five=gpio'])).toMatchInlineSnapshot(`
       "
-      --set pads.p1.board.johnny-five=gpio: pads.0.board.johnny-five: the board is virtual already; keep virtual or johnny-five
+      --set pads.p1.board.johnny-five=gpio: pads.0.board.johnny-five: johnny-five cannot be combined with virtual; remove one of them
       "
     `);
     expect(about(pad(UNO), ['pads.p1.board.file=nowhere.yaml'])).toMatchInlineSnapshot(`
       "
-      --set pads.p1.board.file=nowhere.yaml: nowhere.yaml: there is no such file; mend the path, or leave file out for the usual board
+      --set pads.p1.board.file=nowhere.yaml: nowhere.yaml: file not found; correct the path, or remove the file setting to use the default wiring
       "
     `);
   });
@@ -183,8 +183,8 @@ describe('mistakes', () => {
     expect(about(robots(file('./boards/%id.yml'), file('./boards')))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:5:71: boards/r1.yml: there is no such file; mend the path, or leave file out for the usual board
-        swarm.yaml:5:154: boards: this is a folder; name the file in it, for instance robot-uno.yaml
+        swarm.yaml:5:71: boards/r1.yml: file not found; correct the path, or remove the file setting to use the default wiring
+        swarm.yaml:5:154: boards: expected a file, but found a directory; specify a board file, for example robot-uno.yaml
       "
     `);
   });
@@ -194,18 +194,18 @@ describe('mistakes', () => {
     expect(about(robots(file('p1.yaml'), file('pi.yaml')))).toMatchInlineSnapshot(`
       "
       swarm.yaml has 2 problems
-        swarm.yaml:5:71: boards/p1.yaml is the board of a pad, and this is a robot; name a file that begins with board: robot
-        swarm.yaml:5:154: boards/pi.yaml is the board of a Raspberry Pi (model: pi); write johnny-five: gpio, or name another file
+        swarm.yaml:5:71: boards/p1.yaml is a board file for a pad, but this member is a robot; use a file that contains board: robot
+        swarm.yaml:5:154: boards/pi.yaml is a board file for a Raspberry Pi (model: pi); set johnny-five: gpio, or use a different board file
       "
     `);
     expect(about(pad(file('r1.yaml')))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:69: boards/r1.yaml is the board of a robot, and this is a pad; name a file that begins with board: pad
+      swarm.yaml:8:69: boards/r1.yaml is a board file for a robot, but this member is a pad; use a file that contains board: pad
       "
     `);
     expect(about(pad('{ johnny-five: gpio, file: ./boards/p1.yaml }'))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:52: boards/p1.yaml is the board of an Arduino Uno (model: uno); write johnny-five: firmata, or name another file
+      swarm.yaml:8:52: boards/p1.yaml is a board file for an Arduino Uno (model: uno); set johnny-five: firmata, or use a different board file
       "
     `);
   });
@@ -220,11 +220,11 @@ describe('mistakes', () => {
     ).toMatchInlineSnapshot(`
       "
       swarm.yaml with boards/r1.yaml and boards/p1.yaml has 5 problems
-        swarm.yaml:2:7: zone is the number 3, not text; write it in quotes: zone: "3"
-        swarm.yaml:6:49: unknown key 'prt' in pads.0.board; did you mean 'port'?
-        boards/r1.yaml:16:15: battery.capacityAh is the number 0; it must be above 0
+        swarm.yaml:2:7: zone must be a string, but is the number 3; put the value in quotes: zone: "3"
+        swarm.yaml:6:49: unknown setting 'prt' in pads.0.board; did you mean 'port'?
+        boards/r1.yaml:16:15: battery.capacityAh must be greater than 0, but is 0; use a higher value
         boards/r1.yaml:19:14: dock.pin is D0, the serial line to the computer; take one of D2, D3, D8, D9, D10, D11, D12, A1, A2, A3, A4, A5
-        boards/p1.yaml:29:1: unknown key 'deadman'; did you mean 'deadMan'?
+        boards/p1.yaml:29:1: unknown setting 'deadman'; did you mean 'deadMan'?
       "
     `);
   });
@@ -235,7 +235,7 @@ describe('mistakes', () => {
       about(robots('{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }')),
     ).toMatchInlineSnapshot(`
       "
-      boards/r1.yaml:8:8: model is text 'due'; write one of: uno, nano, pi
+      boards/r1.yaml:8:8: invalid value for model: 'due'; use one of: uno, nano, pi
       "
     `);
   });
@@ -247,7 +247,7 @@ describe('mistakes', () => {
       complaint(withLines({ radio, robots: robots(entry, entry) })).replaceAll(folder, ''),
     ).toMatchInlineSnapshot(`
       "
-      swarm.yaml:5:57: ports/r1 is the port of the radio module too; give the board the port that it is plugged into: type roost doctor to see all
+      swarm.yaml:5:57: ports/r1 is also the port of the radio module; use the port that the Arduino is plugged into (roost doctor lists the serial ports)
       "
     `);
   });
@@ -255,7 +255,7 @@ describe('mistakes', () => {
   test('a board for bare contacts', () => {
     expect(about(`pads: [{ id: p1, guard: robots, board: ${UNO} }]`)).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:40: pad p1 is guarded by the robots, and nobody drives its board; write board: virtual, or guard: controller
+      swarm.yaml:8:40: pad p1 has guard: robots, so it has no controller to operate its hardware; set board: virtual or guard: controller
       "
     `);
   });
@@ -274,7 +274,7 @@ describe('warnings', () => {
       boardWarnings(load({ robots: robots(entry, entry), pads: pad(UNO) })),
     ).toMatchInlineSnapshot(`
       [
-        "r1, r2 and p1 have the same port /dev/ttyACM0: right when each runs on a computer of its own; on one computer give each its own port, with %id in the path or by its name below /dev/serial/by-id",
+        "r1, r2 and p1 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id",
       ]
     `);
     const own = '{ johnny-five: firmata, port: /dev/roost-%id, file: boards/r1.yaml }';
@@ -286,8 +286,8 @@ describe('warnings', () => {
     const pads = pad('{ johnny-five: firmata, port: /dev/x, file: boards/p1.yaml }');
     expect(boardWarnings(load({ robots: robots(UNO), pads }))).toMatchInlineSnapshot(`
       [
-        "nothing stops the motors of r1 when the process dies or freezes; put Roost's own firmware on the Arduino, and write deadMan: firmware into the board file",
-        "nothing tells whether the relay of p1 opens: a welded one would not be noticed; wire its second contact as relay.feedback, or measure the current",
+        "the motors of r1 will keep running if the process crashes or freezes; install Roost's firmware on the Arduino, and set deadMan: firmware in the board file",
+        "a welded relay on p1 cannot be detected; wire the relay's second contact to a pin and set relay.feedback, or add a current sensor",
       ]
     `);
     put(

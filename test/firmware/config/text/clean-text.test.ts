@@ -21,7 +21,7 @@ test('a letter of a code page is told with its place, and is not shown', () => {
       "column": 8,
       "line": 2,
       "mend": "save the file as UTF-8",
-      "what": "a letter here is not in UTF-8, but in an older code page",
+      "what": "this character is not valid UTF-8",
     }
   `);
 });
@@ -66,14 +66,14 @@ test('what looks like a space, or like nothing, is found and named', () => {
   expect(oddCharacters('a\u00A0b\u200Bc\uFFFD')).toEqual([1, 3, 5]);
   expect(describeOddCharacter('\u00A0')).toMatchInlineSnapshot(`
     [
-      "this is a no-break space (U+00A0)",
-      "type a plain space in its place",
+      "found a no-break space (U+00A0)",
+      "replace it with a regular space",
     ]
   `);
   expect(describeOddCharacter('\u200B')[0]).toMatchInlineSnapshot(
-    `"here is a character that cannot be seen (U+200B)"`,
+    `"found an invisible character (U+200B)"`,
   );
   expect(describeOddCharacter('\uFFFD')[0]).toMatchInlineSnapshot(
-    `"a letter here is not in UTF-8, or was lost when the file was saved"`,
+    `"this character is not valid UTF-8, or was corrupted when the file was saved"`,
   );
 });

@@ -39,18 +39,18 @@ test('what is too large is refused at once', async () => {
   const messages = Object.entries(reported).map(([name, message]) => `${name}: ${message}`);
   expect(normalize(messages)).toMatchInlineSnapshot(`
     [
-      "settings: length: <scratch>/a.yaml: it is longer than 4 MB, the most that is read; look whether it is the file that you mean",
-      "settings: a disk full: <scratch>/b.yaml: it is longer than 4 MB, the most that is read; look whether it is the file that you mean",
-      "settings: levels: a.yaml:1:1: this cannot be resolved: it is nested too deeply, or within itself; write it out without & and *",
-      "settings: brackets: a.yaml:1:68: it is nested too deeply; look whether it is the file that you mean",
-      "settings: values: a.yaml:1:1: this cannot be resolved: it stands for too much; write it out without & and *",
-      "key: <scratch>/a.key: it is longer than 64 KB, the most that is read; look whether it is the file that you mean",
-      "password: <scratch>/a.password: it is longer than 64 KB, the most that is read; look whether it is the file that you mean",
-      "a part of a campaign: <scratch>/a.json: it is longer than 64 MB, the most that is read; look whether it is the file that you mean",
-      "a line of a trace: this line has no end; give a file that was written by --trace",
-      "a command over MQTT: the payload has 4097 bytes, over 4096; send {} or an object of texts: {"transaction":"any text","reason":"why","by":"who asks"}",
+      "settings: length: <scratch>/a.yaml: the file exceeds the size limit of 4 MB; check that you specified the right file",
+      "settings: a disk full: <scratch>/b.yaml: the file exceeds the size limit of 4 MB; check that you specified the right file",
+      "settings: levels: a.yaml:1:1: cannot load the YAML: it is nested too deeply, or an anchor contains itself; replace the anchors (&) and aliases (*) with plain values",
+      "settings: brackets: a.yaml:1:68: the YAML is nested too deeply; check that you specified the right file",
+      "settings: values: a.yaml:1:1: cannot load the YAML: it expands to too many values; replace the anchors (&) and aliases (*) with plain values",
+      "key: <scratch>/a.key: the file exceeds the size limit of 64 KB; check that you specified the right file",
+      "password: <scratch>/a.password: the file exceeds the size limit of 64 KB; check that you specified the right file",
+      "a part of a campaign: <scratch>/a.json: the file exceeds the size limit of 64 MB; check that you specified the right file",
+      "a line of a trace: line is too long to be a trace record; use a file recorded with --trace",
+      "a command over MQTT: the payload is 4097 bytes, but the limit is 4096; send {} or an object with string values, for example {"transaction":"42","reason":"maintenance","by":"alice"}",
       "a command over HTTP: 413 {"schemaVersion":1,"ok":false,"error":"the request body exceeds 4096 bytes"}",
-      "a message of VDA 5050: the message has 65537 bytes; 65536 are the most",
+      "a message of VDA 5050: the message is 65537 bytes, but the limit is 65536",
     ]
   `);
   const page = readFileSync(
