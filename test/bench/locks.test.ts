@@ -20,7 +20,7 @@ function trace(...lines: readonly string[]): Line[] {
 describe('two inside at once', () => {
   test('are found, in whatever order the traces are read', () => {
     const lines = trace('1 r1 enter', '4 r1 exit', '3 r2 enter', '5 r2 exit');
-    expect(overlaps(lines)).toEqual(['r2 came in at 3.000 with r1 inside']);
+    expect(overlaps(lines)).toEqual(['r2 acquired the lock at 3.000 while r1 held it']);
   });
 
   test('are not there when one leaves before the next comes', () => {
