@@ -69,7 +69,7 @@ test('dashes of a word processor are told', () => {
     () =>
       rejectTypographicDashes(args);
   expect(output('check', '–c', 'x')).toThrowErrorMatchingInlineSnapshot(
-    `[ExitError: '–c' begins with another dash than options do; type -c]`,
+    `[ExitError: '–c' starts with a typographic dash; use -c]`,
   );
   expect(output('sim', '—seed', '3')).toThrow('--seed');
   expect(output('robot', '-c', 'Sommer – Herbst.yaml')).not.toThrow();

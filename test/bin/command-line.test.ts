@@ -49,9 +49,9 @@ describe('bin/roost', () => {
     const { code, stdout, stderr } = await roost(['check'], { command });
     expect([code, stdout]).toEqual([3, '']);
     expect(stderr.replace(checkout, 'CHECKOUT')).toMatchInlineSnapshot(`
-  "roost: the packages of this checkout are missing; type: (cd 'CHECKOUT' && npm ci)
-  "
-`);
+      "roost: the dependencies of this checkout are not installed; run: (cd 'CHECKOUT' && npm ci)
+      "
+    `);
   });
 
   test('runs with the node of the PATH when the pinned runtime is not installed', async () => {
@@ -74,7 +74,7 @@ describe('bin/roost', () => {
     const { code, stderr } = await roost([], { command, env });
     expect(code).toBe(3);
     expect(stderr.replace(checkout, 'CHECKOUT')).toMatchInlineSnapshot(`
-      "roost: there is no Node.js here; install it (https://nodejs.org), and type: (cd 'CHECKOUT' && npm ci)
+      "roost: Node.js was not found; install it from https://nodejs.org, then run: (cd 'CHECKOUT' && npm ci)
       "
     `);
   });
@@ -170,7 +170,7 @@ describe('errors', () => {
     });
     expect(status).toBe(1);
     expect(stderr).toMatchInlineSnapshot(`
-      "roost: the output cannot be written: ENOSPC: no space left on device, write
+      "roost: cannot write the output: ENOSPC: no space left on device, write
       "
     `);
   });

@@ -110,7 +110,7 @@ describe('keygen --master', () => {
   test('makes one for its owner alone, and none over an old one', async () => {
     expect(shown(await here('keygen', '--master'))).toMatchInlineSnapshot(`
       "
-      roost: wrote a master to swarm.master; it never leaves this machine, but for a backup
+      roost: wrote a master key to swarm.master; back it up, and never copy it to a robot or pad
       exit 0
       "
     `);
@@ -119,7 +119,7 @@ describe('keygen --master', () => {
     expect(before).toMatch(/^roost-master-1 [\w-]{43} sum=[\w-]{11}\n$/);
     expect(shown(await here('keygen', '--master'))).toMatchInlineSnapshot(`
       "
-      roost: swarm.master: there is a file of that name; name another, or remove it if no member uses it
+      roost: swarm.master already exists; specify another file, or delete it if no member uses it
       exit 2
       "
     `);
@@ -134,7 +134,7 @@ describe('join', () => {
     expect(shown(await here('join', 'r1', '--out', 'stick.key'))).toMatchInlineSnapshot(`
       "
       roost: wrote stick.key
-      On the robot, beside its swarm file: roost join --accept stick.key
+      On the robot or pad, run this in the directory of its swarm file: roost join --accept stick.key
       exit 0
       "
     `);
@@ -144,7 +144,7 @@ describe('join', () => {
     chmodSync(at('stick.key'), 0o777);
     expect(shown(await here('join', '--accept', 'stick.key'))).toMatchInlineSnapshot(`
       "
-      roost: r1 has its key in r1.key; if it runs, start it anew
+      roost: saved the key of r1 to r1.key; if r1 is running, restart it
       exit 0
       "
     `);
@@ -162,7 +162,7 @@ describe('join', () => {
     expect(textOf('p1.key')).toBe(stdout);
     expect(shown(await here('join', 'r1'))).toMatchInlineSnapshot(`
       "
-      roost: a key is shown on a terminal alone; write it with --out FILE, send it with --ssh user@host, or pipe it on with --out -
+      roost: cannot show the key as a QR code, because the output is not a terminal; use --out FILE to save the key, --ssh user@host to send it, or --out - to print it
       exit 2
       "
     `);
@@ -186,21 +186,21 @@ describe('join', () => {
     expect([modeOf('there/swarm.key'), keyIn('there/swarm.key').member]).toEqual([0o600, 'r2']);
     expect(shown(await there('pi@r2'))).toMatchInlineSnapshot(`
       "
-      roost: pi@r2:swarm.key: there is a file of that name; name another path, or put this one in its place with --force
+      roost: pi@r2:swarm.key already exists; specify another path, or use --force to overwrite it
       exit 2
       "
     `);
     expect((await there('pi@r2', '--force')).code).toBe(0);
     expect(shown(await there('pi@r2:no/such/folder.key'))).toMatchInlineSnapshot(`
-  "
-  roost: pi@r2:no/such/folder.key: no/such/folder.key cannot be written there; look at it with ssh
-  exit 3
-  "
-`);
+      "
+      roost: pi@r2:no/such/folder.key: cannot write no/such/folder.key on the remote machine; log in over SSH to investigate
+      exit 3
+      "
+    `);
     writeFileSync(join(bin, 'ssh'), '#!/bin/sh\nexit 255\n');
     expect(shown(await there('pi@r2'))).toMatchInlineSnapshot(`
       "
-      roost: pi@r2 cannot be reached by ssh; try: ssh pi@r2
+      roost: cannot connect to pi@r2 over SSH; test the connection with: ssh pi@r2
       exit 4
       "
     `);
@@ -225,7 +225,7 @@ describe('join', () => {
     chmodSync(at('swarm.master'), 0o640);
     expect(shown(await here('join', 'r1', '--out', 'x'))).toMatchInlineSnapshot(`
       "
-      roost: swarm.master: others than its owner may use the master (mode 0640); type: chmod 600 swarm.master
+      roost: swarm.master: others than its owner may use the master key (mode 0640); type: chmod 600 swarm.master
       exit 3
       "
     `);
@@ -248,7 +248,7 @@ describe('join', () => {
     };
     expect(await refused(textOf('swarm.key'))).toMatchInlineSnapshot(`
       "
-      roost: given.key: this is no key of a member; it begins with roost-key-1, and roost join ID makes it
+      roost: given.key: not a member key (expected text that starts with roost-key-1); create one with: roost join ID
       exit 3
       "
     `);
@@ -267,7 +267,7 @@ describe('join', () => {
     writeFileSync(at('swarm.yaml'), textOf('swarm.yaml').replace('zone: hall', 'zone: yard'));
     expect(await refused(good)).toMatchInlineSnapshot(`
       "
-      roost: given.key: this key is for swarm test, zone hall, and the swarm file is of test, yard; take the key file of this zone; each zone has one of its own
+      roost: given.key: this key is for swarm test, zone hall, but the swarm file is for swarm test, zone yard; use the key file for this zone; each zone has a separate key
       exit 3
       "
     `);
@@ -279,7 +279,7 @@ describe('join', () => {
     writeFileSync(at('r1.key'), 'an old one', { mode: 0o600 });
     expect(shown(await here('join', '--accept', 'good.key'))).toMatchInlineSnapshot(`
       "
-      roost: r1.key: there is a file of that name; name another, or put this one in its place with --force
+      roost: r1.key already exists; specify another file, or use --force to overwrite it
       exit 2
       "
     `);
@@ -295,7 +295,7 @@ describe('join', () => {
     const outcome = await here('join', '--accept', 'good.key', '--force');
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
-      roost: swarm.key: this is the administrator's machine (swarm.master is here), and that is the swarm's own key; write key: { file: ./%id.key } to have members here as well
+      roost: swarm.key: refusing to overwrite the administrator's key file (found the master key swarm.master); to run members on this machine too, set key: { file: ./%id.key }
       exit 3
       "
     `);
@@ -308,14 +308,14 @@ describe('join', () => {
       shown(await here('join', 'r1', '--out', './swarm.key', '--force')),
     ).toMatchInlineSnapshot(`
       "
-      roost: swarm.key: that is the swarm's own key, which is nowhere else; name another file
+      roost: swarm.key: refusing to overwrite the administrator's key file; specify another file
       exit 3
       "
     `);
     const master = await here('join', 'r1', '--out', at('swarm.master'), '--force');
     expect(shown(master)).toMatchInlineSnapshot(`
       "
-      roost: swarm.master: that is the master, which is nowhere else; name another file
+      roost: swarm.master: refusing to overwrite the master key; specify another file
       exit 3
       "
     `);
@@ -333,7 +333,7 @@ describe('join', () => {
     const outcome = await here('join', '--accept', 'good.key', '--force');
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
-      roost: swarm.key: this is the administrator's machine, and that is the swarm's own key; write key: { file: ./%id.key } to have members here as well
+      roost: swarm.key: refusing to overwrite the administrator's key file; to run members on this machine too, set key: { file: ./%id.key }
       exit 3
       "
     `);
@@ -383,12 +383,12 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     expect(rotated.code).toBe(0);
     // The progress lines after the first depend on the order of the answers.
     expect([rotated.stderr.split('\n')[0], rotated.stdout]).toMatchInlineSnapshot(`
-  [
-    "roost: made key 2, in swarm.key",
-    "key 2: r1, r2, r3, p1 use it
-  ",
-  ]
-`);
+      [
+        "roost: generated key 2 and saved it to swarm.key",
+        "key 2 is in use by: r1, r2, r3, p1
+      ",
+      ]
+    `);
     expect(stations.map(({ codec }) => codec.sendingId)).toEqual([2, 2, 2, 2]);
     expect(modeOf('swarm.key')).toBe(0o600);
 
@@ -405,17 +405,17 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     });
 
     expect(shown(await here('revoke', 'r3'))).toMatchInlineSnapshot(`
-        "
-        roost: r3 is revoked already; to reach members that do not have the key yet: roost rotate --again
-        exit 2
-        "
-      `);
+      "
+      roost: already revoked: r3; to send the current key to members that missed it, run: roost rotate --again
+      exit 2
+      "
+    `);
     expect(shown(await here('join', 'r3', '--out', 'r3-new.key'))).toMatchInlineSnapshot(`
-        "
-        roost: r3 was revoked; if it is a new robot of that name, or was found again: roost join r3 --readmit
-        exit 3
-        "
-      `);
+      "
+      roost: r3 has been revoked; if you have recovered or replaced it, run: roost join r3 --readmit
+      exit 3
+      "
+    `);
     const readmitted = await here('join', 'r3', '--readmit', '--out', 'r3-new.key');
     expect([readmitted.code, keyIn('r3-new.key').ring.sendingId]).toEqual([0, 3]);
   });
@@ -425,7 +425,7 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     const missing = await givingUpAfter('1s', 'rotate', '--without', 'r1,r2');
     expect(missing.code).toBe(0);
     expect(lastLine(missing.stderr)).toMatchInlineSnapshot(
-      `"roost: r3 do not have it; when they run again: roost rotate --again"`,
+      `"roost: the key did not reach r3; once all members are online, run: roost rotate --again"`,
     );
     const again = await here('rotate', '--again', '--without', 'r3', '--json');
     expect(again.code).toBe(0);
@@ -437,7 +437,7 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     const few = await givingUpAfter('1s', 'rotate');
     expect(few.code).toBe(5);
     expect(lastLine(few.stderr)).toMatchInlineSnapshot(
-      `"roost: only 1 of 3 robots answered, too few for a leader, so all use the old key as before; start r2, r3"`,
+      `"roost: only 1 of 3 robots responded, too few to elect a leader, so the old key is still in use; start r2, r3"`,
     );
     expect(stations[0]!.codec.sendingId).toBe(1);
   });
@@ -450,7 +450,7 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     const { code, stderr } = await here('rotate');
     expect(code).toBe(3);
     expect(stderr.replaceAll(/\d+/g, 'PID')).toMatchInlineSnapshot(`
-      "roost: another change of key is on its way (process PID); wait for it
+      "roost: another key change is in progress (process PID); wait for it to finish
       "
     `);
     start();
@@ -490,27 +490,27 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     setUp();
     expect(shown(await givingUpAfter('100ms', 'revoke', 'r2'))).toMatchInlineSnapshot(`
       "
-      roost: made key 2, in swarm.key
-      roost: r2 is shut out by it; to let one back in: roost join ID --readmit
-      roost: no answer from r1, r3, p1, so all use the old key as before; start them (only members that were given their key by roost join can answer), or go on without them (--without r1,r3,p1, or --patience 30s)
+      roost: generated key 2 and saved it to swarm.key
+      roost: this key excludes r2; to readmit a revoked member, run: roost join ID --readmit
+      roost: no response from r1, r3, p1, so the old key is still in use; start the missing members (each needs a key from roost join to respond), or continue without them (--without r1,r3,p1, or --patience 30s)
       exit 5
       "
     `);
     expect(shown(await givingUpAfter('100ms', 'rotate'))).toMatchInlineSnapshot(`
-  "
-  roost: going on with the change to key 2, which was begun and not ended
-  roost: r2 is shut out by it; to let one back in: roost join ID --readmit
-  roost: no answer from r1, r3, p1, so all use the old key as before; start them (only members that were given their key by roost join can answer), or go on without them (--without r1,r3,p1, or --patience 30s)
-  exit 5
-  "
-`);
+      "
+      roost: resuming the unfinished rotation to key 2
+      roost: this key excludes r2; to readmit a revoked member, run: roost join ID --readmit
+      roost: no response from r1, r3, p1, so the old key is still in use; start the missing members (each needs a key from roost join to respond), or continue without them (--without r1,r3,p1, or --patience 30s)
+      exit 5
+      "
+    `);
   });
 
   test('warns that a pad without its controller is of no use', async () => {
     setUp();
     const { stderr } = await givingUpAfter('100ms', 'revoke', 'p1');
     expect(stderr.split('\n')[0]).toMatchInlineSnapshot(
-      `"roost: without its controller nobody charges at p1"`,
+      `"roost: warning: robots cannot charge at p1 while the pad controller is revoked"`,
     );
   });
 

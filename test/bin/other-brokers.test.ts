@@ -88,7 +88,7 @@ test('shutdown of a stopped swarm behind a gateway succeeds with a warning', asy
   const { broker, roost } = await swarmOn({}, { gateway: 'p1' }, serial);
   setStatus(broker, MEMBERS, 'offline');
   const { code, stdout, stderr } = await roost('shutdown', '--json');
-  expect(stderr).toContain('offline along with their gateway: r1, r2;');
+  expect(stderr).toContain('unreachable because the gateway is offline: r1, r2;');
   expect([code, JSON.parse(stdout)]).toMatchObject([0, { absent: ['r1', 'r2', 'p1'], left: {} }]);
 });
 
@@ -192,8 +192,8 @@ describe('doctor', () => {
       [/about 5\d\d\d bytes.*Home Assistant/],
     ],
     ['a packet limit that is enough', { maxPacketBytes: 5500 }, {}, []],
-    ['a silent limit', { maxPayloadBytes: 200 }, {}, [/too large.*states.*radio frames/]],
-    ['no retain', { noRetain: true }, {}, [/does not keep retained/]],
+    ['a silent limit', { maxPayloadBytes: 200 }, {}, [/too small for.*states.*radio frames/]],
+    ['no retain', { noRetain: true }, {}, [/does not store retained/]],
     ['no QoS 1', { noQos: true }, VDA, [/QoS 1/]],
     ['lost wills', { losesWills: true }, {}, [/does not publish last wills/]],
     ['no wildcards', { forbidden: /\+/ }, {}, [/not by wildcard/]],

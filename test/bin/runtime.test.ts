@@ -40,9 +40,9 @@ test('Node.js 24 and newer is accepted', () => {
 
 test('an older Node.js is refused, and the pinned runtime is offered where there is one', () => {
   expect(tooOld('22.22.3', { platform: 'darwin', arch: 'arm64' })).toMatchInlineSnapshot(
-    `"this is Node.js 22.22.3, and Roost needs 24 or newer: install that (https://nodejs.org)"`,
+    `"Roost requires Node.js 24 or later (found 22.22.3); install it from https://nodejs.org"`,
   );
   expect(tooOld('9.1.0', { platform: 'linux', arch: 'x64' })).toMatchInlineSnapshot(
-    `"this is Node.js 9.1.0, and Roost needs 24 or newer: install that (https://nodejs.org), or install Roost again without --omit=optional, and it brings its own"`,
+    `"Roost requires Node.js 24 or later (found 9.1.0); install it from https://nodejs.org, or reinstall Roost without --omit=optional to get its bundled Node.js"`,
   );
 });

@@ -364,7 +364,7 @@ describe('keygen', () => {
   test('writes a key once', async () => {
     expect(shown(await here('keygen', 'a.key'))).toMatchInlineSnapshot(`
       "
-      roost: wrote a new key to a.key; give it to every member, and nobody else
+      roost: wrote a new key to a.key; copy it to every member, and keep it secret
       exit 0
       "
     `);
@@ -373,7 +373,7 @@ describe('keygen', () => {
     expect(key).toMatch(/^[0-9a-f]{64}\n$/);
     expect(shown(await here('keygen', 'a.key'))).toMatchInlineSnapshot(`
       "
-      roost: a.key: there is a file of that name; name another, or remove it if no member uses it
+      roost: a.key already exists; specify another file, or delete it if no member uses it
       exit 2
       "
     `);
@@ -389,7 +389,7 @@ describe('keygen', () => {
   test('a folder that is not there', async () => {
     expect(shown(await here('keygen', 'no/a.key'))).toMatchInlineSnapshot(`
       "
-      roost: no/a.key: no such file or directory (ENOENT); look at the path and its rights
+      roost: no/a.key: no such file or directory (ENOENT); check the path and its permissions
       exit 3
       "
     `);

@@ -199,6 +199,8 @@ zones:
     const { roost, config } = linkSwarm(scratch, HUB, { robots });
     await roost('member', 'add', 'r2');
     expect(config().charging.robots?.[1]).toEqual({ id: 'r2', requestBelow: 45, pads: ['p1'] });
-    expect((await roost('member', 'add', 'p2', '--pad')).stderr).toContain('no robot fits p2');
+    expect((await roost('member', 'add', 'p2', '--pad')).stderr).toContain(
+      'no robot is allowed to use p2',
+    );
   });
 });

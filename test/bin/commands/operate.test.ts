@@ -52,7 +52,7 @@ beforeAll(async () => {
   let stderr = '';
   up.stderr!.on('data', (chunk) => {
     stderr += chunk;
-    page = /page (http\S+)#token=/.exec(stderr)?.[1] ?? '';
+    page = /monitor: (http\S+)#token=/.exec(stderr)?.[1] ?? '';
   });
   await until('the page is served', () => page !== '' || up.exitCode !== null, TIMEOUT_MS);
   expect(page, stderr).not.toBe('');
@@ -82,11 +82,11 @@ test.each([
   ['drain r1', 2, null, /only a pad/],
   ['lead p1', 2, null, /only a robot/],
   ['charge bare', 2, null, /no controller/],
-  ['hold r1 --reason a\nb', 2, null, /one line/],
+  ['hold r1 --reason a\nb', 2, null, /single line/],
   ['hold r9', 3, null, /'r9'/],
   ['hold r2 --set zone=east', 3, null, /r2/],
-  ['hold r3', 4, 'unreachable', /r3 did not answer.*never connected/],
-  ['hold unguarded', 4, 'unreachable', /no robot of its zone/],
+  ['hold r3', 4, 'unreachable', /r3 did not respond.*never connected/],
+  ['hold unguarded', 4, 'unreachable', /no robot in its zone/],
 ])('%j exits with code %i', async (line, code, outcome, message) => {
   const result = await roost(...line.split(' '), '--json');
   expect(result).toMatchObject({ code, stderr: expect.stringMatching(message) });
@@ -97,7 +97,7 @@ test("a refusal carries the member's reason", async () => {
   expect(await roost('hold', 'p1', '--patience', '1min')).toMatchObject({ code: 0 });
   const { code, stdout } = await roost('drain', 'p1', '--json', '--patience', '1min');
   expect(code).toBe(3);
-  expect(JSON.parse(stdout)).toMatchObject({ outcome: 'refused', error: 'p1 is on hold already' });
+  expect(JSON.parse(stdout)).toMatchObject({ outcome: 'refused', error: 'p1 is already on hold' });
 });
 
 test('an unreachable broker exits with code 4', async () => {

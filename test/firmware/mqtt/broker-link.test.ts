@@ -81,7 +81,7 @@ test('a broker that ends each connection at once: the cause is looked for in the
   expect(normalize(link.told.slice(1, 3))).toMatchInlineSnapshot(`
     [
       "the broker at mqtt://127.0.0.1:<port> closed the connection",
-      "the broker at mqtt://127.0.0.1:<port> ends each connection soon after its start: another client may have the same id. Does another process run as this member, or does the broker take the user name for the id (use_username_as_clientid in mosquitto.conf: take it out)?",
+      "the broker at mqtt://127.0.0.1:<port> keeps closing the connection right after accepting it, possibly because of a duplicate client ID. Check that no other process is running as this member, and remove use_username_as_clientid from mosquitto.conf if it is set",
     ]
   `);
 });

@@ -50,7 +50,7 @@ test('names every node without secrets, once, and keeps trying with a bounded ba
   vi.advanceTimersByTime(3_600_000);
   expect(reports).toMatchInlineSnapshot(`
     [
-      "none of the 3 broker nodes can be used: (1) no broker listens at mqtt://a:1883; start the broker, or check the address. (2) mqtt://b:1883 does not answer; is it an MQTT broker, and is the network up? (3) no broker listens at mqtt://c:1883; start the broker, or check the address",
+      "cannot connect to any of the 3 broker nodes: (1) cannot connect to mqtt://a:1883 (connection refused); start the broker, or check the address. (2) mqtt://b:1883 is not responding; check the network connection, and that this address is an MQTT broker. (3) cannot connect to mqtt://c:1883 (connection refused); start the broker, or check the address",
     ]
   `);
   // A round has four attempts and takes 7 s, and the pause is 2.5 to 5 s.
@@ -115,5 +115,5 @@ test('one URL is a plain broker link with its own timing and messages', async ()
   vi.advanceTimersByTime(60_000);
   expect(connections).toMatchObject([{ isOpen: true }]);
   expect(connections[0]!.options.timing).toBeUndefined();
-  expect(reports).toEqual([expect.stringMatching(/^no broker listens at mqtt:..a:1883/)]);
+  expect(reports).toEqual([expect.stringMatching(/^cannot connect to mqtt:..a:1883/)]);
 });

@@ -91,7 +91,7 @@ describe('a broker that closes the connection', () => {
     const broker = await QuirkyBroker.start({ forbidden: /^birth$/ });
     const robot = member(broker.url);
     await expectStable(broker, robot);
-    expect(robot.log.at(-1)).toContain('does not let this user subscribe to birth;');
+    expect(robot.log.at(-1)).toContain('does not allow this user to subscribe to birth;');
   });
 
   test('on a large SUBSCRIBE gets smaller ones', async () => {

@@ -91,7 +91,9 @@ test.concurrent('if no node works, the error names each one without secrets', as
   expect(outcomes.map(({ code }) => code)).toEqual([4, 4, 4, 4, 4]);
   for (const message of [update, ...outcomes.map(({ stderr }) => stderr)]) {
     for (const url of nodes) expect(message).toContain(url);
-    expect(message).toMatch(/\(1\) no broker listens.*\(2\) .*does not answer.*\(3\) .*refused/);
+    expect(message).toMatch(
+      /\(1\) cannot connect to.*\(2\) .*is not responding.*\(3\) .*refused the connection/,
+    );
     expect(message).not.toContain('secret');
   }
 });

@@ -61,7 +61,7 @@ describe('doctor', () => {
     ]);
     expect(stdout).toContain(`radio, telemetry  ${broker.url}: `);
     expect(stdout).not.toContain('\u001b[');
-    expect(stdout).toMatch(/docs\/run\/not-charging\.md\n$/);
+    expect(stdout).toMatch(/docs\/run\/troubleshooting\.md\n$/);
     expect(readdirSync(folder).sort()).toEqual([
       '.gitignore',
       'swarm.key',

@@ -39,11 +39,11 @@ test('init, up, doctor and rotate work over UDP alone', { timeout: 2 * TIMEOUT_M
     });
   await until(
     'two robots charge',
-    () => ['r1', 'r2'].every((id) => output.includes(`${id} may charge`)),
+    () => ['r1', 'r2'].every((id) => output.includes(`${id} is cleared to charge`)),
     TIMEOUT_MS,
   );
   expect(output).not.toMatch(/broker|warning/);
-  expect((await fetch(/page (http:[^#]*)/.exec(output)![1]!)).status).toBe(200);
+  expect((await fetch(/monitor: (http:[^#]*)/.exec(output)![1]!)).status).toBe(200);
 
   const radioRow = async () =>
     /^\w+ +radio .*/m.exec((await roost('doctor', '--as', 'r3')).stdout)![0];
@@ -56,5 +56,5 @@ test('init, up, doctor and rotate work over UDP alone', { timeout: 2 * TIMEOUT_M
 
   up.kill('SIGINT');
   expect(await ended).toBe(0);
-  expect(output).toContain('never two robots on the pad at once');
+  expect(output).toContain('never two robots on a pad at the same time');
 });

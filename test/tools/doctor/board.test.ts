@@ -103,7 +103,7 @@ describe('temperature', () => {
     expect(at(['cpu-thermal', '48312'])).toMatchObject({ status: 'ok', detail: '48 °C' });
     expect(at(['cpu-thermal', '48312'], ['soc-thermal', '71000'])?.status).toBe('warn');
     expect(at(['cpu-thermal', '81000'])?.detail).toMatchInlineSnapshot(
-      `"81 °C: the board slows itself down"`,
+      `"81 °C: hot enough to throttle the CPU"`,
     );
   });
 
@@ -133,8 +133,8 @@ describe('disk', () => {
     expect(row({}, 19)).toMatchInlineSnapshot(`
       {
         "check": "disk",
-        "detail": "19 of 30000 MB free: the state can soon not be saved",
-        "mend": "make room: journalctl --vacuum-size=50M, apt-get clean, old traces",
+        "detail": "19 of 30000 MB free: the member will soon be unable to save its state",
+        "mend": "free up space: run journalctl --vacuum-size=50M and apt-get clean, and delete old traces",
         "status": "fail",
       }
     `);
@@ -144,8 +144,8 @@ describe('disk', () => {
     expect(row({ 'sys/fs/ext4/mmcblk0p2/errors_count': '3\n' })).toMatchInlineSnapshot(`
       {
         "check": "disk",
-        "detail": "the kernel has noted 3 faults of the file system on /dev/mmcblk0p2",
-        "mend": "copy what matters, and put in a new card; the old one is dying, or power was cut too often",
+        "detail": "the kernel has recorded 3 file system errors on /dev/mmcblk0p2",
+        "mend": "back up your data and replace the card; it is failing, or was damaged by power cuts",
         "status": "warn",
       }
     `);
@@ -187,8 +187,8 @@ describe('root', () => {
     expect(row(`${card} ro,noatime 0 0\n`)).toMatchInlineSnapshot(`
       {
         "check": "root",
-        "detail": "/ is read-only, and the state stands on it",
-        "mend": "see with dmesg whether the kernel did it because of faults (then: a new card); if you want a read-only root, put the state elsewhere (ROOST_STATE)",
+        "detail": "the state directory is on /, which is read-only",
+        "mend": "check dmesg for disk errors, and replace the card if there are any; if the file system is read-only on purpose, set ROOST_STATE to a writable directory",
         "status": "fail",
       }
     `);
@@ -200,7 +200,7 @@ describe('root', () => {
     ).toMatchInlineSnapshot(`
       {
         "check": "root",
-        "detail": "read-only, and the state on /var/lib/roost can be written",
+        "detail": "read-only; the state directory on /var/lib/roost is writable",
         "mend": null,
         "status": "ok",
       }
@@ -227,8 +227,8 @@ describe('root', () => {
     ).toMatchInlineSnapshot(`
       {
         "check": "root",
-        "detail": "/my state keeps in memory what is written, so the state is gone after a power cut",
-        "mend": "put the state on a partition of its own (ROOST_STATE), or switch the overlay off: sudo raspi-config nonint disable_overlayfs",
+        "detail": "writes to /my state are kept only in memory, so the state will be lost in a power cut",
+        "mend": "set ROOST_STATE to a directory on a separate partition, or disable the overlay: sudo raspi-config nonint disable_overlayfs",
         "status": "warn",
       }
     `);
@@ -252,8 +252,8 @@ describe('time', () => {
     expect(timeRow(0, () => 'yes')).toMatchInlineSnapshot(`
       {
         "check": "time",
-        "detail": "it is 1970-01-01 00:00 UTC here, which cannot be",
-        "mend": "give it a network with a time server (timedatectl set-ntp true), or a clock module (RTC)",
+        "detail": "the system clock is set to 1970-01-01 00:00 UTC, which is in the past",
+        "mend": "enable network time (timedatectl set-ntp true), or add a real-time clock (RTC) module",
         "status": "warn",
       }
     `);
@@ -273,8 +273,8 @@ describe('pins', () => {
     expect(gpioRow(pi, true, none)).toMatchInlineSnapshot(`
       {
         "check": "gpio",
-        "detail": "this user may not open /dev/gpiochip0",
-        "mend": "type: sudo usermod -aG gpio $USER, and log in again",
+        "detail": "permission denied for /dev/gpiochip0",
+        "mend": "run sudo usermod -aG gpio $USER, then log in again",
         "status": "fail",
       }
     `);
@@ -291,7 +291,7 @@ describe('pins', () => {
     expect(i2cRow(measured, none)).toMatchInlineSnapshot(`
       {
         "check": "i2c",
-        "detail": "/dev/i2c-1; the kernel reads ina219",
+        "detail": "/dev/i2c-1; sensors with a kernel driver: ina219",
         "mend": null,
         "status": "ok",
       }
@@ -329,14 +329,14 @@ describe('what is installed', () => {
     expect(releaseRow(root)).toMatchInlineSnapshot(`
       {
         "check": "release",
-        "detail": "0.2.0-0123456789ab; none before it",
+        "detail": "0.2.0-0123456789ab; no previous release",
         "mend": null,
         "status": "ok",
       }
     `);
     symlinkSync('deployments/1', join(root, 'opt/roost/previous'));
     expect(releaseRow(root)?.detail).toMatchInlineSnapshot(
-      `"0.2.0-0123456789ab; before it 0.1.0-ba9876543210"`,
+      `"0.2.0-0123456789ab; previous release: 0.1.0-ba9876543210"`,
     );
     writeFileSync(join(root, 'opt/roost/trial'), '2\n');
     expect(releaseRow(root)?.status).toBe('warn');

@@ -51,7 +51,7 @@ describe('a list of links', () => {
     ]);
     expect([code, checks]).toEqual([4, ['radio', 'radio fails', 'redundancy']]);
     expect(verdict).toMatch(/^lost: 1 link of 2/);
-    expect(stderr).toContain('a member would run here');
+    expect(stderr).toContain('a member can run on this machine');
     expect(stdout + stderr).not.toContain('secret');
   });
 
@@ -59,7 +59,7 @@ describe('a list of links', () => {
     const radio = [{ mqtt: await absentBroker() }, SERIAL];
     const { code, checks, stderr } = await doctor(radio, {}, '--as', 'r1');
     expect([code, checks]).toEqual([4, ['radio fails', 'radio fails', 'redundancy']]);
-    expect(stderr).toContain('a member would not run here');
+    expect(stderr).toContain('a member cannot run on this machine');
   });
 
   test('a working broker does not hide a missing module, nor confirm an untested one', async () => {
@@ -76,7 +76,7 @@ describe('a list of links', () => {
     onTestFinished(() => identity.release());
     await holdUdpPort(ports.r1);
     const { rows } = await linkRows(config, { as: 'r1', service: null });
-    expect(rows.at(-2)!.mend).toContain('stop r1 and run this with --as r1');
+    expect(rows.at(-2)!.mend).toContain('stop r1 and repeat this command with --as r1');
     expect(rows.at(-1)!.detail).toMatch(/^not confirmed/);
   });
 
@@ -143,7 +143,7 @@ describe('UDP', () => {
     expect(await withProcess(process.ppid)).toMatchObject(taken);
     expect(await withProcess(process.pid)).toMatchObject({
       status: 'ok',
-      detail: expect.stringMatching(/listening: r2; not tested: whether datagrams arrive/),
+      detail: expect.stringMatching(/listening: r2; incoming traffic was not tested/),
     });
   });
 
@@ -152,7 +152,7 @@ describe('UDP', () => {
     const { status, detail } = await row('r1');
     expect(status).toBe('warn');
     expect(detail).toMatchInlineSnapshot(
-      `"UDP: the port is free for r1; cannot resolve p1.test; the host answers, but the port is closed for r2; not tested: whether datagrams arrive, because no other member is up"`,
+      `"UDP: the port is free for r1; cannot resolve p1.test; the host is up, but the port is closed for r2; incoming traffic was not tested, because no other member is running"`,
     );
   });
 
@@ -164,13 +164,13 @@ describe('UDP', () => {
     const { status, detail } = await row(null);
     expect([status, sizes]).toEqual(['warn', [0, 0, 0]]);
     expect(detail).toMatchInlineSnapshot(
-      `"UDP: the address is known, and a probe was not rejected, for r1, r2, p1; not tested: the own port, and whether datagrams arrive"`,
+      `"UDP: address resolved and probe not rejected for r1, r2, p1; the local port and incoming traffic were not tested"`,
     );
   });
 
   test.each([
-    ['this key', 'ok', 'a frame from r2 arrived'],
-    ['another key', 'warn', "none has this swarm's key"],
+    ['this key', 'ok', 'received a frame from r2'],
+    ['another key', 'warn', "none with this swarm's key"],
   ])('listens for a peer with %s', async (key, status, text) => {
     const { row, port, config } = await namedSwarm(HOSTS);
     const peer = await holdUdpPort(port, HOSTS['r2.test']);

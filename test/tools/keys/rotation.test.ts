@@ -135,7 +135,7 @@ describe('a change of key', () => {
     for (const member of EVERYBODY) expect(keysOf(member)).toEqual([2, [1, 2]]);
     expect(administrator().file.ring.keys.map(({ id }) => id)).toEqual([2]);
     expect(deafness(EVERYBODY)).toEqual([]);
-    expect(progress.at(-1)).toMatchInlineSnapshot(`"under the new key speak r1, r2, r3, p1"`);
+    expect(progress.at(-1)).toMatchInlineSnapshot(`"switched to the new key: r1, r2, r3, p1"`);
     for (const station of stations) station.wait(OVERLAP_MS);
     await until('the old key is gone from the disks', () =>
       EVERYBODY.every((member) => keysOf(member)[1].join() === '2'),
@@ -143,9 +143,9 @@ describe('a change of key', () => {
     expect(statSync(join(folder, 'state', 'r1.keys')).mode & 0o777).toBe(0o600);
     expect(stations[0]!.log).toMatchInlineSnapshot(`
       [
-        "info keys: key 2 is here, and waits until all have it",
-        "info keys: uses key 2 from now on",
-        "info keys: keys before 2 no longer work",
+        "info keys: received key 2; waiting until all members have it",
+        "info keys: switched to key 2",
+        "info keys: keys older than key 2 are no longer accepted",
       ]
     `);
   });
@@ -203,7 +203,7 @@ describe('a change of key', () => {
     start(3);
     stations[0]!.speak();
     expect(stations[3]!.log.join()).toMatchInlineSnapshot(
-      `"error keys: others use key 2, which this member was not given, so they do not hear each other; type roost rotate --again on the administrator's machine, or give this member its key again with roost join. If it was revoked, this is as it should be"`,
+      `"error keys: other members use key 2, which this member never received, so it cannot communicate with them; run roost rotate --again on the administrator's computer, or issue a new key file with roost join. This is expected if this member was revoked"`,
     );
     expect(stations[0]!.hears(stations[3]!.speak())).toBe('unknown-key');
     expect(await change(administrator())).toMatchObject({ how: 'done', switched: EVERYBODY });
@@ -257,7 +257,7 @@ describe('a change of key', () => {
     expect(end).toEqual({ how: 'refused', by: [0], newest: 3 });
     expect(deafness(EVERYBODY)).toEqual([]);
     expect(stations[0]!.log.at(-1)).toMatchInlineSnapshot(
-      `"error keys: key 2 from the administrator is not taken: this member has another key under that id"`,
+      `"error keys: rejected key 2 from the administrator: this member has a different key with the same ID"`,
     );
   });
 
@@ -285,7 +285,7 @@ describe('a change of key', () => {
     const before = readFileSync(join(folder, 'swarm.key'), 'utf8');
     const next = withNextKey(opened.file, [], 2 ** 32);
     expect(normalize(await rejectionOf(opened.save(next)), { folder })).toMatchInlineSnapshot(
-      `"StoreError: what was to be saved in <folder>/swarm.key cannot be read again, so it was not"`,
+      `"StoreError: <folder>/swarm.key was not changed, because the new contents would not be a valid key file"`,
     );
     expect(readFileSync(join(folder, 'swarm.key'), 'utf8')).toBe(before);
   });
@@ -330,7 +330,7 @@ describe('a revoked member', () => {
     stations[0]!.speak();
     expect(stations[1]!.codec.sendingId).toBe(1);
     expect(stations[1]!.log.at(-1)).toMatchInlineSnapshot(
-      `"error keys: others use key 2, which this member was not given, so they do not hear each other; type roost rotate --again on the administrator's machine, or give this member its key again with roost join. If it was revoked, this is as it should be"`,
+      `"error keys: other members use key 2, which this member never received, so it cannot communicate with them; run roost rotate --again on the administrator's computer, or issue a new key file with roost join. This is expected if this member was revoked"`,
     );
   });
 

@@ -10,7 +10,7 @@ test('the key of robots that are all alike cannot be changed; that of their pad,
   expect(complaint(withLines({ robots: 'robots: 3' }))).toBe('nothing');
   const alike = loadSwarm(`${folder}/swarm.yaml`, { env: {} });
   expect(normalize(thrownBy(() => requirePerMemberKeys(alike, [2])))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/swarm.yaml: its robots are all alike and share one copy of the key, so it cannot be changed while they run; make a new key, and flash them all again with new state (docs/run/identical-robots.md)"`,
+    `"ConfigError: <scratch>/swarm.yaml: identical robots share one key file, so they cannot get individual keys or a new key while running; to change the key, generate a new one and reflash all members with empty state directories (docs/run/identical-robots.md)"`,
   );
   requirePerMemberKeys(alike, [3]);
   expect(complaint(withLines({}))).toBe('nothing');

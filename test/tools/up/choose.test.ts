@@ -52,7 +52,7 @@ pads: [{ id: p1, board: virtual }, { id: p2, board: virtual, guard: robots }]\n`
     `"ConfigError: <scratch>/swarm.yaml: there is no member 'r3'; did you mean 'r1'? (the robots are r1, r2; the pads are p1, p2)"`,
   );
   expect(normalize(await rejectionOf(choose(text, { ids: ['p2'] })))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/swarm.yaml: pad p2 is guarded by the robots: it has no controller; start the robots, or set its guard to controller"`,
+    `"ConfigError: <scratch>/swarm.yaml: pad p2 has no controller to run (guard: robots); start only the robots, or set guard: controller in the swarm file"`,
   );
 });
 
@@ -71,9 +71,9 @@ pads: [{ id: p1, board: { johnny-five: firmata, port: /dev/three } }]\n`;
         "p1",
       ],
       {
-        "r1": "nothing is at /dev/one, where the board should be; without one first type: roost board -c <scratch>/swarm.yaml",
-        "r2": "this user may not open /dev/two; type: sudo usermod -aG dialout $USER, and log in again",
-        "r3": "the board is a Raspberry Pi, and this machine is none",
+        "r1": "board not found at /dev/one; to simulate it, first run: roost board -c <scratch>/swarm.yaml",
+        "r2": "permission denied for /dev/two; run sudo usermod -aG dialout $USER, then log in again",
+        "r3": "the board setting requires the GPIO pins of a Raspberry Pi, which this machine does not have",
       },
     ]
   `);
@@ -88,7 +88,7 @@ pads: [{ id: p1, board: virtual }]\n`;
   const { ids, leftOut } = await choose(text, { exists });
   expect(ids).toEqual(['p1']);
   expect(normalize(leftOut.r2)).toMatchInlineSnapshot(
-    `"only one member can use /dev/ttyACM0; name the one on this machine: roost up r1 -c <scratch>/swarm.yaml"`,
+    `"only one member can use /dev/ttyACM0; specify the member that runs on this machine, for example: roost up r1 -c <scratch>/swarm.yaml"`,
   );
   expect((await choose(text, { exists, ids: ['r2'] })).ids).toEqual(['r2']);
 });
@@ -103,7 +103,7 @@ test('who runs already is not started again', async () => {
         "r1",
       ],
       {
-        "p1": "runs already, as process 7",
+        "p1": "already running as process 7",
       },
     ]
   `);
@@ -124,7 +124,7 @@ test('robots that are all alike have a disk each, and a radio port', async () =>
     ),
   });
   expect(normalize(await rejectionOf(choose(text, { ids: ['robot-2'] })))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/swarm.yaml: its robots are all alike and draw their places, so none can be started as robot-2; name some of the boards: board-1 to board-2"`,
+    `"ConfigError: <scratch>/swarm.yaml: cannot start a robot as robot-2, because identical robots get their IDs automatically; use the names board-1 to board-2 instead"`,
   );
 });
 
@@ -151,7 +151,7 @@ function withRadio(radio: string): string {
 }
 
 test('a member starts while one of its links is usable', async () => {
-  const lostLinks = [[expect.stringContaining('nothing is at /ports/%id'), ['r1', 'p1']]];
+  const lostLinks = [[expect.stringContaining('radio not found at /ports/%id'), ['r1', 'p1']]];
   const ids = ['r1', 'p1'];
   const withBroker = withRadio(`[{ mqtt: "mqtt://localhost" }, ${SERIAL}]`);
   expect(await choose(withBroker)).toMatchObject({ ids, lostLinks, needsBroker: true });
@@ -162,7 +162,7 @@ test('a member starts while one of its links is usable', async () => {
   const udpBindError = async (_: unknown, port: number) => (port === 7442 ? 'EADDRINUSE' : null);
   expect(await choose(withUdp, { udpBindError })).toMatchObject({
     ids: ['r1'],
-    leftOut: { p1: expect.stringMatching(/nothing is at .*127.0.0.1:7442 is in use/) },
+    leftOut: { p1: expect.stringMatching(/radio not found at .*127.0.0.1:7442 is in use/) },
   });
 });
 

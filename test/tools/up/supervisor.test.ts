@@ -54,9 +54,7 @@ test('who crashes is named and started again, ever more rarely, and soon again a
   }
   await vi.advanceTimersByTimeAsync(61_000);
   await crash('r1');
-  expect(reported.at(-1)).toMatchInlineSnapshot(
-    `"r1 crashed: out of memory; it starts again in 1 s"`,
-  );
+  expect(reported.at(-1)).toMatchInlineSnapshot(`"r1 crashed: out of memory; restarting in 1 s"`);
   expect(supervisor.restarts.get('r1')).toBe(8);
 });
 

@@ -64,13 +64,13 @@ describe('roost member add with a new id', () => {
         { id: r4, added: true, board: { virtual: { speed: 2 } } }
 
       Next:
-      1. Flash r4, which also gives it its key, or start it on this machine.
+      1. Flash r4, which also installs its key, or start it on this machine.
             roost flash r4 --ssh pi@r4.local
          or roost robot r4
-      2. When r4 is running, let the swarm accept it. It does not charge before that.
+      2. When r4 is running, add it to the running swarm. It cannot charge until then.
             roost member add r4
 
-      The other members keep running, and get the new file with their next update.
+      The other members can keep running. They get the new swarm file with their next update.
       "
     `);
     expect((await swarm.add('p2', '--pad')).stdout).toMatchInlineSnapshot(`
@@ -78,13 +78,13 @@ describe('roost member add with a new id', () => {
         { id: p2, addedAfter: r4, board: virtual }
 
       Next:
-      1. Flash all members, which also gives p2 its key, or restart them on this machine. They keep their state.
+      1. Flash all members, which also installs the key on p2, or restart them on this machine. They keep their state.
             roost flash --all --ssh pi@%id.local
          or roost pad p2   # and restart the others
 
-      Members can be restarted one at a time. A robot uses p2 once it has the new file.
+      You can restart the members one at a time. A robot can use p2 once it has the new swarm file.
       After its first start, p2 may wait up to 90 s before it admits a robot.
-      Releases from before the --pad option cannot share a swarm with p2. Until a board with such a release is flashed, it loses contact with the leader and may charge late or not at all.
+      Releases that predate the --pad option are not compatible with p2. Until you update it, a board with such a release loses contact with the leader and may charge late or not at all.
       "
     `);
     const robot = '  - { id: r4, added: true, board: { virtual: { speed: 2 } } }\n';
@@ -115,7 +115,7 @@ describe('roost member add with a new id', () => {
     const real = 'robots:\n  - { id: r0, board: { socket: ./r0.sock } }\n';
     const { stdout, stderr } = await swarmWith(FILE.replace('robots:\n', real)).add('r4');
     expect(stdout).toContain('{ id: r4, added: true, board: { socket: ./r0.sock } }');
-    expect(stderr).toMatch(/the board of r4 mentions r0/);
+    expect(stderr).toMatch(/the board setting of r4 mentions r0/);
   });
 
   test('writes through a link, and only once for a pad', async () => {
@@ -133,7 +133,7 @@ describe('roost member add with a new id', () => {
     const broker = 'broker: { user: "%id", passwordFile: ./broker/passwords/%id.password }\n';
     const swarm = swarmWith(FILE.replace('./swarm.key', './%id.key') + broker);
     expect((await swarm.add('r4')).stdout).toContain(
-      'Create the user r4 at your broker, and save its password in broker/passwords/r4.password',
+      'Create the user r4 on your broker, and save its password in broker/passwords/r4.password',
     );
     mkdirSync(join(swarm.folder, 'broker'));
     writeFileSync(join(swarm.folder, 'broker/roost.acl'), '');
@@ -172,12 +172,12 @@ zones:
   });
 
   test.each<[string, string | Buffer, string[], RegExp]>([
-    ['an invalid id', FILE, ['r4: x'], /not a valid id/],
-    ['a forgotten --pad', FILE, ['p2'], /named like a pad.*member add p2 --pad/],
+    ['an invalid id', FILE, ['r4: x'], /not a valid ID/],
+    ['a forgotten --pad', FILE, ['p2'], /looks like the ID of a pad.*member add p2 --pad/],
     ['a robot as a pad', FILE, ['r1', '--pad'], /r1 is a robot/],
-    ['an initial pad', FILE, ['p1', '--pad'], /already in swarm.yaml/],
-    ['a rank for a pad', FILE, ['p2', '3', '--pad'], /no rank/],
-    ['an unknown sibling', FILE, ['r4', '--like', 'p1'], /name one of r1, r2, r3/],
+    ['an initial pad', FILE, ['p1', '--pad'], /already listed in swarm.yaml/],
+    ['a rank for a pad', FILE, ['p2', '3', '--pad'], /do not have a rank/],
+    ['an unknown sibling', FILE, ['r4', '--like', 'p1'], /use one of: r1, r2, r3/],
     ['an invalid board', FILE, ['r4', '--board', 'virtal'], /unchanged.*virtual/],
     [
       'a thirteenth pad',
@@ -190,7 +190,7 @@ zones:
     ['an ambiguous zone', ZONES, ['r9'], /--set zone=east/],
     ['a shared list', ZONES, ['r9', '--set', 'zone=east'], /copy that list to zones.east.robots/],
     ['an id of another zone', ZONES, ['e1', '--set', 'zone=west'], /is in zone east too/],
-    ['a merged list', `${HEAD}${PADS}<<: { robots: [{ id: r1, board: own }] }`, ['r2'], /by hand/],
+    ['a merged list', `${HEAD}${PADS}<<: { robots: [{ id: r1, board: own }] }`, ['r2'], /manually/],
     ['UTF-16', Buffer.from(`\uFEFF${FILE}`, 'utf16le'), ['r4'], /UTF-8/],
   ])('refuses %s, and leaves the file as it was', async (_, text, args, message) => {
     const swarm = swarmWith(text);
@@ -240,9 +240,9 @@ describe('roost check', () => {
   });
 
   test.each([
-    ['r1 r2 r3 p1', 'r1 r2 r3 r4 p1', /write added: true on its line.*member add r4/],
+    ['r1 r2 r3 p1', 'r1 r2 r3 r4 p1', /set added: true on its line.*member add r4/],
     ['r1 r2 r3 p1', 'r2 r1 r3 p1', /restore the order.*r1, r2, r3, p1/],
-    ['r1 r2 r3 p1', 'r1 r3 p1', /r2 is missing; restore the line of r2/],
+    ['r1 r2 r3 p1', 'r1 r3 p1', /r2 is missing; restore the line for r2/],
     ['r1 r2 r3 r4+ p1', 'r1 r2 r3 p1', /r4 is missing/],
     ['r1 r2 r3 p1 p2>p1', 'r1 r2 r3 p1', /p2 is missing/],
     ['r1 r2 r3 r4+ p1', 'r1 r2 r3 r5+ r4+ p1', /move r5 to the end/],
@@ -253,9 +253,9 @@ describe('roost check', () => {
   });
 
   test.each([
-    ['r1 r2 r3 r4+ p1 p2', /remove the line of p2, then run: .*member add p2 --pad/],
-    ['r1 r2 r3 r4 p1', /restore added: true on the line of r4/],
-    ['r1 r2 r3 r4+ r5 p1', /move r5 to the end of the robots and write added: true/],
+    ['r1 r2 r3 r4+ p1 p2', /remove the line for p2, then run: .*member add p2 --pad/],
+    ['r1 r2 r3 r4 p1', /restore added: true on the line for r4/],
+    ['r1 r2 r3 r4+ r5 p1', /move r5 to the end of the robots list, set added: true/],
   ])('refuses %s, where a pad has the index of the added r4', async (after, fix) => {
     const { code, stderr } = await checkAfter('r1 r2 r3 r4+ p1', after);
     expect(code).toBe(3);
@@ -267,7 +267,7 @@ describe('roost check', () => {
     const peers = { 3: { boot: 1, disk: 7, bootDisk: 7, otherBoot: 0 } };
     swarm.store('r1', { ...freshDurable(1), peers });
     swarm.store('p1', freshDurable(7));
-    expect((await swarm.check()).stdout).toMatch(/warning.*write added: true on its line/);
+    expect((await swarm.check()).stdout).toMatch(/warning.*set added: true on its line/);
     swarm.store('r1', ADDED);
     writeFileSync(swarm.file, fileOf('r1 r2 r3 p1'));
     expect((await swarm.check()).stdout).not.toContain('warning');

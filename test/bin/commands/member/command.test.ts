@@ -65,7 +65,7 @@ describe('roost member', () => {
     expect(outcome).toMatchInlineSnapshot(`
       {
         "done": false,
-        "why": "no majority of the robots has agreed yet; r2 goes on with it",
+        "why": "a majority of the robots has not agreed yet; the leader r2 will keep trying",
       }
     `);
   });

@@ -93,7 +93,7 @@ describe('a swarm is shut down', () => {
     expect(stopped).toEqual(['r1', 'r3', 'p1']);
     expect(stage.reported).toMatchInlineSnapshot(`
       [
-        "r2 may still go to a pad: no answer",
+        "cannot put r2 on hold, so it may still go to a pad: no answer",
         "r2 is leaving p1",
         "still at a pad: r2; stopping the swarm anyway",
         "stopped: r1",

@@ -161,7 +161,7 @@ describe('a list of links', () => {
         broker: { user: "%id", passwordFile: "./broker/passwords/%id.password", caFile: "./broker/ca.crt" }
       "
     `);
-    expect(stderr).toContain('at mqtts://spare:8883: install a copy');
+    expect(stderr).toContain('at mqtts://spare:8883; install a copy');
     expect(stdout + stderr + read('broker/README.txt')).not.toContain('secret');
     expect(read('broker/roost.acl')).toContain(radioRight);
   });
