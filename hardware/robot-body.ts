@@ -7,6 +7,7 @@
  */
 
 import type { BodyCommand, BodyReport } from '../src/roles/body.ts';
+import { problemFields, withCode } from '../src/roles/body.ts';
 import { errorMessage } from '../src/runtime/format.ts';
 import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
@@ -108,15 +109,17 @@ class RobotBody implements Body {
   }
 
   report(): BodyReport {
-    const { place, fault } = this.motion;
+    const { place, codedFault } = this.motion;
     // The battery state is unknown while the board is lost.
     const battery = this.gauge?.state() ?? { percent: null, charging: null, alarm: null };
+    const alarm =
+      withCode('battery-sensor-failed', battery.alarm) ??
+      withCode('current-sensor-failed', this.devices?.draw?.fault);
     return {
       place,
       batteryPercent: battery.percent,
       charging: battery.charging,
-      fault,
-      alarm: battery.alarm ?? this.devices?.draw?.fault ?? null,
+      ...problemFields(codedFault, alarm),
     };
   }
 

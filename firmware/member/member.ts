@@ -3,7 +3,9 @@
  * (resources.ts), the radio, keys, telemetry and commands to the driver loop.
  */
 
+import type { Alarm } from '../../src/protocol/index.ts';
 import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
+import { withCode } from '../../src/roles/body.ts';
 import type { MemberStatus } from '../../src/roles/describe.ts';
 import type { Role, RoleInput } from '../../src/roles/role.ts';
 import { Driver } from '../../src/runtime/driver.ts';
@@ -168,7 +170,8 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.versions = new WireVersions({
       namespace: ring.namespace,
       clock,
-      onAlarm: (reason, wire) => this.onEvent({ event: 'alarm', reason, wire }),
+      onAlarm: (reason, wire) =>
+        this.onEvent({ event: 'alarm', code: 'wire-version-mismatch', reason, wire }),
     });
     const repeater = config.relays.includes(id)
       ? new Repeater({ codec: this.codec, self, clock, unreadEveryMs: timing.slotMs })
@@ -282,8 +285,15 @@ class MemberProcess implements RunningMember, ResourceListener {
       this.role.describe(this.resources.platform.clock.nowMs()),
     );
     // Lost redundancy stops no charge, so every other alarm comes first.
+    const alarm = status.alarm === null ? this.linkAlarm() : null;
+    return alarm ? { ...status, alarm: alarm.reason, alarmCode: alarm.code } : status;
+  }
+
+  private linkAlarm(): Alarm | null {
     const { watch } = this.air;
-    return watch ? { ...status, alarm: status.alarm ?? watch.alarm } : status;
+    if (!watch || watch.lost.length === 0) return null;
+    const isCutOff = watch.lost.length === watch.statuses().length;
+    return withCode(isCutOff ? 'all-links-down' : 'link-down', watch.alarm);
   }
 
   stop(reason: string): void {

@@ -66,7 +66,7 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
       log.warn(`${record.member} is not responding`);
       break;
     case 'alarm':
-      log.error(`alarm: ${reason}`);
+      log.error(`alarm: ${reason} [${record.code}]`);
       break;
     case 'body':
       log.debug(`${record.phase}, battery ${record.battery} %`);

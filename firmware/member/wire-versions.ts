@@ -7,6 +7,7 @@
  * are at the same offset in every version (docs/inside/wire.md). Noise can look the same, so one
  * frame is not enough, and the alarm names no member.
  */
+import type { AlarmCode } from '../../src/protocol/index.ts';
 import { HEADER_BYTES, TAG_BYTES, WIRE_VERSION } from '../../src/wire/frame.ts';
 
 interface WireVersionsOptions {
@@ -25,6 +26,8 @@ const MIN_FRAMES = 3;
 const FORGET_MS = 600_000;
 /** A lasting alarm is reported again at this interval. */
 const REPORT_EVERY_MS = 3_600_000;
+
+const CODE: AlarmCode = 'wire-version-mismatch';
 
 interface Heard {
   frames: number;
@@ -69,7 +72,8 @@ export class WireVersions {
 
   /** Adds the alarm to a state that has no other alarm. */
   withAlarm<State extends Readonly<Record<string, unknown>>>(state: State): State {
-    return { ...state, alarm: state.alarm ?? this.alarm };
+    const alarm = state.alarm == null ? this.alarm : null;
+    return alarm === null ? state : { ...state, alarm, alarmCode: CODE };
   }
 
   private isOurs(bytes: Uint8Array): boolean {
@@ -85,11 +89,8 @@ export class WireVersions {
 
   /** The text must fit the limit of 120 characters for reports over the radio. */
   private reason(version: number): string {
-    const who = version > this.own ? 'this member' : 'whoever sends them';
-    return (
-      `frames of wire version ${version} are on this channel, and this release speaks ${this.own}: ` +
-      `update ${who} (roost flash)`
-    );
+    const who = version > this.own ? 'this member' : 'the sender';
+    return `receiving frames of wire version ${version}, but this release uses version ${this.own}; update ${who} with roost flash`;
   }
 }
 

@@ -17,7 +17,10 @@ type Fields = Readonly<Record<string, unknown>>;
 /** Fields that a loose contact, a noisy sensor or a bad link can toggle indefinitely. */
 const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
   'alarm',
+  'alarmCode',
+  'alarmPad',
   'fault',
+  'faultCode',
   'charging',
   'contact',
   'hasBattery',

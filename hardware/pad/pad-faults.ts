@@ -7,21 +7,23 @@
  * automatically.
  */
 
-/** In order of priority: the first active fault is reported. */
-const PAD_FAULTS = [
-  'no-dead-man',
-  'lost',
-  'unread',
-  'welded',
-  'leak',
-  'tripped',
-  'over-current',
-  'sensor',
-  'silent',
-  'flapping',
-] as const;
+import type { Alarm, AlarmCode } from '../../src/protocol/index.ts';
 
-type PadFault = (typeof PAD_FAULTS)[number];
+/** Each fault with its alarm code, in order of priority: the first active fault is reported. */
+const PAD_FAULTS = [
+  ['no-dead-man', 'no-dead-man'],
+  ['lost', 'board-unavailable'],
+  ['unread', 'input-unreported'],
+  ['welded', 'relay-welded'],
+  ['leak', 'leakage-current'],
+  ['tripped', 'dead-man-tripped'],
+  ['over-current', 'overcurrent'],
+  ['sensor', 'current-sensor-failed'],
+  ['silent', 'relay-not-closing'],
+  ['flapping', 'contact-flapping'],
+] as const satisfies readonly (readonly [string, AlarmCode])[];
+
+type PadFault = (typeof PAD_FAULTS)[number][0];
 
 const FIRST_WAIT_MS = 60_000;
 const LONGEST_WAIT_MS = 3_600_000;
@@ -62,12 +64,12 @@ export class PadFaults {
     this.waits.clear();
   }
 
-  /** The message of the highest-priority fault, or null. */
-  text(nowMs: number): string | null {
+  /** The highest-priority fault, or null. */
+  first(nowMs: number): Alarm | null {
     this.removeExpired(nowMs);
-    for (const fault of PAD_FAULTS) {
+    for (const [fault, code] of PAD_FAULTS) {
       const entry = this.entries.get(fault);
-      if (entry !== undefined) return entry.text;
+      if (entry !== undefined) return { code, reason: entry.text };
     }
     return null;
   }

@@ -8,6 +8,7 @@
  */
 
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
+import { problemFields, withCode } from '../../src/roles/body.ts';
 import type { LedPattern } from '../drivers/led-patterns.ts';
 import type { RelayFault } from '../drivers/relay-watch.ts';
 import { GRANT_EVERY_MS } from '../link/grants.ts';
@@ -95,7 +96,7 @@ export class PadMachine {
     this.current = new PadCurrent(options);
     this.faults.set('lost', PAD_MESSAGES.notYet, 0);
     if (!options.hasDeadMan) this.faults.set('no-dead-man', PAD_MESSAGES.noDeadMan, 0);
-    this.lastReport = { contact: null, fault: this.faults.text(0), alarm: null };
+    this.lastReport = { contact: null, ...problemFields(this.faults.first(0), null) };
   }
 
   report(): PadReport {
@@ -264,7 +265,7 @@ export class PadMachine {
 
   private mayFlow(nowMs: number): boolean {
     const { readings } = this;
-    if (readings === null || !this.isWanted(nowMs) || this.faults.text(nowMs) !== null)
+    if (readings === null || !this.isWanted(nowMs) || this.faults.first(nowMs) !== null)
       return false;
     return readings.contact === null || readings.contact.steady;
   }
@@ -288,8 +289,8 @@ export class PadMachine {
   }
 
   private show(nowMs: number): void {
-    const fault = this.faults.text(nowMs);
-    const pattern = this.pattern(fault, nowMs);
+    const fault = this.faults.first(nowMs);
+    const pattern = this.pattern(fault !== null, nowMs);
     if (pattern !== this.led && this.readings !== null) {
       this.led = pattern;
       this.outputs.push({ do: 'led', pattern });
@@ -297,14 +298,13 @@ export class PadMachine {
     const contact = this.options.hasContact ? this.contact : null;
     const report: PadReport = {
       contact,
-      fault,
-      alarm: this.underText,
+      ...problemFields(fault, withCode('low-current', this.underText)),
       ...(this.underText !== null && { isNoLoad: true }),
     };
     const { lastReport } = this;
     if (
       contact === lastReport.contact &&
-      fault === lastReport.fault &&
+      report.fault === lastReport.fault &&
       report.alarm === lastReport.alarm
     )
       return;
@@ -312,8 +312,8 @@ export class PadMachine {
     this.outputs.push({ do: 'report', report });
   }
 
-  private pattern(fault: string | null, nowMs: number): LedPattern {
-    if (fault !== null) return 'fault';
+  private pattern(hasFault: boolean, nowMs: number): LedPattern {
+    if (hasFault) return 'fault';
     if (this.closedSinceMs !== null) return 'solid';
     return this.isWanted(nowMs) ? 'double' : 'slow';
   }

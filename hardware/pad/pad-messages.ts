@@ -15,7 +15,7 @@ export const PAD_MESSAGES = {
   over: (amps: number, maxAmps: number) =>
     `overcurrent: ${amps.toFixed(1)} A exceeds the limit of ${maxAmps} A; check the pad and the robot for a short circuit`,
   under: (amps: number) =>
-    `power is on and only ${amps.toFixed(2)} A flow: is the battery full, does a charging contact not touch, or is the pad's own contact stuck?`,
+    `power is on, but only ${amps.toFixed(2)} A is flowing; unless the battery is full, check the contacts and the contact sensor`,
   flapping:
     "the pad's contact keeps opening and closing; clean the contacts and check the robot's position",
   tripped:

@@ -8,7 +8,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { Alarm } from '../../src/protocol/index.ts';
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
+import { problemFields, withCode } from '../../src/roles/body.ts';
 import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
 import type { PlugBoard } from './board.ts';
 import { Breaker } from './breaker.ts';
@@ -140,7 +142,7 @@ class PlugPad implements PadBody {
     const { fault } = this;
     const isWanted = this.untilMs !== null && fault === null;
     const alarm = this.alarm();
-    const rest = { fault, alarm, ...(alarm === NO_LOAD && { isNoLoad: true }) };
+    const rest = { ...problemFields(fault, alarm), ...(alarm === NO_LOAD && { isNoLoad: true }) };
     return isWanted && (this.draws || this.isAssumedOccupied)
       ? { contact: true, byPower: true, ...rest }
       : { contact: null, ...rest };
@@ -155,10 +157,15 @@ class PlugPad implements PadBody {
     return this.ports.clock.nowMs() < this.grantedUntilMs;
   }
 
-  private get fault(): string | null {
+  private get fault(): Alarm | null {
     const lost = this.isTimed ? null : this.lost;
     const tripped = this.breaker.fault(this.ports.clock.nowMs());
-    return lost ?? tripped ?? this.plugFault ?? (this.isSetUp ? null : NOT_YET);
+    return (
+      withCode('plug-unavailable', lost) ??
+      withCode('plug-tripped', tripped) ??
+      withCode('plug-error', this.plugFault) ??
+      withCode('plug-unavailable', this.isSetUp ? null : NOT_YET)
+    );
   }
 
   command(command: PadCommand): void {
@@ -306,11 +313,11 @@ class PlugPad implements PadBody {
     }
   }
 
-  private alarm(): string | null {
+  private alarm(): Alarm | null {
     const nowMs = this.ports.clock.nowMs();
     if (this.strayFromMs !== null && nowMs - this.strayFromMs >= SILENT_MS) return STAYS_ON;
     if (this.lost !== null && this.isTimed)
-      return nowMs - this.lostAtMs >= OUTAGE_MS ? this.lost : null;
+      return nowMs - this.lostAtMs >= OUTAGE_MS ? withCode('plug-unavailable', this.lost) : null;
     const limitMs = this.hasArrived ? NO_LOAD_MS : NO_ARRIVAL_MS;
     return this.idleSinceMs !== null && nowMs - this.idleSinceMs >= limitMs ? NO_LOAD : null;
   }
@@ -351,6 +358,12 @@ class PlugPad implements PadBody {
 
 const selfProtection = (reason: string): string => `the plug has switched itself off: ${reason}`;
 const NO_TIMER = 'the plug is on without an auto-off timer; update its firmware';
-const STAYS_ON = 'the plug does not switch off although no robot has a lease; unplug it';
-const NO_LOAD =
-  'the charger is on but draws almost no power: check the contacts, unless the battery is full';
+const STAYS_ON: Alarm = {
+  code: 'plug-stuck-on',
+  reason: 'the plug does not switch off although no robot has a lease; unplug it',
+};
+const NO_LOAD: Alarm = {
+  code: 'low-current',
+  reason:
+    'the charger is on but draws almost no power: check the contacts, unless the battery is full',
+};

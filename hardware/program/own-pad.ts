@@ -8,6 +8,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { PadCommand, PadReport } from '../../src/roles/body.ts';
+import { problemFields, withCode } from '../../src/roles/body.ts';
 import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
 import type { BadField, PadFields, PadOrder } from './messages.ts';
 import { joinProblems, Reported } from './reported.ts';
@@ -53,8 +54,14 @@ export class OwnPad implements PadBody {
     return {
       // An occupied pad stays occupied until a valid report says otherwise.
       contact: isCurrent || this.contact === true ? this.contact : null,
-      fault: this.lostReason ?? joinProblems([fault, ...problems]),
-      alarm,
+      ...problemFields(
+        withCode('program-unavailable', this.lostReason) ??
+          withCode(
+            fault == null ? 'program-report-invalid' : 'program-fault',
+            joinProblems([fault, ...problems]),
+          ),
+        withCode('program-alarm', alarm),
+      ),
     };
   }
 

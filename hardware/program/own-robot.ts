@@ -7,7 +7,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { Alarm } from '../../src/protocol/index.ts';
 import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
+import { problemFields, withCode } from '../../src/roles/body.ts';
 import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
@@ -78,11 +80,10 @@ export class OwnRobot implements Body {
   }
 
   report(): BodyReport {
-    const { fault, alarm, leaveMs, reachMs } = this.reported.values;
+    const { leaveMs, reachMs } = this.reported.values;
     // The measurements and the job of a program that does not answer are not current.
     const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused, activity, need } = current;
-    const problems = this.reported.problems(this.ports.clock.nowMs());
     const { place } = this.tracker;
     const pad = this.padId === null ? -1 : this.ports.pads.indexOf(this.padId);
     const reach = this.ports.pads.flatMap((id, pad) => {
@@ -96,8 +97,7 @@ export class OwnRobot implements Body {
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
       ...(paused ? { paused } : {}),
-      fault: this.lostReason ?? this.tooSlow() ?? fault ?? null,
-      alarm: joinProblems([...problems, this.fractionHint(battery), this.unknownPad(), alarm]),
+      ...problemFields(this.fault(), this.alarm(battery)),
       ...(reach.length > 0 ? { reachMs: Object.fromEntries(reach) } : {}),
       ...(leaveMs ? { leaveMs } : {}),
       ...(activity ? { activity } : {}),
@@ -216,6 +216,22 @@ export class OwnRobot implements Body {
     this.remembersPad = isAtPad;
     // Saving fails only if the store is closed.
     this.ports.memory.store.save(Uint8Array.of(isAtPad ? 1 : 0)).then(then, () => {});
+  }
+
+  private fault(): Alarm | null {
+    return (
+      withCode('program-unavailable', this.lostReason) ??
+      withCode('leave-time-too-long', this.tooSlow()) ??
+      withCode('program-fault', this.reported.values.fault)
+    );
+  }
+
+  /** One text names all problems. The code is that of the first. */
+  private alarm(battery: number | null): Alarm | null {
+    const problems = this.reported.problems(this.ports.clock.nowMs());
+    const invalid = joinProblems([...problems, this.fractionHint(battery), this.unknownPad()]);
+    const code = invalid === null ? 'program-alarm' : 'program-report-invalid';
+    return withCode(code, joinProblems([invalid, this.reported.values.alarm]));
   }
 
   private tooSlow(): string | null {

@@ -8,6 +8,7 @@
  * doubt the state stays `leaving` or `approaching` until the robot has backed off.
  */
 
+import type { Alarm, AlarmCode } from '../../src/protocol/index.ts';
 import type { BodyCommand, DockState } from '../../src/roles/body.ts';
 import type { DriveBoard } from '../board/board.ts';
 
@@ -29,6 +30,14 @@ type Move =
     };
 
 type FaultKind = 'board' | 'stuck' | 'current' | 'dead-man' | 'taken';
+
+const FAULT_CODES: Readonly<Record<FaultKind, AlarmCode>> = {
+  board: 'board-unavailable',
+  stuck: 'stuck-on-pad',
+  current: 'motor-overcurrent',
+  'dead-man': 'dead-man-tripped',
+  taken: 'lifted-off-pad',
+};
 
 interface Fault {
   readonly kind: FaultKind;
@@ -104,6 +113,11 @@ export class Motion {
 
   get fault(): string | null {
     return this.activeFault?.text ?? null;
+  }
+
+  get codedFault(): Alarm | null {
+    const { activeFault } = this;
+    return activeFault && { code: FAULT_CODES[activeFault.kind], reason: activeFault.text };
   }
 
   /** The board has connected. `closed` is the state of the dock contact. */

@@ -9,6 +9,7 @@
  * requests, `place`, `fault` and `alarm`.
  */
 
+import type { AlarmCode } from '../../src/protocol/index.ts';
 import type { BodyCommand, DockState } from '../../src/roles/body.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
 import {
@@ -101,6 +102,11 @@ export class Nav2Motion {
 
   get alarm(): string | null {
     return this.leavingAlarm ?? this.dockingAlarm;
+  }
+
+  /** The code of `alarm`. */
+  get alarmCode(): AlarmCode {
+    return this.leavingAlarm === null ? 'docking-failed' : 'undocking-failed';
   }
 
   up(): void {

@@ -6,6 +6,7 @@
  */
 
 import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
+import { problemFields, withCode } from '../../src/roles/body.ts';
 import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
 import type { RobotOrder, Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';
@@ -152,15 +153,17 @@ class Ros2Body implements Body {
   }
 
   report(): BodyReport {
-    const { place, fault, alarm } = this.motion;
+    const { place, fault, alarm, alarmCode } = this.motion;
     const { batteryPercent, charging, paused } = this.battery;
     const silent = this.isBatterySilent && fault === null ? this.silence() : null;
     const report = {
       place,
       batteryPercent,
       charging,
-      fault,
-      alarm: alarm ?? silent,
+      ...problemFields(
+        withCode('rosbridge-unavailable', fault),
+        withCode(alarmCode, alarm) ?? withCode('gauge-silent', silent),
+      ),
       ...this.job.report(),
     };
     if (place !== 'docked') return report;

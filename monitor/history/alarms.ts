@@ -5,7 +5,7 @@ import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
 
 const INSERT =
-  'INSERT INTO alarms (id, at_ms, alarm, kind, severity, zone, member, pad, text, mend) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)';
+  'INSERT INTO alarms (id, at_ms, alarm, kind, severity, zone, member, pad, text, mend, code) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)';
 /** Takes the duration, which a step of the wall clock cannot change. */
 const END = 'UPDATE alarms SET until_ms = at_ms + ? WHERE id = ?';
 
@@ -34,9 +34,9 @@ export class AlarmRecorder {
 
   take(alarms: readonly AlarmView[], atMs: number): void {
     const nowMs = this.clock.runningAt(atMs);
-    for (const { id, kind, severity, sinceMs, zone, member, pad, text, mend } of alarms) {
+    for (const { id, kind, severity, sinceMs, zone, member, pad, text, mend, code } of alarms) {
       if (this.raised.has(id)) continue;
-      const values = [sinceMs, id, kind, severity, zone, member, pad, text, mend];
+      const values = [sinceMs, id, kind, severity, zone, member, pad, text, mend, code];
       const row = this.rows.insert('alarms', INSERT, ...values);
       this.raised.set(id, { row, sinceMs: nowMs - (atMs - sinceMs) });
     }

@@ -185,10 +185,10 @@ function markOf({ at_ms, what, member, pad, epoch, text }: Row): HistoryMark {
 }
 
 function alarmOf(row: Row): HistoryAlarm {
-  const { alarm: id, kind, severity, zone, member, pad, text, mend } = row;
+  const { alarm: id, kind, code, severity, zone, member, pad, text, mend } = row;
   const times = { sinceMs: row.at_ms, untilMs: row.until_ms };
   return {
-    ...{ id, kind, severity, zone, member, pad, text, mend },
+    ...{ id, kind, code, severity, zone, member, pad, text, mend },
     ...times,
   } as unknown as HistoryAlarm;
 }

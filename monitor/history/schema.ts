@@ -46,7 +46,8 @@ CREATE INDEX IF NOT EXISTS marks_at ON marks (at_ms);
 
 CREATE TABLE IF NOT EXISTS alarms (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, alarm TEXT NOT NULL DEFAULT '', kind TEXT NOT NULL DEFAULT '',
-  severity TEXT NOT NULL DEFAULT '', zone TEXT, member TEXT, pad TEXT, text TEXT NOT NULL DEFAULT '', mend TEXT NOT NULL DEFAULT '');
+  severity TEXT NOT NULL DEFAULT '', zone TEXT, member TEXT, pad TEXT, text TEXT NOT NULL DEFAULT '', mend TEXT NOT NULL DEFAULT '',
+  code TEXT);
 CREATE INDEX IF NOT EXISTS alarms_at ON alarms (at_ms);
 
 CREATE TABLE IF NOT EXISTS commands (
@@ -116,7 +117,8 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
 }
 
 /** What the files of earlier releases lack. Adding these is routine, and is not reported. */
-const ADDED_LATER = /^(?:passages|stays\.(?:seen_ms|reason|standby|battery_before|battery_after))$/;
+const ADDED_LATER =
+  /^(?:passages|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after))$/;
 
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {

@@ -30,7 +30,7 @@ const TEXTS: Readonly<Record<Table, string>> = {
   samples: 'member, member',
   figures: 'radio_share',
   stays: 'zone, pad, pad, robot, robot, reason',
-  alarms: 'alarm, kind, severity, zone, member, pad, text, mend',
+  alarms: 'alarm, kind, severity, zone, member, pad, text, mend, code',
   marks: 'zone, what, member, pad, text',
   commands: 'asked_by, verb, member, reason, outcome, error',
 };

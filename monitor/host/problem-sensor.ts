@@ -74,6 +74,7 @@ function stateText(groups: readonly AlarmGroup[]): string {
     v: 1,
     problem: first !== undefined,
     severity: first?.severity ?? null,
+    code: first?.code ?? null,
     count: causes.length,
     message: first === undefined ? '' : `${oneLine(first.text)}${more}`,
   });

@@ -30,6 +30,7 @@ const KNOWN: Readonly<Record<string, read.Reader<unknown>>> = {
   queue: read.list(member, MAX_ROBOTS),
   until: read.time,
   reason: read.text,
+  code: read.word,
   phase: read.word,
   battery: read.orNull(read.percent),
   via: read.id,

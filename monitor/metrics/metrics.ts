@@ -3,11 +3,13 @@
  * disappear. Counters and histograms are updated as telemetry arrives.
  */
 
+import { ALARM_CODES } from '../../src/protocol/index.ts';
 import { DROP_REASONS } from '../view/drops.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import {
   ALARM_KINDS,
   type AlarmView,
+  MONITOR_CODES,
   type PadView,
   type RobotView,
   type SwarmView,
@@ -115,9 +117,15 @@ export class Metrics {
     const { source } = this;
     const { cpuMs, memoryBytes } = source.usage();
     const raised = zeros(ALARM_KINDS);
-    for (const { kind } of source.alarms?.() ?? alarms) increment(raised, kind);
+    const byCode = zeros([...ALARM_CODES, ...MONITOR_CODES]);
+    for (const { kind, code } of source.alarms?.() ?? alarms) {
+      increment(raised, kind);
+      // Codes come from the network, and must not create new series.
+      increment(byCode, byCode.has(code) ? code : 'other-alarm');
+    }
     const dropped = new Map([...zeros(DROP_REASONS), ...Object.entries(hub.dropped)]);
     out.gauge('roost_alarms', 'Active alarms', labelled('kind', raised));
+    out.gauge('roost_alarms_by_code', 'Active alarms, by code', labelled('code', byCode));
     out.gauge('roost_hub_broker_up', '1 while connected to the broker', Number(broker.up));
     out.gauge('roost_hub_history_bytes', 'Size of the history', hub.historyBytes ?? 0);
     out.gauge('roost_hub_memory_bytes', 'Resident memory of the monitor', memoryBytes);

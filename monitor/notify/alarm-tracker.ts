@@ -141,12 +141,17 @@ export class AlarmTracker {
   }
 
   private see(group: AlarmGroup, nowMs: number): Entry | null {
-    const { id, severity, text, causedBy } = group.cause;
+    const { id, code, severity, text, causedBy } = group.cause;
     let entry = this.entries.get(id);
     if (entry === undefined && this.entries.size >= MAX_ENTRIES) return null;
     const isNew = !Number.isFinite(entry?.seenMs) || entry?.overSinceMs !== null;
     if (isNew || (severity === 'critical' && entry?.group.cause.severity === 'warning')) {
-      const details = [severity, id, ...(causedBy === undefined ? [] : [`caused by ${causedBy}`])];
+      const details = [
+        severity,
+        code,
+        id,
+        ...(causedBy === undefined ? [] : [`caused by ${causedBy}`]),
+      ];
       this.log.warn(plainLine(`alarm raised: ${text} (${details.join(', ')})`));
     }
     entry ??= { group, reported: null, waitMs: GROUP_WAIT_MS, seenMs: nowMs, overSinceMs: null };

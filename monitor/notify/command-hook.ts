@@ -39,6 +39,7 @@ export function commandTarget(command: string, options: CommandOptions): Target 
           ...env,
           ROOST_NOTIFY_EVENT: notification.event,
           ROOST_NOTIFY_SEVERITY: notification.severity ?? '',
+          ROOST_NOTIFY_CODE: notification.alarms[0]?.code ?? '',
           ROOST_NOTIFY_TITLE: notification.title,
           ROOST_NOTIFY_MESSAGE: notification.message,
         },

@@ -121,10 +121,11 @@ function firstThatFit(groups: readonly AlarmGroup[]): NotifiedCause[] {
 }
 
 function notified(alarm: AlarmView): NotifiedAlarm {
-  const { id, kind, severity, sinceMs, zone, member, pad, text, mend } = alarm;
+  const { id, kind, code, severity, sinceMs, zone, member, pad, text, mend } = alarm;
   return {
     id,
     kind,
+    code,
     severity,
     sinceMs,
     zone,

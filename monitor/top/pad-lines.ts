@@ -8,9 +8,9 @@ import { lineOf, type Paint, type Part } from './fit.ts';
 const STATUS_CELLS = 18;
 
 export function padLine(pad: PadView, nowMs: number, width: number, paint: Paint): string {
-  const { id, fault, alarm, online } = pad;
+  const { id, fault, online } = pad;
   const [tone, status] = statusOf(pad, nowMs);
-  const problem = online === false ? null : (fault ?? (alarm && memberAlarmText(id, alarm)));
+  const problem = online === false ? null : (fault ?? memberAlarmText(pad));
   return lineOf(
     [
       ['plain', ` ${id.padEnd(6)} `],

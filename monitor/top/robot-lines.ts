@@ -59,7 +59,7 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
   const { battery, wait, waiting } = robot;
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
-  const problem = robot.fault ?? (robot.alarm && memberAlarmText(robot.id, robot.alarm));
+  const problem = robot.fault ?? memberAlarmText(robot);
   // The problem replaces the queue columns, since the robot is unlikely to get a turn.
   if (problem !== null && waiting === null) return [gauge, ['bad', problem]];
   const cells = [

@@ -58,7 +58,13 @@ export interface MemberState {
   readonly power?: boolean;
   readonly contact?: boolean | null;
   readonly fault?: string | null;
+  /** The stable code of `fault` (docs/run/alarms.md). Present only while there is a fault. */
+  readonly faultCode?: string;
   readonly alarm?: string | null;
+  /** The stable code of `alarm`. Present only while there is an alarm. */
+  readonly alarmCode?: string;
+  /** The pad that a robot's alarm is about, if any. */
+  readonly alarmPad?: string;
   readonly held?: boolean;
   readonly standby?: boolean;
   /** The robot is in a queue, but keeps working. */

@@ -71,7 +71,13 @@ export interface MemberView {
   readonly leader: string | null;
   readonly epoch: number | null;
   readonly fault: string | null;
+  /** The stable code of `fault` (docs/run/alarms.md). Present only while there is a fault. */
+  readonly faultCode?: string;
   readonly alarm: string | null;
+  /** The stable code of `alarm`. Present only while there is an alarm. */
+  readonly alarmCode?: string;
+  /** The pad that a robot's alarm is about, if any. */
+  readonly alarmPad?: string;
   /** The id of the gateway that forwards the member's telemetry. */
   readonly via: string | null;
   readonly health: HealthView;
@@ -194,10 +200,39 @@ export const ALARM_KINDS = [
 ] as const;
 type AlarmKind = (typeof ALARM_KINDS)[number];
 
+/**
+ * The codes of the problems that only the monitor detects. Its other alarms have the code that a
+ * member would report. Like those, a code is never renamed or reused.
+ */
+export const MONITOR_CODES = [
+  'member-offline',
+  'member-stopped',
+  'member-no-data',
+  'member-never-connected',
+  'zone-offline',
+  'zone-shut-down',
+  'pad-not-charging',
+  'pad-out-of-service',
+  'long-wait',
+  'long-stay',
+  'queue-stalled',
+  'no-leader',
+  'stale-leader',
+  'two-on-a-pad',
+  'clock-drift',
+  'clock-jump',
+  'key-mismatch',
+  'hostile-input',
+  'broker-down',
+] as const;
+export type MonitorCode = (typeof MONITOR_CODES)[number];
+
 export interface AlarmView {
   /** Stable for the alarm's duration, such as `member-silent:r3`. */
   readonly id: string;
   readonly kind: AlarmKind;
+  /** The specific problem (docs/run/alarms.md). A member of a later release may send a new code. */
+  readonly code: string;
   readonly severity: Severity;
   readonly sinceMs: number;
   readonly zone: string | null;

@@ -111,7 +111,9 @@ export interface TimelineAnswer {
   readonly truncated: boolean;
 }
 
-export interface HistoryAlarm extends AlarmView {
+export interface HistoryAlarm extends Omit<AlarmView, 'code'> {
+  /** Null if an earlier release recorded the alarm. */
+  readonly code: string | null;
   readonly untilMs: number | null;
 }
 

@@ -381,7 +381,11 @@ export class Election {
     context.noteEpoch(epoch);
     if (leader && epoch < leader.epoch) return false;
     if (leader && epoch === leader.epoch && from !== leader.member) {
-      context.event({ event: 'alarm', reason: `two leaders in epoch ${epoch}` });
+      context.event({
+        event: 'alarm',
+        code: 'two-leaders',
+        reason: `two leaders in epoch ${epoch}`,
+      });
       return false;
     }
     // A claim for a later epoch may still win, so its candidate keeps campaigning.

@@ -36,12 +36,12 @@ const MAX_ANSWERS = 7;
 const DUPLICATE_WAIT_SLOTS = 4;
 
 const NO_WITNESSES =
-  'too few of the first members are left to say whether this one had other state before: it may charge, but it neither votes nor admits until it is taken in anew';
+  'too few original members remain to verify that this member is new; it can charge, but cannot vote or admit robots';
 const FEW_ANSWERS =
-  'too few others answer this new member yet: until they do, it charges only at pads with a controller, and neither votes nor admits';
-const LOST_STATE = 'this member lost its state: it may charge, but it neither votes nor admits';
+  'too few others answered this new member; until more do, it cannot vote and charges only at pads with a controller';
+const LOST_STATE = 'this member lost its state; it can charge, but cannot vote or admit robots';
 const RESTORED =
-  'this member started from an old copy of its state, such as a restored backup: it continues as one that lost its state';
+  'this member started from an old copy of its state, such as a restored backup; it cannot vote or admit robots';
 
 export class Join {
   /** When the last HELLO was sent. */
@@ -182,10 +182,10 @@ export class Join {
     const { context } = this;
     if (context.durable.standing === 'joining' && !hasWitnesses(context)) {
       context.persist({ standing: 'outsider' });
-      context.event({ event: 'alarm', reason: NO_WITNESSES });
+      context.event({ event: 'alarm', code: 'state-unverified', reason: NO_WITNESSES });
     }
     if (waits && context.mayReuseBoot && this.heardHellos >= HELLOS_TO_JOIN) {
-      context.event({ event: 'alarm', reason: FEW_ANSWERS });
+      context.event({ event: 'alarm', code: 'join-incomplete', reason: FEW_ANSWERS });
       this.advanceBoot(context.unusedBoot(), this.offPad);
       return true;
     }
@@ -341,7 +341,7 @@ export class Join {
     if (!otherDisk || boot <= durable.boot || !this.mayBeBackup || !makesPromises) return false;
     this.mayBeBackup = false;
     context.persist({ disk: context.uint32() || 1, standing: 'outsider' });
-    context.event({ event: 'alarm', reason: RESTORED });
+    context.event({ event: 'alarm', code: 'state-restored', reason: RESTORED });
     return true;
   }
 
@@ -402,7 +402,7 @@ export class Join {
     if (known === null) return false;
     if (durable.standing === 'joining') {
       context.persist({ standing: 'outsider' });
-      context.event({ event: 'alarm', reason: LOST_STATE });
+      context.event({ event: 'alarm', code: 'state-lost', reason: LOST_STATE });
     }
     this.lostDiskBoot = null;
     if (durable.boot > known) return false;

@@ -10,9 +10,10 @@ import { isMajority, type MemberIndex } from './roster.ts';
 /** Without a majority, still claim once per this many beats: some voters only answer claims. */
 const CLAIM_BEATS = 1000;
 
-const NO_MAJORITY = 'no majority of the robots is in reach';
-const NEEDS_MAJORITY = 'pads and corridors that robots guard admit nobody until enough are back';
-const NEEDS_NONE = 'there is no leader, and each pad serves the robots that it hears';
+const NO_MAJORITY = 'cannot reach a majority of the robots';
+const NEEDS_MAJORITY =
+  'pads and corridors without a controller admit no robot until enough are back';
+const NEEDS_NONE = 'there is no leader, but each pad still serves the robots that can reach it';
 
 /** The longest back-off between two elections of one robot. */
 export function maxBackOffMs({ timing, answersMs }: Context): number {
@@ -53,7 +54,7 @@ export class MajorityTracker {
     if (lacksMajority && !this.lacksMajority) {
       const isGuarded = roster.pads.some(({ guard }) => guard === 'robots');
       const reason = `${NO_MAJORITY}: ${isGuarded ? NEEDS_MAJORITY : NEEDS_NONE}`;
-      context.event({ event: 'alarm', reason });
+      context.event({ event: 'alarm', code: 'no-majority', reason });
     }
     this.lacksMajority = lacksMajority;
     if (lacksMajority && now - this.claimedAtMs < CLAIM_BEATS * timing.beatMs) return false;

@@ -40,7 +40,7 @@ const MAX_TIMERS_A_STEP = 1000;
 /** Boot numbers on the wire end at 65,535. Warn the operator while some thousands are left. */
 const WARNED_BOOT = 60_000;
 const FEW_BOOTS_LEFT =
-  'this member was started more than 60,000 times, and falls silent after 65,535: remove it from the swarm, and add it under a new id';
+  'this member has started over 60,000 times, and the limit is 65,535; remove it and add it again with a new ID';
 
 const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   hello: (layers) => {
@@ -266,7 +266,8 @@ export class Member {
   private start(offPad: boolean, reason: string): void {
     const { context, join, pads, election } = this.layers;
     const { durable, roster, self } = context;
-    if (durable.boot >= WARNED_BOOT) context.event({ event: 'alarm', reason: FEW_BOOTS_LEFT });
+    if (durable.boot >= WARNED_BOOT)
+      context.event({ event: 'alarm', code: 'boot-limit', reason: FEW_BOOTS_LEFT });
     // Peers would drop any reused boot number as a replay, so send nothing.
     this.isOutOfBoots = durable.boot >= MAX_BOOT;
     if (this.isOutOfBoots) return;

@@ -4,6 +4,7 @@
  * Outputs must be executed in order. A `durable` send may leave only after every earlier `persist`
  * is on disk, so that no peer receives a promise that a crash could erase (S5).
  */
+import type { Alarm } from './alarm.ts';
 import type { RosterChange } from './changes.ts';
 import type { Durable } from './durable.ts';
 import type { Fence } from './fence.ts';
@@ -172,7 +173,8 @@ export type MemberEvent =
       readonly change: RosterChange['do'];
       readonly who: string;
     }
-  | { readonly event: 'alarm'; readonly reason: string };
+  /** `pad` is set if a robot's alarm is about a particular pad. */
+  | ({ readonly event: 'alarm'; readonly pad?: PadIndex } & Alarm);
 
 /** Notifications from the protocol to the role that drives it. */
 type Notice =

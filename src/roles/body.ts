@@ -4,13 +4,44 @@
  * Each report is a complete state, so duplicates are harmless. A robot's body must report every
  * change of `place` or `fault`.
  */
-import type { PadIndex } from '../protocol/index.ts';
+import type { Alarm, AlarmCode, PadIndex } from '../protocol/index.ts';
 
 /** The position of a robot relative to a pad. */
 export type DockState = 'away' | 'approaching' | 'docked' | 'leaving';
 
+/** The codes of a report's `fault` and `alarm`. Each is present only together with its text. */
+interface ProblemCodes {
+  readonly faultCode?: AlarmCode | undefined;
+  readonly alarmCode?: AlarmCode | undefined;
+}
+
+type Problems = Pick<BodyReport, 'fault' | 'alarm' | keyof ProblemCodes>;
+
+/** Null if there is no `reason`. */
+export function withCode(code: AlarmCode, reason: string | null | undefined): Alarm | null {
+  return reason == null ? null : { code, reason };
+}
+
+/** The fields with which reports and states carry a fault and an alarm. */
+export function problemFields(fault: Alarm | null, alarm: Alarm | null): Problems {
+  return {
+    fault: fault?.reason ?? null,
+    ...(fault && { faultCode: fault.code }),
+    alarm: alarm?.reason ?? null,
+    ...(alarm && { alarmCode: alarm.code }),
+  };
+}
+
+export function faultOf({ fault, faultCode }: Problems): Alarm | null {
+  return withCode(faultCode ?? 'other-fault', fault);
+}
+
+export function alarmOf({ alarm, alarmCode }: Problems): Alarm | null {
+  return withCode(alarmCode ?? 'other-alarm', alarm);
+}
+
 /** The complete state of a robot's body, sent on every change. */
-export interface BodyReport {
+export interface BodyReport extends ProblemCodes {
   readonly place: DockState;
   /** The pad under the robot, if known. Matters when the robot has docked without a turn. */
   readonly pad?: PadIndex | undefined;
@@ -67,7 +98,7 @@ export type BodyCommand =
   | { readonly do: 'stop'; readonly resume?: true };
 
 /** The state of a pad's sensors. */
-export interface PadReport {
+export interface PadReport extends ProblemCodes {
   /** Whether the contacts are occupied; null if the pad has no sensor. */
   readonly contact: boolean | null;
   /** Contact is inferred from the power drawn, so it is unknown while power is off. */

@@ -147,7 +147,7 @@ export class PadRequest {
     if (!orders.commanded && !this.isStillWanted(nowMs)) return false;
     if (this.choice.shouldMove(this.pad!, nowMs)) return this.move();
     this.prepare(nowMs);
-    battery.alarmIfCritical(`waits for ${member.padId(this.pad!)}`);
+    battery.alarmIfCritical(`is waiting for ${member.padId(this.pad!)}`);
     if (this.purpose === 'top-up') return true;
     if (battery.isMoreUrgentThan(this.urgency)) this.sendRequests();
     if (this.other !== null) return true;

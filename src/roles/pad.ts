@@ -5,6 +5,7 @@
  * contacts without a lease gets no power and blocks admission (protocol.md, "Admission"), as does a
  * pad fault. The one exception: an operator can power a flat robot for a limited time.
  */
+
 import {
   type Durable,
   isCorridor,
@@ -17,6 +18,7 @@ import {
   padOf,
 } from '../protocol/index.ts';
 import type { PadCommand, PadReport } from './body.ts';
+import { faultOf, problemFields } from './body.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { type CommandInput, executePadCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
@@ -100,15 +102,15 @@ export class PadController implements Role {
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
-    const { contact, fault } = this.report;
+    const { contact } = this.report;
+    const fault = faultOf(this.report);
     const alarm = this.alarms.current;
     return {
       phase: this.phase,
       power: this.power.isOn,
       ...(this.wakeUntilMs !== null && { waking: true }),
       contact,
-      fault,
-      alarm: alarm === fault ? null : alarm,
+      ...problemFields(fault, alarm?.reason === fault?.reason ? null : alarm),
       ...describeMember(this.member, (pad) => this.queues.at(pad, false, nowMs)),
     };
   }
@@ -249,8 +251,8 @@ export class PadController implements Role {
     const { use } = this.member.pads[this.pad]!.view;
     if (use !== null) this.expectsLoad = use === 'charge';
     if (report.isNoLoad && !this.expectsLoad) report = { ...report, alarm: null };
-    const reason = this.alarms.update(report, this.lease?.robot ?? null, this.nowMs);
-    if (reason !== null) this.outputs.push({ do: 'event', event: { event: 'alarm', reason } });
+    const alarm = this.alarms.update(report, this.lease?.robot ?? null, this.nowMs);
+    if (alarm) this.outputs.push({ do: 'event', event: { event: 'alarm', ...alarm } });
   }
 }
 

@@ -262,7 +262,7 @@ export class RobotBattery implements Need {
     if (verdict !== 'paused' && verdict !== 'no-charge' && verdict !== 'no-gain') return 'done';
     planner.noteStall(pad, verdict, nowMs);
     if (verdict === 'paused') return 'paused';
-    this.alarms.chargeStalled(member.padId(pad), verdict);
+    this.alarms.chargeStalled(pad, verdict);
     return 'no-charge';
   }
 

@@ -207,7 +207,7 @@ export class RobotStateMachine {
     else if (motion.phase === 'charging') this.slip();
     else if (motion.hasMissed) this.missed();
     else if (motion.deadline.isOver(this.nowMs)) {
-      alarms.timedOut(member.padId(pad), motion.deadline.limitMs);
+      alarms.timedOut(pad, motion.deadline.limitMs);
       motion.deadline.timeouts += 1;
       battery.planner.noteFailedApproach(pad, this.nowMs);
       this.leave('timed-out');
@@ -245,8 +245,8 @@ export class RobotStateMachine {
   }
 
   private giveUpDocking(isAlarming: boolean): void {
-    const { alarms, member, battery } = this.parts;
-    if (isAlarming) alarms.cannotDock(member.padId(this.pad!));
+    const { alarms, battery } = this.parts;
+    if (isAlarming) alarms.cannotDock(this.pad!);
     battery.planner.noteFailedApproach(this.pad!, this.nowMs);
     this.leave('missed-dock');
   }
@@ -281,7 +281,7 @@ export class RobotStateMachine {
   private sendOff(): void {
     const { motion, alarms, orders } = this.parts;
     this.stray = null;
-    if (motion.report.place === 'docked') alarms.hasNoTurn(this.padName);
+    if (motion.report.place === 'docked') alarms.hasNoTurn(this.blockedPad);
     if (this.inside) this.reason = 'pad-occupied';
     else this.request.cancel();
     // Docking shows that the robot, or the operator who put it there, wants a charge.
@@ -297,7 +297,7 @@ export class RobotStateMachine {
       motion.deadline.dueMs = this.nowMs + motion.deadline.limitMs;
       return;
     }
-    alarms.doesNotLeave(this.padName);
+    alarms.doesNotLeave(this.blockedPad);
     const hasRefused = motion.deadline.repeats % 2 === 1 && this.reason !== 'released';
     const pad = hasRefused && !this.inside ? this.request.claimablePad(this.nowMs) : null;
     if (pad === null) motion.repeatLeave();
@@ -308,10 +308,9 @@ export class RobotStateMachine {
     }
   }
 
-  private get padName(): string | null {
-    const { occupancy, motion, member } = this.parts;
-    const pad = occupancy.pad ?? motion.boundFor;
-    return pad === null ? null : member.padId(pad);
+  private get blockedPad(): PadIndex | null {
+    const { occupancy, motion } = this.parts;
+    return occupancy.pad ?? motion.boundFor;
   }
 
   private giveUp(): void {
@@ -404,7 +403,7 @@ export class RobotStateMachine {
     const { battery, orders } = this.parts;
     const retries = !orders.held && battery.planner.nextTryMs(this.nowMs) !== null;
     this.workOrPark();
-    battery.alarmIfCritical(retries ? 'waits to try a pad again' : 'brings itself no further');
+    battery.alarmIfCritical(retries ? 'will retry charging after a pause' : 'needs help');
   }
 
   /** The body has reported a fault. */

@@ -5,15 +5,16 @@
  * decides what the battery needs. This class connects the three. It never approaches a pad without
  * a lease, and announces its departure only once it is clear.
  */
+
 import {
   type Durable,
   Member,
   type MemberConfig,
   type MemberInput,
-  memberId,
   type Output,
 } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
+import { faultOf, problemFields } from './body.ts';
 import { type ChargingSettings, SETTLE_MS } from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
@@ -71,8 +72,8 @@ export class Robot implements Role {
       },
     };
     this.member = new Member(leaving, durable, seed);
-    this.alarms = new RobotAlarms(memberId(config.roster, config.self), (reason) =>
-      this.outputs.push({ do: 'event', event: { event: 'alarm', reason } }),
+    this.alarms = new RobotAlarms(config.roster, config.self, (alarm) =>
+      this.outputs.push({ do: 'event', event: { event: 'alarm', ...alarm } }),
     );
     const { settleMs = SETTLE_MS, approachMs } = charging;
     this.sensors = new Sensors(report, settleMs);
@@ -118,9 +119,11 @@ export class Robot implements Role {
 
   describe(nowMs = this.machine.nowMs): MemberStatus {
     const { phase, report } = this.motion;
-    const { batteryPercent: battery, place, charging, fault } = report;
+    const { batteryPercent: battery, place, charging } = report;
     const alarm = this.alarms.shown;
-    const own = { phase, battery, place, charging, fault, alarm, held: this.orders.held };
+    const problems = problemFields(faultOf(report), alarm);
+    const about = alarm?.pad !== undefined && { alarmPad: this.member.padId(alarm.pad) };
+    const own = { phase, battery, place, charging, ...problems, ...about, held: this.orders.held };
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
     const standby = phase === 'charging' && this.battery.turn.isOnStandby && { standby: true };

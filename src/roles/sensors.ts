@@ -12,7 +12,10 @@ const CLEAR_SHARE = 1 / 6;
 /** After this many consecutive false `docked` readings, a single one no longer blocks the pads. */
 const FALSE_DOCKINGS = 3;
 
-const GAUGE_SILENT = 'the battery gauge has stopped reporting';
+const GAUGE_SILENT = {
+  alarm: 'the battery gauge has stopped reporting',
+  alarmCode: 'gauge-silent',
+} as const;
 
 /** A value whose changes take effect after a delay. */
 class Debounced<Value> {
@@ -104,7 +107,7 @@ export class Sensors {
       place: place.value,
       charging: charging.value,
       batteryPercent: gauge.percent,
-      alarm: report.alarm ?? (gauge.problem === 'silent' ? GAUGE_SILENT : null),
+      ...(report.alarm === null && gauge.problem === 'silent' ? GAUGE_SILENT : null),
     };
   }
 

@@ -9,6 +9,7 @@ import type { RecordEvent } from './recorder.ts';
  */
 interface WireAlarm {
   readonly event: 'alarm';
+  readonly code: 'wire-version-mismatch';
   readonly reason: string;
   /** The version that was heard. */
   readonly wire: number;

@@ -58,6 +58,7 @@ export function fakeHistory(nowMs: number): FakeHistory {
         {
           id: 'member-silent:r4',
           kind: 'member-silent',
+          code: 'member-offline',
           severity: 'warning',
           sinceMs: ago(6.5),
           untilMs: ago(6.5) + 40_000,
@@ -70,6 +71,7 @@ export function fakeHistory(nowMs: number): FakeHistory {
         {
           id: 'no-leader:east',
           kind: 'no-leader',
+          code: 'no-leader',
           severity: 'critical',
           sinceMs: ago(9),
           untilMs: ago(9) + 20_000,

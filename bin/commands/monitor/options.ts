@@ -18,9 +18,7 @@ const SMALL_HEAP = [
 
 export function addMonitorCommand(program: Command): void {
   addSwarmOptions(program.command('monitor'))
-    .description(
-      'serve a live web page with the status and history of the swarm, and send alarm notifications',
-    )
+    .description('serve the web dashboard, record history and send alarms')
     .option(
       '--http <port>',
       'port for the web page; 0 picks a free port',

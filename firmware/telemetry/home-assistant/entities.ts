@@ -7,6 +7,7 @@ import type { Phase } from '../../../src/roles/role.ts';
 import type { Entity } from './entity.ts';
 import {
   ALARM,
+  ALARM_CODE,
   CHARGING,
   field,
   onOff,
@@ -166,6 +167,14 @@ function commonEntities(): readonly Entity[] {
       icon: 'mdi:alert',
       isDiagnostic: true,
       template: ALARM,
+    },
+    {
+      platform: 'sensor',
+      key: 'alarm_code',
+      name: 'Alarm code',
+      icon: 'mdi:alert-box',
+      isDiagnostic: true,
+      template: ALARM_CODE,
     },
     {
       platform: 'sensor',

@@ -27,6 +27,11 @@ export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('al
 /** The fault or alarm text. Null means that there is none, not that it is unknown. */
 export const ALARM = `{{ value_json.get('fault') or value_json.get('alarm') or 'none' }}`;
 
+/** The code of `ALARM`. Behind a gateway, a member of an earlier release sends no code. */
+export const ALARM_CODE =
+  "{{ (value_json.get('faultCode') or 'other-fault') if value_json.get('fault')" +
+  " else (value_json.get('alarmCode') or 'other-alarm') if value_json.get('alarm') else 'none' }}";
+
 /** The robot's position in the queue that it waits in. 1 is next. */
 export const QUEUE_POSITION =
   '{% set found = namespace(place=none) %}' +

@@ -15,6 +15,9 @@ export interface RobotFacts {
   readonly charging: boolean;
   readonly fault: string | null;
   readonly alarm: string | null;
+  /** Null if a member of an earlier release reports the fault or the alarm. */
+  readonly faultCode: string | null;
+  readonly alarmCode: string | null;
   readonly held: boolean;
   readonly standing: string | null;
   readonly leader: string | null;
@@ -45,6 +48,8 @@ export function robotFacts(id: string, state: object): RobotFacts {
     charging: typeof fields.charging === 'boolean' ? fields.charging : phase === 'charging',
     fault: text(fields.fault),
     alarm: text(fields.alarm),
+    faultCode: text(fields.faultCode),
+    alarmCode: text(fields.alarmCode),
     held: fields.held === true,
     standing: text(fields.standing),
     leader: text(fields.leader),

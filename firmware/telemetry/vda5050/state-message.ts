@@ -77,10 +77,20 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
   const found: VdaError[] = [];
   const add = (errorType: string, errorLevel: string, errorDescription: string, hint?: string) =>
     found.push({ errorType, errorLevel, errorDescription, ...(hint ? { errorHint: hint } : {}) });
+  const addCoded = (
+    errorType: string,
+    errorLevel: string,
+    errorDescription: string,
+    code: string,
+  ) => {
+    const errorReferences = [{ referenceKey: 'code', referenceValue: code }];
+    found.push({ errorType, errorLevel, errorDescription, errorReferences });
+  };
 
-  if (fault !== null) add(errors.fault, 'FATAL', fault);
-  else if (phase === 'fault') add(errors.fault, 'FATAL', 'the robot cannot drive');
-  if (alarm !== null) add(errors.alarm, urgent, alarm);
+  if (fault !== null) addCoded(errors.fault, 'FATAL', fault, facts.faultCode ?? 'other-fault');
+  else if (phase === 'fault')
+    addCoded(errors.fault, 'FATAL', 'the robot cannot drive', 'other-fault');
+  if (alarm !== null) addCoded(errors.alarm, urgent, alarm, facts.alarmCode ?? 'other-alarm');
   if (battery === null) {
     const hint = 'Check the battery gauge. The level of 0 in this state is a placeholder.';
     add(errors.batteryUnknown, urgent, 'the battery level is unknown', hint);

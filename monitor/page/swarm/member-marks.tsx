@@ -41,7 +41,7 @@ export function MemberMarks({ member, store }: Props) {
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
       {alarm !== null && alarm !== fault && (
-        <span class="mark warn reported">{`${prefix}${memberAlarmText(member.id, alarm)}`}</span>
+        <span class="mark warn reported">{`${prefix}${memberAlarmText(member)}`}</span>
       )}
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}

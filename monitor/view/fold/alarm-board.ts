@@ -152,10 +152,12 @@ export class AlarmBoard {
     let changed = raised.length !== this.raisedCount;
     this.raisedCount = raised.length;
     for (const entry of raised) {
-      const { id, kind, zone, member, pad, text, mend, effects = [] } = entry.condition;
+      const { id, kind, code, mode, zone, member, pad, text, mend, effects = [] } = entry.condition;
       const alarm: AlarmView = {
         id,
         kind,
+        // Recovery is the end of the same problem, not a new one.
+        code: mode === 'recovering' ? (entry.shown?.code ?? code) : code,
         severity: critical.has(entry) ? 'critical' : 'warning',
         sinceMs: entry.sinceMs!,
         zone,
@@ -176,6 +178,7 @@ export class AlarmBoard {
 
 function isSame(one: AlarmView, other: AlarmView): boolean {
   return (
+    one.code === other.code &&
     one.text === other.text &&
     one.mend === other.mend &&
     one.severity === other.severity &&

@@ -3,7 +3,7 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { MemberAlarm } from '../member-alarms.ts';
+import type { MemberAlarm, ReportedAlarm } from '../member-alarms.ts';
 import type { FrameCounts, LinkReport, MemberKind, PadReport, Position } from '../telemetry.ts';
 import type { HealthView, OccupantView, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
@@ -47,11 +47,13 @@ export interface MemberFacts {
   /** Since when the member has claimed leadership in this epoch. */
   leadsSinceMs: number | null;
   fault: string | null;
+  /** Null without a fault. */
+  faultCode: string | null;
   alarm: string | null;
   /** What `alarm` means. */
   report: MemberAlarm | null;
   /** An alarm that arrived as an event and has not appeared in the member's state. */
-  cried: { readonly reason: string; readonly atMs: number } | null;
+  cried: (ReportedAlarm & { readonly atMs: number }) | null;
   /** The reason for a graceful stop, until the member is back online. */
   stopped: string | null;
   via: string | null;
@@ -221,6 +223,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     epoch: null,
     leadsSinceMs: null,
     fault: null,
+    faultCode: null,
     alarm: null,
     report: null,
     cried: null,

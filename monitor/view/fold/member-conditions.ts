@@ -1,6 +1,6 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
 import { formatList } from '../format.ts';
-import { type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
+import { isLinkAlarm, type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
 import {
@@ -31,6 +31,7 @@ export function ownAlarm(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Con
     ...subjectOf(member),
     id: `member-alarm:${id}`,
     kind: 'member-alarm',
+    code: alarm?.code ?? member.faultCode!,
     severity: fault === null ? 'warning' : 'critical',
     graceMs: 0,
     holdMs: 2000,
@@ -59,14 +60,14 @@ function currentAlarm(
   if (report && isOwnAlarm(report)) return report;
   if (member.kind === 'robots' && member.failedTurn) return member.failedTurn;
   if (cried === null || context.nowMs - cried.atMs >= EVENT_ALARM_SHOWN_MS) return null;
-  const recent = readMemberAlarm(member.id, cried.reason);
-  const isOver = recent.role === 'no-majority' && leader !== null;
+  const recent = readMemberAlarm(member.id, cried);
+  const isOver = recent.code === 'no-majority' && leader !== null;
   return isOwnAlarm(recent) && !isOver ? recent : null;
 }
 
 /** A lost link is reported for the whole zone, and a low battery together with its reason. */
-function isOwnAlarm({ role }: MemberAlarm): boolean {
-  return role !== 'redundancy' && role !== 'low-battery';
+function isOwnAlarm(alarm: MemberAlarm): boolean {
+  return !isLinkAlarm(alarm) && alarm.code !== 'battery-critical';
 }
 
 function padFault(pad: PadFacts, zone: ZoneAnalysis): Wording {
@@ -90,15 +91,15 @@ function robotFault(robot: RobotFacts, zone: ZoneAnalysis): Wording {
   };
 }
 
-function padAlarm(pad: PadFacts, { text, fix, role }: MemberAlarm, zone: ZoneAnalysis): Wording {
+function padAlarm(pad: PadFacts, { text, fix, code }: MemberAlarm, zone: ZoneAnalysis): Wording {
   const causes = zone.obstacleAt(pad)?.causes.filter((id) => id !== `member-alarm:${pad.id}`) ?? [];
-  if (role === 'obstructed' && causes.length > 0)
+  if (code === 'pad-blocked' && causes.length > 0)
     return {
       text: `Pad ${pad.id} admits no robot while something is on its contacts`,
       mend: `Clear pad ${pad.id}.`,
       causes,
     };
-  if (role === 'obstructed')
+  if (code === 'pad-blocked')
     return {
       text,
       mend: fix,
@@ -107,7 +108,7 @@ function padAlarm(pad: PadFacts, { text, fix, role }: MemberAlarm, zone: ZoneAna
       graceMs: pad.lastOn.size > 0 && !zone.context.isSnapshot ? OCCUPANT_GRACE_MS : 0,
     };
   const robot = pad.occupant?.robot;
-  if (role !== 'no-arrival' || robot === undefined) return { text, mend: fix };
+  if (code !== 'robot-not-docked' || robot === undefined) return { text, mend: fix };
   return {
     text: `${robot} was admitted to pad ${pad.id}, but has not docked`,
     mend: `Check whether ${robot} is stuck. If it is on the pad, check the contact sensor of ${pad.id}.`,
@@ -120,21 +121,22 @@ function robotAlarm(robot: RobotFacts, alarm: MemberAlarm, zone: ZoneAnalysis): 
   const { id, waiting } = robot;
   const plain = { text: alarm.text, mend: alarm.fix, pad: alarm.pad ?? null };
   const { pads } = zone.context.registry;
-  switch (alarm.role) {
-    case 'stuck':
-    case 'stray': {
+  switch (alarm.code) {
+    case 'blocking-pad':
+    case 'docked-out-of-turn': {
       // A robot stays on its pad while it cannot get the corridor.
       const corridor = waiting && pads.get(waiting.pad);
       return {
         ...plain,
-        severity: alarm.role === 'stuck' ? 'critical' : 'warning',
+        severity: alarm.code === 'blocking-pad' ? 'critical' : 'warning',
         effects: zone.effectsOf(zone.blockedBy(robot), `while ${id} is in the way`, robot),
         causes: (corridor?.corridor && zone.obstacleAt(corridor)?.causes) || [],
       };
     }
     case 'no-charge':
       return { ...plain, causes: [`member-alarm:${alarm.pad}:no-charge`] };
-    case 'no-dock': {
+    case 'dock-missed':
+    case 'approach-timeout': {
       const pad = pads.get(alarm.pad ?? '');
       const obstacle = pad && zone.obstacleAt(pad);
       return {
@@ -166,12 +168,14 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
   if (isDrifting || !jump)
     return {
       ...common,
+      code: 'clock-drift',
       text: `The clock of ${id} runs ${drift > 0 ? 'fast' : 'slow'} by more than ${Math.round(driftBoundPpm * 0.0864)} s a day`,
       mend: `Leases are unsafe with this much drift. Stop ${id} and check its board, or increase timing.drift and restart the whole swarm.`,
     };
   const seconds = Math.abs(jump.byMs / 1000).toFixed(1);
   return {
     ...common,
+    code: 'clock-jump',
     sinceMs: jump.atMs,
     text: `The clock of ${id} ${jump.byMs < 0 ? 'paused for' : 'jumped forward by'} ${seconds} s`,
     mend: `Disable suspend on the computer of ${id}. A member whose clock pauses can overrun a lease.`,

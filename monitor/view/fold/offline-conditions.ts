@@ -1,6 +1,8 @@
 /** Alarm conditions of members that are down: one member, a gateway, or a whole zone. */
+
 import { formatDuration, formatList } from '../format.ts';
 import { compareIds } from '../order.ts';
+import type { MonitorCode } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { type AlarmContext, NO_SUBJECT, subjectOf } from './alarm-context.ts';
 import {
@@ -47,6 +49,7 @@ export function offlineCondition(
     ...subjectOf(member),
     id: `member-silent:${id}`,
     kind: 'member-silent',
+    code: offlineCode(member),
   } as const;
   if (!isDown(member)) return { ...common, ...RECOVERING, text: `${id} is back online` };
   const behind = behindGateway(member, zone);
@@ -89,14 +92,22 @@ function behindGateway(gateway: MemberFacts, zone: ZoneAnalysis): string[] {
   return [`The state of ${names} is unknown, because ${gateway.id} is the gateway`];
 }
 
+function offlineCode(member: MemberFacts): MonitorCode {
+  if (member.stopped !== null) return 'member-stopped';
+  if (member.online === false) return 'member-offline';
+  return wasHeard(member) ? 'member-no-data' : 'member-never-connected';
+}
+
 /** How the member is down, as a predicate, and how to bring it back. */
 function describe(member: MemberFacts): { readonly state: string; readonly fix: string } {
-  const { id, stopped, online, doubt, via } = member;
-  if (stopped !== null) return { state: `was stopped (${stopped})`, fix: `Start ${id} again.` };
+  const { id, stopped, doubt, via } = member;
+  const code = offlineCode(member);
+  if (code === 'member-stopped')
+    return { state: `was stopped (${stopped})`, fix: `Start ${id} again.` };
   const link = via === null ? 'network connection' : 'radio';
   const fix = `Check the power and the ${link} of ${id}, and restart it if necessary.`;
-  if (online === false) return { state: 'is offline', fix };
-  if (!wasHeard(member))
+  if (code === 'member-offline') return { state: 'is offline', fix };
+  if (code === 'member-never-connected')
     return {
       state: 'is in the swarm file, but has not connected',
       fix: `Start ${id}, and check that it uses this broker for telemetry.`,
@@ -210,6 +221,7 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
     zone: id,
     id: `all-silent:${id}`,
     kind: 'member-silent',
+    code: outage.isOrderly ? 'zone-shut-down' : 'zone-offline',
   } as const;
   const name = where === '' ? 'The swarm' : `Zone ${id}`;
   const down = members.filter((member) => isDown(member) && !isAcknowledged(member));

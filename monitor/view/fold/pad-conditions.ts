@@ -1,5 +1,7 @@
 /** Alarm conditions of a pad that its controller does not report itself. */
+
 import { formatDuration, formatList, waitText } from '../format.ts';
+import type { MonitorCode } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
 import {
@@ -22,15 +24,15 @@ const MIN_LONG_STAY_MS = 2 * HOUR_MS;
 const DEFAULT_LONG_STAY_MS = 6 * HOUR_MS;
 const MIN_STAYS = 3;
 
-function about({ id, zone }: PadFacts, kind: Condition['kind']) {
-  return { id: `${kind}:${id}`, kind, zone, pad: id, member: null, graceMs: 0, holdMs: 2000 };
+function about({ id, zone }: PadFacts, kind: Condition['kind'], code: MonitorCode) {
+  return { id: `${kind}:${id}`, kind, code, zone, pad: id, member: null, graceMs: 0, holdMs: 2000 };
 }
 
 export function overlap(pad: PadFacts, { context }: ZoneAnalysis): Condition | null {
   const { crowded } = pad;
   if (!crowded || context.nowMs - crowded.atMs >= OVERLAP_SHOWN_MS) return null;
   return {
-    ...about(pad, 'two-on-a-pad'),
+    ...about(pad, 'two-on-a-pad', 'two-on-a-pad'),
     severity: 'critical',
     text: `${formatList(crowded.robots)} reported using ${nameOf(pad)} at the same time`,
     mend: `Check ${pad.id}. If only one robot is there, messages were late or lost: the timeline shows what each reported.`,
@@ -53,7 +55,7 @@ export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   const holder = token?.holder ?? null;
   const turn = holder === null ? 'no robot has the turn' : `${holder} has the turn`;
   return {
-    ...about(pad, 'token-old'),
+    ...about(pad, 'token-old', 'queue-stalled'),
     severity: 'warning',
     member: holder,
     text: `The queue for ${nameOf(pad)} is not moving: ${reported?.label ?? turn}`,
@@ -82,7 +84,7 @@ export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
       : Math.max(MIN_LONG_STAY_MS, 2 * Math.max(...staysMs));
   if (nowMs - occupant.sinceMs <= limitMs || zone.obstacleAt(pad)) return null;
   return {
-    ...about(pad, 'long-wait'),
+    ...about(pad, 'long-wait', 'long-stay'),
     severity: 'warning',
     member: occupant.robot,
     text: `${occupant.robot} has occupied ${nameOf(pad)} for over ${formatDuration(limitMs)}`,
@@ -112,7 +114,7 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   const name = pad.corridor ? 'Corridor' : 'Pad';
   const [needs] = sentence(starving, 'needs', 'need', 'a charge');
   return {
-    ...about(pad, 'pad-out-of-service'),
+    ...about(pad, 'pad-out-of-service', 'pad-out-of-service'),
     severity: 'warning',
     text: `${name} ${pad.id} is out of service, and ${needs}`,
     mend: `Run "roost resume ${pad.id}" to put it back into service.`,
@@ -127,7 +129,7 @@ export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   const robots = zone.uncharged.filter(({ failedTurn }) => failedTurn?.pad === pad.id);
   if (robots.length < 2) return null;
   return {
-    ...about(pad, 'member-alarm'),
+    ...about(pad, 'member-alarm', 'pad-not-charging'),
     id: `member-alarm:${pad.id}:no-charge`,
     severity: 'critical',
     text: `Pad ${pad.id} has failed to charge ${formatList(robots.map(({ id }) => id))}`,

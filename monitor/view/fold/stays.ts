@@ -149,7 +149,7 @@ export function placeByRetainedState(registry: Registry, robot: RobotFacts): voi
   robot.corridors.clear();
   for (const id of held) if (registry.pads.get(id)?.corridor) robot.corridors.add(id);
   // A robot that is stuck on a pad has lost its turn there.
-  const stuckAt = robot.report?.role === 'stuck' ? robot.report.pad : undefined;
+  const stuckAt = robot.report?.code === 'blocking-pad' ? robot.report.pad : undefined;
   const id = held[0] ?? stuckAt ?? null;
   if (id !== robot.lastPad) setLastPad(registry, robot, id);
 }

@@ -2,8 +2,10 @@
  * Applies a member's events to the records. Events can be lost or duplicated; states correct that
  * (take-state.ts).
  */
+
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { readMemberAlarm } from '../member-alarms.ts';
+import { withReleasedCode } from '../released-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import {
@@ -44,11 +46,14 @@ export function takeEvent(
     case 'stop':
       restart(registry, member, event);
       break;
-    case 'alarm':
-      member.cried = { reason: String(event.reason ?? 'unspecified alarm'), atMs };
-      if (member.kind === 'robots' && member.report?.role === 'low-battery')
-        noteFailedTurn(member, readMemberAlarm(member.id, member.cried.reason));
+    case 'alarm': {
+      const reason = String(event.reason ?? 'unspecified alarm');
+      const code = typeof event.code === 'string' ? event.code : undefined;
+      member.cried = { ...withReleasedCode({ code, reason, pad: pad?.id }, 'other-alarm'), atMs };
+      if (member.kind === 'robots' && member.report?.code === 'battery-critical')
+        noteFailedTurn(member, readMemberAlarm(member.id, member.cried));
       break;
+    }
     case 'leader':
       if (typeof event.leader === 'string' && typeof event.epoch === 'number')
         setLeader(registry, member, event.leader, event.epoch, atMs);

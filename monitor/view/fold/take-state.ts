@@ -1,5 +1,6 @@
 /** Applies a member's availability and state messages to its record. */
-import { type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
+import { isDockingAlarm, type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
+import { withReleasedCode } from '../released-alarms.ts';
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
@@ -99,8 +100,18 @@ function takeCommon(
 ) {
   const { boot = null, standing = null, fault = null, alarm = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
-  if (alarm !== member.alarm)
-    member.report = alarm === null ? null : readMemberAlarm(member.id, alarm);
+  const reported =
+    alarm === null
+      ? null
+      : withReleasedCode(
+          { code: state.alarmCode, reason: alarm, pad: state.alarmPad },
+          'other-alarm',
+        );
+  member.report = reported && readMemberAlarm(member.id, reported);
+  member.faultCode =
+    fault === null
+      ? null
+      : withReleasedCode({ code: state.faultCode, reason: fault }, 'other-fault').code;
   Object.assign(member, { boot, standing, fault, alarm, via, at, links });
   if (fault === member.cried?.reason || alarm === member.cried?.reason) member.cried = null;
   member.health = {
@@ -176,10 +187,9 @@ function takeRobot(
 
 /** `alarm` is the robot's current or newest alarm. */
 export function noteFailedTurn(robot: RobotFacts, alarm: MemberAlarm | null): void {
-  const role = alarm?.role;
-  const hasDocked = robot.failedTurn?.role === 'no-dock' && robot.phase === 'charging';
-  if (role === 'no-dock' || role === 'no-charge') robot.failedTurn = alarm;
-  else if (role !== 'low-battery' || hasDocked) robot.failedTurn = null;
+  const hasDocked = isDockingAlarm(robot.failedTurn) && robot.phase === 'charging';
+  if (isDockingAlarm(alarm) || alarm?.code === 'no-charge') robot.failedTurn = alarm;
+  else if (alarm?.code !== 'battery-critical' || hasDocked) robot.failedTurn = null;
 }
 
 /** Whether the state may predate the event that reported the robot's phase. */

@@ -14,7 +14,7 @@ import { isAsking } from './waits.ts';
 
 function toMemberView(member: MemberFacts): MemberView {
   const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
-  const { at, leader, epoch, fault, alarm, via, health, links, clock } = member;
+  const { at, leader, epoch, fault, faultCode, alarm, report, via, health, links, clock } = member;
   const hasNoData = online !== false && wasHeard(member) && isUnconfirmed(member);
   const unknown = member.isBehindGateway ? 'gateway' : hasNoData && 'no-data';
   return {
@@ -32,7 +32,10 @@ function toMemberView(member: MemberFacts): MemberView {
     leader,
     epoch,
     fault,
+    ...(faultCode !== null && { faultCode }),
     alarm,
+    ...(report && { alarmCode: report.code }),
+    ...(report?.pad !== undefined && { alarmPad: report.pad }),
     via,
     health,
     ...(links && { links }),

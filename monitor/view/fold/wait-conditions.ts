@@ -22,7 +22,7 @@ export function isBeingServed({ phase, waiting }: RobotFacts): boolean {
 export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
   const { id, battery, phase } = robot;
   const isLow = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
-  if (!isLow && robot.report?.role !== 'low-battery') return null;
+  if (!isLow && robot.report?.code !== 'battery-critical') return null;
   if (isDown(robot) || !robot.member || robot.fault !== null) return null;
   const isServed = isBeingServed(robot);
   // Turns that keep failing must not clear and raise the alarm each time.
@@ -40,6 +40,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
     ...subjectOf(robot),
     id: `robot-critical-waiting:${id}`,
     kind: 'robot-critical-waiting',
+    code: 'battery-critical',
     severity: 'critical',
     pad: pad?.id ?? null,
     text: `${id} ${state} ${left}`,
@@ -78,6 +79,7 @@ export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
     ...subjectOf(robot),
     id: `long-wait:${id}`,
     kind: 'long-wait',
+    code: 'long-wait',
     severity: 'warning',
     pad: pad.id,
     text: `${id} cannot get its turn at ${nameOf(pad)}: ${label}`,
@@ -108,7 +110,7 @@ function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
     ...obstacles.flatMap((obstacle) => obstacle?.causes ?? []),
     ...causesOfSilence(robot.waiting?.reason, zone),
     ...(pad ? [`token-old:${pad.id}`, `long-wait:${pad.id}`] : []),
-    ...(pad?.report?.role === 'no-arrival' ? [`member-alarm:${pad.id}`] : []),
+    ...(pad?.report?.code === 'robot-not-docked' ? [`member-alarm:${pad.id}`] : []),
   ];
 }
 

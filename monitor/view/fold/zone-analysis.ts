@@ -27,6 +27,7 @@ export interface Obstacle {
   readonly robot?: RobotFacts;
 }
 
+/** Part of the id of the alarm about members without any link. */
 export const ALL_LINKS_DOWN = 'redundancy lost: all links are down';
 
 export class ZoneAnalysis {
@@ -71,7 +72,7 @@ export class ZoneAnalysis {
     if (this.unchargedRobots) return this.unchargedRobots;
     const found: RobotFacts[] = [];
     for (const one of this.zone?.members ?? [])
-      if (one.kind === 'robots' && one.failedTurn?.role === 'no-charge') found.push(one);
+      if (one.kind === 'robots' && one.failedTurn?.code === 'no-charge') found.push(one);
     this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
     return found;
   }
@@ -219,7 +220,7 @@ export class ZoneAnalysis {
     const { id, service } = pad;
     if (isDown(pad)) return { causes: [`member-silent:${id}`], text: `${id} is offline` };
     if (pad.fault !== null) return { causes: [`member-alarm:${id}`], text: `${id} has a fault` };
-    if (pad.alarm === ALL_LINKS_DOWN)
+    if (pad.report?.code === 'all-links-down')
       return { causes: this.radioCauses, text: `${id} has no working link` };
     const robot = this.robots.find((one) => blocks(one, pad));
     if (robot) {
@@ -238,7 +239,7 @@ export class ZoneAnalysis {
   }
 
   private contactObstacle({ id, report, waking }: PadFacts): Obstacle | null {
-    if (report?.role !== 'obstructed' || waking) return null;
+    if (report?.code !== 'pad-blocked' || waking) return null;
     return { causes: [`member-alarm:${id}`], text: `${id} is blocked` };
   }
 
@@ -268,7 +269,8 @@ function blocks(robot: RobotFacts, pad: PadFacts): boolean {
   if (isDown(robot))
     return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
   const { report, fault, place } = robot;
-  if (report?.role === 'stuck' || report?.role === 'stray') return isThere || report.pad === pad.id;
+  if (report?.code === 'blocking-pad' || report?.code === 'docked-out-of-turn')
+    return isThere || report.pad === pad.id;
   return isThere && fault !== null && place !== 'away';
 }
 

@@ -1,5 +1,7 @@
 /** Alarm conditions of a whole zone: no leader, two leaders, lost links and mismatched keys. */
+
 import { formatList } from '../format.ts';
+import { isLinkAlarm } from '../member-alarms.ts';
 import { compareIds } from '../order.ts';
 import type { Condition } from './alarm-board.ts';
 import { NO_SUBJECT } from './alarm-context.ts';
@@ -40,6 +42,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
       ...about,
       id: `two-leaders:${zone.id}`,
       kind: 'two-leaders',
+      code: inOneEpoch ? 'two-leaders' : 'stale-leader',
       severity: inOneEpoch ? 'critical' : 'warning',
       text: `${one.id} and ${other.id} both claim to be the leader${analysis.where}`,
       mend: inOneEpoch
@@ -81,6 +84,7 @@ function noLeader(
     zone: id,
     id: `no-leader:${id}`,
     kind: 'no-leader',
+    code: needed > 0 ? 'no-majority' : 'no-leader',
     causes: lacksMajority
       ? missingVoters.map((robot) => `member-silent:${robot.id}`)
       : zone.radioCauses,
@@ -108,13 +112,15 @@ function noLeader(
 
 /** A link usually fails for many members at once, so members with the same alarm share one. */
 function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): Condition[] {
-  const affected = members.filter((one) => one.report?.role === 'redundancy' && !isDown(one));
+  const affected = members.filter((one) => isLinkAlarm(one.report) && !isDown(one));
   if (affected.length === 0) return [];
   // The link may be the broker, whose outage has had its own alarm.
   const { nowMs, broker, brokerLostAtMs, startedAtMs } = context;
   const isRecovering =
     brokerLostAtMs > startedAtMs && nowMs - broker.sinceMs < BROKER_RETURNS_MS + LINK_RECOVERS_MS;
-  return [...Map.groupBy(affected, ({ alarm }) => alarm!)].map(([alarm, group]) => {
+  const textOf = ({ alarm, report }: MemberFacts) =>
+    report!.code === 'all-links-down' ? ALL_LINKS_DOWN : alarm!;
+  return [...Map.groupBy(affected, textOf)].map(([alarm, group]) => {
     const ids = group.map(({ id }) => id).sort(compareIds);
     const { zone, report } = group[0]!;
     const isCutOff = alarm === ALL_LINKS_DOWN;
@@ -125,6 +131,7 @@ function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): 
       member: ids.length === 1 ? ids[0]! : null,
       id: `member-alarm:${zone}:${alarm}`,
       kind: 'member-alarm',
+      code: isCutOff ? 'all-links-down' : 'link-down',
       severity: isCutOff ? 'critical' : 'warning',
       text: `${names}: ${alarm}`,
       mend: report!.fix,
@@ -168,6 +175,7 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
   return {
     member: worst.id,
     kind: 'key-mismatch',
+    code: 'key-mismatch',
     severity: 'warning',
     text: `${who} frames that were signed with a different key`,
     mend: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Another swarm on the same radio channel has the same effect.`,

@@ -110,7 +110,11 @@ it('stands in the state, behind an alarm of the member itself', () => {
   expect(stage.versions.withAlarm(state)).toEqual(state);
   stage.hear(frameOf(2), 3);
   expect(stage.versions.alarm).not.toBeNull();
-  expect(stage.versions.withAlarm(state)).toEqual({ ...state, alarm: stage.versions.alarm });
+  expect(stage.versions.withAlarm(state)).toEqual({
+    ...state,
+    alarm: stage.versions.alarm,
+    alarmCode: 'wire-version-mismatch',
+  });
   expect(stage.versions.withAlarm({ ...state, alarm: 'cannot dock' }).alarm).toBe('cannot dock');
 });
 

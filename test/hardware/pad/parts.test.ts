@@ -8,13 +8,13 @@ describe('faults', () => {
     const faults = new PadFaults();
     faults.set('flapping', 'it flaps', 100, 50);
     faults.set('flapping', 'it flaps', 10_000, 50);
-    expect(faults.text(10_000)).toBe('it flaps');
+    expect(faults.first(10_000)?.reason).toBe('it flaps');
     expect(faults.nextMs()).toBeNull();
     faults.set('flapping', null, 20_000, 50);
     faults.set('flapping', null, 20_030, 50);
-    expect(faults.text(20_049)).toBe('it flaps');
+    expect(faults.first(20_049)?.reason).toBe('it flaps');
     expect(faults.nextMs()).toBe(20_050);
-    expect(faults.text(20_050)).toBeNull();
+    expect(faults.first(20_050)).toBeNull();
     expect(faults.has('flapping')).toBe(false);
   });
 
@@ -23,13 +23,13 @@ describe('faults', () => {
     faults.set('welded', 'welded', 0, 50);
     faults.set('welded', null, 10, 50);
     faults.set('welded', 'welded', 40, 50);
-    expect(faults.text(1000)).toBe('welded');
+    expect(faults.first(1000)?.reason).toBe('welded');
   });
 
   test('no cause and no fault: nothing begins', () => {
     const faults = new PadFaults();
     faults.set('welded', null, 0, 1000);
-    expect(faults.text(1)).toBeNull();
+    expect(faults.first(1)).toBeNull();
   });
 
   test('strikes last a minute, then two, up to an hour, until forgiven', () => {
@@ -41,8 +41,8 @@ describe('faults', () => {
       const untilMs = faults.nextMs()!;
       lasts.push((untilMs - nowMs) / 60_000);
       nowMs = untilMs;
-      expect(faults.text(nowMs - 1)).toBe('silent');
-      expect(faults.text(nowMs)).toBeNull();
+      expect(faults.first(nowMs - 1)?.reason).toBe('silent');
+      expect(faults.first(nowMs)).toBeNull();
     }
     expect(lasts).toEqual([1, 2, 4, 8, 16, 32, 60, 60]);
     faults.resetBackOff();
@@ -55,9 +55,9 @@ describe('faults', () => {
     faults.set('flapping', 'flaps', 0);
     faults.set('welded', 'welded', 0);
     faults.set('lost', 'lost', 0);
-    expect(faults.text(0)).toBe('lost');
+    expect(faults.first(0)?.reason).toBe('lost');
     faults.set('lost', null, 0);
-    expect(faults.text(0)).toBe('welded');
+    expect(faults.first(0)?.reason).toBe('welded');
   });
 });
 

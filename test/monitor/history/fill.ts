@@ -153,7 +153,14 @@ export function fillHistory({ path, robots, days, maxBytes, endMs }: FillOptions
 
 function alarmOf({ id, zone }: { id: string; zone: string }, sinceMs: number): AlarmView {
   return {
-    ...{ id: `member-silent:${id}`, kind: 'member-silent', severity: 'warning', sinceMs, zone },
+    ...{
+      id: `member-silent:${id}`,
+      kind: 'member-silent',
+      code: 'member-offline',
+      severity: 'warning',
+      sinceMs,
+      zone,
+    },
     ...{ member: id, pad: null, text: `${id} has sent no data for 2 minutes and may be offline` },
     mend: `Check that ${id} has power and can reach the broker. If you switched it off on purpose, acknowledge this alarm.`,
   };

@@ -48,7 +48,15 @@ export function event(
 
 export function anAlarm(id: string, sinceMs: number): AlarmView {
   return {
-    ...{ id, kind: 'member-silent', severity: 'warning', sinceMs, zone: 'east', member: 'r3' },
+    ...{
+      id,
+      kind: 'member-silent',
+      code: 'member-offline',
+      severity: 'warning',
+      sinceMs,
+      zone: 'east',
+      member: 'r3',
+    },
     ...{ pad: null, text: 'r3 is silent', mend: 'look at r3' },
   };
 }

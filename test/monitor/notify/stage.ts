@@ -35,7 +35,7 @@ export class FakeTarget implements Target {
 export function alarm(id: string, more: Partial<AlarmView> = {}): AlarmView {
   const [kind, member = null] = id.split(':') as [AlarmView['kind'], string?];
   return {
-    ...{ id, kind, member, severity: 'critical', sinceMs: 0, pad: null },
+    ...{ id, kind, code: `code-of-${kind}`, member, severity: 'critical', sinceMs: 0, pad: null },
     zone: kind === 'broker-down' ? null : 'east',
     ...{ text: `text of ${id}`, mend: `fix for ${id}`, ...more },
   };

@@ -42,7 +42,15 @@ test.each<[Partial<PadView>, Partial<RobotView>, boolean]>([
 
 test('the tab title counts causes, and never shows alarms that may be out of date', () => {
   const alarm = (id: string, change: Partial<AlarmView> = {}): AlarmView => ({
-    ...{ id, kind: 'member-silent', severity: 'critical', sinceMs: 0, zone: null, pad: null },
+    ...{
+      id,
+      kind: 'member-silent',
+      code: 'member-offline',
+      severity: 'critical',
+      sinceMs: 0,
+      zone: null,
+      pad: null,
+    },
     ...{ member: id, text: `${id} is offline`, mend: '', ...change },
   });
   const titleOf = (alarms: AlarmView[], why: string | null = null, omittedAlarms = 0) =>

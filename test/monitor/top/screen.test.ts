@@ -49,6 +49,7 @@ const busy = view({
 const alarm = (id: string, change: Partial<AlarmView> = {}): AlarmView => ({
   id,
   kind: 'member-silent',
+  code: 'member-offline',
   severity: 'warning',
   sinceMs: NOW_MS - 65_000,
   zone: 'main',

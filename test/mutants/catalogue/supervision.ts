@@ -81,7 +81,7 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that does not leave is named in an alarm',
     endangers: 'L5',
     file: MACHINE,
-    find: 'alarms.doesNotLeave(this.padName);',
+    find: 'alarms.doesNotLeave(this.blockedPad);',
     replace: '',
     hunt: within(10, BODIES),
   },

@@ -1,9 +1,10 @@
 /**
- * An alarm has no code, only a text. Tests tell alarms apart by these texts, which come from the
- * product, so that the wording is pinned in alarms.test.ts only.
+ * The texts of alarms that tests wait for. They come from the product, so that the wording is
+ * pinned in alarms.test.ts only.
  */
 
 import { RobotAlarms } from '../../../src/roles/robot-alarms.ts';
+import { rosterOf } from '../protocol/stage.ts';
 import { padActor, RobotActor } from './stage.ts';
 
 /** How `take` shows an alarm. */
@@ -15,17 +16,15 @@ function firstAlarm(actor: { take(pattern: RegExp): string[] }): string {
   return line.slice(ALARM.length);
 }
 
-function robotAlarm(robot: string, raise: (alarms: RobotAlarms) => void): string {
-  const alarms = new RobotAlarms(robot, () => {});
+function robotAlarm(raise: (alarms: RobotAlarms) => void): string {
+  const alarms = new RobotAlarms(rosterOf({}), 0, () => {});
   raise(alarms);
-  return alarms.shown!;
+  return alarms.shown!.reason;
 }
 
 export const OCCUPIED_WITHOUT_LEASE: string = firstAlarm(padActor(true));
 /** In a swarm whose pads have controllers. */
 export const NO_MAJORITY: string = firstAlarm(new RobotActor().wait(60_000));
-export const NO_CHARGE: string = robotAlarm('r1', (alarms) =>
-  alarms.chargeStalled('p1', 'no-charge'),
-);
-export const NO_GAIN: string = robotAlarm('r1', (alarms) => alarms.chargeStalled('p1', 'no-gain'));
-export const CANNOT_DOCK: string = robotAlarm('r1', (alarms) => alarms.cannotDock('p1'));
+export const NO_CHARGE: string = robotAlarm((alarms) => alarms.chargeStalled(0, 'no-charge'));
+export const NO_GAIN: string = robotAlarm((alarms) => alarms.chargeStalled(0, 'no-gain'));
+export const CANNOT_DOCK: string = robotAlarm((alarms) => alarms.cannotDock(0));

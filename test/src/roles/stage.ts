@@ -39,6 +39,9 @@ function show(output: RoleOutput): string {
     case 'finished':
       return 'finished';
     default:
+      // alarms.test.ts checks the codes.
+      if (output.do === 'event' && output.event.event === 'alarm')
+        return `* alarm reason=${output.event.reason}`;
       return line(output as Output) ?? '';
   }
 }

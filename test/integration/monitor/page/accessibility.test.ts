@@ -66,6 +66,7 @@ function troubled(): SwarmView {
   const alarm = (change: Partial<AlarmView>): AlarmView => ({
     id: 'member-silent:r5',
     kind: 'member-silent',
+    code: 'member-offline',
     severity: 'critical',
     sinceMs: nowMs - 65_000,
     zone: 'east',

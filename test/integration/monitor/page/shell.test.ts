@@ -134,8 +134,22 @@ describe('live or not', () => {
     const sinceMs = Date.UTC(2026, 0, 2, 3, 4, 5);
     const about = { severity: 'critical', sinceMs, zone: null, member: null, pad: null } as const;
     const alarms = [
-      { ...about, id: 'member-silent:r1', kind: 'member-silent', text: 'r1 is offline', mend: '' },
-      { ...about, id: 'broker-down', kind: 'broker-down', text: 'No broker', mend: '' },
+      {
+        ...about,
+        id: 'member-silent:r1',
+        kind: 'member-silent',
+        code: 'member-offline',
+        text: 'r1 is offline',
+        mend: '',
+      },
+      {
+        ...about,
+        id: 'broker-down',
+        kind: 'broker-down',
+        code: 'broker-down',
+        text: 'No broker',
+        mend: '',
+      },
     ] as const;
     const effect = 'Charging has stopped.';
     hub.emit({ broker: { up: false, sinceMs, reason: 'connection refused', effect }, alarms });
@@ -387,6 +401,7 @@ describe('the past day', () => {
       {
         id: 'no-leader:east',
         kind: 'no-leader',
+        code: 'no-leader',
         severity: 'critical',
         sinceMs: nowMs - 3_600_000,
         untilMs: nowMs - 3_480_000,

@@ -57,6 +57,7 @@ function alarmOf(change: Partial<AlarmView>): AlarmView {
   return {
     id: 'member-silent:r1',
     kind: 'member-silent',
+    code: 'member-offline',
     severity: 'critical',
     sinceMs: Date.now() - 65_000,
     zone: 'east',

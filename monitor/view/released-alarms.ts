@@ -1,0 +1,66 @@
+/**
+ * Members of releases 0.1.0 and 0.2.0 report alarms and faults as text without a code. These
+ * patterns give their texts the codes of today. The texts are frozen, so never add a new one here.
+ */
+import type { AlarmCode } from '../../src/protocol/index.ts';
+import type { ReportedAlarm } from './member-alarms.ts';
+
+/** The first match wins. A capture group is the pad that the alarm is about. */
+const PATTERNS: readonly (readonly [pattern: RegExp, code: AlarmCode])[] = [
+  [/^battery .* has parked and /, 'battery-critical'],
+  [/^no charge flows on (\S+)$/, 'no-charge'],
+  [/^charge flows on (\S+), and the battery gauge does not rise/, 'gauge-not-rising'],
+  [/^\S+ cannot dock at (\S+): it misses the contacts/, 'dock-missed'],
+  [/^something stands on the pad without a lease/, 'pad-blocked'],
+  [/^a robot has the pad and does not come onto its contacts/, 'robot-not-docked'],
+  [/^no majority of the robots /, 'no-majority'],
+  [/^two leaders in epoch /, 'two-leaders'],
+  [/^this member lost its state/, 'state-lost'],
+  [/^too few of the first members are left/, 'state-unverified'],
+  [/^too few others answer/, 'join-incomplete'],
+  [/^this member was started more than/, 'boot-limit'],
+  [/^frames of wire version /, 'wire-version-mismatch'],
+  [/^lifted off the pad/, 'lifted-off-pad'],
+  [/^stuck on the pad/, 'stuck-on-pad'],
+  [/^the motors draw /, 'motor-overcurrent'],
+  [/^the board has (?:stopped the motors|switched the power off) by itself/, 'dead-man-tripped'],
+  [/^the board has not told the level/, 'input-unreported'],
+  [/^this pad has nothing that switches it off/, 'no-dead-man'],
+  [/^the relay does not open/, 'relay-welded'],
+  [/^the relay was told to close/, 'relay-not-closing'],
+  [/^\S+ A flow although the relay is open/, 'leakage-current'],
+  [/^\S+ A flow, and /, 'overcurrent'],
+  [/^power is on and only /, 'low-current'],
+  [/^the contact of the pad flaps/, 'contact-flapping'],
+  [/^the current sensor at /, 'current-sensor-failed'],
+  [/^(?:the battery sensor|no sensor called) |INA219| gives no number$/, 'battery-sensor-failed'],
+  [/^(?:the board|the line to the board|the port|what is at) /, 'board-unavailable'],
+  [/^(?:there is no|this user may not use the|another process has the) port /, 'board-unavailable'],
+  [/^(?:no plug answers|the plug has not answered)/, 'plug-unavailable'],
+  [/^the plug has switched itself off/, 'plug-tripped'],
+  [/^the plug is on although/, 'plug-stuck-on'],
+  [/^the plug /, 'plug-error'],
+  [/^(?:no rosbridge at|rosbridge has not answered)/, 'rosbridge-unavailable'],
+  [/^it takes \d+ ms to leave a pad/, 'leave-time-too-long'],
+  [
+    /^(?:the program (?:does not answer|has hung up)|no program has connected)/,
+    'program-unavailable',
+  ],
+  [
+    / (?:has ended \(.*\)|has not answered yet|did not answer, and was ended)$/,
+    'program-unavailable',
+  ],
+];
+
+/** Completes an alarm that may lack a code. `otherwise` is the code of an unrecognized text. */
+export function withReleasedCode(
+  { code, reason, pad }: Omit<ReportedAlarm, 'code'> & { readonly code: string | undefined },
+  otherwise: 'other-alarm' | 'other-fault',
+): ReportedAlarm {
+  if (code !== undefined) return { code, reason, pad };
+  for (const [pattern, found] of PATTERNS) {
+    const match = pattern.exec(reason);
+    if (match) return { code: found, reason, pad: match[1] };
+  }
+  return { code: otherwise, reason };
+}
