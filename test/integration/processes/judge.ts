@@ -1,5 +1,5 @@
 /**
- * Judges a run of real processes by their traces alone (protocol.md section 2).
+ * Judges a run of real processes by their traces alone (docs/protocol.md, "Guarantees").
  *
  * All processes of a run share one host, so the `mono` of their lines lies on one time line. Each
  * check is a pure function over trace lines and returns what is wrong, in words; nothing is fine.
