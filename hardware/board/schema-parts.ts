@@ -330,7 +330,7 @@ export function deadManOf(example: object) {
         .strictObject({
           // The minimum covers two grants, 250 ms apart. A pad must lose power within 2 s.
           timeoutMs: milliseconds(
-            'The timeout in milliseconds. The Arduino switches its outputs off if the computer sends no keepalive for this long. Defaults to 2000 for a pad, 1000 for a robot.',
+            'The timeout in milliseconds. The Arduino switches its outputs off at most this long after the last heartbeat from the computer. Defaults to 2000 for a pad, 1000 for a robot.',
             2000,
             { from: 500, to: 2000 },
           ).optional(),

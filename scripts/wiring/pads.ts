@@ -74,7 +74,7 @@ export function padUno(file: BoardFile): Picture {
     ],
     notes: [
       'Connect USB to the computer that runs Roost.',
-      `RoostFirmata opens the relay after ${Number(timeoutMs) / 1000} s without a keepalive from the computer.`,
+      `RoostFirmata opens the relay after ${Number(timeoutMs) / 1000} s without a heartbeat from the computer.`,
       'The pull-down keeps the relay open while its input is not driven, such as at power-on or during a reset.',
       'Thick wires carry the charging current.',
     ],

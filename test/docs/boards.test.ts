@@ -53,7 +53,7 @@ describe('defaults', () => {
 
   test('of contacts', () => {
     expect(DEFAULTS.ina219Address).toBe(0x40);
-    expect(page).toContain(`how long a change must last (${DEFAULTS.debounceMs} ms)`);
+    expect(page).toContain(`the debounce time (default: ${DEFAULTS.debounceMs} ms)`);
   });
 });
 
@@ -61,7 +61,7 @@ test('the pins of each model', () => {
   expect(page).toContain(
     `| \`uno\` | ${MODELS.uno.range} | A0 to A5 | ${pinsFor('uno', 'pwm').join(', ')} |`,
   );
-  expect(page).toContain(`| \`pi\` | ${MODELS.pi.range} | none | none |`);
+  expect(page).toContain(`| \`pi\` | ${MODELS.pi.range} | None | None |`);
 });
 
 test('the example is a board', () => {

@@ -50,11 +50,11 @@ test('what a step of the converter and a change of USB are, in percent of charge
   const { battery } = board('robot-uno');
   const perPercent = (voltsOfPercent(40, battery) - voltsOfPercent(30, battery)) / 10;
   const stepVolts = (5 / 1023) * battery.volts.divider.ratio;
-  const [, step] = /= 4\.9 mV at the pin, times 3 = \*\*(\d+) mV\*\*/.exec(calibration)!;
-  const [, rise, share] = /rises ([\d.]+) mV with each percent: one step is ([\d.]+) %/.exec(
+  const [, step] = /= 4\.9 mV at the pin, or \*\*(\d+) mV\*\*/.exec(calibration)!;
+  const [, rise, share] = /changes by ([\d.]+) mV per percent, so one step is ([\d.]+) %/.exec(
     calibration,
   )!;
-  const [, drift] = /148 mV: \*\*(\d+) %\*\*/.exec(calibration)!;
+  const [, drift] = /148 mV, or \*\*(\d+) %\*\*/.exec(calibration)!;
   expect(stepVolts * 1000).toBeCloseTo(Number(step), 0);
   expect(perPercent * 1000).toBeCloseTo(Number(rise), 1);
   expect(stepVolts / perPercent).toBeCloseTo(Number(share), 1);
@@ -66,8 +66,8 @@ test('what a step of the converter and a change of USB are, in percent of charge
 test('the pin of the divider stays below 5 V', () => {
   const { ratio } = board('robot-uno').battery.volts.divider;
   const wiring = read('docs/start/hardware.md');
-  expect(wiring).toContain(`(8.4 V) make ${(8.4 / ratio).toFixed(1)} V at the pin`);
-  expect(wiring).toContain(`up to ${5 * ratio} V make no more than 5 V`);
+  expect(wiring).toContain(`(8.4 V) give ${(8.4 / ratio).toFixed(1)} V at the pin`);
+  expect(wiring).toContain(`up to ${5 * ratio} V stay within the pin's 5 V limit`);
 });
 
 test('the overlay tells the kernel of the shunt that the module has', () => {

@@ -101,7 +101,7 @@ export async function testPadDeadMan(context: PadContext): Promise<Outcome> {
     if (bench.readings().board.up) bench.openRelay();
     return failure;
   }
-  dialog.print('relay closed; stopping keepalives and waiting for the dead-man switch to trip');
+  dialog.print('relay closed; stopping heartbeats and waiting for the dead-man switch to trip');
   return evaluateDeadManTest(context, await bench.testDeadMan());
 }
 
@@ -136,7 +136,7 @@ function evaluateDeadManTest(
       'timeout',
     );
   }
-  const text = `the relay opened ${Math.round(openedMs)} ms after the last keepalive${set}`;
+  const text = `the relay opened ${Math.round(openedMs)} ms after the last heartbeat${set}`;
   dialog.print(firmwareReport === null ? text : `${text}; ${firmwareReport}`);
   if (setMs !== null && openedMs > setMs + LATE_MS)
     return failed('the dead-man switch opened the relay too late', 'timeout');

@@ -42,7 +42,7 @@ const COMMON = [
 
 const OF_ROLE = {
   robot: [
-    ['motor both forward 60 2', 'run motors: left|right|both forward|back PERCENT SECONDS'],
+    ['motor both forward 60 2', 'run left|right|both forward|back at PERCENT for SECONDS'],
     ['dock', 'test docking and undocking step by step'],
     ['calibrate 7.62', 'calibrate the battery voltage to a voltmeter reading'],
     ['zero', 'calibrate the zero point of the motor current sensor'],

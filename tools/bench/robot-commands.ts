@@ -83,12 +83,12 @@ export async function testRobotDeadMan(context: RobotContext): Promise<Outcome> 
   const ms = Math.round(end.afterMs);
   if (end.how === 'time')
     return failed(
-      `the motors were still running ${ms} ms after the last keepalive; do not let this robot drive unattended`,
+      `the motors were still running ${ms} ms after the last heartbeat; do not let this robot drive unattended`,
       'timeout',
     );
   if (end.how !== 'trip') return moveFailure(end, context);
   const isInTime = ms <= timeoutMs + LATE_MS;
-  const text = `the board reported stopping the motors ${ms} ms after the last keepalive (timeout: ${timeoutMs} ms)`;
+  const text = `the board reported stopping the motors ${ms} ms after the last heartbeat (timeout: ${timeoutMs} ms)`;
   if (!isInTime) return failed(`${text}, which is too late`, 'timeout');
   dialog.print(text);
   return DONE;
@@ -103,7 +103,7 @@ function moveFailure({ how, afterMs }: MoveResult, { bench }: RobotContext): Out
       );
     case 'trip':
       return failed(
-        'the dead-man switch stopped the motors because this computer sent a keepalive too late',
+        'the dead-man switch stopped the motors because this computer sent a heartbeat too late',
         'timeout',
       );
     case 'lost':

@@ -88,7 +88,7 @@ function deadManRow({ kind, state }: BoardReading['deadMan']): Row {
   if (state === null) return row('dead-man', 'no status received yet');
   const { armed, granted, tripped, trips, timeoutMs, remainingMs, resetCause } = state;
   const still = tripped ? 'TRIPPED' : 'outputs disabled';
-  const grantLabel = granted ? `outputs enabled for ${remainingMs} ms` : still;
+  const grantLabel = granted ? `enabled for ${remainingMs} ms` : still;
   const parts = [
     armed ? `armed (${timeoutMs} ms)` : 'NOT ARMED',
     grantLabel,
@@ -103,7 +103,7 @@ function deadManRow({ kind, state }: BoardReading['deadMan']): Row {
 function causeOf(flags: number): string {
   const names = [
     [1, 'power-on'],
-    [2, 'reset pin'],
+    [2, 'external'],
     [4, 'brownout'],
     [8, 'watchdog'],
   ] as const;

@@ -3,7 +3,7 @@
 import { NAME_PATTERN } from '../../../src/protocol/index.ts';
 import type { Finding } from '../../config/finding.ts';
 import { nearest, suggestion } from '../../config/nearest.ts';
-import { describe, isMapping, type Path, pathText, valueAt } from '../../config/path.ts';
+import { invalidValue, isMapping, type Path, pathText, valueAt } from '../../config/path.ts';
 import {
   EXAMPLE_PORT,
   formatUdpAddress,
@@ -78,13 +78,15 @@ function parseAll(written: string | Record<string, unknown>, ids: readonly strin
       return 'host' in parseUdpAddress(text.replaceAll('%id', other));
     });
     if (isIdAtFault) {
-      const what = `the UDP address of ${id} is ${describe(text.replaceAll('%id', id))}: ${address.problem}`;
+      const what = `${invalidValue(path, text.replaceAll('%id', id))} for member ${id} (${address.problem})`;
       const fix = `rename ${id}, or list the addresses by member: udp: { ${id}: "10.0.0.11:${EXAMPLE_PORT}", ... }`;
       findings.push({ path, what, mend: fix });
     } else {
       // A password may precede an @ even without a scheme.
-      const shown = text.includes('@') ? 'not valid' : describe(text);
-      const what = `${pathText(path)} is ${shown}: ${address.problem}`;
+      const shown = text.includes('@')
+        ? `invalid value for ${pathText(path)}`
+        : invalidValue(path, text);
+      const what = `${shown} (${address.problem})`;
       findings.push({ path, what, mend: address.fix });
     }
   }

@@ -11,7 +11,7 @@ describe('the package', () => {
     const load = () => import('no-such-package' as string);
     await expect(loadGpioBinding(load)).rejects.toThrow(fix);
     await expect(loadGpioBinding(load)).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[Error: the GPIO pins need the package @iiot2k/gpiox, which is not installed; type npm install @iiot2k/gpiox@2.1.4 on the Raspberry Pi, or use an Arduino: johnny-five: firmata]`,
+      `[Error: GPIO access requires the package @iiot2k/gpiox, which is not installed; run npm install @iiot2k/gpiox@2.1.4 on the Raspberry Pi, or use an Arduino (johnny-five: firmata)]`,
     );
   });
 

@@ -348,13 +348,13 @@ describe('trouble', () => {
   test('what these pins cannot do is an error that says what can', async () => {
     const { io } = await stage();
     expect(() => io.pinMode(5, io.MODES.PWM)).toThrowErrorMatchingInlineSnapshot(
-      `[Error: GPIO5 of a Raspberry Pi can only be read and switched, not measured or dimmed; use an INA219 (hwmon) for volts and amps, and motors without pwm]`,
+      `[Error: cannot use GPIO5 for analog input or PWM on a Raspberry Pi; measure voltage and current with an INA219 (hwmon), and configure the motors without pwm]`,
     );
     expect(() => io.pwmWrite(5)).toThrowErrorMatchingInlineSnapshot(
-      `[Error: GPIO5 of a Raspberry Pi can only be read and switched, not measured or dimmed; use an INA219 (hwmon) for volts and amps, and motors without pwm]`,
+      `[Error: cannot use GPIO5 for analog input or PWM on a Raspberry Pi; measure voltage and current with an INA219 (hwmon), and configure the motors without pwm]`,
     );
     expect(() => io.analogWrite(5)).toThrow(/GPIO5/);
-    expect(() => io.analogRead(0)).toThrow(/^A0 .*INA219/);
+    expect(() => io.analogRead(0)).toThrow(/^cannot use A0 .*INA219/);
   });
 
   test.each(['GPIO1', 'GPIO28', 'D5', 1, 28, 2.5, ''])('%j is no pin', async (pin) => {

@@ -40,7 +40,7 @@ const BLOCK = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8000
 const MISTAKES: Readonly<Record<string, { change: Change; named: readonly string[] }>> = {
   'a fraction for percent': {
     change: ['battery()', 'battery() / 100'],
-    named: ['and not 0.61'],
+    named: ['not 0.61'],
   },
   'an error code for percent': { change: ['battery()', '255'], named: [WORDING.noBattery] },
   'a fraction for a need': { change: ['900 }', '900, need: 0.6 }'], named: ['need is 0.6'] },
@@ -53,7 +53,7 @@ const MISTAKES: Readonly<Record<string, { change: Change; named: readonly string
   },
   'a blocked event loop': { change: [DRIVE, BLOCK], named: [WORDING.noAnswer] },
   'no wait for the end of the turn': { change: ['await turn.over;', ''], named: ['turn.over'] },
-  'a leaveMs that is too short': { change: ['900', '100'], named: ['its leaveMs is 100'] },
+  'a leaveMs that is too short': { change: ['900', '100'], named: ['but leaveMs is 100'] },
   'no getClear': { change: ['{ getClear: backOff }', ''], named: ['pass getClear'] },
   'no exit': { change: ['clearInterval(reporting);', ''], named: [WORDING.keepsRunning] },
 };
@@ -91,7 +91,7 @@ robot.onStop(`;
   const shows = (text: string) => until(text, () => output.includes(text), 60_000);
   await shows('"activity":"idle","need":60');
   bench.stdin.write('approach p1\nready\n');
-  await shows('write approach p2');
+  await shows('usage: approach [p2]');
   await shows('"activity":"busy","need":null');
   bench.stdin.end();
   await once(bench, 'exit');

@@ -34,7 +34,7 @@ const MISTAKES: Readonly<
   Record<string, { change: readonly [right: string, wrong: string]; named: RegExp }>
 > = {
   'debug output on stdout': {
-    change: ['said = None', 'said = None\nprint("motors ready")'],
+    change: ['reported = None', 'reported = None\nprint("motors ready")'],
     named: /JSON/,
   },
   'an error code for percent': {
@@ -46,7 +46,7 @@ const MISTAKES: Readonly<
     named: /north/,
   },
   'leaving the pad after a stop': {
-    change: ['do == "leave"', 'do == "leave" or "resume" in order'],
+    change: ['do == "leave"', 'do == "leave" or "resume" in command'],
     named: /stay docked/,
   },
   'a fraction for percent': {
@@ -63,8 +63,8 @@ const MISTAKES: Readonly<
   },
   'an end by an order': {
     change: [
-      '    do = order["do"]\n',
-      '    do = order["do"]\n    pad = order["pad"] if do else None\n',
+      '    do = command["do"]\n',
+      '    do = command["do"]\n    pad = command["pad"] if do else None\n',
     ],
     named: /KeyError: 'pad'/,
   },
@@ -90,17 +90,17 @@ const MISTAKES: Readonly<
   },
   'a program that waits for its robot': {
     change: [
-      '        motors.drive_to(order["pad"])\n',
-      '        motors.drive_to(order["pad"])\n        while motors.place() != "docked":\n            pass\n',
+      '        motors.drive_to(command["pad"])\n',
+      '        motors.drive_to(command["pad"])\n        while motors.place() != "docked":\n            pass\n',
     ],
     named: /\{"do":"leave"\}/,
   },
   'no stop': {
-    change: ['do in ("stop", "end")', 'do == "end"'],
+    change: ['do in ("stop", "exit")', 'do == "exit"'],
     named: /\{"do":"stop"\}/,
   },
   'no end': {
-    change: ['    orders.put({"do": "end"})', '    pass'],
+    change: ['    commands.put({"do": "exit"})', '    pass'],
     named: /stdin/,
   },
 };

@@ -80,13 +80,13 @@ test('its rights stay, and so does a link to it', async () => {
 test('a value that the board cannot have is refused', async () => {
   const before = readFileSync(file, 'utf8');
   expect(await complaint(write(0.2), ConfigError)).toMatchInlineSnapshot(
-    `"r1.yaml:13:39: battery.volts.divider.ratio is the number 0.2; it must be at least 1"`,
+    `"r1.yaml:14:39: battery.volts.divider.ratio must be at least 1, but is 0.2; use a higher value"`,
   );
   expect(await complaint(write(1.2), ConfigError)).toMatchInlineSnapshot(
-    `"r1.yaml:13:39: the full battery would put 6.92 volts on the pin, which takes 5; take resistors with a ratio of at least 1.66"`,
+    `"r1.yaml:14:39: a full battery would put 6.92 V on the pin, which is rated for at most 5 V; use a voltage divider with a ratio of at least 1.66"`,
   );
   expect(await complaint(write(Number.NaN), ConfigError)).toMatchInlineSnapshot(
-    `"r1.yaml:13:39: battery.volts.divider.ratio is text 'NaN', not a number; write for instance ratio: 3"`,
+    `"r1.yaml:14:39: battery.volts.divider.ratio must be a number, but is the string 'NaN'; for example, use ratio: 3"`,
   );
   expect(readFileSync(file, 'utf8')).toBe(before);
 });
@@ -95,14 +95,14 @@ test('a number that is not there is refused', async () => {
   expect(
     await complaint(write(3, ['battery', 'volts', 'ratio']), ConfigError),
   ).toMatchInlineSnapshot(
-    `"r1.yaml: there is no number at battery.volts.ratio; write it by hand: ratio: 3"`,
+    `"r1.yaml: cannot update battery.volts.ratio: it is missing or not a number; add it manually: ratio: 3"`,
   );
   expect(await complaint(write(3, ['dock', 'pin']), ConfigError)).toMatchInlineSnapshot(
-    `"r1.yaml: there is no number at dock.pin; write it by hand: pin: 3"`,
+    `"r1.yaml: cannot update dock.pin: it is missing or not a number; add it manually: pin: 3"`,
   );
   writeFileSync(file, 'board: [');
   expect(await complaint(write(3), ConfigError)).toMatchInlineSnapshot(
-    `"r1.yaml: there is no number at battery.volts.divider.ratio; write it by hand: ratio: 3"`,
+    `"r1.yaml: cannot update battery.volts.divider.ratio: it is missing or not a number; add it manually: ratio: 3"`,
   );
 });
 
@@ -111,7 +111,7 @@ test('what Roost ships is not changed', async () => {
   const before = readFileSync(shipped, 'utf8');
   const change = { file: shipped, role: 'robot', path: RATIO, value: 2 } as const;
   expect(await complaint(writeBoardNumber(change), ConfigError)).toMatchInlineSnapshot(
-    `"hardware/boards/robot-uno.yaml: this file is a part of Roost and is not changed; copy it beside swarm.yaml, and name the copy there as file"`,
+    `"hardware/boards/robot-uno.yaml: cannot change a board file that ships with Roost; copy it next to swarm.yaml, and set the board's file setting to the copy"`,
   );
   expect(readFileSync(shipped, 'utf8')).toBe(before);
 });
@@ -126,12 +126,12 @@ test('a disk that does not take it', async () => {
   const before = readFileSync(file, 'utf8');
   const change = { file, role: 'robot', path: RATIO, value: 2 } as const;
   expect(await complaint(writeBoardNumber(change, files), StoreError)).toMatchInlineSnapshot(
-    `"cannot change r1.yaml: the disk is full (ENOSPC); free some space on it"`,
+    `"cannot change r1.yaml: the disk is full (ENOSPC); free up some space"`,
   );
   expect(readFileSync(file, 'utf8')).toBe(before);
   const gone = { ...change, file: join(home, 'gone.yaml') };
   expect(await complaint(writeBoardNumber(gone), StoreError)).toMatchInlineSnapshot(
-    `"cannot change gone.yaml: the folder is gone (ENOENT); make it again, or restart to have it made"`,
+    `"cannot change gone.yaml: the directory no longer exists (ENOENT); create it again, or restart Roost to recreate it"`,
   );
 });
 

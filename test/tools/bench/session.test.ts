@@ -96,8 +96,8 @@ test('motors turn after a yes, and after nothing else', async () => {
   for (const answer of ['no', 'y', '']) {
     expect(await type('motor both forward 60 1', answer)).toMatchInlineSnapshot(`
       [
-        "? Motors will turn. Robot off the ground? Type yes: ",
-        "! not confirmed, nothing done",
+        "? The motors will run. Are the wheels off the ground? Type yes: ",
+        "! canceled because you did not type yes",
       ]
     `);
   }
@@ -106,7 +106,7 @@ test('motors turn after a yes, and after nothing else', async () => {
   );
   expect(await type('motor both forward 60 1', ' Yes ')).toMatchInlineSnapshot(`
     [
-      "? Motors will turn. Robot off the ground? Type yes: ",
+      "? The motors will run. Are the wheels off the ground? Type yes: ",
       "motors off after 1.00 s",
     ]
   `);
@@ -124,7 +124,7 @@ test('stop waits for nobody, and forgets what was typed ahead', async () => {
   expect(stage.arduino.duty(5)).toBe(0);
   expect(said).toMatchInlineSnapshot(`
     [
-      "stopped, everything off",
+      "stopped; all outputs are off",
       "! stopped after 0.30 s",
     ]
   `);
@@ -173,15 +173,15 @@ test('docking: asks before each motion, drives until contact, backs off until cl
   };
   expect(await type('dock')).toMatchInlineSnapshot(`
     [
-      "1/4 the light blinks fast: look",
-      "2/4 approach until contact",
+      "1/4 check that the LED is blinking fast",
+      "2/4 drive forward until the dock contact closes",
       "    motors off after 0.02 s",
-      "    seen: contact at D2",
-      "3/4 leave until clear",
+      "    OK: contact at D2 closed",
+      "3/4 reverse until clear of the pad",
       "    motors off after 0.23 s",
-      "    seen: the contact opens",
-      "4/4 the light is dark again",
-      "all steps done, all as it should be",
+      "    OK: dock contact open",
+      "4/4 check that the LED is off",
+      "all steps passed",
     ]
   `);
 });
@@ -191,11 +191,11 @@ test('docking that finds no pad ends there, motors off', async () => {
   const { type } = typingAt(stage);
   expect(await type('dock', 'yes')).toMatchInlineSnapshot(`
     [
-      "1/4 the light blinks fast: look",
-      "2/4 approach until contact",
-      "? The robot drives forward, for 15 s at most, 60 %. Is its way free? Type yes: ",
+      "1/4 check that the LED is blinking fast",
+      "2/4 drive forward until the dock contact closes",
+      "? The robot will drive forward at 60 % for up to 15 s. Is the path clear? Type yes: ",
       "    motors off after 15.02 s",
-      "! NOT seen within 0.5 s: contact at D2",
+      "! timed out after 0.5 s waiting for: contact at D2 closed",
     ]
   `);
   expect(stage.arduino.duty(5)).toBe(0);
@@ -208,20 +208,20 @@ test('the docking of a pad: contact, power, current, and everything gone again',
   stage.world.setContact(true);
   expect(await type('dock', 'yes')).toMatchInlineSnapshot(`
     [
-      "1/7 the light blinks fast: look",
+      "1/7 check that the LED is blinking fast",
       "2/7 put a robot on the pad",
-      "    seen: contact at D2",
+      "    OK: contact at D2 closed",
       "3/7 close the relay",
-      "? The contacts of the pad get power, for 10 s at most. Type yes: ",
-      "    seen: the feedback closes",
-      "4/7 does current flow?",
-      "    seen: at least 0.05 A: +0.34 A",
+      "? The charging contacts will be live for up to 10 s. Continue? Type yes: ",
+      "    OK: feedback contact closed",
+      "4/7 check the charging current",
+      "    OK: at least 0.05 A (measured +0.34 A)",
       "5/7 open the relay",
-      "    seen: the feedback opens",
-      "6/7 is the current gone?",
-      "    seen: less than 0.05 A: +0.01 A",
-      "7/7 the light is dark again",
-      "all steps done, all as it should be",
+      "    OK: feedback contact open",
+      "6/7 check that the current has stopped",
+      "    OK: less than 0.05 A (measured +0.01 A)",
+      "7/7 check that the LED is off",
+      "all steps passed",
     ]
   `);
   expect(stage.world.contactsClosed()).toBe(false);
@@ -232,7 +232,9 @@ test('a pad whose feedback is dead, and one that gives nothing', async () => {
   broken.world.setContact(true);
   broken.world.hasFeedback = false;
   const answers = await typingAt(broken, { isSure: true }).type('dock');
-  expect(answers.at(-1)).toMatchInlineSnapshot(`"! NOT seen within 0.6 s: the feedback closes"`);
+  expect(answers.at(-1)).toMatchInlineSnapshot(
+    `"! timed out after 0.6 s waiting for: feedback contact closed"`,
+  );
   await broken.time.pass(50);
   expect(broken.world.contactsClosed()).toBe(false);
 
@@ -242,11 +244,11 @@ test('a pad whose feedback is dead, and one that gives nothing', async () => {
   const doubts = await typingAt(empty, { isSure: true }).type('dock');
   expect(doubts.filter((line) => line.includes('0.05 A'))).toMatchInlineSnapshot(`
     [
-      "    NOT seen: at least 0.05 A: +0.01 A; is the battery full? Does the robot touch both contacts?",
-      "    seen: less than 0.05 A: +0.01 A",
+      "    WARNING: expected at least 0.05 A (measured +0.01 A); check that the battery is not full and that the robot touches both contacts",
+      "    OK: less than 0.05 A (measured +0.01 A)",
     ]
   `);
-  expect(doubts.at(-1)).toMatchInlineSnapshot(`"all steps done, 1 in doubt"`);
+  expect(doubts.at(-1)).toMatchInlineSnapshot(`"all steps completed, with 1 warning"`);
 });
 
 test('nobody comes onto the pad: the sequence ends after a minute, without power', async () => {
@@ -256,7 +258,9 @@ test('nobody comes onto the pad: the sequence ends after a minute, without power
   session.type('dock');
   await stage.time.pass(61_000);
   answers.push(...said);
-  expect(answers.at(-1)).toMatchInlineSnapshot(`"! NOT seen within 60.0 s: contact at D2"`);
+  expect(answers.at(-1)).toMatchInlineSnapshot(
+    `"! timed out after 60.0 s waiting for: contact at D2 closed"`,
+  );
   expect(stage.world.relayChanges.filter(({ closed }) => closed)).toEqual([]);
 });
 
@@ -265,8 +269,8 @@ test('the dead-man of a pad is measured at the feedback; one that does not open 
   const { type } = typingAt(stage, { isSure: true });
   expect(await type('deadman')).toMatchInlineSnapshot(`
     [
-      "relay closed; saying nothing to the board from now on",
-      "the relay opened 2028 ms after the last word (set: 2000 ms); the firmware told it after 2000 ms",
+      "relay closed; stopping heartbeats and waiting for the dead-man switch to trip",
+      "the relay opened 2028 ms after the last heartbeat (timeout: 2000 ms); the firmware reported the trip after 2000 ms",
     ]
   `);
   const { session, said } = typingAt(stage, { isSure: true });
@@ -275,7 +279,7 @@ test('the dead-man of a pad is measured at the feedback; one that does not open 
   stage.world.isWelded = true;
   await stage.time.pass(7000);
   expect(said.at(-1)).toMatchInlineSnapshot(
-    `"! the relay was STILL CLOSED when the dead-man should long have opened it: do not use this pad"`,
+    `"! the relay was STILL CLOSED long after the dead-man switch should have opened it; do not use this pad"`,
   );
 });
 
@@ -283,13 +287,13 @@ test('the dead-man of a robot: measured, missing, or one that nothing tells of',
   const stage = await robotOnBench();
   expect(await typingAt(stage, { isSure: true }).type('deadman')).toMatchInlineSnapshot(`
     [
-      "the board told that it stopped the motors, 1000 ms after the last word (set: 1000 ms)",
+      "the board reported stopping the motors 1000 ms after the last heartbeat (timeout: 1000 ms)",
     ]
   `);
   const bare = await robotOnBench({ ...ROBOT, deadMan: { kind: 'none' } }, STANDARD);
   expect(await typingAt(bare, { isSure: true }).type('deadman')).toMatchInlineSnapshot(`
     [
-      "! this board has no dead-man: its motors run on when this computer dies (deadMan: firmware, and Roost's firmware)",
+      "! this board has no dead-man switch, so its motors keep running if this computer fails; flash RoostFirmata and set deadMan: firmware",
     ]
   `);
   expect(bare.arduino.duty(5)).toBe(0);
@@ -318,12 +322,12 @@ test('calibration writes one number, keeps the comments, and counts at once', as
   const answers = await type('calibrate 7.7', 'yes');
   expect(answers.slice(0, 3)).toMatchInlineSnapshot(`
     [
-      "listening for 2 seconds; motors off",
-      "reads 7.507 V, voltmeter 7.7 V: ratio 3 -> 3.077",
-      "? Write the new ratio to the board file? Type yes: ",
+      "measuring for 2 seconds with the motors off",
+      "board 7.507 V, voltmeter 7.7 V: ratio 3 -> 3.077",
+      "? Save the new ratio to the board file? Type yes: ",
     ]
   `);
-  expect(normalize(answers[3], { file })).toMatchInlineSnapshot(`"written to <file>"`);
+  expect(normalize(answers[3], { file })).toMatchInlineSnapshot(`"saved to <file>"`);
   expect(readFileSync(file, 'utf8')).toBe(before.replace('ratio: 3.0', 'ratio: 3.077'));
   await stage.time.pass(500);
   expect(stage.bench.readings().battery.volts).toBeCloseTo(7.7, 2);
@@ -335,10 +339,10 @@ test('absurd volts, and a sensor without a divider, change nothing', async () =>
   const before = readFileSync(file, 'utf8');
   const { type } = typingAt(stage, { file, isSure: true });
   expect((await type('calibrate 12')).at(-1)).toMatchInlineSnapshot(
-    `"! the robot reads 7.51 V and the voltmeter 12 V: too far apart for resistors that are a little off. Look at the divider (R1 from the battery, R2 to ground) and at the ratio"`,
+    `"! the robot reads 7.51 V and the voltmeter 12 V, which is more than resistor tolerance can explain; check the voltage divider (R1 from the battery, R2 to ground) and the ratio setting"`,
   );
   expect((await type('calibrate 0')).at(-1)).toMatchInlineSnapshot(
-    `"! 0 V is no battery: measure at the battery, in volts"`,
+    `"! 0 V is not a plausible battery voltage; measure at the battery terminals, in volts"`,
   );
   expect(readFileSync(file, 'utf8')).toBe(before);
 });
@@ -351,7 +355,7 @@ test('a shipped board stays as it is: a copy beside the swarm file is changed, o
   const answers = await typing.type('calibrate 7.7');
   expect(normalize(answers.slice(-2), { folder: typing.folder })).toMatchInlineSnapshot(`
     [
-      "written to <folder>/boards/m1.yaml, a copy of the usual board. Name it in <folder>/swarm.yaml, at the board of m1:",
+      "saved to <folder>/boards/m1.yaml, a copy of the default board file. Add this to the board of m1 in <folder>/swarm.yaml:",
       "  file: ./boards/m1.yaml",
     ]
   `);
@@ -371,18 +375,20 @@ test('the zero of a pad is set with the relay open, and not with a current that 
   const { type } = typingAt(stage, { file, isSure: true });
   stage.arduino.setVolts(0, 2.53);
   const answers = await type('zero');
-  expect(answers[1]).toMatchInlineSnapshot(`"reads +0.17 A at rest: zeroVolts 2.5 -> 2.5318"`);
+  expect(answers[1]).toMatchInlineSnapshot(
+    `"the sensor reads +0.17 A with no load: zeroVolts 2.5 -> 2.5318"`,
+  );
   const { current } = readBoardFile(file, 'pad').board as typeof PAD_UNO;
   expect(current).toMatchObject({ zeroVolts: expect.closeTo(2.53, 2) });
   stage.arduino.setVolts(0, 3.2);
   expect((await type('zero')).at(-1)).toMatchInlineSnapshot(
-    `"! it reads +3.62 A at rest, 0.67 V off: too much for an offset. Does a current flow, or is the sensor another one than the board file says?"`,
+    `"! the sensor reads +3.62 A with no load, and an offset of 0.67 V is too large to calibrate; check that no current is flowing and that the sensor matches the board file"`,
   );
 
   const without = await padOnBench({ ...PAD_UNO, current: null });
   expect(await typingAt(without).type('zero')).toMatchInlineSnapshot(`
     [
-      "! there is no current sensor: nothing to set",
+      "! nothing to calibrate: this board has no current sensor",
     ]
   `);
 });
@@ -391,7 +397,7 @@ test('a light that is not there, and one that is', async () => {
   const stage: RobotBenchStage = await robotOnBench();
   expect(await typingAt(stage).type('led solid')).toMatchInlineSnapshot(`
     [
-      "the light shows: solid",
+      "LED pattern set to solid",
     ]
   `);
   await stage.time.pass(10);
@@ -399,7 +405,7 @@ test('a light that is not there, and one that is', async () => {
   const dark = await robotOnBench({ ...ROBOT, led: null });
   expect(await typingAt(dark).type('led solid')).toMatchInlineSnapshot(`
     [
-      "! this board has no light",
+      "! this board has no LED",
     ]
   `);
 });

@@ -81,12 +81,12 @@ test('a robot on a terminal of the usual size', () => {
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "r2, a robot at /dev/ttyACM0
     board        RoostFirmata 1.0
-    dead-man     armed, 1000 ms, granted for 480 ms, 1 trip, started by reset
-    battery      7.41 V   46 %   sample 505 of 1023 at A0, ratio 3
-    dock         closed, on the pad   D2 is low (closed: low), has opened 3 times
+    dead-man     armed (1000 ms), outputs enabled for 480 ms, 1 trip, last reset:...
+    battery      7.41 V   46 %   ADC 505/1023 at A0, ratio 3
+    dock         closed, on the pad   D2 is low (active low), opened 3 times
     motors       left forward 60 %, right back 60 %
-      they draw  +0.31 A   sample 524 of 1023 at A2, limit 2 A
-    light        fast
+      current    +0.31 A   ADC 524/1023 at A2, limit 2 A
+    LED          fast
     --------------------------------------------------------------------------------
     > help
     motors off after 2.01 s
@@ -112,7 +112,7 @@ test('on a small terminal the oldest answers go, then readings; the last answer 
     [
       "r2, a robot at /dev/ttyACM0",
       "board        RoostFirmata 1.0",
-      "dead-man     armed, 1000 ms...",
+      "dead-man     armed (1000 ms...",
       "battery      7.41 V   46 % ...",
       "dock         closed, on the...",
       "------------------------------",
@@ -160,12 +160,12 @@ test('answers are broken at spaces, and words that are too long where they must'
 test('a pad with its power on', () => {
   expect(rowsText(padRows(PAD_READINGS, PAD_UNO))).toMatchInlineSnapshot(`
     "board       RoostFirmata 1.0
-    dead-man    armed, 1000 ms, granted for 480 ms, 1 trip, started by reset
-    contact     open, nobody there   D2 is high (closed: low), has opened once
-    relay       told to close, 4.3 s left (D8)
-      feedback  closed, so is the relay   D9 is low (closed: low)
-    current     +1.70 A   sample 577 of 1023 at A0, expected 0.05 to 3 A
-    light       dark
+    dead-man    armed (1000 ms), outputs enabled for 480 ms, 1 trip, last reset: reset pin
+    contact     open, pad empty   D2 is high (active low), opened once
+    relay       switched on, 4.3 s left (D8)
+      feedback  closed, matches the relay   D9 is low (active low)
+    current     +1.70 A   ADC 577/1023 at A0, expected 0.05 to 3 A
+    LED         dark
     "
   `);
 });
@@ -178,7 +178,7 @@ test('a pad with nothing but a relay', () => {
     [
       {
         "label": "relay",
-        "text": "told to open (D8)",
+        "text": "switched off (D8)",
         "tone": "plain",
       },
     ]
@@ -204,7 +204,7 @@ test('a robot with an INA219: charge flows, or nothing comes', () => {
       },
       {
         "label": "  current",
-        "text": "+0.41 A into it, charging",
+        "text": "+0.41 A into the battery, charging",
         "tone": "good",
       },
     ]
@@ -215,12 +215,12 @@ test('a robot with an INA219: charge flows, or nothing comes', () => {
     [
       {
         "label": "battery",
-        "text": "no volts   INA219 at 0x40   no INA219 answers at address 0x40: look at its wires and address",
+        "text": "no reading   INA219 at 0x40   no INA219 answers at address 0x40: look at its wires and address",
         "tone": "bad",
       },
       {
         "label": "  current",
-        "text": "none",
+        "text": "no reading",
         "tone": "bad",
       },
     ]
@@ -234,7 +234,7 @@ test('what its dead-man says', () => {
   expect(args({ kind: 'firmware', state })).toMatchInlineSnapshot(`
     {
       "label": "dead-man",
-      "text": "armed, 1000 ms, HAS SWITCHED OFF, 2 trips, started by low supply and watchdog",
+      "text": "armed (1000 ms), TRIPPED, 2 trips, last reset: brownout and watchdog",
       "tone": "bad",
     }
   `);
@@ -242,19 +242,19 @@ test('what its dead-man says', () => {
   expect(args({ kind: 'firmware', state: calm })).toMatchInlineSnapshot(`
     {
       "label": "dead-man",
-      "text": "armed, 1000 ms, nothing granted, 0 trips, started by its boot loader",
+      "text": "armed (1000 ms), outputs disabled, 0 trips, last reset: unknown",
       "tone": "plain",
     }
   `);
   expect(args({ kind: 'none', state: null })).toMatchInlineSnapshot(`
     {
       "label": "dead-man",
-      "text": "none: what is on stays on if this computer dies",
+      "text": "none: outputs stay on if this computer fails",
       "tone": "bad",
     }
   `);
   expect(args({ kind: 'pulse', state: null })!.text).toMatchInlineSnapshot(
-    `"pulses to a timer outside, which tells nothing"`,
+    `"external timer (state not readable)"`,
   );
 });
 
@@ -264,7 +264,7 @@ test('a board that is not there has no readings, only a reason', () => {
     [
       {
         "label": "board",
-        "text": "not there: the port is gone: was it unplugged?",
+        "text": "not connected: the port is gone: was it unplugged?",
         "tone": "bad",
       },
     ]

@@ -74,7 +74,7 @@ describe('setting up', () => {
     await time.pass(2000);
     expect(notices).toMatchInlineSnapshot(`
       [
-        "the module has spreading factor 12, and the timing reckons with 9: answers come too late, and more air time is used than is counted; write spreadingFactor: 9 in the swarm file",
+        "the radio module uses spreading factor 12, but the timing profile assumes 9, so replies arrive late and air time is undercounted; set spreadingFactor: 9 in the swarm file",
       ]
     `);
   });
@@ -85,7 +85,7 @@ describe('setting up', () => {
     await time.pass(1000);
     expect(links).toMatchInlineSnapshot(`
       [
-        "the module answered +ERR=4 (unknown command) to AT+NETWORKID=2",
+        "the radio module rejected AT+NETWORKID=2 with +ERR=4 (unknown command)",
       ]
     `);
   });
@@ -96,7 +96,7 @@ describe('setting up', () => {
     await time.pass(10_000);
     expect(links).toMatchInlineSnapshot(`
       [
-        "the module does not answer AT at 115200 baud: is it a RYLR module, and TX wired to RX?",
+        "the radio module is not responding to AT at 115200 baud; check that it is a RYLR module and that TX is wired to RX",
       ]
     `);
   });
@@ -109,7 +109,7 @@ describe('setting up', () => {
     expect(plug.opened).toBeGreaterThan(0);
     expect(links).toMatchInlineSnapshot(`
       [
-        "bytes come, and no answer in them: is the baud rate right?",
+        "the radio module is sending unreadable data; check the baud rate",
       ]
     `);
   });
@@ -183,7 +183,7 @@ describe('in operation', () => {
     expect(sends(module)).toHaveLength(4);
     expect(notices).toMatchInlineSnapshot(`
       [
-        "a frame was not sent: the module answered +ERR=17 (the last transmission was not over)",
+        "cannot send a frame: the radio module replied +ERR=17 (previous transmission not finished)",
       ]
     `);
     module.refusal = null;
@@ -200,7 +200,7 @@ describe('in operation', () => {
     module.settings.set('ADDRESS', '0');
     module.toHost(ascii('+READY\r\n'));
     expect(links.at(-1)).toMatchInlineSnapshot(
-      `"the module has started again by itself: is its power steady?"`,
+      `"the radio module restarted unexpectedly; check its power supply"`,
     );
     await time.pass(1000);
     expect([links.at(-1), module.settings.get('ADDRESS')]).toEqual(['up', '5']);
@@ -216,7 +216,7 @@ describe('in operation', () => {
     }
     expect(links.slice(1, 2)).toMatchInlineSnapshot(`
       [
-        "the module no longer answers: is it still powered and wired?",
+        "the radio module stopped responding; check its power and wiring",
       ]
     `);
   });

@@ -24,7 +24,7 @@ test('a radio that hears nobody says so, once until somebody is heard', async ()
   await stage.timeline.pass(600_000);
   expect(stage.told).toMatchInlineSnapshot(`
     [
-      "nobody was heard for 60 s: are others switched on, with the same channel, speed and address?",
+      "no frames received for 60 s: check that other members are running and use the same channel, air rate and address",
     ]
   `);
   stage.watch.heard();
@@ -37,7 +37,7 @@ test('and names the program that takes its bytes away', async () => {
   stage.watch.begin();
   await stage.timeline.pass(60_000);
   expect(stage.told[0]).toMatchInlineSnapshot(
-    `"nobody was heard for 60 s: gpsd /dev/ttyUSB0 (process 7) has /dev/ttyUSB0 open as well, and takes away what the radio hears: end it"`,
+    `"no frames received for 60 s: gpsd /dev/ttyUSB0 (process 7) also has /dev/ttyUSB0 open and is consuming the radio's data; stop that process"`,
   );
 });
 

@@ -82,7 +82,7 @@ describe('an HC-12', () => {
     await rig.time.pass(2000);
     expect(rig.links).toMatchInlineSnapshot(`
       [
-        "the HC-12 answered ERROR to AT+C099: it does not take this setting",
+        "the HC-12 rejected AT+C099 (reply: ERROR); use a value that the module supports",
       ]
     `);
     module.refuses = null;
@@ -99,7 +99,7 @@ describe('an HC-12', () => {
     expect(rig.plug.opened).toBeGreaterThan(2);
     expect(rig.links).toMatchInlineSnapshot(`
       [
-        "the HC-12 does not answer AT: is SET wired to the line that lines.set names, and TX to RX?",
+        "the HC-12 is not responding to AT; check that SET is wired to the line in lines.set, and TX to RX",
       ]
     `);
   });
@@ -110,7 +110,7 @@ describe('an HC-12', () => {
     await rig.time.pass(1000);
     expect(rig.links).toMatchInlineSnapshot(`
       [
-        "the port has no line RTS to set the module with; use a port that has it, or leave lines out and set the module by hand",
+        "cannot configure the module: the serial port has no RTS line; use an adapter that has this line, or remove the lines setting and configure the module manually",
       ]
     `);
   });
@@ -164,7 +164,7 @@ describe('an E22', () => {
     await rig.time.pass(2000);
     expect(rig.links).toMatchInlineSnapshot(`
       [
-        "the E22 answered C1 00 07 00 00 00 62 00 17 00 to C0 00 07 00 00 00 62 00 05 00: it does not take these settings",
+        "the E22 rejected its settings (sent C0 00 07 00 00 00 62 00 05 00, received C1 00 07 00 00 00 62 00 17 00); check that this model supports them",
       ]
     `);
   });
@@ -175,7 +175,7 @@ describe('an E22', () => {
     const rig = rigOn(at({ ...E22, channel: 5 }), module);
     await rig.time.pass(2000);
     expect(rig.links[0]).toMatchInlineSnapshot(
-      `"the E22 does not answer when asked for its registers: are M1 wired to the line that lines.set names, M0 to ground, and TX to RX?"`,
+      `"the E22 is not responding to a register read; check that M1 is wired to the line in lines.set, M0 to ground, and TX to RX"`,
     );
   });
 
@@ -226,7 +226,7 @@ describe('an E32', () => {
     const rig = rigOn(at({ ...E32, channel: 5 }), module);
     await rig.time.pass(3000);
     expect(rig.links[0]).toMatchInlineSnapshot(
-      `"the E32 has 00 00 1A 17 44 after C0 00 00 1A 05 44: it does not take these settings"`,
+      `"the E32 rejected its settings (sent C0 00 00 1A 05 44, read back 00 00 1A 17 44); check that this model supports them"`,
     );
   });
 
@@ -283,7 +283,7 @@ describe('a SiK radio', () => {
     const { links, time } = sikOn({ ...SIK, powerDbm: 30 });
     await time.pass(6000);
     expect(links[0]).toMatchInlineSnapshot(
-      `"the radio answered ERROR to ATS4=30: it does not take this setting"`,
+      `"the radio rejected ATS4=30 (reply: ERROR); use a value that the radio supports"`,
     );
   });
 
@@ -293,7 +293,7 @@ describe('a SiK radio', () => {
     });
     await time.pass(6000);
     expect(links[0]).toMatchInlineSnapshot(
-      `"the radio does not answer +++: is it a SiK radio, is the baud rate right, and TX wired to RX?"`,
+      `"the radio is not responding to +++; check that it is a SiK radio, that the baud rate is correct, and that TX is wired to RX"`,
     );
   });
 });

@@ -228,7 +228,7 @@ describe('AUX', () => {
     await time.pass(10);
     expect(links).toMatchInlineSnapshot(`
       [
-        "the port has no line CTS to read AUX from; leave lines.aux out, or use a port with it",
+        "cannot read AUX: the serial port has no CTS line; remove lines.aux, or use an adapter that has this line",
       ]
     `);
   });
@@ -247,7 +247,7 @@ describe('bytes without frames', () => {
     }
     expect(notices).toMatchInlineSnapshot(`
       [
-        "bytes come, and no frame in them: is the baud rate right?",
+        "the radio is receiving data but no valid frames; check the baud rate",
       ]
     `);
     module.toHost(Uint8Array.of(0, 2, 7, 0));

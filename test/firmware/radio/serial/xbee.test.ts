@@ -79,7 +79,7 @@ describe('setting up', () => {
     await time.pass(200);
     expect(links).toMatchInlineSnapshot(`
       [
-        "the module answered invalid parameter to CH 0x1A: it does not take this setting",
+        "the radio module rejected CH 0x1A (reply: invalid parameter); use a value that the module supports",
       ]
     `);
   });
@@ -90,7 +90,7 @@ describe('setting up', () => {
     await time.pass(60_000);
     expect(links).toMatchInlineSnapshot(`
       [
-        "the module does not answer at 9600 baud: is it an XBee, and DOUT wired to RX?",
+        "the radio module is not responding at 9600 baud; check that it is an XBee and that DOUT is wired to RX",
       ]
     `);
   });
@@ -101,7 +101,7 @@ describe('setting up', () => {
     await time.pass(20_000);
     expect(links).toMatchInlineSnapshot(`
       [
-        "bytes come, and no answer in them: is the baud rate right?",
+        "the radio module is sending unreadable data; check the baud rate",
       ]
     `);
   });
@@ -112,7 +112,7 @@ describe('setting up', () => {
     await time.pass(20_000);
     expect(links).toMatchInlineSnapshot(`
       [
-        "bytes come, and no answer in them: is the baud rate right?",
+        "the radio module is sending unreadable data; check the baud rate",
       ]
     `);
   });
@@ -181,12 +181,14 @@ describe('in operation', () => {
     }
     expect(notices).toMatchInlineSnapshot(`
       [
-        "a frame was not sent: the channel is busy",
+        "cannot send a frame: the channel is busy",
       ]
     `);
     module.status = 0x21;
     radio.send(Uint8Array.of(9));
-    expect(notices.at(-1)).toMatchInlineSnapshot(`"a frame was not sent: its status is 33"`);
+    expect(notices.at(-1)).toMatchInlineSnapshot(
+      `"cannot send a frame: the radio module reported transmit status 33"`,
+    );
   });
 
   test('a module that starts again is set up again', async () => {
@@ -195,7 +197,7 @@ describe('in operation', () => {
     module.settings.set('CH', 12);
     module.sendFrame([0x8a, 0x00]);
     expect(links.at(-1)).toMatchInlineSnapshot(
-      `"the module has started again by itself: is its power steady?"`,
+      `"the radio module restarted unexpectedly; check its power supply"`,
     );
     await time.pass(1000);
     expect([links.at(-1), module.settings.get('CH')]).toEqual(['up', 20]);
@@ -218,7 +220,7 @@ describe('in operation', () => {
       await time.pass(3000);
     }
     expect(links[1]).toMatchInlineSnapshot(
-      `"the module no longer answers: is it still powered and wired?"`,
+      `"the radio module stopped responding; check its power and wiring"`,
     );
   });
 

@@ -26,16 +26,16 @@ describe('a UDP address', () => {
     [/port is missing/, ['r1.test', 'r1.test:', '[::1]', '10.0.0.1']],
     [/host is missing/, ['', ':7440', '7440']],
     [/port is not valid/, ['a:0', 'a:65536', 'a:-1', 'a:1e3', 'a:7440 ', 'a:7440/']],
-    [/told apart/, ['::1:7440', 'fd00::1', '[::1:7440', '[::1]7440']],
+    [/cannot separate/, ['::1:7440', 'fd00::1', '[::1:7440', '[::1]7440']],
     [/URL/, ['udp://r1.test:7440', 'pi@r1.test:7440']],
     [/multicast/, ['224.0.0.251:1', '239.1.1.1:1', '[ff02::1%eth0]:1', '[::ffff:224.0.0.1]:1']],
     [/broadcast/, ['255.255.255.255:1']],
     [/unspecified/, ['0.0.0.0:1', '[::]:1', '[0::0]:1']],
     [/IPv4/, ['10.1:1', '010.0.0.1:1', '10.0.0.256:1', '0x7f000001:1', '10.0.0.1.:1']],
     [/IPv6/, ['[r1]:1', '[10.0.0.1]:1', '[]:1', '[fe80::1%a%b]:1']],
-    [/name of its interface/, ['[fe80::1]:1', '[fe80::1%2]:1', '[fe80::1%]:1']],
+    [/requires an interface name/, ['[fe80::1]:1', '[fe80::1%2]:1', '[fe80::1%]:1']],
     [/only a link-local/, ['[fd00::1%eth0]:1']],
-    [/host name/, ['r_1:1', '-r:1', 'r-:1', 'a..b:1', 'a b:1', '$(id):1', `${'a'.repeat(64)}:1`]],
+    [/hostname/, ['r_1:1', '-r:1', 'r-:1', 'a..b:1', 'a b:1', '$(id):1', `${'a'.repeat(64)}:1`]],
   ])('is refused: %s', (problem, texts) => {
     for (const text of texts)
       expect(parseUdpAddress(text), text).toMatchObject({

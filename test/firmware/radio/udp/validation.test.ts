@@ -80,7 +80,7 @@ describe('a UDP link', () => {
 
   test('warns of a privileged port', () => {
     const [config] = load({ radio: 'radio: { udp: "%id.test:744" }' });
-    expect(config!.warnings).toEqual([expect.stringContaining('port 744 needs privileges')]);
+    expect(config!.warnings).toEqual([expect.stringContaining('port 744 requires privileges')]);
   });
 
   test('may list the members of all zones once, including visitors', () => {

@@ -96,7 +96,7 @@ describe('a command', () => {
     expect(parseCommand('power p2 on', names)).toMatchInlineSnapshot(`
       {
         "do": "none",
-        "wrong": "there is no pad without a board 'p2'; there is none",
+        "wrong": "'p2' is not a pad without a board; there are none",
       }
     `);
   });
@@ -158,7 +158,7 @@ describe('what is told', () => {
 
   test('what all boards have missed', () => {
     expect(textLine({ event: 'missed', ms: 120 }, 4812.4)).toMatchInlineSnapshot(
-      `"    4.812  this machine is busy: all boards have missed 120 ms"`,
+      `"    4.812  this machine is overloaded: the emulation skipped 120 ms"`,
     );
   });
 
@@ -173,20 +173,20 @@ describe('what is told', () => {
   test('an answer as it is, and the statistics at the end', () => {
     expect(textLine({ event: 'answer', command: 'x', ok: false, text: 'no' }, 0)).toBe('no');
     expect(textLine({ event: 'end', statistics: STATISTICS }, 0)).toMatchInlineSnapshot(`
-      "61.0 s, 1 bump
-      held up for 12 ms that the boards have missed
-      r1 at 61.5 %, 0.250 Ah in, 0.100 Ah out
-      p1 closed its relay 2 times, for 1.2 s
-      r1 was opened once, started anew 2 times; 10 bytes in, 20 out, 3 bytes came too fast
-      p1 was opened 0 times, started anew once; 0 bytes in, 0 out"
+      "61.0 s, 1 robot collision
+      the emulation skipped 12 ms because this machine was overloaded
+      r1 battery at 61.5 %, 0.250 Ah charged, 0.100 Ah used
+      p1 relay closed 2 times, for 1.2 s in total
+      r1 serial port opened once, board restarted 2 times, 10 bytes received, 20 sent, 3 lost to UART overruns
+      p1 serial port opened 0 times, board restarted once, 0 bytes received, 0 sent"
     `);
     const calm = { ...STATISTICS, missedMs: 0, bumps: 0 };
     expect(textLine({ event: 'end', statistics: calm }, 0)).toMatchInlineSnapshot(`
-      "61.0 s, 0 bumps
-      r1 at 61.5 %, 0.250 Ah in, 0.100 Ah out
-      p1 closed its relay 2 times, for 1.2 s
-      r1 was opened once, started anew 2 times; 10 bytes in, 20 out, 3 bytes came too fast
-      p1 was opened 0 times, started anew once; 0 bytes in, 0 out"
+      "61.0 s, 0 robot collisions
+      r1 battery at 61.5 %, 0.250 Ah charged, 0.100 Ah used
+      p1 relay closed 2 times, for 1.2 s in total
+      r1 serial port opened once, board restarted 2 times, 10 bytes received, 20 sent, 3 lost to UART overruns
+      p1 serial port opened 0 times, board restarted once, 0 bytes received, 0 sent"
     `);
   });
 });

@@ -31,16 +31,16 @@ function sceneOf(robot = 'robot-uno') {
 
 test('put, take: somebody carries a robot; one pad is for one robot', () => {
   const { type, robot, scene } = sceneOf();
-  expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 stands on p1"`);
+  expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 is on p1"`);
   expect(robot.track.touches).toBe('p1');
   expect(() => type('put r2 p1')).toThrowErrorMatchingInlineSnapshot(
-    `[Error: r1 stands there; take r1 away first]`,
+    `[Error: p1 is occupied by r1; remove it first with: take r1]`,
   );
-  expect(type('put r2 p2')).toMatchInlineSnapshot(`"r2 stands on p2"`);
-  expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 stands on p1"`);
-  expect(type('take r1')).toMatchInlineSnapshot(`"r1 is at its work"`);
+  expect(type('put r2 p2')).toMatchInlineSnapshot(`"r2 is on p2"`);
+  expect(type('put r1 p1')).toMatchInlineSnapshot(`"r1 is on p1"`);
+  expect(type('take r1')).toMatchInlineSnapshot(`"r1 is off the pad and back at work"`);
   expect(robot.track.touches).toBe(null);
-  expect(type('put r2 p1')).toMatchInlineSnapshot(`"r2 stands on p1"`);
+  expect(type('put r2 p1')).toMatchInlineSnapshot(`"r2 is on p1"`);
   expect(scene.of('contact').map(({ board, closed }) => `${board} ${closed}`)).toEqual([
     'p1 true',
     'r1 true',
@@ -57,9 +57,9 @@ test('power: a pad without a board gives it from the start, until it is taken', 
   const { type, pass, scene } = sceneOf();
   pass(50);
   type('put r2 p2');
-  expect(type('power p2 off')).toMatchInlineSnapshot(`"p2 has no power"`);
+  expect(type('power p2 off')).toMatchInlineSnapshot(`"p2 is switched off"`);
   pass(50);
-  expect(type('power p2 on')).toMatchInlineSnapshot(`"p2 has power"`);
+  expect(type('power p2 on')).toMatchInlineSnapshot(`"p2 is switched on"`);
   pass(50);
   expect(scene.of('charging').map(({ board, on }) => `${board} ${on}`)).toEqual([
     'r2 true',
@@ -72,7 +72,7 @@ test('relay: welded it has power at once; whole again it has none', () => {
   const { type, pad, scene } = sceneOf();
   expect(type('relay p1 welded')).toMatchInlineSnapshot(`"the relay of p1 is welded"`);
   expect(pad.relay.isClosed).toBe(true);
-  expect(type('relay p1 ok')).toMatchInlineSnapshot(`"the relay of p1 is whole"`);
+  expect(type('relay p1 ok')).toMatchInlineSnapshot(`"the relay of p1 is working normally"`);
   expect(scene.of('relay').map(({ closed }) => closed)).toEqual([true, false]);
   type('relay p1 dead');
   pad.relay.energise(true, 0);
@@ -101,11 +101,11 @@ test('amps: what flows, whatever is taken', () => {
   type('put r1 p1');
   type('relay p1 welded');
   const normal = world.padAmps(pad);
-  expect(type('amps p1 4.5')).toMatchInlineSnapshot(`"4.5 A flow from p1 while it has power"`);
+  expect(type('amps p1 4.5')).toMatchInlineSnapshot(`"p1 supplies 4.5 A while it is powered"`);
   expect(world.padAmps(pad)).toBe(4.5);
   type('amps p1 0.01');
   expect(world.padAmps(pad)).toBeCloseTo(0.01);
-  expect(type('amps p1 ok')).toMatchInlineSnapshot(`"p1 gives what is taken"`);
+  expect(type('amps p1 ok')).toMatchInlineSnapshot(`"p1 supplies its normal charging current"`);
   expect(world.padAmps(pad)).toBeCloseTo(normal);
   pass(10);
 });
@@ -116,9 +116,11 @@ describe('battery', () => {
     expect(type('charge r1 40')).toMatchInlineSnapshot(`"the battery of r1 is at 40 %"`);
     expect(robot.battery.charge).toBe(0.4);
     expect(type('battery r1 off')).toMatchInlineSnapshot(`"the battery sensor of r1 is off"`);
-    expect(type('battery r1 ok')).toMatchInlineSnapshot(`"the battery sensor of r1 is whole"`);
+    expect(type('battery r1 ok')).toMatchInlineSnapshot(
+      `"the battery sensor of r1 is working normally"`,
+    );
     expect(() => type('battery r2 off')).toThrowErrorMatchingInlineSnapshot(
-      `[Error: r2 has no board that could measure its battery]`,
+      `[Error: r2 has no battery sensor because it has no virtual board]`,
     );
   });
 
@@ -126,9 +128,9 @@ describe('battery', () => {
     const { type, scene } = sceneOf('robot-uno-ina219');
     const { devices } = scene.roster.wirings.get('r1')!;
     expect([...devices.keys()]).toEqual([0x40]);
-    expect(type('ina219 r1 absent')).toMatchInlineSnapshot(`"the INA219 of r1 is absent"`);
+    expect(type('ina219 r1 absent')).toMatchInlineSnapshot(`"the INA219 of r1 is disconnected"`);
     expect(devices.size).toBe(0);
-    expect(type('ina219 r1 ok')).toMatchInlineSnapshot(`"the INA219 of r1 is there"`);
+    expect(type('ina219 r1 ok')).toMatchInlineSnapshot(`"the INA219 of r1 is connected"`);
     expect(devices.size).toBe(1);
     expect(() => type('ina219 p1 absent')).toThrowErrorMatchingInlineSnapshot(
       `[Error: the board of p1 has no INA219]`,
@@ -141,8 +143,10 @@ describe('battery', () => {
 
 test('miss: so many times, and then it finds the contacts; aim: which pad', () => {
   const { type, pass, drive, robot, scene } = sceneOf();
-  expect(type('miss r1 2')).toMatchInlineSnapshot(`"r1 misses 2 times"`);
-  expect(type('aim r1 p2')).toMatchInlineSnapshot(`"r1 drives to p2"`);
+  expect(type('miss r1 2')).toMatchInlineSnapshot(
+    `"r1 will miss the contacts on its next 2 approaches"`,
+  );
+  expect(type('aim r1 p2')).toMatchInlineSnapshot(`"r1 will drive to p2"`);
   for (let tries = 0; tries < 3; tries += 1) {
     drive('r1', 0.6);
     pass(4000);
@@ -157,6 +161,6 @@ test('miss: so many times, and then it finds the contacts; aim: which pad', () =
     'pad p2',
   ]);
   expect(robot.track.touches).toBe('p2');
-  expect(type('aim r1 any')).toMatchInlineSnapshot(`"r1 drives to the first pad that is free"`);
+  expect(type('aim r1 any')).toMatchInlineSnapshot(`"r1 will drive to the first free pad"`);
   expect(robot.aim).toBe(null);
 });

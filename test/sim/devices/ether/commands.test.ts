@@ -113,8 +113,8 @@ describe('what it tells', () => {
       { event: 'jam', on: false },
     ],
     [
-      { event: 'answer', command: 'heal', ok: true, text: 'all links are there' },
-      { event: 'answer', command: 'heal', ok: true, text: 'all links are there' },
+      { event: 'answer', command: 'heal', ok: true, text: 'all links restored' },
+      { event: 'answer', command: 'heal', ok: true, text: 'all links restored' },
     ],
     [
       { event: 'end', statistics: STATISTICS },
@@ -131,19 +131,19 @@ describe('what it tells', () => {
 
   test('statistics name only what happened', () => {
     expect(statisticsText(STATISTICS)).toMatchInlineSnapshot(`
-      "3 frames with 120 bytes in 12.0 s
+      "3 frames (120 bytes) sent in 12.0 s
       2 collisions
-      4 copies heard, lost: 2 collision, 1 deaf
-      air time share 10.0 %
-      never sent: 1 duty-cycle
-      7 bytes found no room on a UART"
+      4 frames received, counted per receiver; lost: 2 (collision), 1 (receiver transmitting or off)
+      channel utilization 10.0 %
+      not sent: 1 (duty cycle limit)
+      7 bytes lost to UART overruns"
     `);
     const calm = { ...STATISTICS, lost: {}, unsent: {}, overrunBytes: 0 };
     expect(statisticsText(calm)).toMatchInlineSnapshot(`
-      "3 frames with 120 bytes in 12.0 s
+      "3 frames (120 bytes) sent in 12.0 s
       2 collisions
-      4 copies heard
-      air time share 10.0 %"
+      4 frames received, counted per receiver
+      channel utilization 10.0 %"
     `);
   });
 });

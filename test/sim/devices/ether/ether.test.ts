@@ -319,8 +319,8 @@ describe('plug', () => {
 
   test('the stations are those that were made', () => {
     const stage = new EtherStage();
-    expect(() => stage.ether.plug(3)).toThrow('no station 3');
-    expect(() => stage.ether.cut(0, 3)).toThrow('no station 3');
+    expect(() => stage.ether.plug(3)).toThrow('unknown station 3');
+    expect(() => stage.ether.cut(0, 3)).toThrow('unknown station 3');
   });
 });
 

@@ -51,6 +51,6 @@ test('a line without a speed is a fault of the caller', () => {
     [9600, 0],
     [Number.NaN, 9600],
   ] as const) {
-    expect(() => readAtSpeed(unhex('55'), from, to)).toThrow('no speeds');
+    expect(() => readAtSpeed(unhex('55'), from, to)).toThrow('baud rates must be positive');
   }
 });

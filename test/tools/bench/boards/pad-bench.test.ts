@@ -62,7 +62,9 @@ test('more amps than the pad may give open it', async () => {
   bench.closeRelay(10_000);
   await time.pass(400);
   expect(world.contactsClosed()).toBe(false);
-  expect(notices.at(-1)).toMatchInlineSnapshot(`"relay opened: 4.00 A are more than maxAmps"`);
+  expect(notices.at(-1)).toMatchInlineSnapshot(
+    `"relay opened because the current (4.00 A) exceeded maxAmps"`,
+  );
   await bench.close();
 });
 
@@ -72,7 +74,7 @@ test('a relay that is welded is not closed', async () => {
   world.settle();
   await time.pass(200);
   expect(bench.closeRelay(1000)).toMatchInlineSnapshot(
-    `"its feedback says that it is closed already: welded?"`,
+    `"the feedback contact reports that it is already closed, so it may be welded"`,
   );
   expect(bench.readings().relay).toMatchObject({ closed: false, trouble: 'welded' });
   expect(world.relayClosed()).toBe(false);

@@ -120,10 +120,10 @@ describe('its pins', () => {
   it('are those of an Uno', () => {
     const arduino = started();
     expect(() => arduino.level('D14')).toThrowErrorMatchingInlineSnapshot(
-      `[Error: an Uno has no pin D14; it has D0 to D13 and A0 to A5]`,
+      `[Error: an Arduino Uno has no pin D14; use D0 to D13 or A0 to A5]`,
     );
     expect(() => arduino.setVolts('D3', 1)).toThrowErrorMatchingInlineSnapshot(
-      `[Error: D3 of an Uno is not analog; A0 to A5 are]`,
+      `[Error: D3 is not an analog input on an Arduino Uno; use A0 to A5]`,
     );
   });
 });

@@ -258,7 +258,7 @@ describe('a pad with RoostFirmata', () => {
   test('another firmware is flashed; what is no firmware is refused and changes nothing', async () => {
     const s = scene();
     await powered(s);
-    expect(() => s.board('p1').flash('no firmware')).toThrow(/line 1 of the firmware/);
+    expect(() => s.board('p1').flash('no firmware')).toThrow(/line 1 is not valid Intel HEX/);
     await s.pass(100);
     expect(s.pad('p1').relay.isClosed).toBe(true);
     const hex = firmwareHex('standard');
