@@ -9,8 +9,8 @@ import { fenceOf, numberOf, textOf, textsOf } from './fields.ts';
 type EventFormatter = (record: TraceRecord) => string;
 
 const MEMBER_EVENTS: Readonly<Record<string, EventFormatter>> = {
-  boot: (record) => `starts up (boot ${record.boot}, ${text(record, 'reason')})`,
-  stop: (record) => `shuts down gracefully (${text(record, 'reason')})`,
+  boot: (record) => `initializes (boot ${record.boot}, reason: ${text(record, 'reason')})`,
+  stop: (record) => `shuts down gracefully (reason: ${text(record, 'reason')})`,
   request: (record) =>
     `requests ${text(record, 'pad')} (request ${formatRequestNumber(record.number)}, ${formatUrgency(numberOf(record, 'urgency') ?? 0)})`,
   token: (record) =>
