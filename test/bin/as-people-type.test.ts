@@ -52,10 +52,10 @@ test('runs that are given twice are not counted twice', () => {
     }
   };
   expect(refusal([one, one])).toMatchInlineSnapshot(
-    `"1.json: is given twice; give each part once"`,
+    `"1.json: specified twice; specify each shard only once"`,
   );
   expect(refusal([one, copy])).toMatchInlineSnapshot(
-    `"3.json: has the same runs as 1.json; give each part once"`,
+    `"3.json: contains the same runs as 1.json; specify each shard only once"`,
   );
 });
 

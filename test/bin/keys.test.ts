@@ -225,7 +225,7 @@ describe('join', () => {
     chmodSync(at('swarm.master'), 0o640);
     expect(shown(await here('join', 'r1', '--out', 'x'))).toMatchInlineSnapshot(`
       "
-      roost: swarm.master: others than its owner may use the master key (mode 0640); type: chmod 600 swarm.master
+      roost: swarm.master: the master key is accessible to other users (mode 0640); run: chmod 600 swarm.master
       exit 3
       "
     `);
@@ -233,7 +233,7 @@ describe('join', () => {
     chmodSync(at('swarm.key'), 0o604);
     expect(shown(await here('join', 'r1', '--out', 'x'))).toMatchInlineSnapshot(`
       "
-      roost: swarm.key: others than its owner may use the key (mode 0604); type: chmod 600 swarm.key
+      roost: swarm.key: the key is accessible to other users (mode 0604); run: chmod 600 swarm.key
       exit 3
       "
     `);
@@ -254,7 +254,7 @@ describe('join', () => {
     `);
     expect(await refused(good.slice(0, 90))).toMatchInlineSnapshot(`
       "
-      roost: given.key: this key file cannot be used: it is cut short; have it made again by roost join
+      roost: given.key: invalid key file: the content is truncated; create a new one with roost join
       exit 3
       "
     `);

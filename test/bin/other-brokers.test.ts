@@ -154,7 +154,7 @@ describe('clean', () => {
     expect([code, [...broker.retained.keys()]]).toEqual([4, [topic]]);
     expect(stdout).toContain('cleared roost/farm/robots/r9/state');
     expect(stdout).not.toContain(topic);
-    expect(stderr).toContain(`still has ${topic};`);
+    expect(stderr).toContain(`cannot clear ${topic} on`);
   });
 
   test('knows custom serial numbers and the problem sensor', async () => {

@@ -35,11 +35,11 @@ describe('init', () => {
       "
       Next, start the swarm:
         roost up -c orchard/swarm.yaml
-      Its robots live as slowly as real ones; with --speed 600 they charge at once.
-      To look at the file, and at this machine:
+      The simulated robots run in real time. To see them charge within seconds, create the swarm with --speed 600.
+      Validate the swarm file and diagnose setup problems:
         roost check -c orchard/swarm.yaml
         roost doctor -c orchard/swarm.yaml
-      Simulate a day of this swarm:
+      Simulate a day of operation:
         roost sim -c orchard/swarm.yaml --report day.html
       roost: wrote orchard/swarm.yaml, orchard/swarm.schema.json, orchard/swarm.key, orchard/.gitignore
       exit 0
@@ -47,17 +47,17 @@ describe('init', () => {
     `);
     expect(shown(await here('check', '-c', 'orchard/swarm.yaml'))).toMatchInlineSnapshot(`
       "
-      orchard/swarm.yaml is fit for use: swarm orchard, zone main
+      orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1 (rank 1), r2 (rank 2), r3 (rank 3)
-        pad p1     its controller admits
-        boards     all virtual
-        leader     elected by 2 of 3 robots; without one, each pad serves the robots that it hears
-        timing     lan: beat 300 ms, slot 25 ms
-        lease      2000 ms without renewal, 500 of them to leave the pad in; clocks may drift by 0.001
-        docked     180000 ms without renewal: a docked robot stays through shorter outages
-        recovery   185900 ms at most until a pad is free whose robot has died on it
-        charging   from below 18 % to 90 %, urgent below 10 %
-        top-up     at or below 50 %, on a pad that no robot needs
+        pad p1     guarded by its controller
+        boards     all simulated
+        leader     elected by 2 of 3 robots; without a leader, each pad serves the robots that it can reach
+        timing     lan: heartbeat 300 ms, slot 25 ms
+        lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
+        docked     180000 ms lease, so charging continues through shorter outages
+        recovery   at most 185900 ms to free a pad after its robot fails
+        charging   request below 18 %, charge to 90 %, critical below 10 %
+        top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         key        orchard/swarm.key
@@ -78,45 +78,50 @@ describe('init', () => {
       "
       # yaml-language-server: $schema=./swarm.schema.json
       #
-      # The swarm: every robot and every pad is given this same file and the same key.
-      # What is wrong with it is told by: roost check
+      # Roost swarm file. Every member (robot or pad controller) uses the same file and the same key.
+      # After you edit this file, validate it with: roost check
 
       swarm: orchard
       zone: main
 
-      # 32 bytes that make a member one, in a file of mode 0600; or { env: ROOST_KEY }.
-      # Whoever has it can speak as any member.
+      # The 32-byte shared key. Keep it secret (mode 0600): anyone who has it can impersonate any member.
+      # To read it from an environment variable instead, use { env: ROOST_KEY }.
       key: { file: ./swarm.key }
 
-      # How the members hear each other.
+      # The MQTT broker through which members communicate.
       radio: { mqtt: "mqtt://localhost:1883" }
 
-      # Where states and events are published; nowhere without this line. With homeAssistant: true the members announce
-      # themselves to Home Assistant, with vda5050: "3.0" robots keep a fleet tool informed.
+      # The MQTT broker for status, events and commands. roost monitor and roost top need it.
+      # Add homeAssistant: true for Home Assistant discovery, or vda5050: "3.0" for a VDA 5050 feed.
       telemetry: { mqtt: "mqtt://localhost:1883" }
 
-      # One of lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars;
-      # or numbers in place of some of a profile's: { profile: lan, leaseMs: 3000 }.
+      # The timing profile of the link: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars.
+      # To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
       timing: lan
 
-      # The highest rank leads.
-      # A virtual body is only computed, in real time; for one that lives faster write
-      # board: { virtual: { speed: 600 } }, for an Arduino board: { johnny-five: firmata, port: /dev/ttyACM0 }.
+      # The robots. The running robot with the highest rank becomes the leader.
+      # These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
+      # For a robot with an Arduino, use board: { johnny-five: firmata, port: /dev/ttyACM0 }.
       robots:
         - { id: r1, rank: 1, board: virtual }
         - { id: r2, rank: 2, board: virtual }
 
-      # Who admits robots to a pad: its controller, or the robots among themselves (bare contacts).
+      # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
+      # or, for a pad that has no controller, a majority of the "robots".
       pads:
         - { id: p1, board: virtual, guard: controller }
 
-      # Battery levels in percent. At topUpBelow a robot may use a free pad, but gives way to a robot at requestBelow.
+      # Battery levels, in percent:
+      #   requestBelow   the robot stops working and requests a pad
+      #   topUpBelow     the robot may use a pad that no other robot needs
+      #   chargeTo       the robot leaves the pad
+      #   criticalBelow  the robot parks until its turn and raises an alarm
       charging: { requestBelow: 18, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 }
 
-      # How often a waiting robot may be overtaken by more urgent ones.
+      # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
       queue: { maxOvertakes: 4 }
 
-      # Folder for what members must remember when they restart; one file per member.
+      # The directory in which members store the state that must survive a restart.
       state: ./state
       "
     `);
@@ -142,11 +147,11 @@ describe('init', () => {
       "
       Next, start the swarm:
         roost up
-      Its robots live as slowly as real ones; with --speed 600 they charge at once.
-      To look at the file, and at this machine:
+      The simulated robots run in real time. To see them charge within seconds, create the swarm with --speed 600.
+      Validate the swarm file and diagnose setup problems:
         roost check
         roost doctor
-      Simulate a day of this swarm:
+      Simulate a day of operation:
         roost sim -c swarm.yaml --report day.html
       roost: wrote swarm.yaml, swarm.schema.json, swarm.key, .gitignore
       exit 0
@@ -154,18 +159,18 @@ describe('init', () => {
     `);
     expect(shown(await here('check'))).toMatchInlineSnapshot(`
       "
-      swarm.yaml is fit for use: swarm plum, zone main
+      swarm.yaml is valid: swarm plum, zone main
         robots     r1 (rank 1), r2 (rank 2), r3 (rank 3), r4 (rank 4), r5 (rank 5)
-        pad p1     3 of 5 robots admit
-        pad p2     3 of 5 robots admit
-        boards     all virtual
-        leader     elected by 3 of 5 robots, so 2 may fail; without a majority no robot is admitted to p1, p2
-        timing     lan: beat 300 ms, slot 25 ms
-        lease      2000 ms without renewal, 500 of them to leave the pad in; clocks may drift by 0.001
-        docked     180000 ms without renewal: a docked robot stays through shorter outages
-        recovery   185900 ms at most until a pad is free whose robot has died on it
-        charging   from below 18 % to 90 %, urgent below 10 %
-        top-up     at or below 50 %, on a pad that no robot needs
+        pad p1     guarded by the robots (3 of 5 must agree)
+        pad p2     guarded by the robots (3 of 5 must agree)
+        boards     all simulated
+        leader     elected by 3 of 5 robots, so 2 may fail; without a majority, no robot is admitted to p1, p2
+        timing     lan: heartbeat 300 ms, slot 25 ms
+        lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
+        docked     180000 ms lease, so charging continues through shorter outages
+        recovery   at most 185900 ms to free a pad after its robot fails
+        charging   request below 18 %, charge to 90 %, critical below 10 %
+        top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884
         telemetry  mqtt://hub:1884
         key        swarm.key
@@ -181,8 +186,8 @@ describe('init', () => {
     const { stdout } = await here('check', ...set);
     expect(stdout.match(/^ {2}(approach|settle) .*/gm)).toMatchInlineSnapshot(`
       [
-        "  approach   90000 ms to reach a pad before a robot is called off",
-        "  settle     0 ms until a sudden change of a battery reading counts",
+        "  approach   90000 ms time limit to reach a pad",
+        "  settle     0 ms before a sudden change in a battery reading is accepted",
       ]
     `);
     const json = await here('check', '--json', ...set);
@@ -194,7 +199,7 @@ describe('init', () => {
     const also = ['--set', 'telemetry.homeAssistant=true', '--set', 'telemetry.vda5050="3.0"'];
     const { stdout } = await here('check', ...also);
     expect(/^ +telemetry .*/m.exec(stdout)?.[0]).toMatchInlineSnapshot(
-      `"  telemetry  mqtt://localhost:1883, announced to Home Assistant, with a VDA 5050 3.0 feed"`,
+      `"  telemetry  mqtt://localhost:1883, with Home Assistant discovery, with a VDA 5050 3.0 feed"`,
     );
     const { telemetry } = JSON.parse((await here('check', ...also, '--json')).stdout);
     expect(telemetry).toMatchObject({ homeAssistant: true, vda5050: '3.0' });
@@ -209,7 +214,7 @@ describe('init', () => {
     const bad = await here('init', 'b', '--swarm', 'a b');
     expect(shown(bad)).toMatchInlineSnapshot(`
       "
-      roost: 'a b' cannot be the name of a swarm; use 1 to 32 letters, digits, - or _ for --swarm
+      roost: invalid swarm name 'a b'; use 1 to 32 letters, digits, - or _ for --swarm
       exit 2
       "
     `);
@@ -221,7 +226,7 @@ describe('init', () => {
     writeFileSync(join(cwd, 'swarm.yaml'), 'mine');
     expect(shown(await here('init'))).toMatchInlineSnapshot(`
       "
-      roost: swarm.yaml, swarm.key: they are there already; name another folder, or move what is there away
+      roost: swarm.yaml, swarm.key already exist; choose a different directory, or move the existing files
       exit 2
       "
     `);
@@ -252,7 +257,7 @@ describe('init', () => {
     const real = await here('init', 'real', '--speed', '600', '--board', 'uno');
     expect([real.code, existsSync(join(cwd, 'real'))]).toEqual([2, false]);
     expect(real.stderr).toMatchInlineSnapshot(`
-      "roost: --speed is for robots that are only computed; leave out --speed or --board
+      "roost: --speed applies only to simulated robots; remove --speed or --board
       "
     `);
     expect((await here('init', 'real', '--speed', '200000')).code).toBe(2);
@@ -292,9 +297,9 @@ describe('check', () => {
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
       roost: swarm.yaml has 3 problems
-        --set zone=a b: zone is text 'a b'; use 1 to 32 letters, digits, - or _
-        --set timing.leaseMs=300: a lease of 300 ms is too short for a robot that takes 500 ms to leave the pad; make leaseMs more than 1000
-        --set timing.leaseMs=300: a lease of 300 ms is not longer than a beat of 300 ms; make leaseMs several times beatMs
+        --set zone=a b: invalid value for zone: 'a b'; use 1 to 32 letters, digits, - or _
+        --set timing.leaseMs=300: leaseMs (300) is too short for a robot that takes 500 ms to leave the pad; set leaseMs to more than 1000
+        --set timing.leaseMs=300: leaseMs (300) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
       exit 3
       "
     `);
@@ -304,7 +309,7 @@ describe('check', () => {
     const outcome = await roostHere(['check'], { cwd, env: { ROOST_KEY: 'short' } });
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
-      roost: ROOST_KEY in the environment: its 5 characters are not a key; give 32 bytes as 64 hex digits, as roost keygen - prints them, or in base64
+      roost: environment variable ROOST_KEY: not a valid key (5 characters); use 32 bytes in base64 or as 64 hex digits, which is what "roost keygen -" prints
       exit 3
       "
     `);

@@ -35,11 +35,11 @@ test('check has a line for each, and says what will go wrong', () => {
     zone === 'west' ? ['it rains'] : [],
   );
   expect(text.replaceAll(`${folder}/`, '')).toMatchInlineSnapshot(`
-    "swarm.yaml is fit for use: swarm orchard, 6 robots and 2 pads in 2 zones
+    "swarm.yaml is valid: swarm orchard, 6 robots and 2 pads in 2 zones
       east  east-r1 ... east-r3 (3)  east-p1  mqtt://hub:1883
       west  west-r1 ... west-r3 (3)  west-p1  mqtt://hub:1883
-    More of one: --set zone=NAME
-    warning: several zones have their key in swarm.key, and roost rotate gives each zone a key of its own: before the first change write key: { file: ./%zone.key }, and copy the file for each zone
+    For the details of one zone, add --set zone=NAME
+    warning: several zones share the key file swarm.key, but roost rotate gives each zone a separate key; before the first rotation, set key: { file: ./%zone.key } and copy the file for each zone
     warning: zone west: it rains
     "
   `);
@@ -58,7 +58,7 @@ test('a robot that travels is one robot, and has the radio of each of its zones'
   const zones = zonesOf(TRAVELLED);
   const text = zonesSummary(zones, () => []);
   expect(text.split('\n').slice(0, 3).join('\n').replace(`${folder}/`, '')).toMatchInlineSnapshot(`
-    "swarm.yaml is fit for use: swarm orchard, 7 robots and 2 pads in 2 zones
+    "swarm.yaml is valid: swarm orchard, 7 robots and 2 pads in 2 zones
       east  east-r1 ... east-r3 (3), visited by courier                  east-p1  mqtt://hub:1883
       west  west-r1 ... west-r3 (3), visited by courier ... east-r1 (2)  west-p1  mqtt://hub:1883"
   `);
@@ -93,8 +93,8 @@ test('its board is given the files of all its zones', () => {
   ]);
   expect(moved).toMatchInlineSnapshot(`
     [
-      "zones.east.key.file is ./east/east.key in the swarm file on the board",
-      "zones.west.key.file is ./west/west.key in the swarm file on the board",
+      "setting zones.east.key.file to ./east/east.key in the board's copy of the swarm file",
+      "setting zones.west.key.file to ./west/west.key in the board's copy of the swarm file",
     ]
   `);
   const there = join(folder, 'board.yaml');

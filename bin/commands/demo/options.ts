@@ -12,12 +12,17 @@ export function addDemoCommand(program: Command): void {
     .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 5)
     .option(
       '--for <time>',
-      'stop after this time (default: at q or Ctrl-C)',
+      'stop after this time (default: run until you press q or Ctrl-C)',
       duration('30s or 10min'),
     )
-    .addOption(guardOption('what controls access to the pad: a pad controller, or the robots'))
+    .addOption(
+      guardOption('what admits robots to a pad: its controller, or a majority of the robots'),
+    )
     .option('--speed <factor>', 'simulation speed, as a multiple of real time', positiveNumber, 600)
-    .option('--program <command>', 'add a robot that is controlled by this command')
+    .option(
+      '--program <command>',
+      'command that starts your robot program, which controls one extra robot',
+    )
     .option('--http <port>', 'also serve the monitor page on this port', wholeNumber(0, 65_535))
     .option('--trace <folder>', 'write a trace file for each member to this directory')
     .option('--trace-frames', 'include radio frames in the trace (required by roost replay)')

@@ -7,10 +7,7 @@ export function addDoctorCommand(program: Command): void {
   program
     .command('doctor')
     .description('diagnose problems with this machine and its connections')
-    .option(
-      '-c, --config <file>',
-      'path to the swarm file (default: swarm.yaml where there is one)',
-    )
+    .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if present)')
     .option('--set <path=value>', 'override a setting (repeatable)', collect)
     .option('--as <id>', 'test the broker login, radio module and UDP port of this member')
     .option('--json', 'print the result as JSON')

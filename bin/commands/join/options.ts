@@ -12,7 +12,7 @@ export function addJoinCommand(program: Command): void {
     .option('--accept [file]', 'on the robot or pad: import the keys from a file or stdin')
     .option('--force', 'overwrite an existing key file')
     .option('--readmit', 'readmit a revoked member with a new member key')
-    .option('--master <file>', "master key file (default: swarm.master beside the swarm's key)")
+    .option('--master <file>', 'master key file (default: swarm.master next to the swarm key)')
     .action(async (id, options) => {
       await (await import('./action.ts')).run({ id, set: [], ...options });
     });

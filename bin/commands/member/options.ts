@@ -29,7 +29,7 @@ export function addMemberCommand(program: Command): void {
     .option('--pad', 'with add: add a pad instead of a robot')
     .option(
       '--like <id>',
-      'with add: copy the settings of this member (default: the last real one)',
+      'with add: copy the settings of this member (default: the last one that is not simulated)',
     )
     .option('--board <yaml>', 'with add: board setting of the new member, in swarm file syntax')
     .option(

@@ -11,7 +11,7 @@ const EITHER = 'ID of a robot or pad';
 const VERBS: Readonly<Record<OperatorVerb, readonly [description: string, id: string]>> = {
   hold: ['stop a robot from requesting pads, or take a pad out of service', EITHER],
   resume: ["cancel a hold, or acknowledge a robot's fault", EITHER],
-  charge: ['send a robot to charge, or power a pad to wake an empty robot', EITHER],
+  charge: ['send a robot to charge, or power a pad to wake a robot with an empty battery', EITHER],
   release: ['end the current charging session of a robot or pad', EITHER],
   drain: ['serve the robots waiting for a pad, then put the pad on hold', 'ID of a pad'],
   lead: ['make a robot the leader of its zone', 'ID of a robot'],

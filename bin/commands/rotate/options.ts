@@ -30,7 +30,7 @@ export function addKeyChangeOptions(command: Command): Command {
       'how long members still accept the old key after the switch',
       parseOverlap,
     )
-    .option('--master <file>', "master key file (default: swarm.master beside the swarm's key)")
+    .option('--master <file>', 'master key file (default: swarm.master next to the swarm key)')
     .option('--json', 'print the result as JSON');
 }
 

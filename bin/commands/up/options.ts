@@ -19,13 +19,13 @@ export function addUpCommand(program: Command): void {
     .argument('[ids...]', 'IDs of the robots and pads to start; omit to start all')
     .option(
       '--for <time>',
-      'stop after this time (default: at q or Ctrl-C)',
+      'stop after this time (default: run until you press q or Ctrl-C)',
       duration('10min or 8h'),
     )
-    .option('--logs <folder>', 'directory for the log files (default: logs in the state folder)')
+    .option('--logs <folder>', 'directory for the log files (default: logs in the state directory)')
     .option(
       '--http <port>',
-      'also serve the monitor page on this port (0 selects a free port)',
+      'also serve the monitor page on this port; 0 picks a free port',
       wholeNumber(0, 65_535),
     )
     .option('--json', 'print only the final summary, as JSON')

@@ -68,7 +68,7 @@ describe('check', () => {
         "  radio       mqtt://hub:1883",
         "  radio       UDP at %id.local:7440",
         "  radio       transparent plain at /dev/ttyUSB0, 9600 baud, repeated by p1",
-        "  redundancy  3 links carry every frame, and one is enough",
+        "  redundancy  every frame is sent on all 3 links, and one working link is enough",
         "  telemetry   mqtt://a:1883 or mqtt://b:1883",
       ]
     `);
@@ -118,9 +118,9 @@ describe('check', () => {
     const { stdout } = await roost('check');
     expect(rowsOf(stdout, 'top-up|schedule|per robot')).toMatchInlineSnapshot(`
       [
-        "  top-up     at or below 55 %, on a pad that no robot needs",
+        "  top-up     at or below 55 %, if no other robot needs the pad",
         "  schedule   sun, mon 22:00 to 06:00 (Europe/Berlin): chargeTo 100 %",
-        "  per robot  r1, r2: requestBelow 45 %, fits only p1",
+        "  per robot  r1, r2: requestBelow 45 %, uses only p1",
       ]
     `);
   });

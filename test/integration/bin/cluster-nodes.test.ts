@@ -73,7 +73,7 @@ test.concurrent('members and commands use the last node if only that one works',
     expect(hold).toMatchObject({ code: 0, stderr: '' });
     expect(remove.stderr).toContain('not today');
     expect(clean.stdout).toContain('cleared roost/orchard/robots/r9/state');
-    expect(update).toContain('r1 takes no updates over MQTT');
+    expect(update).toContain('r1 does not accept updates over MQTT');
     expect(obeyed.filter((verb) => verb !== 'member')).toEqual(['hold']);
   } finally {
     await member.close();

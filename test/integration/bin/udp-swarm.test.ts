@@ -48,7 +48,7 @@ test('init, up, doctor and rotate work over UDP alone', { timeout: 2 * TIMEOUT_M
   const radioRow = async () =>
     /^\w+ +radio .*/m.exec((await roost('doctor', '--as', 'r3')).stdout)![0];
   expect(await radioRow()).toMatch(
-    /^ok .* free for r3; .*listening: r1, r2, p1; a frame from \w+ arrived$/,
+    /^ok .* free for r3; .*listening: r1, r2, p1; received a frame from \w+$/,
   );
 
   const rotated = await roost('rotate', '--without', 'r3', '--json');

@@ -49,7 +49,7 @@ pads: [{ id: p1, board: virtual }, { id: p2, board: virtual, guard: robots }]\n`
   });
   expect((await choose(text, { ids: ['p1', 'r2', 'p1'] })).ids).toEqual(['p1', 'r2']);
   expect(normalize(await rejectionOf(choose(text, { ids: ['r3'] })))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/swarm.yaml: there is no member 'r3'; did you mean 'r1'? (the robots are r1, r2; the pads are p1, p2)"`,
+    `"ConfigError: <scratch>/swarm.yaml: unknown member 'r3'; did you mean 'r1'? (robots: r1, r2; pads: p1, p2)"`,
   );
   expect(normalize(await rejectionOf(choose(text, { ids: ['p2'] })))).toMatchInlineSnapshot(
     `"ConfigError: <scratch>/swarm.yaml: pad p2 has no controller to run (guard: robots); start only the robots, or set guard: controller in the swarm file"`,

@@ -183,13 +183,18 @@ zones:
       'a thirteenth pad',
       `${HEAD}${ROBOTS}pads: [{ ids: p1..12, board: virtual }]`,
       ['p13', '--pad'],
-      /13 pads/,
+      /at most 12 pads.*has 13/,
     ],
     ['identical robots', `${HEAD}robots: 3\n${PADS}`, ['r4'], /takes a free slot/],
     ['a copied plug', PLUG, ['p2', '--pad'], /same plug as p1.*--board/],
     ['an ambiguous zone', ZONES, ['r9'], /--set zone=east/],
     ['a shared list', ZONES, ['r9', '--set', 'zone=east'], /copy that list to zones.east.robots/],
-    ['an id of another zone', ZONES, ['e1', '--set', 'zone=west'], /is in zone east too/],
+    [
+      'an id of another zone',
+      ZONES,
+      ['e1', '--set', 'zone=west'],
+      /used in both zone east and zone west/,
+    ],
     ['a merged list', `${HEAD}${PADS}<<: { robots: [{ id: r1, board: own }] }`, ['r2'], /manually/],
     ['UTF-16', Buffer.from(`\uFEFF${FILE}`, 'utf16le'), ['r4'], /UTF-8/],
   ])('refuses %s, and leaves the file as it was', async (_, text, args, message) => {
@@ -278,8 +283,8 @@ describe('roost check', () => {
   test.each([
     ['r1 p1 p2>r9', /'r9' is not a robot, a corridor or an earlier pad/],
     ['r1 p1 p2>p3 p3>p2', /'p3' is not a robot/],
-    ['r1 p1>r1', /all pads were added later/],
-    ['r1 p1 p2>p1,guard:robots', /began without one/],
+    ['r1 p1>r1', /no initial pads/],
+    ['r1 p1 p2>p1,guard:robots', /started without such a pad/],
   ])('refuses addedAfter in %s', async (members, message) => {
     const text = fileOf(members).replace(',guard:', ', guard: ');
     expect((await swarmWith(text).check()).stderr).toMatch(message);

@@ -42,7 +42,7 @@ test('a swarm that is there is told the lines that its file lacks, and then no m
   const { stdout } = await again('--broker', 'mqtts://hub.local');
   expect(read('swarm.yaml')).toBe(before);
   expect(stdout).toMatchInlineSnapshot(`
-    "Write these lines into swarm.yaml, in place of those that are there:
+    "Add these lines into swarm.yaml, in place of those that are there:
       radio: { mqtt: "mqtts://hub.local:8883" }
       telemetry: { mqtt: "mqtts://hub.local:8883" }
       broker: { user: "%id", passwordFile: "./broker/passwords/%id.password", caFile: "./broker/ca.crt" }
@@ -138,7 +138,7 @@ describe('a list of links', () => {
 
   test('--radio udp uses both links', async () => {
     const { stdout } = await init(...BROKER, '--radio', 'udp');
-    expect(stdout).not.toContain('Write these lines');
+    expect(stdout).not.toContain('Add these lines');
     const { links } = JSON.parse((await here('check', '--json')).stdout);
     expect(links).toMatchObject([{ mqtt: 'mqtts://localhost:8883' }, { udp: {} }]);
     expect(read('broker/roost.acl')).toContain(radioRight);
@@ -151,7 +151,7 @@ describe('a list of links', () => {
     writeFileSync(path('swarm.yaml'), read('swarm.yaml').replace(/^radio: .*/m, radio));
     const { stdout, stderr } = await here('init', '-c', 'swarm.yaml', ...BROKER);
     expect(stdout.split('Start')[0]).toMatchInlineSnapshot(`
-      "Write these lines into swarm.yaml, in place of those that are there:
+      "Add these lines into swarm.yaml, in place of those that are there:
         radio:
           - { udp: "%id.local:7440" }
           - { mqtt: "mqtts://hub:8883" }
