@@ -81,7 +81,7 @@ test('a robot on a terminal of the usual size', () => {
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "r2, a robot at /dev/ttyACM0
     board        RoostFirmata 1.0
-    dead-man     armed (1000 ms), outputs enabled for 480 ms, 1 trip, last reset:...
+    dead-man     armed (1000 ms), enabled for 480 ms, 1 trip, last reset: external
     battery      7.41 V   46 %   ADC 505/1023 at A0, ratio 3
     dock         closed, on the pad   D2 is low (active low), opened 3 times
     motors       left forward 60 %, right back 60 %
@@ -160,7 +160,7 @@ test('answers are broken at spaces, and words that are too long where they must'
 test('a pad with its power on', () => {
   expect(rowsText(padRows(PAD_READINGS, PAD_UNO))).toMatchInlineSnapshot(`
     "board       RoostFirmata 1.0
-    dead-man    armed (1000 ms), outputs enabled for 480 ms, 1 trip, last reset: reset pin
+    dead-man    armed (1000 ms), enabled for 480 ms, 1 trip, last reset: external
     contact     open, pad empty   D2 is high (active low), opened once
     relay       switched on, 4.3 s left (D8)
       feedback  closed, matches the relay   D9 is low (active low)

@@ -166,7 +166,7 @@ describe('a network that swallows everything', () => {
     await until('it is noticed', () => !isUp(a));
     expect(normalize(a.links[reported])).toMatchInlineSnapshot(`
       {
-        "reason": "the broker at mqtt://127.0.0.1:<port> has gone silent",
+        "reason": "the broker at mqtt://127.0.0.1:<port> stopped responding",
         "up": false,
       }
     `);
@@ -188,7 +188,7 @@ describe('a network that swallows everything', () => {
     await until('it is told', () => a.links.length > 0);
     expect(normalize(a.links[0])).toMatchInlineSnapshot(`
       {
-        "reason": "mqtt://127.0.0.1:<port> does not answer; is it an MQTT broker, and is the network up?",
+        "reason": "mqtt://127.0.0.1:<port> is not responding; check the network connection, and that this address is an MQTT broker",
         "up": false,
       }
     `);
@@ -225,12 +225,12 @@ describe('a broker that cannot be used is told in plain words', () => {
     expect(
       normalize(await reasonOf(`mqtt://robot:secret@127.0.0.1:${port}`)),
     ).toMatchInlineSnapshot(
-      `"no broker listens at mqtt://127.0.0.1:<port>; start the broker, or check the address"`,
+      `"cannot connect to mqtt://127.0.0.1:<port> (connection refused); start the broker, or check the address"`,
     );
     expect(
       normalize(await reasonOf(`ws://robot:secret@localhost:${port}/mqtt`)),
     ).toMatchInlineSnapshot(
-      `"no broker listens at ws://localhost:<port>/mqtt; start the broker, or check the address"`,
+      `"cannot connect to ws://localhost:<port>/mqtt (connection refused); start the broker, or check the address"`,
     );
   });
 
@@ -249,7 +249,7 @@ describe('a broker that cannot be used is told in plain words', () => {
     const at = `127.0.0.1:${broker.port}`;
     for (const credentials of ['robot:wrong@', 'nobody:wrong@']) {
       expect(normalize(await reasonOf(`mqtt://${credentials}${at}`))).toMatchInlineSnapshot(
-        `"the broker at mqtt://127.0.0.1:<port> refused the connection: this user may not connect; check the user name, password and access rights"`,
+        `"the broker at mqtt://127.0.0.1:<port> refused the connection: not authorized; check the user name, password and access list"`,
       );
     }
     const good = radioOn(`mqtt://robot:${encodeURIComponent('p@ss:wörd')}@${at}`);
@@ -272,7 +272,7 @@ describe('a broker that cannot be used is told in plain words', () => {
     });
     const { port } = server.address() as { port: number };
     expect(normalize(await reasonOf(`ws://127.0.0.1:${port}/mqtt`))).toMatchInlineSnapshot(
-      `"ws://127.0.0.1:<port>/mqtt is not an MQTT WebSocket (HTTP 404); check the port and the path"`,
+      `"ws://127.0.0.1:<port>/mqtt is not an MQTT WebSocket endpoint (HTTP 404); check the port and the path"`,
     );
     expect(await firstReasonOf(`mqtt://127.0.0.1:${port}`)).toContain(`127.0.0.1:${port}`);
   });

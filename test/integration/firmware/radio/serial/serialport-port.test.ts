@@ -84,7 +84,7 @@ describe('a port', () => {
     await port.close();
     expect(normalize(gone, { port: ptys.a })).toMatchInlineSnapshot(`
       [
-        "the port <port> is gone: was it unplugged?",
+        "serial port <port> was disconnected; check the cable",
       ]
     `);
   });
@@ -151,7 +151,7 @@ describe('a port that cannot be opened', () => {
   test('since nothing is there', async () => {
     // The hint after the semicolon lists the ports of this machine.
     expect(String(await open('/dev/ttyNOPE')).split(';')[0]).toMatchInlineSnapshot(
-      `"there is no port /dev/ttyNOPE"`,
+      `"serial port /dev/ttyNOPE not found"`,
     );
   });
 
@@ -159,13 +159,13 @@ describe('a port that cannot be opened', () => {
     const path = join(folder, 'file');
     writeFileSync(path, '');
     expect(normalize(await open(path))).toMatchInlineSnapshot(
-      `"<scratch>/file is not a serial port; mend the path"`,
+      `"<scratch>/file is not a serial port; check the path"`,
     );
   });
 
   test('since it is a folder', async () => {
     expect(normalize(await open(folder))).toMatchInlineSnapshot(
-      `"<scratch> is not a serial port; mend the path"`,
+      `"<scratch> is not a serial port; check the path"`,
     );
   });
 
@@ -173,7 +173,7 @@ describe('a port that cannot be opened', () => {
     const { a } = await pair();
     await opened(a);
     expect(normalize(await open(a), { port: a })).toMatchInlineSnapshot(
-      `"another process has the port <port> open; end it, or use another port"`,
+      `"serial port <port> is in use by another process; stop that process, or use another port"`,
     );
   });
 
@@ -191,7 +191,7 @@ describe('a port that cannot be opened', () => {
 
   test('since the path is empty', async () => {
     expect(normalize(await open(''))).toMatchInlineSnapshot(
-      `"the port  failed: "path" is not defined: "`,
+      `"serial port  failed: "path" is not defined: "`,
     );
   });
 });
