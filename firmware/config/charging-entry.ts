@@ -21,7 +21,7 @@ function percent(description: string, example: number) {
 
 const windowLevels = {
   requestBelow: percent(
-    'The battery level, in percent, below which a robot requests a pad.',
+    'The battery level, in percent, at or below which a robot requests a pad.',
     35,
   ).optional(),
   topUpBelow: percent(
@@ -37,7 +37,7 @@ const windowLevels = {
 const levels = {
   ...windowLevels,
   criticalBelow: percent(
-    'The battery level, in percent, below which a robot parks until its turn and raises an alarm.',
+    'The battery level, in percent, at or below which a robot parks until its turn and raises an alarm.',
     10,
   ).optional(),
 };
@@ -113,6 +113,6 @@ export const chargingSchema = z
   .optional()
   .meta({
     description:
-      'When robots charge, and which robot goes first. By default, a robot requests a pad below 35 %, charges to 90 %, and is critical below 10 %.',
+      'When robots charge, and which robot goes first. By default, a robot requests a pad at 35 %, charges to 90 %, and is critical at 10 %.',
     examples: [{ requestBelow: 35, chargeTo: 90, criticalBelow: 10 }],
   });

@@ -283,10 +283,10 @@ function kindsAt(path: Path, context: SchemaContext): string {
   const schema = schemaAt(path, context);
   const kinds = (schema === undefined ? [] : branchesOf(schema)).map((branch) => {
     if (branch instanceof z.ZodArray) return TYPE_LABELS.array;
-    if (branch instanceof z.ZodNumber) return TYPE_LABELS.number;
+    if (branch instanceof z.ZodNumber) return TYPE_LABELS[branch.isInt ? 'int' : 'number'];
     return isObject(branch) ? TYPE_LABELS.object : TYPE_LABELS.string;
   });
-  return [...new Set(kinds)].join(' or ');
+  return [...new Set(kinds)].join(', ').replace(/, (?!.*, )/, ' or ');
 }
 
 /** The valid keys of the mapping at `path`. */

@@ -8,7 +8,7 @@ type Charging = SwarmConfig['charging'];
 export function chargingRows({ charging }: SwarmConfig): Row[] {
   const { requestBelow, chargeTo, criticalBelow, topUpBelow, policy } = charging;
   const { approachMs, settleMs } = charging;
-  const levels = `request below ${requestBelow} %, charge to ${chargeTo} %, critical below ${criticalBelow} %`;
+  const levels = `request at ${requestBelow} %, charge to ${chargeTo} %, critical at ${criticalBelow} %`;
   const rows: Row[] = [['charging', policy ? `${levels}; policy ${policy}` : levels]];
   if (topUpBelow)
     rows.push(['top-up', `at or below ${topUpBelow} %, if no other robot needs the pad`]);

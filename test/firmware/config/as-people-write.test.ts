@@ -224,7 +224,7 @@ describe('secrets', () => {
     mkdirSync(join(folder, 'Mein Garten (süd)'), { recursive: true });
     const key = { file: secret('Mein Garten (süd)/swarm.key', KEY, 0o644) };
     expect(refusal(() => loadKey({ key }))).toContain(
-      "type: chmod 600 'Mein Garten (süd)/swarm.key'",
+      "run: chmod 600 'Mein Garten (süd)/swarm.key'",
     );
   });
 });

@@ -134,11 +134,11 @@ test.each([
 });
 
 test.each([
-  ['Monday', 'write mon\n'],
-  ['tues', 'write tue\n'],
-  ['fri-mon', 'write fri, sat, sun, mon\n'],
-  ['weekends', 'write sat, sun\n'],
-  ['holidays', 'write one of: mon,'],
+  ['Monday', 'use mon\n'],
+  ['tues', 'use tue\n'],
+  ['fri-mon', 'use fri, sat, sun, mon\n'],
+  ['weekends', 'use sat, sun\n'],
+  ['holidays', 'use one of: mon,'],
 ])('the error about the day %s suggests %s', (day, hint) => {
   expect(aboutSet(window(`${NIGHT}, days: [${day}], chargeTo: 100`))).toContain(hint);
 });

@@ -164,7 +164,7 @@ test('warnings point at their link', () => {
     '{ serial: { driver: xbee, path: ~/port } }',
   );
   expect(load(links).warnings).toEqual([
-    expect.stringMatching(/:6:\d+: the URL has an @/),
+    expect.stringMatching(/:6:\d+: the URL contains an @/),
     expect.stringMatching(/:7:\d+: .* radio\.2\.serial\.path/),
   ]);
 });

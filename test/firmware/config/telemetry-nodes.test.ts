@@ -34,11 +34,11 @@ test('--set takes a list, or replaces one node', () => {
 });
 
 test.each([
-  ['[]', 'telemetry.mqtt is empty'],
+  ['[]', 'telemetry.mqtt must not be empty'],
   ['[mqtt://a, "mqtt://me:secret@a:1883"]', 'telemetry.mqtt.1: this node is listed twice'],
-  ['[mqtt://a, "nats://me:secret@b"]', "telemetry.mqtt.1: 'nats:' is no way to reach a broker"],
-  ['"mqtt://me:secret@a:1883,mqtt://b:1883"', 'write a list'],
-  ['"mqtt://a, mqtts://b"', 'write a list'],
+  ['[mqtt://a, "nats://me:secret@b"]', "telemetry.mqtt.1: unsupported broker URL scheme 'nats:'"],
+  ['"mqtt://me:secret@a:1883,mqtt://b:1883"', 'use a list'],
+  ['"mqtt://a, mqtts://b"', 'use a list'],
 ])('refuses %s', (mqtt, message) => {
   expect(() => urls(mqtt)).toThrow(message);
   expect(() => urls(mqtt)).not.toThrow('secret');

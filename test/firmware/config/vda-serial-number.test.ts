@@ -20,7 +20,9 @@ test.each([
   ...['/', '+', '#', '$', ' ', 'é'].map((character) => [`a${character}%id`, `"${character}"`]),
 ])('%j is refused with its location', (template, hint) => {
   const message = about(telemetry(template));
-  expect(message).toMatch(/swarm\.yaml:\d+:\d+: telemetry\.vda5050SerialNumber/);
+  expect(message).toMatch(
+    /swarm\.yaml:\d+:\d+: (invalid value for )?telemetry\.vda5050SerialNumber/,
+  );
   expect(message).toContain(hint);
 });
 

@@ -42,5 +42,5 @@ test.each(['a=1', '"a=1"', '[1]'])('ROOST_SET=%s is refused', async (value) => {
 test('Node.js 18 is refused', async () => {
   vi.spyOn(process, 'versions', 'get').mockReturnValue({ ...process.versions, node: '18.20.8' });
   for (const start of [joinSwarm, joinSwarmAsPad])
-    await expect(start()).rejects.toThrow('Roost needs Node.js 20 or later, but this is 18.20.8');
+    await expect(start()).rejects.toThrow('Roost requires Node.js 20 or later (found 18.20.8)');
 });

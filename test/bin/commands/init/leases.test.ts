@@ -14,9 +14,9 @@ test.each([
   ['--board pi', 'wifi', 30_000, 180_000],
   ['--board uno --radio hc12', 'hc12', 15_000, 180_000],
   ['--speed 10', 'lan', 2000, 18_000],
-  ['--board program --speed 10', 'lan with changes', 2000, 18_000],
-  ['--board program --speed 600', 'lan with changes', 2000, 2000],
-  ['--board program --speed 600 --radio hc12 --guard robots', 'hc12 with changes', 16_500, 16_500],
+  ['--board program --speed 10', 'lan (modified)', 2000, 18_000],
+  ['--board program --speed 600', 'lan (modified)', 2000, 2000],
+  ['--board program --speed 600 --radio hc12 --guard robots', 'hc12 (modified)', 16_500, 16_500],
 ])('the leases of %s', async (args, label, leaseMs, dockedLeaseMs) => {
   const cwd = mkdtempSync(join(folder, 'swarm-'));
   const here = (...args: string[]) => roostHere(args, { cwd });
@@ -24,5 +24,5 @@ test.each([
   const { timing, recoveryMs } = JSON.parse((await here('check', '--json')).stdout);
   expect(timing).toMatchObject({ leaseMs, dockedLeaseMs });
   expect(recoveryMs).toBeGreaterThan(dockedLeaseMs);
-  expect((await here('check')).stdout).toContain(`timing     ${label}: beat`);
+  expect((await here('check')).stdout).toContain(`timing     ${label}: heartbeat`);
 });

@@ -83,9 +83,9 @@ test('roost up shows the error of a program that crashes', async () => {
 test('without run, roost up says which program it waits for, and when it has joined', async () => {
   const cwd = await newProject();
   const { waitFor } = startUp(cwd, '--set', 'robots.r1.board=own');
-  await waitFor(/waiting for you to start the program of r1/);
+  await waitFor(/waiting for you to start the program for r1/);
   startUp(cwd, 'r1');
-  await waitFor(/the program of r1 has joined/);
+  await waitFor(/the program for r1 has joined/);
 });
 
 test.each([

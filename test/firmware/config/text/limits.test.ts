@@ -9,18 +9,18 @@ import { scratchFolder } from '../../../support/scratch.ts';
 
 /** The row of the reference page that states each limit. */
 const ROWS: Readonly<Record<string, string>> = {
-  'settings: length': 'a swarm, board or scenario file | 4 MB',
-  'settings: a disk full': 'a swarm, board or scenario file | 4 MB',
-  'settings: levels': 'settings inside of settings | 16 levels',
-  'settings: brackets': 'settings inside of settings | 16 levels',
-  'settings: values': 'each use of an anchor counted | 1,000,000',
-  key: 'a key, a master key or a password | 64 KB',
-  password: 'or a password | 64 KB',
+  'settings: length': 'Swarm, board or scenario file | 4 MB',
+  'settings: a disk full': 'Swarm, board or scenario file | 4 MB',
+  'settings: levels': 'Nesting depth of settings | 16 levels',
+  'settings: brackets': 'Nesting depth of settings | 16 levels',
+  'settings: values': 'after expanding anchors | 1,000,000',
+  key: 'Key, master key or password file | 64 KB',
+  password: 'or password file | 64 KB',
   'a part of a campaign': '(`roost sim --merge`) | 64 MB',
-  'a line of a trace': 'any length; a line of it 16 MB',
-  'a command over MQTT': 'a command over MQTT | 4,096 bytes',
-  'a command over HTTP': 'a command over HTTP | 4,096 bytes',
-  'a message of VDA 5050': 'a message of VDA 5050 | 64 KB',
+  'a line of a trace': '(`roost replay`) | 16 MB',
+  'a command over MQTT': 'Command over MQTT | 4,096 bytes',
+  'a command over HTTP': 'Command over HTTP | 4,096 bytes',
+  'a message of VDA 5050': 'VDA 5050 message | 64 KB',
 };
 
 const folder = scratchFolder();
