@@ -128,9 +128,9 @@ describe('init', () => {
   });
 
   test.each([
-    ['hc12', 'transparent hc12 at /dev/ttyUSB0, 9600 baud', 'hc12: beat'],
-    ['reyax', 'reyax at /dev/ttyUSB0, 115200 baud', 'lora-sf9: beat'],
-    ['xbee', 'xbee at /dev/ttyUSB0, 115200 baud', 'xbee: beat'],
+    ['hc12', 'transparent hc12 at /dev/ttyUSB0, 9600 baud', 'hc12: heartbeat'],
+    ['reyax', 'reyax at /dev/ttyUSB0, 115200 baud', 'lora-sf9: heartbeat'],
+    ['xbee', 'xbee at /dev/ttyUSB0, 115200 baud', 'xbee: heartbeat'],
   ])('makes a swarm without a network: %s', async (radio, port, timing) => {
     expect((await here('init', '--radio', radio)).code).toBe(0);
     const { code, stdout } = await here('check');

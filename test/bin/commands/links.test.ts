@@ -43,7 +43,7 @@ describe('init', () => {
 
   test('says what to replace before a program is deployed', async () => {
     const { stdout } = await init('--radio', 'udp', '--board', 'program');
-    expect(stdout).toContain('Replace the UDP addresses with udp: "%id.local:7440", and deploy:');
+    expect(stdout).toContain('replace the UDP addresses with udp: "%id.local:7440". Then run:');
   });
 
   test('writes the recommended charging levels', async () => {
@@ -83,7 +83,7 @@ describe('check', () => {
   test('promises no redundancy for a smart plug', async () => {
     const pads = [{ id: 'p1', board: { plug: 'shelly', topic: 'barn' } }];
     const { stdout } = await linkSwarm(scratch, [HUB, UDP], { pads }).roost('check');
-    expect(stdout).toContain('one is enough, but smart plugs (p1) need their broker');
+    expect(stdout).toContain('one working link is enough, but smart plugs (p1) need their broker');
   });
 
   test('describes the links of each zone', async () => {

@@ -76,7 +76,7 @@ describe('doctor', () => {
     expect(row('key')).toMatchInlineSnapshot(`
       {
         "check": "key",
-        "detail": "swarm.key, for its owner alone",
+        "detail": "swarm.key is valid",
         "mend": null,
         "status": "ok",
       }
@@ -99,7 +99,7 @@ describe('doctor', () => {
     });
     expect(row('telemetry')?.status).toBe('ok');
     expect(stderr).toMatchInlineSnapshot(`
-      "roost: a member would not run here: mend radio
+      "roost: a member cannot run on this machine; fix these checks: radio
       "
     `);
   });
@@ -125,7 +125,7 @@ describe('doctor', () => {
     const { code, row } = await rowsOf(...at(`mqtt://127.0.0.1:${port}`));
     expect(code).toBe(4);
     expect(row('radio, telemetry')?.detail.replace(`:${port}`, ':PORT')).toMatchInlineSnapshot(
-      `"mqtt://127.0.0.1:PORT does not answer within 3 s"`,
+      `"mqtt://127.0.0.1:PORT did not respond within 3 s"`,
     );
   });
 
@@ -165,8 +165,8 @@ describe('rows', () => {
     expect(nodeRow({ ...machine, nodeVersion: '24.9.0' })).toMatchInlineSnapshot(`
       {
         "check": "node",
-        "detail": "24.9.0; tested with 24.21.0",
-        "mend": "run bin/roost of a checkout after npm ci, or the package built for the board",
+        "detail": "24.9.0 (tested version: 24.21.0)",
+        "mend": "use the bundled Node.js: run bin/roost in a checkout after npm ci, or install the package built for this board",
         "status": "warn",
       }
     `);
@@ -178,8 +178,8 @@ describe('rows', () => {
     expect(architectureRow({ ...machine, architecture: 'arm' })).toMatchInlineSnapshot(`
       {
         "check": "machine",
-        "detail": "linux on arm is not tested with",
-        "mend": "robots need 64-bit Linux: a Raspberry Pi 3 or newer with a 64-bit system",
+        "detail": "linux on arm is not a tested platform",
+        "mend": "use 64-bit Linux on robots, for example a Raspberry Pi 3 or later with a 64-bit OS",
         "status": "warn",
       }
     `);
@@ -190,7 +190,7 @@ describe('rows', () => {
     expect(clockRow(fine)).toMatchInlineSnapshot(`
       {
         "check": "clock",
-        "detail": "steps of 0.0 us; time asleep shows",
+        "detail": "resolution 0.0 us; suspend can be detected",
         "mend": null,
         "status": "ok",
       }
@@ -198,7 +198,7 @@ describe('rows', () => {
     expect(clockRow({ ...fine, awakeSeconds: 40 })).toMatchInlineSnapshot(`
       {
         "check": "clock",
-        "detail": "steps of 0.0 us; it slept 60 s since its start, and that shows",
+        "detail": "resolution 0.0 us; detected 60 s of suspend since boot",
         "mend": null,
         "status": "ok",
       }
@@ -231,8 +231,8 @@ describe('rows', () => {
     expect({ ...denied, detail: denied.detail.replace(folder, '') }).toMatchInlineSnapshot(`
       {
         "check": "ports",
-        "detail": "this user may not open /dev/ttyACM1",
-        "mend": "type: sudo usermod -aG dialout $USER, and log in again",
+        "detail": "permission denied for /dev/ttyACM1",
+        "mend": "run sudo usermod -aG dialout $USER, then log in again",
         "status": "warn",
       }
     `);
@@ -249,7 +249,7 @@ describe('rows', () => {
     const { status, detail } = stateRow(blocked, 25);
     expect(status).toBe('fail');
     expect(detail.replace(`${folder}/`, '')).toMatchInlineSnapshot(
-      `"swarm.yaml/state (to be made) cannot be written: ENOTDIR"`,
+      `"cannot write to swarm.yaml/state (will be created): ENOTDIR"`,
     );
     expect(readdirSync(folder).filter((name) => name.startsWith('.roost'))).toEqual([]);
   });

@@ -49,15 +49,15 @@ test('roost join shows a QR code on a terminal that is wide enough', async () =>
   const text = lines.filter((line) => !line.startsWith('\x1b[40;97m'));
   expect(lines.length - text.length).toBeGreaterThan(24);
   expect(text.join('\n').replaceAll(ROOST, 'roost')).toMatchInlineSnapshot(`
-    "This is the key of r1. Whoever sees it, or a picture of it, can speak as any member.
-    Scan it at the robot into: roost join --accept
-    Then clear the terminal and what can be scrolled back: clear"
+    "This QR code contains the key of r1. Anyone who sees or photographs it can impersonate any member.
+    On the robot or pad, run this command and scan the code: roost join --accept
+    Afterward, clear the terminal and its scrollback: clear"
   `);
   expect(stdout).not.toContain('roost-key-1');
 
   const narrow = await run('script', onTerminal(40, 'join r1'), { cwd });
   expect(narrow.code).toBe(2);
   expect(narrow.stdout.trim()).toMatchInlineSnapshot(
-    `"roost: this terminal has 40 columns, and the code needs 53: make it wider, or use --out"`,
+    `"roost: the QR code needs 53 columns, but the terminal has 40; widen the terminal, or use --out"`,
   );
 });

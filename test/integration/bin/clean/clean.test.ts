@@ -131,7 +131,7 @@ test('tells first, then clears a robot that is no more, and nothing else', async
   const again = await clean();
   expect(again).toMatchObject({ code: 0, stdout: '' });
   expect(withoutPorts(again.stderr)).toMatchInlineSnapshot(`
-    "roost: mqtt://127.0.0.1:PORT has nothing of orchard to clear
+    "roost: nothing to clear for swarm orchard on mqtt://127.0.0.1:PORT
     "
   `);
 });
@@ -141,7 +141,7 @@ test('leaves those that are online, unless it is forced', async () => {
   const refused = await clean();
   expect(refused).toMatchObject({ code: 3, stdout: '' });
   expect(refused.stderr).toMatchInlineSnapshot(`
-    "roost: nothing was cleared, because these members that are not in swarm.yaml are online: r9; stop them first, use the newest swarm file, or clear them anyway with --force
+    "roost: nothing was cleared, because these members that are not in swarm.yaml are online: r9; stop them first, use the latest swarm file, or use --force to clear their messages anyway
     "
   `);
   expect(await remaining()).toHaveLength(5);
@@ -173,7 +173,7 @@ test('with --all nothing is left of the swarm, and all of others', async () => {
   const refused = await clean(['--all']);
   expect(refused.code).toBe(3);
   expect(refused.stderr).toMatchInlineSnapshot(`
-    "roost: nothing was cleared, because these members are online: r1, p1; stop them first, or clear them anyway with --force
+    "roost: nothing was cleared, because these members are online: r1, p1; stop them first, or use --force to clear their messages anyway
     "
   `);
 
@@ -196,7 +196,7 @@ test('a user without rights is told, and not that all is well', async () => {
   const { code, stdout, stderr } = await clean([], telemetry);
   expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
   expect(withoutPorts(stderr)).toMatchInlineSnapshot(`
-    "roost: mqtt://127.0.0.1:PORT still has homeassistant/device/orchard_r9/config, uagv/v2/roost/orchard.r9/connection, vda5050/v3/roost/orchard.r9/connection, roost/orchard/robots/r9/state, roost/orchard/robots/r9/availability; allow this user to publish there
+    "roost: cannot clear homeassistant/device/orchard_r9/config, uagv/v2/roost/orchard.r9/connection, vda5050/v3/roost/orchard.r9/connection, roost/orchard/robots/r9/state, roost/orchard/robots/r9/availability on mqtt://127.0.0.1:PORT; allow this user to publish to these topics
     "
   `);
   expect(stderr).not.toContain(SECRET);
@@ -215,14 +215,14 @@ test('no broker, a wrong password, and no telemetry', async () => {
   );
   expect(refused).toMatchObject({ code: 4, stdout: '' });
   expect(withoutPorts(refused.stderr)).toMatchInlineSnapshot(`
-    "roost: the broker at mqtt://127.0.0.1:PORT refused the connection: this user may not connect; check the user name, password and access rights
+    "roost: the broker at mqtt://127.0.0.1:PORT refused the connection: not authorized; check the user name, password and access list
     "
   `);
 
   const none = await clean([], '# no telemetry');
   expect(none).toMatchObject({ code: 3, stdout: '' });
   expect(none.stderr).toMatchInlineSnapshot(`
-    "roost: swarm.yaml names no broker for telemetry, so there is nothing to clean; if there was one, name it: roost clean --set telemetry.mqtt=mqtt://HOST
+    "roost: swarm.yaml has no telemetry broker, so there is nothing to clean; to clean a broker that you used before, run: roost clean --set telemetry.mqtt=mqtt://HOST
     "
   `);
 });

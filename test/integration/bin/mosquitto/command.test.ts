@@ -25,7 +25,7 @@ test('a new swarm has a broker, and is fit for use', async () => {
   `);
   expect(stdout).toContain('  mosquitto -c broker/mosquitto.conf\n');
   expect(/^ +broker .*/m.exec((await here('check')).stdout)?.[0]).toMatchInlineSnapshot(
-    `"  broker     user %id, password in broker/passwords/%id.password, authority broker/ca.crt"`,
+    `"  broker     user %id, password in broker/passwords/%id.password, CA certificate broker/ca.crt"`,
   );
   expect(read('swarm.yaml')).toContain('radio: { mqtt: "mqtts://hub.local:8899" }');
 });
@@ -33,7 +33,7 @@ test('a new swarm has a broker, and is fit for use', async () => {
 test('a swarm that is there is told the lines that its file lacks, and then no more', async () => {
   await init('--robots', '2');
   expect((await init(...BROKER)).stderr).toMatchInlineSnapshot(`
-    "roost: swarm.yaml, swarm.schema.json, swarm.key: they are there already; for a swarm that is there, write roost init -c swarm.yaml --mosquitto broker
+    "roost: swarm.yaml, swarm.schema.json, swarm.key already exist; to add a broker to an existing swarm, run roost init -c swarm.yaml --mosquitto broker
     "
   `);
   expect(existsSync(path('broker'))).toBe(false);
@@ -42,11 +42,11 @@ test('a swarm that is there is told the lines that its file lacks, and then no m
   const { stdout } = await again('--broker', 'mqtts://hub.local');
   expect(read('swarm.yaml')).toBe(before);
   expect(stdout).toMatchInlineSnapshot(`
-    "Add these lines into swarm.yaml, in place of those that are there:
+    "Add these lines to swarm.yaml, replacing any existing settings with the same names:
       radio: { mqtt: "mqtts://hub.local:8883" }
       telemetry: { mqtt: "mqtts://hub.local:8883" }
       broker: { user: "%id", passwordFile: "./broker/passwords/%id.password", caFile: "./broker/ca.crt" }
-    Start the broker here, or install it as its README says:
+    Start the broker on this machine, or follow its README to install it:
       mosquitto -c broker/mosquitto.conf
       less broker/README.txt
     "
@@ -58,7 +58,7 @@ test('a swarm that is there is told the lines that its file lacks, and then no m
   const last = await again();
   expect(last.code).toBe(0);
   expect(last.stderr).toMatchInlineSnapshot(`
-    "roost: broker: nothing was missing
+    "roost: broker: already up to date
     "
   `);
   expect(last.stdout).not.toContain('radio: ');
@@ -98,7 +98,7 @@ describe('what is refused', () => {
     const { mosquitto: _, ...without } = command;
     const told = refusal(() => run({ ...without, config: 'swarm.yaml' }));
     expect(told).toMatchInlineSnapshot(
-      `"-c is for a broker of a swarm that is there; write roost init -c swarm.yaml --mosquitto broker"`,
+      `"-c adds a broker to an existing swarm, so it requires --mosquitto and takes no directory argument; for example, run roost init -c swarm.yaml --mosquitto broker"`,
     );
     expect(refusal(() => run({ ...command, folder: 'orchard', config: 'swarm.yaml' }))).toBe(told);
   });
@@ -111,7 +111,7 @@ describe('what is refused', () => {
     expect(
       refusal(() => run({ ...command, config, mosquitto: path('broker') })),
     ).toMatchInlineSnapshot(
-      `"swarm.yaml: no member of this swarm has a broker; add a line such as telemetry: { mqtt: "mqtts://localhost:8883" }"`,
+      `"swarm.yaml: this swarm does not use an MQTT broker; add a line such as telemetry: { mqtt: "mqtts://localhost:8883" }"`,
     );
   });
 
@@ -128,7 +128,7 @@ describe('what is refused', () => {
     vi.stubEnv('PATH', path());
     onTestFinished(() => void vi.unstubAllEnvs());
     expect(refusal(() => setUp())).toMatchInlineSnapshot(
-      `"there is no openssl, which makes certificates; type: sudo apt install openssl"`,
+      `"openssl is required to create certificates, but was not found; install it with: sudo apt install openssl"`,
     );
   });
 });
@@ -151,7 +151,7 @@ describe('a list of links', () => {
     writeFileSync(path('swarm.yaml'), read('swarm.yaml').replace(/^radio: .*/m, radio));
     const { stdout, stderr } = await here('init', '-c', 'swarm.yaml', ...BROKER);
     expect(stdout.split('Start')[0]).toMatchInlineSnapshot(`
-      "Add these lines into swarm.yaml, in place of those that are there:
+      "Add these lines to swarm.yaml, replacing any existing settings with the same names:
         radio:
           - { udp: "%id.local:7440" }
           - { mqtt: "mqtts://hub:8883" }

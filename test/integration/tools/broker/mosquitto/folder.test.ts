@@ -56,8 +56,8 @@ describe('the folder', () => {
     expect(setUp({ hosts }).notes).toEqual([]);
     expect(setUp({ hosts: ['hub.local', ...hosts] }).notes).toMatchInlineSnapshot(`
       [
-        "broker/server.crt is not for hub.local; for a new one remove server.crt and server.key and type this again",
-        "broker/mosquitto.conf listens for this machine alone, and members call it hub.local; take the address out of its line listener",
+        "broker/server.crt is not valid for hub.local; to generate a new certificate, delete server.crt and server.key and repeat this command",
+        "broker/mosquitto.conf accepts only local connections, but members connect to hub.local; remove the address from its listener line",
       ]
     `);
     rmSync(path('broker/mosquitto.conf'));
@@ -86,7 +86,7 @@ describe('the folder', () => {
     expect(setUp({ robots: THREE_ROBOTS })).toMatchInlineSnapshot(`
       {
         "notes": [
-          "colleague may connect, and the swarm file does not name them; whoever is gone is shut out by mosquitto_passwd -D broker/roost.passwd NAME",
+          "these broker users are not in the swarm file but can still connect: colleague; to remove one, run: mosquitto_passwd -D broker/roost.passwd NAME",
         ],
         "users": [
           "r9",
@@ -111,7 +111,7 @@ describe('the folder', () => {
     writeFileSync(path('broker/roost.acl'), before.replace(right, 'topic read roost/#\n'));
     expect(setUp().notes).toMatchInlineSnapshot(`
       [
-        "the rights of r2 in broker/roost.acl are not those that the swarm file asks for; where nobody wanted that, take these sections out and type this again",
+        "the permissions of r2 in broker/roost.acl differ from what the swarm file requires; unless this is intentional, delete those sections and repeat this command",
       ]
     `);
     const r2 = /# robot r2\nuser r2\n(topic .*\n)+\n?/;
@@ -126,7 +126,7 @@ describe('the folder', () => {
     rmSync(path('broker/passwords/r1.password'));
     expect(setUp().notes).toMatchInlineSnapshot(`
       [
-        "the password of r1 is not in broker/passwords/r1.password, where others may not look for it; if it is lost, type mosquitto_passwd -D broker/roost.passwd r1 and then this again, for a new one",
+        "the password file for r1 (broker/passwords/r1.password) was not found, which is fine if you moved it; if it is lost, run mosquitto_passwd -D broker/roost.passwd r1 and repeat this command to generate a new password",
       ]
     `);
     mosquittoPasswd('-D', path('broker/roost.passwd'), 'r1');
@@ -142,23 +142,23 @@ describe('the folder', () => {
     expect(
       normalize(setUp({ nowMs }).notes[0], { date: /\d{4}-\d\d-\d\d/g }),
     ).toMatchInlineSnapshot(
-      `"broker/server.crt is valid until <date>; for a new one remove server.crt and server.key and type this again"`,
+      `"broker/server.crt is only valid until <date>; to generate a new certificate, delete server.crt and server.key and repeat this command"`,
     );
     rmSync(path('broker/ca.key'));
     expect(setUp().notes).toEqual([]);
     const hosts = ['new.local', '10.0.0.7'];
     expect(setUp({ hosts }).notes).toMatchInlineSnapshot(`
       [
-        "broker/server.crt is not for new.local, 10.0.0.7; for a new one remove server.crt and server.key and type this again",
+        "broker/server.crt is not valid for new.local, 10.0.0.7; to generate a new certificate, delete server.crt and server.key and repeat this command",
       ]
     `);
     rmSync(path('broker/server.key'));
     expect(refusal(() => setUp())).toMatchInlineSnapshot(
-      `"broker/server.crt is there and broker/server.key is not; remove it, and this makes both anew"`,
+      `"broker/server.crt exists, but broker/server.key is missing; delete the remaining file and repeat this command to generate both"`,
     );
     rmSync(path('broker/server.crt'));
     expect(refusal(() => setUp())).toMatchInlineSnapshot(
-      `"broker/ca.crt is there and broker/ca.key is not; put the other one back beside it"`,
+      `"broker/ca.crt exists, but broker/ca.key is missing; restore the missing file"`,
     );
     rmSync(path('broker/ca.crt'));
     expect(setUp({ hosts }).written).toEqual([
@@ -171,7 +171,7 @@ describe('the folder', () => {
     cpSync(path('broker/server.crt'), path('broker/ca.crt'));
     expect(setUp({ hosts }).notes).toMatchInlineSnapshot(`
       [
-        "broker/server.crt is not from the authority in broker/ca.crt; for a new one remove server.crt and server.key and type this again",
+        "broker/server.crt was not signed by the CA in broker/ca.crt; to generate a new certificate, delete server.crt and server.key and repeat this command",
       ]
     `);
   });
