@@ -63,7 +63,7 @@ function arrivalText(data: ModelIndex, arrival: number): string {
   const { arrivals, frames, fates } = data.model;
   const frame = arrivals.frame[arrival]!;
   const { group, name, help } = fates[arrivals.fate[arrival]!]!;
-  const what = `${frameText(data, frame)} from ${data.nameOf(frames.sender[frame]!)}`;
+  const what = `${frameText(data, frame)}, from ${data.nameOf(frames.sender[frame]!)}`;
   if (group === 'heard') return `receives ${what}`;
   if (group === 'refused') return `rejects ${what}: ${help}`;
   const how = `${name.replace('lost: ', '')}: ${help}`;

@@ -29,7 +29,7 @@ test.each([
     onTestFinished(close);
     await page.getByRole('application').waitFor();
     expect(await page.locator('.chart.battery:visible').count()).toBe(charts);
-    expect(await page.getByRole('region', { name: 'What to change' }).count()).toBe(
+    expect(await page.getByRole('region', { name: 'Recommended changes' }).count()).toBe(
       count === 3 ? 0 : 1,
     );
     for (const colorScheme of ['light', 'dark'] as const) {

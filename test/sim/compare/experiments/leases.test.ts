@@ -22,7 +22,8 @@ describe.each([1, 2, 3, 4, 5])('a robot stands still before it acts (seed %i)', 
   const between = (low: number, high: number): PauseScenario => ({
     ...{ seed, leaseMs: LEASE_MS, pauseMs: random.between(low, high) },
   });
-  const isRefused = ({ story }: PauseResult) => story.some(({ text }) => /refuses r1/.test(text));
+  const isRefused = ({ story }: PauseResult) =>
+    story.some(({ text }) => /refuses (to admit )?r1/.test(text));
 
   test('a lease does not keep it off the pad when another robot is there', () => {
     expect(runPausedHolder(between(1600, 3400), false).together).toBe(2);
