@@ -14,7 +14,11 @@ export function gpioRow(root: string, needed: boolean, mayOpen: MayOpen = canOpe
   const bad = needed ? failed : warn;
   if (chips.length === 0) {
     if (!needed) return null;
-    return failed('gpio', 'this machine has no GPIO pins', 'use an Arduino: johnny-five: firmata');
+    return failed(
+      'gpio',
+      'this machine has no GPIO pins',
+      'run the member on a Raspberry Pi, or connect an Arduino and set johnny-five: firmata in its board setting',
+    );
   }
   if (!chips.some((name) => mayOpen(join(root, 'dev', name)))) {
     const hint = 'run sudo usermod -aG gpio $USER, then log in again';

@@ -52,10 +52,10 @@ describe('roost member', () => {
     expect(await changeMembers(busy, REMOVE, Number.POSITIVE_INFINITY)).toMatchObject({
       done: true,
     });
-    const refused = swarmLedBy('r2', ['r3 is no robot of the swarm']);
+    const refused = swarmLedBy('r2', ['r3 is not a robot in this swarm']);
     expect(await changeMembers(refused, REMOVE, Number.POSITIVE_INFINITY)).toEqual({
       done: false,
-      why: 'r3 is no robot of the swarm',
+      why: 'r3 is not a robot in this swarm',
     });
   });
 
