@@ -143,7 +143,7 @@ describe('a board', () => {
   test.each([
     ['r1', 'own', undefined, /own without run.*run: \[node/],
     ['r1', { socket: 'a\nfolder /srv' }, undefined, /control character/],
-    ['robot', null, { count: 2, board: { own: true, run: ['node'] } }, /fixed id/],
+    ['robot', null, { count: 2, board: { own: true, run: ['node'] } }, /fixed ID/],
   ])('is refused for %s with %j %j', (id, board, robots, message) => {
     const config = load(board, robots);
     expect(() => assertDeployable(config, id)).toThrow(message);

@@ -39,7 +39,7 @@ state: ''
       swarm.yaml:1:8: invalid value for swarm: 'or chard'; use 1 to 32 letters, digits, - or _
       swarm.yaml:2:1: unknown setting 'zoen'; did you mean 'zone'?
       swarm.yaml:3:6: invalid value for key: { file: ./swarm.key, env: KEY }; use either { file: ./swarm.key } or { env: ROOST_KEY }
-      swarm.yaml:4:18: radio.serial.path is required (path of the serial port; %id in it stands for the member's own id); for example, add path: /dev/ttyUSB0
+      swarm.yaml:4:18: radio.serial.path is required (the path of the serial port, in which %id is replaced with the member's ID); for example, add path: /dev/ttyUSB0
       swarm.yaml:5:20: telemetry.mqtt: unsupported broker URL scheme 'http:'; use the form mqtt://HOST:1883 (or mqtts://, ws:// or wss://)
       swarm.yaml:5:55: telemetry.homeAssistant must be true or false, but is the number 1; for example, use homeAssistant: true
       swarm.yaml:5:67: invalid value for telemetry.vda5050: '3.1'; did you mean '2.1'?
@@ -54,7 +54,7 @@ state: ''
       swarm.yaml:9:56: unknown setting 'batery' in robots.1.board.virtual; did you mean 'battery'?
       swarm.yaml:10:11: the ID 'r1' is already used by robots.0; give each robot, pad and corridor a unique ID
       swarm.yaml:10:37: invalid value for robots.2.board.johnny-five: 'firmta'; did you mean 'firmata'?
-      swarm.yaml:11:5: robots.3 must be a mapping, but is the string 'r3'; for example, use - { id: r1, rank: 1, board: virtual }
+      swarm.yaml:11:5: robots.3 must be a mapping, but is the string 'r3'; for example, use { id: r1, rank: 1, board: virtual }
       swarm.yaml:12:11: robots.4.id must be a string, but is the number 7; put the value in quotes: id: "7"
       swarm.yaml:12:20: rank 1 is already used by robots.0; give each robot a unique rank
       swarm.yaml:12:30: robots.4.board must be a string or a mapping, but is the number 3; for example, use board: virtual
@@ -277,7 +277,7 @@ describe('members', () => {
       "
       swarm.yaml has 2 problems
         swarm.yaml:1:1: pads is required (the charging pads of the zone, listed in the same order on every member); for example, add pads: [{ id: p1, board: virtual, guard: controller }]
-        swarm.yaml:5:1: robots must be a list or a number or a mapping, but is empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
+        swarm.yaml:5:1: robots must be a list, a whole number or a mapping, but is empty; for example, use robots: [{ id: r1, rank: 1, board: virtual }]
       "
     `);
   });

@@ -183,7 +183,7 @@ describe('a swarm that is too large for its radio', () => {
     expect(radioWarnings(load({ robots: robots(30) }))).toEqual([]);
     expect(radioWarnings(load({ robots: robots(50) }))).toMatchInlineSnapshot(`
       [
-        "51 members are too many for one hc12 channel: when all start at once they may never find together, and each election takes 6 s; make zones of it, on channels of their own, or take a faster radio",
+        "51 members are too many for one hc12 channel: if they all start together, the swarm may never form, and each leader election takes 6 s; split the swarm into zones on separate channels, or use a faster radio",
       ]
     `);
   });
@@ -193,7 +193,7 @@ describe('a swarm that is too large for its radio', () => {
     expect(radioWarnings(load({ radio, robots: robots(8) }))).toEqual([]);
     expect(radioWarnings(load({ radio, robots: robots(20) }))).toMatchInlineSnapshot(`
       [
-        "a token may grow to 135 bytes while everybody waits, and this radio takes 100: it would not be passed on then; have fewer robots in the zone, or another radio",
+        "a token can grow to 135 bytes when all robots are waiting, but this radio's frames are limited to 100 bytes, so the token could not be passed on; put fewer robots in the zone, or use another radio",
       ]
     `);
   });
@@ -202,7 +202,7 @@ describe('a swarm that is too large for its radio', () => {
     const radio = 'radio: { serial: { driver: transparent, path: p, module: sik } }';
     expect(radioWarnings(load({ radio }))).toMatchInlineSnapshot(`
       [
-        "a SiK radio takes turns with one other, and there are 3 members; use its multi-point firmware, or radios that share a channel, such as HC-12 or E22",
+        "SiK radios work in pairs, but the swarm has 3 members; use the SiK multipoint firmware, or radios that share a channel, such as the HC-12 or E22",
       ]
     `);
     expect(radioWarnings(load({ radio, robots: robots(1) }))).toEqual([]);
@@ -232,7 +232,7 @@ describe('a module that is set otherwise than its timing reckons with', () => {
   test('is told for slow LoRa', () => {
     expect(warnings(`${reyax}, spreadingFactor: 12`)).toMatchInlineSnapshot(`
       [
-        "as the module is set, a frame takes 8.2 times as long as timing lora-sf9 reckons with: answers come too late, and more air time is used than is counted; set the module to be faster, or name the timing that fits it",
+        "with these module settings, a frame takes 8.2 times as long as the lora-sf9 timing profile assumes, so replies arrive late and air time is undercounted; configure a faster air rate, or set timing to a profile that matches the module",
       ]
     `);
     expect(warnings(`${reyax}, bandwidthKhz: 125`, 'lora-sf7')[0]).toContain('2.');
@@ -253,14 +253,14 @@ describe('a module that is set otherwise than its timing reckons with', () => {
   test('is told for a frequency where less is allowed', () => {
     expect(warnings(`${reyax}, frequencyMhz: 868.5`)).toMatchInlineSnapshot(`
       [
-        "at 868.5 MHz a transmitter may use 1 % of the time in Europe, and members keep to that; choose frequencyMhz: 869.525, which has 10 %, or write what your country allows as dutyPercent",
+        "the European duty cycle limit at 868.5 MHz is 1 %, which leaves members little air time; use frequencyMhz: 869.525, where the limit is 10 %, or set dutyPercent if your country has a higher limit",
       ]
     `);
     expect(warnings(`${reyax}, frequencyMhz: 868.5, dutyPercent: 5`)[0]).toMatchInlineSnapshot(
-      `"at 868.5 MHz a transmitter may use 1 % of the time in Europe, and dutyPercent says 5 %; choose frequencyMhz: 869.525, which has 10 %, or see that your country allows it"`,
+      `"the European duty cycle limit at 868.5 MHz is 1 %, but dutyPercent allows 5 %; use frequencyMhz: 869.525, where the limit is 10 %, or lower dutyPercent unless your country permits this"`,
     );
     expect(warnings('driver: transparent, module: e22')[0]).toMatchInlineSnapshot(
-      `"which channel the module has is not known: as it is delivered, one for 868 or 900 MHz may send for 1 % of the time in Europe, and members take 10 %; write dutyPercent: 1, or 10 for one of 433 MHz"`,
+      `"channel is not set, so members assume a duty cycle limit of 10 %, but 868 and 900 MHz modules are limited to 1 % in Europe on their factory channel; set dutyPercent: 1, or dutyPercent: 10 for a 433 MHz module"`,
     );
     // Its signal would reach beyond.
     expect(warnings(`${reyax}, frequencyMhz: 869.42`)).toHaveLength(1);

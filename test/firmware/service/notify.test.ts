@@ -85,7 +85,7 @@ describe('notify.pl', () => {
     });
     expect(ended).toMatchObject({ status: 7, stdout: 'nobody to tell' });
     expect(normalize(ended.stderr)).toMatchInlineSnapshot(`
-      "<3>notify.pl: <scratch>/nowhere: No such file or directory; is this started by systemd?
+      "<3>notify.pl: cannot connect to the systemd notification socket <scratch>/nowhere: No such file or directory
       "
     `);
   });
@@ -99,7 +99,9 @@ describe('notify.pl', () => {
   test('says which program is missing', () => {
     const ended = spawnSync('perl', [launcher, '/nowhere/roost'], { encoding: 'utf8' });
     expect(ended.status).toBe(127);
-    expect(ended.stderr).toBe('<3>notify.pl: /nowhere/roost: No such file or directory\n');
+    expect(ended.stderr).toBe(
+      '<3>notify.pl: cannot run /nowhere/roost: No such file or directory\n',
+    );
   });
 
   test('is clean Perl', () => {

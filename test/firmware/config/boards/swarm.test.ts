@@ -222,9 +222,9 @@ describe('mistakes', () => {
       swarm.yaml with boards/r1.yaml and boards/p1.yaml has 5 problems
         swarm.yaml:2:7: zone must be a string, but is the number 3; put the value in quotes: zone: "3"
         swarm.yaml:6:49: unknown setting 'prt' in pads.0.board; did you mean 'port'?
-        boards/r1.yaml:16:15: battery.capacityAh must be greater than 0, but is 0; use a higher value
-        boards/r1.yaml:19:14: dock.pin is D0, the serial line to the computer; take one of D2, D3, D8, D9, D10, D11, D12, A1, A2, A3, A4, A5
-        boards/p1.yaml:29:1: unknown setting 'deadman'; did you mean 'deadMan'?
+        boards/r1.yaml:17:15: battery.capacityAh must be greater than 0, but is 0; use a higher value
+        boards/r1.yaml:20:14: dock.pin is D0, the serial connection to the computer; use one of D2, D3, D8, D9, D10, D11, D12, A1, A2, A3, A4, A5
+        boards/p1.yaml:30:1: unknown setting 'deadman'; did you mean 'deadMan'?
       "
     `);
   });
@@ -235,7 +235,7 @@ describe('mistakes', () => {
       about(robots('{ johnny-five: firmata, port: /dev/x, file: ./boards/r1.yaml }')),
     ).toMatchInlineSnapshot(`
       "
-      boards/r1.yaml:8:8: invalid value for model: 'due'; use one of: uno, nano, pi
+      boards/r1.yaml:9:8: invalid value for model: 'due'; use one of: uno, nano, pi
       "
     `);
   });
