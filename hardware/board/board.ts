@@ -1,6 +1,6 @@
 /**
  * The resolved description of a board: pin assignments, calibration and timing. It comes from a
- * board file (docs/start/hardware.md), and drivers, virtual boards and wiring pages all use it.
+ * board file (docs/reference/boards.md), and drivers, virtual boards and wiring pages all use it.
  *
  * All defaults have been applied (complete.ts).
  */

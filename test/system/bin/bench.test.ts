@@ -123,26 +123,26 @@ test('a pipe: power by hand and a docking, one line after the other', async () =
     run.err.match(/^roost: .*/gm)?.map((line) => line.replace(ROOST, 'roost')),
   ).toMatchInlineSnapshot(`
     [
-      "roost: not confirmed, nothing done",
-      "roost: there is no command 'foo'; help lists them",
+      "roost: canceled because you did not type yes",
+      "roost: unknown command 'foo'; type help to list the commands",
     ]
   `);
   const steps = run.out.slice(0, run.out.search(/^board /m));
   // Without current, the sensor's noise has either sign.
   expect(steps.replaceAll(/[+-]\d\.\d\d A/g, 'AMPS')).toMatchInlineSnapshot(`
-    "1/7 the light blinks fast: look
+    "1/7 check that the LED is blinking fast
     2/7 put a robot on the pad
-        seen: contact at D2
+        OK: contact at D2 closed
     3/7 close the relay
-        seen: the feedback closes
-    4/7 does current flow?
-        seen: at least 0.05 A: AMPS
+        OK: feedback contact closed
+    4/7 check the charging current
+        OK: at least 0.05 A (measured AMPS)
     5/7 open the relay
-        seen: the feedback opens
-    6/7 is the current gone?
-        seen: less than 0.05 A: AMPS
-    7/7 the light is dark again
-    all steps done, all as it should be
+        OK: feedback contact open
+    6/7 check that the current has stopped
+        OK: less than 0.05 A (measured AMPS)
+    7/7 check that the LED is off
+    all steps passed
     "
   `);
   expect(run.out).toMatch(/^contact +closed\b.*\bD2\b.*\blow\b/m);
@@ -171,7 +171,7 @@ test('one command that closes the relay gives it its time', async () => {
   const outcome = await roost(['bench', 'p1', 'relay', 'close', '2', '--yes', '-c', swarm]);
   expect(outcome.code).toBe(0);
   expect(outcome.stdout).toMatchInlineSnapshot(`
-    "relay closed; it opens by itself within 2 s
+    "relay closed; it will open automatically within 2 s
     "
   `);
   const opened = await sees(before, { event: 'relay', closed: false });
@@ -186,7 +186,7 @@ test('a voltmeter reading gets into the board file, and its comments stay there'
   const asked = await roost(['bench', 'r1', 'calibrate', '7.9', '-c', swarm]);
   expect(asked.code).toBe(2);
   expect(/^roost: .*/m.exec(asked.stderr)?.[0]).toMatchInlineSnapshot(
-    `"roost: not confirmed, nothing done"`,
+    `"roost: canceled because you did not type yes"`,
   );
   const absurd = await roost(['bench', 'r1', 'calibrate', '14', '--yes', '-c', swarm]);
   expect([absurd.code, absurd.stderr]).toEqual([2, expect.stringMatching(/^roost: .*\b14\b/m)]);
@@ -291,7 +291,7 @@ test('a panel on a real terminal: redrawn in place, restored at the end, without
   expect(panel.split('\x1b[').filter((part) => /^[\d;]*m/.test(part))).toEqual([]);
   expect(
     after.slice(0, after.indexOf('code 0')).replaceAll('\r', '').trim().split('\n').at(-1),
-  ).toMatchInlineSnapshot(`"stopped, everything off"`);
+  ).toMatchInlineSnapshot(`"stopped; all outputs are off"`);
   expect(after).toMatch(/ icanon/);
   expect(after).toMatch(/ echo /);
 }, 60_000);

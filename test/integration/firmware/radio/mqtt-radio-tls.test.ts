@@ -58,7 +58,7 @@ test('a certificate that is not trusted is told, with the mend', async () => {
   expect(normalize(station.links)).toMatchInlineSnapshot(`
     [
       {
-        "reason": "this machine does not trust the certificate of mqtts://127.0.0.1:<port>; name its authority as broker: { caFile: ./ca.crt }",
+        "reason": "this machine does not trust the certificate of mqtts://127.0.0.1:<port>; specify its CA certificate with broker: { caFile: ./ca.crt }",
         "up": false,
       },
     ]
@@ -81,14 +81,14 @@ test('the authority that the configuration names is trusted, and no other', asyn
   };
   await until('a reason is told', () => station.links.length > 0);
   expect(normalize(station.links[0]!.reason)).toMatchInlineSnapshot(
-    `"the certificate of the broker's authority, <scratch>/ca.crt, is not there; copy the ca.crt of the broker there, or fix broker.caFile"`,
+    `"the CA certificate <scratch>/ca.crt was not found; copy the broker's ca.crt to that path, or fix broker.caFile"`,
   );
   expect(await reasonWith('no certificate\n')).toMatchInlineSnapshot(
-    `"<scratch>/ca.crt is no certificate of an authority; copy the ca.crt of the broker there, or fix broker.caFile"`,
+    `"<scratch>/ca.crt is not a valid CA certificate; copy the broker's ca.crt to that path, or fix broker.caFile"`,
   );
   // What the system trusts is not trusted here.
   expect(await reasonWith(other.cert)).toMatchInlineSnapshot(
-    `"the certificate of mqtts://127.0.0.1:<port> is not from the authority in <scratch>/ca.crt; copy the ca.crt of this broker there, or fix broker.caFile"`,
+    `"the certificate of mqtts://127.0.0.1:<port> was not signed by the CA in <scratch>/ca.crt; copy this broker's ca.crt to that path, or fix broker.caFile"`,
   );
   // Whoever renews it copies a file, and that is all; for a while with the old one in it.
   writeFileSync(caFile, `${other.cert}${own.cert}`);

@@ -329,7 +329,7 @@ describe('unplug', () => {
         "command": "plug r2",
         "event": "answer",
         "ok": true,
-        "text": "r2 plugged",
+        "text": "r2 plugged in",
       }
     `);
     const again = await stage.host(1);
@@ -374,7 +374,7 @@ describe('commands', () => {
         "command": "jam 5m",
         "event": "answer",
         "ok": true,
-        "text": "noise for 300 s",
+        "text": "jamming the channel for 300 s",
       }
     `);
     a.write(FRAME);
@@ -462,13 +462,13 @@ describe('paths', () => {
 
   test('a real device is left alone', async () => {
     expect(await refusal('/dev/null')).toMatchInlineSnapshot(
-      `"/dev/null is a device, which is left alone; name another path in radio.serial.path"`,
+      `"/dev/null already exists and is a device; use another path in radio.serial.path"`,
     );
   });
 
   test('a folder that is missing is named', async () => {
     expect(await refusal(join(scratch, 'nowhere', 'r2'))).toMatchInlineSnapshot(
-      `"FOLDER/nowhere/r2 cannot be made: there is no folder FOLDER/nowhere; mkdir -p FOLDER/nowhere"`,
+      `"cannot create FOLDER/nowhere/r2: directory FOLDER/nowhere not found; run mkdir -p FOLDER/nowhere"`,
     );
   });
 
@@ -485,7 +485,7 @@ describe('paths', () => {
     const path = stage.paths[0]!;
     const device = readlinkSync(path);
     expect(await refusal(path)).toMatchInlineSnapshot(
-      `"FOLDER/ether/r1 cannot be made: another ether or board has it; end that one, or use another path"`,
+      `"cannot create FOLDER/ether/r1: it is in use by another roost ether or roost board process; stop the other process, or use another path"`,
     );
     expect(readlinkSync(path)).toBe(device);
   });
