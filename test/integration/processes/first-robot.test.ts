@@ -42,7 +42,7 @@ test('the example shares the pad of a demo', { timeout: 180_000 }, async () => {
         .find((line) => /\bown\b/.test(line)) ?? '',
       { folder },
     ),
-  ).toMatchInlineSnapshot(`"roost: your program drives the robot own"`);
+  ).toMatchInlineSnapshot(`"roost: your program controls the robot "own""`);
   const { overlaps, entriesByRobot } = JSON.parse(demo.output().join('\n'));
   expect(overlaps).toBe(0);
   for (const id of ROBOTS) expect(entriesByRobot[id], id).toBeGreaterThan(0);
@@ -61,6 +61,6 @@ test('a program that does not start is told before the demo begins', async () =>
     .replace(python, '<error of Python>')
     .replace(/cd .* &&/, 'cd <folder> &&');
   expect(error.trim()).toMatchInlineSnapshot(
-    `"roost: python3 nowhere.py cannot take part: sh -c cd <folder> && exec python3 nowhere.py has ended (exit code 2); its last words: <error of Python>"`,
+    `"roost: cannot use the robot program "python3 nowhere.py": sh -c cd <folder> && exec python3 nowhere.py exited (exit code 2); last line on stderr: <error of Python>"`,
   );
 });

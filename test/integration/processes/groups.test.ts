@@ -104,7 +104,7 @@ test('four robots draw four places, keep them, and share a pad; a fifth waits', 
     logMessages(surplus.log()).find((text) => text.includes('identical-robots.md'));
   await until('the fifth reports that it waits', () => waits() !== undefined, TIMEOUT_MS);
   expect(waits()).toMatchInlineSnapshot(
-    `"all 4 places of the swarm are taken, so this robot waits: it gets no charge; take it away, or give the swarm more places and new state (docs/run/identical-robots.md)"`,
+    `"all 4 robot slots are taken, so this robot cannot join or charge; remove it, or give the swarm more slots and new state (docs/run/identical-robots.md)"`,
   );
   await killAll(first.slice(0, 2));
   const since = traces.mark();

@@ -83,7 +83,7 @@ test.each([
     expect(judge(lines, { robots, expectedExits: ['stopped'] })).toEqual([]);
     expect(readFileSync(swarm.keyFile)).toEqual(key);
     for (const member of swarm.processes.values())
-      expect(member.log()).not.toContain('contradicts');
+      expect(member.log()).not.toContain('conflicts with');
     const { stdout } = await roost(['check', '-c', swarm.file, '--json']);
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, warnings: [], members: { version: 1 } });
   });
@@ -96,7 +96,7 @@ test('a robot that was appended without added: true is told so when it starts', 
     await memberAdd(swarm, 'r4');
     const robot = swarm.start('r4', { set: ['robots.r4.added=false'] });
     await robot.ended;
-    expect(robot.log()).toMatch(/contradicts the stored state of r1: p1 .*added: true/);
-    expect(robot.log()).toMatch(/runs elsewhere.*If r4 is new to this swarm, write added: true/);
+    expect(robot.log()).toMatch(/conflicts with the stored state of r1: p1 .*added: true/);
+    expect(robot.log()).toMatch(/running elsewhere.*If r4 is new to this swarm, set added: true/);
   });
 });

@@ -55,7 +55,7 @@ test('members are added, removed and replaced while the swarm charges', {
     swarm.start('r6');
     await swarm.line('r6 has started', ({ from, event }) => from === 'r6' && event === 'boot', 0);
     expect(await change(swarm, 'add', 'r6')).toMatchInlineSnapshot(`
-      "r6 belongs to the swarm now: version 1, r1, r2, r3, r4, r5, r6
+      "r6 was added to the swarm (membership version 1: r1, r2, r3, r4, r5, r6)
       "
     `);
     await swarm.entries(1, ['r6']);
@@ -64,7 +64,7 @@ test('members are added, removed and replaced while the swarm charges', {
     // One that is off learns of all that it has missed.
     await swarm.kill('r1');
     expect(await change(swarm, 'remove', 'r6')).toMatchInlineSnapshot(`
-      "r6 belongs to the swarm no more: version 2, r1, r2, r3, r4, r5
+      "r6 was removed from the swarm (membership version 2: r1, r2, r3, r4, r5)
       "
     `);
     const removed = swarm.mark();
@@ -77,7 +77,7 @@ test('members are added, removed and replaced while the swarm charges', {
       from === 'r3' && event === 'alarm' && ALARM.lostState.test(reason ?? '');
     await swarm.line('r3 has lost its disk', outside, removed);
     expect(await change(swarm, 'replace', 'r3')).toMatchInlineSnapshot(`
-      "r3 is a member with the disk that it has now: version 3, r1, r2, r3, r4, r5
+      "r3 is a voting member again with its new disk (membership version 3: r1, r2, r3, r4, r5)
       "
     `);
 

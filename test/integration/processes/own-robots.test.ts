@@ -82,7 +82,7 @@ const ALARMS = [
   // A fault on the way is followed by a pause, in which these batteries run down.
   /^battery at \d+ %: r[12] has parked/,
   // A program that restarts with a battery this low looks as if it reported fractions.
-  /^its program reports a battery of at most 1 %/,
+  /^the program reports a battery level of at most 1 %/,
 ];
 
 /** Signals the program of r1, and waits until Roost has started another one. */
