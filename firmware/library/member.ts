@@ -112,7 +112,7 @@ export async function joinAs(
   return member;
 }
 
-const CLOSED = 'the program called close()';
+const CLOSED = 'its program has closed it';
 
 /** The valid and the bad fields of a call to `report`. */
 export function readReport<Values>(

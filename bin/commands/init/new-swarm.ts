@@ -186,7 +186,7 @@ ${udpNote(plan)}
 radio:
   ${udpEntry(plan, '    ')}
 
-# Charging works without a broker. Uncomment this line to use roost monitor, roost top and
+# Charging works without a broker. Uncomment the telemetry line to use roost monitor, roost top and
 # operator commands such as roost hold.
 # telemetry: { mqtt: ${url} }`;
 }
@@ -231,7 +231,7 @@ function overModules(radio: ModuleName, url: string, gateway: string | null): st
 radio: { serial: { driver: ${driver}${kind}, path: /dev/ttyUSB0 } }
 
 # The MQTT broker for status, events and commands. Only the gateway member needs a network
-# connection, and it forwards telemetry for the others.${gateway === null ? ' Uncomment this line to enable it.' : ''}
+# connection, and it forwards telemetry for the others.${gateway === null ? ' Uncomment the next line to enable it.' : ''}
 ${gateway === null ? '# ' : ''}telemetry: { mqtt: ${url}, gateway: ${gateway ?? 'p1'} }`;
 }
 
