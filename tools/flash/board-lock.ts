@@ -41,7 +41,7 @@ export async function lockBoard(shell: BoardShell): Promise<BoardLock> {
   throw new FlashError(
     'refused',
     said === 'taken'
-      ? `${shell.shown}: another roost flash is running on this board; try again when it has finished`
+      ? `${shell.shown}: this board is already being flashed; try again when it has finished`
       : `${shell.shown}: cannot lock the board for flashing: ${said.trim()}`,
   );
 }

@@ -40,7 +40,7 @@ unpack() {
   mkdir "$1"
   (umask 077 && tar -x -p -f - -C "$1" --no-same-owner >&2) || refuse_deployment "the transfer of $2 was incomplete; flash the board again"
   strange=$(find "$1" ! -type f ! -type d -printf '%P ' | head -c 300)
-  [ -z "$strange" ] || refuse_deployment "$2 must not contain links or device files: $(plain "$strange")"
+  [ -z "$strange" ] || refuse_deployment "$2 must not contain links or device files: $(plain "${strange% }")"
 }
 
 take_etc() {
@@ -122,7 +122,7 @@ check_configuration() {
   [ "$code" != 0 ] || { rm -f "$folder/said"; return 0; }
   said=$(tail -n 6 "$folder/said" | tr '\n' ' ')
   rm -rf "$folder"
-  die "the configuration is not valid for this release: $(plain "$said"); nothing was deployed"
+  die "the configuration is not valid for this release: $(plain "${said% }"); nothing was deployed"
 }
 
 # What Node.js makes of the member's code is kept beside its configuration, and read at each start. It has to be made by

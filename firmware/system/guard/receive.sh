@@ -82,7 +82,7 @@ refuse_release() {
 finish_release() {
   id=$1
   strange=$(find "$INCOMING" ! -type f ! -type d -printf '%P ' | head -c 300)
-  [ -z "$strange" ] || refuse_release "the release must not contain links or device files: $(plain "$strange")"
+  [ -z "$strange" ] || refuse_release "the release must not contain links or device files: $(plain "${strange% }")"
   [ -f "$INCOMING/SHA256SUMS" ] || explain_half
   is_list "$INCOMING/SHA256SUMS" || refuse_release 'SHA256SUMS is not a valid checksum list'
   is_named "$INCOMING" "$id" ||
@@ -90,11 +90,11 @@ finish_release() {
   link_missing
   others=$(cd "$INCOMING" && find . -type f ! -path ./SHA256SUMS -printf '%P\n' | sort |
     comm -23 - "$RELEASES/.listed" | head -n 3 | tr '\n' ' ')
-  [ -z "$others" ] || refuse_release "the release contains files that are not listed in SHA256SUMS: $(plain "$others")"
+  [ -z "$others" ] || refuse_release "the release contains files that are not listed in SHA256SUMS: $(plain "${others% }")"
   missing=$(cd "$INCOMING" && find . -type f -printf '%P\n' | sort | comm -13 - "$RELEASES/.listed" | head -n 3 | tr '\n' ' ')
   [ -z "$missing" ] || explain_half
   damaged=$(cd "$INCOMING" && sha256sum --strict --quiet -c SHA256SUMS 2>/dev/null | head -n 3 | tr '\n' ' ') || true
-  [ -z "$damaged" ] || refuse_release "the release is corrupted: $(plain "$damaged")"
+  [ -z "$damaged" ] || refuse_release "the release is corrupted: $(plain "${damaged% }")"
   check_arch "$INCOMING"
   set_modes "$INCOMING"
   settle

@@ -238,10 +238,10 @@ test('an update arrives, gets well, and is told; the same once more is nothing n
   const second = release(`${NEWER}.2.0`, 'well', { 'lib/new.js': 'new' });
   const { code, said, document } = await ended(flash(second));
   expect(stableText(said).replaceAll(`${NEWER}.2.0`, '<version>')).toMatchInlineSnapshot(`
-    "roost: orders <version>-<hash> for r1
-    roost: r1: all has arrived; its board checks it
-    roost: r1: the new release starts, and has to get well
-    roost: r1 is well with <version>-<hash>"
+    "roost: sending <version>-<hash> to r1
+    roost: r1: download complete; verifying the update
+    roost: r1: starting the new release and running the health check
+    roost: r1 passed its health check and is running <version>-<hash>"
   `);
   expect({ code, document }).toMatchObject({
     code: 0,

@@ -216,7 +216,7 @@ describe('a user who is not root', () => {
     expect(board.commands().join('\n')).not.toContain('sesame');
     const refused = openSshShell({ ...options, askSecret: async () => 'shut' });
     expect(await refused.catch(({ message }) => stable(message))).toMatchInlineSnapshot(
-      `"<user>@127.0.0.1: sudo does not take that password; log in as a user who may, or let this one: put "USER ALL=(ALL) NOPASSWD: ALL" into a file in /etc/sudoers.d there"`,
+      `"<user>@127.0.0.1: incorrect sudo password; log in as a user with root access, or add "USER ALL=(ALL) NOPASSWD: ALL" to a file in /etc/sudoers.d on the board"`,
     );
   });
 });

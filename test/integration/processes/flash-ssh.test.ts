@@ -71,7 +71,7 @@ describe('a board', () => {
     expect(bad.stderr).toContain(second);
     expect(finalError(bad.stderr)).toContain('exit code 7');
     expect(rollbackError(bad.stderr)).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: 0.3.0-<hash> did not get well and was taken back (<reason>); the board runs 0.2.0-<hash> again"`,
+      `"roost: <user>@127.0.0.1: 0.3.0-<hash> failed its health check and was rolled back (<reason>); the board is running 0.2.0-<hash> again"`,
     );
     await until(
       'the old one runs again',
@@ -85,11 +85,10 @@ describe('a board', () => {
     const status = await flash('r1', '--status');
     expect(stable(status.stdout)).toMatchInlineSnapshot(`
       "member      robot r1
-      runs        0.1.0-<hash>, deployment 1
-      before      0.2.0-<hash>, deployment 2
-      trial       none
-      last trial  taken back: by hand
-      health      radio joined, store ok, body ok
+      running     0.1.0-<hash>, deployment 1
+      previous    0.2.0-<hash>, deployment 2
+      last check  rolled back: requested manually
+      health      radio joined, storage OK, hardware OK
       board       <arch>, <size> free"
     `);
   }, 300_000);
@@ -109,7 +108,7 @@ describe('a board', () => {
     const { code, stderr } = await flash('r1', '--image', 'deaf', '--wait', '2s');
     expect(code).toBe(5);
     expect(rollbackError(stderr)).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: 0.1.0-<hash> did not get well and was taken back (<reason>); nothing runs on the board, as before"`,
+      `"roost: <user>@127.0.0.1: 0.1.0-<hash> failed its health check and was rolled back (<reason>); there is no previous release, so Roost is not running on the board"`,
     );
     expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
   });
@@ -162,7 +161,7 @@ describe('a connection', () => {
     const outcome = await broken;
     expect(outcome.code).toBe(4);
     expect(stable(finalError(outcome.stderr))).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: the connection broke; nothing was switched: <user>@127.0.0.1 runs no firmware yet, as before; type the same command again to go on"`,
+      `"roost: <user>@127.0.0.1: connection lost; <user>@127.0.0.1 still has no firmware; run the same command again to resume"`,
     );
     expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
     rmSync(half);
@@ -184,7 +183,7 @@ describe('a connection', () => {
     expect(outcome.code, outcome.stderr).toBe(0);
     const notice = outcome.stderr.split('\n').findLast((line) => line.includes(board.address));
     expect(stable(`${notice}`)).toMatchInlineSnapshot(
-      `"roost: the connection to <user>@127.0.0.1 broke; the board goes on by itself"`,
+      `"roost: lost the connection to <user>@127.0.0.1; the health check continues on the board"`,
     );
     expect(JSON.parse(outcome.stdout)).toMatchObject({ verdict: 'good', deployment: 1 });
   });
@@ -216,7 +215,8 @@ describe('a connection', () => {
       await until('it is in the middle', () => existsSync(half), TIMEOUT_MS);
       child.kill('SIGINT');
       expect(await ended, stderr).toBe('SIGINT');
-      expect(stable(finalError(stderr))).toMatchSnapshot();
+      // When this file runs alone, hints name the launcher by its path.
+      expect(stable(finalError(stderr)).replaceAll(ROOST, 'roost')).toMatchSnapshot();
       getWell();
       if (isCopy) expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
       else await until('the board has decided', () => !existsSync(half), TIMEOUT_MS);
@@ -231,7 +231,7 @@ describe('a connection', () => {
     const second = await flash('r1', '--image', 'big');
     expect(second).toMatchObject({ code: 3 });
     expect(stable(finalError(second.stderr))).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: somebody is flashing it just now; wait for the end of that"`,
+      `"roost: <user>@127.0.0.1: this board is already being flashed; try again when it has finished"`,
     );
     board.cut();
     await first;

@@ -175,6 +175,10 @@ restore_cmdline() {
   printf "%-\${size}s" "$line" | head -c "$size" | dd of="$file" bs=4096 conv=notrunc,fsync 2>/dev/null
 }
 
+enable_installer() {
+  sh "$HERE/${SCRIPT_NAME}" arm
+}
+
 attempt() {
   "$@" && return 0
   say "setup step $1 failed; continuing with the next step"
@@ -184,7 +188,7 @@ attempt set_host
 attempt set_user
 attempt set_ssh
 attempt set_wifi
-attempt sh "$HERE/${SCRIPT_NAME}" arm
+attempt enable_installer
 # If the in-place edit fails, use sed as Raspberry Pi OS does. Otherwise the board would be stuck in a boot loop.
 restore_cmdline || sed -i 's/ systemd[.][^ ]*//g' "$BOOT/cmdline.txt" || say "cannot restore cmdline.txt; edit it and remove all parameters that start with 'systemd.'"
 rm -f "$HERE/${RUN_NAME}"

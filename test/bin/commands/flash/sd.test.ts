@@ -66,7 +66,7 @@ describe('roost flash --sd', () => {
       "roost: warning: r1 gets a copy of the shared swarm key, so it cannot take part in key rotation; to give it its own key, run roost keygen --master and flash again (see docs/run/keys.md)
       roost: wrote and verified 7 files (N kB)
       The card is ready for r1. Keep it safe: until the first boot, anyone who reads it can copy the key of r1.
-        1. Eject the card, insert it into the board, and power the board on within range of the Wi-Fi network Anna's barn.
+        1. Eject the card and insert it into the board. Power up the board within range of the Wi-Fi network Anna's barn.
         2. Wait two to three minutes.
         3. Check the result: roost flash r1 --status --ssh roost-admin@r1.local
       If the board does not respond, put the card back into this computer and run: roost flash r1 --status --sd card-1

@@ -248,7 +248,7 @@ describe('after a break', () => {
     await until('it is there', isReady);
     expect(second.warnings).toMatchInlineSnapshot(`
       [
-        "update: a file was damaged on this board, and is asked for again",
+        "update: a downloaded file is corrupted on disk; downloading it again",
       ]
     `);
     expect(filesThere()).toContain(part.replace('.part', ''));
@@ -302,14 +302,14 @@ describe('an order is refused', () => {
     const member = await start(makeMember({ root }));
     const key = createPrivateKey(newReleaseKeyText());
     expect(normalize(await refusal(member, { key }), VARYING)).toMatchInlineSnapshot(
-      `"its signature is not by the release key that this member trusts"`,
+      `"the request is not signed with the release key that this member trusts"`,
     );
   });
 
   test('for somebody else', async () => {
     const member = await start(makeMember({ root }));
     expect(normalize(await refusal(member, { member: 'r2' }), VARYING)).toMatchInlineSnapshot(
-      `"it is for r2 of orchard, and this is r1 of orchard"`,
+      `"the update is for r2 in swarm orchard, but this is r1 in swarm orchard"`,
     );
   });
 
@@ -317,14 +317,14 @@ describe('an order is refused', () => {
     const nowMs = () => Date.now() + 25 * 3600_000;
     const member = await start(makeMember({ root, nowMs }));
     expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"it was good until <time>, and by the clock of this board it is <time>; order the update again, or set the clock"`,
+      `"the update request expired at <time>, and the board's time is <time>; send the update again, or correct the board's clock"`,
     );
   });
 
   test('of an older version, unless that is meant', async () => {
     const member = await start(makeMember({ root, version: '0.2.1' }));
     expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"version 0.2.0 is older than 0.2.1, which runs; say --downgrade if you mean it"`,
+      `"version 0.2.0 is older than the running version 0.2.1; use --downgrade to install it anyway"`,
     );
     await ordered(member, { downgrade: true });
     await until('it is taken', () => phaseOf(member) === 'receiving');
@@ -335,7 +335,7 @@ describe('an order is refused', () => {
     release = writeRelease(join(root, 'other'), CHANGED, { arch });
     const member = await start(makeMember({ root }));
     expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"it is built for <arch>, and this board is <arch>; build it for that"`,
+      `"the release is built for <arch>, but this board is <arch>; build it for <arch>"`,
     );
   });
 
@@ -345,7 +345,7 @@ describe('an order is refused', () => {
     writeFileSync(join(root, 'run/systemd/timesync/synchronized'), '');
     const member = await start(makeMember({ root }));
     expect(normalize(await refusal(member, signed), VARYING)).toMatchInlineSnapshot(
-      `"it was signed at <time>, and it is <time>; set the clock of the machine that orders it"`,
+      `"the update request is dated <time>, but the board's time is <time>; correct the clock of the computer that sent it"`,
     );
     expect(existsSync(join(updateFolder(), 'serial'))).toBe(false);
   });
@@ -358,7 +358,7 @@ describe('an order is refused', () => {
     if (process.getuid!() === 0) chownSync(join(etc, 'swarm.yaml'), user, user);
     const member = await start(makeMember({ root, user }));
     expect(normalize(await refusal(member), { root })).toMatchInlineSnapshot(
-      `"its swarm file belongs to the member, so its release key is not to be trusted; flash it once over ssh"`,
+      `"the swarm file on the board is owned by the service user, so its release key cannot be trusted; flash the board over SSH once"`,
     );
   });
 
@@ -367,7 +367,7 @@ describe('an order is refused', () => {
     mkdirSync(root);
     const member = await start(makeMember({ root }));
     expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"this member does not run from a release on a board; roost flash --ssh puts one there"`,
+      `"this member was not installed with roost flash; install it with roost flash --ssh first"`,
     );
   });
 
@@ -385,7 +385,7 @@ describe('an order is refused', () => {
     await until('it answers', () => second.told.length > 0);
     expect(second.last()).toMatchObject({ phase: 'refused' });
     expect(normalize(second.last()!.message, VARYING)).toMatchInlineSnapshot(
-      `"it is no newer than an order that this board took before; order the update again"`,
+      `"the update request is not newer than the last one that this board accepted; send the update again"`,
     );
   });
 
@@ -396,7 +396,7 @@ describe('an order is refused', () => {
     await ordered(member);
     await until('it is refused', () => phaseOf(member) === 'refused');
     expect(normalize(member.last()!.message, VARYING)).toMatchInlineSnapshot(
-      `"the board is busy with 0.2.0-<hash>; order it again later"`,
+      `"the board is still installing 0.2.0-<hash>; try again later"`,
     );
     expect(isReady()).toBe(true);
   });
@@ -407,7 +407,7 @@ test('without room it ends, and nothing is left', async () => {
   makeSender(release, await ordered(member), member);
   await until('it is refused', () => phaseOf(member) === 'refused');
   expect(normalize(member.last()!.message, VARYING)).toMatchInlineSnapshot(
-    `"there is no room for it: 1.0 MB are free, and 18.0 MB are needed"`,
+    `"not enough disk space: 18.0 MB required, 1.0 MB free"`,
   );
   await until('it is cleared', () => filesThere().length === 0);
 });
@@ -421,7 +421,7 @@ test('a list whose files are larger than the order says is refused before they c
   makeSender(release, short, member);
   await until('it is refused', () => phaseOf(member) === 'refused');
   expect(normalize(member.last()!.message, VARYING)).toMatchInlineSnapshot(
-    `"the order and the list of its release do not fit"`,
+    `"the file sizes in the update request do not match the checksum list of the release"`,
   );
 });
 

@@ -134,7 +134,7 @@ describe('what only looks', () => {
     expect(
       normalize(board.run(['sh', '-s', '--', 'status'], script).stdout, VARYING),
     ).toMatchInlineSnapshot(`
-      "no firmware is deployed on this board; roost flash does it
+      "no firmware is deployed on this board; install it with roost flash
       "
     `);
     expect(readdirSync(board.root, { recursive: true })).toEqual(before);
@@ -191,7 +191,7 @@ describe('receive', () => {
     expect(
       normalize(board.slots(['receive', second.id], 'not read').stderr, VARYING),
     ).toMatchInlineSnapshot(`
-      "slots: release 1.1.0-<hash> is here already
+      "slots: release 1.1.0-<hash> is already installed
       "
     `);
   });
@@ -206,7 +206,7 @@ describe('receive', () => {
     const cut = board.slots(['receive', big.id], tar.subarray(0, 1_200_000));
     expect(cut.code).toBe(1);
     expect(normalize(cut.stderr, VARYING)).toMatchInlineSnapshot(`
-      "<tar>slots: the release came only half; flash again, and what is here already is not sent again; what runs was not changed
+      "<tar>slots: the transfer of the release was incomplete, so nothing was deployed; flash the board again to resume it
       "
     `);
     expect(board.current()).toBe(first.id);
@@ -222,7 +222,7 @@ describe('receive', () => {
     expect(
       normalize(board.slots(['deploy', first.id, '--keep-etc']).stderr, VARYING),
     ).toMatchInlineSnapshot(`
-      "slots: release 1.0.0-<hash> is not whole on this board; flash again
+      "slots: release 1.0.0-<hash> is missing or corrupted on this board; flash it again
       "
     `);
     board.must(['receive', first.id], tarOf(first.folder, ['SHA256SUMS', 'lib/runtime']));
@@ -314,12 +314,12 @@ describe('deploy', () => {
     expect(
       normalize(refused(['deploy', '9.9.9-0123456789ab', '--etc'], etcTar()), VARYING),
     ).toMatchInlineSnapshot(`
-      "slots: release 9.9.9-<hash> is not whole on this board; flash again
+      "slots: release 9.9.9-<hash> is missing or corrupted on this board; flash it again
       "
     `);
     const etc = (more: Record<string, string>) => etcTar({ more });
     expect(normalize(refused(['deploy', first.id, '--etc'], ''), VARYING)).toMatchInlineSnapshot(`
-      "<tar>slots: the configuration came only half; flash again; what runs was not changed
+      "<tar>slots: the transfer of the configuration was incomplete; flash the board again; nothing was deployed
       "
     `);
     expect(
@@ -331,7 +331,7 @@ describe('deploy', () => {
         VARYING,
       ),
     ).toMatchInlineSnapshot(`
-      "slots: member.env has a line that is not ROOST_SOMETHING=VALUE; what runs was not changed
+      "slots: member.env: every line must have the form ROOST_NAME=VALUE; nothing was deployed
       "
     `);
     expect(
@@ -340,7 +340,7 @@ describe('deploy', () => {
         VARYING,
       ),
     ).toMatchInlineSnapshot(`
-      "slots: member.env: ROOST_ROLE is 'x'; it is robot or pad; what runs was not changed
+      "slots: member.env: ROOST_ROLE must be robot or pad, not 'x'; nothing was deployed
       "
     `);
     expect(
@@ -352,7 +352,7 @@ describe('deploy', () => {
         VARYING,
       ),
     ).toMatchInlineSnapshot(`
-      "slots: member.env: ROOST_ID is not the id of a member; what runs was not changed
+      "slots: member.env: ROOST_ID is not a valid member ID; nothing was deployed
       "
     `);
     const refuses = release({ version: '2.0.0', behaviour: 'refuses' });
@@ -360,7 +360,7 @@ describe('deploy', () => {
     expect(
       normalize(refused(['deploy', refuses.id, '--keep-etc']), VARYING),
     ).toMatchInlineSnapshot(`
-      "slots: the release refuses the configuration: roost: swarm.yaml:3:1: this is not for me ; what runs was not changed
+      "slots: the configuration is not valid for this release: roost: swarm.yaml:3:1: this is not for me; nothing was deployed
       "
     `);
   });
@@ -511,8 +511,8 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
     board.must(['deploy', second.id, '--etc'], etcTar());
     expect(normalize(board.must(['try', '2']).split('\n'), VARYING)).toMatchInlineSnapshot(`
       [
-        "stops the member that runs, and starts deployment 2, release 1.1.0-<hash>",
-        "deployment 2 is well: radio=joined store=ok body=ok",
+        "Switching to deployment 2 (release 1.1.0-<hash>)",
+        "Health check passed for deployment 2: radio joined, storage OK, hardware OK",
       ]
     `);
   });
@@ -527,7 +527,7 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
     const board = newBoard();
     board.env.ROOST_SYSTEMCTL = WAITING_SYSTEMCTL;
     const verdict = board.flash(release({ version: '3.0.0', behaviour: 'offline' }), { wait: '1' });
-    expect(verdict).toMatchInlineSnapshot(`"rolled-back 1 radio is down, not up"`);
+    expect(verdict).toMatchInlineSnapshot(`"rolled-back 1 radio disconnected"`);
     expect(board.current()).toBe(null);
     expect(board.flash(first)).toBe('good 2');
   });
@@ -541,8 +541,8 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
     const tried = board.slots(['try', '1', '--need', 'store=ok']);
     expect(tried.code).toBe(0);
     expect(normalize(tried.stdout, VARYING)).toMatchInlineSnapshot(`
-      "stops the member that runs, and starts deployment 1, release 3.0.0-<hash>
-      deployment 1 is well: radio=down store=ok body=ok 
+      "Switching to deployment 1 (release 3.0.0-<hash>)
+      Health check passed for deployment 1: radio disconnected, storage OK, hardware OK
       "
     `);
     expect(board.flash(release({ version: '3.1.0', behaviour: 'offline' }))).toBe('good 2');
@@ -563,7 +563,7 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
       ['try', '1'],
     ]) {
       expect(normalize(board.slots(words).stderr, VARYING)).toMatchInlineSnapshot(`
-        "slots: deployment 2 is on trial just now; wait for its end (slots result)
+        "slots: the health check of deployment 2 is still running; try again when it has finished (see slots result)
         "
       `);
     }
@@ -641,7 +641,7 @@ exec sleep "$@"
     const { code, stdout } = board.slots(['try', '2']);
     expect(code).toBe(1);
     expect(stdout.trim().split('\n').at(-1)).toMatchInlineSnapshot(
-      `"could not start deployment 1; see journalctl -u roost-robot.service"`,
+      `"Cannot start deployment 1; see journalctl -u roost-robot.service"`,
     );
     expect(board.flash(second)).toBe('good 3');
   });
@@ -662,7 +662,7 @@ exec sleep "$@"
     expect(board.must(['result'])).toBe('trial');
     board.boot();
     expect(board.must(['result'])).toMatchInlineSnapshot(
-      `"rolled-back 2 the board started 4 times, and it didn't get well"`,
+      `"rolled-back 2 the board booted 4 times without passing the health check"`,
     );
     expect(board.current()).toBe(first.id);
   });
@@ -675,12 +675,12 @@ describe('a crash loop later on', () => {
     board.must(['crashed']);
     expect(board.current()).toBe(first.id);
     expect(normalize(board.must(['result']), VARYING)).toMatchInlineSnapshot(
-      `"rolled-back 2 it crashed again and again (state active, result success, exit code 0)"`,
+      `"rolled-back 2 service keeps crashing (state active, result success, exit code 0)"`,
     );
     expect(board.must(['status'])).toContain(board.facts().get('previous_bad')!);
     expect(board.facts().get('previous_bad')).not.toBe('');
     expect(normalize(board.slots(['crashed']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: the member crashes again and again, and there is nothing good to go back to: it is started again in 0 s
+      "slots: the service keeps crashing, and there is no working deployment to roll back to; restarting it in 0 s
       "
     `);
     expect(board.current()).toBe(first.id);
@@ -694,12 +694,12 @@ describe('by hand', () => {
   test('back, and forth', () => {
     const board = flashed();
     expect(normalize(board.slots(['rollback']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: there is nothing to go back to on this board
+      "slots: cannot roll back: this board has no previous deployment
       "
     `);
     board.flash(second);
     expect(normalize(board.must(['rollback', 'it squeaks']), VARYING)).toMatchInlineSnapshot(
-      `"runs deployment 1, release 1.0.0-<hash> again; was 1.1.0-<hash>"`,
+      `"Rolled back to deployment 1 (release 1.0.0-<hash>) from release 1.1.0-<hash>"`,
     );
     expect(board.facts().get('previous_bad')).toBe('it squeaks');
     board.must(['rollback']);
@@ -711,7 +711,7 @@ describe('by hand', () => {
     board.flash(release({ version: '4.0.0', files: { 'lib/runtime': 'other' } }));
     truncateSync(opt(board, `releases/${first.id}/lib/runtime`), 3);
     expect(normalize(board.slots(['rollback']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: release 1.0.0-<hash>, to which this would go back, is damaged; flash instead
+      "slots: cannot roll back: the previous release 1.0.0-<hash> is corrupted; flash the board instead
       "
     `);
   });
@@ -749,7 +749,7 @@ describe('by hand', () => {
     const board = newBoard();
     mkdirSync(join(board.root, 'etc/roost'));
     expect(normalize(board.slots(['bootstrap']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: <scratch>/<board>/etc/roost is there already and not ours; move it away and try again
+      "slots: <scratch>/<board>/etc/roost already exists and was not created by Roost; move it and try again
       "
     `);
   });
@@ -759,8 +759,8 @@ describe('adopt', () => {
   test('takes a release of this machine: on a bare board without a trial, else with', () => {
     const board = newBoard();
     expect(normalize(board.slots(['adopt', first.folder]).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: release 1.0.0-<hash> is here, whole
-      slots: release 1.0.0-<hash> is here; it gets its configuration by roost flash
+      "slots: release 1.0.0-<hash> received and verified
+      slots: release 1.0.0-<hash> is installed; run roost flash to configure this board
       "
     `);
     expect(board.current()).toBe(null);
@@ -772,7 +772,7 @@ describe('adopt', () => {
       inode(join(second.folder, 'bin/roost')),
     );
     expect(normalize(board.slots(['adopt', second.folder]).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: release 1.1.0-<hash> runs already
+      "slots: release 1.1.0-<hash> is already running
       "
     `);
     const bad = release({ version: '5.0.0', behaviour: 'exits' });

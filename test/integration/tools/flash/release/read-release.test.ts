@@ -164,7 +164,7 @@ describe('of a folder', () => {
     ]) {
       writeFileSync(join(folder, 'SHA256SUMS'), `${'0'.repeat(64)}  ${path}\n${sums}`);
       expect(normalize(await refusal(folder))).toMatchInlineSnapshot(
-        `"ConfigError: <scratch>/release: its SHA256SUMS is not what roost build writes; bring it here once more, or make it with: roost build"`,
+        `"ConfigError: <scratch>/release: SHA256SUMS is not a valid checksum list; copy the package again, or rebuild it with roost build"`,
       );
     }
   });
@@ -177,7 +177,7 @@ test('a tarball with entries that no release has is refused, and nothing of them
   const file = join(scratch, 'wrong.tar.gz');
   await create({ cwd: malformed, file, gzip: true }, ['r']);
   expect(normalize(await refusal(file))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/wrong.tar.gz: it holds "r/etc", which no release does; bring it here once more, or make it with: roost build"`,
+    `"ConfigError: <scratch>/wrong.tar.gz: the package contains the unexpected entry "r/etc"; copy the package again, or rebuild it with roost build"`,
   );
   writeFileSync(join(malformed, 'escaped'), 'x');
   await create({ cwd: join(malformed, 'r'), file, gzip: true, preservePaths: true, prefix: 'r' }, [
@@ -192,13 +192,13 @@ test('what is no package is told, each in its own words', async () => {
   const text = join(scratch, 'notes.txt');
   writeFileSync(text, 'hello');
   expect(normalize(await refusal(text))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/notes.txt: this is neither a .deb nor a .tar.gz; name a package that roost build has written"`,
+    `"ConfigError: <scratch>/notes.txt: not a .deb or .tar.gz file; specify a package created by roost build"`,
   );
   expect(normalize(await refusal(join(scratch, 'none.deb')))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/none.deb: there is no such file; name a package that roost build has written"`,
+    `"ConfigError: <scratch>/none.deb: file not found; specify a package created by roost build"`,
   );
   writeFileSync(join(scratch, 'other.deb'), '!<arch>\n');
   expect(normalize(await refusal(join(scratch, 'other.deb')))).toMatchInlineSnapshot(
-    `"ConfigError: <scratch>/other.deb: this is no Debian package that roost build has written, or only half of one; bring it here once more, or make it with: roost build"`,
+    `"ConfigError: <scratch>/other.deb: this Debian package is truncated or was not created by roost build; copy the package again, or rebuild it with roost build"`,
   );
 });

@@ -128,7 +128,7 @@ describe('Trixie', () => {
         { folder },
       ),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <folder>: the card has been set up by somebody else already: user-data, network-config; write it anew with Raspberry Pi Imager and skip its customisation; or with --force these settings are put aside as NAME.before-roost"`,
+      `"ConfigError: <folder>: the card already has settings from another tool: user-data, network-config; rewrite it with Raspberry Pi Imager and skip OS customization, or use --force to back up these files as NAME.before-roost and replace them"`,
     );
     expect(planOf(folder, {}, true).kept).toEqual([
       { path: 'user-data', as: 'user-data.before-roost' },
@@ -376,9 +376,9 @@ describe('the script for one boot of Bookworm', () => {
         time: /^\d{4}-\d\d-\d\d[T ][\d:]+Z?/gm,
       }),
     ).toMatchInlineSnapshot(`
-      "<time> set_host did not work; the next steps go on without it
-      <time> sh did not work; the next steps go on without it
-      <time> name, user and Wi-Fi are set; the board boots again, and installs the firmware then
+      "<time> setup step set_host failed; continuing with the next step
+      <time> setup step sh failed; continuing with the next step
+      <time> hostname, user and Wi-Fi are set; rebooting to install the firmware
       "
     `);
   });

@@ -129,7 +129,7 @@ describe.concurrent('a board that speaks no Firmata', () => {
       kind: 'refused',
     } satisfies Partial<ProgrammerError>);
     await expect(done).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[ProgrammerError: what is on the board at /dev/ttyACM0 speaks no Firmata, so it may be somebody's own program; nothing was written. If it may go, add --force]`,
+      `[ProgrammerError: the board at /dev/ttyACM0 contains unknown firmware, which may be a sketch that you want to keep; nothing was written. Use --force to overwrite it]`,
     );
     expect(board.flash).toEqual(filled(7));
     expect(board.isOpen).toBe(false);
@@ -229,7 +229,7 @@ describe.concurrent('what goes wrong', () => {
     const image = imageOf(hexOf(EMPTY.slice().fill(1, 0, 0x7900)));
     const { board, message } = await failing({ baud: 57_600 }, 'refused', { image });
     expect(message).toMatchInlineSnapshot(
-      `"the firmware takes 30976 bytes, and the boot loader at /dev/ttyACM0 leaves 30720; nothing was written"`,
+      `"the firmware is too large: 30976 bytes, but the board at /dev/ttyACM0 has room for 30720; nothing was written"`,
     );
     expect(board.pagesWritten).toBe(0);
   });

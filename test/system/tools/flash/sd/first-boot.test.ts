@@ -197,7 +197,7 @@ describe('the first boot', () => {
     expect(board.hasUnit).toBe(false);
     expect(board.report).toMatch(/Health check passed for deployment 1: radio joined/);
     expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"r3 is set up; its key is no longer on this partition"`,
+      `"r3 is set up; its key was removed from the boot partition"`,
     );
   });
 
@@ -241,7 +241,7 @@ describe('the first boot', () => {
     expect(board.start()).toBe(0);
     expect(board.read('calls').match(/slots try/g)).toHaveLength(1);
     expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"r3 is set up; its key is no longer on this partition"`,
+      `"r3 is set up; its key was removed from the boot partition"`,
     );
   });
 
@@ -250,12 +250,12 @@ describe('the first boot', () => {
     for (let boot = 1; boot <= 9; boot++) expect(board.start(), `${boot}`).toBe(1);
     expect(board.reportEnd(2)).toMatchInlineSnapshot(`
       "dpkg: no space left on device 
-      try 9 of 10; the next one comes in 30 s, or at the next boot"
+      attempt 9 of 10 failed; retrying in 30 s or at the next boot"
     `);
     expect(board.holding(SECRET)).toEqual(['var/lib/roost-first-boot/etc.tar']);
     expect(board.start()).toBe(0);
     expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"this was try 10 of 10; r3 is not set up, and its key was removed: mend the cause and flash the card again"`,
+      `"attempt 10 of 10 failed, so r3 is not set up and its key was removed; fix the error above and flash the card again"`,
     );
     expect(board.holding(SECRET)).toEqual([]);
     expect(board.hasUnit).toBe(false);
@@ -268,14 +268,14 @@ describe('the first boot', () => {
     });
     expect(refused.start()).toBe(1);
     expect(refused.reportEnd(2)).toMatchInlineSnapshot(`
-      "the configuration was not taken: slots: swarm.yaml:3 is wrong 
-      try 1 of 10; the next one comes in 30 s, or at the next boot"
+      "cannot deploy the configuration: slots: swarm.yaml:3 is wrong 
+      attempt 1 of 10 failed; retrying in 30 s or at the next boot"
     `);
     const ill = new Board('ill', { try: 'echo "rolled-back 1 store=trouble"; exit 1' });
     expect(ill.start()).toBe(1);
     expect(ill.reportEnd(2)).toMatchInlineSnapshot(`
-      "r3 did not get well: rolled-back 1 store=trouble 
-      try 1 of 10; the next one comes in 30 s, or at the next boot"
+      "r3 failed its health check: rolled-back 1 store=trouble 
+      attempt 1 of 10 failed; retrying in 30 s or at the next boot"
     `);
     expect(ill.start()).toBe(1);
     expect(ill.read('calls').match(/slots deploy/g)).toHaveLength(2);
@@ -286,16 +286,16 @@ describe('the first boot', () => {
     writeFileSync(join(spoilt.boot, `roost/${release}.deb`), 'another package');
     expect(spoilt.start()).toBe(1);
     expect(spoilt.reportEnd(2)).toMatchInlineSnapshot(`
-      "the package of the firmware on this card is damaged; flash the card again
-      try 1 of 10; the next one comes in 30 s, or at the next boot"
+      "the firmware package on this card is corrupted; flash the card again
+      attempt 1 of 10 failed; retrying in 30 s or at the next boot"
     `);
     expect(spoilt.read('calls')).not.toMatch(/dpkg -i/);
     const torn = new Board('torn');
     writeFileSync(join(torn.boot, 'roost/etc.tar'), request.etcTar.subarray(0, 500));
     torn.start();
     expect(torn.reportEnd(2)).toMatchInlineSnapshot(`
-      "the configuration of r3 on this card is damaged; flash the card again
-      the configuration of r3 could not be taken from the card; is the system's partition full or read-only?"
+      "the configuration of r3 on this card is corrupted; flash the card again
+      cannot copy the configuration of r3 from the boot partition; check whether the root partition is full or read-only"
     `);
     expect(torn.holding(SECRET)).toEqual([]);
     expect(torn.hasUnit).toBe(false);
@@ -308,7 +308,7 @@ describe('the first boot', () => {
     for (let boot = 1; boot <= 9; boot++) board.start();
     expect(board.holding(SECRET)).toEqual(['boot/firmware/roost/etc.tar']);
     expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"the configuration of r3 could not be taken from the card; is the system's partition full or read-only?"`,
+      `"cannot copy the configuration of r3 from the boot partition; check whether the root partition is full or read-only"`,
     );
     board.start();
     expect(board.holding(SECRET)).toEqual([]);
