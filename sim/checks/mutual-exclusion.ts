@@ -104,7 +104,7 @@ export class MutualExclusion implements Check {
     if (other && !(other.index === robot && isOutOfControl(other)))
       this.swarm.fail(
         'S1',
-        `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while its contact sensor detected ${other.name}`,
+        `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while ${other.name} was already on its contacts`,
       );
   }
 

@@ -94,7 +94,7 @@ export class RealCharges implements Check {
   onEvent(host: Host, event: TraceEvent): void {
     if (!robotBodyOf(host)) return;
     if (event.event === 'roster') this.forgetRemoved();
-    if (event.event === 'alarm' && /no charge flows/.test(event.reason) && this.isPaused(host))
+    if (event.event === 'alarm' && event.code === 'no-charge' && this.isPaused(host))
       this.swarm.fail(
         'L6',
         `${host.name} reported a pad problem while its own charging was paused: ${event.reason}`,

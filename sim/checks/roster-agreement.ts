@@ -51,7 +51,7 @@ export class RosterAgreement implements Check {
     } else if (known !== text)
       this.swarm.fail(
         'S7',
-        `${host.name} announced ${text} as roster version ${version}, but that version is ${known}`,
+        `${host.name} announced ${text} as version ${version} of the member list, but that version is ${known}`,
       );
   }
 
@@ -65,7 +65,7 @@ export class RosterAgreement implements Check {
     if (version < newest - 1)
       this.swarm.fail(
         'S7',
-        `${host.name} was admitted under roster version ${version}, although version ${newest} was already committed`,
+        `${host.name} was admitted under version ${version} of the member list, although version ${newest} was already committed`,
       );
   }
 
@@ -90,7 +90,7 @@ export class RosterAgreement implements Check {
       if (!isMajority(roster, agreed))
         this.swarm.fail(
           'S7',
-          `${host.name} committed roster version ${version} without a majority of the members ${when} the change`,
+          `${host.name} committed version ${version} of the member list without a majority of the members ${when} the change`,
         );
     }
   }
@@ -105,7 +105,7 @@ export class RosterAgreement implements Check {
     if (version < newest && !knows)
       this.swarm.fail(
         'S7',
-        `${host.name} became leader of epoch ${epoch} under roster version ${version}, although version ${newest} was already committed`,
+        `${host.name} became leader of epoch ${epoch} under version ${version} of the member list, although version ${newest} was already committed`,
       );
   }
 }

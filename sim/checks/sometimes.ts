@@ -100,7 +100,7 @@ export class Sometimes implements Observer {
         if (event.fence.epoch < this.newestToken) this.count('renewed-after-mint');
         break;
       case 'alarm':
-        if (event.reason.startsWith('no charge flows')) this.count('no-charge-left');
+        if (event.code === 'no-charge') this.count('no-charge-left');
         break;
       case 'body':
         if (event.phase === 'parked' && event.battery === null) this.count('gauge-lost-parked');

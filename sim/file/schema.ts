@@ -165,7 +165,7 @@ const settings = {
     .optional()
     .meta({
       description:
-        'The battery and travel times of the robots. By default, they match roost demo, and some robots are slightly faster.',
+        'The battery and travel times of the robots. By default, they match roost demo, and each robot is up to 20 % faster or slower.',
       examples: [{ work: '8h', charge: '25m', differ: 0.5 }],
     }),
   drift: z
@@ -202,12 +202,10 @@ const settings = {
     }),
   expect: z
     .strictObject({
-      promise: z
-        .enum(PROMISES)
-        .meta({
-          description: 'The guarantee that the run is expected to violate.',
-          examples: ['S1'],
-        }),
+      promise: z.enum(PROMISES).meta({
+        description: 'The guarantee that the run is expected to violate.',
+        examples: ['S1'],
+      }),
     })
     .optional()
     .meta({

@@ -28,28 +28,28 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'request':
       return `for ${pad}, number ${message.n}, ${formatUrgency(message.urgency)}, known epoch ${message.epoch}`;
     case 'token':
-      return `of ${pad} to ${participants.nameOf(message.to)}, fence ${fence}${describeIssuer(message.fence)}${released(message.released)}${describeQueue(
+      return `of ${pad} to ${participants.nameOf(message.to)}, fencing token ${fence}${describeIssuer(message.fence)}${released(message.released)}${describeQueue(
         message.queue.map(({ robot }) => robot),
         participants,
       )}`;
     case 'hold':
-      return `the token of ${pad}, fence ${fence}${
+      return `the token of ${pad}, fencing token ${fence}${
         message.asking.length > 0 ? `, requested by ${names(message.asking, participants)}` : ''
       }`;
     case 'passed':
-      return `the token of ${pad}, newest fence ${fence}`;
+      return `the token of ${pad}, newest fencing token ${fence}`;
     case 'stuck':
       return message.disk === 0
-        ? `token of ${pad}, fence ${fence}: the next robot is not accepting it`
+        ? `token of ${pad}, fencing token ${fence}: the next robot is not accepting it`
         : `${pad} has lost its disk and needs a newer epoch`;
     case 'enter':
-      return `${pad}, fence ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
+      return `${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}${released(message.released)}`;
     case 'admit':
-      return `${participants.nameOf(message.robot)} to ${pad}, fence ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}`;
+      return `${participants.nameOf(message.robot)} to ${pad}, fencing token ${fence}, ${describeAttempt(message.attempt)}, for ${formatDuration(message.leaseMs)}`;
     case 'refuse':
-      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fence ${fence}, highest ${show(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
+      return `${participants.nameOf(message.robot)} at ${pad}: ${message.reason}, fencing token ${fence}, highest ${show(message.highest)}, retry in ${formatDuration(message.waitMs)}`;
     case 'exit':
-      return `from ${pad}, fence ${fence}`;
+      return `from ${pad}, fencing token ${fence}`;
     case 'election':
       return `after epoch ${message.epoch}`;
     case 'answer':
@@ -74,9 +74,9 @@ export function describeMessage(message: Message, participants: Participants): s
         )
         .join('')}`;
     case 'change':
-      return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: roster version ${message.version}, ${describeChange(message, participants)}`;
+      return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: version ${message.version} of the member list, ${describeChange(message, participants)}`;
     case 'have':
-      return `roster version ${message.version}${message.agreed === 0 ? '' : ', agrees to the next version'}`;
+      return `version ${message.version} of the member list${message.agreed === 0 ? '' : ', agrees to the next version'}`;
     case 'present':
       return message.pads.length === 0
         ? 'on no pad'

@@ -36,7 +36,7 @@ export function assumptionsHtml({ assumptions }: FleetInput): string {
   if (assumptions.length === 0) return '';
   const items = assumptions.map(
     (text) =>
-      `<li>${escapeHtml(sentence(text)).replace(/(?<=[( ])--[a-z-]+/g, '<code>$&</code>')}</li>`,
+      `<li>${escapeHtml(sentence(text)).replace(/(?<=[( ])--[a-z-]+(?: [a-z]+(?=\)))?/g, '<code>$&</code>')}</li>`,
   );
   return `<section class="card assumptions" aria-labelledby="assumptions">
 <h2 id="assumptions">Assumptions</h2>

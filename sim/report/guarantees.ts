@@ -45,10 +45,10 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
     look: 'The "Leases" lane shows when a robot was admitted, and the "Faults" lane shows when the pad had a fault. Check what the pad did when the lease ended or the fault began.',
   },
   S7: {
-    name: 'members agree on the roster',
+    name: 'members agree on the member list',
     meaning:
-      'The roster (the list of members) changes one step at a time, and each step needs a majority of both the old and the new roster. A member that has missed a step cannot lead or be admitted under the old roster.',
-    look: 'Search the transcript for "roster". Check which version each member was using, and which members had agreed to it.',
+      'The member list changes one step at a time, and each step needs a majority of both the old and the new list. A member that has missed a step cannot lead or be admitted under the old list.',
+    look: 'Search the transcript for "member list". Check which version each member was using, and which members had agreed to it.',
   },
   S8: {
     name: 'no robot is sent to an occupied pad',

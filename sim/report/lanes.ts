@@ -143,7 +143,7 @@ function beliefBar(belief: Belief, { lineOf }: LaneContext): Omit<Bar, 'row'> {
     index: numberIn(robot),
     strength: 1,
     label: `${robot} ${fence}`,
-    words: `${robot} holds a lease for ${pad} with fence ${fence}, renewed ${plural(renewals, 'time')}, until ${LEASE_ENDS[end]}`,
+    words: `${robot} holds a lease for ${pad} with fencing token ${fence}, renewed ${plural(renewals, 'time')}, until ${LEASE_ENDS[end]}`,
     line: lineOf(record),
   };
 }
@@ -165,7 +165,7 @@ function leaseLane(
       index: numberIn(grant.robot),
       strength: grant.acceptors / acceptors,
       label: `${grant.robot} ${grant.fence}${share}`,
-      words: `${pad} is reserved for ${grant.robot} by ${acceptors === 1 ? 'its controller' : `${grant.acceptors} of ${acceptors} robots`}, fence ${grant.fence}`,
+      words: `${pad} is reserved for ${grant.robot} by ${acceptors === 1 ? 'its controller' : `${grant.acceptors} of ${acceptors} robots`}, fencing token ${grant.fence}`,
       line: lineOf(grant.record),
     };
   });
@@ -199,7 +199,7 @@ function tokenLane(
       label: position === 0 ? `${robot} ${fence}` : robot,
       words:
         position === 0
-          ? `${robot} has the token of ${pad}, newest fence ${fence}`
+          ? `${robot} has the token of ${pad}, newest fencing token ${fence}`
           : `${robot} is number ${position} in the queue for ${pad}`,
       line: lineOf(record),
     }),

@@ -124,10 +124,11 @@ function writeShrunk(scenario: Scenario, path: string, { commit, command }: RunO
   writeFileSync(path, scenarioText(shrunk.scenario, comment));
   if (shrunk.scenario === scenario)
     return `cannot shrink this run, because its recorded faults do not reproduce the violation; wrote the full scenario with its seed to ${path}`;
-  return (
-    `shrank ${plural(decisions, 'fault event')} to ${shrunk.scenario.script.length} in ${plural(tried, 'run')} ` +
-    `and wrote ${path}; repeat: roost sim ${quoted(pathArgument(path))}`
-  );
+  const result =
+    decisions === 0
+      ? 'the violation occurs without any faults'
+      : `reduced ${plural(decisions, 'fault event')} to ${shrunk.scenario.script.length} in ${plural(tried, 'run')}`;
+  return `${result}; wrote ${path}; repeat: roost sim ${quoted(pathArgument(path))}`;
 }
 
 /** Only the first zone is recorded, because all zones of a scenario use the same member ids. */

@@ -78,7 +78,7 @@ export function addScenarioOptions(command: Command): Command {
     .addOption(
       new Option(
         '--guard <guard>',
-        'whether a pad controller or the robots grant access to each pad',
+        'what admits robots to a pad: its controller, or a majority of the robots',
       ).choices(['controller', 'robots']),
     )
     .option('--anonymous', 'simulate identical robots, which have no preassigned IDs')
@@ -87,16 +87,16 @@ export function addScenarioOptions(command: Command): Command {
     )
     .option(
       '--stall-every <time>',
-      'with --radio wifi, mean time between stalls of each member (default: 4m)',
+      'with --radio wifi: mean time between stalls of each member (default: 4m)',
       duration('30s or 4min'),
     )
     .option(
       '--stall-for <time>',
-      'with --radio wifi, duration of a stall, as one value or a range (default: 1s..8s)',
+      'with --radio wifi: duration of a stall, as one value or a range (default: 1s..8s)',
       durationRange,
     )
     .addOption(
-      new Option('--no-stalls', 'with --radio wifi, simulate only latency and jitter').conflicts([
+      new Option('--no-stalls', 'with --radio wifi: simulate only latency and jitter').conflicts([
         'stallEvery',
         'stallFor',
       ]),

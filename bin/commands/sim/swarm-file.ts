@@ -222,7 +222,7 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
   return [
     'robot programs and hardware drivers do not run, the speed and battery settings of simulated robots are ignored, ' +
       `and every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
-    ...when(radio === 'lan', 'the network never stalls (--radio wifi adds stalls)'),
+    ...when(radio === 'lan', 'the network never stalls (add stalls with --radio wifi)'),
     ...when(
       stalls,
       `each member's Wi-Fi stalls for ${formatRoughDuration(stalls?.minMs ?? 0)} to ${formatRoughDuration(stalls?.maxMs ?? 0)} ` +
@@ -230,7 +230,7 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
     ),
     ...when(
       links.some(({ mqtt }) => mqtt) && !scenario.faults.includes('links'),
-      'brokers never fail (--faults links adds outages)',
+      'brokers never fail (add outages with --faults links)',
     ),
     ...when(
       others.length > 0,

@@ -16,7 +16,7 @@ describe('S1, one body at a time', () => {
     const scene = standing(UNDOCK_MS + 150);
     scene.enter(2, at(1));
     expect(scene.broken).toBe('S1');
-    expect(scene.what).toMatchInlineSnapshot(`"r2 may enter while r1 still stands on the pad"`);
+    expect(scene.what).toMatchInlineSnapshot(`"r2 was admitted while r1 was still on the pad"`);
   });
 
   test.each<[string, number, (host: Host) => void]>([
@@ -52,7 +52,9 @@ describe('S1, at the contacts of a pad', () => {
     const scene = felt(1000);
     scene.admit(at(1));
     expect(scene.broken).toBe('S1');
-    expect(scene.what).toMatchInlineSnapshot(`"p1 admits r1 while r1 stands on the contacts"`);
+    expect(scene.what).toMatchInlineSnapshot(
+      `"p1 admitted r1 while its contact sensor detected r1"`,
+    );
   });
 
   test.each<[string, number, (scene: Scene) => void]>([
@@ -83,7 +85,7 @@ describe('S1, after a restart', () => {
     free(scene, 3);
     expect(scene.broken).toBe('S1');
     expect(scene.what).toMatchInlineSnapshot(
-      `"p1 frees the pad of the former life of r1, which still stands on it"`,
+      `"p1 released the lease of r1 after that robot restarted, although it was still on the pad"`,
     );
   });
 
@@ -113,7 +115,7 @@ describe('S1, after a thaw', () => {
     scene.stage.run(UNDOCK_MS + 150);
     expect(scene.broken).toBe('S1');
     expect(scene.what).toMatchInlineSnapshot(
-      `"r1 still stands on the pad after it thawed, beside r2"`,
+      `"r1 stayed on the pad after resuming from a freeze, while r2 held the lease"`,
     );
   });
 

@@ -35,6 +35,6 @@ test('Wi-Fi without a docked lease fails, although no robot is ever in danger', 
   const { failure } = run(scenario, { crypto: nodeCrypto });
   expect(failure?.promise).toBe('L4');
   expect(failure?.what.replace(/r\d/, 'ROBOT')).toMatchInlineSnapshot(
-    `"3 charges of ROBOT in a row were interrupted: lease-over"`,
+    `"3 consecutive charges of ROBOT were interrupted (reason: lease-over)"`,
   );
 });

@@ -69,7 +69,7 @@ describe('S6 is broken', () => {
     const scene = new Powered().report('it burns');
     scene.admit(at(1));
     expect(scene.broken).toBe('S6');
-    expect(scene.what).toMatchInlineSnapshot(`"p1 admits r1 although it burns"`);
+    expect(scene.what).toMatchInlineSnapshot(`"p1 admitted r1 despite a fault: it burns"`);
   });
 });
 

@@ -99,7 +99,7 @@ describe('L1, in a run without faults', () => {
     scene.stage.run(2);
     expect(scene.broken).toBe('L1');
     expect(scene.what.replace(String(serveMs), 'BOUND')).toMatchInlineSnapshot(
-      `"r2 asked, and was not admitted within BOUND ms"`,
+      `"r2 requested a pad but was not admitted within BOUND ms"`,
     );
   });
 
@@ -109,7 +109,7 @@ describe('L1, in a run without faults', () => {
     scene.stage.run(serveMs + 1);
     expect(scene.broken).toBe('L1');
     expect(scene.what.replace(String(serveMs), 'BOUND')).toMatchInlineSnapshot(
-      `"r2 asked, and nobody was admitted within BOUND ms"`,
+      `"r2 requested a pad, but no robot was admitted within BOUND ms"`,
     );
   });
 
@@ -135,7 +135,9 @@ describe('L2', () => {
   test('is broken by one overtaking more than the bound', () => {
     const scene = overtaken(3);
     expect(scene.broken).toBe('L2');
-    expect(scene.what).toMatchInlineSnapshot(`"r2 was overtaken 3 times, at last by r3"`);
+    expect(scene.what).toMatchInlineSnapshot(
+      `"r2 was overtaken in the queue 3 times, most recently by r3"`,
+    );
   });
 
   test('is kept at the bound', () => {

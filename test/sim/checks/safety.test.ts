@@ -11,7 +11,7 @@ describe('S1, one belief at a time', () => {
     scene.enter(2, at(2));
     expect(scene.broken).toBe('S1');
     expect(scene.what).toMatchInlineSnapshot(
-      `"r2 believes that it may be on the pad with (50,2), beside r1 with (50,1)"`,
+      `"r2 and r1 both held a lease for the same pad, with fencing tokens (50,2) and (50,1)"`,
     );
   });
 
@@ -86,7 +86,7 @@ describe('S2', () => {
     lead(scene, 1, 50);
     lead(scene, 2, 50);
     expect(scene.broken).toBe('S2');
-    expect(scene.what).toMatchInlineSnapshot(`"r1 and r2 both lead epoch 50"`);
+    expect(scene.what).toMatchInlineSnapshot(`"r1 and r2 both became leader of epoch 50"`);
   });
 
   test.each([1, 2])('is broken by a second token of an epoch, of r%i', (second) => {
@@ -184,7 +184,7 @@ describe('S4', () => {
     enter(scene, 50);
     expect(scene.broken).toBe('S4');
     expect(scene.what).toMatchInlineSnapshot(
-      `"r1 sent enter of (50,1) although it had spoken of epoch 51"`,
+      `"r1 sent ENTER with fencing token (50,1), although it already knew of epoch 51"`,
     );
   });
 
@@ -214,7 +214,7 @@ describe('S5', () => {
     scene.vote(1, 2, 50);
     scene.vote(1, 3, 50);
     expect(scene.broken).toBe('S5');
-    expect(scene.what).toMatchInlineSnapshot(`"r1 voted for r2 and r3 in epoch 50"`);
+    expect(scene.what).toMatchInlineSnapshot(`"r1 voted for both r2 and r3 in epoch 50"`);
   });
 
   test('is broken by a claim after a vote for another', () => {
@@ -269,9 +269,7 @@ describe('S5', () => {
     const scene = restarted();
     scene.say(scene.robot(1), { kind: 'welcome', answers: [] }, 4);
     expect(scene.broken).toBe('S5');
-    expect(scene.what).toMatchInlineSnapshot(
-      `"r1 speaks in a new life under the old boot number 4"`,
-    );
+    expect(scene.what).toMatchInlineSnapshot(`"r1 reused boot number 4 after a restart"`);
     const rising = restarted();
     rising.say(rising.robot(1), { kind: 'welcome', answers: [] }, 5);
     const wiped = restarted();

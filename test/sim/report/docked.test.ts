@@ -22,14 +22,14 @@ describe('the outcomes', () => {
     const html = renderReport(brokenInput({ outcomes, workShare: 0.706 }));
     const head = html.slice(html.indexOf('</h1>'), html.indexOf('<p class="broke">'));
     expect(head.replaceAll(/(<[^>]*>|\s)+/g, ' ').trim()).toMatchInlineSnapshot(
-      `"Time at work 70.6 % Dockings 608 Charges completed 0 Charges interrupted 607 Robots ran empty 2 607 interrupted: the robot left because its lease was not renewed in time"`,
+      `"Time at work 70.6 % Dockings 608 Charges completed 0 Charges interrupted 607 Empty batteries 2 607 interrupted: the robot left because its lease was not renewed in time"`,
     );
   });
 
   test('decide the verdict when no promise was broken', () => {
     const html = renderReport(brokenInput({ outcomes, failure: null }));
     expect(html).toContain('<span class="verdict poor">Poor outcome</span>');
-    expect(html).not.toContain('All promises kept');
+    expect(html).not.toContain('All guarantees held');
   });
 });
 

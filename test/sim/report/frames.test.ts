@@ -198,9 +198,9 @@ describe('words', () => {
     const text = trace.records().map((record) => describeEvent(record, false));
     expect(text).toMatchInlineSnapshot(`
       [
-        "leads epoch 2 now",
-        "follows r3 in epoch 2",
-        "gives up p1 with fence (1,2): its lease is over",
+        "becomes the leader of epoch 2",
+        "accepts r3 as the leader of epoch 2",
+        "releases p1 with fencing token (1,2): its lease expired",
         null,
         null,
       ]
@@ -214,7 +214,7 @@ describe('the story', () => {
   test('ends with the failure', () => {
     const last = lastBefore(transcript, participants.members, 5000, 5);
     expect(last).toHaveLength(5);
-    expect(last.at(-1)?.text).toBe('S1 is broken: r2 may be on the pad beside r1');
+    expect(last.at(-1)?.text).toBe('guarantee S1 is violated: r2 may be on the pad beside r1');
     expect(last.at(-2)).toMatchObject({ who: 'r2', atMs: 5000 });
     expect(lastBefore(transcript, participants.members, 3000, 1)[0]?.text).toMatch(
       /^fault: r1 and/,

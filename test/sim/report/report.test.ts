@@ -75,7 +75,7 @@ describe('a report', () => {
     expect(html).toContain('abc1234');
     expect(html).toContain('seed: 7\nrobots: 3\n');
     expect(contentOf(html, '<h2 id="done">', '</h2>')).toMatchInlineSnapshot(
-      `"Faults that were injected (2)"`,
+      `"Injected faults (2)"`,
     );
   });
 
@@ -91,23 +91,23 @@ describe('a report', () => {
     const cut = (framesBeforeMs: number, allBeforeMs: number, records = brokenInput().records) =>
       renderReport(brokenInput({ left: { framesBeforeMs, allBeforeMs }, records, failure: null }));
     expect(textOf(contentOf(cut(2000, 0), NOTE, '</p>'))).toMatchInlineSnapshot(
-      `"Not the whole run: the frames before 2.000 s were left out to keep this page small. All else is there from the start."`,
+      `"Partial trace: frames before 2.000 s are omitted to keep this page small. All other events are included."`,
     );
     expect(textOf(contentOf(cut(2000, 1000), NOTE, '</p>'))).toMatchInlineSnapshot(
-      `"Not the whole run: the frames before 2.000 s, and all before 1.000 s, were left out to keep this page small. What began earlier may look as if it began there."`,
+      `"Partial trace: frames before 2.000 s and all events before 1.000 s are omitted to keep this page small. Anything that began earlier may appear to begin at that time."`,
     );
     expect(textOf(contentOf(cut(2000, 2000, []), '<h2 id="done">', '</p>'))).toMatchInlineSnapshot(
-      `"Faults that were injected (0) None in the part of the run that is shown."`,
+      `"Injected faults (0) None in the part of the run that is shown."`,
     );
   });
 });
 
 describe('a run without a failure', () => {
-  const html = renderReport(brokenInput({ failure: null, title: 'seed 8: all promises kept' }));
+  const html = renderReport(brokenInput({ failure: null, title: 'seed 8: all guarantees held' }));
 
   test('is told of as one', () => {
     expect(textOf(contentOf(html, '<h1>', '</h1>'))).toMatchInlineSnapshot(
-      `"All promises kept seed 8: all promises kept"`,
+      `"All guarantees held seed 8: all guarantees held"`,
     );
     expect(modelIn(html)).toMatchObject({ wrongs: [] });
     expect(html).not.toContain('class="verdict broken"');

@@ -45,7 +45,7 @@ test('every fault has its row, in its own words', () => {
 });
 
 describe('the happenings of the page', () => {
-  const events = rowsOf('The script')
+  const events = rowsOf('Script events')
     .map(([event]) => unquoted(event!))
     .filter((text) => text.startsWith('{'));
 

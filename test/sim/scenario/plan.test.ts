@@ -164,7 +164,7 @@ describe('usage', () => {
     expect(
       refused('--faults crash,').replace(/(none, all, crash), .*/, '$1, ...'),
     ).toMatchInlineSnapshot(
-      `"2: option '--faults <list>' argument 'crash,' is invalid. A name is empty; write one of: none, all, crash, ..."`,
+      `"2: option '--faults <list>' argument 'crash,' is invalid. A fault name is empty; use one of: none, all, crash, ..."`,
     );
   });
   test('they are usage errors of the parser', () => {
@@ -176,15 +176,15 @@ describe('options that contradict each other or the file', () => {
   test('an option is blamed, with what it contradicts', () => {
     expect(refused('--robots 3 --guard robots --for 1m', file)).toMatchInlineSnapshot(`
       "2: the command line has 3 problems
-        --for 1m: the run ends at 1m, before script.1 happens; let it happen earlier, or make for longer
-        --robots 3: script.0.crash names r4, and there is no such robot; name one of r1 to r3, or write robots: 4
-        --guard robots: script.1.freeze names p1, which the robots guard: it has no controller; name a robot, or write guard: controller"
+        --for 1m: script.1 would never happen, because the run ends at 1m; use an earlier time, or make the run longer with the for setting
+        --robots 3: script.0.crash refers to robot r4, which does not exist; use one of r1 to r3, or set robots: 4
+        --guard robots: script.1.freeze refers to p1, which is guarded by the robots and has no controller; use a robot ID, or set guard: controller"
     `);
     expect(refused('--zones 2', file)).toMatchInlineSnapshot(
-      `"2: --zones 2: a script names the members of one zone, and there are 2 zones; write zones: 1, or leave out the script"`,
+      `"2: --zones 2: a script requires a single zone, but there are 2 zones; set zones: 1, or remove the script"`,
     );
     expect(refused('--speed 0.01')).toMatchInlineSnapshot(
-      `"2: --speed 0.01: a lease of 2000 ms is too short for a robot that takes 50000 ms to leave the pad; make leaseMs more than 100000"`,
+      `"2: --speed 0.01: leaseMs (2000) is too short for a robot that takes 50000 ms to leave the pad; set leaseMs to more than 100000"`,
     );
   });
   test('the file is blamed for what it says itself, whatever is typed', () => {
@@ -192,11 +192,11 @@ describe('options that contradict each other or the file', () => {
     writeFileSync(path, 'robots: 99\nscript: [{ at: 20m, crash: r2 }]\n');
     expect(refused('--for 15m', path)).toMatchInlineSnapshot(`
       "3: bad.yaml has 2 problems
-        bad.yaml:1:9: robots is the number 99; it must be at most 64
-        --for 15m: the run ends at 15m, before script.0 happens; let it happen earlier, or make for longer"
+        bad.yaml:1:9: robots must be at most 64, but is 99; use a lower value
+        --for 15m: script.0 would never happen, because the run ends at 15m; use an earlier time, or make the run longer with the for setting"
     `);
     expect(refused('', join(folder, 'none.yaml'))).toMatchInlineSnapshot(
-      `"3: none.yaml: there is no such file; mend the path of the scenario"`,
+      `"3: none.yaml: file not found; check the path of the scenario file"`,
     );
   });
   test('an option mends what the file says', () => {

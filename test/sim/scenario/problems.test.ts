@@ -79,49 +79,49 @@ expect: S1
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
     storm.yaml has 43 problems
-      storm.yaml:1:1: unknown key 'sed'; did you mean 'seed'?
-      storm.yaml:2:7: seed is text 'seven', not a number; write for instance seed: 1
-      storm.yaml:3:9: robots is the number 65; it must be at most 64
-      storm.yaml:4:7: pads is the number 0; it must be at least 1
-      storm.yaml:5:8: guard is text 'robot'; did you mean 'robots'?
-      storm.yaml:6:8: radio is text 'hc13'; did you mean 'hc12'?
-      storm.yaml:7:20: timing.leaseMs is text '3s', not a number; write for instance leaseMs: 2000
-      storm.yaml:7:33: timing.profile is text 'lna'; did you mean 'lan'?
-      storm.yaml:8:6: for is the number 10, without a unit; write for instance for: 10m
-      storm.yaml:9:8: speed is the number 0; it must be above 0
-      storm.yaml:10:8: drift is the number 3; it must be at most 0.5
-      storm.yaml:11:27: chargeTo (90) is not above requestBelow (95); a robot that has charged would ask again at once: raise chargeTo
-      storm.yaml:12:10: unknown key 'maxOvertaken' in queue; did you mean 'maxOvertakes'?
-      storm.yaml:13:17: faults.1 is text 'crsh'; did you mean 'crash'?
-      storm.yaml:15:5: gains.0.gainDb is missing (louder than usual by so many decibels); add for instance gainDb: -20
-      storm.yaml:16:10: hidden.0 has 1 of at least 2 entries; write for instance - [r1, r3]
-      storm.yaml:16:16: hidden.1 is text 'r3', not a list; write for instance - [r1, r3]
-      storm.yaml:18:11: script.0.at is text '-3s'; no time is before the start: leave out the -
-      storm.yaml:19:11: script.1.at is the number 12, without a unit; write for instance at: 12.5s
-      storm.yaml:19:31: script.1.for is text '0s'; it must be above 0
+      storm.yaml:1:1: unknown setting 'sed'; did you mean 'seed'?
+      storm.yaml:2:7: seed must be a number, but is the string 'seven'; for example, use seed: 1
+      storm.yaml:3:9: robots must be at most 64, but is 65; use a lower value
+      storm.yaml:4:7: pads must be at least 1, but is 0; use a higher value
+      storm.yaml:5:8: invalid value for guard: 'robot'; did you mean 'robots'?
+      storm.yaml:6:8: invalid value for radio: 'hc13'; did you mean 'hc12'?
+      storm.yaml:7:20: timing.leaseMs must be a number, but is the string '3s'; for example, use leaseMs: 2000
+      storm.yaml:7:33: invalid value for timing.profile: 'lna'; did you mean 'lan'?
+      storm.yaml:8:6: for needs a unit, but is the number 10; for example, use for: 10m
+      storm.yaml:9:8: speed must be greater than 0, but is 0; use a higher value
+      storm.yaml:10:8: drift must be at most 0.5, but is 3; use a lower value
+      storm.yaml:11:27: chargeTo (90) must be greater than requestBelow (95); raise chargeTo, or a robot would request a pad again right after charging
+      storm.yaml:12:10: unknown setting 'maxOvertaken' in queue; did you mean 'maxOvertakes'?
+      storm.yaml:13:17: invalid value for faults.1: 'crsh'; did you mean 'crash'?
+      storm.yaml:15:5: gains.0.gainDb is required (the change in signal strength, in decibels); for example, add gainDb: -20
+      storm.yaml:16:10: hidden.0 must have at least 2 entries, but has 1; for example, use - [r1, r3]
+      storm.yaml:16:16: hidden.1 must be a list, but is the string 'r3'; for example, use - [r1, r3]
+      storm.yaml:18:11: invalid value for script.0.at: '-3s'; it must not be negative, so remove the minus sign
+      storm.yaml:19:11: script.1.at needs a unit, but is the number 12; for example, use at: 12.5s
+      storm.yaml:19:31: invalid value for script.1.for: '0s'; it must be greater than 0
       storm.yaml:20:16: unknown key 'crahs' in script.2; did you mean 'crash'?
-      storm.yaml:21:11: script.3.at is text '12 sek'; write 500ms, 12.5s, 10m or 2h
-      storm.yaml:22:5: script.4 has crash and freeze; make an entry of its own for each
-      storm.yaml:23:24: script.5.freeze is text 'robot2'; the robots are called r1, r2 ..., the pads p1, p2 ..., the corridors w1, w2 ...
-      storm.yaml:23:41: unknown key 'torn' in script.5; write one of: at, freeze, for
-      storm.yaml:24:5: script.6 is text 'crash r2', not a mapping; write for instance - { at: 10s, crash: r2, for: 3s }
-      storm.yaml:25:5: script.7 does not say what happens; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, slow-disk, drift, step, exhaust, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, ignore-leave, ignore-stop, misalign, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, heal, settle, link-down, link-freeze, step-wall-clock, lose, double, delay, flip, cut, merge
-      storm.yaml:26:13: script.8.lose is text 'r2/3'; name a frame as a trace does: sender/boot/sequence, for instance r2/3/17
-      storm.yaml:27:7: script.9.at says when, but a frame has its mishap when it is sent; leave out at
-      storm.yaml:27:33: script.9.to is text 'all'; the robots are called r1, r2 ..., the pads p1, p2 ..., the corridors w1, w2 ...
-      storm.yaml:28:27: script.10.partition is text 'r2', not a list; write for instance partition: [r1, r2]
-      storm.yaml:29:33: script.11.weather.loss is the number 1.2; it must be at most 1
-      storm.yaml:29:38: unknown key 'fog' in script.11.weather; write one of: loss, duplication, late, flips, cuts, merges, lateBy, burst
-      storm.yaml:30:25: script.12.weather is { late: 0.1 }; say how late frames are, for instance lateBy: 300ms
-      storm.yaml:31:22: script.13.heal is text 'al'; did you mean 'all'?
-      storm.yaml:32:43: script.14.count is the number 0; it must be at least 1
-      storm.yaml:33:33: script.15.rate is text 'fast', not a number; write for instance rate: 0.001
-      storm.yaml:34:5: script.16.by is missing (how late); add for instance by: 200ms
-      storm.yaml:35:27: script.17.miss-dock is text 'p1'; name a robot: r1, r2 ...
-      storm.yaml:36:30: script.18.by is text '3 w'; write 500ms, 12.5s, 10m or 2h, with a - for back
-      storm.yaml:37:27: script.19.break-pad is text 'r1'; name a pad: p1, p2 ...
-      storm.yaml:38:28: script.20.lose-gauge is text 'p1'; name a robot: r1, r2 ...
-      storm.yaml:39:9: expect is text 'S1', not a mapping; write for instance expect: { promise: S1 }
+      storm.yaml:21:11: invalid value for script.3.at: '12 sek'; use a duration such as 500ms, 12.5s, 10m or 2h
+      storm.yaml:22:5: script.4 contains more than one event: crash and freeze; use a separate entry for each event
+      storm.yaml:23:24: invalid value for script.5.freeze: 'robot2'; use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)
+      storm.yaml:23:41: unknown setting 'torn' in script.5; use one of: at, freeze, for
+      storm.yaml:24:5: script.6 must be a mapping, but is the string 'crash r2'; use the form - { at: 10s, crash: r2, for: 3s }
+      storm.yaml:25:5: script.7 has no event name; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, slow-disk, drift, step, exhaust, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, ignore-leave, ignore-stop, misalign, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, heal, settle, link-down, link-freeze, step-wall-clock, lose, double, delay, flip, cut, merge
+      storm.yaml:26:13: invalid value for script.8.lose: 'r2/3'; use a frame name from a trace: sender/boot/sequence, for example r2/3/17
+      storm.yaml:27:7: script.9.at is not allowed, because a frame fault occurs when the frame is sent; remove it
+      storm.yaml:27:33: invalid value for script.9.to: 'all'; use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)
+      storm.yaml:28:27: script.10.partition must be a list, but is the string 'r2'; for example, use partition: [r1, r2]
+      storm.yaml:29:33: script.11.weather.loss must be at most 1, but is 1.2; use a lower value
+      storm.yaml:29:38: unknown setting 'fog' in script.11.weather; use one of: loss, duplication, late, flips, cuts, merges, lateBy, burst
+      storm.yaml:30:25: invalid value for script.12.weather: { late: 0.1 }; late requires a maximum delay, for example lateBy: 300ms
+      storm.yaml:31:22: invalid value for script.13.heal: 'al'; did you mean 'all'?
+      storm.yaml:32:43: script.14.count must be at least 1, but is 0; use a higher value
+      storm.yaml:33:33: script.15.rate must be a number, but is the string 'fast'; for example, use rate: 0.001
+      storm.yaml:34:5: script.16.by is required (the delay); for example, add by: 200ms
+      storm.yaml:35:27: invalid value for script.17.miss-dock: 'p1'; use a robot ID, for example r1
+      storm.yaml:36:30: invalid value for script.18.by: '3 w'; use a duration such as 500ms, 12.5s, 10m or 2h, with a minus sign to go back in time
+      storm.yaml:37:27: invalid value for script.19.break-pad: 'r1'; use a pad ID, for example p1
+      storm.yaml:38:28: invalid value for script.20.lose-gauge: 'p1'; use a robot ID, for example r1
+      storm.yaml:39:9: expect must be a mapping, but is the string 'S1'; for example, use expect: { promise: S1 }
     "
   `);
 });
@@ -146,17 +146,17 @@ script:
   expect(complaint(text)).toMatchInlineSnapshot(`
     "
     storm.yaml has 11 problems
-      storm.yaml:2:8: a script names the members of one zone, and there are 2 zones; write zones: 1, or leave out the script
-      storm.yaml:5:20: a lease of 30 ms is shorter than four slots of 25 ms; it would end before it could be renewed: make leaseMs at least 100
-      storm.yaml:5:20: a lease of 30 ms is too short for a robot that takes 50000 ms to leave the pad; make leaseMs more than 100000
-      storm.yaml:5:20: a lease of 30 ms is not longer than a beat of 300 ms; make leaseMs several times beatMs
-      storm.yaml:8:5: r1 needs no air to hear itself; name two members
-      storm.yaml:10:5: gains.1 is about r1 and r2 too; keep one of the two
-      storm.yaml:11:5: r3 does not hear r1 at all, by hidden; keep one of the two
-      storm.yaml:12:19: r3 stands here for the second time; name each member once
-      storm.yaml:12:29: hidden.1.1 names r9, and there is no such robot; name one of r1 to r3, or write robots: 9
-      storm.yaml:13:1: unknown key 'colour'; write one of: seed, robots, late, visitors, pads, corridors, guard, anonymous, radio, links, stalls, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, fleet, queue, faults, gains, hidden, expect, script
-      storm.yaml:15:22: script.0.crash names p1, which the robots guard: it has no controller; name a robot, or write guard: controller
+      storm.yaml:2:8: a script requires a single zone, but there are 2 zones; set zones: 1, or remove the script
+      storm.yaml:5:20: leaseMs (30) must be at least 4 times slotMs (25), or a lease would expire before it could be renewed; set leaseMs to at least 100
+      storm.yaml:5:20: leaseMs (30) is too short for a robot that takes 50000 ms to leave the pad; set leaseMs to more than 100000
+      storm.yaml:5:20: leaseMs (30) must be greater than the heartbeat interval beatMs (300); set leaseMs to several times beatMs
+      storm.yaml:8:5: from and to are both r1; use two different members
+      storm.yaml:10:5: gains.1 already sets the gain from r1 to r2; remove one of the two entries
+      storm.yaml:11:5: this gain has no effect, because hidden puts r1 and r3 out of range of each other; remove one of the two entries
+      storm.yaml:12:19: r3 is listed twice; list each member only once
+      storm.yaml:12:29: hidden.1.1 refers to robot r9, which does not exist; use one of r1 to r3, or set robots: 9
+      storm.yaml:13:1: unknown setting 'colour'; use one of: seed, robots, late, visitors, pads, corridors, guard, anonymous, radio, links, stalls, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, fleet, queue, faults, gains, hidden, expect, script
+      storm.yaml:15:22: script.0.crash refers to p1, which is guarded by the robots and has no controller; use a robot ID, or set guard: controller
     "
   `);
 });
@@ -164,12 +164,12 @@ script:
 test('text that is not YAML', () => {
   expect(complaint('seed: 1\nseed: 2\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:2:1: this key stands here for the second time; keep one of the two
+    storm.yaml:2:1: duplicate setting; remove one of the two
     "
   `);
   expect(complaint('script:\n  - { at: 3s, crash: r1\nseed: 3\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:3:1: this is not YAML: Flow map in block collection must be sufficiently indented and end with a }; give the lines of one mapping or list the same indentation
+    storm.yaml:3:1: invalid YAML: Flow map in block collection must be sufficiently indented and end with a }; indent all entries of a mapping or list by the same amount
     "
   `);
 });
@@ -177,22 +177,22 @@ test('text that is not YAML', () => {
 test('a file that cannot be used at all', () => {
   expect(complaintAbout(join(folder, 'none.yaml'))).toMatchInlineSnapshot(`
     "
-    none.yaml: there is no such file; mend the path of the scenario
+    none.yaml: file not found; check the path of the scenario file
     "
   `);
   expect(complaintAbout(`${folder}/.`)).toMatchInlineSnapshot(`
     "
-    .: this is a folder; name the file in it, for instance calm.yaml
+    .: expected a file, but found a directory; specify a scenario file in it, for example calm.yaml
     "
   `);
   expect(complaint('# later\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:1:1: the file is empty; begin with a line such as robots: 5
+    storm.yaml:1:1: the file is empty; add a setting, for example robots: 5
     "
   `);
   expect(complaint('- crash\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:1:1: the file is not a mapping of settings; begin with a line such as robots: 5
+    storm.yaml:1:1: the file must contain a YAML mapping of settings; add a setting, for example robots: 5
     "
   `);
 });
@@ -201,9 +201,9 @@ test('empty settings', () => {
   expect(complaint('gains:\nscript:\nfaults:\n')).toMatchInlineSnapshot(`
     "
     storm.yaml has 3 problems
-      storm.yaml:1:1: gains is empty, not a list; write for instance gains: [{ from: r1, to: r3, gainDb: -20 }]
-      storm.yaml:2:1: script is empty, not a list; write for instance script: [{ at: 10s, crash: r2, for: 3s }]
-      storm.yaml:3:1: faults is empty, not a name or a list; write for instance faults: all
+      storm.yaml:1:1: gains must be a list, but is empty; for example, use gains: [{ from: r1, to: r3, gainDb: -20 }]
+      storm.yaml:2:1: script must be a list, but is empty; for example, use script: [{ at: 10s, crash: r2, for: 3s }]
+      storm.yaml:3:1: faults must be a string or a list, but is empty; for example, use faults: all
     "
   `);
 });
@@ -211,7 +211,7 @@ test('empty settings', () => {
 test('what is wrong by itself is not compared with the rest', () => {
   expect(complaint('charging: { chargeTo: -5 }\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:1:23: charging.chargeTo is the number -5; it must be at least 0
+    storm.yaml:1:23: charging.chargeTo must be at least 0, but is -5; use a higher value
     "
   `);
 });
@@ -236,14 +236,14 @@ describe('members', () => {
     ).toMatchInlineSnapshot(`
       "
       storm.yaml has 8 problems
-        storm.yaml:2:22: script.0.crash names r6, and there is no such robot; name one of r1 to r5, or write robots: 6
-        storm.yaml:3:23: script.1.freeze names p2, and there is no such pad; name p1, or write pads: 2
-        storm.yaml:4:31: script.2.partition.1 names r7, and there is no such robot; name one of r1 to r5, or write robots: 7
-        storm.yaml:5:23: script.3.replay names r8, and there is no such robot; name one of r1 to r5, or write robots: 8
-        storm.yaml:5:35: script.3.to names r9, and there is no such robot; name one of r1 to r5, or write robots: 9
-        storm.yaml:6:27: script.4.die-on-pad names r99, and there is no such robot; name one of r1 to r5
-        storm.yaml:7:13: script.5.lose names p13, and there is no such pad; name p1
-        storm.yaml:7:26: script.5.to names r10, and there is no such robot; name one of r1 to r5, or write robots: 10
+        storm.yaml:2:22: script.0.crash refers to robot r6, which does not exist; use one of r1 to r5, or set robots: 6
+        storm.yaml:3:23: script.1.freeze refers to pad p2, which does not exist; use p1, or set pads: 2
+        storm.yaml:4:31: script.2.partition.1 refers to robot r7, which does not exist; use one of r1 to r5, or set robots: 7
+        storm.yaml:5:23: script.3.replay refers to robot r8, which does not exist; use one of r1 to r5, or set robots: 8
+        storm.yaml:5:35: script.3.to refers to robot r9, which does not exist; use one of r1 to r5, or set robots: 9
+        storm.yaml:6:27: script.4.die-on-pad refers to robot r99, which does not exist; use one of r1 to r5
+        storm.yaml:7:13: script.5.lose refers to pad p13, which does not exist; use p1
+        storm.yaml:7:26: script.5.to refers to robot r10, which does not exist; use one of r1 to r5, or set robots: 10
       "
     `);
   });
@@ -252,15 +252,15 @@ describe('members', () => {
     expect(complaint(`guard: robots\n${script}\n`)).toMatchInlineSnapshot(`
       "
       storm.yaml has 2 problems
-        storm.yaml:2:26: script.0.mute names p1, which the robots guard: it has no controller; name a robot, or write guard: controller
-        storm.yaml:2:48: script.1.mute names p2, and there is no such pad; name p1, or write pads: 2
+        storm.yaml:2:26: script.0.mute refers to p1, which is guarded by the robots and has no controller; use a robot ID, or set guard: controller
+        storm.yaml:2:48: script.1.mute refers to pad p2, which does not exist; use p1, or set pads: 2
       "
     `);
   });
   test('nothing is said of them while their number is wrong', () => {
     expect(complaint('robots: 5x\nscript: [{ at: 1s, crash: r64 }]\n')).toMatchInlineSnapshot(`
       "
-      storm.yaml:1:9: robots is text '5x', not a number; write for instance robots: 5
+      storm.yaml:1:9: robots must be a number, but is the string '5x'; for example, use robots: 5
       "
     `);
   });
@@ -272,7 +272,7 @@ describe('the order of things', () => {
       ofScript('{ at: 12s, crash: r1 }', '{ lose: r1/1/1, to: r2 }', '{ at: 11s, freeze: r2 }'),
     ).toMatchInlineSnapshot(`
       "
-      storm.yaml:4:11: this is before what stands above it, at 12s; put what happens in the order of time
+      storm.yaml:4:11: this event is earlier than the previous one, at 12s; list the events in chronological order
       "
     `);
     expect(ofScript('{ at: 12s, crash: r1 }', '{ at: 12s, freeze: r2 }')).toBe('nothing');
@@ -287,8 +287,8 @@ describe('the order of things', () => {
     expect(ofScript('{ at: 10m, crash: r1 }', '{ at: 2h, heal: all }')).toMatchInlineSnapshot(`
       "
       storm.yaml has 2 problems
-        storm.yaml:2:11: the run ends at 10m, before script.0 happens; let it happen earlier, or make for longer
-        storm.yaml:3:11: the run ends at 10m, before script.1 happens; let it happen earlier, or make for longer
+        storm.yaml:2:11: script.0 would never happen, because the run ends at 10m; use an earlier time, or make the run longer with the for setting
+        storm.yaml:3:11: script.1 would never happen, because the run ends at 10m; use an earlier time, or make the run longer with the for setting
       "
     `);
     expect(ofScript('{ at: 599s, crash: r1, for: 1h }')).toBe('nothing');
@@ -308,11 +308,11 @@ describe('the order of things', () => {
     ).toMatchInlineSnapshot(`
       "
       storm.yaml has 5 problems
-        storm.yaml:3:22: r1 is down at this time already, from 1s to 4s; let that end before, or leave one of the two out
-        storm.yaml:4:26: r1 is down at this time already, from 1s to 4s; let that end before, or leave one of the two out
-        storm.yaml:5:23: r1 is down at this time already, from 1s to 4s; let that end before, or leave one of the two out
-        storm.yaml:6:21: r1 is down at this time already, from 1s to 4s; let that end before, or leave one of the two out
-        storm.yaml:8:24: r1 is down at this time already, from 1s to 4s; let that end before, or leave one of the two out
+        storm.yaml:3:22: r1 is already down from 1s to 4s; end the earlier event sooner, or remove one of the two
+        storm.yaml:4:26: r1 is already down from 1s to 4s; end the earlier event sooner, or remove one of the two
+        storm.yaml:5:23: r1 is already down from 1s to 4s; end the earlier event sooner, or remove one of the two
+        storm.yaml:6:21: r1 is already down from 1s to 4s; end the earlier event sooner, or remove one of the two
+        storm.yaml:8:24: r1 is already down from 1s to 4s; end the earlier event sooner, or remove one of the two
       "
     `);
   });
@@ -321,7 +321,7 @@ describe('the order of things', () => {
       ofScript('{ at: 1s, lose-disk: r1 }', '{ at: 2s, heal: all }', '{ at: 3s, crash: r1 }'),
     ).toMatchInlineSnapshot(`
       "
-      storm.yaml:4:22: r1 is down at this time already, from 1s on; let that end before, or leave one of the two out
+      storm.yaml:4:22: r1 is already down from 1s onward; end the earlier event sooner, or remove one of the two
       "
     `);
   });
@@ -338,7 +338,7 @@ describe('the order of things', () => {
     expect(ofScript(first, second, '{ at: 3s, heal: all }')).toBe('nothing');
     expect(ofScript(first, second, '{ at: 5s, freeze: r1 }')).toMatchInlineSnapshot(`
       "
-      storm.yaml:4:23: r1 is down at this time already, from 2s on; let that end before, or leave one of the two out
+      storm.yaml:4:23: r1 is already down from 2s onward; end the earlier event sooner, or remove one of the two
       "
     `);
     expect(ofScript(second, '{ at: 3s, crash: r1 }')).toMatch(/storm\.yaml:3:\d+: r1 .*\b2s\b/);
@@ -377,8 +377,8 @@ test('cuts that separate nobody', () => {
   ).toMatchInlineSnapshot(`
     "
     storm.yaml has 2 problems
-      storm.yaml:2:26: nobody is left on the other side; a cut needs somebody on both sides
-      storm.yaml:3:35: r1 stands here for the second time; name each member once
+      storm.yaml:2:26: the partition lists every member; leave at least one member on each side
+      storm.yaml:3:35: r1 is listed twice; list each member only once
     "
   `);
   const some = '{ at: 1s, partition: [r1, r2, r3, r4, r5] }';
@@ -389,12 +389,12 @@ test('cuts that separate nobody', () => {
 test('who belongs to the swarm, when that makes no sense', () => {
   expect(complaint('robots: 4\nlate: 2\nvisitors: 2\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:3:11: 2 of 4 robots come late, and 2 only pass through, so nobody can lead; make them 3 together at most
+    storm.yaml:3:11: no robot can be the leader, because late (2) and visitors (2) leave no voting member among 4 robots; reduce late and visitors to at most 3 in total
     "
   `);
   expect(complaint('anonymous: true\nfaults: [all, travel]\n')).toMatchInlineSnapshot(`
     "
-    storm.yaml:1:12: robots that draw their places have no names for travel; leave out either anonymous or travel
+    storm.yaml:1:12: anonymous cannot be combined with travel, because identical robots have no fixed IDs; remove either anonymous or travel
     "
   `);
 });

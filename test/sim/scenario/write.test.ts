@@ -78,7 +78,7 @@ test('it reads well', () => {
   const text = scenarioText(scenario, comment);
   expect(`\n${text}`).toMatchInlineSnapshot(`
     "
-    # S1 is broken at 12.345s: r1 and r2 both believe that they may be on p1
+    # S1 is violated at 12.345s: r1 and r2 both believe that they may be on p1
     # seed 7, commit abc1234
     # repeat: roost sim found.yaml
 

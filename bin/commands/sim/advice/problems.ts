@@ -52,8 +52,12 @@ function times(count: number): string {
   return count === 1 ? 'once' : `${formatCount(count)} times`;
 }
 
-function insteadOf(after: number, before: number): string {
-  return `${formatCount(after)} instead of ${formatCount(before)}`;
+function countChange(before: number, after: number): string {
+  return `from ${formatCount(before)} to ${formatCount(after)}`;
+}
+
+function shareChange(before: number, after: number): string {
+  return `from ${formatShare(before)} to ${formatShare(after)}`;
 }
 
 const PROBLEMS: readonly Problem[] = [
@@ -62,7 +66,7 @@ const PROBLEMS: readonly Problem[] = [
     size: ({ ranEmpty }) => ranEmpty,
     isPoor: ({ ranEmpty }) => ranEmpty > 0,
     describe: ({ ranEmpty }) => `a battery ran empty ${times(ranEmpty)}`,
-    compare: (before, after) => `empty batteries ${insteadOf(after.ranEmpty, before.ranEmpty)}`,
+    compare: (before, after) => `empty batteries ${countChange(before.ranEmpty, after.ranEmpty)}`,
   },
   {
     cause: 'capacity',
@@ -70,7 +74,7 @@ const PROBLEMS: readonly Problem[] = [
     isPoor: ({ critical, ranEmpty }) => critical > 0 && ranEmpty === 0,
     describe: ({ critical }) => `${plural(critical, 'robot')} reached the critical battery level`,
     compare: (before, after) =>
-      `robots at the critical level ${insteadOf(after.critical, before.critical)}`,
+      `robots at the critical level ${countChange(before.critical, after.critical)}`,
   },
   {
     cause: 'capacity',
@@ -78,8 +82,7 @@ const PROBLEMS: readonly Problem[] = [
     isPoor: ({ waitShare }) => waitShare > MAX_WAIT_SHARE,
     describe: ({ waitShare }) =>
       `robots spent ${formatShare(waitShare)} of their time waiting for a pad`,
-    compare: (before, after) =>
-      `time waiting ${formatShare(after.waitShare)} instead of ${formatShare(before.waitShare)}`,
+    compare: (before, after) => `time waiting ${shareChange(before.waitShare, after.waitShare)}`,
   },
   {
     cause: 'capacity',
@@ -89,7 +92,7 @@ const PROBLEMS: readonly Problem[] = [
     describe: ({ tripsTimedOut }) =>
       `a robot turned back ${times(tripsTimedOut)} because its trip to a pad timed out`,
     compare: (before, after) =>
-      `trips timed out ${insteadOf(after.tripsTimedOut, before.tripsTimedOut)}`,
+      `timed-out trips ${countChange(before.tripsTimedOut, after.tripsTimedOut)}`,
   },
   {
     cause: 'network',
@@ -97,7 +100,7 @@ const PROBLEMS: readonly Problem[] = [
     isPoor: ({ leasesLost, dockings }) => leasesLost > Math.max(1, MAX_LOST_PER_DOCKING * dockings),
     describe: ({ leasesLost }) =>
       `a robot aborted a charge or a trip to a pad ${times(leasesLost)} because its lease was not renewed in time`,
-    compare: (before, after) => `lost leases ${insteadOf(after.leasesLost, before.leasesLost)}`,
+    compare: (before, after) => `lost leases ${countChange(before.leasesLost, after.leasesLost)}`,
   },
 ];
 
@@ -141,6 +144,6 @@ export function isBetter(before: Measures, after: Measures): boolean {
 /** Names every problem, whether the change solves it, leaves it or causes it. */
 export function describeEffect(before: Measures, after: Measures): string {
   const problems = PROBLEMS.filter(({ isPoor }) => isPoor(before) || isPoor(after));
-  const work = `time at work ${formatShare(after.workShare)} instead of ${formatShare(before.workShare)}`;
-  return [...problems.map(({ compare }) => compare(before, after)), work].join(', ');
+  const work = `time at work ${shareChange(before.workShare, after.workShare)}`;
+  return `this changes ${[...problems.map(({ compare }) => compare(before, after)), work].join(', ')}`;
 }

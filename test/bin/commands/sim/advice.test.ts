@@ -32,7 +32,7 @@ async function follow(settings: object, options: string, named: RegExp) {
   expect(advice, JSON.stringify(before.advice)).toBeDefined();
   const after = await sim(advice!.command);
   const percent = ({ workShare }: Result) => `${(100 * workShare).toFixed(1)} %`;
-  expect(advice!.effect).toContain(`time at work ${percent(after)} instead of ${percent(before)}`);
+  expect(advice!.effect).toContain(`time at work from ${percent(before)} to ${percent(after)}`);
   // Several seeds are not searched for advice.
   const others = (command: string) =>
     sim(`${command.replace(/--seed \d/, '')} --seeds 4..5 --threads 1`);
@@ -144,7 +144,7 @@ test('a problem that no change solves gets no advice, and says so', async () => 
   const { stdout } = await roostHere(args, { cwd: folder });
   expect(stdout).toMatch(/^problem: a battery ran empty/m);
   expect(stdout).not.toContain('advice:');
-  expect(readFileSync(join(folder, 'far.html'), 'utf8')).toContain('None of these changes helped');
+  expect(readFileSync(join(folder, 'far.html'), 'utf8')).toContain('but none clearly helped');
 });
 
 test('a change is no improvement if it is marginal, or makes something else worse', () => {

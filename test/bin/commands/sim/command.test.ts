@@ -35,26 +35,26 @@ describe('a run', () => {
     // The figures follow the protocol, and the CPU time follows the machine.
     const layout = stdout.replace(/\b[0-9a-f]{16}\b/, 'HASH').replaceAll(/ *\b\d[\d,.]*\b/g, ' N');
     expect(layout).toMatchInlineSnapshot(`
-  "dockings N
-  charges completed N
-  charges interrupted N
-  robots ran empty N
-  time at work N %
+      "dockings N
+      charges completed N
+      charges interrupted N
+      empty batteries N
+      time at work N %
 
-   N run of 2m: every promise was kept
-   N entries, N frames for each; N frames heard; N s of CPU time
-  trace hash HASH
+       N run of 2m: all guarantees held
+       N admissions ( N frames each), N frames received, N s of CPU time
+      trace hash HASH
 
-  robot  longest wait  lowest battery  at work
-  r1 N s N % N %
-  r2 N s N % N %
-  r3 N s N % N %
-  r4 N s N % N %
-  r5 N s N % N %
-  busy: p1 N % of the time
-  bodies lived N times faster than real ones, which would wait N times as long
-  "
-`);
+      robot  longest wait  lowest battery  at work
+      r1 N s N % N %
+      r2 N s N % N %
+      r3 N s N % N %
+      r4 N s N % N %
+      r5 N s N % N %
+      pad utilization: p1 N %
+      the robots ran at N times real speed; multiply the waiting times by N for real robots
+      "
+    `);
     const figures = stdout.split('\n', 4).map((line) => Number(/\d+$/.exec(line)?.[0]));
     const [dockings, completed, interrupted, ranEmpty] = figures;
     expect(Math.min(dockings!, completed!)).toBeGreaterThan(9);
@@ -124,10 +124,10 @@ describe('a run', () => {
     const { code, stderr } = await sim('--seed', '3', '--faults', 'all', '--for', '20s', ...files);
     expect(code).toBe(0);
     expect(stderr).toMatchInlineSnapshot(`
-  "roost: the trace is in run.ndjson
-  roost: the report is in run.html; open it in a browser
-  "
-`);
+      "roost: wrote the trace to run.ndjson
+      roost: wrote the report to run.html; open it in a browser
+      "
+    `);
     const members = new Set(
       read('run.ndjson')
         .trimEnd()
@@ -159,8 +159,8 @@ describe('a broken promise', () => {
     expect(again.stdout).toContain(`seed ${seed}: S2 at ${when}: `);
     const verdict = again.stdout.split('\n').filter((line) => /^(1 run|seed \d)/.test(line));
     expect(verdict.join('\n').replaceAll(/\b\d[\d.]*/g, 'N')).toMatchInlineSnapshot(`
-      "seed N: S2 at Ns: a promise of safety was broken
-      N run of Ns: N failed (N of safety)"
+      "seed N: S2 at Ns: a safety guarantee was violated
+      N run of Ns: N failed (N safety violation)"
     `);
     // It is the code that was at fault.
     expect((await sim(...args)).code).toBe(0);
@@ -171,8 +171,8 @@ describe('a broken promise', () => {
     const { code, stderr } = await broken('--seeds', '4..6', ...STORM, ...files);
     expect(code).toBe(6);
     expect(stderr.replaceAll(/\b\d+\b/g, 'N')).toMatchInlineSnapshot(`
-      "roost: the trace is in failed.ndjson
-      roost: decisions of chance: N, shrunk to N in N runs: small.yaml; repeat: roost sim small.yaml
+      "roost: wrote the trace to failed.ndjson
+      roost: shrank N fault events to N in N runs and wrote small.yaml; repeat: roost sim small.yaml
       "
     `);
     const last = JSON.parse(read('failed.ndjson').trimEnd().split('\n').at(-1)!);
@@ -197,16 +197,16 @@ describe('a broken promise', () => {
     const { code, stderr } = await sim('--seeds', '1..2', '--for', '5s', '--trace', 'none.ndjson');
     expect(code).toBe(0);
     expect(stderr).toMatchInlineSnapshot(`
-  "roost: no run failed, so there is none to show; name one with --seed
-  "
-`);
+      "roost: no file was written, because no run failed; use --seed to record a specific run
+      "
+    `);
     expect(existsSync(at('none.ndjson'))).toBe(false);
     const shrunk = await sim('--seed', '1', '--for', '5s', '--shrink', 'none.yaml');
     expect(shrunk.code).toBe(0);
     expect(shrunk.stderr).toMatchInlineSnapshot(`
-  "roost: nothing was broken, so there is nothing to shrink: none.yaml is not written
-  "
-`);
+      "roost: none.yaml was not written: no guarantee was violated, so there is nothing to shrink
+      "
+    `);
   });
 });
 
@@ -251,7 +251,7 @@ describe('bad input', () => {
     [['--seeds', '9..1'], /--seeds <range>.*'9\.\.1'/],
     [['--seeds', '1..4', '--seed', '1'], /--seeds <range>.*--seed <number>/],
     [['--seeds', '1..9', '--shard', '4/3'], /--shard .*'4\/3'/],
-    [['--seeds', '1..2', '--shard', '3/3'], /shards.*1\.\.2/],
+    [['--seeds', '1..2', '--shard', '3/3'], /1\.\.2.*shards/],
     [['--faults', 'all,crush'], /'crush'.*crash/],
     [['--for', '10'], /--for <time>.*'10'/],
     [['--threads', '0'], /--threads .*'0'.*1024/],
@@ -283,9 +283,9 @@ describe('bad input', () => {
     const { code, stderr } = await sim('--merge', 'one.json', 'two.json');
     expect(code).toBe(3);
     expect(stderr).toMatchInlineSnapshot(`
-  "roost: two.json: is of commit bbbb, and the files before it are of aaaa; merge runs of the same code only
-  "
-`);
+      "roost: two.json: produced by commit bbbb, but the previous files were produced by aaaa; merge only results from the same commit
+      "
+    `);
   });
 
   test.each([

@@ -43,10 +43,10 @@ describe('the text', () => {
         "charges interrupted   1,202",
         "                      1,200  the robot left because its lease was not renewed in time",
         "                          2  the lease expired while the robot was on the pad",
-        "robots ran empty          0",
+        "empty batteries           0",
         "time at work         77.5 %",
         "",
-        "1 run of 1m: every promise was kept",
+        "1 run of 1m: all guarantees held",
       ]
     `);
   });
@@ -63,7 +63,7 @@ describe('the text', () => {
   test('does not let other runs hide one without a charge', () => {
     const both = mergeSummaries(summaryWith({}), summaryWith({ chargesCompleted: 0 }));
     expect(verdictOf(both)).toMatchInlineSnapshot(
-      `"2 runs of 1m on average: no charge finished in 1 of 2 runs, though no promise was broken"`,
+      `"2 runs of 1m on average: no charge was completed in 1 of 2 runs, but no guarantee was violated"`,
     );
   });
 });
@@ -138,17 +138,17 @@ describe('--merge', () => {
     expect(alone.code).toBe(0);
     expect(alone.stdout.replaceAll(/\d[\d.]*/g, 'N').split('\n', 4)).toMatchInlineSnapshot(`
       [
-        "no outcomes: an older release made these runs",
+        "no outcomes are available, because these runs are from an older release",
         "time at work         N %",
         "",
-        "N run of Ns: every promise was kept",
+        "N run of Ns: all guarantees held",
       ]
     `);
     expect((await json('--merge old.json')).workShare).toBe(first.workShare);
     const both = await json('--merge old.json new.json');
     expect(both).toMatchObject({ seeds: 2, runsWithOutcomes: 1, outcomes: second.outcomes });
     expect(textOf(both).split('\n\n')[0]?.split('\n').at(-1)).toMatchInlineSnapshot(
-      `"the counts cover 1 of 2 runs: an older release made the others"`,
+      `"the counts cover 1 of 2 runs, because the others are from an older release"`,
     );
   });
 

@@ -67,7 +67,7 @@ test('a new swarm gets a day and a report, without its key or program', async ()
   expect(places[0]).toBeGreaterThan(0);
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   expect(html.match(/class="curve"/g)).toHaveLength(3);
-  expect(html).not.toContain('What to change');
+  expect(html).not.toContain('Recommended changes');
   expect(statSync(join(folder, 'day.html')).size).toBeLessThan(1_500_000);
   expect((await roost(`sim alone/swarm.yaml ${options} --for 1min`)).code).toBe(0);
   expect(readdirSync(join(folder, 'alone'))).toEqual(['swarm.yaml']);
