@@ -27,7 +27,7 @@ export const TOPICS = {
   detectors: 'failure detectors, false suspicions and duplicate leaders',
   quorums: 'the size and availability of quorum systems',
   partitions: 'which side makes progress during a network partition',
-  policies: 'queueing policies over one week of a busy fleet (takes a few minutes)',
+  policies: 'queue policies over one week of a busy fleet (takes a few minutes)',
   deadlock: 'deadlock prevention when robots need two resources',
 } as const;
 

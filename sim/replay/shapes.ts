@@ -1,7 +1,13 @@
 /** Schemas for the inputs in a trace, so that malformed data never reaches the replayed code. */
 
 import * as z from 'zod';
-import { type Durable, isRobot, memberCount, type Roster } from '../../src/protocol/index.ts';
+import {
+  type AlarmCode,
+  type Durable,
+  isRobot,
+  memberCount,
+  type Roster,
+} from '../../src/protocol/index.ts';
 import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
 import { VERBS } from '../../src/roles/orders.ts';
 import type { RoleInput } from '../../src/roles/role.ts';
@@ -12,6 +18,8 @@ const word = z.int().min(0).max(0xffffffff);
 const count = z.int().min(0);
 const duration = z.number().min(0);
 const percent = z.number().min(0).max(100);
+/** Any string, because a newer release may have recorded a code that this one does not know. */
+const alarmCode = z.custom<AlarmCode>((value) => typeof value === 'string', 'expected string');
 
 const durable = z.custom<Durable>().superRefine((value, context) => {
   const problem = DURABLE(value);
@@ -63,8 +71,8 @@ const bodyReport = z.object({
   // Missing in older traces.
   charging: z.boolean().nullable().default(null),
   alarm: z.string().nullable().default(null),
-  faultCode: z.string().exactOptional(),
-  alarmCode: z.string().exactOptional(),
+  faultCode: alarmCode.optional(),
+  alarmCode: alarmCode.optional(),
   reachMs: z.record(z.string(), duration).optional(),
   leaveMs: duration.optional(),
   activity: z.enum(['idle', 'busy']).optional(),
@@ -83,8 +91,8 @@ const padReport = z.object({
   isNoLoad: z.boolean().optional(),
   fault: z.string().nullable(),
   alarm: z.string().nullable().default(null),
-  faultCode: z.string().exactOptional(),
-  alarmCode: z.string().exactOptional(),
+  faultCode: alarmCode.optional(),
+  alarmCode: alarmCode.optional(),
 });
 
 const start = {

@@ -62,7 +62,10 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
     // keep sending heartbeats, so this check runs regularly.
     onSay: () => {
       const { failure } = swarm;
-      if (failure) throw new Error(`Roost failed at ${failure.atMs} ms: ${failure.what}`);
+      if (failure)
+        throw new Error(
+          `the simulated Roost swarm failed after ${failure.atMs} ms: ${failure.what}`,
+        );
     },
   });
   if (observer) watchMessages(swarm, observer);
