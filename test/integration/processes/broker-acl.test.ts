@@ -330,7 +330,7 @@ describe('a whole swarm', () => {
     expect(
       `${row.detail}; ${row.mend}`.replace(broker.url, '<broker>').replace(topic, '<topic>'),
     ).toMatchInlineSnapshot(
-      `"<broker> accepts messages, but does not deliver them within 3 s; let this user publish and subscribe below roost/, as <topic>"`,
+      `"<broker> accepted a test message, but did not deliver it within 3 s; allow this user to publish and subscribe under roost/ (the test topic was <topic>)"`,
     );
     const r3 = children.find(({ id }) => id === 'robot r3')!;
     r3.signal('SIGKILL');

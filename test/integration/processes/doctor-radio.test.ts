@@ -25,13 +25,13 @@ describe.concurrent('the radio row', () => {
       const untried = await doctor(swarm);
       expect(untried).toMatchObject({ code: 0, status: 'warn' });
       expect(untried.detail).toMatchInlineSnapshot(
-        `"the module was not tried, since members have ports of their own"`,
+        `"the radio module was not tested, because its port depends on the member"`,
       );
 
       const silent = await doctor(swarm, '--as', 'r1');
       expect(silent).toMatchObject({ code: 0, status: 'warn' });
       expect(silent.detail).toMatchInlineSnapshot(
-        `"the module answers, but nobody was heard in 15 s"`,
+        `"the module is responding, but received no frames in 15 s"`,
       );
 
       await swarm.ether.send('unplug r1');
@@ -52,7 +52,7 @@ describe.concurrent('the radio row', () => {
       const heard = await doctor(swarm, '--as', 'r1');
       expect(heard).toMatchObject({ code: 0, status: 'ok' });
       expect(heard.detail.replace(/\b(p1|r2)\b/, '<member>')).toMatchInlineSnapshot(
-        `"the module answers, and <member> is heard"`,
+        `"the module is responding, and received a frame from <member>"`,
       );
 
       // Under another key all the same frames are those of strangers.
@@ -60,7 +60,7 @@ describe.concurrent('the radio row', () => {
       const other = await doctor(swarm, '--as', 'r1', '--set', 'key.file=./other.key');
       expect(other).toMatchObject({ code: 0, status: 'warn' });
       expect(other.detail.replace(/\d+/, '<count>')).toMatchInlineSnapshot(
-        `"the module answers; <count> frames came, but none under this swarm's key"`,
+        `"the module is responding and received <count> frames, but none with this swarm's key"`,
       );
 
       // The port of a member that runs is taken.

@@ -176,7 +176,7 @@ test.concurrent('a robot whose board is lost says so, and ends without knowing w
   // It gives up well within the time that it has asked of systemd, which would kill it after that.
   const warning = logMessages(robot.life.log()).findLast((message) => /\b6 s\b/.test(message));
   expect(warning).toMatchInlineSnapshot(
-    `"not known to have left the pad after 6 s; stops all the same"`,
+    `"the robot has not confirmed leaving the pad after 6 s; stopping anyway"`,
   );
   const asked = () => /EXTEND_TIMEOUT_USEC=(\d+)/.exec(robot.heard.join())?.[1];
   await until('r1 asks for time to stop', () => asked() !== undefined, WITHIN_MS);

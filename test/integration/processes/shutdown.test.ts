@@ -29,7 +29,7 @@ test('roost shutdown ends every member with exit code 0', async () => {
         .split('\n')
         .at(-1)!
         .replace(/\d+\.\d/, 'N'),
-    ).toMatchInlineSnapshot(`"roost: 4 members have stopped, in N s"`);
+    ).toMatchInlineSnapshot(`"roost: stopped 4 members in N s"`);
     for (const id of swarm.members)
       expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
     expect(swarm.judge({ robots: [], expectedAlarms: [ALARM.noMajority] })).toEqual([]);
