@@ -133,7 +133,7 @@ export function checkFacts(facts: Facts, demands: PreflightOptions): void {
   const { shell, id, nowMs, force } = demands;
   const { shown } = shell;
   const refuse = (what: string): never => {
-    throw new FlashError('refused', `${shown}: ${what}; nothing was changed on the board`);
+    throw new FlashError('refused', `${shown}: ${what}. Nothing was changed on the board`);
   };
   if (facts.init !== 'systemd')
     refuse(
@@ -176,14 +176,14 @@ export function checkFit(
       'refused',
       `${shown}: the package is built for ${manifest.arch}, but the board's architecture is ${facts.arch || 'unknown'}${
         facts.arch === 'armhf' ? ' (32-bit; install a 64-bit operating system)' : ''
-      }; build a matching package with roost build --arch, or omit --image; nothing was changed on the board`,
+      }; build a matching package with roost build --arch, or omit --image. Nothing was changed on the board`,
     );
   const freeBytes = (facts.freeKib ?? Number.POSITIVE_INFINITY) * 1024;
   if (freeBytes < bytesNeeded)
     throw new FlashError(
       'refused',
       `${shown}: not enough disk space (${formatBytes(bytesNeeded)} required, ${formatBytes(freeBytes)} free); free some space ` +
-        '(sudo apt-get clean, sudo journalctl --vacuum-size=50M); nothing was changed on the board',
+        '(sudo apt-get clean, sudo journalctl --vacuum-size=50M). Nothing was changed on the board',
     );
 }
 

@@ -8,6 +8,7 @@ import { addSwarmOptions } from '../../shared-options.ts';
 const HELP = `
 While it runs, you can type commands to inject faults, such as a welded relay or an unplugged board. Type help to list them.
 
+Examples:
   roost board -c swarm.yaml --speed 60
   roost board --pty /tmp/uno --board pad-uno`;
 
@@ -33,7 +34,7 @@ export function addBoardCommand(program: Command): void {
       3000,
     )
     .option('--seed <number>', 'random seed for sensor noise', wholeNumber(0, MAX_BUDGET), 1)
-    .option('--json', 'print events as JSON, one per line')
+    .option('--json', 'print events as JSON, one object per line')
     .addHelpText('after', HELP)
     .action(async ({ drive: driveMs, ...options }) => {
       await (await import('./action.ts')).run({ set: [], driveMs, ...options });

@@ -7,6 +7,7 @@ import { addSwarmOptions } from '../../shared-options.ts';
 const HELP = `
 If the member does not pass its health check within --wait, the board rolls back automatically. It keeps the last two releases.
 
+Examples:
   roost flash r3 --ssh pi@r3.local
   roost flash --all --ssh pi@%id.local
   roost flash r3 --sd /media/you/bootfs --wifi barn --country DE

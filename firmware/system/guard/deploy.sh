@@ -60,7 +60,7 @@ keep_etc() {
 
 refuse_deployment() {
   rm -rf "$UNFINISHED"
-  die "$*; nothing was deployed"
+  die "$*. Nothing was deployed"
 }
 
 check_member_env() {
@@ -122,7 +122,7 @@ check_configuration() {
   [ "$code" != 0 ] || { rm -f "$folder/said"; return 0; }
   said=$(tail -n 6 "$folder/said" | tr '\n' ' ')
   rm -rf "$folder"
-  die "the configuration is not valid for this release: $(plain "${said% }"); nothing was deployed"
+  die "the configuration is not valid for this release: $(plain "${said% }"). Nothing was deployed"
 }
 
 # What Node.js makes of the member's code is kept beside its configuration, and read at each start. It has to be made by

@@ -75,7 +75,7 @@ explain_half() {
 
 refuse_release() {
   rm -rf "$INCOMING"
-  die "$*; nothing was deployed"
+  die "$*. Nothing was deployed"
 }
 
 # INCOMING has the list and what was sent. Then it is the release.

@@ -118,7 +118,7 @@ test('grants come and go with their deployment, and the data folder stays', asyn
     `board: { program: [node, ./probe.mjs], allow: { devices: [camera, can, gpiomem, /dev/full], groups: [${groups}], folders: [/srv/my maps] } }`;
   await board.run('groupadd maps; install -d -g maps -m 770 "/srv/my maps"');
   expect(await deploy(granting(''), files)).toMatch(
-    /no permission to write to .*group maps.*nothing was deployed/,
+    /no permission to write to .*group maps.*Nothing was deployed/,
   );
   expect(await show('MainPID')).toBe(pid);
 

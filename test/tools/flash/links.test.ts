@@ -65,10 +65,14 @@ function shellSaying(stdout: string): BoardShell {
   };
 }
 
-test('a board that is alone on a new link is told to use both links first', async () => {
+test.each([
+  'no other swarm member is reachable',
+  // The wording of released guards.
+  'radio is up, not joined',
+])('a board that is alone on a new link is told to use both links first: %s', async (reason) => {
   const guard = {
     try: async () => ({ isCut: false }),
-    result: async () => ({ end: 'rolled-back', reason: 'radio is up, not joined' }),
+    result: async () => ({ end: 'rolled-back', reason }),
   } as unknown as Guard;
   const trial = runTrial({ shell: shellSaying(''), id: 'r1', waitMs: 0, log() {} }, guard, {
     ...{ release: 'a', deployment: 2, before: 'a', role: 'robot', need: null, formerPid: '7' },

@@ -24,7 +24,7 @@ test('the first board passes without peers, and a release that refuses the file 
 
   const older = makeFakeRelease(folder, { version: '0.2.0', behaviour: 'refuses' });
   await expect(flashFolderBoard(board, file, older)).rejects.toThrow(
-    'nothing was deployed; the board is still running',
+    'Nothing was deployed; the board is still running',
   );
   expect(board.facts().get('health_pid')).toBe(first.health.pid);
 });

@@ -319,7 +319,7 @@ describe('deploy', () => {
     `);
     const etc = (more: Record<string, string>) => etcTar({ more });
     expect(normalize(refused(['deploy', first.id, '--etc'], ''), VARYING)).toMatchInlineSnapshot(`
-      "<tar>slots: the transfer of the configuration was incomplete; flash the board again; nothing was deployed
+      "<tar>slots: the transfer of the configuration was incomplete; flash the board again. Nothing was deployed
       "
     `);
     expect(
@@ -331,7 +331,7 @@ describe('deploy', () => {
         VARYING,
       ),
     ).toMatchInlineSnapshot(`
-      "slots: member.env: every line must have the form ROOST_NAME=VALUE; nothing was deployed
+      "slots: member.env: every line must have the form ROOST_NAME=VALUE. Nothing was deployed
       "
     `);
     expect(
@@ -340,7 +340,7 @@ describe('deploy', () => {
         VARYING,
       ),
     ).toMatchInlineSnapshot(`
-      "slots: member.env: ROOST_ROLE must be robot or pad, not 'x'; nothing was deployed
+      "slots: member.env: ROOST_ROLE must be robot or pad, not 'x'. Nothing was deployed
       "
     `);
     expect(
@@ -352,7 +352,7 @@ describe('deploy', () => {
         VARYING,
       ),
     ).toMatchInlineSnapshot(`
-      "slots: member.env: ROOST_ID is not a valid member ID; nothing was deployed
+      "slots: member.env: ROOST_ID is not a valid member ID. Nothing was deployed
       "
     `);
     const refuses = release({ version: '2.0.0', behaviour: 'refuses' });
@@ -360,7 +360,7 @@ describe('deploy', () => {
     expect(
       normalize(refused(['deploy', refuses.id, '--keep-etc']), VARYING),
     ).toMatchInlineSnapshot(`
-      "slots: the configuration is not valid for this release: roost: swarm.yaml:3:1: this is not for me; nothing was deployed
+      "slots: the configuration is not valid for this release: roost: swarm.yaml:3:1: this is not for me. Nothing was deployed
       "
     `);
   });

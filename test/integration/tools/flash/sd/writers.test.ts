@@ -377,7 +377,7 @@ describe('the script for one boot of Bookworm', () => {
       }),
     ).toMatchInlineSnapshot(`
       "<time> setup step set_host failed; continuing with the next step
-      <time> setup step sh failed; continuing with the next step
+      <time> setup step enable_installer failed; continuing with the next step
       <time> hostname, user and Wi-Fi are set; rebooting to install the firmware
       "
     `);
