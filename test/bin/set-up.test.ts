@@ -56,7 +56,7 @@ describe('init', () => {
         lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
         recovery   at most 185900 ms to free a pad after its robot fails
-        charging   request below 18 %, charge to 90 %, critical below 10 %
+        charging   request at 18 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
@@ -169,7 +169,7 @@ describe('init', () => {
         lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
         recovery   at most 185900 ms to free a pad after its robot fails
-        charging   request below 18 %, charge to 90 %, critical below 10 %
+        charging   request at 18 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884
         telemetry  mqtt://hub:1884
