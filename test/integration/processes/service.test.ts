@@ -154,7 +154,7 @@ test.concurrent('a member whose loop stands still feeds no watchdog, whatever st
     globalThis.setTimeout = (act, ms, ...rest) => real(ms < 1000 ? () => {} : act, ms, ...rest);
     0`,
   );
-  await until('r1 logs the stall', () => /watchdog/.test(robot.life.log()), WITHIN_MS);
+  await until('r1 logs the stall', () => /systemd will restart/.test(robot.life.log()), WITHIN_MS);
   // A message that was sent before the stall may still be on its way.
   const isStarved = async () => {
     const before = feeds();
