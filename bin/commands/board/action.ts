@@ -151,7 +151,7 @@ function withFirmware(
 ) {
   if (board.model === 'pi') {
     throw new ExitError(
-      'roost board can simulate only Arduinos, but the board file describes a Raspberry Pi',
+      'only Arduinos can be simulated, but the board file describes a Raspberry Pi',
       EXIT.config,
     );
   }

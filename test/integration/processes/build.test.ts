@@ -256,7 +256,7 @@ describe('unpacked, without the checkout', () => {
       ['--input-type=module', '-e', program],
       { encoding: 'utf8' },
     );
-    expect(stderr).toContain('the option config is missing');
+    expect(stderr).toContain('the config option is required');
   });
 
   test('commands that a board lacks say so', () => {

@@ -134,7 +134,9 @@ test('what Node.js made of the member is there for its starts, and nobody but ro
     new RegExp(`^v[0-9.]+-.*-${user}$`, 'm'),
   );
   const units = '-u roost-robot';
-  expect(await board.run(`journalctl -q -o cat ${units}`)).not.toContain('read anew');
+  expect(await board.run(`journalctl -q -o cat ${units}`)).not.toContain(
+    'loading the swarm file instead',
+  );
 });
 
 test('robot and monitor are ready after the boot, though there is no broker', async () => {
