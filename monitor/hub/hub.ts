@@ -167,8 +167,9 @@ export class Hub {
     const { verb, member, reason } = request;
     const atMs = this.wallMs();
     const why = reason === null ? '' : `: ${reason}`;
-    const done = verb === 'looked' ? 'acknowledged' : `sent the command ${verb} to`;
-    const text = `${by} ${done} ${member}${why}`;
+    const done =
+      verb === 'looked' ? `acknowledged ${member}` : `sent the command "${verb} ${member}"`;
+    const text = `${by} ${done}${why}`;
     log.info(text);
     const view = this.view();
     const asked = { ...request, atMs, by, outcome: 'sent', error: null } as const;

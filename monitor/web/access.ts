@@ -18,7 +18,7 @@ export function checkHostAndOrigin(
   const name = nameOf(host);
   const known = isIP(name) !== 0 || name === 'localhost' || name.endsWith('.localhost');
   if (!known && !names.some((one) => one.toLowerCase() === name)) {
-    return `host name ${name} is not allowed; to allow it, start the monitor with --name ${name}`;
+    return `hostname ${name} is not allowed; to allow it, start the monitor with --name ${name}`;
   }
   const { origin } = headers;
   if (origin === undefined) return null; // not a browser, or a same-origin read

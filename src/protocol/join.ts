@@ -358,7 +358,7 @@ export class Join {
       // Stop immediately, even on a late answer. Peers would mistake this duplicate for the
       // original.
       if (answer || welcome.answers.some(({ to, nonce }) => to === self && formerNonces.has(nonce)))
-        context.output({ do: 'twin', reason: 'another process answered under the same id' });
+        context.output({ do: 'twin', reason: 'another process answered with the same ID' });
       return false;
     }
     this.rounds.synchronize(from);

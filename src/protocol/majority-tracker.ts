@@ -53,7 +53,7 @@ export class MajorityTracker {
     const lacksMajority = now - this.sinceMs > this.windowMs && !this.hearsMajority;
     if (lacksMajority && !this.lacksMajority) {
       const isGuarded = roster.pads.some(({ guard }) => guard === 'robots');
-      const reason = `${NO_MAJORITY}: ${isGuarded ? NEEDS_MAJORITY : NEEDS_NONE}`;
+      const reason = `${NO_MAJORITY}; ${isGuarded ? NEEDS_MAJORITY : NEEDS_NONE}`;
       context.event({ event: 'alarm', code: 'no-majority', reason });
     }
     this.lacksMajority = lacksMajority;

@@ -30,7 +30,7 @@ export function addMonitorCommand(program: Command): void {
       'address to listen on; 0.0.0.0 opens the page to the whole network',
       '127.0.0.1',
     )
-    .option('--name <host>', 'host name that browsers may use (repeatable)', collect)
+    .option('--name <host>', 'hostname that browsers may use (repeatable)', collect)
     .option('--history <file>', 'history file, or none (default: in the state directory)')
     .option(
       '--keep <time>',

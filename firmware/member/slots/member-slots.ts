@@ -44,7 +44,10 @@ export function openMemberSlots(options: MemberSlotsOptions): MemberSlots | null
     { roster, timing, guard },
     ledger,
     { ...options, store, crypto: nodeCrypto },
-    { onCopied: () => options.onDuplicateIdentity('another robot has a copy of its disk') },
+    {
+      onCopied: () =>
+        options.onDuplicateIdentity("another robot is running with a copy of this robot's disk"),
+    },
   );
   slots.start();
   return {

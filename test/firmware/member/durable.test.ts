@@ -28,7 +28,7 @@ test('a state of a later version: the member says so and stops, and the file sta
   const { folder, start } = load('later', text);
   expect(start).toThrow(StoreError);
   expect(normalize(thrownBy(start))).toMatchInlineSnapshot(
-    `"StoreError: <scratch>/later/r1.state was written by a later version of roost (its format is 2, and this one knows 1); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
+    `"StoreError: <scratch>/later/r1.state was written by a newer version of Roost (format version 2; this release supports up to 1); the member cannot start without this file and has not changed it, so install that version or a newer one"`,
   );
   expect(readFileSync(join(folder, 'r1.state'), 'utf8')).toBe(text);
 });
@@ -41,7 +41,7 @@ test('a damaged state is kept under another name, and the member is an outsider'
   const { durable, warning } = start();
   expect(durable).toMatchObject({ standing: 'outsider', disk: 7, boot: 0 });
   expect(normalize(warning, { time: /(?<=damaged-)\d+/g })).toMatchInlineSnapshot(
-    `"<scratch>/damaged/r1.state is damaged (its checksum does not fit); it was kept as <scratch>/damaged/r1.state.damaged-<time>. r1 starts as one that lost its disk: it may charge, but it neither votes nor admits on a state that it has forgotten"`,
+    `"<scratch>/damaged/r1.state is damaged (checksum mismatch) and was saved as <scratch>/damaged/r1.state.damaged-<time>. r1 is starting as a non-voting member: it has lost its state, so it can charge but cannot vote or admit robots"`,
   );
   expect(readdirSync(folder)).toEqual([expect.stringMatching(/^r1\.state\.damaged-\d+$/)]);
 });
@@ -52,7 +52,7 @@ test('a book of places of a later version stays as well', () => {
   const { store } = openLedgerFile(options);
   writeFileSync(store.path, release.text('places/robot.places').replace('places 1', 'places 2'));
   expect(normalize(thrownBy(() => openLedgerFile(options)))).toMatchInlineSnapshot(
-    `"StoreError: <scratch>/places/robot.places was written by a later version of roost (its format is 2, and this one knows 1); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
+    `"StoreError: <scratch>/places/robot.places was written by a newer version of Roost (format version 2; this release supports up to 1); the member cannot start without this file and has not changed it, so install that version or a newer one"`,
   );
   expect(readdirSync(folder)).toEqual(['robot.places']);
 });

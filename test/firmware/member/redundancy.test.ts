@@ -218,7 +218,7 @@ describe('the redundancy alarm', () => {
 
   test('stays off while a stopping robot takes long to leave the pad', async () => {
     await withSwarm(
-      { ...TWO_BROKERS, speed: 0.05, expectedAlarms: [/still blocks/] },
+      { ...TWO_BROKERS, speed: 0.05, expectedAlarms: [/still blocking/] },
       async (swarm) => {
         await swarm.startAll();
         const { from: robot } = await swarm.nextCharge();
@@ -241,8 +241,10 @@ describe('the redundancy alarm', () => {
         noise.send(new Uint8Array(30).fill(second));
         await swarm.run(SECOND_MS);
       }
-      expect(swarm.status('r1').alarm).toBe(SECOND_LOST);
-      expect(warnings(swarm)).toEqual([{ from: 'r1', message: expect.stringMatching(/misses/) }]);
+      expect(swarm.status('r1')).toMatchObject({ alarm: SECOND_LOST, alarmCode: 'link-down' });
+      expect(warnings(swarm)).toEqual([
+        { from: 'r1', message: expect.stringMatching(/not receiving/) },
+      ]);
     });
   });
 

@@ -67,23 +67,23 @@ test.each([
 
 test('a robot that leaves a corridor has not charged', () => {
   expect(logged('exit', { pad: 'way', reason: 'done' })).toMatchInlineSnapshot(
-    `"info out of the corridor: corridor way, fence [2,3]: done"`,
+    `"info left corridor way, fence [2,3]: done"`,
   );
 });
 
 test("a controller's token is normal, a replaced token is a warning", () => {
   expect(logged('mint', { reason: 'last-resort' })).toMatchInlineSnapshot(
-    `"info new token for pad p1, fence [2,3]: issued by the controller, as no robot passed one on"`,
+    `"info new token for pad p1, fence [2,3]: issued by the pad controller because no robot passed one on"`,
   );
   expect(logged('mint', { reason: 'holder-silent' })).toMatch(/^warn .*holder-silent$/);
 });
 
 test('a lease that outlives a restart, and a flat robot that is woken', () => {
   expect(logged('readmit', { robot: 'r1' })).toMatchInlineSnapshot(
-    `"info renewed the lease that r1 had before the restart: pad p1, fence [2,3]"`,
+    `"info renewed the lease that r1 held before the restart: pad p1, fence [2,3]"`,
   );
   expect(logged('wake', { seconds: 600 })).toMatchInlineSnapshot(
-    `"warn waking a flat robot: pad p1 is powered for up to 600 s"`,
+    `"warn waking a robot with an empty battery: pad p1 is powered for up to 600 s"`,
   );
   expect(logged('wake', { seconds: 0 })).toMatchInlineSnapshot(
     `"info stopped waking the robot on pad p1"`,

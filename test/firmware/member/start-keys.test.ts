@@ -86,7 +86,7 @@ describe('a member starts', () => {
     expect(loadStartKeys(zone, 'r1', env)).toMatchObject({ kek: KEK, ring: { sendingId: 1 } });
     expect(loadKey(zone, env)).toEqual(ring(1, 1).keys[0]!.key);
     expect(complaint(() => loadStartKeys(zone, 'r2', env))).toMatchInlineSnapshot(
-      `"ROOST_KEY in the environment: this key file is for r1 and not for r2; have one made by roost join r2; where several members share a machine, write key: { file: ./%id.key }"`,
+      `"environment variable ROOST_KEY: this key file is for r1, not for r2; create one with roost join r2; if several members share a computer, set key: { file: ./%id.key }"`,
     );
   });
 
@@ -114,7 +114,7 @@ describe('a member starts', () => {
     const { ring: started, warning } = load();
     expect(started.sendingId).toBe(1);
     expect(normalize(warning, { folder, time: /(?<=damaged-)\d+/g })).toMatchInlineSnapshot(
-      `"<folder>/state/r1.keys is damaged (it is cut short); it was kept as <folder>/state/r1.keys.damaged-<time>. If nobody hears this member now, its key is an old one: type roost rotate --again on the administrator's machine"`,
+      `"<folder>/state/r1.keys is damaged (the content is truncated) and was saved as <folder>/state/r1.keys.damaged-<time>. If other members cannot reach this one, its key is out of date: run roost rotate --again on the administrator's computer"`,
     );
     expect(existsSync(join(folder, 'state/r1.keys'))).toBe(false);
     expect(readdirSync(join(folder, 'state'))).toHaveLength(1);
@@ -127,7 +127,7 @@ describe('a member does not start', () => {
     write('r1.key', file());
     kept(formatKeyFile(file({ ring: ring(2, 2) })).replace('roost-key-1', 'roost-key-2'));
     expect(normalize(thrownBy(load), { folder })).toMatchInlineSnapshot(
-      `"StoreError: <folder>/state/r1.keys was written by a later version of roost (it is of a later version of Roost); it is left as it is, and nobody starts without what it remembers: put that version back, or a later one"`,
+      `"StoreError: <folder>/state/r1.keys was written by a newer version of Roost (unsupported key format from a newer version of Roost); the member cannot start without this file and has not changed it, so install that version or a newer one"`,
     );
     expect(readdirSync(join(folder, 'state'))).toEqual(['r1.keys']);
   });
@@ -145,14 +145,14 @@ describe('a member does not start', () => {
     write('r1.key', file());
     chmodSync(join(folder, 'r1.key'), 0o644);
     expect(complaint(load)).toMatchInlineSnapshot(
-      `"r1.key: others than its owner may use the key (mode 0644); type: chmod 600 r1.key"`,
+      `"r1.key: the key is accessible to other users (mode 0644); run: chmod 600 r1.key"`,
     );
   });
 
   test('with half of a key file', () => {
     write('r1.key', formatKeyFile(file()).slice(0, 80));
     expect(complaint(load)).toMatchInlineSnapshot(
-      `"r1.key: this key file cannot be used: it is cut short; have it made again by roost join"`,
+      `"r1.key: invalid key file: the content is truncated; create a new one with roost join"`,
     );
   });
 
@@ -160,7 +160,7 @@ describe('a member does not start', () => {
     write('r1.key', file());
     kept(file({ ring: { ...ring(2, 2), namespace: Uint8Array.of(9, 9) } }));
     expect(complaint(load)).toMatchInlineSnapshot(
-      `"state/r1.keys: the keys in it are of another swarm than the key file; if the key file is right, remove this one; else give the member its key again (roost join)"`,
+      `"state/r1.keys: these keys belong to a different swarm than the key file; if the key file is correct, remove this file; otherwise issue a new key file with roost join"`,
     );
   });
 
@@ -169,7 +169,7 @@ describe('a member does not start', () => {
     const [key] = ring(2, 2).keys;
     kept(file({ ring: { ...ring(2, 2), keys: [{ ...key!, key: new Uint8Array(32) }] } }));
     expect(complaint(load)).toMatchInlineSnapshot(
-      `"state/r1.keys: key 2 in it is another one than in the key file; if the key file is right, remove this one; else give the member its key again (roost join)"`,
+      `"state/r1.keys: key 2 in this file differs from key 2 in the key file; if the key file is correct, remove this file; otherwise issue a new key file with roost join"`,
     );
   });
 });
@@ -203,16 +203,16 @@ describe('the administrator', () => {
   test('needs the master, which is looked for beside the key', () => {
     write('swarm.key', newKeyText());
     expect(complaint(open)).toMatchInlineSnapshot(
-      `"swarm.master: there is no master; it is on the machine where the first member was joined: go there, or copy it from its backup; for a swarm that never had one type: roost keygen --master swarm.master"`,
+      `"swarm.master: master key not found; run this command on the machine where you first ran roost join, or restore the file from a backup; if the swarm never had a master key, run: roost keygen --master swarm.master"`,
     );
     write('swarm.master', newKeyText());
     expect(complaint(open)).toMatchInlineSnapshot(
-      `"swarm.master: this is no master; name the file that roost keygen --master wrote"`,
+      `"swarm.master: not a master key; use the file that roost keygen --master created"`,
     );
     write('swarm.master', newMasterText());
     chmodSync(join(folder, 'swarm.master'), 0o640);
     expect(complaint(open)).toMatchInlineSnapshot(
-      `"swarm.master: others than its owner may use the master (mode 0640); type: chmod 600 swarm.master"`,
+      `"swarm.master: the master key is accessible to other users (mode 0640); run: chmod 600 swarm.master"`,
     );
     chmodSync(join(folder, 'swarm.master'), 0o600);
     expect(loadMaster(join(folder, 'swarm.master'))).toHaveLength(32);
@@ -237,13 +237,13 @@ describe('the administrator', () => {
     expect(messages).not.toContain('nothing');
     expect([...messages].sort()).toMatchInlineSnapshot(`
       [
-        "swarm.master: its checksum does not fit: a letter of it was changed, and it would give other keys; copy it again from its backup",
-        "swarm.master: this is no master; name the file that roost keygen --master wrote",
+        "swarm.master: not a master key; use the file that roost keygen --master created",
+        "swarm.master: the master key is corrupted (checksum mismatch); restore it from a backup",
       ]
     `);
     write('swarm.master', text.replace('master-1', 'master-2'));
     expect(complaint(open)).toMatchInlineSnapshot(
-      `"swarm.master: it is of a later version of Roost; do this with the version that made it, or a later one"`,
+      `"swarm.master: the master key was created by a newer version of Roost; upgrade Roost to that version or later"`,
     );
   });
 
@@ -251,13 +251,13 @@ describe('the administrator', () => {
     write('swarm.master', newMasterText());
     write('swarm.key', file());
     expect(complaint(open)).toMatchInlineSnapshot(
-      `"swarm.key: this is the key file of r1, a member; do this on the administrator's machine, where the swarm's own key file is"`,
+      `"swarm.key: this is the key file of the member r1, not the administrator's; run this command on the machine that has the administrator's key file"`,
     );
     const zone = { ...zoneIn(folder), key: { env: 'ROOST_KEY' } };
     expect(
       complaint(() => openAdministrator(zone, null, { ROOST_KEY: newKeyText() })),
     ).toMatchInlineSnapshot(
-      `"ROOST_KEY in the environment: the administrator's key must be in a file, which is replaced when the key changes; write key: { file: ./swarm.key }, and take the variable out of the environment"`,
+      `"environment variable ROOST_KEY: the administrator's key must be stored in a file, so that a key rotation can update it; set key: { file: ./swarm.key } in the swarm file, and unset the variable"`,
     );
   });
 });
@@ -273,30 +273,30 @@ describe('the keys of a machine', () => {
     expect(check()).toBeUndefined();
     write('r2.key', file());
     expect(complaint(check)).toMatchInlineSnapshot(
-      `"r2.key: this key file is for r1 and not for r2; have one made by roost join r2; where several members share a machine, write key: { file: ./%id.key }"`,
+      `"r2.key: this key file is for r1, not for r2; create one with roost join r2; if several members share a computer, set key: { file: ./%id.key }"`,
     );
     write('r2.key', 'nonsense');
     expect(complaint(check)).toMatchInlineSnapshot(
-      `"r2.key: its 8 bytes are not a key; a key is 64 hex digits; copy the file of another member again, or for a new swarm remove it and type: roost keygen r2.key"`,
+      `"r2.key: not a valid key (8 bytes, expected 64 hex digits); copy the file from another member again, or for a new swarm delete it and run: roost keygen r2.key"`,
     );
   });
 
   test('are not when there is none', () => {
     expect(complaint(check)).toMatchInlineSnapshot(
-      `"%id.key: there is no key of that name, neither of a member nor of the swarm; take in that of a member (roost join --accept), or for a new swarm type: roost keygen swarm.key"`,
+      `"%id.key: no key file found for any member or for the administrator; import a member key with roost join --accept, or create a key for a new swarm with: roost keygen swarm.key"`,
     );
   });
 
   test('of one name are looked at as they are', () => {
     const zone = { ...zoneIn(folder), key: { file: join(folder, 'my.key') } };
     expect(complaint(() => checkKeys(zone, {}))).toMatchInlineSnapshot(
-      `"my.key: there is no key; copy it from another member, or for a new swarm type: roost keygen my.key"`,
+      `"my.key: key not found; copy it from another member, or for a new swarm run: roost keygen my.key"`,
     );
     write('my.key', file({ member: 'r2' }));
     expect(checkKeys(zone, {})).toBeUndefined();
     write('my.key', file({ zone: 'yard' }));
     expect(complaint(() => checkKeys(zone, {}))).toMatchInlineSnapshot(
-      `"my.key: this key is for swarm test, zone yard, and the swarm file is of test, hall; take the key file of this zone; each zone has one of its own"`,
+      `"my.key: this key is for swarm test, zone yard, but the swarm file is for swarm test, zone hall; use the key file for this zone; each zone has a separate key"`,
     );
     const inEnvironment = { ...zone, key: { env: 'ROOST_KEY' } };
     expect(checkKeys(inEnvironment, { ROOST_KEY: formatKeyFile(file()) })).toBeUndefined();

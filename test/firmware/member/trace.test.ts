@@ -78,7 +78,7 @@ test('a write that fails is reported with its cause', () => {
   trace.write({ seq: 0 });
   expect(reported).toMatchInlineSnapshot(`
     [
-      "cannot write the trace /dev/full: ENOSPC: no space left on device, write; free some space",
+      "cannot write the trace /dev/full: ENOSPC: no space left on device, write; free up disk space",
     ]
   `);
 });

@@ -57,12 +57,12 @@ test('a robot starts at home, goes where it is told, and is still there after a 
 test('it stays where it is when there is no such zone, or no place for it there', async () => {
   const robot = travel();
   const refused = async (zone: string) => (await robot.prepare(zone))?.replaceAll(`${folder}/`, '');
-  expect(await refused('east')).toMatchInlineSnapshot(`"r1 is in zone east"`);
+  expect(await refused('east')).toMatchInlineSnapshot(`"r1 is already in zone east"`);
   expect(await refused('nort')).toMatchInlineSnapshot(
-    `"swarm.yaml: there is no zone 'nort'; did you mean 'north'?"`,
+    `"swarm.yaml: unknown zone 'nort'; did you mean 'north'?"`,
   );
   expect(await refused('north')).toMatchInlineSnapshot(
-    `"swarm.yaml: there is no robot 'r1'; did you mean 'r5'? (the robots are r5; the pads are north-p1)"`,
+    `"swarm.yaml: unknown robot 'r1'; did you mean 'r5'? (robots: r5; pads: north-p1)"`,
   );
   robot.go();
   expect(robot.stay.config.zone).toBe('east');
@@ -72,7 +72,7 @@ test('it stays where it is when there is no such zone, or no place for it there'
     'swarm: orchard\nzone: east\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\nrobots: [{ id: r1, board: virtual }]\npads: [{ id: p1, board: virtual }]\n',
   );
   expect(await refused('west')).toMatchInlineSnapshot(
-    `"swarm.yaml: it is about one zone, and has no other one 'west'; write for instance zones: { east: {}, west: {} }"`,
+    `"swarm.yaml: cannot select zone 'west', because the file has no zones setting; for example, use zones: { east: {}, west: {} }"`,
   );
 });
 
@@ -80,7 +80,7 @@ test('where its zone is gone it starts at home, and says so', async () => {
   writeFileSync(known, 'south\n');
   const robot = travel();
   expect(normalize(await robot.resume())).toMatchInlineSnapshot(
-    `"was in zone south last, and starts in east: <scratch>/swarm.yaml: there is no zone 'south'; write one of: west, east, north"`,
+    `"cannot return to the previous zone south, starting in zone east instead: <scratch>/swarm.yaml: unknown zone 'south'; use one of: west, east, north"`,
   );
   expect(robot.stay.config.zone).toBe('east');
   robot.forget();

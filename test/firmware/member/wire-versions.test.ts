@@ -41,7 +41,7 @@ describe('frames of another wire version', () => {
     stage.hear(frameOf(2), 50);
     expect(stage.reported).toEqual([`2: ${stage.versions.alarm}`]);
     expect(stage.versions.alarm).toMatchInlineSnapshot(
-      `"frames of wire version 2 are on this channel, and this release speaks 1: update this member (roost flash)"`,
+      `"receiving frames of wire version 2, but this release uses version 1; update this member with roost flash"`,
     );
   });
 
@@ -71,7 +71,7 @@ describe('frames of another wire version', () => {
     const stage = new Stage(2);
     stage.hear(frameOf(1), 3);
     expect(stage.versions.alarm).toMatchInlineSnapshot(
-      `"frames of wire version 1 are on this channel, and this release speaks 2: update whoever sends them (roost flash)"`,
+      `"receiving frames of wire version 1, but this release uses version 2; update the sender with roost flash"`,
     );
   });
 
@@ -126,10 +126,10 @@ describe('what is told before a swarm is flashed', () => {
 
   it('says which way it is', () => {
     expect(wireNotice({ version: '0.2.0', wire: 2 }, 1)).toMatchInlineSnapshot(
-      `"release 0.2.0 speaks wire version 2, newer than version 1 of those that run: until all have it, members of the two do not hear each other. No pad is given twice, but robots on the wrong side wait: charge them before, and flash all without a pause"`,
+      `"release 0.2.0 uses wire protocol version 2, which is newer than the running version 1. Members on different versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so charge them first and flash all boards in one session"`,
     );
     expect(wireNotice({ version: '0.1.0', wire: 1 }, 2)).toMatchInlineSnapshot(
-      `"release 0.1.0 speaks wire version 1, older than version 2 of those that run: until all have it, members of the two do not hear each other. No pad is given twice, but robots on the wrong side wait: charge them before, and flash all without a pause"`,
+      `"release 0.1.0 uses wire protocol version 1, which is older than the running version 2. Members on different versions cannot communicate. Pads stay exclusive, but some robots cannot charge until all boards are updated, so charge them first and flash all boards in one session"`,
     );
   });
 });

@@ -57,7 +57,7 @@ test('a refusal carries the transaction when it is sound', () => {
 test('what is too long is not even read', () => {
   const payload = utf8(`{"transaction":"t"${' '.repeat(MAX_COMMAND_BYTES)}}`);
   expect(parseCommand('hold', payload)).toMatchObject({
-    error: expect.stringContaining('over 4096'),
+    error: expect.stringContaining('the limit is 4096'),
   });
   const fits = utf8(`{"transaction":"t"${' '.repeat(MAX_COMMAND_BYTES - 19)}}`);
   expect(fits).toHaveLength(MAX_COMMAND_BYTES);
@@ -86,10 +86,10 @@ test('who asks for what and why is told in one line', () => {
     const parsed = parseCommand(verb, utf8(JSON.stringify(payload)));
     return 'error' in parsed ? parsed.error : describeCommand(parsed);
   };
-  expect(reported('hold', {})).toMatchInlineSnapshot(`"asked to hold"`);
+  expect(reported('hold', {})).toMatchInlineSnapshot(`"received the command "hold""`);
   expect(
     reported('release', { pad: 'p1', by: 'alice', reason: 'it "hangs"' }),
-  ).toMatchInlineSnapshot(`"asked to release p1 by alice: "it \\"hangs\\"""`);
+  ).toMatchInlineSnapshot(`"received the command "release p1" from alice: "it \\"hangs\\"""`);
 });
 
 test('replies have one form', () => {

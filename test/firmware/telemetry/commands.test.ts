@@ -66,8 +66,8 @@ describe('a command', () => {
     expect(fed).toEqual([]);
     expect(answers).toMatchInlineSnapshot(`
       [
-        "it no pad has the id p9; there are p1, p2",
-        "it no pad has the id r1; there are p1, p2",
+        "it unknown pad p9; use one of p1, p2",
+        "it unknown pad r1; use one of p1, p2",
       ]
     `);
   });

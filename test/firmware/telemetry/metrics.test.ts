@@ -118,7 +118,7 @@ test('a port that is taken is told, and no reason to stop', async () => {
   const { metrics, log } = await open({ at: { host: '127.0.0.1', port } });
   expect(normalize(log)).toMatchInlineSnapshot(`
     [
-      "! metrics: cannot listen at 127.0.0.1:<port> (EADDRINUSE); the member runs without, start it with another --metrics",
+      "! metrics: cannot listen on 127.0.0.1:<port> (EADDRINUSE); continuing without metrics. Restart with a different --metrics address",
     ]
   `);
   metrics.roundTrip(40);

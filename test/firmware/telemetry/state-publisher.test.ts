@@ -95,6 +95,17 @@ describe('published immediately', () => {
       expect(change({ pads: [padOf(0, { queue: Array(length).fill('r') })] })).toHaveLength(1);
   });
 
+  test('a flapping alarm is limited together with its code', () => {
+    const { change } = stage();
+    const alarm = (isOn: boolean) => ({
+      ...{ alarm: isOn ? 'a' : null, alarmCode: isOn ? 'no-charge' : undefined },
+      ...{ fault: isOn ? 'b' : null, faultCode: isOn ? 'program-fault' : undefined },
+      alarmPad: isOn ? 'p1' : undefined,
+    });
+    const states = Array.from({ length: 20 }, (_, at) => change(alarm(at % 2 === 0)));
+    expect(states.flat()).toHaveLength(6);
+  });
+
   test('an alarm while another field flaps, and a field that has calmed down', () => {
     const { change } = stage();
     const states = Array.from({ length: 20 }, (_, at) => change({ charging: at % 2 === 0 }));

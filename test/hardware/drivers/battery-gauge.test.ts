@@ -91,7 +91,7 @@ describe('the battery gauge', () => {
     expect(stage.state()).toMatchObject({ percent: 37, alarm: null });
     stage.gauge.note(reading, null, 3100);
     expect(stage.state()).toMatchObject({ percent: null, charging: null });
-    expect(stage.state().alarm).toMatchInlineSnapshot(`"the battery sensor says nothing"`);
+    expect(stage.state().alarm).toMatchInlineSnapshot(`"the battery sensor is not responding"`);
   });
 
   it('does not flap between two percents', () => {

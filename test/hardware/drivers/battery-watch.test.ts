@@ -87,7 +87,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).toBeNull();
     stage.read(6.5);
     expect(stage.fault).toMatchInlineSnapshot(
-      `"the battery sensor jumps, from 7.6 V to 6.5 V at once: is a wire loose?"`,
+      `"the battery sensor jumped from 7.6 V to 6.5 V; check for a loose wire"`,
     );
   });
 
@@ -113,7 +113,7 @@ describe('the watch over the battery sensor', () => {
     expect(stage.fault).toBeNull();
     stage.readRaw(7.41, 504, 3200, { driving: true });
     expect(stage.fault).toMatchInlineSnapshot(
-      `"the battery sensor has stuck at 7.41 V: no battery keeps so still while current flows"`,
+      `"the battery sensor is stuck at 7.41 V although current is flowing; check the sensor"`,
     );
   });
 
@@ -146,7 +146,7 @@ describe('the watch over the battery sensor', () => {
     for (let atMs = 200; atMs < 3000; atMs += 200) silent.watch.missing(null, atMs);
     expect(silent.fault).toBeNull();
     silent.watch.missing(null, 3000);
-    expect(silent.fault).toMatchInlineSnapshot(`"the battery sensor says nothing"`);
+    expect(silent.fault).toMatchInlineSnapshot(`"the battery sensor is not responding"`);
 
     const absent = new Stage();
     absent.watch.missing('no INA219 answers', 10);

@@ -85,13 +85,13 @@ test('a sensor that is not read any more is a fault', async () => {
   expect(sensor.amps()).not.toBeNull();
   await time.pass(1);
   expect(sensor.amps()).toBeNull();
-  expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 is not read any more"`);
+  expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 has stopped reporting"`);
 });
 
 test('one that was never read is a fault too', async () => {
   const { time, sense: sensor } = open();
   await time.pass(2001);
-  expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 is not read any more"`);
+  expect(sensor.fault).toMatchInlineSnapshot(`"the current sensor at A2 has stopped reporting"`);
 });
 
 test('after closing it hears nothing', async () => {

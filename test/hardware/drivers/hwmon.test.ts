@@ -71,7 +71,7 @@ describe('the INA219 behind the kernel', () => {
     const { sense: sensor } = openAt(folder);
     await until('a fault', () => sensor.fault !== null);
     expect(sensor.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
-      `"no sensor called ina219 in <folder>: tell the kernel of it (docs/reference/boards.md)"`,
+      `"sensor ina219 not found in <folder>; enable its kernel driver (docs/reference/boards.md)"`,
     );
     await chip(folder, 'hwmon3', 'ina219', '7412', '0');
     await until('a reading', () => sensor.volts()?.volts === 7.412);
@@ -90,12 +90,12 @@ describe('the INA219 behind the kernel', () => {
     const first = openAt(folder).sense;
     await until('a fault', () => first.fault !== null);
     expect(first.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
-      `"<folder>/hwmon0 gives no number"`,
+      `"<folder>/hwmon0 returned an invalid reading"`,
     );
     const second = openAt(join(folder, 'nowhere')).sense;
     await until('a fault', () => second.fault !== null);
     expect(second.fault?.replace(folder, '<folder>')).toMatchInlineSnapshot(
-      `"<folder>/nowhere cannot be read (ENOENT): look at the INA219's wires"`,
+      `"cannot read <folder>/nowhere (ENOENT); check the wiring of the INA219"`,
     );
   });
 

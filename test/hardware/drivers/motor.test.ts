@@ -130,7 +130,7 @@ describe('a motor that is only switched', () => {
     expect(() =>
       openMotor(live, { ...SWITCHED, brake: null }, 60),
     ).toThrowErrorMatchingInlineSnapshot(
-      `[Error: a motor without pwm at D4 needs a brake pin: nothing could stop it]`,
+      `[Error: the motor at D4 has no pwm pin, so it requires a brake pin to stop]`,
     );
     end();
   });

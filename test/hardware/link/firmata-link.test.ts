@@ -15,7 +15,7 @@ test('it is up when the dead-man is armed, and not before', () =>
     expect(stage.downs).toEqual([]);
     expect(stage.notices).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 is there: RoostFirmata 1.0",
+        "connected to the board at /dev/ttyACM0: RoostFirmata 1.0",
       ]
     `);
   }));
@@ -51,7 +51,7 @@ test('nobody answers: it says what to look at, once, and tries again for ever', 
       await stage.time.pass(60_000);
       expect(stage.downs).toHaveLength(1);
       expect(stage.downs[0]).toMatchInlineSnapshot(
-        `"the board at /dev/ttyACM0 does not answer: is it the right port? If it is, put Roost's firmware on it: roost flash --arduino /dev/ttyACM0"`,
+        `"the board at /dev/ttyACM0 is not responding; check the port, or install the firmware with: roost flash --arduino /dev/ttyACM0"`,
       );
       expect(stage.link.downReason).toBe(stage.downs[0]);
       expect(stage.notices).toEqual(stage.downs);
@@ -72,7 +72,7 @@ test('something else talks there: it says so', () =>
       stage.arduino.noise(Buffer.from('boot: ok\r\n'));
       await stage.time.pass(6500);
       expect(stage.downs[0]).toMatchInlineSnapshot(
-        `"what is at /dev/ttyACM0 does not speak Firmata; if it is an Arduino, put Roost's firmware on it: roost flash --arduino /dev/ttyACM0"`,
+        `"the device at /dev/ttyACM0 is not running Firmata; if it is an Arduino, install the firmware with: roost flash --arduino /dev/ttyACM0"`,
       );
     },
     GUARDED,
@@ -218,7 +218,7 @@ test('an analog pin that the firmware does not know is missed in plain words', (
   withStage(async (stage) => {
     const { io } = await stage.up();
     expect(() => io.pinMode(7, io.MODES.ANALOG)).toThrowErrorMatchingInlineSnapshot(
-      `[Error: its firmware measures at A0 to A5, and not at A7; put Roost's newest on it: roost flash --arduino]`,
+      `[Error: its firmware supports analog pins A0 to A5, but not A7; update it with roost flash --arduino]`,
     );
   }));
 

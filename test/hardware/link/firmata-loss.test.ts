@@ -13,7 +13,7 @@ test('it hangs: down within 2 s, told once, and up again when it answers', () =>
     await stage.time.pass(2000);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 does not answer any more",
+        "the board at /dev/ttyACM0 has stopped responding",
       ]
     `);
     expect(stage.link.live).toBeNull();
@@ -30,7 +30,7 @@ test('unplugged: down at once; what is written then goes nowhere; up again when 
     stage.arduino.unplug();
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the port /dev/ttyACM0 is gone: was it unplugged?",
+        "serial port /dev/ttyACM0 was disconnected; check the cable",
       ]
     `);
     io.digitalWrite(8, 1);
@@ -56,7 +56,7 @@ test('a port that breaks with an error says what the system said', () =>
     await stage.time.pass(10);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the port /dev/ttyACM0 failed: some odd trouble",
+        "serial port /dev/ttyACM0 failed: some odd trouble",
       ]
     `);
     await stage.up();
@@ -70,7 +70,7 @@ test('reset in the middle: everything anew on the same port, armed again, and at
     await stage.time.pass(200);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 was reset and is set up anew",
+        "the board at /dev/ttyACM0 was reset; reconnecting",
       ]
     `);
     expect(stage.ups).toHaveLength(2);
@@ -85,7 +85,7 @@ test('reset whose hello was lost: the dead-man is not armed any more, which show
     await stage.time.pass(1000);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 was reset and is set up anew",
+        "the board at /dev/ttyACM0 was reset; reconnecting",
       ]
     `);
     expect(stage.link.live?.deadMan.state()?.armed).toBe(true);
@@ -130,7 +130,7 @@ test('one that nobody has asked for is a reset, even just after the beginning', 
     await stage.time.pass(500);
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 was reset and is set up anew",
+        "the board at /dev/ttyACM0 was reset; reconnecting",
       ]
     `);
   }));
@@ -160,7 +160,7 @@ test('a port that takes its time to close is not opened before', () =>
     await stage.up();
     expect(stage.downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 does not answer any more",
+        "the board at /dev/ttyACM0 has stopped responding",
       ]
     `);
   }));
@@ -252,7 +252,7 @@ test('much garbage: the line is disturbed; down, and up again when it is quiet',
       await stage.time.pass(5);
     }
     expect(stage.downs[0]).toMatchInlineSnapshot(
-      `"the line to the board at /dev/ttyACM0 is disturbed: look at its cable"`,
+      `"the connection to the board at /dev/ttyACM0 is corrupting data; check the cable"`,
     );
     await stage.up();
     await stage.time.pass(3000);
@@ -282,7 +282,7 @@ test('a board with fewer pins than its model is told', () =>
     async (stage) => {
       await stage.time.pass(1000);
       expect(stage.downs[0]).toMatchInlineSnapshot(
-        `"the board at /dev/ttyACM0 has 8 pins, and a board of model uno more"`,
+        `"the board at /dev/ttyACM0 has only 8 pins, too few for model uno"`,
       );
     },
     GUARDED,

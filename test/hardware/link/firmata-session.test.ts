@@ -90,7 +90,7 @@ test('an error while a message is handled takes the board down and its outputs o
     expect(link.live).toBeNull();
     expect(downs).toMatchInlineSnapshot(`
       [
-        "the board at /dev/ttyACM0 says what makes no sense (unexpected level)",
+        "the board at /dev/ttyACM0 sent invalid data (unexpected level)",
       ]
     `);
     await time.pass(2000);

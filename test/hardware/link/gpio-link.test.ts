@@ -42,7 +42,7 @@ test('up, with a dead-man of pulses that rests', async () => {
   expect(io.writes.filter(({ pin, value }) => pin === 23 && value === 1).length).toBe(3);
   expect(notices).toMatchInlineSnapshot(`
     [
-      "the GPIO of this machine is ready",
+      "the onboard GPIO is ready",
     ]
   `);
   await link.close();
@@ -94,7 +94,7 @@ test('a firmware as dead-man is not to be had here', async () => {
   expect(ups).toEqual([]);
   expect(downs).toMatchInlineSnapshot(`
     [
-      "the pins of this machine have no firmware that switches off: use deadMan pulse",
+      "this computer's GPIO pins have no firmware that can switch them off; set deadMan: pulse",
     ]
   `);
   await link.close();

@@ -15,7 +15,7 @@ test.each([
 test('only analog pins have a channel', () => {
   expect(analogChannel('A3')).toBe(3);
   expect(() => analogChannel('D3')).toThrowErrorMatchingInlineSnapshot(
-    `[Error: D3 is no analog pin; use A0 to A7]`,
+    `[Error: D3 is not an analog pin; use A0 to A7]`,
   );
 });
 

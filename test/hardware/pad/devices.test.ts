@@ -86,7 +86,7 @@ test('a pad whose board lacks a pin of its board file has a fault and gives no p
   await pass(2000);
   // What follows the colon is the text of a library.
   expect(body.report().fault?.split(': ')[0]).toMatchInlineSnapshot(
-    `"the board can't be set up as its board file says"`,
+    `"cannot configure the board as its board file specifies"`,
   );
   expect(hands.relayChanges).toEqual([]);
 });

@@ -45,7 +45,7 @@ describe('welded relay', () => {
       await pad.pass(200);
       const first = fault(pad);
       expect(first).toMatchInlineSnapshot(
-        `"the relay does not open, its contacts may be welded together: cut the power of the charger and replace the relay"`,
+        `"the relay does not open, and its contacts may be welded; unplug the charger and replace the relay"`,
       );
       expect(pad.reports.at(-1)?.fault).toBe(fault(pad));
       pad.hands.isWelded = false;
@@ -63,7 +63,7 @@ describe('welded relay', () => {
         pad.on(5000);
         await pad.pass(4000);
         expect(fault(pad)).toMatchInlineSnapshot(
-          `"the relay does not open, its contacts may be welded together: cut the power of the charger and replace the relay"`,
+          `"the relay does not open, and its contacts may be welded; unplug the charger and replace the relay"`,
         );
         expect(pad.hands.relayChanges.filter(({ closed }) => closed)).toEqual([]);
       },
@@ -85,7 +85,7 @@ describe('welded relay', () => {
       expect(fault(pad)).toBeNull();
       await pad.pass(2000);
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"1.0 A flow although the relay is open: cut the power of the charger, and look at the relay and the current sensor"`,
+        `"1.0 A is flowing although the relay is open; unplug the charger, and check the relay and the current sensor"`,
       );
       const reported = pad.reports.length;
       pad.hands.onAmps(1.2);
@@ -108,7 +108,7 @@ describe('lost feedback', () => {
       pad.on(20 * MINUTE_MS);
       await pad.pass(200);
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"the relay was told to close and its feedback does not show it: look at the relay, its wires and its feedback"`,
+        `"the relay was switched on, but its feedback shows it open; check the relay, its wiring and its feedback contact"`,
       );
       expect(pad.hands.relayClosed()).toBe(false);
       expect(tries()).toBe(1);
@@ -131,7 +131,7 @@ describe('lost feedback', () => {
       await pad.pass(100);
       expect(pad.hands.relayClosed()).toBe(false);
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"the relay was told to close and its feedback does not show it: look at the relay, its wires and its feedback"`,
+        `"the relay was switched on, but its feedback shows it open; check the relay, its wiring and its feedback contact"`,
       );
     }));
 
@@ -176,7 +176,7 @@ describe('contact', () => {
       expect(alarm(pad)).toBeNull();
       await pad.pass(2000);
       expect(alarm(pad)).toMatchInlineSnapshot(
-        `"power is on and only 0.01 A flow: is the battery full, does a charging contact not touch, or is the pad's own contact stuck?"`,
+        `"power is on, but only 0.01 A is flowing; unless the battery is full, check the contacts and the contact sensor"`,
       );
       expect(fault(pad)).toBeNull();
     }));
@@ -219,7 +219,7 @@ describe('contact', () => {
       }
       const first = fault(pad);
       expect(first).toMatchInlineSnapshot(
-        `"the contact of the pad flaps: clean the contacts, and look how the robot stands"`,
+        `"the pad's contact keeps opening and closing; clean the contacts and check the robot's position"`,
       );
       expect(pad.hands.relayClosed()).toBe(false);
       await pad.pass(5000);
@@ -239,7 +239,7 @@ describe('contact', () => {
         await pad.pass(3);
       }
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"the contact of the pad flaps: clean the contacts, and look how the robot stands"`,
+        `"the pad's contact keeps opening and closing; clean the contacts and check the robot's position"`,
       );
       expect(pad.hands.relayChanges.filter(({ closed }) => closed)).toEqual([]);
     }));
@@ -278,7 +278,7 @@ describe('current', () => {
       pad.hands.onAmps(0.02);
       await pad.pass(11_000);
       expect(alarm(pad)).toMatchInlineSnapshot(
-        `"power is on and only 0.01 A flow: is the battery full, does a charging contact not touch, or is the pad's own contact stuck?"`,
+        `"power is on, but only 0.01 A is flowing; unless the battery is full, check the contacts and the contact sensor"`,
       );
       expect(fault(pad)).toBeNull();
       expect(pad.hands.relayClosed()).toBe(true);
@@ -317,7 +317,7 @@ describe('lost board', () => {
       pad.arduino.unplug();
       await pad.pass(50);
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"the port /dev/ttyACM0 is gone: was it unplugged?"`,
+        `"serial port /dev/ttyACM0 was disconnected; check the cable"`,
       );
       await pad.pass(2000);
       expect(pad.hands.relayClosed()).toBe(false);
@@ -334,7 +334,7 @@ describe('lost board', () => {
       await pad.pass(2000);
       expect(pad.hands.relayClosed()).toBe(false);
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"the board at /dev/ttyACM0 does not answer any more"`,
+        `"the board at /dev/ttyACM0 has stopped responding"`,
       );
       // The loss of the board is not blamed on the relay or the sensor first.
       const faults = pad.reports.flatMap((report) => report.fault ?? []);
@@ -348,11 +348,11 @@ describe('lost board', () => {
       pad.body.command({ do: 'power', on: false });
       await pad.pass(3000);
       const first = fault(pad);
-      expect(first).toMatchInlineSnapshot(`"the board at /dev/ttyACM0 does not answer any more"`);
+      expect(first).toMatchInlineSnapshot(`"the board at /dev/ttyACM0 has stopped responding"`);
       pad.arduino.hang(false);
       await pad.time.until('the pad is well', () => fault(pad) === null);
       expect(pad.notices.at(-1)).toMatchInlineSnapshot(
-        `"the board at /dev/ttyACM0 is there: RoostFirmata 1.0"`,
+        `"connected to the board at /dev/ttyACM0: RoostFirmata 1.0"`,
       );
       expect(pad.reports.at(-2)?.fault).toBe(first);
     }));
@@ -382,9 +382,9 @@ describe('lost board', () => {
       await pad.pass(1000);
       expect(pad.notices).toMatchInlineSnapshot(`
         [
-          "the board at /dev/ttyACM0 is there: RoostFirmata 1.0",
-          "the board at /dev/ttyACM0 was reset and is set up anew",
-          "the board at /dev/ttyACM0 is there: RoostFirmata 1.0",
+          "connected to the board at /dev/ttyACM0: RoostFirmata 1.0",
+          "the board at /dev/ttyACM0 was reset; reconnecting",
+          "connected to the board at /dev/ttyACM0: RoostFirmata 1.0",
         ]
       `);
       expect(fault(pad)).toBeNull();
@@ -423,7 +423,7 @@ describe('lost board', () => {
     withPad(
       async (pad) => {
         expect(fault(pad)).toMatchInlineSnapshot(
-          `"this pad has nothing that switches it off when the process dies: give its board a deadMan (firmware or pulse)"`,
+          `"this pad has no dead-man switch to cut power if Roost stops; set deadMan to firmware or pulse in the board file"`,
         );
         pad.hands.setContact(true);
         pad.on(MINUTE_MS);
@@ -456,7 +456,7 @@ describe('a process that was frozen', () => {
       await pad.time.freeze(3000);
       expect(pad.hands.relayClosed()).toBe(false);
       expect(fault(pad)).toMatchInlineSnapshot(
-        `"the board has switched the power off by itself, because this process was frozen or the line too slow"`,
+        `"the board's dead-man switch cut the power because Roost froze or the connection was too slow"`,
       );
       await pad.pass(900);
       expect(fault(pad)).not.toBeNull();

@@ -13,7 +13,7 @@ const flowing = (untilMs = 1_000_000) => {
 describe('before it is up', () => {
   test('there is a fault, and a command does nothing', () => {
     const stage = new MachineStage();
-    expect(stage.machine.report().fault).toMatchInlineSnapshot(`"the board has not answered yet"`);
+    expect(stage.machine.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
     stage.on(5000);
     stage.pass(1000);
     expect(stage.outputs.filter((output) => output.do !== 'report')).toEqual([]);
@@ -46,7 +46,7 @@ describe('inputs that the board has not told', () => {
 
   test('soon told: nobody hears of it', () => {
     const stage = new MachineStage().up(unread);
-    expect(stage.machine.report().fault).toMatchInlineSnapshot(`"the board has not answered yet"`);
+    expect(stage.machine.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
     stage.pass(500);
     stage.see({ ...EMPTY });
     expect(stage.of('report').map(({ report }) => report)).toEqual([
@@ -59,7 +59,7 @@ describe('inputs that the board has not told', () => {
     stage.pass(1000);
     expect(stage.machine.report()).toMatchObject({ contact: null, alarm: null });
     expect(stage.machine.report().fault).toMatchInlineSnapshot(
-      `"the board has not told the level of D2: look at its firmware"`,
+      `"the board has not reported the level of D2; check its firmware"`,
     );
     stage.see({ ...EMPTY });
     expect(stage.machine.report().fault).toBeNull();
@@ -139,7 +139,7 @@ describe('the dead-man', () => {
     stage.see({});
     expect(stage.isClosed).toBe(false);
     expect(stage.machine.report().fault).toMatchInlineSnapshot(
-      `"the board has switched the power off by itself, because this process was frozen or the line too slow"`,
+      `"the board's dead-man switch cut the power because Roost froze or the connection was too slow"`,
     );
   });
 
@@ -157,7 +157,7 @@ describe('the dead-man', () => {
     stage.see({ tripped: true });
     stage.pass(60_000);
     expect(stage.machine.report().fault).toMatchInlineSnapshot(
-      `"the board has switched the power off by itself, because this process was frozen or the line too slow"`,
+      `"the board's dead-man switch cut the power because Roost froze or the connection was too slow"`,
     );
     stage.see({ tripped: false });
     stage.pass(999);
@@ -193,7 +193,7 @@ describe('the dead-man', () => {
     stage.pass(100_000);
     expect(stage.of('relay').filter(({ closed }) => closed)).toEqual([]);
     expect(stage.machine.report().fault).toMatchInlineSnapshot(
-      `"this pad has nothing that switches it off when the process dies: give its board a deadMan (firmware or pulse)"`,
+      `"this pad has no dead-man switch to cut power if Roost stops; set deadMan to firmware or pulse in the board file"`,
     );
   });
 });
@@ -219,7 +219,7 @@ describe('with nothing new from the board, it still looks when it is time', () =
     }
     const first = stage.machine.report().fault;
     expect(first).toMatchInlineSnapshot(
-      `"the contact of the pad flaps: clean the contacts, and look how the robot stands"`,
+      `"the pad's contact keeps opening and closing; clean the contacts and check the robot's position"`,
     );
     stage.pass(19_999);
     expect(stage.machine.report().fault).toBe(first);
@@ -244,7 +244,12 @@ describe('a board that is lost', () => {
     stage.off();
     stage.on(1_000_000);
     expect(stage.outputs.map((output) => output.do)).toEqual(['report']);
-    expect(stage.machine.report()).toEqual({ contact: true, fault: 'unplugged', alarm: null });
+    expect(stage.machine.report()).toEqual({
+      contact: true,
+      fault: 'unplugged',
+      faultCode: 'board-unavailable',
+      alarm: null,
+    });
     stage.up(DOCKED);
     expect(stage.isClosed).toBe(true);
     expect(stage.machine.report().fault).toBeNull();

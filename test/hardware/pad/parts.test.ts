@@ -50,6 +50,23 @@ describe('faults', () => {
     expect(faults.nextMs()! - nowMs).toBe(60_000);
   });
 
+  test.each([
+    ['no-dead-man', 'no-dead-man'],
+    ['lost', 'board-unavailable'],
+    ['unread', 'input-unreported'],
+    ['welded', 'relay-welded'],
+    ['leak', 'leakage-current'],
+    ['tripped', 'dead-man-tripped'],
+    ['over-current', 'overcurrent'],
+    ['sensor', 'current-sensor-failed'],
+    ['silent', 'relay-not-closing'],
+    ['flapping', 'contact-flapping'],
+  ] as const)('%s has the code %s', (fault, code) => {
+    const faults = new PadFaults();
+    faults.set(fault, 'text', 0);
+    expect(faults.first(0)).toEqual({ code, reason: 'text' });
+  });
+
   test('the graver one is told, whichever came first', () => {
     const faults = new PadFaults();
     faults.set('flapping', 'flaps', 0);

@@ -20,6 +20,7 @@ describe.each(MAKES)('a %s plug without load', (make) => {
     await controller.charge(50_000);
     expect(stage.problems()).toEqual([]);
     await controller.charge(20_000);
+    expect(stage.body.report().alarmCode).toBe('low-current');
     expect(stage.body.report().alarm).toMatchSnapshot();
   });
 

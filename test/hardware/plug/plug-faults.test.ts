@@ -65,6 +65,7 @@ describe('a Shelly', () => {
       plug.take = (topic, text, say) => take(topic, text.replace('SetConfig', 'Other'), say);
     });
     await pass(10_000);
+    expect(body.report().faultCode).toBe('plug-error');
     expect(body.report().fault).toContain('Switch.Other');
     expect(problems()).toEqual([]);
   });
@@ -165,7 +166,7 @@ describe('a Tasmota plug', () => {
     expect(body.report().alarm).toBeNull();
     await pass(2000);
     expect(body.report().alarm).toMatchInlineSnapshot(
-      `"the plug is on although nobody has the pad, and does not switch off: pull it out"`,
+      `"the plug does not switch off although no robot has a lease; unplug it"`,
     );
     isStuck = false;
     await pass(1000);

@@ -103,6 +103,7 @@ describe.each(MAKES)('a %s plug', (make) => {
     const stage = await plugOnStage(make);
     stage.broker(false);
     await stage.pass(10);
+    expect(stage.reports.at(-1)!.faultCode).toBe('plug-unavailable');
     expect(stage.reports.at(-1)!.fault).toBe('the broker has gone');
     stage.broker(true);
     await stage.pass(10);

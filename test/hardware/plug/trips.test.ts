@@ -38,6 +38,7 @@ describe.each(MAKES)('a %s plug', (make) => {
       await controller.dock();
       stage.plug.setHazard(hazard);
       await controller.charge(30_000);
+      expect(stage.body.report().faultCode).toBe('plug-tripped');
       expect(stage.body.report().fault).toMatchSnapshot();
       expect(controller.events).toContain(`alarm ${stage.body.report().fault}`);
       stage.plug.setHazard(null);

@@ -55,7 +55,7 @@ test('a bad field is unknown at once, and an alarm for as long as it stays bad',
   const unknown = { batteryPercent: null, charging: false, alarm: null };
   expect(await hear({ battery: 255 }, BAD_FIELD_GRACE_MS - 1)).toMatchObject(unknown);
   expect((await hear({ battery: 65535, alarm: 'warm' })).alarm).toMatchInlineSnapshot(
-    `"in its program's reports, battery is 255; check the gauge, and write percent (0 to 100), or null if nothing measures it. warm"`,
+    `"invalid report from the program: battery is 255; check the gauge, and report a percentage (0 to 100), or null if there is no gauge. warm"`,
   );
   expect(await hear({ battery: 79 })).toMatchObject({ batteryPercent: 79, alarm: 'warm' });
 });
@@ -72,7 +72,7 @@ test('a bad place does not free the pad', async () => {
 test('a battery that has never exceeded 1 gets a hint, and an empty one does not', async () => {
   const hear = robot();
   expect((await hear({ battery: 0.95 })).alarm).toMatchInlineSnapshot(
-    `"its program reports a battery of at most 1 %; if that is a fraction, write percent (95, not 0.95)"`,
+    `"the program reports a battery level of at most 1 %; if that is a fraction, report a percentage (95, not 0.95)"`,
   );
   await hear({ battery: 2 });
   expect(await hear({ battery: 0.95 })).toMatchObject({ batteryPercent: 1, alarm: null });
@@ -88,6 +88,7 @@ test.each([
     contact,
     fault: null,
     alarm: 'warm',
+    alarmCode: 'program-alarm',
   });
   const fault = expect.stringContaining('contact');
   expect(await hear({}, BAD_FIELD_GRACE_MS)).toMatchObject({ contact, fault });
@@ -136,4 +137,21 @@ describe('a battery that is missing from the answers', () => {
   ])('is current if the program reports %s', (_, before, after) => {
     expect(stalePolls(before, after)).toEqual([]);
   });
+});
+
+test("a program's own problems have generic codes, and those that Roost finds have their own", async () => {
+  const hear = robot();
+  expect(await hear({ place: 'away', fault: 'jammed', alarm: 'warm' })).toMatchObject({
+    faultCode: 'program-fault',
+    alarmCode: 'program-alarm',
+  });
+  expect(await hear({ leaveMs: 6000, battery: 255 }, BAD_FIELD_GRACE_MS)).toMatchObject({
+    faultCode: 'leave-time-too-long',
+    alarmCode: 'program-report-invalid',
+  });
+  const own = pad();
+  expect((await own.hear({ contact: 'ajar' }, BAD_FIELD_GRACE_MS)).faultCode).toBe(
+    'program-report-invalid',
+  );
+  expect((await own.hear({ fault: 'wet' })).faultCode).toBe('program-fault');
 });

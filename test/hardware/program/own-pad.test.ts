@@ -31,7 +31,9 @@ test('a lost program is a fault, and the pad still counts as occupied', async ()
   const { time, pad, reports } = await chargingPad();
   pad.lost('killed');
   await time.pass(1);
-  expect(reports).toEqual([{ contact: true, fault: 'killed', alarm: null }]);
+  expect(reports).toEqual([
+    { contact: true, fault: 'killed', faultCode: 'program-unavailable', alarm: null },
+  ]);
 });
 
 test('a restarted program switches off first, then on for the rest of the lease', async () => {

@@ -153,6 +153,6 @@ test('an unknown pad counts as not named, with a hint', async () => {
   robot.hear({ pad: 'dock' });
   expect(robot.report()).not.toHaveProperty('pad');
   expect(robot.report().alarm).toMatchInlineSnapshot(
-    `"its program reports the unknown pad "dock"; write one of: p1, p2"`,
+    `"the program reports an unknown pad "dock"; use one of: p1, p2"`,
   );
 });

@@ -45,7 +45,11 @@ function robot(options: { wasAtPad?: boolean; leaveMs?: number; saveMs?: number 
 
 test('before its program has said anything it may stand on a pad', async () => {
   const { body, orders, hear } = robot();
-  expect(body.report()).toMatchObject({ place: 'docked', fault: 'no program yet' });
+  expect(body.report()).toMatchObject({
+    place: 'docked',
+    fault: 'no program yet',
+    faultCode: 'program-unavailable',
+  });
   await hear({ battery: 61.4 });
   expect(body.report()).toMatchObject({ place: 'docked', fault: null, batteryPercent: 61 });
   expect(orders).toEqual([]);
@@ -218,7 +222,7 @@ test('who takes longer to leave than the leases allow may not drive', async () =
   const { body, hear } = robot();
   await hear({ place: 'away', leaveMs: 5001 });
   expect(body.report().fault).toMatchInlineSnapshot(
-    `"it takes 5001 ms to leave a pad, and the leases allow 5000 ms: write leaveMs: 5001 beside its program in the swarm file, for every member"`,
+    `"the robot needs 5001 ms to leave a pad, but leases allow only 5000 ms; set leaveMs: 5001 next to its program in every member's swarm file"`,
   );
   await hear({ leaveMs: 5000 });
   expect(body.report()).toMatchObject({ fault: null, leaveMs: 5000 });

@@ -88,7 +88,7 @@ test('a program that ends is started again, less and less often', async () => {
     waitsMs.push(time.nowMs() - endedMs);
   }
   expect(waitsMs).toEqual([250, 500, 1000, 2000, 4000, 8000]);
-  expect(reported[0]).toMatchInlineSnapshot(`"ended: ./ends.sh has ended (exit code 3)"`);
+  expect(reported[0]).toMatchInlineSnapshot(`"ended: ./ends.sh exited (exit code 3)"`);
 });
 
 test('a program that hangs is ended with all that it has started, and begins anew', async () => {
@@ -109,8 +109,8 @@ test('a program that hangs is ended with all that it has started, and begins ane
   await close();
   expect(reported).toMatchInlineSnapshot(`
     [
-      "hung: the program does not answer",
-      "ended: ./hangs.sh did not answer, and was ended",
+      "hung: the program is not responding",
+      "ended: ./hangs.sh stopped responding and was killed",
     ]
   `);
 });
@@ -135,9 +135,9 @@ test('what does not start is told with the mend', async () => {
   }
   expect(`\n${reasons.join('\n')}\n`).toMatchInlineSnapshot(`
     "
-    ended: ./none.py is not there, looked for in /robots; mend program in the swarm file
-    ended: no-such-program is not there, looked for in /robots; mend program in the swarm file
-    ended: ./plain.py may not be run; type: chmod +x ./plain.py
+    ended: ./none.py not found (working directory: /robots); correct the program setting in the swarm file
+    ended: no-such-program not found (working directory: /robots); correct the program setting in the swarm file
+    ended: ./plain.py is not executable; run chmod +x ./plain.py
     "
   `);
 });
@@ -149,7 +149,9 @@ test('a program that writes nonsense all day does not fill the log', async () =>
   await sleep(50);
   await close();
   expect(reported).toHaveLength(6);
-  expect(reported.at(-1)).toMatchInlineSnapshot(`"it goes on writing what Roost cannot read"`);
+  expect(reported.at(-1)).toMatchInlineSnapshot(
+    `"the program keeps writing invalid output; suppressing further warnings for now"`,
+  );
 });
 
 test('a battery that a program stops including in its answers becomes stale', async () => {
@@ -180,7 +182,7 @@ test('a socket is there when nobody else has it, and takes one program at a time
   const path = join(folder, 'run/here/r1.sock');
   const { close, told: reported, heard } = await open({ kind: 'socket', path });
   expect(await refusal(path)).toMatchInlineSnapshot(
-    `"another process listens at the socket <path>; stop it, or set socket in the swarm file to an unused path, such as ./run/%id.sock"`,
+    `"another process is listening on the socket <path>; stop it, or set socket in the swarm file to an unused path, such as ./run/%id.sock"`,
   );
   await until('whoever looked has gone', () => reported.length === 1);
   reported.length = 0;
@@ -196,8 +198,8 @@ test('a socket is there when nobody else has it, and takes one program at a time
   await until('the third is heard', () => heard.length === 2);
   expect(reported).toMatchInlineSnapshot(`
     [
-      "a second program wants to connect, and is turned away",
-      "ended: the program has hung up",
+      "rejected a connection from a second program",
+      "ended: the program has disconnected",
     ]
   `);
   await close();
@@ -207,6 +209,6 @@ test('a socket is there when nobody else has it, and takes one program at a time
 test('the path of a socket has its limit', async () => {
   const path = join(folder, 'x'.repeat(107));
   expect(await refusal(path)).toMatchInlineSnapshot(
-    `"the path of a socket has 107 bytes at most, and <path> is longer: write a shorter one, as /run/user/1000/r1.sock"`,
+    `"the socket path <path> is longer than 107 bytes; use a shorter path, such as /run/user/1000/r1.sock"`,
   );
 });

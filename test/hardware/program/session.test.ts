@@ -68,15 +68,15 @@ test('each mistake is logged with its line and fix', () => {
   );
   expect(`\n${reported.join('\n')}\n`).toMatchInlineSnapshot(`
     "
-    it wrote Motor ready: no JSON object; write reports such as {"place":"docked"} to stdout, and everything else to stderr
-    it wrote {"level":"info"}: no key of a report; write reports such as {"place":"docked"} to stdout, and everything else to stderr
-    it wrote {"place":"gone"}: place is "gone"; write one of: away, approaching, docked, leaving, in quotes
-    it wrote {"battery":610,"charging":"maybe"}: battery is 610; check the gauge, and write percent (0 to 100), or null if nothing measures it
-    it wrote {"battery":610,"charging":"maybe"}: charging is "maybe"; write true, false or null
-    it wrote {"leaveMs":0}: leaveMs is 0; write milliseconds, for instance 4000
-    it wrote {"reachMs":20000}: reachMs is 20000; write the milliseconds to each pad, for instance {"p1":20000}
-    it wrote {"at":[1]}: at is [ 1 ]; write metres to the right and up on your map, for instance [3.5,1.2]
-    it wrote "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx...: no JSON object; write reports such as {"place":"docked"} to stdout, and everything else to stderr
+    the program wrote Motor ready: not a JSON object; write reports such as {"place":"docked"} to stdout, and everything else to stderr
+    the program wrote {"level":"info"}: no known report key; write reports such as {"place":"docked"} to stdout, and everything else to stderr
+    the program wrote {"place":"gone"}: place is "gone"; use one of these strings: away, approaching, docked, leaving
+    the program wrote {"battery":610,"charging":"maybe"}: battery is 610; check the gauge, and report a percentage (0 to 100), or null if there is no gauge
+    the program wrote {"battery":610,"charging":"maybe"}: charging is "maybe"; use true, false or null
+    the program wrote {"leaveMs":0}: leaveMs is 0; use milliseconds, for example 4000
+    the program wrote {"reachMs":20000}: reachMs is 20000; use the travel time to each pad in milliseconds, for example {"p1":20000}
+    the program wrote {"at":[1]}: at is [ 1 ]; use [x,y] map coordinates in meters, for example [3.5,1.2]
+    the program wrote "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx...: not a JSON object; write reports such as {"place":"docked"} to stdout, and everything else to stderr
     "
   `);
 });
@@ -99,7 +99,7 @@ test.each(NOISE.map((line) => [line.slice(0, 30), line]))(
       await time.pass(500);
     }
     says(line);
-    expect(reported.filter((text) => !text.startsWith('it wrote'))).toEqual(['hung']);
+    expect(reported.filter((text) => !text.startsWith('the program wrote'))).toEqual(['hung']);
   },
 );
 
@@ -181,7 +181,7 @@ test('a line without an end fills no memory, and the next one is heard', () => {
   expect(heard).toEqual([{ battery: 7 }]);
   expect(reported).toMatchInlineSnapshot(`
     [
-      "it wrote a line of more than 65536 bytes; end each object with a new line",
+      "the program wrote a line of more than 65536 bytes; end each object with a newline",
     ]
   `);
 });

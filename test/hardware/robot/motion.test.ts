@@ -312,7 +312,7 @@ describe('motors that draw too much', () => {
     expect(stage.amps(2.6)).toBe('approaching, motors forward');
     stage.pass(1);
     expect(stage.amps(2.6)).toMatchInlineSnapshot(
-      `"approaching, motors off, fault: the motors draw 2.6 A, more than 2 A: blocked?"`,
+      `"approaching, motors off, fault: the motors are drawing 2.6 A, above the limit of 2 A; check whether they are blocked"`,
     );
   });
 
@@ -421,7 +421,7 @@ describe('a contact that is lost while the robot stands on the pad', () => {
     expect(stage.pass(1)).toBe('leaving, motors backward');
     expect(stage.pass(199)).toBe('leaving, motors backward');
     expect(stage.pass(1)).toMatchInlineSnapshot(
-      `"away, motors off, fault: lifted off the pad, or pushed: the dock contact opened and stayed open. Set it onto the pad, or tell it to resume"`,
+      `"away, motors off, fault: lifted off the pad or pushed away: the dock contact stayed open; put the robot back on a pad, or run roost resume"`,
     );
     const lifted = stage.state;
     expect(stage.do('stop')).toBe(lifted);
@@ -653,7 +653,7 @@ describe('a board that has stopped the motors by itself', () => {
     stage.do('approach');
     stage.motion.tripped(1000, stage.nowMs);
     expect(stage.state).toMatchInlineSnapshot(
-      `"approaching, motors off, fault: the board has stopped the motors by itself: this computer was silent for 1000 ms"`,
+      `"approaching, motors off, fault: the board's dead-man switch stopped the motors: it received no heartbeat from this computer for 1000 ms"`,
     );
     expect(stage.pass(FAULT_REST_MS)).toBe('approaching, motors off');
   });

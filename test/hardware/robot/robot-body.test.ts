@@ -57,6 +57,7 @@ describe('an approach', () => {
         await stage.until('it bumps', () => stage.roster.world.bumps > 0);
         const bumpMs = stage.time.nowMs();
         await stage.until('a fault', () => stage.report.fault !== null, 2000);
+        expect(stage.report.faultCode).toBe('motor-overcurrent');
         expect(stage.report.fault).toMatch(/2\.\d A.* 2 A/);
         expect(stage.report.place).toBe('approaching');
         expect(stage.motors).toBe('off');
@@ -92,6 +93,7 @@ describe('the dock contact', () => {
       expect(stage.report).toMatchObject({
         place: 'docked',
         fault: expect.stringContaining('800 ms'),
+        faultCode: 'stuck-on-pad',
       });
       expect(stage.motors).toBe('off');
       stage.fault({ do: 'contact', id: 'r1', fault: null });
@@ -251,7 +253,7 @@ describe('without a dead-man', () => {
       const warnings = stage.notices.filter((text) => text.includes('deadMan'));
       expect(warnings).toMatchInlineSnapshot(`
         [
-          "the motors run on if this process dies or freezes while they turn: use Roost's firmware (deadMan: firmware)",
+          "no dead-man switch: the motors keep running if this process dies or freezes; use Roost's firmware (deadMan: firmware)",
         ]
       `);
     }));
@@ -288,7 +290,7 @@ describe('a board that cannot do what its board file says', () => {
     return withRobot({ board: { ...UNO, drive } }, async (stage) => {
       expect(stage.report.place).toBe('docked');
       expect(stage.report.fault).toMatchInlineSnapshot(
-        `"the board cannot be set up as its board file says: the fake board has no pin 77"`,
+        `"cannot configure the board as its board file specifies: the fake board has no pin 77"`,
       );
     });
   });

@@ -48,6 +48,7 @@ describe('the battery level', () => {
       batteryPercent: null,
       charging: null,
       alarm: expect.stringContaining('/battery_state'),
+      alarmCode: 'gauge-silent',
     });
   });
 

@@ -94,7 +94,7 @@ describe.each(ROSBRIDGE_VERSIONS)('rosbridge %s', (rosbridge) => {
     await approachFor(on, 500);
     on.robot.breakNav2('crashed');
     await leave(on);
-    expect(on.body.report().alarm).toContain('Nav2 does not answer');
+    expect(on.body.report().alarm).toContain('Nav2 is not responding');
     on.robot.restartNav2();
     await dock(on);
     expect(on.body.report().alarm).toBeNull();

@@ -43,6 +43,7 @@ describe('a dock pose', () => {
     });
     on.body.command({ do: 'approach', pad: 0 });
     await reach(on, 'away');
+    expect(on.body.report().alarmCode).toBe('docking-failed');
     expect(on.body.report().alarm).toContain('dockType');
   });
 });
@@ -77,7 +78,7 @@ describe('with a waiting pose', () => {
     await on.pass(60_000);
     expect(on.body.report().place).toBe('leaving');
     expect(on.body.report().alarm).toMatchInlineSnapshot(
-      `"the robot cannot reach its waitingPose: Nav2 gave up (error 105)"`,
+      `"the robot cannot reach its waitingPose: Nav2 aborted the goal (error 105)"`,
     );
     on.robot.isStuck = false;
     await leave(on);
@@ -107,6 +108,7 @@ describe('with a waiting pose', () => {
     expect(on.body.report()).toMatchObject({
       place: 'away',
       alarm: expect.stringContaining('waitingPose'),
+      alarmCode: 'undocking-failed',
     });
   });
 

@@ -119,6 +119,7 @@ describe('rosbridge', () => {
     expect(on.body.report()).toMatchObject({
       place: 'approaching',
       fault: 'no rosbridge: cut',
+      faultCode: 'rosbridge-unavailable',
       batteryPercent: null,
     });
     // Nobody is there to hear it; it is not done later.

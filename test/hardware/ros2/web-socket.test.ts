@@ -46,7 +46,7 @@ test('the connection stays open while pings are answered, and closes after one i
   await closed;
   expect(reasons).toMatchInlineSnapshot(`
     [
-      "no rosbridge at URL: it has gone silent",
+      "no connection to rosbridge at URL: it stopped responding",
     ]
   `);
   expect(vi.getTimerCount()).toBe(0);

@@ -1,22 +1,22 @@
 /**
- * An alarm event has a text and no code, so the tests of real processes recognize alarms by these
- * patterns. This table is the one place to update when an alarm is reworded.
+ * The texts of the alarms that tests of whole swarms expect. They are patterns and not codes,
+ * because these tests also run members of releases, and some tell causes with one code apart.
  */
 export const ALARM = {
   /** src/roles/robot-battery.ts */
-  runsLow: /^battery at \d+ %: \S+ has parked and waits for \S+$/,
+  runsLow: /^battery at \d+ %: \S+ has parked and (waits|is waiting) for \S+$/,
   /** src/protocol/majority-tracker.ts */
-  noMajority: /^no majority of the robots (votes|is in reach)/,
+  noMajority: /^(no majority of the robots votes|cannot reach a majority of the robots)/,
   /** src/protocol/join.ts */
   fewAnswers: /^too few others answer/,
   lostState: /lost its state/,
   /** src/roles/pad-alarms.ts */
-  occupiedWithoutLease: /^something stands on the pad/,
+  occupiedWithoutLease: /^(something stands on the pad|the pad is blocked)/,
   /** hardware/program */
-  programStarting: /\.py has not answered yet$/,
-  programLost: /drive\.py (has ended|did not answer)|^the program does not answer/,
+  programStarting: /\.py has not responded yet$/,
+  programLost: /drive\.py (exited|stopped responding)|^the program is not responding/,
   /** hardware/link and hardware/serial */
   boardSilent:
-    /^the board (at \S+ )?(does not answer|has not (answered yet|told the level)|does not tell its pins)/,
-  portMissing: /^there is no port /,
+    /^the board (at \S+ )?(is not responding|has stopped responding|has not (responded yet|reported the level)|did not report its pins)/,
+  portMissing: /^serial port \S+ not found/,
 } as const;

@@ -50,7 +50,7 @@ test('is announced, follows a dead robot, and is unavailable without the monitor
   await soon('the sensor is available', () => latest.get(TOPICS.availability) === 'online');
   expect(TOPICS.discovery).toMatch(DISCOVERY_TOPIC);
   discoverySchema.parse(JSON.parse(latest.get(TOPICS.discovery)!));
-  expect(state()).toMatchObject({ problem: false, count: 0 });
+  expect(state()).toMatchObject({ problem: false, code: null, count: 0 });
 
   latest.delete(TOPICS.discovery);
   await client.publishAsync('homeassistant/status', 'online');

@@ -104,9 +104,9 @@ describe('marks, alarms and commands', () => {
     const { marks } = history.queries.timeline(ALL, null);
     expect(marks.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
-        "r1 calls an election",
-        "r2 leads epoch 4",
-        "r2 mints a token for p1: lost",
+        "r1 starts an election",
+        "r2 becomes the leader in epoch 4",
+        "r2 issues a new token for p1: lost",
       ]
     `);
   });
@@ -335,7 +335,7 @@ describe('bounds', () => {
     it.history.flush();
     expect(it.warnings.slice(1)).toMatchInlineSnapshot(`
       [
-        "the history is being written again",
+        "writing the history works again",
       ]
     `);
     expect(it.history.status().trouble).toBe(null);
@@ -456,7 +456,7 @@ describe('a file of another version, or one that was damaged', () => {
     const it = stage(path);
     expect(it.warnings.map(portable)).toMatchInlineSnapshot(`
       [
-        "added events.pad, stays, marks.text to <folder>/history.sqlite; these have no data from before now",
+        "added events.pad, stays, marks.text to <folder>/history.sqlite; earlier records do not have this data",
       ]
     `);
     expect(it.history.queries.timeline(ALL, null)).toMatchObject({

@@ -59,7 +59,7 @@ describe('an ear at the radio topic', () => {
     const copies = [2, 2, 0, 2].map((source) => decode(frame(source, admit)));
     expect(copies).toMatchObject([{ from: 'p1' }, 'copy', { from: 'r1' }, 'copy']);
     const udp = swarm(URL, '{ udp: "%id.local:7440" }');
-    expect(frameDecoder(udp, () => 0)).toBe('the radio is no topic of a broker');
+    expect(frameDecoder(udp, () => 0)).toBe('the members do not communicate over MQTT');
   });
 
   it('takes nothing that is not authentic', () => {
@@ -97,7 +97,7 @@ describe('an ear at the radio topic', () => {
 
   it('says why there is none', () => {
     expect(frameDecoder(swarm('mqtt://elsewhere:1883'), () => 0)).toMatchInlineSnapshot(
-      `"the radio has another broker than telemetry"`,
+      `"the members communicate through a different broker than the telemetry broker"`,
     );
     const config = swarm();
     const path = join(folder, 'swarm.key');
@@ -106,7 +106,7 @@ describe('an ear at the radio topic', () => {
     expect(
       String(frameDecoder(config, () => 0)).replaceAll(folder, '<folder>'),
     ).toMatchInlineSnapshot(
-      `"the key cannot be read: <folder>/swarm.key: its 5 bytes are not a key; a key is 64 hex digits; copy the file of another member again, or for a new swarm remove it and type: roost keygen <folder>/swarm.key"`,
+      `"cannot read the key: <folder>/swarm.key: not a valid key (5 bytes, expected 64 hex digits); copy the file from another member again, or for a new swarm delete it and run: roost keygen <folder>/swarm.key"`,
     );
     writeFileSync(path, key);
   });

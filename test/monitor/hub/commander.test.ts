@@ -49,7 +49,7 @@ describe('a command', () => {
     await stage.wait(5000);
     expect((await answer).outcome).toBe('no-answer');
     expect((await answer).error).toMatchInlineSnapshot(
-      `"r1 did not answer within 5 s; it may still carry out the command"`,
+      `"r1 did not reply within 5 s; it may still execute the command"`,
     );
     // Too late to change anything.
     stage.hear('robots/r1/cmd/charge/reply', { status: 'ok', transaction: 't1' });
@@ -62,17 +62,19 @@ describe('a command', () => {
     stage.linkTakes = false;
     const { outcome, error } = await stage.hub.command(CHARGE, 'alice');
     expect(outcome).toBe('no-answer');
-    expect(error).toMatchInlineSnapshot(`"there is no connection to the broker: nothing was sent"`);
+    expect(error).toMatchInlineSnapshot(`"not connected to the broker; the command was not sent"`);
   });
 
   it('of which too many wait is refused', async () => {
     const stage = new HubStage();
     const all = Array.from({ length: 65 }, () => stage.hub.command(CHARGE, 'alice'));
     expect((await all[64]!).error).toMatchInlineSnapshot(
-      `"too many commands wait for an answer: try again in some seconds"`,
+      `"too many commands are waiting for a reply; try again in a few seconds"`,
     );
     await stage.hub.close();
-    expect((await all[0]!).error).toMatchInlineSnapshot(`"the hub ended before the answer came"`);
+    expect((await all[0]!).error).toMatchInlineSnapshot(
+      `"the monitor stopped before the reply arrived"`,
+    );
   });
 });
 
@@ -100,7 +102,7 @@ describe('a pad that a person takes from a robot', () => {
     const stage = new HubStage();
     const nobody = await stage.hub.command(release('p2'), 'alice');
     expect(nobody.error).toMatchInlineSnapshot(
-      `"no robot leads the zone of p2 now: try again when one does"`,
+      `"the zone of p2 has no leader; try again when one has been elected"`,
     );
     expect(commandsOf(stage)[0]).toMatchObject({ by: 'alice', outcome: 'refused' });
     stage.hear('robots/r2/availability', 'online');
@@ -142,7 +144,7 @@ describe('a person has looked after a member that is silent', () => {
     stage.hear('robots/r1/availability', 'online');
     const { outcome, error } = await stage.hub.command(looked('r1'), 'bob');
     expect(outcome).toBe('refused');
-    expect(error).toMatchInlineSnapshot(`"r1 is online: there is nothing to acknowledge"`);
+    expect(error).toMatchInlineSnapshot(`"r1 is online, so there is nothing to acknowledge"`);
     expect(await stage.hub.command(looked('constructor'), 'bob')).toMatchObject({ ok: false });
     stage.linkTakes = false;
     expect(await stage.hub.command(looked('r2'), 'bob')).toMatchObject({ outcome: 'no-answer' });

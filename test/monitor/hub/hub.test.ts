@@ -146,7 +146,7 @@ describe('the history', () => {
     ).toMatchInlineSnapshot(`
       [
         "r1: the motor is stuck",
-        "r1: the fault is over",
+        "r1: fault cleared",
       ]
     `);
     const down = alarms.find(({ kind }) => kind === 'broker-down');

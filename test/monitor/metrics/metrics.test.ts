@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { Metrics } from '../../../monitor/metrics/metrics.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { fakeSwarm } from '../../support/fake-swarm.ts';
+import { anAlarm } from '../history/stage.ts';
 import { parseMetrics } from './parse.ts';
 
 const NOW_MS = 1_800_000_000_000;
@@ -47,6 +48,10 @@ describe('gauges', () => {
     expect(value('roost_alarms', { kind: 'two-leaders' })).toBe(
       alarms.filter(({ kind }) => kind === 'two-leaders').length,
     );
+    for (const code of ['member-offline', 'relay-welded'])
+      expect(value('roost_alarms_by_code', { code })).toBe(
+        alarms.filter((one) => one.code === code).length,
+      );
     expect(value('roost_hub_messages_total')).toBe(hub.messages);
     expect(value('roost_hub_cpu_seconds_total')).toBe(1.5);
     expect(value('roost_hub_pages')).toBe(3);
@@ -149,4 +154,17 @@ it.each(['waiting', 'readmit', 'wake'])('counts the event %s', async (name) => {
   const { event, read } = stage();
   event('r1', name, NOW_MS);
   expect((await read()).value('roost_events_total', { event: name })).toBe(1);
+});
+
+it('counts alarms by code, and an unknown code creates no series', async () => {
+  const view = fakeSwarm({ robots: 4, pads: 2, nowMs: NOW_MS });
+  const alarms = ['no-charge', 'made-up', 'constructor'].map((code) => ({
+    ...anAlarm(code, NOW_MS),
+    code,
+  }));
+  const { metrics, read } = stage({ ...view, alarms });
+  const { value } = await read();
+  expect(value('roost_alarms_by_code', { code: 'no-charge' })).toBe(1);
+  expect(value('roost_alarms_by_code', { code: 'other-alarm' })).toBe(2);
+  expect((await metrics.text()).text).not.toContain('made-up');
 });

@@ -82,7 +82,7 @@ describe('one cause', () => {
     await stage.hold(HOUR);
     expect(stage.target.lines).toEqual([]);
     expect(stage.logged).toEqual([
-      'alarm raised: a\\u{1b}[2J\\u{a}b (critical, member-silent:r1)',
+      'alarm raised: a\\u{1b}[2J\\u{a}b (critical, code-of-member-silent, member-silent:r1)',
       'alarm cleared: a\\u{1b}[2J\\u{a}b (member-silent:r1)',
     ]);
   });

@@ -145,6 +145,8 @@ describe('a command', () => {
     expect(await run('cat > stdin; printf %s "$ROOST_NOTIFY_TITLE" > title')).toBeNull();
     expect(JSON.parse(read('stdin'))).toEqual(NOTIFICATION);
     expect(read('title')).toBe(NOTIFICATION.title);
+    expect(await run('printf %s "$ROOST_NOTIFY_CODE" > code')).toBeNull();
+    expect(read('code')).toBe('code-of-member-alarm');
     expect(existsSync(join(folder, 'pwned'))).toBe(false);
   });
 

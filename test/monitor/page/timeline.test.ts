@@ -72,10 +72,10 @@ describe('the picture of a swarm', () => {
     expect(lanes[3]?.bars.map(({ label }) => label)).toEqual(['r1 (7,1)', 'r3 (7,2)']);
     expect(lines.filter((line) => /^11:5(2:00|3:30|6:00|7:00) /.test(line))).toMatchInlineSnapshot(`
       [
-        "11:52:00  r1 on p1 for 3 min, fence (7,1)",
+        "11:52:00  r1 on p1 for 3 min, fencing token (7,1)",
         "11:53:30  alarm: r4 has not said anything for 40 s (40 s)",
         "11:56:00  r5 mints a token for p1: lost",
-        "11:57:00  r3 still on p1, fence (7,2)",
+        "11:57:00  r3 still on p1, fencing token (7,2)",
       ]
     `);
     // Bars lead to their lines.
@@ -104,7 +104,7 @@ describe('the picture of a swarm', () => {
     expect(lines.filter((line) => times.test(line))).toMatchInlineSnapshot(`
       [
         "11:57:59.600  r3 sends TOKEN to r1 about p1",
-        "11:58:00.000  p1 admits r1 to ? with fence (7,2)",
+        "11:58:00.000  p1 admits r1 to ? with fencing token (7,2)",
         "11:58:00.800  r4 raises an alarm: <img src=x onerror=alert(1)>",
       ]
     `);
@@ -212,11 +212,11 @@ describe('live events', () => {
         ],
         [
           "leader",
-          "r1 leads epoch 3",
+          "r1 becomes the leader in epoch 3",
         ],
         [
           "mint",
-          "r1 mints a new token: lost",
+          "r1 issues a new token: lost",
         ],
         [
           "fault",

@@ -96,13 +96,11 @@ test('no leader is critical where robots guard a pad or a corridor', () => {
   );
 });
 
-test.each([
-  'this member started from an old copy of its state, such as a restored backup: it continues as one that lost its state',
-  'no majority of the robots is in reach: there is no leader, and each pad serves the robots that it hears',
-  'no majority of the robots is in reach: pads and corridors that robots guard admit nobody until enough are back',
-  'something stands on the pad without a lease',
-])('advice for alarm %#', (reason) => {
-  const stage = calm().state('p1', { leader: null }).event('p1', 'alarm', { reason }).at(1);
+test.each(['state-restored', 'no-majority', 'pad-blocked'])('advice for the alarm %s', (code) => {
+  const stage = calm()
+    .state('p1', { leader: null })
+    .event('p1', 'alarm', { reason: 'text', code })
+    .at(1);
   expect(stage.view.alarms[0]?.mend).toMatchSnapshot();
 });
 
@@ -206,10 +204,10 @@ test("a member's own alarms", () => {
   expect(alarms(stage.at(2))).toMatchInlineSnapshot(`
     "critical member-alarm:p1: Pad p1 has a fault: the relay is stuck
     warning member-alarm:r1: r1 got no charge on pad p1
-    warning member-alarm:r2: r2 has seen two leaders in epoch 2"
+    warning member-alarm:r2: r2: two leaders in epoch 2"
   `);
   expect(stage.view.alarms[1]?.mend).toMatchInlineSnapshot(
-    `"Check the contacts, fuse and charger of p1, and the contacts of r1."`,
+    `"Check the contacts, fuse and charger of pad p1, and the contacts of r1."`,
   );
   stage.state('p1', { leader: 'r3', epoch: 2 }).state('r1', { leader: 'r3', epoch: 2 });
   expect(alarms(stage.at(5))).toContain('member-alarm:r2');

@@ -27,7 +27,14 @@ test('a robot is stuck on the pad', () => {
   const stage = busy().state('r1', stuck).at(50);
   stage.event('r1', 'exit', { pad: 'p1', fence: [2, 3], reason: 'lease-over' });
   stage.state('p1', OBSTRUCTED).at(60);
-  stage.state('r1', { ...stuck, alarm: 'r1 was told to leave, and still blocks p1' }).at(200);
+  stage
+    .state('r1', {
+      ...stuck,
+      alarm: 'r1 is still blocking p1',
+      alarmCode: 'blocking-pad',
+      alarmPad: 'p1',
+    })
+    .at(200);
   expect(shown(stage)).toMatchInlineSnapshot(`
     "critical: r1 is stuck and is blocking pad p1
       - p1 is the only pad, so no other robot can start a charge while r1 is in the way

@@ -22,16 +22,24 @@ test('the view has the links of a member that reports some', () => {
 
 test('members that lost the same link share one alarm, which hides no other', () => {
   const stage = new Stage().online(...IDS);
-  for (const id of IDS) stage.state(id, { ...CALM, alarm: LOST });
+  for (const id of IDS) stage.state(id, { ...CALM, alarm: LOST, alarmCode: 'link-down' });
   stage.event('r1', 'alarm', { reason: 'cannot dock' });
   expect(alarmsOf(stage.at(1)).sort()).toEqual([
     `warning p1, r1, r2 and r3: ${LOST}`,
     'warning r1: cannot dock',
   ]);
   for (const id of IDS) stage.state(id, CALM);
-  stage.state('r2', { ...CALM, alarm: 'redundancy lost: all links are down' });
+  stage.state('r2', {
+    ...CALM,
+    alarm: 'redundancy lost: all links are down',
+    alarmCode: 'all-links-down',
+  });
   expect(alarmsOf(stage.at(70))).toEqual(['critical r2: redundancy lost: all links are down']);
-  expect(stage.view.alarms[0]).toMatchObject({ member: 'r2', kind: 'member-alarm' });
+  expect(stage.view.alarms[0]).toMatchObject({
+    member: 'r2',
+    kind: 'member-alarm',
+    code: 'all-links-down',
+  });
   expect(stage.view.alarms[0]!.mend).not.toContain('continues');
 });
 

@@ -5,6 +5,7 @@ import { applyDelta } from '../../../monitor/view/apply.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
 import type { MemberState, Telemetry } from '../../../monitor/view/telemetry.ts';
 import { ALARM_KINDS } from '../../../monitor/view/view.ts';
+import { ALARM_CODES } from '../../../src/protocol/index.ts';
 import { OPTIONS, START_MS } from './stage.ts';
 
 const robot = fc.constantFrom('r1', 'r2', 'r3', 'x4');
@@ -48,14 +49,14 @@ const state: fc.Arbitrary<MemberState> = fc.record(
     alarm: fc.option(
       fc.constantFrom(
         'hot',
-        'r1 was told to leave, and still blocks p1',
         'r2 cannot dock at p1: it misses the contacts',
         'no charge flows on p1',
         'something stands on the pad without a lease',
         'a robot has the pad and does not come onto its contacts',
-        'redundancy lost: all links are down',
       ),
     ),
+    alarmCode: fc.constantFrom(...ALARM_CODES, 'blocking-pad', 'all-links-down', 'constructor'),
+    alarmPad: pad,
     waiting: fc.record({
       pad,
       reason: fc.constantFrom('queue', 'pad-unreachable', 'no-majority'),

@@ -36,7 +36,7 @@ describe('a roster change', () => {
   it('is refused when it removes the last robot', () => {
     const alone = applyChange(ROSTER, { do: 'remove', place: 0 });
     expect(validateChange(alone, { do: 'remove', place: 2 })).toMatchInlineSnapshot(
-      `"r3 is the last robot"`,
+      `"r3 is the last robot and cannot be removed"`,
     );
   });
 

@@ -49,7 +49,7 @@ describe('a new disk', () => {
     expect(robot.disk.boot).toBe(7);
     const outputs = robot.take(/reboot|alarm|hello/);
     expect(outputs[0]).toMatchInlineSnapshot(
-      `"* alarm reason=this member lost its state: it may charge, but it neither votes nor admits"`,
+      `"* alarm code=state-lost reason=this member lost its state; it can charge, but cannot vote or admit robots"`,
     );
     expect(outputs).toEqual([
       expect.stringMatching(/^\* alarm /),

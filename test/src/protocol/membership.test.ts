@@ -46,7 +46,7 @@ describe('a change of the roster', () => {
     const { leader } = company;
     company.change(REMOVE);
     expect(leader.member.validateChange(ADD)).toMatchInlineSnapshot(
-      `"another change is under way: wait for it"`,
+      `"another change is under way; wait for it to finish"`,
     );
     company.change(ADD).wait(1000);
     expect(members(leader)).toEqual([0, 2, 3, 4]);

@@ -58,7 +58,7 @@ test('no change of the roster makes more of it', () => {
   const whyNot = (change: RosterChange) => leader.member.validateChange(change);
   const reason = whyNot({ do: 'add', place: V1, id: 'v1', rank: 9, disk: 77 });
   expect(reason).toMatchInlineSnapshot(
-    `"v1 is a visitor here, as the swarm file has it, and no change makes it more"`,
+    `"v1 is a visitor in this zone according to the swarm file, so its membership cannot be changed here"`,
   );
   expect(whyNot({ do: 'remove', place: V1 })).toBe(reason);
   // Its rank means nothing, so others may have it.

@@ -229,7 +229,7 @@ describe('Bully', () => {
     const robot = Actor.ready(0, FIVE).hear(2, beat(3)).hear(4, beat(3));
     expect(robot.take(/leader/)).toEqual([
       '* leader leader=2 epoch=3',
-      '* alarm reason=two leaders in epoch 3',
+      '* alarm code=two-leaders reason=two leaders in epoch 3',
     ]);
   });
 

@@ -207,7 +207,7 @@ describe('a lease without contact', () => {
     expect(alarms).toEqual([ALARM + pad.role.describe().alarm]);
     expect(alarms).toMatchInlineSnapshot(`
       [
-        "* alarm reason=a robot has the pad and does not come onto its contacts",
+        "* alarm reason=the admitted robot has not docked; check whether it is stuck",
       ]
     `);
     renew(pad, 10_000, 500);
@@ -286,9 +286,9 @@ describe('a command', () => {
     pad.step({ ...release, ticket: 5, pad: 1 });
     expect(pad.take(/reply/)).toMatchInlineSnapshot(`
       [
-        "reply 3 a pad takes only charge, release, hold, drain and resume: ask the robot",
-        "reply 4 p1 is free",
-        "reply 5 that is another pad: ask it",
+        "reply 3 a pad accepts only charge, release, hold, drain and resume; send this command to a robot",
+        "reply 4 p1 is already free",
+        "reply 5 the command names a different pad; send it to that pad",
       ]
     `);
   });
@@ -308,7 +308,7 @@ describe('a command', () => {
     expect(pad.take(/power|phase/)).toEqual([]);
     expect(pad.role.describe()).toMatchObject({ phase: 'leased' });
     pad.wait(1).step(release);
-    expect(pad.take(/reply/)).toEqual(['reply 4 p1 is free']);
+    expect(pad.take(/reply/)).toEqual(['reply 4 p1 is already free']);
   });
 
   it('to release gives power to the next robot', () => {

@@ -29,7 +29,7 @@ describe('a battery below the critical level', () => {
     robot.take();
     robot.body({ batteryPercent: 11 }).body({ batteryPercent: 10 }).body({ batteryPercent: 8 });
     const { alarm } = robot.role.describe();
-    expect(alarm).toMatchInlineSnapshot(`"battery at 10 %: r1 has parked and waits for p1"`);
+    expect(alarm).toMatchInlineSnapshot(`"battery at 10 %: r1 has parked and is waiting for p1"`);
     expect(robot.take(/alarm|> request|body/)).toEqual([
       ALARM + alarm,
       expect.stringContaining('urgency=3'),
@@ -41,9 +41,7 @@ describe('a battery below the critical level', () => {
     robot.take();
     robot.body({ batteryPercent: 10 }).body({ batteryPercent: 9 }).wait(5000);
     const { alarm } = robot.role.describe();
-    expect(alarm).toMatchInlineSnapshot(
-      `"battery at 10 %: r1 has parked and brings itself no further"`,
-    );
+    expect(alarm).toMatchInlineSnapshot(`"battery at 10 %: r1 has parked and needs help"`);
     expect(robot.take(/alarm|request|body|phase/)).toEqual([
       'phase parked 10',
       'body {"do":"stop"}',
@@ -160,7 +158,7 @@ describe('a gauge that is lost', () => {
     const robot = new RobotActor().body(LOST).command('charge');
     expect(robot.take(/reply|request/)).toMatchInlineSnapshot(`
       [
-        "reply 1 the robot could not tell when it is full: the battery sensor does not answer",
+        "reply 1 the robot cannot charge without a battery level: the battery sensor does not answer",
       ]
     `);
   });

@@ -294,7 +294,7 @@ describe('a command', () => {
     for (const robot of [before, after]) {
       robot.take();
       expect(robot.command('cancel', 2).take(/phase|reply/)).toEqual([
-        'reply 2 the battery needs this charge, so the robot keeps its turn',
+        'reply 2 the battery needs this charge, so the request cannot be canceled',
       ]);
       expect(robot.role.describe()).toMatchObject({ phase: 'requesting' });
     }

@@ -30,21 +30,23 @@ describe('a pad that robots guard', () => {
   });
 
   it('is not taken by another, which says who leads', () => {
-    expect(whyNotTakePad(led(member(), 2), 0)).toMatchInlineSnapshot(`"r2 does not lead: ask r3"`);
+    expect(whyNotTakePad(led(member(), 2), 0)).toMatchInlineSnapshot(
+      `"r2 does not lead the zone; send the command to r3"`,
+    );
     expect(whyNotTakePad(member(), 0)).toMatchInlineSnapshot(
-      `"no robot leads now: ask again when one does"`,
+      `"no robot leads now; try again when a leader has been elected"`,
     );
   });
 
   it('is not taken while it is free', () => {
     const free = Actor.ready(1, { guard: 'robots' }).member;
-    expect(whyNotTakePad(led(free, 1), 0)).toMatchInlineSnapshot(`"p1 is free"`);
+    expect(whyNotTakePad(led(free, 1), 0)).toMatchInlineSnapshot(`"p1 is already free"`);
   });
 });
 
 it('a pad with a controller is not taken by a robot', () => {
   const reason = whyNotTakePad(led(member({ guard: 'controller' }), 1), 0);
-  expect(reason).toMatchInlineSnapshot(`"p1 has a controller of its own: ask p1"`);
+  expect(reason).toMatchInlineSnapshot(`"p1 has a pad controller; send the command to p1"`);
   const robot = RobotActor.charging();
   robot.step({ type: 'command', verb: 'release', ticket: 3, pad: 0 });
   // Its own turn goes on: it was asked about the pad, not about itself.

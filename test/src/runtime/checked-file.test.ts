@@ -59,7 +59,7 @@ describe('a format with a new version', () => {
     expect(loaded.state).toBe('newer');
     expect(loaded).toMatchInlineSnapshot(`
       {
-        "reason": "its format is 2, and this one knows 1",
+        "reason": "format version 2; this release supports up to 1",
         "state": "newer",
       }
     `);

@@ -87,14 +87,12 @@ describe('a state file', () => {
       const loaded = decodeDurable(nodeCrypto, Buffer.from(text));
       return loaded.state === 'intact' ? null : loaded.reason;
     };
-    expect(reasonOf('')).toMatchInlineSnapshot(`"it does not begin as a state file"`);
+    expect(reasonOf('')).toMatchInlineSnapshot(`"the header is missing or invalid"`);
     expect(reasonOf('roost-state 0 abc\n{}\n')).toMatchInlineSnapshot(
-      `"the version of its format is none"`,
+      `"the format version is invalid"`,
     );
-    expect(reasonOf('roost-state 1 abc\n{}')).toMatchInlineSnapshot(`"it is cut short"`);
-    expect(reasonOf('roost-state 1 abc\n{}\n')).toMatchInlineSnapshot(
-      `"its checksum does not fit"`,
-    );
+    expect(reasonOf('roost-state 1 abc\n{}')).toMatchInlineSnapshot(`"the file is truncated"`);
+    expect(reasonOf('roost-state 1 abc\n{}\n')).toMatchInlineSnapshot(`"checksum mismatch"`);
   });
 
   it('never throws, whatever it holds', () => {

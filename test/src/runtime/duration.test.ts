@@ -127,9 +127,9 @@ test.each(['2s', '2 seconds', '1s 1000ms', '2,0 S'])('%s means the same everywhe
 
 test("an option's error shows that option's examples", () => {
   expect(() => duration('8h')('8')).toThrowErrorMatchingInlineSnapshot(
-    `[InvalidArgumentError: Write a duration with its unit, for instance 8h.]`,
+    `[InvalidArgumentError: Use a duration with a unit, for example 8h.]`,
   );
   expect(() => duration('8h')('0h')).toThrowErrorMatchingInlineSnapshot(
-    `[InvalidArgumentError: Write a duration above 0, for instance 8h.]`,
+    `[InvalidArgumentError: Use a duration greater than 0, for example 8h.]`,
   );
 });

@@ -405,3 +405,22 @@ describe('bytes that are no report', () => {
     );
   });
 });
+
+it('alarm codes reach the gateway in states and events', () => {
+  const overRadio = (what: 'state' | 'events', fields: PlainFields) =>
+    codec.decode(codec.encode({ what, gateway: PAD, fields: [fields] })!)!.fields[0]!;
+  const alarm = {
+    alarm: 'text',
+    alarmCode: 'no-charge',
+    alarmPad: 'p2',
+    faultCode: 'program-fault',
+  };
+  const state = overRadio('state', packState(ROSTER, ROBOT, { ...ROBOT_STATE, ...alarm }));
+  expect(unpackState(ROSTER, ROBOT, state)).toMatchObject(alarm);
+  const fields = { code: 'no-charge', reason: 'text', pad: 'p2' };
+  const event = overRadio(
+    'events',
+    packEvent({ event: 'alarm', boot: 1, seq: 2, mono: 3, ...fields }, 0),
+  );
+  expect(unpackEvent(event)?.fields).toEqual(fields);
+});

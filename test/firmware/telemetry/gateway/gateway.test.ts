@@ -257,9 +257,9 @@ describe('availability', () => {
     expect(stage.links.map(({ isOpen }) => isOpen)).toEqual([false, true]);
     expect(stage.log).toMatchInlineSnapshot(`
       [
-        "gateway: speaks for r3",
-        "! gateway: r3 is offline: nothing heard of it for 161 s",
-        "gateway: r3 is heard again",
+        "gateway: publishing telemetry for r3",
+        "! gateway: r3 is offline: nothing received from it for 161 s",
+        "gateway: r3 is back online",
       ]
     `);
   });

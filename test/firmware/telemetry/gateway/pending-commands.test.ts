@@ -76,7 +76,7 @@ describe('a command', () => {
     expect(await stage.run(1)).toMatchInlineSnapshot(`
       [
         {
-          "error": "r3 did not answer over the radio within 8 s; it may not have heard it",
+          "error": "r3 did not reply over the radio within 8 s; it may not have received the command",
           "status": "error",
         },
       ]
@@ -124,7 +124,7 @@ it('too many at once are refused, without being said', async () => {
   expect(await stage.run(0)).toMatchInlineSnapshot(`
     [
       {
-        "error": "too many commands wait for the radio; try again later",
+        "error": "too many commands are waiting for the radio; try again later",
         "status": "error",
       },
     ]

@@ -50,7 +50,7 @@ const PAD = {
   frames: { sent: {}, heard: {}, dropped: {} },
 };
 
-const CALM = { problem: 'OFF', alarm: 'none', leader: 'r2', epoch: '2' };
+const CALM = { problem: 'OFF', alarm: 'none', alarm_code: 'none', leader: 'r2', epoch: '2' };
 
 export const CASES: readonly Case[] = [
   {
@@ -95,6 +95,7 @@ export const CASES: readonly Case[] = [
       charging: false,
       held: true,
       alarm: 'low battery',
+      alarmCode: 'battery-critical',
     },
     shown: {
       battery: '54',
@@ -105,6 +106,7 @@ export const CASES: readonly Case[] = [
       ...CALM,
       problem: 'ON',
       alarm: 'low battery',
+      alarm_code: 'battery-critical',
     },
   },
   {
@@ -128,6 +130,7 @@ export const CASES: readonly Case[] = [
       held: 'OFF',
       problem: 'ON',
       alarm: 'motor stalled',
+      alarm_code: 'other-fault',
       leader: 'None',
       epoch: '0',
     },
@@ -144,6 +147,7 @@ export const CASES: readonly Case[] = [
       held: 'None',
       problem: 'OFF',
       alarm: 'none',
+      alarm_code: 'none',
       leader: 'None',
       epoch: 'None',
     },
@@ -169,6 +173,9 @@ export const CASES: readonly Case[] = [
       phase: 'free',
       power: false,
       fault: 'relay welded',
+      faultCode: 'relay-welded',
+      alarm: 'blocked',
+      alarmCode: 'pad-blocked',
       pads: [{ pad: 'p1', fence: [2, 4], holder: null, queue: [], occupied: false, lease: null }],
     },
     shown: {
@@ -180,6 +187,7 @@ export const CASES: readonly Case[] = [
       ...CALM,
       problem: 'ON',
       alarm: 'relay welded',
+      alarm_code: 'relay-welded',
     },
   },
   {
@@ -194,6 +202,7 @@ export const CASES: readonly Case[] = [
       power: 'None',
       problem: 'OFF',
       alarm: 'none',
+      alarm_code: 'none',
       leader: 'None',
       epoch: '0',
     },

@@ -129,7 +129,7 @@ test('stopCharging calls off a startCharging that is under way', () => {
   made.answered('e', ok, facts('approaching'));
   expect(failures).toMatchInlineSnapshot(`
     [
-      "s: cancelled by stopCharging",
+      "s: canceled by stopCharging",
     ]
   `);
 });

@@ -113,26 +113,32 @@ describe('refuses', () => {
 
   test('what is addressed to another', () => {
     expect(refusal({ serialNumber: 'orchard.r2' })).toMatchInlineSnapshot(
-      `"serialNumber is not 'orchard.r1'"`,
+      `"serialNumber must be 'orchard.r1'"`,
     );
-    expect(refusal({ manufacturer: 'KIT' })).toMatchInlineSnapshot(`"manufacturer is not 'roost'"`);
+    expect(refusal({ manufacturer: 'KIT' })).toMatchInlineSnapshot(
+      `"manufacturer must be 'roost'"`,
+    );
   });
 
   test('an action that blocks others, in 3.0', () => {
     const actions = [action, { ...action, blockingType: 'HARD' }];
-    expect(refusal({ actions })).toMatchInlineSnapshot(`"actions[1].blockingType is not NONE"`);
+    expect(refusal({ actions })).toMatchInlineSnapshot(`"actions[1].blockingType must be NONE"`);
     expect(refusal({ actions }, '2.1')).toBeNull();
   });
 
   test('too much', () => {
     const actions = Array.from({ length: MAX_ACTIONS + 1 }, () => action);
-    expect(refusal({ actions })).toMatchInlineSnapshot(`"actions has 17 entries; 16 are the most"`);
+    expect(refusal({ actions })).toMatchInlineSnapshot(
+      `"actions has 17 entries, but the limit is 16"`,
+    );
     const named = (actionId: string) => refusal({ actions: [{ ...action, actionId }] });
     expect(named('x'.repeat(128))).toBeNull();
     expect(named('x'.repeat(129))).toMatchInlineSnapshot(
-      `"actions[0].actionId is not a text of up to 128 characters"`,
+      `"actions[0].actionId must be a string of at most 128 characters"`,
     );
     const big = { padding: 'x'.repeat(MAX_MESSAGE_BYTES) };
-    expect(refusal(big)).toMatchInlineSnapshot(`"the message has 65752 bytes; 65536 are the most"`);
+    expect(refusal(big)).toMatchInlineSnapshot(
+      `"the message is 65752 bytes, but the limit is 65536"`,
+    );
   });
 });

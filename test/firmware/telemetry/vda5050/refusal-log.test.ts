@@ -16,7 +16,7 @@ test('the first is told at once, the others as a number', () => {
   vi.advanceTimersByTime(1000);
   expect(reported.slice(1)).toMatchInlineSnapshot(`
     [
-      "999 more refused since then",
+      "999 more rejected since the last warning",
     ]
   `);
   refusals.note('too soon');

@@ -126,14 +126,42 @@ test('an unknown battery is empty, with an error that says so', () => {
 });
 
 test('faults are fatal, alarms are urgent, and 2.1 has no such level', () => {
-  const state = robotState({ phase: 'fault', fault: 'wheel blocked', alarm: 'no charge flows' });
+  const state = robotState({
+    phase: 'fault',
+    fault: 'wheel blocked',
+    alarm: 'no charge flows',
+    alarmCode: 'no-charge',
+  });
+  const code = (referenceValue: string) => ({
+    errorReferences: [{ referenceKey: 'code', referenceValue }],
+  });
   expect(messageOf('3.0', state).errors).toEqual([
-    { errorType: 'ROBOT_FAULT', errorLevel: 'FATAL', errorDescription: 'wheel blocked' },
-    { errorType: 'ROBOT_ALARM', errorLevel: 'URGENT', errorDescription: 'no charge flows' },
+    {
+      errorType: 'ROBOT_FAULT',
+      errorLevel: 'FATAL',
+      errorDescription: 'wheel blocked',
+      ...code('other-fault'),
+    },
+    {
+      errorType: 'ROBOT_ALARM',
+      errorLevel: 'URGENT',
+      errorDescription: 'no charge flows',
+      ...code('no-charge'),
+    },
   ]);
   expect(messageOf('2.1', state).errors).toEqual([
-    { errorType: 'robotFault', errorLevel: 'FATAL', errorDescription: 'wheel blocked' },
-    { errorType: 'robotAlarm', errorLevel: 'WARNING', errorDescription: 'no charge flows' },
+    {
+      errorType: 'robotFault',
+      errorLevel: 'FATAL',
+      errorDescription: 'wheel blocked',
+      ...code('other-fault'),
+    },
+    {
+      errorType: 'robotAlarm',
+      errorLevel: 'WARNING',
+      errorDescription: 'no charge flows',
+      ...code('no-charge'),
+    },
   ]);
   expect(messageOf('3.0', robotState()).errors).toEqual([]);
 });
@@ -176,7 +204,7 @@ test('information: phase, pad, place in the queue, leader', () => {
         "infoType": "phase",
       },
       {
-        "infoDescriptor": "number 2 of 3 for p2",
+        "infoDescriptor": "position 2 of 3 in the queue for p2",
         "infoLevel": "INFO",
         "infoReferences": [
           {
@@ -195,7 +223,7 @@ test('information: phase, pad, place in the queue, leader', () => {
         "infoType": "queue",
       },
       {
-        "infoDescriptor": "on hold: does not request a pad automatically",
+        "infoDescriptor": "on hold: the robot does not request a pad automatically",
         "infoLevel": "INFO",
         "infoReferences": [],
         "infoType": "hold",

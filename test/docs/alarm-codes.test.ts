@@ -1,0 +1,34 @@
+/** The manual, the lists of alarm codes and the code that raises them agree. */
+
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { word } from '../../monitor/ingest/fields.ts';
+import { MONITOR_CODES } from '../../monitor/view/view.ts';
+import { ALARM_CODES } from '../../src/protocol/index.ts';
+
+const root = join(import.meta.dirname, '../..');
+const read = (file: string) => readFileSync(join(root, file), 'utf8');
+const CODES: readonly string[] = [...ALARM_CODES, ...MONITOR_CODES];
+
+function sources(pattern: string): string {
+  const files = globSync(pattern, { cwd: root }).filter((file) => file !== 'src/protocol/alarm.ts');
+  return files.map(read).join('\n');
+}
+
+test('docs/run/alarms.md has a row for every code, and for no other', () => {
+  const rows = read('docs/run/alarms.md').matchAll(/^\| `([a-z-]+)` \|/gm);
+  const documented = new Set([...rows].map(([, code]) => code));
+  expect([...documented].sort()).toEqual(CODES.toSorted());
+});
+
+test('every code is a keyword that the monitor accepts', () => {
+  expect(CODES.filter((code) => word(code) === undefined)).toEqual([]);
+});
+
+test('every code is raised somewhere', () => {
+  const members = sources('{src,hardware,firmware/member}/**/*.ts');
+  const monitor = sources('monitor/view/fold/*.ts');
+  expect(ALARM_CODES.filter((code) => !members.includes(`'${code}'`))).toEqual([]);
+  expect(MONITOR_CODES.filter((code) => !monitor.includes(`'${code}'`))).toEqual([]);
+});

@@ -1,0 +1,168 @@
+/** The codes of the monitor's alarms: its own, those that members send, and those it derives. */
+import { describe, expect, test } from 'vitest';
+import { Stage } from './stage.ts';
+
+const LED = { leader: 'r3', epoch: 2, boot: 1 };
+const IDS = ['r1', 'r2', 'r3', 'p1'];
+
+function calm(): Stage {
+  const stage = new Stage({ silentAfterMs: 1e9 }).online(...IDS);
+  for (const id of IDS) stage.state(id, LED);
+  return stage.at(20);
+}
+
+const codes = ({ view }: Stage) => view.alarms.map(({ code }) => code);
+
+describe('a code from a member', () => {
+  test('selects the wording, whatever the text is', () => {
+    const alarm = { alarm: 'any text', alarmCode: 'no-charge', alarmPad: 'p1' };
+    const stage = calm().state('r1', { ...LED, ...alarm });
+    const { view } = stage.at(21);
+    expect(view.alarms).toMatchObject([
+      { code: 'no-charge', pad: 'p1', text: 'r1 got no charge on pad p1' },
+    ]);
+    expect(view.robots.r1).toMatchObject(alarm);
+    expect(stage.state('r1', LED).view.robots.r1).not.toHaveProperty('alarmCode');
+  });
+
+  test('is taken from an event', () => {
+    const event = { reason: 'any text', code: 'dock-missed', pad: 'p1' };
+    expect(calm().event('r1', 'alarm', event).at(21).view.alarms).toMatchObject([
+      { code: 'dock-missed', pad: 'p1' },
+    ]);
+  });
+
+  test('is that of the fault if there is also an alarm', () => {
+    const fault = { fault: 'a', faultCode: 'relay-welded', alarm: 'b', alarmCode: 'low-current' };
+    const stage = calm().state('p1', { ...LED, ...fault });
+    expect(codes(stage.at(21))).toEqual(['relay-welded']);
+    expect(stage.view.pads.p1).toMatchObject(fault);
+  });
+
+  test('changes the alarm even if the text stays the same', () => {
+    const stage = calm().state('r1', { ...LED, fault: 'a', faultCode: 'program-fault' });
+    stage.at(21).state('r1', { ...LED, fault: 'a', faultCode: 'program-unavailable' });
+    expect(codes(stage.at(22))).toEqual(['program-unavailable']);
+  });
+
+  test("keeps a program's text from being mistaken for another alarm", () => {
+    const alarm = { alarm: 'no charge flows on p1', alarmCode: 'program-alarm' };
+    expect(
+      calm()
+        .state('r1', { ...LED, ...alarm })
+        .at(21).view.alarms,
+    ).toMatchObject([{ code: 'program-alarm', pad: null, text: 'r1: no charge flows on p1' }]);
+  });
+
+  test.each(['of-a-later-release', 'constructor', 'broker-down'])(
+    '%s is only passed on',
+    (code) => {
+      const { view } = calm()
+        .state('r1', { ...LED, alarm: 'hot', alarmCode: code })
+        .at(21);
+      expect(view.alarms).toMatchObject([
+        { code, kind: 'member-alarm', severity: 'warning', text: 'r1: hot' },
+      ]);
+    },
+  );
+
+  test('means nothing without a text', () => {
+    const stage = calm().state('r1', {
+      ...LED,
+      alarmCode: 'blocking-pad',
+      faultCode: 'overcurrent',
+    });
+    expect(codes(stage.at(21))).toEqual([]);
+    expect(stage.view.robots.r1).not.toHaveProperty('faultCode');
+  });
+});
+
+describe('a member of a release sends no code', () => {
+  test.each([
+    ['battery-critical', 'battery at 8 %: r1 has parked and brings itself no further'],
+    ['no-charge', 'no charge flows on p1'],
+    ['gauge-not-rising', 'charge flows on p1, and the battery gauge does not rise'],
+    ['dock-missed', 'r1 cannot dock at p1: it misses the contacts'],
+    ['pad-blocked', 'something stands on the pad without a lease'],
+    ['robot-not-docked', 'a robot has the pad and does not come onto its contacts'],
+    [
+      'no-majority',
+      'no majority of the robots votes: lost tokens cannot be replaced until enough are back',
+    ],
+    ['state-lost', 'this member lost its state: it may charge, but it neither votes nor admits'],
+    [
+      'wire-version-mismatch',
+      'frames of wire version 2 are on this channel, and this release speaks 1',
+    ],
+    ['battery-sensor-failed', 'no INA219 answers at address 0x40: look at its wires and address'],
+    ['low-current', 'power is on and only 0.01 A flow: is the battery full'],
+    ['other-alarm', 'the bin is full'],
+  ])('alarm %s', (alarmCode, alarm) => {
+    expect(calm().state('r1', { ...LED, alarm }).view.robots.r1).toMatchObject({
+      alarm,
+      alarmCode,
+    });
+  });
+
+  test.each([
+    ['relay-welded', 'the relay does not open, its contacts may be welded together'],
+    ['leakage-current', '1.2 A flow although the relay is open: cut the power of the charger'],
+    ['overcurrent', '4.2 A flow, and 3 A are allowed: look for a short circuit'],
+    [
+      'dead-man-tripped',
+      'the board has switched the power off by itself, because this process was frozen',
+    ],
+    ['input-unreported', 'the board has not told the level of D2: look at its firmware'],
+    ['board-unavailable', 'the board has not answered yet'],
+    ['board-unavailable', 'there is no port /dev/ttyACM0; is it plugged in?'],
+    ['plug-unavailable', 'the plug has not answered yet'],
+    ['rosbridge-unavailable', 'rosbridge has not answered yet'],
+    ['program-unavailable', 'drive.py has not answered yet'],
+    ['program-unavailable', 'drive.py has ended (exit code 1)'],
+    ['other-fault', 'a wheel fell off'],
+  ])('fault %s', (code, fault) => {
+    expect(
+      codes(
+        calm()
+          .state('p1', { ...LED, fault })
+          .at(21),
+      ),
+    ).toEqual([code]);
+  });
+});
+
+describe('one kind with several problems', () => {
+  test('a member is offline, stopped, without data, or has never connected', () => {
+    expect(codes(calm().offline('r1').at(25))).toEqual(['member-offline']);
+    const stopped = calm().event('r1', 'stop', { reason: 'SIGTERM' }).offline('r1');
+    expect(codes(stopped.at(25))).toEqual(['member-stopped']);
+    const stage = new Stage().online('r1', 'r2', 'p1').at(50);
+    for (const id of ['r1', 'p1']) stage.state(id, { leader: 'r1', epoch: 1 });
+    expect(codes(stage.at(76))).toEqual(['member-no-data', 'member-never-connected']);
+  });
+
+  test('an alarm keeps its code while the member recovers', () => {
+    const waiting = { pad: 'p1', reason: 'pad-unreachable', position: 1 };
+    const stage = calm().state('r2', { ...LED, phase: 'waiting', battery: 5, waiting });
+    stage.offline('p1').at(25).online('p1').state('p1', LED).at(26);
+    expect(stage.view.alarms[0]).toMatchObject({
+      code: 'member-offline',
+      text: 'p1 is back online',
+    });
+  });
+
+  test('a zone is offline, or has no majority', () => {
+    const stage = calm();
+    for (const id of IDS) stage.offline(id);
+    expect(codes(stage.at(25))[0]).toBe('zone-offline');
+    const alone = new Stage().online('r1').state('r1', { leader: null, epoch: 0 });
+    expect(codes(alone.at(11))).toEqual(['no-majority']);
+  });
+
+  test('two leaders in one epoch, or a former one', () => {
+    const lead = (epoch: number) =>
+      calm().state('r2', { leader: 'r2', epoch }).at(25).state('r3', LED);
+    expect(codes(lead(2).at(26))).toEqual(['two-leaders']);
+    expect(codes(lead(3).at(26))).toEqual(['stale-leader']);
+  });
+});
