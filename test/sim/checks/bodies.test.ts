@@ -53,7 +53,7 @@ describe('S1, at the contacts of a pad', () => {
     scene.admit(at(1));
     expect(scene.broken).toBe('S1');
     expect(scene.what).toMatchInlineSnapshot(
-      `"p1 admitted r1 while its contact sensor detected r1"`,
+      `"p1 admitted r1 while r1 was already on its contacts"`,
     );
   });
 

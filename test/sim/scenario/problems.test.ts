@@ -94,8 +94,8 @@ expect: S1
       storm.yaml:12:10: unknown setting 'maxOvertaken' in queue; did you mean 'maxOvertakes'?
       storm.yaml:13:17: invalid value for faults.1: 'crsh'; did you mean 'crash'?
       storm.yaml:15:5: gains.0.gainDb is required (the change in signal strength, in decibels); for example, add gainDb: -20
-      storm.yaml:16:10: hidden.0 must have at least 2 entries, but has 1; for example, use - [r1, r3]
-      storm.yaml:16:16: hidden.1 must be a list, but is the string 'r3'; for example, use - [r1, r3]
+      storm.yaml:16:10: hidden.0 must have at least 2 entries, but has 1; for example, use [r1, r3]
+      storm.yaml:16:16: hidden.1 must be a list, but is the string 'r3'; for example, use [r1, r3]
       storm.yaml:18:11: invalid value for script.0.at: '-3s'; it must not be negative, so remove the minus sign
       storm.yaml:19:11: script.1.at needs a unit, but is the number 12; for example, use at: 12.5s
       storm.yaml:19:31: invalid value for script.1.for: '0s'; it must be greater than 0

@@ -172,7 +172,7 @@ describe('a broken promise', () => {
     expect(code).toBe(6);
     expect(stderr.replaceAll(/\b\d+\b/g, 'N')).toMatchInlineSnapshot(`
       "roost: wrote the trace to failed.ndjson
-      roost: shrank N fault events to N in N runs and wrote small.yaml; repeat: roost sim small.yaml
+      roost: reduced N fault events to N in N runs; wrote small.yaml; repeat: roost sim small.yaml
       "
     `);
     const last = JSON.parse(read('failed.ndjson').trimEnd().split('\n').at(-1)!);
