@@ -267,7 +267,7 @@ describe('what cannot be', () => {
     const { code, stderr } = await roost(['monitor', '-c', config]);
     expect(code).toBe(3);
     expect(stderr.replace(config, 'swarm.yaml')).toMatchInlineSnapshot(`
-      "roost: swarm.yaml: the swarm has no telemetry, so there is nothing to see; write telemetry: { mqtt: "mqtt://localhost:1883" }
+      "roost: swarm.yaml: this command requires telemetry, which is not configured; add telemetry: { mqtt: "mqtt://localhost:1883" }
       "
     `);
   });

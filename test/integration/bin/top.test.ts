@@ -70,7 +70,7 @@ test('what it cannot do is said, with the mend', async () => {
   const piped = await top();
   expect(piped).toMatchObject({ code: 2, stdout: '' });
   expect(piped.stderr).toMatchInlineSnapshot(`
-    "roost: roost top needs a terminal. In a script or a pipe, use roost top --json
+    "roost: roost top requires a terminal; in a script or a pipe, use roost top --json
     "
   `);
   const nowhere = `mqtt://127.0.0.1:${await freePort()}`;

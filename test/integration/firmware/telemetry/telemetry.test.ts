@@ -335,7 +335,7 @@ describe('commands', () => {
       [
         {
           "data": null,
-          "error": "too many commands at once",
+          "error": "too many commands are in progress; try again later",
           "status": "error",
           "transaction": null,
         },

@@ -62,9 +62,9 @@ describe('the charts', () => {
         "99th percentile | 4 min | 4 min | 4 min",
         "median | 1 min 30 s | 1 min 30 s | 1 min 30 s",
         "frames | 9.4 | 9.4 | 9.4",
-        "asking | 20 % | 20 % | 20 %",
-        "token | 30 % | 30 % | 30 %",
-        "beats | 50 % | 50 % | 50 %",
+        "Requests | 20 % | 20 % | 20 %",
+        "Token | 30 % | 30 % | 30 %",
+        "Heartbeats | 50 % | 50 % | 50 %",
       ]
     `);
     // In each canvas there is ink of the colour of its first line.

@@ -86,7 +86,7 @@ test("a pad's panel lists its charges, and claims no more time than the history 
     [
       "<time> r1 20 → 61 % In progress",
       "<time> r1 20 → 44 % 25 min Interrupted: the robot went offline",
-      "<time> r1 20 → 20 % 25 min Interrupted: the robot's battery gained nothing",
+      "<time> r1 20 → 20 % 25 min Interrupted: the robot's battery gained no charge",
       "<time> r1 20 → ? % 25 min Unknown: the monitor missed the end",
       "<time> r1 20 → 90 % 25 min Completed",
     ]

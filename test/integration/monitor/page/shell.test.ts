@@ -300,15 +300,13 @@ describe('commands', () => {
       `"Put the robot on the contacts of p1 first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts. Reason (optional) Switch p1 on Cancel"`,
     );
     expect(hub.commands).toHaveLength(before);
-    expect(await confirm()).toMatchInlineSnapshot(`"Wake a flat robot: accepted"`);
+    expect(await confirm()).toMatchInlineSnapshot(`"Wake a robot: accepted"`);
     hub.emit({ pads: { p1: { ...free, waking: true } } });
     await verb('release').click();
     expect(await textOf(dialog().locator('.occupant'))).toMatchInlineSnapshot(
-      `"Powered on for a flat robot"`,
+      `"Powered on to wake a robot"`,
     );
-    expect(await textOf(dialog().locator('.mark.warn'))).toMatchInlineSnapshot(
-      `"Waking a flat robot"`,
-    );
+    expect(await textOf(dialog().locator('.mark.warn'))).toMatchInlineSnapshot(`"Waking a robot"`);
     expect(await confirm()).toMatchInlineSnapshot(`"Stop waking: accepted"`);
     expect(hub.commands.slice(before)).toEqual(
       ['charge', 'release'].map((name) => ({ verb: name, member: 'p1', reason: null })),

@@ -55,11 +55,11 @@ describe('a board that is not there', () => {
     await time.pass(4100);
     const body = await opening;
     expect(body.report()).toMatchObject({ place: 'docked', batteryPercent: null });
-    expect(body.report().fault).toMatchInlineSnapshot(`"the board does not answer yet"`);
+    expect(body.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
     await time.pass(5000);
     expect(reports).toHaveLength(1);
     expect(reports[0]!.fault).toMatchInlineSnapshot(
-      `"the board at /dev/ttyACM0 does not answer: is it the right port? If it is, put Roost's firmware on it: roost flash --arduino /dev/ttyACM0"`,
+      `"the board at /dev/ttyACM0 is not responding; check the port, or install the firmware with: roost flash --arduino /dev/ttyACM0"`,
     );
     await body.close();
     expect(time.pending).toBe(0);
@@ -180,7 +180,7 @@ describe('a board that hangs', () => {
       stage.virtualBoard.hang();
       await stage.until('a fault', () => stage.report.fault !== null, 2500);
       expect(stage.report.fault).toMatchInlineSnapshot(
-        `"the board at /dev/ttyACM0 does not answer any more"`,
+        `"the board at /dev/ttyACM0 has stopped responding"`,
       );
       expect(stage.report.place).toBe('docked');
       stage.openBodyOrFail.command({ do: 'stop' });

@@ -248,10 +248,10 @@ describe('both versions alike', () => {
     await until('all is refused', () => tool.errors.length === 4, 10_000);
     expect(tool.errors.map(({ errorDescription }) => errorDescription)).toMatchInlineSnapshot(`
       [
-        "the message is not JSON",
+        "the message is not valid JSON",
         "the message is not a JSON object",
-        "timestamp is not a string",
-        "the message has 10000000 bytes; 65536 are the most",
+        "timestamp must be a string",
+        "the message is 10000000 bytes, but the limit is 65536",
       ]
     `);
     expect(tool.errors).toMatchObject([
@@ -299,7 +299,7 @@ describe('both versions alike', () => {
     state(robotState());
     await until('it is told', () => warnings.length > 0);
     expect(warnings[0]).toMatchInlineSnapshot(
-      `"VDA 5050: instantActions: retained messages are ignored; send it without the retain flag"`,
+      `"VDA 5050: instantActions: retained messages are ignored; send the message without the retain flag"`,
     );
     await tool.act({ a2: 'stateRequest' });
     await until('the next is taken', () => tool.actions.a2 === 'FINISHED');
