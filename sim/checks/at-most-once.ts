@@ -1,7 +1,7 @@
 /**
  * S4 for frames: an incarnation accepts each frame at most once, so replays and duplicates have no
- * effect (protocol.md section 1, and the replay guard in wire.md). HELLO and WELCOME use nonces
- * instead.
+ * effect (protocol.md, "Problem and system model", and the replay guard in wire.md). HELLO and
+ * WELCOME use nonces instead.
  *
  * Enabled only if frames can repeat, because it adds work to every delivery.
  */

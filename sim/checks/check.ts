@@ -1,5 +1,5 @@
 /**
- * A check verifies one guarantee of protocol.md section 2 at every event of a run. Unlike the
+ * A check verifies one guarantee of protocol.md, "Guarantees" at every event of a run. Unlike the
  * members, it knows the true time and the state of every member.
  */
 import type { Fence } from '../../src/protocol/index.ts';

@@ -4,7 +4,7 @@
  *
  * A disk that is lost before its member has joined held no votes. Joining takes seconds on a slow
  * radio, and a member that loses its disk meanwhile is a new member afterwards (docs/protocol.md,
- * "Starting again").
+ * "Restarts").
  */
 import type { Message, MessageKind } from '../../src/protocol/index.ts';
 import type { Frame } from '../../src/wire/frame.ts';

@@ -1,6 +1,6 @@
 /**
  * L3 under lasting faults: no pad stays free for long while a robot that it can serve wants it.
- * This part has a separate bound (docs/protocol.md, "Faults that last").
+ * This part has a separate bound (docs/protocol.md, "Persistent faults").
  */
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';

@@ -1,5 +1,5 @@
 /**
- * The history that the invariants of protocol.md section 2 depend on. Each distinct history is
+ * The history that the invariants of protocol.md, "Guarantees" depend on. Each distinct history is
  * interned as a small integer, and the facts of a step lead from one history to the next.
  */
 import {

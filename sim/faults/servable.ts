@@ -93,7 +93,7 @@ export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
 
 /**
  * A robot with a new disk neither votes nor admits until a majority of the others has answered it
- * (protocol.md, "Starting again").
+ * (docs/protocol.md, "Restarts").
  */
 function isAnswered(swarm: Swarm, robot: Host): boolean {
   if (robot.role?.describe().standing !== 'joining') return true;

@@ -1,4 +1,4 @@
-/** Explains each guarantee of protocol.md section 2 to a first-time reader of a report. */
+/** Explains each guarantee of protocol.md, "Guarantees" to a first-time reader of a report. */
 
 interface GuaranteeText {
   readonly name: string;

@@ -8,7 +8,7 @@ import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 
-/** Not counted for an entry: beats, their answers, elections, joining (protocol.md section 10). */
+/** Not counted for an entry: beats, their answers, elections, joining (protocol.md, "Cost"). */
 export const UPKEEP_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>([
   'beat',
   'hold',

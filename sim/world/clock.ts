@@ -1,6 +1,6 @@
 /**
  * A member's local clock. It starts at any offset, runs slightly fast or slow, and may change its
- * rate or jump. The protocol sees no other time (protocol.md section 1).
+ * rate or jump. The protocol sees no other time (protocol.md, "Problem and system model").
  */
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { Clock } from '../../src/runtime/ports.ts';

@@ -141,7 +141,7 @@ export class Acceptor {
 
   /**
    * A controller with a new disk asks the leader to win a new epoch, and repeats the request until
-   * it may admit (docs/protocol.md, "Starting again").
+   * it may admit (docs/protocol.md, "Restarts").
    */
   requestEpoch(): void {
     const { context, pad, view } = this;

@@ -4,7 +4,7 @@
  * A watch expects a sign of life in every interval, and suspects the member after two missed
  * intervals plus a margin. The margin tracks the mean and deviation of observed delays, as in TCP
  * (Jacobson 1988). Each false suspicion lengthens the timeout. That extension decays, because it
- * delays recovery when a leader really fails (docs/protocol.md, "Leader").
+ * delays recovery when a leader really fails (docs/protocol.md, "Leader election").
  */
 export interface Watch {
   /** When the last sign of life arrived, on the watcher's clock. */

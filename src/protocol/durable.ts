@@ -1,5 +1,5 @@
 /**
- * The state that a member keeps on disk (docs/protocol.md, "Starting again"). All other state is
+ * The state that a member keeps on disk (docs/protocol.md, "Restarts"). All other state is
  * lost in a restart. Field names are part of the stored format.
  */
 import type { CommittedChange } from './changes.ts';

@@ -1,6 +1,6 @@
 /**
  * Leader election: Bully (Garcia-Molina 1982) with slotted answers and majority votes
- * (docs/protocol.md, "Leader").
+ * (docs/protocol.md, "Leader election").
  *
  * Ranks decide which robot should win, and votes make the result safe. A candidate needs a majority
  * of the roster. Each robot votes once per epoch and saves the vote before sending it, so an epoch

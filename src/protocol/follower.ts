@@ -1,7 +1,7 @@
 /**
  * The follower's side of leadership: tracks the leader's beats, suspects a silent leader, and
  * schedules a takeover from a leader of lower rank (Garcia-Molina 1982; docs/protocol.md,
- * "Leader").
+ * "Leader election").
  */
 import type { Context } from './context.ts';
 import { noteSign, startWatch, suspectAtMs, type Watch } from './detector.ts';

@@ -1,5 +1,5 @@
 /**
- * The start-up handshake of a member (docs/protocol.md, "Starting again").
+ * The start-up handshake of a member (docs/protocol.md, "Restarts").
  *
  * HELLO carries a nonce. A peer that repeats the nonce in WELCOME proves that it is alive now, so
  * replayed frames are not accepted. WELCOME also says whether the peer knew this member with

@@ -2,7 +2,7 @@
  * Tracks whether a majority is reachable while elections keep failing.
  *
  * Each claim costs every voter a disk write. A robot that hears no majority therefore sends only
- * ELECTION until enough voters are back (docs/protocol.md, "Leader").
+ * ELECTION until enough voters are back (docs/protocol.md, "Leader election").
  */
 import type { Context } from './context.ts';
 import { isMajority, type MemberIndex } from './roster.ts';

@@ -1,5 +1,5 @@
 /**
- * Agreement on roster changes, one change at a time (S7; docs/protocol.md, "Members come and go").
+ * Agreement on roster changes, one change at a time (S7; docs/protocol.md, "Membership changes").
  *
  * The leader proposes the next version. Robots save their agreement and then report it with HAVE.
  * The change is committed ("made" on the wire) once a majority of the current roster and a majority

@@ -18,7 +18,7 @@ export interface Hello {
   readonly disk: number;
   /**
    * The sender's previous incarnation has ended, and its body is not on any pad (docs/protocol.md,
-   * "Starting again").
+   * "Restarts").
    */
   readonly offPad: boolean;
   /** The members that should answer, in roster order; absent for all. */

@@ -1,6 +1,6 @@
 /**
  * Announces that an operator has taken a pad from its robot, until a newer token is seen
- * (docs/protocol.md, "Taking a pad from a robot"). The leader or the robot may miss any one frame.
+ * (docs/protocol.md, "Revoking a lease"). The leader or the robot may miss any one frame.
  */
 import type { Context } from './context.ts';
 import type { Fence } from './fence.ts';

@@ -4,7 +4,7 @@
  * A frame identifies its sender by roster index: first the configured robots in order, then the
  * pads, then robots and pads that were added later, in the order of their arrival. All members must
  * therefore be configured with the same list, or with an earlier and shorter form of it
- * (docs/protocol.md, "Members come and go").
+ * (docs/protocol.md, "Membership changes").
  */
 
 /** Valid names of swarms, zones and members. Names appear in MQTT topics and file names. */

@@ -2,7 +2,7 @@
  * The timing profile, from which the protocol derives all of its durations.
  *
  * Safety depends only on the lease lengths and `drift`. The other values are estimates about the
- * medium, and affect only speed (docs/protocol.md, "World and promises").
+ * medium, and affect only speed (docs/protocol.md, "Problem and system model").
  */
 export interface Timing {
   /** The leader's heartbeat interval while a robot wants a free pad or drives to one. */

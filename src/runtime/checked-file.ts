@@ -1,6 +1,6 @@
 /**
  * The format of durable files: one line with a version and a checksum, then one line of JSON. The
- * file is readable by a person, and a torn write is detected (docs/protocol.md, "Why it is safe").
+ * file is readable by a person, and a torn write is detected (docs/protocol.md, "Safety argument").
  *
  * A board may roll back to the previous release, which must be able to read this release's files. A
  * release that introduces a format version therefore reads it but keeps writing the old one. The

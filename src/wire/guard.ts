@@ -1,6 +1,6 @@
 /**
  * The replay guard, which accepts each frame of a peer at most once (docs/inside/wire.md,
- * "Replays").
+ * "Replay protection").
  *
  * For each source it keeps a boot number, the highest sequence number and a sliding window of 64.
  * This state is lost in a restart. A peer must then prove that it is alive, because its frames

@@ -59,7 +59,7 @@ test('the index of the book lists every page', () => {
   expect(unlisted).toEqual([]);
 });
 
-/** As messages and comments name a page: docs/run/keys.md, or with a heading: docs/run/keys.md, "Rotate". */
+/** A cited page with an optional heading, such as docs/run/keys.md, "Rotate the key". */
 const NAMED = /(docs\/[\w/-]+\.md)(?:, (?:"([^"]+)"|([^"():;,.]+)\)))?/g;
 
 test('pages and headings that the sources name', () => {

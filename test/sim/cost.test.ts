@@ -1,4 +1,4 @@
-/** What an entry costs in frames on a broadcast medium, and a swarm at rest (protocol.md section 10). */
+/** What an entry costs in frames on a broadcast medium, and a swarm at rest (protocol.md, "Cost"). */
 import { expect, test } from 'vitest';
 import { UPKEEP_KINDS } from '../../sim/run/tally.ts';
 import { eagerBody } from '../../sim/world/body.ts';

@@ -1,5 +1,5 @@
 /**
- * Roster changes in a running swarm (docs/protocol.md, "Members come and go"). The roster is r1..r5
+ * Roster changes in a running swarm (docs/protocol.md, "Membership changes"). The roster is r1..r5
  * by rank, p1, then r6 and so on.
  */
 import { describe, expect, it } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Visitors charge but count in no majority (docs/protocol.md, "Members come and go"). The roster is
+ * Visitors charge but count in no majority (docs/protocol.md, "Membership changes"). The roster is
  * r1..r3, p1, then v1 and so on.
  */
 

@@ -1,6 +1,6 @@
 /*
  * The bare token layer in Promela, for SPIN: N robots and one pad, after Suzuki & Kasami 1985
- * and protocol.md section 4. It shares no code and no data structure with src/, so that two separate
+ * and protocol.md, "Token". It shares no code and no data structure with src/, so that two separate
  * programs count the same states. Both decide alike what that section leaves open: a request that is
  * renewed before it was served keeps its age, and who has become more urgent moves up in the order
  * of the queue, after the new requests got into it.
