@@ -42,22 +42,24 @@ export function uncheckedIn(
   if (zones.some(({ swarm, checks }) => !swarm.observers.includes(checks.exclusion)))
     found.push({
       promise: 'S1',
-      why: '(one robot per pad), because clocks may drift more than the timing allows',
+      why: 'clocks may drift more than the timing allows, so two robots could share a pad',
       runs: 1,
     });
   const isCalm = scenario.faults.length === 0 && scenario.script.length === 0;
   const whys = zones.map((zone, number) => whyNotServed(zone, isCalm ? null : recoveries[number]!));
   const why = whys.find((each) => each !== null);
-  if (why)
-    found.push({ promise: 'L1', why: `(every waiting robot gets a pad), because ${why}`, runs: 1 });
+  if (why) found.push({ promise: 'L1', why, runs: 1 });
   return found;
 }
 
+const EVENTUAL_ADMISSION = 'every waiting robot gets a pad';
+
 /** `recoveries` is null for a run without faults, in which every request is checked. */
 function whyNotServed({ swarm, checks }: Zone, recoveries: RecoveryCounter | null): string | null {
-  const tooShort = 'the run was too short; increase --for';
+  const tooShort = `the run was too short to verify that ${EVENTUAL_ADMISSION}; increase --for`;
   if (recoveries === null) return servedWithinMs(swarm) > swarm.schedule.nowMs ? tooShort : null;
-  if (recoveries.count === 0) return 'the faults never ended while enough robots were running';
+  if (recoveries.count === 0)
+    return `the faults never ended with enough robots running to verify that ${EVENTUAL_ADMISSION}`;
   return recoveries.count === 1 && !checks.served.done ? tooShort : null;
 }
 

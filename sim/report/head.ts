@@ -18,7 +18,7 @@ export function headHtml(input: ReportInput): string {
   const { title, failure, notChecked } = input;
   const caveats = notChecked.map(
     ({ promise, why }) =>
-      `<p class="note"><strong>Not checked:</strong> ${escapeHtml(`${promise} ${why}`)}.</p>`,
+      `<p class="note"><strong>Not checked:</strong> ${escapeHtml(`${promise}, because ${why}`)}.</p>`,
   );
   return `<header>
 <p class="eyebrow">Roost simulation report</p>

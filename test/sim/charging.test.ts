@@ -131,7 +131,7 @@ describe('a gauge that is lost', () => {
       battery: null,
     });
     expect(stage.swarm.robots[1]!.role!.describe().alarm).toMatchInlineSnapshot(
-      `"the battery sensor does not answer"`,
+      `"the battery sensor is not responding"`,
     );
     const entries = stage.tally.entriesOf[1]!;
     stage.run(3000);

@@ -32,6 +32,6 @@ test.each([
   (robots, withinS) => {
     const joined = [1, 2, 3, 4, 5].map((seed) => joinAll(robots, seed));
     expect(Math.max(...joined.map(({ afterS }) => afterS))).toBeLessThan(withinS);
-    expect(joined.flatMap(({ alarms }) => alarms).join()).not.toMatch(/others answer/);
+    expect(joined.flatMap(({ alarms }) => alarms).join()).not.toMatch(/others answered/);
   },
 );

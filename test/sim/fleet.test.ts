@@ -72,7 +72,7 @@ describe('what was not checked', () => {
     expect(short).toEqual([expect.stringMatching(/^L1: /)]);
     expect(short).toMatchInlineSnapshot(`
       [
-        "L1: that everybody gets to a pad: the run was too short for it (a longer one: --for)",
+        "L1: the run was too short to verify that every waiting robot gets a pad; increase --for",
       ]
     `);
   });
@@ -81,7 +81,7 @@ describe('what was not checked', () => {
     const drifting = describeRun({ faults: ['drift-beyond'], forMs: 5000 });
     expect(drifting[0]).toMatch(/^S1: /);
     expect(drifting[0]).toMatchInlineSnapshot(
-      `"S1: two robots on one pad are not looked for, since clocks may be more wrong than the swarm allows for"`,
+      `"S1: clocks may drift more than the timing allows, so two robots could share a pad"`,
     );
   });
 });

@@ -39,7 +39,7 @@ export function paced(scenario: Scenario): { scenario: Scenario; assumption: str
   return {
     scenario: slowed,
     assumption:
-      `to keep the run short, heartbeats are sent every ${formatRoughDuration(beatMs)}${lease}, which can delay a handover ` +
+      `to keep the run short, heartbeats are sent every ${formatRoughDuration(beatMs)}${lease}, which can delay a hand-over ` +
       `(use --set timing.beatMs=${timing.beatMs} for the exact timing)`,
   };
 }

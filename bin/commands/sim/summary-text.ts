@@ -103,7 +103,7 @@ function row(label: string, value: number | string): string {
 
 function notCheckedLine(seeds: number): (unchecked: UncheckedGuarantee) => string {
   return ({ promise, why, runs }) =>
-    `not checked${seeds === 1 ? '' : ` in ${runs} of ${seeds} runs`}: ${promise} ${why}`;
+    `not checked${seeds === 1 ? '' : ` in ${runs} of ${seeds} runs`}: ${promise}, because ${why}`;
 }
 
 function verdicts(summary: Summary): string {

@@ -50,6 +50,6 @@ test('one cause among a thousand takes few trials', () => {
 test('what fails with nothing shrinks to nothing; what does not fail is refused', () => {
   expect(ddmin([1, 2, 3], () => true)).toEqual([]);
   expect(() => ddmin([1, 2, 3], () => false)).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: what is to be shrunk does not fail]`,
+    `[RangeError: cannot shrink an input that does not fail]`,
   );
 });

@@ -41,7 +41,7 @@ describe('a pad that stops charging', () => {
     kill(0);
     a.setLevel(70).report(IDLE);
     run(20);
-    expect(alarms).toContain('r1: no charge flows on p1');
+    expect(alarms).toContain('r1: no charge flows on p1; check the contacts, fuse and charger');
   });
 
   it('is left by a robot that loses 10 points on standby', () => {

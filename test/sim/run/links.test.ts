@@ -81,7 +81,7 @@ test('the timing follows the serial link', () => {
 
 test.each([
   ['radio: sik\nlinks: [hc12]', /links\.yaml:2:\d+: sik and hc12 are serial radios/],
-  ['script: [{ at: 1s, link-down: 2 }]', /links\.yaml:1:\d+: there is no link 2/],
+  ['script: [{ at: 1s, link-down: 2 }]', /links\.yaml:1:\d+: link 2 does not exist/],
   ['links: [lan]\nscript: [{ lose: r1/1/1, to: r2, link: 3 }]', /link 3 does not exist/],
 ])('%s is refused', (text, message) => {
   expect(() => parse(text)).toThrow(message);
