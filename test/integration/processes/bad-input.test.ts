@@ -44,8 +44,8 @@ test.concurrent('two processes with one id: the second is told so and stops, the
     }
     expect([...errors]).toMatchInlineSnapshot(`
       [
-        "roost: <id> is already running elsewhere: another process answered under the same id; stop one of them, or give this one a different ID. If <id> is new to this swarm, set added: true on its line in the swarm file, start it, then run: roost member add <id>",
-        "roost: <id> is already running elsewhere: another process answered under the same id; stop one of them, or give this one a different ID",
+        "roost: <id> is already running elsewhere: another process answered with the same ID; stop one of them, or give this one a different ID. If <id> is new to this swarm, set added: true on its line in the swarm file, start it, then run: roost member add <id>",
+        "roost: <id> is already running elsewhere: another process answered with the same ID; stop one of them, or give this one a different ID",
       ]
     `);
   });

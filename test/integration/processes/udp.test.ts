@@ -95,7 +95,7 @@ test('a robot that the running members do not know is added, and a copy of it st
     const original = swarm.process('r4');
     const twin = swarm.start('r4', { state, trace: 'copy', set: [`radio.udp.r4=${copy}`] });
     await swarm.until('the copy stops', () => !twin.isAlive());
-    expect(twin.log()).toContain('same id');
+    expect(twin.log()).toContain('same ID');
     await swarm.entries(1, ['r4']);
     expect(original.isAlive()).toBe(true);
   });
