@@ -169,7 +169,7 @@ describe('the judge', () => {
   test('a robot that runs low while it waits is none of them, one that is beyond hope is', () => {
     const reasons = [
       'battery at 10 %: r1 has parked and is waiting for p1',
-      'battery at 0 %: r1 brings itself no further',
+      'battery at 0 %: r1 has parked and needs help',
     ];
     const lines = reasons.map((reason, index) => line(index, 'r1', 'alarm', { reason }));
     expect(alarms(lines)).toEqual([`alarm of r1: ${reasons[1]}`]);
