@@ -275,7 +275,7 @@ describe('a station loses its power', () => {
 test('a station that does not exist is a mistake of the caller', () => {
   const { air } = new Stage({ profile: PLAIN, stations: 3 });
   expect(() => air.send(3, frame(0, 1))).toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: no station 3: this air has 0 to 2]`,
+    `[RangeError: station 3 does not exist: the stations are numbered 0 to 2]`,
   );
   expect(() => air.setGain(0, -1, 0)).toThrow(RangeError);
   expect(() => air.setLink(0.5, 1, false)).toThrow(RangeError);
