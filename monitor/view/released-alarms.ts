@@ -30,17 +30,28 @@ const PATTERNS: readonly (readonly [pattern: RegExp, code: AlarmCode])[] = [
   [/^the relay was told to close/, 'relay-not-closing'],
   [/^\S+ A flow although the relay is open/, 'leakage-current'],
   [/^\S+ A flow, and /, 'overcurrent'],
-  [/^power is on and only /, 'low-current'],
+  [/^(?:power is on and only|the charger is on and next to nothing) /, 'low-current'],
   [/^the contact of the pad flaps/, 'contact-flapping'],
   [/^the current sensor at /, 'current-sensor-failed'],
   [/^(?:the battery sensor|no sensor called) |INA219| gives no number$/, 'battery-sensor-failed'],
   [/^(?:the board|the line to the board|the port|what is at) /, 'board-unavailable'],
   [/^(?:there is no|this user may not use the|another process has the) port /, 'board-unavailable'],
+  [/^the pins of this machine | is not a serial port; mend the path$/, 'board-unavailable'],
+  [/^(?:the|this user may not use the|this machine has no) GPIO /, 'board-unavailable'],
+  [/^GPIO\d+ (?:is not free|is already open|failed)/, 'board-unavailable'],
   [/^(?:no plug answers|the plug has not answered)/, 'plug-unavailable'],
   [/^the plug has switched itself off/, 'plug-tripped'],
   [/^the plug is on although/, 'plug-stuck-on'],
   [/^the plug /, 'plug-error'],
   [/^(?:no rosbridge at|rosbridge has not answered)/, 'rosbridge-unavailable'],
+  [/^it does not get off the pad: /, 'undocking-failed'],
+  [/^Nav2 (?:knows no dock|cannot use this dock|does not answer|gives up)/, 'docking-failed'],
+  [/^somebody else has taken the robot from the docking server/, 'docking-failed'],
+  [/^the robot does not (?:get to the place in front of|see) the dock/, 'docking-failed'],
+  [/^the robot (?:loses its way between dock|is in the dock and no charge)/, 'docking-failed'],
+  [/^nothing comes on \S+: does the robot tell its battery/, 'gauge-silent'],
+  [/ may not be run; type: chmod | is not there, looked for in /, 'program-unavailable'],
+  [/^its program has not said anything/, 'program-unavailable'],
   [/^it takes \d+ ms to leave a pad/, 'leave-time-too-long'],
   [
     /^(?:the program (?:does not answer|has hung up)|no program has connected)/,
@@ -60,7 +71,10 @@ export function withReleasedCode(
   if (code !== undefined) return { code, reason, pad };
   for (const [pattern, found] of PATTERNS) {
     const match = pattern.exec(reason);
-    if (match) return { code: found, reason, pad: match[1] };
+    if (!match) continue;
+    // Robots report a failed INA219 as an alarm. As a fault, it is a pad's current sensor.
+    const isPadSensor = found === 'battery-sensor-failed' && otherwise === 'other-fault';
+    return { code: isPadSensor ? 'current-sensor-failed' : found, reason, pad: match[1] };
   }
   return { code: otherwise, reason };
 }

@@ -96,6 +96,9 @@ describe('a member of a release sends no code', () => {
     ],
     ['battery-sensor-failed', 'no INA219 answers at address 0x40: look at its wires and address'],
     ['low-current', 'power is on and only 0.01 A flow: is the battery full'],
+    ['low-current', 'the charger is on and next to nothing flows: is the battery full'],
+    ['docking-failed', 'the robot does not see the dock: look at its camera or scanner'],
+    ['gauge-silent', 'nothing comes on /battery_state: does the robot tell its battery there?'],
     ['other-alarm', 'the bin is full'],
   ])('alarm %s', (alarmCode, alarm) => {
     expect(calm().state('r1', { ...LED, alarm }).view.robots.r1).toMatchObject({
@@ -119,6 +122,10 @@ describe('a member of a release sends no code', () => {
     ['rosbridge-unavailable', 'rosbridge has not answered yet'],
     ['program-unavailable', 'drive.py has not answered yet'],
     ['program-unavailable', 'drive.py has ended (exit code 1)'],
+    ['program-unavailable', 'drive.py may not be run; type: chmod +x drive.py'],
+    ['board-unavailable', 'this user may not use the GPIO pins (/dev/gpiochip0)'],
+    ['current-sensor-failed', 'no INA219 answers at address 0x40: look at its wires and address'],
+    ['undocking-failed', 'it does not get off the pad: the robot does not see the dock'],
     ['other-fault', 'a wheel fell off'],
   ])('fault %s', (code, fault) => {
     expect(
