@@ -264,7 +264,7 @@ class RobotBody implements Body {
 function noDeadMan({ model }: RobotBoard): string {
   const fix =
     model === 'pi'
-      ? 'add a watchdog timer that is fed by a pulsing pin (deadMan: pulse)'
+      ? 'add a hardware timer, and set deadMan: { pulse: { pin: GPIO23 } }'
       : "use Roost's firmware (deadMan: firmware)";
   return `no dead-man switch: the motors keep running if this process dies or freezes; ${fix}`;
 }

@@ -125,7 +125,7 @@ const REFUSALS: Readonly<Record<string, string>> = {
   contact: 'something is on the pad without a lease',
   'lost-disk': 'the stored state was lost, so a new epoch is required',
   fault: 'the pad has a fault and is not safe to use',
-  roster: 'the two have different versions of the member list',
+  roster: 'the two members have different versions of the member list',
   held: 'an operator has taken the pad out of service',
   draining: 'the pad is draining and admits only robots that were already waiting',
   released: 'an operator revoked the lease',

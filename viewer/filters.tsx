@@ -1,6 +1,7 @@
 /** Checkboxes that filter the viewer by frame kind, delivery outcome, member, fault and event. */
 import { useState } from 'preact/hooks';
 import { plural } from '../src/runtime/format.ts';
+import { filterLabel } from './filter-labels.ts';
 import {
   type FilteredModel,
   type FilterGroup,
@@ -83,7 +84,7 @@ function Boxes({ group: { title, of, names }, swatches, hidden, onSet }: BoxesPr
               onChange={({ currentTarget }) => onSet([box], currentTarget.checked)}
             />
             {swatch !== undefined && <span class={`v-dot v-${swatch}`} />}
-            {name}
+            {filterLabel(of, name)}
           </label>
         );
       })}

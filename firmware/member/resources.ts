@@ -101,7 +101,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const store = openFileStore({
       ...{ folder, id, files: disk, timers },
       onError: (message) => {
-        if (message === null) return log.info('saving the state works again');
+        if (message === null) return log.info('the state can be saved again');
         service.storeFails();
         log.error(message);
       },
@@ -116,7 +116,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const durable = contradiction ? loaded : withListedMembers(loaded, config.roster);
 
     const trace = options.trace
-      ? openTrace(options.trace, (text) => log.warn(text ?? 'writing the trace works again'))
+      ? openTrace(options.trace, (text) => log.warn(text ?? 'the trace can be written again'))
       : null;
     closers.push(() => trace?.close());
 

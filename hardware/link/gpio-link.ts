@@ -51,7 +51,7 @@ export class GpioLink extends ReconnectingLink {
       const { deadMan } = this.plan;
       if (deadMan.kind === 'firmware')
         throw new Error(
-          "this computer's GPIO pins have no firmware that can switch them off; set deadMan: pulse",
+          'deadMan: firmware requires an Arduino; for GPIO pins, set deadMan: { pulse: { pin: GPIO23 } }',
         );
       if (deadMan.kind === 'pulse') connection.deadMan = new PulseDeadMan(io, deadMan, this.ports);
       connection.board = makeBoard(

@@ -174,7 +174,7 @@ export class History {
         clock.saved();
       }
       clock.correctStep(statements);
-      if (this.writeError !== null) this.options.onWarning('writing the history works again');
+      if (this.writeError !== null) this.options.onWarning('the history can be written again');
       this.writeError = null;
     } catch (error) {
       this.fail(error);

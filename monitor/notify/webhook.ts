@@ -20,7 +20,7 @@ const NETWORK_ERRORS: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connection refused',
   ECONNRESET: 'the server closed the connection without a reply',
   ENOTFOUND: 'host not found',
-  EAI_AGAIN: 'the host name cannot be resolved',
+  EAI_AGAIN: 'the hostname cannot be resolved',
   EHOSTUNREACH: 'host unreachable',
   ENETUNREACH: 'network unreachable',
   EPROTO: 'TLS handshake failed; check whether the URL should start with http://',

@@ -73,7 +73,7 @@ const WORDINGS: Readonly<Partial<Record<AlarmCode, Wording>>> = {
     fix: `Put ${id} back on a pad, or run "roost resume ${id}".`,
   }),
   'gauge-silent': (id) => ({
-    fix: `${id} does not work or charge without a battery level. Check the sensor, or the program that reads it.`,
+    fix: `${id} stays parked and cannot charge until its battery level is known. Check the sensor, or the program that reads it.`,
   }),
   'gauge-biased': gauge('reads too high on the charger, so charging time is estimated'),
   'gauge-erratic': gauge('is giving erratic readings'),

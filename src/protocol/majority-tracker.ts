@@ -12,7 +12,7 @@ const CLAIM_BEATS = 1000;
 
 const NO_MAJORITY = 'cannot reach a majority of the robots';
 const NEEDS_MAJORITY =
-  'pads and corridors without a controller admit no robot until enough are back';
+  'pads and corridors without a controller admit no robot until a majority is back';
 const NEEDS_NONE = 'there is no leader, but each pad still serves the robots that can reach it';
 
 /** The longest back-off between two elections of one robot. */

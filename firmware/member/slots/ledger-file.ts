@@ -33,7 +33,7 @@ export function openLedgerFile(options: LedgerFileOptions): LedgerFile {
   const store = openFileStore({
     ...{ folder, id, kind: 'places', files, timers },
     onError: (message) =>
-      message === null ? log.info('saving the slot assignments works again') : log.error(message),
+      message === null ? log.info('the slot assignments can be saved again') : log.error(message),
   });
   return { store, ledger: loadLedger(store, log) ?? newLedger(isRobot ? random.uint32() || 1 : 0) };
 }

@@ -156,7 +156,7 @@ function RobotRow({ id, store, zone }: RowProps) {
       <th scope="row">
         <a href={memberHash(id)}>{id}</a> <MemberMarks member={robot} store={store} />
       </th>
-      {zone && <td class="secondary">{robot.zone ?? <span class="unknown">not known</span>}</td>}
+      {zone && <td class="secondary">{robot.zone ?? <span class="unknown">unknown</span>}</td>}
       <td>
         <RobotStatus robot={robot} store={store} />
       </td>

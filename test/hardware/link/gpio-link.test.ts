@@ -94,7 +94,7 @@ test('a firmware as dead-man is not to be had here', async () => {
   expect(ups).toEqual([]);
   expect(downs).toMatchInlineSnapshot(`
     [
-      "this computer's GPIO pins have no firmware that can switch them off; set deadMan: pulse",
+      "deadMan: firmware requires an Arduino; for GPIO pins, set deadMan: { pulse: { pin: GPIO23 } }",
     ]
   `);
   await link.close();

@@ -335,7 +335,7 @@ describe('bounds', () => {
     it.history.flush();
     expect(it.warnings.slice(1)).toMatchInlineSnapshot(`
       [
-        "writing the history works again",
+        "the history can be written again",
       ]
     `);
     expect(it.history.status().trouble).toBe(null);
