@@ -134,7 +134,9 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { gaugeOffset: it.points }),
   }),
   'jump-gauge': event({
-    target: target('The battery gauge of this robot is off while the robot is charging.'),
+    target: target(
+      'The battery gauge of this robot reads incorrectly while the robot is charging.',
+    ),
     fields: { by: points('The error in percentage points.', 40), for: lasting },
     describe: (it) =>
       `while charging, the battery gauge of ${it.member} is off by ${it.points} percentage points`,

@@ -79,7 +79,7 @@ export function describeMessage(message: Message, participants: Participants): s
       return `version ${message.version} of the member list${message.agreed === 0 ? '' : ', agrees to the next version'}`;
     case 'present':
       return message.pads.length === 0
-        ? 'on no pad'
+        ? 'not on a pad'
         : `on ${message.pads.map((pad) => participants.pads[pad]).join(' or ')} without a lease`;
     case 'closed': {
       const pads = (some: readonly number[]) =>

@@ -76,7 +76,7 @@ function robotSteps(situation: Situation): Step[] {
   const { path, config, id, changesTiming } = situation;
   const add = commandFor('member add', id, onFile(path));
   const start: Step = changesTiming
-    ? { why: `${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
+    ? { why: `Adding ${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
     : startStep(situation);
   const why = `When ${id} is running, add it to the running swarm. It cannot charge until then.`;
   if (config.telemetry !== null) return [start, { why, commands: [add] }];

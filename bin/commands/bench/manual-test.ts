@@ -19,7 +19,7 @@ const HELP = [
   'stop         stop the motors and stay in place',
   'wait         wait for a turn and save battery',
   'work         resume normal work',
-  'ready        resume work, with the battery level that the program requested as its need',
+  'ready        resume work, and confirm that the battery has reached the level that the program needs',
   'report       request a full status report',
   'quit         exit (or press Ctrl-C)',
 ];

@@ -205,7 +205,10 @@ function memberRows(config: SwarmConfig): [name: string, text: string][] {
   const { by, version, robots, differences } = kept;
   const what = differences.length === 0 ? 'same as the swarm file' : differences.join(', ');
   const ids = robots.map(({ id }) => id).join(', ');
-  return [...added, ['members', `${ids} (roster version ${version}, stored by ${by}): ${what}`]];
+  return [
+    ...added,
+    ['members', `${ids} (membership version ${version}, stored by ${by}): ${what}`],
+  ];
 }
 
 function membersDocument(config: SwarmConfig): object {

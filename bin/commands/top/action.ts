@@ -8,6 +8,7 @@ import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.t
 import { formatDuration, formatList } from '../../../monitor/view/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
+import { say } from '../../terminal/say.ts';
 import { TopScreen } from './screen.ts';
 
 interface TopCommand {
@@ -56,8 +57,8 @@ async function confirmOldStates(view: SwarmWatch['view']): Promise<void> {
   };
   const ids = doubted();
   if (ids.length === 0) return;
-  process.stderr.write(
-    `The last state of ${formatList(ids)} looks old. Waiting up to ${formatDuration(STATE_WITHIN_MS)} for a new one.\n`,
+  say(
+    `the last status of ${formatList(ids)} may be out of date; waiting up to ${formatDuration(STATE_WITHIN_MS)} for an update`,
   );
   // The margin lets the view be evaluated once more.
   const untilMs = performance.now() + STATE_WITHIN_MS + 2 * REDRAW_MS;

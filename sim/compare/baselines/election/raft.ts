@@ -18,7 +18,7 @@ type Message =
 export const raft: ElectionAlgorithm<Message> = {
   name: 'Raft',
   source:
-    'Ongaro & Ousterhout, In search of an understandable consensus algorithm, USENIX ATC 2014, section 5.2: the election alone, without a log',
+    'Ongaro & Ousterhout, In search of an understandable consensus algorithm, USENIX ATC 2014, section 5.2: leader election only, without log replication',
   kinds: ['request-vote', 'vote', 'append-entries', 'heartbeat'],
   beat: 'heartbeat',
   isRing: false,

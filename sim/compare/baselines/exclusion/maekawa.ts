@@ -20,7 +20,7 @@ export const maekawa: ExclusionAlgorithm<Message> = {
   name: 'Maekawa',
   source:
     'Maekawa, A sqrt(N) algorithm for mutual exclusion in decentralized systems, ACM TOCS 3(2) 1985; ' +
-    'with the FAILED that Sanders found missing (The information structure of distributed mutual exclusion algorithms, 1987)',
+    'with the additional FAILED message from Sanders (The information structure of distributed mutual exclusion algorithms, 1987)',
   kinds: ['request', 'locked', 'failed', 'inquire', 'relinquish', 'release'],
   answered: ['request', 'release'],
 
