@@ -15,6 +15,17 @@ const CAUSED_BY_ABSENCE: ReadonlySet<string> = new Set([
   'no-majority',
 ]);
 
+const MINT_CAUSES: ReadonlyMap<string, string> = new Map([
+  ['first-token', 'the pad had none yet'],
+  ['holder-silent', 'the previous holder is not responding'],
+  ['holder-restarted', 'the previous holder restarted'],
+  ['token-stuck', 'the previous one could not be handed over'],
+  ['pad-lost-disk', 'the pad controller started for the first time, or lost its saved state'],
+  ['last-resort', 'no robot passed the previous one on'],
+  ['released', 'an operator released the pad'],
+  ['roster', 'the set of robots that guard the pad has changed'],
+]);
+
 /** `pad` is the pad's view after the event. Returns null for an event that is not printed. */
 export function plainLine(record: TraceRecord, pad: PadView | undefined): string | null {
   const message = messageOf(record);
@@ -57,13 +68,15 @@ function messageOf({ epoch, event, from, leader, reason, seconds }: TraceRecord)
     case 'enter':
       return 'is cleared to charge';
     case 'exit':
-      return reason === 'done' ? 'left (done)' : `left (${reason}): ${exitText(String(reason))}`;
+      return reason === 'done'
+        ? 'finished its turn'
+        : `ended its turn: ${exitText(String(reason))}`;
     case 'wake':
       return seconds === 0
         ? 'stopped waking a robot with an empty battery'
         : 'is waking a robot with an empty battery';
     case 'mint':
-      return `created a token (${reason})`;
+      return `created a token: ${MINT_CAUSES.get(String(reason)) ?? reason}`;
     case 'leader':
       return leader === from ? `is the leader (epoch ${epoch})` : null;
     default:

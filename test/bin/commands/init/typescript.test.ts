@@ -63,7 +63,7 @@ test('the project passes the strict compiler, and deploys all that it needs', as
 test('roost up runs the program with its --set values, and the program does not outlive it', async () => {
   const cwd = await newProject();
   const { child, waitFor } = startUp(cwd, '--set', 'state=./other');
-  await waitFor(/r1 left \(done\)/);
+  await waitFor(/r1 finished its turn/);
   expect(readdirSync(join(cwd, 'other'))).toContain('r1.state');
   child.kill('SIGKILL');
   const isFree = (id: string) =>
