@@ -1,4 +1,4 @@
-/** Records one row per alarm, by comparing successive lists of raised alarms. */
+/** Records one row per alarm and code, by comparing successive lists of raised alarms. */
 
 import type { AlarmView } from '../view/view.ts';
 import type { HistoryClock } from './clock.ts';
@@ -9,11 +9,18 @@ const INSERT =
 /** Takes the duration, which a step of the wall clock cannot change. */
 const END = 'UPDATE alarms SET until_ms = at_ms + ? WHERE id = ?';
 
+interface OpenRow {
+  readonly row: number;
+  readonly code: string;
+  /** In running time. */
+  readonly sinceMs: number;
+}
+
 export class AlarmRecorder {
   private readonly rows: RowQueue;
   private readonly clock: HistoryClock;
-  /** By alarm id. `sinceMs` is in running time. */
-  private readonly raised = new Map<string, { readonly row: number; readonly sinceMs: number }>();
+  /** By alarm id. */
+  private readonly raised = new Map<string, OpenRow>();
 
   constructor(rows: RowQueue, clock: HistoryClock) {
     this.rows = rows;
@@ -34,17 +41,21 @@ export class AlarmRecorder {
 
   take(alarms: readonly AlarmView[], atMs: number): void {
     const nowMs = this.clock.runningAt(atMs);
-    for (const { id, kind, severity, sinceMs, zone, member, pad, text, mend, code } of alarms) {
-      if (this.raised.has(id)) continue;
-      const values = [sinceMs, id, kind, severity, zone, member, pad, text, mend, code];
-      const row = this.rows.insert('alarms', INSERT, ...values);
-      this.raised.set(id, { row, sinceMs: nowMs - (atMs - sinceMs) });
-    }
-    const listed = new Set(alarms.map(({ id }) => id));
-    for (const [id, { row, sinceMs }] of this.raised) {
-      if (listed.has(id)) continue;
+    const codes = new Map(alarms.map(({ id, code }) => [id, code]));
+    const ended = new Set<string>();
+    for (const [id, { row, code, sinceMs }] of this.raised) {
+      if (codes.get(id) === code) continue;
       this.rows.add(END, Math.max(0, nowMs - sinceMs), row);
       this.raised.delete(id);
+      ended.add(id);
+    }
+    for (const { id, kind, severity, sinceMs, zone, member, pad, text, mend, code } of alarms) {
+      if (this.raised.has(id)) continue;
+      // An alarm keeps its start time when its code changes, but the new row starts now.
+      const startMs = ended.has(id) ? atMs : sinceMs;
+      const values = [startMs, id, kind, severity, zone, member, pad, text, mend, code];
+      const row = this.rows.insert('alarms', INSERT, ...values);
+      this.raised.set(id, { row, code, sinceMs: nowMs - (atMs - startMs) });
     }
   }
 }

@@ -32,6 +32,8 @@ interface Entry {
   group: AlarmGroup;
   /** What the owner was last told, or null. */
   reported: AlarmGroup | null;
+  /** The codes that have been reported since the alarm was raised. */
+  readonly reportedCodes: Set<string>;
   /** How much longer the alarm must be present before it is reported. */
   waitMs: number;
   seenMs: number;
@@ -79,7 +81,8 @@ export class AlarmTracker {
     this.log = log;
     for (const group of reported)
       this.entries.set(group.cause.id, {
-        ...{ group, reported: group, waitMs: GROUP_WAIT_MS },
+        ...{ group, reported: group, reportedCodes: new Set([group.cause.code]) },
+        waitMs: GROUP_WAIT_MS,
         ...{ seenMs: Number.NEGATIVE_INFINITY, overSinceMs: null },
       });
   }
@@ -145,7 +148,9 @@ export class AlarmTracker {
     let entry = this.entries.get(id);
     if (entry === undefined && this.entries.size >= MAX_ENTRIES) return null;
     const isNew = !Number.isFinite(entry?.seenMs) || entry?.overSinceMs !== null;
-    if (isNew || (severity === 'critical' && entry?.group.cause.severity === 'warning')) {
+    const previous = entry?.group.cause;
+    const hasEscalated = severity === 'critical' && previous?.severity === 'warning';
+    if (isNew || hasEscalated || code !== previous?.code) {
       const details = [
         severity,
         code,
@@ -154,7 +159,10 @@ export class AlarmTracker {
       ];
       this.log.warn(plainLine(`alarm raised: ${text} (${details.join(', ')})`));
     }
-    entry ??= { group, reported: null, waitMs: GROUP_WAIT_MS, seenMs: nowMs, overSinceMs: null };
+    entry ??= {
+      ...{ group, reported: null, reportedCodes: new Set() },
+      ...{ waitMs: GROUP_WAIT_MS, seenMs: nowMs, overSinceMs: null },
+    };
     this.entries.set(id, Object.assign(entry, { group, seenMs: nowMs, overSinceMs: null }));
     return entry;
   }
@@ -187,6 +195,7 @@ export class AlarmTracker {
     if (!batch.some(({ waitMs }) => waitMs <= 0)) return [];
     for (const entry of batch) {
       entry.reported = entry.group;
+      entry.reportedCodes.add(entry.group.cause.code);
       entry.waitMs = GROUP_WAIT_MS;
     }
     return batch.map(({ group }) => group);
@@ -212,8 +221,12 @@ export class AlarmTracker {
   }
 }
 
-/** A warning that becomes critical is reported again, once. */
-function isNews({ group, reported }: Entry): boolean {
+/**
+ * A warning that becomes critical is reported again, once. So is each further code of a member's
+ * alarm, because all problems that a member reports share one alarm ID.
+ */
+function isNews({ group, reported, reportedCodes }: Entry): boolean {
   if (reported === null) return true;
+  if (group.cause.kind === 'member-alarm' && !reportedCodes.has(group.cause.code)) return true;
   return reported.cause.severity === 'warning' && group.cause.severity === 'critical';
 }

@@ -129,6 +129,20 @@ describe('marks, alarms and commands', () => {
     expect(second.history.queries.timeline(ALL, null).alarms[1]!.untilMs).toBe(START_MS + 70);
   });
 
+  it('records one row for each code of an alarm', () => {
+    const { history } = stage(newPath());
+    const changed = { ...anAlarm('a', START_MS), code: 'no-charge' } as const;
+    history.updateAlarms([anAlarm('a', START_MS)], START_MS);
+    history.updateAlarms([changed], START_MS + 50);
+    history.updateAlarms([changed], START_MS + 60);
+    history.updateAlarms([], START_MS + 80);
+    history.flush();
+    expect(history.queries.timeline(ALL, null).alarms).toMatchObject([
+      { code: 'member-offline', sinceMs: START_MS, untilMs: START_MS + 50 },
+      { code: 'no-charge', sinceMs: START_MS + 50, untilMs: START_MS + 80 },
+    ]);
+  });
+
   it('keeps who asked for what and why, and what came of it', () => {
     const { history } = stage(newPath());
     const asked = { verb: 'release', member: 'p1', reason: 'r1 is stuck on it' } as const;

@@ -68,6 +68,18 @@ describe('one cause', () => {
     expect(stage.target.received.map(({ priority }) => priority)).toEqual([3, 5]);
   });
 
+  it('is reported once for each code of a member, and cleared once', async () => {
+    const stage = new NotifierStage();
+    for (const code of ['gauge-biased', 'no-charge', 'gauge-biased', 'no-charge'] as const)
+      await stage.hold(MINUTE, alarm('member-alarm:r1', { code, severity: 'warning' }));
+    await stage.hold(HOUR);
+    expect(stage.target.received.map(({ event, alarms }) => [event, alarms[0]!.code])).toEqual([
+      ['raised', 'gauge-biased'],
+      ['raised', 'no-charge'],
+      ['cleared', 'no-charge'],
+    ]);
+  });
+
   it('is not news when its robot is back with a low battery', async () => {
     const stage = new NotifierStage();
     await stage.hold(MINUTE, { ...DEAD, severity: 'warning' });
