@@ -113,7 +113,7 @@ const MINTS: Readonly<Record<string, string>> = {
   'holder-restarted': 'the token holder restarted',
   'token-stuck': 'the previous token could not be handed over',
   'last-resort': 'no robot passed the token on, so the pad controller issues one',
-  'pad-lost-disk': 'the pad controller lost its stored state',
+  'pad-lost-disk': 'the pad controller started for the first time, or lost its saved state',
   released: 'an operator released the pad',
   roster: 'the set of robots that guard the pad has changed',
 };

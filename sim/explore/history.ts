@@ -130,12 +130,12 @@ function extend(history: History, fact: Fact): History {
     case 'admitted': {
       const last = history.admitted[fact.by];
       if (last && compareFences(fact.fence, last) <= 0)
-        return { ...history, broken: 'S3: an acceptor admits a fence that is not above its last' };
+        return { ...history, broken: 'S3: an acceptor admits an outdated fencing token' };
       return { ...history, admitted: { ...history.admitted, [fact.by]: fact.fence } };
     }
     case 'entered':
       if (history.entered && compareFences(fact.fence, history.entered) <= 0)
-        return { ...history, broken: 'S4: a robot enters with a fence that is not above the last' };
+        return { ...history, broken: 'S4: a robot enters with an outdated fencing token' };
       return { ...history, entered: fact.fence };
     case 'voted': {
       const ballot = ballotOf(fact.by, fact.epoch);

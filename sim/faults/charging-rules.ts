@@ -26,7 +26,7 @@ export const CHARGING_RULE_EVENTS = {
 export const CHARGING_RULE_FAULTS = {
   'charging-rules': {
     description:
-      'wall clocks jump, and a campaign also varies top-ups, policy, levels, pads, schedule and jobs',
+      'wall clocks jump, and --seeds also varies top-ups, policy, levels, pads, schedule and jobs',
     trigger(context) {
       const { random, effects } = context;
       const minutes = Math.ceil(random.between(0, random.pick(JUMPS))) * random.pick([-1, 1]);

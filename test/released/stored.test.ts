@@ -91,7 +91,9 @@ describe.each(RELEASES)('of release $name', (release) => {
       stays: stays.map(({ untilMs: _, ...stay }) => stay),
       alarms: alarms.map(({ untilMs: _, ...alarm }) => alarm),
     });
-    expect(begun(queries.timeline(span, null))).toEqual(begun(answers.timeline));
+    // Those releases recorded no alarm codes.
+    const alarms = answers.timeline.alarms.map((alarm: object) => ({ code: null, ...alarm }));
+    expect(begun(queries.timeline(span, null))).toEqual(begun({ ...answers.timeline, alarms }));
     expect(answers.timeline.stays.length).toBeGreaterThan(3);
     expect(queries.commands(span)).toEqual(answers.commands);
     expect(answers.commands.commands.length).toBeGreaterThan(0);

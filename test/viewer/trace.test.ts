@@ -66,13 +66,13 @@ describe('the data', () => {
   test('tells the lines of a trace as sentences', () => {
     const sentenceAt = (atMs: number) => sentenceOf(broken, broken.lineAt(atMs));
     expect(sentenceAt(1001)).toMatchInlineSnapshot(
-      `"sends ENTER p1, fence (1,2), attempt 1 → received by r2 p1; lost: collision (r3)"`,
+      `"sends ENTER p1, fencing token (1,2), attempt 1 → received by r2 p1; lost: collision (r3)"`,
     );
     expect(sentenceAt(1001.25)).toMatchInlineSnapshot(
-      `"receives ENTER p1, fence (1,2), attempt 1, from r1"`,
+      `"receives ENTER p1, fencing token (1,2), attempt 1, from r1"`,
     );
     expect(sentenceAt(3100.25)).toMatchInlineSnapshot(
-      `"does not receive ENTER p1, fence (1,2), attempt 2, from r1 (cut: the link between sender and receiver was down)"`,
+      `"does not receive ENTER p1, fencing token (1,2), attempt 2, from r1 (cut: the link between sender and receiver was down)"`,
     );
     expect(lineText(broken, broken.lineAt(3601))).toMatchInlineSnapshot(
       `"3.601 s  r3 creates a new token for p1 with fencing token (2,1): the token holder is not responding"`,

@@ -64,7 +64,7 @@ export function roostSwarm(crypto: Crypto, world: World, guard: SwarmOptions['gu
       const { failure } = swarm;
       if (failure)
         throw new Error(
-          `the simulated Roost swarm failed after ${failure.atMs} ms: ${failure.what}`,
+          `the simulated Roost swarm failed after ${Math.round(failure.atMs)} ms: ${failure.what}`,
         );
     },
   });

@@ -292,7 +292,7 @@ describe('the record of an aside', () => {
 
   it('of an unknown kind is explained', () => {
     expect(refusal(own, { kind: 'song' })?.replaceAll(/\b\d+\b/g, 'N')).toMatchInlineSnapshot(
-      `"N: the aside record of r1 is not whole: kind: it is nothing that members say beside the protocol; it was changed, or written by another roost: keep what stands before it (head -n N)"`,
+      `"N: invalid 'aside' record from r1: kind: unknown service frame type; the trace was edited or written by another version of Roost, so replay only the lines before this one (head -n N)"`,
     );
   });
 

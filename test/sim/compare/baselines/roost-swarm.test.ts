@@ -12,5 +12,7 @@ test('a fault of its own code is no property of the algorithm: the comparison en
   const listener = { onEnter: () => {}, onExit: () => {} };
   const group = roostGroup(nodeCrypto, { ...world, timing }, listener);
   world.schedule.after(5000, () => group.request(0));
-  expect(() => world.schedule.run(60_000)).toThrow(/^Roost .*\bp1\b.*: malformed$/);
+  expect(() => world.schedule.run(60_000)).toThrow(
+    /^the simulated Roost swarm failed .*\bp1\b.*: malformed$/,
+  );
 });
