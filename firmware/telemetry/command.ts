@@ -133,7 +133,7 @@ function isOrder(text: string): text is OrderName {
   return (ORDER_NAMES as readonly string[]).includes(text);
 }
 
-/** Describes a command for the log: `asked to release p1 by alice: "it is stuck"`. */
+/** For the log: `received the command "release p1" from alice: "stuck"`. */
 export function describeCommand({ verb, pad, change, zone, by, reason }: Command): string {
   const what = [verb, pad ?? change ?? zone ?? ''].join(' ').trim();
   const who = by === null ? '' : ` from ${by}`;

@@ -41,25 +41,25 @@ describe('init', () => {
     expect(robot).toBe(readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8'));
     expect(shown(await here('check', '-c', 'orchard/swarm.yaml'))).toMatchInlineSnapshot(`
       "
-      orchard/swarm.yaml is fit for use: swarm orchard, zone main
+      orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1 (rank 1), r2 (rank 2)
-        pad p1     its controller admits
+        pad p1     guarded by its controller
         board r1   an Arduino Uno at /dev/ttyACM0, orchard/boards/r1.yaml
         board r2   an Arduino Uno at /dev/ttyACM0, orchard/boards/r2.yaml
         board p1   an Arduino Uno at /dev/ttyACM0, orchard/boards/p1.yaml
-        leader     elected by 2 of 2 robots; without one, each pad serves the robots that it hears
-        timing     wifi: beat 300 ms, slot 25 ms
-        lease      30000 ms without renewal, 800 of them to leave the pad in; clocks may drift by 0.001
-        docked     180000 ms without renewal: a docked robot stays through shorter outages
-        recovery   185900 ms at most until a pad is free whose robot has died on it
-        charging   from below 18 % to 90 %, urgent below 10 %
-        top-up     at or below 50 %, on a pad that no robot needs
+        leader     elected by 2 of 2 robots; without a leader, each pad serves the robots that it can reach
+        timing     wifi: heartbeat 300 ms, slot 25 ms
+        lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
+        docked     180000 ms lease, so charging continues through shorter outages
+        recovery   at most 185900 ms to free a pad after its robot fails
+        charging   request at 18 %, charge to 90 %, critical at 10 %
+        top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         key        orchard/swarm.key
         state      orchard/state
-      warning: r1, r2 and p1 have the same port /dev/ttyACM0: right when each runs on a computer of its own; on one computer give each its own port, with %id in the path or by its name below /dev/serial/by-id
-      warning: nothing stops the motors of r1 and r2 when the process dies or freezes; put Roost's own firmware on the Arduino, and write deadMan: firmware into the board file
+      warning: r1, r2 and p1 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id
+      warning: the motors of r1 and r2 will keep running if the process crashes or freezes; install Roost's firmware on the Arduino, and set deadMan: firmware in the board file
       exit 0
       "
     `);
@@ -69,18 +69,18 @@ describe('init', () => {
     await here('init', '.', '--swarm', 'grove', '--board', 'pi', '--robots', '1');
     expect(shown(await here('check'))).toMatchInlineSnapshot(`
       "
-      swarm.yaml is fit for use: swarm grove, zone main
+      swarm.yaml is valid: swarm grove, zone main
         robots     r1 (rank 1)
-        pad p1     its controller admits
+        pad p1     guarded by its controller
         board r1   a Raspberry Pi, boards/r1.yaml
         board p1   a Raspberry Pi, boards/p1.yaml
-        leader     elected by 1 of 1 robots; without one, each pad serves the robots that it hears
-        timing     wifi: beat 300 ms, slot 25 ms
-        lease      30000 ms without renewal, 800 of them to leave the pad in; clocks may drift by 0.001
-        docked     180000 ms without renewal: a docked robot stays through shorter outages
-        recovery   185900 ms at most until a pad is free whose robot has died on it
-        charging   from below 18 % to 90 %, urgent below 10 %
-        top-up     at or below 50 %, on a pad that no robot needs
+        leader     elected by 1 of 1 robots; without a leader, each pad serves the robots that it can reach
+        timing     wifi: heartbeat 300 ms, slot 25 ms
+        lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
+        docked     180000 ms lease, so charging continues through shorter outages
+        recovery   at most 185900 ms to free a pad after its robot fails
+        charging   request at 18 %, charge to 90 %, critical at 10 %
+        top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
         key        swarm.key
@@ -100,7 +100,7 @@ describe('init', () => {
     ]);
     const { code, stdout } = await here('check');
     expect(code).toBe(0);
-    expect(stdout).toContain('  board p1   virtual\n');
+    expect(stdout).toContain('  board p1   simulated\n');
   });
 
   test('writes nothing where a board file stands in the way', async () => {
@@ -109,7 +109,7 @@ describe('init', () => {
     const outcome = await here('init', '.', '--swarm', 'grove', '--board', 'uno');
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
-      roost: boards/r1.yaml: it is there already; name another folder, or move what is there away
+      roost: boards/r1.yaml already exists; choose a different directory, or move the existing files
       exit 2
       "
     `);
@@ -126,8 +126,8 @@ describe('check', () => {
     const { stdout } = await here('check', '--set', usual);
     expect(stdout.match(/^ +board .*/gm)).toMatchInlineSnapshot(`
       [
-        "  board r1   an Arduino Uno at /dev/roost-r1, the usual wiring (robot-uno.yaml)",
-        "  board p1   virtual",
+        "  board r1   an Arduino Uno at /dev/roost-r1, default wiring (robot-uno.yaml)",
+        "  board p1   simulated",
       ]
     `);
   });
@@ -157,7 +157,7 @@ describe('check', () => {
     const set = 'robots.r1.board={ johnny-five: firmata, port: /dev/x, file: r1.yaml }';
     expect(shown(await here('check', '--set', set))).toMatchInlineSnapshot(`
       "
-      roost: r1.yaml:23:16: drive.left.pwm is D8, which has no pulse width (pwm); take one of D3, D5, D9, D10, D11
+      roost: r1.yaml:24:16: drive.left.pwm is D8, which does not support PWM; use one of D3, D5, D9, D10, D11
       exit 3
       "
     `);

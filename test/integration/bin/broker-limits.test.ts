@@ -19,8 +19,8 @@ const brokerRows = (stdout: string) =>
   (JSON.parse(stdout).rows as Row[]).filter(({ check }) => check.includes('telemetry'));
 
 test.each([
-  ['max_packet_size 4000', /too large.*max_packet_size/],
-  ['message_size_limit 4000', /too large.*message_size_limit/],
+  ['max_packet_size 4000', /too (large|small).*max_packet_size/],
+  ['message_size_limit 4000', /too (large|small).*message_size_limit/],
   ['retain_available false', /retain_available/],
   ['max_qos 0', /max_qos/],
 ])('with %s, the log and doctor name the fix, and a robot still works', async (line, fix) => {

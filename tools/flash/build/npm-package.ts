@@ -92,7 +92,7 @@ async function download(
   log: (line: string) => void,
 ): Promise<string> {
   const spec = `${pin.name}@${pin.version}`;
-  log(`downloading ${spec} with npm (first build only)`);
+  log(`downloading ${spec} with npm (first use only)`);
   const args = ['pack', spec, '--pack-destination', folder, ...PACK_OPTIONS];
   await promisify(execFile)('npm', args, { timeout: TIMEOUT_MS }).catch((error: NpmError) => {
     throw new FlashError(

@@ -90,7 +90,7 @@ async function fetchProgram(): Promise<string> {
 test("the project's registry and token apply, and only a damaged cache is fetched again", async () => {
   const program = await fetchProgram();
   await fetchProgram();
-  expect(log).toEqual(['downloading @farm/runtime@1.0.0 with npm (first build only)']);
+  expect(log).toEqual(['downloading @farm/runtime@1.0.0 with npm (first use only)']);
   writeFileSync(program, 'damaged');
   expect(readFileSync(await fetchProgram(), 'utf8')).toBe('genuine');
 });
