@@ -25,6 +25,8 @@ export class MoveDeadline {
   repeats = 0;
   /** The approach time that remained when the body docked. */
   private restMs = 0;
+  /** The current `leave` has already been extended by `awaitClear`. */
+  private isExtended = false;
   private readonly approachMs: number | undefined;
 
   /** `approachMs`: the configured limit, which replaces the derived one. */
@@ -52,6 +54,17 @@ export class MoveDeadline {
   beginLeave(leaveMs: number, nowMs: number): void {
     this.limitMs = leaveLimitMs(leaveMs, this.repeats);
     this.dueMs = nowMs + this.limitMs;
+    this.isExtended = false;
+  }
+
+  /**
+   * The body has reported `away` in time, but debouncing accepts that only at `acceptedAtMs`. The
+   * deadline moves once per `leave`, so that a flickering signal cannot postpone it forever.
+   */
+  awaitClear(acceptedAtMs: number): void {
+    if (this.dueMs === null || this.isExtended || acceptedAtMs <= this.dueMs) return;
+    this.dueMs = acceptedAtMs;
+    this.isExtended = true;
   }
 
   isOver(nowMs: number): boolean {

@@ -268,6 +268,8 @@ export class Robot implements Role {
     occupancy.update(sensors, motion.expectedPad);
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
     motion.update(report);
+    const { clearAtMs } = sensors;
+    if (clearAtMs !== null && motion.driven.do === 'leave') motion.deadline.awaitClear(clearAtMs);
     const activity = activityOf(report, motion.phase, motion.driven.do);
     this.battery.observe(report, activity, machine.pad, machine.nowMs);
     this.alarms.noteDockSignal(sensors.isDockErratic);

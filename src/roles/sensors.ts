@@ -65,6 +65,11 @@ export class Sensors {
     return this.falseDockings >= FALSE_DOCKINGS;
   }
 
+  /** When a reported `away` will be accepted; null if none is being debounced. */
+  get clearAtMs(): number | null {
+    return this.raw.place === 'away' && this.place.value !== 'away' ? this.place.dueMs : null;
+  }
+
   /** True at the first sign of docking: other robots must keep off before this one acts on it. */
   get mayBeDocked(): boolean {
     return this.filtered.place === 'docked' || (this.raw.place === 'docked' && !this.isDockErratic);

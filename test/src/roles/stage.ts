@@ -88,13 +88,13 @@ export class RobotActor extends RoleActor<Robot> {
   report: BodyReport;
   private lastEnter: Enter | null = null;
 
-  constructor(report: Partial<BodyReport> = {}, pads = 1, policy?: PolicyName) {
+  constructor(report: Partial<BodyReport> = {}, pads = 1, policy?: PolicyName, settleMs = 0) {
     const full = { ...AWAY, ...report };
     const robot = new Robot(
       config(0, pads),
       settled(rosterOf({ pads })),
       42,
-      { ...CHARGING, policy },
+      { ...CHARGING, policy, settleMs },
       full,
     );
     super(robot, full.place === 'away');

@@ -1,0 +1,32 @@
+/** The leave deadline with the default debouncing, which delays every `away` by 500 ms. */
+
+import { expect, test } from 'vitest';
+import { SETTLE_MS } from '../../../src/roles/charging/levels.ts';
+import { RobotActor, UNDOCK_MS } from './stage.ts';
+
+/** A robot that was told to leave its pad just now, and has started to move. */
+function leavingRobot() {
+  const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, SETTLE_MS).wait(100).admit();
+  robot.body({ place: 'approaching' }).body({ place: 'docked' }).wait(100).renew(180_000).wait(100);
+  robot.command('release');
+  expect(robot.take(/^body/).at(-1)).toBe('body {"do":"leave"}');
+  return robot.body({ place: 'leaving' });
+}
+
+test.each([0, 1, 10, 499])('leaving %i ms later than leaveMs raises no alarm', (lateMs) => {
+  const robot = leavingRobot().wait(UNDOCK_MS + lateMs);
+  robot.body({ place: 'away' }).wait(1000);
+  expect(robot.take(/^(\* alarm|phase|body)/).slice(0, 1)).toEqual(['phase working 30']);
+});
+
+test('a robot that is still leaving after the margin raises an alarm', () => {
+  const robot = leavingRobot().wait(UNDOCK_MS + 500);
+  expect(robot.take(/^\* alarm/)).toEqual([expect.stringContaining('still blocking p1')]);
+});
+
+test('a flickering away postpones the alarm only once', () => {
+  const robot = leavingRobot();
+  for (let flickers = 0; flickers < 3; flickers += 1)
+    robot.body({ place: 'away' }).wait(400).body({ place: 'leaving' });
+  expect(robot.take(/^\* alarm/)).toEqual([expect.stringContaining('still blocking p1')]);
+});
