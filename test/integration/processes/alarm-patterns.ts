@@ -5,6 +5,8 @@
 export const ALARM = {
   /** src/roles/robot-battery.ts */
   runsLow: /^battery at \d+ %: \S+ has parked and (waits|is waiting) for \S+$/,
+  /** src/roles/sensors.ts */
+  gaugeSilent: /^the battery gauge has stopped reporting$/,
   /** src/protocol/majority-tracker.ts */
   noMajority: /^(no majority of the robots votes|cannot reach a majority of the robots)/,
   /** src/protocol/join.ts */

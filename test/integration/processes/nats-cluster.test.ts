@@ -94,7 +94,11 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     for (const { id, health } of membersOf(await view()))
       expect(health.dropped, id).not.toHaveProperty('replayed');
     // No command is executed twice.
-    const holds = swarm.process('r3').log().split('received the command "hold"').length - 1;
+    const holds =
+      swarm
+        .process('r3')
+        .log()
+        .split(/received the command \\"hold\\"/).length - 1;
     expect(holds).toBeGreaterThanOrEqual(rounds);
     expect(holds).toBeLessThanOrEqual(rounds + unansweredHolds);
 

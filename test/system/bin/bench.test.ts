@@ -153,8 +153,16 @@ test('a pipe: power by hand and a docking, one line after the other', async () =
 }, 60_000);
 
 test('the dead-man is measured, and so the pins have it', async () => {
-  const before = boards.lines().length;
-  const outcome = await roost(['bench', 'p1', 'deadman', '--yes', '-c', swarm]);
+  let before: number;
+  let outcome: Awaited<ReturnType<typeof roost>>;
+  let stalledMs: number;
+  // An emulated chip that the machine has stalled really is late, so that measurement is repeated.
+  do {
+    before = boards.lines().length;
+    const missedBeforeMs = await missedMs(boards);
+    outcome = await roost(['bench', 'p1', 'deadman', '--yes', '-c', swarm]);
+    stalledMs = (await missedMs(boards)) - missedBeforeMs;
+  } while (/too late/.test(outcome.stderr) && stalledMs > 100);
   expect(outcome.stderr).not.toMatch(/^roost:/m);
   expect(outcome.code).toBe(0);
   const [, output] = /(\d+) ms .*\b2000 ms/.exec(outcome.stdout)!;

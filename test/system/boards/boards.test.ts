@@ -48,8 +48,11 @@ const DOCKED_LEASE_MS = 12_000;
 const withShortDockedLease: Launch = (id, args) =>
   roost(id, [...args, '--set', `timing.dockedLeaseMs=${DOCKED_LEASE_MS}`]);
 const TEST_MS = 600_000;
-/** On a busy machine virtual boards start late, or are silent for a while. */
-const SLOW_BOARDS = [ALARM.boardSilent, ALARM.portMissing];
+/**
+ * On a busy machine, virtual boards start late or stop responding for a while. With `settleMs: 0`,
+ * the gap between a reconnect and the first battery reading also raises an alarm.
+ */
+const SLOW_BOARDS = [ALARM.boardSilent, ALARM.portMissing, ALARM.gaugeSilent];
 
 const open = ({ untilMs }: Span) => untilMs === Number.POSITIVE_INFINITY;
 

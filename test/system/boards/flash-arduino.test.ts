@@ -232,7 +232,7 @@ describe('what is refused', () => {
     expect(code).toBe(2);
     expect(finalError(log).trim()).toMatchInlineSnapshot(`
       "roost: option '--firmware <name>' argument 'blink' is invalid. Use roost, standard, or the path of a .hex file.
-      Type: roost help flash"
+      For usage, run: roost help flash"
     `);
   });
 

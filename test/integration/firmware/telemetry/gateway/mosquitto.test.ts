@@ -183,6 +183,11 @@ const textsOn = (topic: string) =>
   seen.filter((message) => message.topic === topic).map(({ text }) => text);
 const jsonOn = (topic: string) =>
   textsOn(topic).map((text) => JSON.parse(text) as Record<string, unknown>);
+/** The availability of a member, without the periodic repetitions of `online`. */
+const changesOf = (id: string) =>
+  textsOn(`${id}/availability`).filter(
+    (text, at, all) => text !== 'online' || all[at - 1] !== text,
+  );
 const isNow = (id: string, what: string) =>
   until(`${id} is ${what}`, () => textsOn(`${id}/availability`).at(-1) === what, 10_000);
 
@@ -259,11 +264,11 @@ describe('availability', () => {
     await isNow('robots/r1', 'online');
     member.on = false;
     await isNow('robots/r3', 'offline');
-    expect(textsOn('robots/r1/availability')).toEqual(['online']);
+    expect(changesOf('robots/r1')).toEqual(['online']);
     member.on = true;
     member.source.changed();
     await isNow('robots/r3', 'online');
-    expect(textsOn('robots/r3/availability')).toEqual(['online', 'offline', 'online']);
+    expect(changesOf('robots/r3')).toEqual(['online', 'offline', 'online']);
   });
 
   test('when the gateway is cut off, the broker says offline for all that it spoke for', async () => {
