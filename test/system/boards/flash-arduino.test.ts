@@ -60,7 +60,9 @@ async function flash(port: string, ...argv: string[]): Promise<Answer> {
   });
   const { code } = await child.ended;
   const text = child.output().join('\n');
-  return { code, document: text === '' ? {} : JSON.parse(text), log: child.log() };
+  // Messages quote the command as it was invoked, which is a path when this file runs alone.
+  const log = child.log().replaceAll(`${ROOST} `, 'roost ');
+  return { code, document: text === '' ? {} : JSON.parse(text), log };
 }
 
 const ROOST_FIRMATA = { name: 'RoostFirmata', version: '1.1', firmata: '2.6' };
