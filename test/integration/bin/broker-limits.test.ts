@@ -19,11 +19,11 @@ const brokerRows = (stdout: string) =>
   (JSON.parse(stdout).rows as Row[]).filter(({ check }) => check.includes('telemetry'));
 
 test.each([
-  ['max_packet_size 4000', /too (large|small).*max_packet_size/],
-  ['message_size_limit 4000', /too (large|small).*message_size_limit/],
-  ['retain_available false', /retain_available/],
-  ['max_qos 0', /max_qos/],
-])('with %s, the log and doctor name the fix, and a robot still works', async (line, fix) => {
+  ['max_packet_size 4000', /too large.*max_packet_size/, /too small.*max_packet_size/],
+  ['message_size_limit 4000', /too large.*message_size_limit/, /too small.*message_size_limit/],
+  ['retain_available false', /retain_available/, /retain_available/],
+  ['max_qos 0', /max_qos/, /max_qos/],
+])('with %s, the log and doctor name the fix, and a robot still works', async (line, fix, row) => {
   const broker = await startMosquitto({ lines: [line] });
   onTestFinished(() => broker.dispose());
   const mqtt = broker.url;
@@ -47,7 +47,7 @@ test.each([
   const states = ['roost/farm/robots/r1/state', 'uagv/v2/roost/farm.r1/state'];
   await until('states arrive', () => states.every((topic) => topics.has(topic)), TIMEOUT_MS);
   const { code, stdout } = await swarm.roost('doctor', '--json');
-  expect([code, JSON.stringify(brokerRows(stdout))]).toEqual([0, expect.stringMatching(fix)]);
+  expect([code, JSON.stringify(brokerRows(stdout))]).toEqual([0, expect.stringMatching(row)]);
   expect((await swarm.roost('hold', 'r1', '--patience', '30s')).code).toBe(0);
   expect(robot.log().match(/telemetry: connected/g)!.length).toBeLessThanOrEqual(5);
 });
