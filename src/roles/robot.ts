@@ -13,8 +13,7 @@ import {
   type MemberInput,
   type Output,
 } from '../protocol/index.ts';
-import type { BodyCommand, BodyReport } from './body.ts';
-import { faultOf, problemFields } from './body.ts';
+import { type BodyCommand, type BodyReport, faultOf, problemFields } from './body.ts';
 import { type ChargingSettings, SETTLE_MS } from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
