@@ -10,8 +10,8 @@ const BANNER =
   "import{createRequire as $require}from'node:module';" +
   'const require=$require(import.meta.url),__filename=import.meta.filename,__dirname=import.meta.dirname;';
 
-/** Loaded by what such a member never does: other commands, real boards, ROS 2, updates over the air. */
-const NEVER = /\/commands\/(?!member\.ts)|\/(robot-body|pad-body|ros2-body|binding|companion)\.ts$/;
+/** Modules that such a member never loads: other commands, real boards and ROS 2. */
+const NEVER = /\/bin\/commands\/(?!robot\/)|\/(robot-body|pad-body|ros2-body|binding)\.ts$/;
 const NO_PACKAGES = ['serialport', 'johnny-five', 'prom-client', 'vite', 'tar', 'socks', 'ws'];
 
 export async function bundleMember(checkout: string): Promise<Uint8Array> {
@@ -37,8 +37,10 @@ function neverPlugin(): Plugin {
   return {
     name: 'never',
     setup({ onResolve }) {
-      onResolve({ filter: /\.ts$/ }, ({ path, kind }) =>
-        kind === 'dynamic-import' && NEVER.test(path) ? { path, external: true } : null,
+      onResolve({ filter: /\.ts$/ }, ({ path, kind, resolveDir }) =>
+        kind === 'dynamic-import' && NEVER.test(join(resolveDir, path))
+          ? { path, external: true }
+          : null,
       );
     },
   };

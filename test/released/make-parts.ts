@@ -50,20 +50,18 @@ export async function recordTypes({ checkout, out }: Recording): Promise<void> {
 
 /** What user programs observe, and the state after a power cut while r1 is docked and r2 is not. */
 export async function recordUserSwarms(recording: Recording): Promise<void> {
-  for (const kind of USER_SWARMS) await recordUserSwarm(kind, recording);
+  for (const kind of USER_SWARMS) {
+    await recordPowerCut(kind, recording);
+    await recordFullTurns(kind, recording);
+  }
 }
 
-async function recordUserSwarm(kind: UserSwarmKind, recording: Recording): Promise<void> {
-  const { checkout, out, scratch } = recording;
-  const home = join(scratch, kind);
-  mkdirSync(home);
-  execFileSync(join(checkout, 'bin/roost'), ['keygen', 'swarm.key'], { cwd: home, stdio: 'pipe' });
+async function recordPowerCut(kind: UserSwarmKind, recording: Recording): Promise<void> {
+  const home = makeHome(`${kind}-power-cut`, recording);
   const read = (path: string) => readFileSync(join(home, path));
-  const swarm = await startUserSwarm(kind, checkout, home);
+  writeFileSync(join(home, 'r1.stay'), '');
+  const swarm = await startUserSwarm(kind, recording.checkout, home);
   try {
-    const hasFullTurns = () => FULL_TURNS[kind].every((line) => swarm.observed().includes(line));
-    await until(`${kind}: full turns`, hasFullTurns, TIMEOUT_MS);
-    writeFileSync(join(home, 'r1.stay'), '');
     const isOnlyR1Docked = () =>
       read('r1.stay').length > 0 && read('state/r1.pad')[0] === 1 && read('state/r2.pad')[0] === 0;
     await until(`${kind}: r1 stays on the pad`, isOnlyR1Docked, TIMEOUT_MS);
@@ -72,9 +70,29 @@ async function recordUserSwarm(kind: UserSwarmKind, recording: Recording): Promi
   }
   const states = ['p1.state', 'r1.state', 'r1.pad', 'r2.state', 'r2.pad'];
   for (const path of ['swarm.key', ...states.map((name) => `state/${name}`)])
-    cpSync(join(home, path), join(out, kind, path));
+    cpSync(join(home, path), join(recording.out, kind, path));
+}
+
+async function recordFullTurns(kind: UserSwarmKind, recording: Recording): Promise<void> {
+  const { checkout, out } = recording;
+  const home = makeHome(kind, recording);
+  const swarm = await startUserSwarm(kind, checkout, home);
+  try {
+    const hasFullTurns = () => FULL_TURNS[kind].every((line) => swarm.observed().includes(line));
+    await until(`${kind}: full turns`, hasFullTurns, TIMEOUT_MS);
+  } finally {
+    await swarm.stop('SIGKILL');
+  }
   const observed = [...new Set(swarm.observed())].sort();
   writeFileSync(join(out, kind, 'observed.txt'), `${observed.join('\n')}\n`);
-  if (kind === 'lines')
-    writeFileSync(join(out, 'traces/program.ndjson.br'), packed(read('r1.ndjson')));
+  if (kind !== 'lines') return;
+  const trace = readFileSync(join(home, 'r1.ndjson'));
+  writeFileSync(join(out, 'traces/program.ndjson.br'), packed(trace));
+}
+
+function makeHome(name: string, { checkout, scratch }: Recording): string {
+  const home = join(scratch, name);
+  mkdirSync(home);
+  execFileSync(join(checkout, 'bin/roost'), ['keygen', 'swarm.key'], { cwd: home, stdio: 'pipe' });
+  return home;
 }

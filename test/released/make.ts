@@ -10,6 +10,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   cpSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -214,8 +215,10 @@ async function flock(): Promise<void> {
   start('pad', 'pad', 'p1', ...at('pad'), '--trace', trace, '--trace-frames');
   const robots = ['a', 'b', 'c'];
   for (const robot of robots) start(robot, 'robot', ...at(robot));
-  const settled = (robot: string) => children.get(robot)!.log().includes('from now on');
-  await until('all have a place', () => robots.every(settled), TIMEOUT_MS);
+  // A robot writes ID.state only after it has acquired that ID.
+  const hasSlot = (robot: string) =>
+    existsSync(state(robot)) && readdirSync(state(robot)).some((file) => file.endsWith('.state'));
+  await until('every robot has a slot', () => robots.every(hasSlot), TIMEOUT_MS);
   await sleep(1000);
   await end('SIGTERM', 'pad', ...robots);
   mkdirSync(join(out, 'places'));

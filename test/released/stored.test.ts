@@ -16,12 +16,13 @@ import { copySecret, RELEASES } from './releases.ts';
 
 const scratch = scratchFolder();
 
-/** Names of all fields in a state, but for those that may be absent. */
-function fieldsOf({ changes: _, agreed: __, closures: ___, ...state }: Record<string, unknown>) {
-  const { atRest: ____, ...names } = Object.fromEntries(
-    [...JSON.stringify(state).matchAll(/"([a-z]\w*)":/gi)].map(([, name]) => [name!, true]),
-  );
-  return Object.keys(names);
+/** Every release also reads a state that lacks these fields. */
+const OPTIONAL = ['changes', 'agreed', 'closures', 'atRest', 'listed'];
+
+/** The names of a state's required fields, at any depth. */
+function fieldsOf(state: object) {
+  const text = JSON.stringify(state, (key, value) => (OPTIONAL.includes(key) ? undefined : value));
+  return [...text.matchAll(/"([a-z]\w*)":/gi)].map(([, name]) => name!);
 }
 
 describe.each(RELEASES)('of release $name', (release) => {
@@ -31,7 +32,7 @@ describe.each(RELEASES)('of release $name', (release) => {
   );
 
   // To the byte: so the guard of a board may go back to that release, which reads what this one has written.
-  test.each(states)('the state %s is taken, and written as it was', (path) => {
+  test.each(states)('the state file %s is read, and written back unchanged', (path) => {
     const loaded = decodeDurable(nodeCrypto, bytesOf(path));
     if (loaded.state !== 'intact') throw new Error(loaded.reason);
     expect(Buffer.from(encodeDurable(nodeCrypto, loaded.durable)).toString()).toBe(
@@ -39,7 +40,7 @@ describe.each(RELEASES)('of release $name', (release) => {
     );
   });
 
-  test('a state that this version begins has all fields that it relies on', () => {
+  test('a new state has every field that the release requires', () => {
     const before = states.flatMap((path) =>
       fieldsOf(JSON.parse(release.text(path).split('\n')[1]!)),
     );
@@ -49,13 +50,16 @@ describe.each(RELEASES)('of release $name', (release) => {
     expect([...new Set(now)].sort()).toEqual(expect.arrayContaining([...new Set(before)].sort()));
   });
 
-  test.each(release.files('places'))('the book of places %s is, too', (name) => {
-    const loaded = decodeSlotLedger(nodeCrypto, bytesOf(`places/${name}`));
-    if (loaded.state !== 'intact') throw new Error(loaded.reason);
-    expect(Buffer.from(encodeSlotLedger(nodeCrypto, loaded.book)).toString()).toBe(
-      release.text(`places/${name}`),
-    );
-  });
+  test.each(release.files('places'))(
+    'the slots file %s is read, and written back unchanged',
+    (name) => {
+      const loaded = decodeSlotLedger(nodeCrypto, bytesOf(`places/${name}`));
+      if (loaded.state !== 'intact') throw new Error(loaded.reason);
+      expect(Buffer.from(encodeSlotLedger(nodeCrypto, loaded.book)).toString()).toBe(
+        release.text(`places/${name}`),
+      );
+    },
+  );
 
   test('keys are those that members speak under, and the master gives a member the same one', () => {
     const folder = join(scratch, `${release.name}-keys`);
