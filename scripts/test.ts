@@ -10,14 +10,16 @@
  */
 
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { basePath } from './base-system.ts';
 import { countTests, type TestCount } from './count-tests.ts';
+import { cpuSeconds } from './cpu-time.ts';
 import { stopLeftRunning } from './left-running.ts';
 import { writeProgram } from './package/write-program.ts';
+import { formatTimes, readTimes } from './test-times.ts';
 import { type Group, notRunNotice, selectTests, TIERS, type Tier } from './tiers.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -35,6 +37,9 @@ if (toProvision.length > 0) {
 }
 
 const scratch = mkdtempSync(join(tmpdir(), 'roost-tests-'));
+// The times of all files are kept after a complete tier, for finding what to shorten.
+const timesFolder = selection.isFiltered ? scratch : join(root, 'node_modules/.cache/test-times');
+mkdirSync(timesFolder, { recursive: true });
 // Every process that a test starts inherits this, so stopLeftRunning finds it.
 const env: NodeJS.ProcessEnv = { ...process.env, TEST_RUN: `${scratch}/` };
 
@@ -61,6 +66,7 @@ async function vitest(groups: readonly Group[], inBackground: boolean): Promise<
     ...(inBackground ? ['nice', '-n', '19'] : []),
     ...[process.execPath, join(root, 'node_modules/vitest/vitest.mjs'), 'run'],
     ...['--reporter=default', '--reporter=json', `--outputFile.json=${resultFile}`],
+    `--reporter=${join(root, 'scripts/test-times.ts')}`,
     ...groups.map((group) => `--project=${group.name}`),
     ...selection.vitestArgs,
   ];
@@ -85,6 +91,9 @@ async function vitest(groups: readonly Group[], inBackground: boolean): Promise<
 }
 
 async function runTier(tier: Tier): Promise<TestCount[]> {
+  const start = { startMs: Date.now(), cpuSeconds: cpuSeconds() };
+  env.TEST_TIMES = join(timesFolder, `${tier}.ndjson`);
+  rmSync(env.TEST_TIMES, { force: true });
   const groups = selection.groups.filter((group) => group.tier === tier);
   if (tier !== 'unit' && !selection.isFiltered) env.ROOST_LAID ??= await layRoost();
   const computing = groups.filter((group) => group.inBackground);
@@ -94,6 +103,8 @@ async function runTier(tier: Tier): Promise<TestCount[]> {
     ...(computing.length > 0 ? [vitest(computing, others.length > 0)] : []),
   ]);
   const left = await stopLeftRunning(scratch);
+  const total = { ...start, endMs: Date.now(), cpuSeconds: cpuSeconds() - start.cpuSeconds };
+  process.stdout.write(formatTimes(tier, total, readTimes(env.TEST_TIMES)));
   const failures = left.map((command) => `a test left this process running: ${command}`);
   return [...counts, { passed: 0, failures }];
 }
