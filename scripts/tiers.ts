@@ -28,6 +28,7 @@ export interface Group {
 const FROM_SOURCES = { ROOST_LAID: '' };
 /** Minutes of computation in virtual time. */
 const CAMPAIGNS = [
+  'test/**/*.campaign.test.ts',
   'test/{mutants,yard,sim/explore}/**/*.test.ts',
   'test/sim/{campaign/campaign,imperfect-robots,replay/replay}.test.ts',
 ];
