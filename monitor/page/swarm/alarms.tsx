@@ -70,9 +70,9 @@ interface GroupProps {
 }
 
 function Alarm({ group, store }: GroupProps) {
-  const { severity, text, mend, sinceMs } = group.cause;
+  const { severity, code, text, mend, sinceMs } = group.cause;
   return (
-    <li class="alarm" data-severity={severity}>
+    <li class="alarm" data-severity={severity} data-code={code}>
       <svg class="alarm-sign" viewBox="0 0 16 16" aria-hidden="true">
         <path d={SIGNS[severity]} fill-rule="evenodd" />
       </svg>
