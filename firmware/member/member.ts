@@ -305,10 +305,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.feed({ type: 'stop', reason, now: this.stops > 1 });
     if (this.stops > 1) return;
     this.overdue = this.timers.setTimeout(() => {
-      const seconds = Math.ceil(leaveMs / 1000);
-      this.options.log.warn(
-        `the robot has not confirmed leaving the pad after ${seconds} s; stopping anyway`,
-      );
+      this.options.log.warn(stopOverdueText(leaveMs));
       this.feed({ type: 'stop', reason, now: true });
     }, leaveMs);
   }
@@ -366,7 +363,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   private onLinkConnection(name: string, up: boolean, isSharedChannel: boolean): void {
-    if (up) this.options.log.info(`radio: ${name} is connected`);
+    if (up) this.options.log.info(linkConnectedText(name));
     if (isSharedChannel) this.telemetry.setLink(up);
     this.telemetry.changed();
   }
@@ -457,4 +454,13 @@ function incarnationOf(
   return input.type === 'body'
     ? { ...start, role: 'robot', charging, report: input.report }
     : { ...start, role: 'pad', report: input.report };
+}
+
+export function stopOverdueText(leaveMs: number): string {
+  const seconds = Math.ceil(leaveMs / 1000);
+  return `the robot has not confirmed leaving the pad after ${seconds} s; stopping anyway`;
+}
+
+export function linkConnectedText(name: string): string {
+  return `radio: ${name} is connected`;
 }

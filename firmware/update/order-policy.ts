@@ -24,6 +24,9 @@ export interface BoardFacts {
 /** A clock set to the wrong time zone is off by about half a day. */
 const MAX_CLOCK_AHEAD_MS = 24 * 3_600_000;
 
+export const NOT_NEWER: string =
+  'the update request is not newer than the last one that this board accepted; send the update again';
+
 /**
  * Returns the reason for refusing the order, with a suggested fix, or null to accept it. A board
  * whose clock is behind can still be updated, so expiry works only with a correct clock.
@@ -33,9 +36,7 @@ export function refusalReason(order: Order, board: BoardFacts): string | null {
   if (order.swarm !== board.swarm || order.member !== board.member) {
     return `the update is for ${order.member} in swarm ${order.swarm}, but this is ${board.member} in swarm ${board.swarm}`;
   }
-  if (order.serial <= board.lastSerial) {
-    return 'the update request is not newer than the last one that this board accepted; send the update again';
-  }
+  if (order.serial <= board.lastSerial) return NOT_NEWER;
   // Accepting a serial from the future would block all later orders until that time.
   if (board.isClockSet && order.serial > board.nowMs + MAX_CLOCK_AHEAD_MS) {
     return (

@@ -166,8 +166,7 @@ export class Outbox {
     this.nextAttemptMs = nowMs + Math.max(pauseMs, Math.min(retryAfterMs, HOUR_MS));
     if (reason === outage.reason && nowMs - outage.loggedMs < HOUR_MS) return;
     Object.assign(outage, { reason, loggedMs: nowMs });
-    const waiting = plural(this.queue.length, 'notification');
-    log.warn(`cannot notify ${target.label}: ${reason} (${waiting} waiting)`);
+    log.warn(notifyFailureText(target.label, reason, this.queue.length));
   }
 
   private drop(index: number, why: string): void {
@@ -190,4 +189,8 @@ async function send(
     const { code = 'unknown error' } = error as NodeJS.ErrnoException;
     return { kind: 'unavailable', reason: `the attempt could not be started (${code})` };
   }
+}
+
+export function notifyFailureText(label: string, reason: string, waiting: number): string {
+  return `cannot notify ${label}: ${reason} (${plural(waiting, 'notification')} waiting)`;
 }

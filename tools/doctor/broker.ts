@@ -165,6 +165,14 @@ function sameIds({ shown }: BrokerAddress): Trips {
   };
 }
 
+/** Mosquitto silently drops messages that a user may not publish or read. */
+export function undeliveredStage(topic: string): Stage {
+  return {
+    problem: 'accepted a test message, but did not deliver it',
+    mend: `allow this user to publish and subscribe under roost/ (the test topic was ${topic})`,
+  };
+}
+
 function converse(
   { client }: ClientConnection,
   { address, topic, caFile }: { address: BrokerAddress; topic: string; caFile: string | null },
@@ -176,12 +184,12 @@ function converse(
     client.on('close', () => give(undefined));
     client.stream.on('error', give);
     client.on('connect', () => {
-      const rights = `allow this user to publish and subscribe under roost/ (the test topic was ${topic})`;
+      const stage = undeliveredStage(topic);
       client.subscribe(topic, { qos: 0 }, (error) => {
-        if (error) resolve({ problem: `${address.shown} refused the subscription`, mend: rights });
+        if (error)
+          resolve({ problem: `${address.shown} refused the subscription`, mend: stage.mend });
         else {
-          // Mosquitto silently drops messages that a user may not publish or read.
-          noteStage({ problem: 'accepted a test message, but did not deliver it', mend: rights });
+          noteStage(stage);
           tripsOf(client, topic, resolve);
         }
       });

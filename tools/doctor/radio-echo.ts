@@ -46,9 +46,16 @@ export function longestListeningMs({ timing }: SwarmConfig): number {
 
 /** Checks the serial radio of member `id`. Throws ConfigError if the member's key is unreadable. */
 export async function echoRow(config: SwarmConfig, id: string): Promise<Row> {
-  const { path } = serialLink(config.links)!.serial;
   const links = config.links.filter(({ serial }) => serial !== undefined);
-  const heard = await listen({ ...config, links }, id);
+  return listeningRow(config, id, await listen({ ...config, links }, id));
+}
+
+export async function listeningRow(
+  config: SwarmConfig,
+  id: string,
+  heard: ListenResult,
+): Promise<Row> {
+  const { path } = serialLink(config.links)!.serial;
   const noted = heard.notices.length === 0 ? '' : `; ${heard.notices.join('; ')}`;
   if (!heard.isUp) {
     const text = heard.linkError ?? 'the radio module is not responding';

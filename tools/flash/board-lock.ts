@@ -41,7 +41,11 @@ export async function lockBoard(shell: BoardShell): Promise<BoardLock> {
   throw new FlashError(
     'refused',
     said === 'taken'
-      ? `${shell.shown}: this board is already being flashed; try again when it has finished`
+      ? lockedText(shell.shown)
       : `${shell.shown}: cannot lock the board for flashing: ${said.trim()}`,
   );
+}
+
+export function lockedText(board: string): string {
+  return `${board}: this board is already being flashed; try again when it has finished`;
 }

@@ -18,8 +18,9 @@ import { checkFacts, checkFit, type Facts, type PreservedSettings, radioText } f
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
 import { warnOfHostNames } from './host-names.ts';
+import { leakWarning } from './program/notes.ts';
 import { describeProgram, planProgram } from './program/transfer.ts';
-import { etcTar, releaseTar } from './tar-stream.ts';
+import { etcTarStream, releaseTar } from './tar-stream.ts';
 import { runTrial } from './trial.ts';
 import { wireNotice } from './wire-notice.ts';
 
@@ -116,7 +117,10 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   const before = facts.current?.release ?? null;
   const running = await guard.wire();
   const isOtherWire = running !== null && running !== release.manifest.wire;
-  const program = planProgram(etc.program, facts.program ? await guard.programHashes() : null);
+  const onBoard = facts.program ? await guard.programHashes() : null;
+  const program = planProgram(etc.program, onBoard);
+  const leak = leakWarning(id, etc.program, onBoard);
+  if (leak !== null) request.warn(leak);
   const base = {
     ...{ id, board: shell.shown, release: release.id, before, isOtherWire },
     program: program.version,
@@ -158,8 +162,8 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     log('installing the Python requirements on the board; this can take several minutes');
   const deploy = (): Promise<number> =>
     isProgramOnly
-      ? guard.deploy(release.id, '--program', etcTar(program.files))
-      : guard.deploy(release.id, '--etc', etcTar([...etc.files, ...program.files]));
+      ? guard.deploy(release.id, '--program', etcTarStream(program.files))
+      : guard.deploy(release.id, '--etc', etcTarStream([...etc.files, ...program.files]));
   const deploying = facts.knowsPrograms ? deploy() : guard.withOwnGuard(deploy);
   const deployment = await beforeSwitch(request, before, deploying);
   const health = await runTrial(request, guard, {
@@ -257,10 +261,16 @@ async function beforeSwitch<T>(
     return await act;
   } catch (error) {
     if (!(error instanceof FlashError)) throw error;
-    const runs = before === null ? 'still has no firmware' : `is still running ${before}`;
-    const again = error.kind === 'refused' ? '' : '; run the same command again to resume';
-    throw new FlashError(error.kind, `${error.message}; ${shell.shown} ${runs}${again}`, {
-      cause: error,
-    });
+    throw withBoardState(error, shell.shown, before);
   }
+}
+
+export function withBoardState(
+  error: FlashError,
+  board: string,
+  before: string | null,
+): FlashError {
+  const runs = before === null ? 'still has no firmware' : `is still running ${before}`;
+  const again = error.kind === 'refused' ? '' : '; run the same command again to resume';
+  return new FlashError(error.kind, `${error.message}; ${board} ${runs}${again}`, { cause: error });
 }

@@ -70,7 +70,11 @@ export async function runTrial(
   );
 }
 
-function rollbackText(
+export function cutNotice(board: string): string {
+  return `lost the connection to ${board}; the health check continues on the board`;
+}
+
+export function rollbackText(
   release: string,
   before: string | null,
   deployment: number,
@@ -104,8 +108,7 @@ async function watch(
       need,
       onLine: (line) => logIndented(log, line),
     });
-    if (ran.isCut)
-      log(`lost the connection to ${shell.shown}; the health check continues on the board`);
+    if (ran.isCut) log(cutNotice(shell.shown));
     for (;;) {
       answer = await guard.result().catch((error: unknown) => {
         const isAway = error instanceof FlashError && error.kind === 'unreachable';

@@ -87,6 +87,13 @@ async function buildOne(arch: Architecture, out: string): Promise<BuiltRelease> 
   return { id: tree.id, arch, bytes, contents: groups, files };
 }
 
+export function diskFullText(path: string, bytes: number): string {
+  return (
+    `${shownPath(path)}: not enough disk space for this file (${formatBytes(bytes)}); free some space, ` +
+    'or choose another directory with --out'
+  );
+}
+
 /** Writes atomically, because a truncated package would pass for a complete one. */
 function write(out: string, name: string, bytes: Buffer): WrittenFile {
   const path = join(out, name);
@@ -97,12 +104,7 @@ function write(out: string, name: string, bytes: Buffer): WrittenFile {
   } catch (error) {
     rmSync(next, { force: true });
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOSPC')
-      throw new ExitError(
-        `${shownPath(path)}: not enough disk space for this file (${formatBytes(bytes.length)}); free some space, ` +
-          'or choose another directory with --out',
-        EXIT.config,
-      );
+    if (code === 'ENOSPC') throw new ExitError(diskFullText(path, bytes.length), EXIT.config);
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
       throw new ExitError(
         `${shownPath(path)}: a directory with this name already exists; move or remove it`,

@@ -56,7 +56,7 @@ export async function run(command: DemoCommand): Promise<void> {
   const zones = [loadSwarm(config)];
   const hub = http === undefined ? null : await openPage(zones, http, 'demo');
   say(`simulating ${plural(count, 'robot')} and 1 pad at ${speed}x speed (broker: ${broker.url})`);
-  if (own !== null) say(`your program controls the robot "${OWN}"`);
+  if (own !== null) say(ownRobotText());
   if (hub) say(`monitor: ${hub.address}`);
 
   const traced = (id: string): string[] => [
@@ -151,8 +151,13 @@ async function programBoard(command: string): Promise<OwnProgram> {
   } finally {
     await trial.close();
   }
-  throw new ExitError(
-    `cannot use the robot program "${command}": ${notices.join('; ')}`,
-    EXIT.unreachable,
-  );
+  throw new ExitError(unusableProgramText(command, notices), EXIT.unreachable);
+}
+
+export function ownRobotText(): string {
+  return `your program controls the robot "${OWN}"`;
+}
+
+export function unusableProgramText(command: string, notices: readonly string[]): string {
+  return `cannot use the robot program "${command}": ${notices.join('; ')}`;
 }

@@ -10,7 +10,8 @@ import { FlashError } from '../../../tools/flash/flash-error.ts';
 import type { Verdict } from '../../../tools/flash/guard.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus, rollBack } from '../../../tools/flash/installed-board.ts';
-import { programVersion } from '../../../tools/flash/program-files.ts';
+import { reportNotes } from '../../../tools/flash/program/notes.ts';
+import { type Program, programVersion } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
@@ -49,17 +50,18 @@ async function carryOut(
 ): Promise<FlashResult> {
   const guard = shippedGuard();
   if (command.status)
-    return { schemaVersion: 1, verdict: 'status', ...(await status(shell, command, etc.id)) };
+    return { schemaVersion: 1, verdict: 'status', ...(await boardStatus(shell, command, etc.id)) };
   if (command.rollback) {
     const now = await rollBack({ shell, guard, id: etc.id, waitMs: command.waitMs, ...reporter });
     return { schemaVersion: 1, verdict: 'rolled-back', ...now };
   }
   for (const warning of etc.warnings) reporter.warn(warning);
+  reportNotes([etc.program], command.dryRun ?? false, reporter);
   for (const moved of etc.moved) reporter.log(moved);
   const report = await flashBoard({
     shell,
     id: etc.id,
-    etcFor: (kept) => etcOf(command, etc.id, kept),
+    etcFor: (kept) => etcOf(command, etc.id, kept, etc.program),
     guard,
     release: packages.of,
     waitMs: command.waitMs,
@@ -73,10 +75,24 @@ async function carryOut(
 }
 
 /** Builds the board's configuration from local files only. Throws a ConfigError. */
-export function etcOf(command: FlashCommand, id: string, kept?: PreservedSettings): Etc {
-  const { config, set, monitor = kept?.monitor, status, rollback } = command;
+export function etcOf(
+  command: FlashCommand,
+  id: string,
+  kept?: PreservedSettings,
+  program?: Program,
+): Etc {
+  const { config, set, monitor = kept?.monitor, status, rollback, wifiPasswordFile } = command;
   const isInspection = status === true || rollback === true;
-  return etcFilesOf({ config, set, id, monitor, settings: kept?.settings, isInspection });
+  return etcFilesOf({
+    config,
+    set,
+    id,
+    monitor,
+    settings: kept?.settings,
+    isInspection,
+    wifiPasswordFile,
+    program,
+  });
 }
 
 /** Checks the options for a single board, and returns the member's id. */
@@ -95,7 +111,11 @@ export function idOf({ id, all, status, rollback, dryRun }: FlashCommand): strin
   throw new ExitError('a member ID is required: roost flash ID', EXIT.usage);
 }
 
-async function status(shell: BoardShell, command: FlashCommand, id: string): Promise<FlashResult> {
+export async function boardStatus(
+  shell: BoardShell,
+  command: FlashCommand,
+  id: string,
+): Promise<FlashResult> {
   const { facts, verdict } = await readBoardStatus(shell, shippedGuard());
   const { current, previous, trial, arch, freeKib, health, program } = facts;
   const rows: [string, string][] = [

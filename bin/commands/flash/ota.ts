@@ -27,7 +27,8 @@ import {
   sendUpdate,
   type UpdateOutcome,
 } from '../../../tools/flash/ota/send-update.ts';
-import { programOf } from '../../../tools/flash/program-files.ts';
+import { type ProgramNotes, reportNotes } from '../../../tools/flash/program/notes.ts';
+import { NO_PROGRAM, programOf } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
@@ -60,10 +61,10 @@ export async function run(command: FlashCommand): Promise<void> {
     const ids = all
       ? flashingOrder(config.roster, without).filter((one) => otaObstacle(config, one) === null)
       : [id!];
-    const programs = readPrograms(config, ids, reporter);
+    const { downgrade = false, dryRun = false } = command;
+    const programs = readPrograms(config, ids, dryRun, reporter);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
-    const { downgrade = false, dryRun = false } = command;
     const members: FlashResult[] = [];
     for (const [next, program] of programs) {
       const board = config.boards.get(next)!;
@@ -88,14 +89,18 @@ export async function run(command: FlashCommand): Promise<void> {
 function readPrograms(
   config: SwarmConfig,
   ids: readonly string[],
+  isDryRun: boolean,
   reporter: FlashReporter,
 ): Map<string, LocalProgram | ConfigError> {
   const warned = new Set<string>();
+  const notes: ProgramNotes[] = [];
+  const pool = new Map<string, Buffer>();
   const read = (id: string): LocalProgram | ConfigError => {
     try {
-      const { files, warnings } = programOf(config, id);
+      const { files, warnings, leftOut, exposed } = programOf(config, id);
       for (const warning of warnings) warned.add(warning);
-      return localProgram(files);
+      notes.push({ leftOut, exposed });
+      return localProgram(files, pool);
     } catch (error) {
       if (error instanceof ConfigError) return error;
       throw error;
@@ -103,6 +108,7 @@ function readPrograms(
   };
   const programs = new Map(ids.map((id) => [id, read(id)]));
   for (const warning of warned) reporter.warn(warning);
+  reportNotes(notes, isDryRun, reporter);
   return programs;
 }
 
@@ -115,21 +121,30 @@ function report(
 ): FlashResult {
   const update = describeUpdate(release, program);
   const result = { id, verdict, release, bytes, ...(program === null ? {} : { program }) };
-  if (isOutdated(command, reporter, id, board.configuration ?? null)) {
-    reporter.warn(
-      `${id} ${verdict === 'planned' ? 'would run' : 'is running'} ${update}, but its configuration ` +
-        'differs from yours. The swarm file, keys and permissions cannot be updated over MQTT; ' +
-        'flash the board over SSH or with an SD card',
-    );
-    return { ...result, outdated: true };
-  }
-  const lines = {
+  const isStale = isOutdated(command, reporter, id, board.configuration ?? null);
+  if (isStale) reporter.warn(outdatedText(id, verdict, update));
+  else reporter.log(outcomeText(id, verdict, update));
+  return isStale ? { ...result, outdated: true } : result;
+}
+
+export function outcomeText(id: string, verdict: UpdateOutcome['verdict'], update: string): string {
+  return {
     good: `${id} passed its health check and is running ${update}`,
     unchanged: `${id} is already running ${update}`,
     planned: `would update ${id} to ${update}, sending only the files that the board does not have`,
-  };
-  reporter.log(lines[verdict]);
-  return result;
+  }[verdict];
+}
+
+export function outdatedText(
+  id: string,
+  verdict: UpdateOutcome['verdict'],
+  update: string,
+): string {
+  return (
+    `${id} ${verdict === 'planned' ? 'would run' : 'is running'} ${update}, but its configuration ` +
+    'differs from yours. The swarm file, keys and permissions cannot be updated over MQTT; ' +
+    'flash the board over SSH or with an SD card'
+  );
 }
 
 /** Whether flashing over ssh would change the configuration whose digest the member reports. */
@@ -141,7 +156,7 @@ function isOutdated(
 ): boolean {
   if (digest === null) return false;
   const matches = (monitor: boolean): boolean =>
-    etcFilesOf({ config, set, id, monitor }).digest === digest;
+    etcFilesOf({ config, set, id, monitor, program: NO_PROGRAM }).digest === digest;
   let isCompared = false;
   try {
     if (matches(false)) return false;

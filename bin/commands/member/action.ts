@@ -156,9 +156,15 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
     throw new ExitError(isUnmarked ? unmarked : outcome.why, EXIT.timeout);
   }
   if (json) return;
-  const { version, robots } = outcome;
-  const names = plainLine(robots.join(', '));
-  process.stdout.write(`${DONE[order.how](id)} (membership version ${version}: ${names})\n`);
+  process.stdout.write(`${changeText(order.how, id, outcome)}\n`);
+}
+
+export function changeText(
+  how: MemberOrder['how'],
+  id: string,
+  { version, robots }: { readonly version: number; readonly robots: readonly string[] },
+): string {
+  return `${DONE[how](id)} (membership version ${version}: ${plainLine(robots.join(', '))})`;
 }
 
 const DONE: Readonly<Record<MemberOrder['how'], (id: string) => string>> = {

@@ -75,7 +75,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   process.exit(EXIT.done);
 }
 
-function brokerState({
+export function brokerState({
   up,
   reason,
 }: {

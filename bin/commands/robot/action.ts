@@ -108,10 +108,7 @@ export async function run(command: MemberCommand): Promise<void> {
       continue;
     }
     if (end.how === 'twin')
-      throw new ExitError(
-        `${id} is already running elsewhere: ${end.reason}; stop one of them, or give this one a different ID${newcomerHint(stay)}`,
-        EXIT.config,
-      );
+      throw new ExitError(duplicateIdText(id, end.reason) + newcomerHint(stay), EXIT.config);
     if (end.how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
     if (end.how === 'travel') travel?.go();
     else if (end.how !== 'renew') break;
@@ -121,11 +118,18 @@ export async function run(command: MemberCommand): Promise<void> {
   process.exit(EXIT.done);
 }
 
+export function duplicateIdText(id: string, reason: string): string {
+  return `${id} is already running elsewhere: ${reason}; stop one of them, or give this one a different ID`;
+}
+
 /**
  * A robot that was appended without `added: true` takes the first pad's index, and a pad without
  * `addedAfter` that of an added robot. The owner of the index then answers as a duplicate.
  */
-function newcomerHint({ config: { roster }, self }: ZoneMembership): string {
+export function newcomerHint({
+  config: { roster },
+  self,
+}: Pick<ZoneMembership, 'config' | 'self'>): string {
   const id = memberId(roster, self);
   const pad = padOf(roster, self);
   if (pad === null && self === roster.robots.length - 1)

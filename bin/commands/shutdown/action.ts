@@ -153,7 +153,10 @@ function report(
       EXIT.timeout,
     );
   }
-  const count = plural(stopped.length, 'member');
-  if (stopped.length > 0) say(`stopped ${count} in ${formatSeconds(tookMs, 1)}`);
+  if (stopped.length > 0) say(stoppedText(stopped.length, tookMs));
   else say(isCertain ? 'no members were running' : 'no members were stopped');
+}
+
+export function stoppedText(members: number, tookMs: number): string {
+  return `stopped ${plural(members, 'member')} in ${formatSeconds(tookMs, 1)}`;
 }

@@ -132,7 +132,7 @@ async function openAnyBody(
   return open;
 }
 
-function fullText({ roster }: SwarmConfig): string {
+export function fullText({ roster }: SwarmConfig): string {
   return (
     `all ${roster.robots.length} robot slots are taken, so this robot cannot join or charge; ` +
     'remove it, or give the swarm more slots and new state (docs/run/identical-robots.md)'

@@ -119,7 +119,7 @@ async function copyInto(release: string, path: string, from: string): Promise<vo
   await chmod(to, isProgram(path) ? 0o755 : 0o644);
 }
 
-function damagedError(file: string): Error {
+export function damagedError(file: string): Error {
   return configError(
     file,
     'this file in the Roost installation is missing or modified',

@@ -95,15 +95,20 @@ async function download(
   log(`downloading ${spec} with npm (first use only)`);
   const args = ['pack', spec, '--pack-destination', folder, ...PACK_OPTIONS];
   await promisify(execFile)('npm', args, { timeout: TIMEOUT_MS }).catch((error: NpmError) => {
-    throw new FlashError(
-      'unreachable',
-      `cannot download ${spec}: ${reasonOf(error)}. The first build needs this package; connect to the npm ` +
-        `registry (test with: npm ping), or run "npm pack ${spec}" on another computer and copy ` +
-        `the result to ${suppliedArchive(pin)}`,
-      { cause: error },
-    );
+    throw downloadError(pin, error);
   });
   return join(folder, archiveName(pin));
+}
+
+export function downloadError(pin: PinnedPackage, error: NpmError): FlashError {
+  const spec = `${pin.name}@${pin.version}`;
+  return new FlashError(
+    'unreachable',
+    `cannot download ${spec}: ${reasonOf(error)}. The first build needs this package; connect to the npm ` +
+      `registry (test with: npm ping), or run "npm pack ${spec}" on another computer and copy ` +
+      `the result to ${suppliedArchive(pin)}`,
+    { cause: error },
+  );
 }
 
 interface NpmError extends Error {

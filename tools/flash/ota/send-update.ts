@@ -64,6 +64,7 @@ const DEFAULT_TIMING = {
   guardMs: 300_000,
 };
 const POLL_INTERVAL_MS = 50;
+const FLASH_DIRECTLY = 'flash the board over SSH or with an SD card';
 
 export interface UpdateOutcome {
   readonly verdict: 'good' | 'unchanged' | 'planned';
@@ -105,7 +106,7 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   let { program: given } = request;
   if (given instanceof ConfigError) {
     if (hasProgram) throw given;
-    warn(`skipping the program of ${owner.id}: ${given.message}`);
+    warn(skippedProgramText(owner.id, given.message));
     given = localProgram([]);
   }
   const program = given;
@@ -139,12 +140,12 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   }
   const obstacle = programObstacle(board, program, request);
   if (obstacle !== null && !hasProgram) {
-    warn(`skipping the program of ${owner.id}: ${obstacle}`);
+    warn(skippedProgramText(owner.id, obstacle));
     return { ...outcome(), program: null };
   }
   if (obstacle !== null) {
     const details = { release: board.release, bytes };
-    throw new FlashError('refused', `the program was not sent: ${obstacle}`, { details });
+    throw new FlashError('refused', withheldProgramText(obstacle), { details });
   }
   if (program.id === (board.program ?? null)) {
     if (board.release !== release.id) await send();
@@ -170,15 +171,9 @@ function programObstacle(
   if (board.program === undefined) {
     return `the release on ${owner.id} cannot receive programs; send a newer release`;
   }
-  const fix = 'flash the board over SSH or with an SD card';
-  if (board.command !== command) {
-    return (
-      `the swarm file on ${owner.id} starts a different command than yours, ` +
-      `and cannot be updated over MQTT; ${fix}`
-    );
-  }
+  if (board.command !== command) return otherCommandText(owner.id);
   if (program.id === board.program || isFileList(program.ordered)) return null;
-  return `an update over MQTT is limited to ${MAX_FILES} files and ${MAX_RELEASE_BYTES / 2 ** 20} MiB; ${fix}`;
+  return `an update over MQTT is limited to ${MAX_FILES} files and ${MAX_RELEASE_BYTES / 2 ** 20} MiB; ${FLASH_DIRECTLY}`;
 }
 
 /** Runs one order until its verdict is good. Returns the size of the files that the board lacked. */
@@ -221,8 +216,7 @@ async function fitToBroker(
       `the update request (${orderBytes} bytes) is too large for the broker; ${raiseSizeLimit(wanted)}`,
     );
   }
-  if (limit < wanted)
-    log(`the broker limits messages to about ${limit} bytes; using smaller chunks`);
+  if (limit < wanted) log(smallerChunksText(limit));
   return Math.min(CHUNK_BYTES, limit - CHUNK_OVERHEAD_BYTES);
 }
 
@@ -297,7 +291,7 @@ async function awaitBoardInfo(
     );
   }
   if (availability !== 'online') {
-    throw new FlashError('unreachable', `${id} is offline; start it, or flash it over SSH`);
+    throw new FlashError('unreachable', offlineText(id));
   }
   if (board !== null) return board;
   throw new FlashError(
@@ -415,7 +409,15 @@ async function followProgress(
   }
 }
 
-function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: string): void {
+export function throwUnlessGood(
+  {
+    phase,
+    bytes,
+    totalBytes,
+    message,
+  }: Pick<Progress, 'phase' | 'bytes' | 'totalBytes' | 'message'>,
+  id: string,
+): void {
   const why = message ?? 'no reason given';
   const details = { bytes, totalBytes };
   if (phase === 'refused') {
@@ -437,10 +439,33 @@ function throwUnlessGood({ phase, bytes, totalBytes, message }: Progress, id: st
 }
 
 /** Messages for the intermediate phases. The command reports the final one. */
-function describePhase(phase: Phase, { program }: Order): string | null {
+export function describePhase(phase: Phase, { program }: Pick<Order, 'program'>): string | null {
   if (phase === 'checking') return 'download complete; verifying the update';
   if (phase !== 'trial') return null;
   return `starting the new ${program === undefined ? 'release' : 'program'} and running the health check`;
+}
+
+export function offlineText(id: string): string {
+  return `${id} is offline; start it, or flash it over SSH`;
+}
+
+export function smallerChunksText(limit: number): string {
+  return `the broker limits messages to about ${limit} bytes; using smaller chunks`;
+}
+
+export function skippedProgramText(id: string, reason: string): string {
+  return `skipping the program of ${id}: ${reason}`;
+}
+
+export function withheldProgramText(reason: string): string {
+  return `the program was not sent: ${reason}`;
+}
+
+export function otherCommandText(id: string): string {
+  return (
+    `the swarm file on ${id} starts a different command than yours, ` +
+    `and cannot be updated over MQTT; ${FLASH_DIRECTLY}`
+  );
 }
 
 /** Resolves to whether `condition` became true in time. Rejects on Ctrl-C. */
