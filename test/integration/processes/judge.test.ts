@@ -142,45 +142,57 @@ describe('the judge', () => {
     ]);
   });
 
-  test('passes on exits for failures that nobody expected', () => {
+  test('reports an exit for an unexpected failure', () => {
     const lines = [exit(1, 'r1', 1, 'not-renewed'), exit(2, 'r1', 2, 'missed-dock')];
     expect(judge(lines, nobody)).toEqual(['exit of r1 from p1: missed-dock']);
     expect(judge(lines, { ...nobody, expectedExits: ['missed-dock'] })).toEqual([]);
   });
 
-  test('sees a boot number that comes again', () => {
+  test('reports a repeated boot number', () => {
     const lines = [line(1, 'r1', 'boot'), line(9, 'r1', 'boot')];
     expect(judge(lines, nobody)).toEqual(['S5: r1 booted as 1 after 1']);
     expect(judge(lines, { ...nobody, lostDisks: ['r1'] })).toEqual([]);
   });
 
-  test('names who never got in', () => {
+  test('reports a robot that never entered', () => {
     expect(judge([enter(1, 'r1', 1, 2)], { robots: ['r1', 'r2'] })).toEqual([
       'L1: r2 never got in',
     ]);
   });
 
-  test('passes on the alarms that nobody expected', () => {
-    const lines = [line(1, 'p1', 'alarm', { reason: 'the pad is occupied' })];
-    expect(alarms(lines)).toEqual(['alarm of p1: the pad is occupied']);
-    expect(alarms(lines, [/occupied/])).toEqual([]);
+  const alarm = (mono: number, code: string) => line(mono, 'r1', 'alarm', { code, reason: 'why' });
+  const body = (mono: number, phase: string) => line(mono, 'r1', 'body', { phase, battery: 5 });
+
+  test('reports an alarm unless its code or its text is expected', () => {
+    const lines = [alarm(1, 'pad-blocked')];
+    expect(alarms(lines, ['no-charge', /how/])).toEqual(['alarm pad-blocked of r1: why']);
+    expect(alarms(lines, ['pad-blocked'])).toEqual([]);
+    expect(alarms(lines, [/why/])).toEqual([]);
   });
 
-  test('a robot that runs low while it waits is none of them, one that is beyond hope is', () => {
-    const reasons = [
-      'battery at 10 %: r1 has parked and is waiting for p1',
-      'battery at 0 %: r1 has parked and needs help',
-    ];
-    const lines = reasons.map((reason, index) => line(index, 'r1', 'alarm', { reason }));
-    expect(alarms(lines)).toEqual([`alarm of r1: ${reasons[1]}`]);
+  test('derives the code of an alarm from a release without codes', () => {
+    const lines = [line(1, 'r1', 'alarm', { reason: 'GPIO4 failed' })];
+    expect(alarms(lines)).toHaveLength(1);
+    expect(alarms(lines, ['board-unavailable'])).toEqual([]);
   });
 
-  test('no majority is none of them when somebody leads in the end', () => {
-    const reason = 'no majority of the robots votes: lost tokens cannot be replaced';
-    const alarm = (mono: number) => line(mono, 'r1', 'alarm', { reason });
+  test('accepts a critical battery only while the robot waits for a pad', () => {
+    for (const phase of ['requesting', 'waiting'])
+      expect(alarms([body(1, phase), alarm(2, 'battery-critical')])).toEqual([]);
+    expect(alarms([body(1, 'parked'), alarm(2, 'battery-critical')])).toHaveLength(1);
+  });
+
+  test('accepts an unavailable program only before its first report after a boot', () => {
+    const unavailable = alarm(3, 'program-unavailable');
+    expect(alarms([unavailable])).toEqual([]);
+    expect(alarms([body(1, 'working'), unavailable])).toHaveLength(1);
+    expect(alarms([body(1, 'working'), line(2, 'r1', 'boot'), unavailable])).toEqual([]);
+  });
+
+  test('accepts a missing majority only if a leader is elected later', () => {
     const leader = line(2, 'r2', 'leader', { leader: 'r2', epoch: 3 });
-    expect(alarms([alarm(1), leader])).toEqual([]);
-    expect(alarms([leader, alarm(3)])).toHaveLength(1);
-    expect(alarms([alarm(1)])).toHaveLength(1);
+    expect(alarms([alarm(1, 'no-majority'), leader])).toEqual([]);
+    expect(alarms([leader, alarm(3, 'no-majority')])).toHaveLength(1);
+    expect(alarms([alarm(1, 'no-majority')])).toHaveLength(1);
   });
 });

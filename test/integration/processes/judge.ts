@@ -5,8 +5,8 @@
  * check is a pure function over trace lines and returns what is wrong, in words; nothing is fine.
  */
 
-import { type ExitReason, isControllerFence } from '../../../src/protocol/index.ts';
-import { ALARM } from './alarm-patterns.ts';
+import { withReleasedCode } from '../../../monitor/view/released-alarms.ts';
+import { type AlarmCode, type ExitReason, isControllerFence } from '../../../src/protocol/index.ts';
 
 /** A line of a trace, as docs have it; further fields depend on the event. */
 export interface TraceLine {
@@ -21,6 +21,7 @@ export interface TraceLine {
   readonly fence?: readonly [epoch: number, counter: number];
   readonly until?: number;
   readonly reason?: string;
+  readonly code?: string;
   readonly robot?: string;
   readonly leader?: string;
   readonly member?: string;
@@ -195,22 +196,47 @@ function bootsThatFall(lines: readonly TraceLine[], lostDisks: readonly string[]
   return violations;
 }
 
+/** An alarm's code. A pattern matches its text, and is only for causes that share a code. */
+type ExpectedAlarm = AlarmCode | RegExp;
+
+/** What a member's trace has shown since it booted. */
+interface MemberState {
+  phase?: string | undefined;
+  hasBodyReported?: boolean;
+}
+
 /**
  * Correct on any busy machine: bodies that run thousands of times too fast need more than a pad
- * can give, and a member may want the pad before the other processes have started.
+ * can give, and a member may want the pad before the other processes or its program have started.
  */
-const LOAD_ALARMS = [ALARM.runsLow, ALARM.fewAnswers, ALARM.programStarting];
+function isCausedByLoad(code: string, { phase, hasBodyReported }: MemberState): boolean {
+  if (code === 'battery-critical') return phase === 'requesting' || phase === 'waiting';
+  return code === 'join-incomplete' || (code === 'program-unavailable' && !hasBodyReported);
+}
 
-/** An alarm is for a person to look at; a run says which ones it provokes. */
-export function alarms(lines: readonly TraceLine[], expected: readonly RegExp[] = []): string[] {
-  const known = [...LOAD_ALARMS, ...expected];
-  const ledMs = byTime(lines).findLast(({ event }) => event === 'leader')?.mono ?? 0;
-  // A missing majority is correct until the next election succeeds.
-  const isKnown = ({ reason, mono }: TraceLine) =>
-    known.some((one) => one.test(reason!)) || (mono < ledMs && ALARM.noMajority.test(reason!));
-  return lines
-    .filter((line) => line.event === 'alarm' && !isKnown(line))
-    .map(({ from, reason }) => `alarm of ${from}: ${reason}`);
+/** The alarms that neither the run nor the load of the machine explains. */
+export function alarms(
+  lines: readonly TraceLine[],
+  expected: readonly ExpectedAlarm[] = [],
+): string[] {
+  const ordered = byTime(lines);
+  const ledMs = ordered.findLast(({ event }) => event === 'leader')?.mono ?? 0;
+  const states = new Map<string, MemberState>();
+  const unexplained: string[] = [];
+  for (const line of ordered) {
+    const { event, from, mono, reason = '' } = line;
+    if (event === 'boot' || !states.has(from)) states.set(from, {});
+    const state = states.get(from)!;
+    if (event === 'body') state.phase = line.phase;
+    if (event === 'admit' || typeof line.battery === 'number') state.hasBodyReported = true;
+    if (event !== 'alarm') continue;
+    const { code } = withReleasedCode({ code: line.code, reason }, 'other-alarm');
+    if (expected.some((one) => (one instanceof RegExp ? one.test(reason) : one === code))) continue;
+    // A missing majority is correct until the next election succeeds.
+    if (isCausedByLoad(code, state) || (code === 'no-majority' && mono < ledMs)) continue;
+    unexplained.push(`alarm ${code} of ${from}: ${reason}`);
+  }
+  return unexplained;
 }
 
 /** Whether a run without broken hardware may end a stay for this reason. */
@@ -249,7 +275,7 @@ function neverIn(lines: readonly TraceLine[], robots: readonly string[]): string
 export interface JudgeOptions {
   /** Robots of which each must have got in. */
   readonly robots: readonly string[];
-  readonly expectedAlarms?: readonly RegExp[];
+  readonly expectedAlarms?: readonly ExpectedAlarm[];
   readonly expectedExits?: readonly ExitReason[];
   /** Members whose durable state the run has damaged. */
   readonly lostDisks?: readonly string[];
