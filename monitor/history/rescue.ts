@@ -1,7 +1,7 @@
 /** Copies the readable rows of a damaged or incompatible history into a new one. */
 
 import { DatabaseSync } from 'node:sqlite';
-import { columnsOf, TABLES, type Table } from './schema.ts';
+import { backfill, columnsOf, TABLES, type Table } from './schema.ts';
 
 /** If the new file fills up, at most this many copied rows are lost. */
 const ROWS_A_TRANSACTION = 5000;
@@ -13,6 +13,7 @@ export function rescue(backupPath: string, database: DatabaseSync): number {
   try {
     old = new DatabaseSync(backupPath, { readOnly: true });
     for (const table of TABLES) rows += copy(old, database, table);
+    backfill(database);
   } catch {
     // The old schema is unreadable, or the new file is full.
   }

@@ -68,13 +68,25 @@ CREATE INDEX IF NOT EXISTS figures_at ON figures (at_ms);
 CREATE TABLE IF NOT EXISTS periods (id INTEGER PRIMARY KEY, period TEXT NOT NULL DEFAULT '');
 `;
 
-/** Earlier releases kept the reason for the end of a stay only in the `exit` event. */
-const COPY_REASONS = `UPDATE stays SET reason = (
-  SELECT what ->> 'reason' FROM events
-  WHERE at_ms BETWEEN stays.until_ms AND stays.until_ms + 1000 AND event = 'exit'
-    AND member = stays.robot AND pad = stays.pad AND json_valid(what)
-    AND what ->> '$.fence[1]' IS stays.counter
-  ORDER BY at_ms LIMIT 1) WHERE until_ms IS NOT NULL`;
+/**
+ * Releases up to 0.2.0 keep the reason for the end of a stay only in the `exit` event, and leave
+ * `seen_ms` empty. Stays that are older than all events are skipped without a search.
+ */
+const COPY_REASONS = `UPDATE stays SET reason = found.reason FROM (
+  SELECT id, (
+    SELECT what ->> 'reason' FROM events
+    WHERE at_ms BETWEEN stays.until_ms AND stays.until_ms + 1000 AND event = 'exit'
+      AND member = stays.robot AND pad = stays.pad AND json_valid(what)
+      AND what ->> '$.fence[1]' IS stays.counter
+    ORDER BY at_ms LIMIT 1) AS reason
+  FROM stays WHERE until_ms >= (SELECT min(at_ms) - 1000 FROM events)
+    AND seen_ms IS NULL AND stays.reason IS NULL) AS found
+  WHERE stays.id = found.id AND found.reason IS NOT NULL`;
+
+/** Completes the rows of earlier releases. After a rollback, these can be anywhere in the file. */
+export function backfill(database: DatabaseSync): void {
+  database.exec(COPY_REASONS);
+}
 
 /** The tables with dated rows. */
 export const TABLES = [
@@ -138,7 +150,7 @@ export function addMissing(database: DatabaseSync): readonly string[] {
       }
   }
   database.exec(SCHEMA);
-  if (added.includes('stays.reason')) database.exec(COPY_REASONS);
+  backfill(database);
   database.exec(`PRAGMA user_version = ${SCHEMA_VERSION}; COMMIT;`);
   whole.close();
   return added.filter((name) => !ADDED_LATER.test(name));

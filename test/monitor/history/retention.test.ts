@@ -159,11 +159,14 @@ describe.each(RELEASES)('the history of release $name', (release) => {
 
   it('gets the outcomes of its charges from its events', () => {
     const path = copy('outcomes');
-    const exits = rowsIn(path).events!.filter((row) => row.event === 'exit');
+    const { events, stays } = rowsIn(path);
+    const exits = events!.filter((row) => row.event === 'exit');
+    // A robot that died on the pad has no exit. Since 0.3.0, its stay has a reason nevertheless.
+    const unended = stays!.flatMap(({ until_ms, reason }) => (until_ms ? [] : (reason ?? [])));
     const { history } = stage(path, { keepMs: null }, { nowMs: toMs + DAY_MS });
     const reasons = history.queries.charges(EVER).charges.flatMap(({ reason }) => reason ?? []);
     expect(reasons.sort()).toEqual(
-      exits.map(({ what }) => JSON.parse(what as string).reason).sort(),
+      [...exits.map(({ what }) => JSON.parse(what as string).reason), ...unended].sort(),
     );
     expect(reasons).toContain('done');
   });
@@ -183,5 +186,48 @@ describe.each(RELEASES)('the history of release $name', (release) => {
     expect(second.history.event(event(second.nowMs, 'r1', 'boot'), null).id).toBe(id + 2);
     settle(second);
     expect(second.history.status()).toMatchObject({ lost: 0, trouble: null });
+  });
+});
+
+describe('a charge that an earlier release recorded during a rollback', () => {
+  /** Writes the columns of release 0.2.0. Only the first of the two charges has its `exit` event. */
+  function rolledBack(name: string): string {
+    const path = join(folder, name);
+    stage(path).history.close();
+    const database = new DatabaseSync(path);
+    database.exec(`
+      INSERT INTO stays (at_ms, until_ms, pad, robot, epoch, counter) VALUES
+        (${START_MS + 1000}, ${START_MS + 5000}, 'p1', 'r1', 1, 7),
+        (${START_MS + 6000}, ${START_MS + 9000}, 'p1', 'r2', 1, 8);
+      INSERT INTO events (at_ms, member, event, pad, what) VALUES
+        (${START_MS + 5000}, 'r1', 'exit', 'p1', '{"fence":[1,7],"reason":"done"}')`);
+    database.close();
+    return path;
+  }
+
+  function outcomesIn(path: string): string[] {
+    const { history } = stage(path, {}, { nowMs: START_MS + 60_000 });
+    const { charges } = history.queries.charges(EVER);
+    history.close();
+    return charges.map(({ robot, outcome }) => `${robot} ${outcome}`);
+  }
+
+  function change(path: string, sql: string): string {
+    const database = new DatabaseSync(path);
+    database.exec(sql);
+    database.close();
+    return path;
+  }
+
+  it('gets its outcome at the next upgrade, and keeps it after the events expire', () => {
+    const path = rolledBack('upgraded-again');
+    expect(outcomesIn(path)).toEqual(['r2 unknown', 'r1 completed']);
+    const later = change(path, `UPDATE events SET event = 'boot'`);
+    expect(outcomesIn(later)).toEqual(['r2 unknown', 'r1 completed']);
+  });
+
+  it('gets its outcome when it is recovered from an unusable file', () => {
+    const path = change(rolledBack('recovered'), 'PRAGMA user_version = 99');
+    expect(outcomesIn(path)).toEqual(['r2 unknown', 'r1 completed']);
   });
 });
