@@ -33,6 +33,8 @@ interface WatchOptions {
 export interface SwarmWatch {
   readonly link: ClusterLink;
   view(): SwarmView;
+  /** The members that are listed as online, but whose retained states look out of date. */
+  awaitedMembers(): string[];
   /**
    * Resolves when all retained messages have arrived. Rejects with UserError if there is no broker.
    */
@@ -96,6 +98,10 @@ export function watchSwarm(
   return {
     link,
     view,
+    awaitedMembers() {
+      fold.tick(Date.now());
+      return fold.awaitedMembers();
+    },
     async ready() {
       await link.triedAllNodes();
       let untilMs = performance.now() + MAX_WAIT_MS;

@@ -57,6 +57,10 @@ export class SteadyFold implements FoldPort {
     return this.shown(this.fold.allAlarms());
   }
 
+  awaitedMembers(): string[] {
+    return this.fold.awaitedMembers();
+  }
+
   changes(): ReturnType<FoldPort['changes']> {
     const changes = this.fold.changes();
     if (!this.hasStepped) return changes === null ? null : this.shown(changes);

@@ -51,7 +51,7 @@ function isStillOccupying({ id, member, pad }: AlarmView, { pads }: SwarmView): 
 }
 
 /** A retained `online` proves nothing, because a member can die together with its broker. */
-function isHeard({ online, heardAtMs }: MemberView, { broker }: SwarmView): boolean {
+export function isHeard({ online, heardAtMs }: MemberView, { broker }: SwarmView): boolean {
   return online === true && heardAtMs !== null && heardAtMs >= broker.sinceMs;
 }
 

@@ -6,7 +6,7 @@
  */
 
 import type { AlarmView, MemberView, SwarmView } from '../view/view.ts';
-import { memberOf, membersOf } from './evidence.ts';
+import { isHeard, memberOf, membersOf } from './evidence.ts';
 
 /** A stopped member, and the boot number with which it stopped. */
 export type SavedStop = readonly [id: string, boot: number | null];
@@ -87,8 +87,8 @@ export class PlannedStops {
 }
 
 function isRunningAgain(member: MemberView, stop: Stop, view: SwarmView, nowMs: number): boolean {
-  const { boot, online, heardAtMs } = member;
+  const { boot, heardAtMs } = member;
   if (boot !== null && stop.boot !== null && boot !== stop.boot) return true;
-  const wasJustHeard = heardAtMs !== null && view.atMs - heardAtMs < JUST_HEARD_MS;
-  return nowMs > stop.exitsByMs && online !== false && wasJustHeard;
+  const wasJustHeard = isHeard(member, view) && view.atMs - heardAtMs! < JUST_HEARD_MS;
+  return nowMs > stop.exitsByMs && wasJustHeard;
 }

@@ -11,7 +11,7 @@ import { conditionsOf } from './fold/conditions.ts';
 import { isUp } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
 import { HostileInput } from './fold/hostile-input.ts';
-import { checkRetainedAge, noteSignOfLife, updatePresence } from './fold/presence.ts';
+import { checkRetainedAge, isAwaited, noteSignOfLife, updatePresence } from './fold/presence.ts';
 import { Registry } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
 import { detectOverlap } from './fold/stays.ts';
@@ -139,8 +139,8 @@ export class SwarmFold {
           { online: true, retained: member.online === null },
           this.nowMs,
         );
-    } else if (telemetry.what === 'state' && telemetry.state.t !== undefined)
-      checkRetainedAge(member, telemetry.state.t, this.context());
+    } else if (telemetry.what === 'state')
+      checkRetainedAge(member, telemetry.state, this.context());
     switch (telemetry.what) {
       case 'availability':
         takeAvailability(registry, member, telemetry, this.nowMs);
@@ -210,6 +210,12 @@ export class SwarmFold {
     return this.alarms;
   }
 
+  /** The members that the broker lists as online, but whose retained states look out of date. */
+  awaitedMembers(): string[] {
+    const { robots, pads } = this.registry;
+    return [...robots.values(), ...pads.values()].filter(isAwaited).map(({ id }) => id);
+  }
+
   /** What has changed since the last call, or null for nothing. */
   changes(): Changes | null {
     this.refresh();
@@ -240,6 +246,7 @@ export class SwarmFold {
       member.online = null;
       member.onlineSinceMs = null;
       member.stale = true;
+      member.recentAtMs = null;
       this.registry.touch(member);
       this.registry.markZoneDirty(member);
     }

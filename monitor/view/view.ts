@@ -58,9 +58,9 @@ export interface MemberView {
   readonly unknown?: 'no-data' | 'gateway';
   /** When `online` last changed. */
   readonly onlineSinceMs: number | null;
-  /** The time of the last state that was not retained. */
+  /** The time of the last state. A retained one counts only while it is not stale. */
   readonly heardAtMs: number | null;
-  /** The data comes from a retained state, and nothing newer has arrived. */
+  /** The data may be out of date. A recent retained state of an online member is not stale. */
   readonly stale: boolean;
   /** The member is offline and an operator has acknowledged that. Reset by its next message. */
   readonly looked: boolean;

@@ -33,10 +33,10 @@ export async function run(command: TopCommand): Promise<void> {
   else await live(watch);
 }
 
-async function once({ link, ready, view }: SwarmWatch): Promise<void> {
+async function once({ link, ready, view, awaitedMembers }: SwarmWatch): Promise<void> {
   try {
     await ready();
-    await confirmOldStates(view);
+    await confirmOldStates(awaitedMembers);
     process.stdout.write(`${JSON.stringify(view())}\n`);
   } finally {
     await link.close();
@@ -47,22 +47,15 @@ async function once({ link, ready, view }: SwarmWatch): Promise<void> {
  * A retained state that looks old is from a dead member, or from one whose clock is wrong. Only
  * the member's next state tells which.
  */
-async function confirmOldStates(view: SwarmWatch['view']): Promise<void> {
-  const doubted = () => {
-    const { robots, pads } = view();
-    const members = [...Object.values(robots), ...Object.values(pads)];
-    return members
-      .filter(({ unknown, looked }) => unknown === 'no-data' && !looked)
-      .map(({ id }) => id);
-  };
-  const ids = doubted();
+async function confirmOldStates(awaitedMembers: SwarmWatch['awaitedMembers']): Promise<void> {
+  const ids = awaitedMembers();
   if (ids.length === 0) return;
   say(
     `the last status of ${formatList(ids)} may be out of date; waiting up to ${formatDuration(STATE_WITHIN_MS)} for an update`,
   );
   // The margin lets the view be evaluated once more.
   const untilMs = performance.now() + STATE_WITHIN_MS + 2 * REDRAW_MS;
-  while (doubted().length > 0 && performance.now() < untilMs) await sleep(REDRAW_MS);
+  while (awaitedMembers().length > 0 && performance.now() < untilMs) await sleep(REDRAW_MS);
 }
 
 async function live({ link, view }: SwarmWatch): Promise<void> {

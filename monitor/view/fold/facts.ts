@@ -33,6 +33,8 @@ export interface MemberFacts {
   backAtMs: number | null;
   /** When the retained state was written, by the member's wall clock. */
   keptFromMs: number | null;
+  /** That time on the hub's clock, while a running member need not have replaced the state yet. */
+  recentAtMs: number | null;
   /**
    * When an operator acknowledged the member's silence (hub's wall clock). Reset by a new message.
    */
@@ -214,6 +216,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     wasDown: false,
     backAtMs: null,
     keptFromMs: null,
+    recentAtMs: null,
     lookedAtMs: null,
     lookedStateT: null,
     at: null,

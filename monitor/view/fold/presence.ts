@@ -4,9 +4,12 @@
  * A retained `online` outlives a member that lost power together with its broker, and a gateway's
  * last wills say nothing about the members behind it.
  */
+import type { MemberState } from '../telemetry.ts';
 import type { AlarmContext } from './alarm-context.ts';
 import {
+  isAcknowledged,
   isDown,
+  isUnconfirmed,
   type MemberFacts,
   type PadFacts,
   type RobotFacts,
@@ -31,19 +34,39 @@ export function noteSignOfLife(registry: Registry, member: Member, atMs: number)
 }
 
 /**
- * Doubts a member whose retained state has an implausible time. That is no proof, because its clock
- * may be wrong: a member that runs ends the doubt with its next state.
+ * Trusts a recent retained state, and doubts a member whose retained state has an implausible time.
+ * That is no proof, because its clock may be wrong: a member that runs ends the doubt with its next
+ * state.
  */
 export function checkRetainedAge(
   member: Member,
-  writtenAtMs: number,
-  { registry, broker, nowMs, silentAfterMs }: AlarmContext,
+  { t, via }: Pick<MemberState, 't' | 'via'>,
+  context: AlarmContext,
 ): void {
-  if (member.signAtMs !== null && member.signAtMs >= broker.sinceMs) return;
-  const ageMs = nowMs - writtenAtMs + (member.clock.view?.offsetMs ?? 0);
-  if (Math.abs(ageMs) <= silentAfterMs) return;
+  const { registry, broker, nowMs, silentAfterMs } = context;
+  member.recentAtMs = null;
+  if (t === undefined) return;
+  const ageMs = nowMs - t + (member.clock.view?.offsetMs ?? 0);
+  // Even with a clock that is ahead, the state must not pass for one heard on this connection.
+  if (Math.abs(ageMs) <= refreshedWithinMs(via ?? null, context))
+    member.recentAtMs = Math.min(nowMs - ageMs, broker.sinceMs - 1);
+  const wasHeardLive = member.signAtMs !== null && member.signAtMs >= broker.sinceMs;
+  if (wasHeardLive || Math.abs(ageMs) <= silentAfterMs) return;
   member.doubt ??= { sinceMs: nowMs, ageMs };
   markChanged(registry, member);
+}
+
+/** On a slow radio, a gateway gets states less often. `silentAfterMs` spans more than three. */
+function refreshedWithinMs(via: string | null, context: AlarmContext): number {
+  const { silentAfterMs, stateWithinMs = silentAfterMs } = context;
+  return via === null ? stateWithinMs : Math.max(stateWithinMs, silentAfterMs / 3);
+}
+
+/** Whether only the member's next state can show if its clock is wrong or it has died. */
+export function isAwaited(member: MemberFacts): boolean {
+  if (member.online === false || member.isBehindGateway) return false;
+  if (isUnconfirmed(member)) return wasHeard(member) && !(isDown(member) && isAcknowledged(member));
+  return member.online === true && member.keptFromMs !== null && member.recentAtMs === null;
 }
 
 export function updatePresence(context: AlarmContext): void {
@@ -55,11 +78,19 @@ export function updatePresence(context: AlarmContext): void {
   for (const members of [registry.pads, registry.robots])
     for (const member of members.values()) {
       updateGateway(member, context);
+      expireRecentState(member, context);
       if (isDown(member) === member.wasDown) continue;
       member.wasDown = !member.wasDown;
       member.backAtMs = member.wasDown || member.isBehindGateway ? null : nowMs;
     }
   for (const zone of registry.zones.values()) updateOutage(zone, context);
+}
+
+function expireRecentState(member: Member, context: AlarmContext): void {
+  const { recentAtMs, via } = member;
+  if (recentAtMs === null || context.nowMs - recentAtMs <= refreshedWithinMs(via, context)) return;
+  member.recentAtMs = null;
+  context.registry.touch(member);
 }
 
 function updateOverdue(member: Member, context: AlarmContext): void {

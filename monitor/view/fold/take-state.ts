@@ -26,6 +26,8 @@ export function takeAvailability(
     member.lookedAtMs = null;
   }
   if (member.online === online) return;
+  // The retained state is from before this change.
+  if (!retained) member.recentAtMs = null;
   // A retained value has an unknown age.
   member.onlineSinceMs = retained && member.online === null ? null : atMs;
   member.online = online;
@@ -56,6 +58,7 @@ export function takeState(
   } else {
     member.stale = false;
     member.keptFromMs = null;
+    member.recentAtMs = null;
     member.lookedAtMs = null;
     member.heardAtMs = atMs;
     if (state.via === undefined) member.clock.take(atMs, state.t, state.mono);

@@ -4,6 +4,7 @@ import {
   isAcknowledged,
   isDown,
   isUnconfirmed,
+  isUp,
   type MemberFacts,
   type PadFacts,
   type RobotFacts,
@@ -17,14 +18,15 @@ function toMemberView(member: MemberFacts): MemberView {
   const { at, leader, epoch, fault, faultCode, alarm, report, via, health, links, clock } = member;
   const hasNoData = online !== false && wasHeard(member) && isUnconfirmed(member);
   const unknown = member.isBehindGateway ? 'gateway' : hasNoData && 'no-data';
+  const recentAtMs = isUp(member) ? member.recentAtMs : null;
   return {
     id,
     zone,
     online: hasNoData ? null : online,
     ...(unknown && { unknown }),
     onlineSinceMs,
-    heardAtMs,
-    stale: stale || Boolean(unknown),
+    heardAtMs: recentAtMs === null ? heardAtMs : Math.max(heardAtMs ?? 0, recentAtMs),
+    stale: (stale && recentAtMs === null) || Boolean(unknown),
     looked: isDown(member) && isAcknowledged(member),
     at,
     boot,

@@ -122,10 +122,10 @@ test('two leaders in one epoch at once; in two epochs when the older one says so
   );
 });
 
-test('a state that the broker kept claims nothing', () => {
+test('a leader claim in a retained state raises no alarm', () => {
   const stage = calm().at(1).state('r2', { leader: 'r2', epoch: 2 }, true);
   expect(alarms(stage.at(10))).toBe('');
-  expect(stage.view.robots.r2?.stale).toBe(true);
+  expect(stage.view.robots.r2?.leader).toBe('r2');
 });
 
 test('two robots that both say that they have the pad', () => {

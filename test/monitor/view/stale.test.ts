@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Stage } from './stage.ts';
 
-test('a state that the broker had kept is shown as such until a live one comes', () => {
+test('a retained state without an availability is stale until a live one arrives', () => {
   const stage = new Stage().at(1);
   stage.state('r1', { zone: 'east', phase: 'charging', battery: 50, boot: 3 }, true);
   expect(stage.view.robots.r1).toMatchObject({
@@ -16,9 +16,9 @@ test('a state that the broker had kept is shown as such until a live one comes',
   stage.at(2).state('r1', { zone: 'east', phase: 'charging', battery: 51, boot: 3 });
   expect(stage.view.robots.r1).toMatchObject({ stale: false, battery: 51 });
   expect(stage.view.robots.r1?.heardAtMs).toBe(stage.view.atMs);
-  // After a break of the link the broker sends again what it has kept meanwhile.
+  // After a reconnect, the broker sends its retained state again.
   stage.at(60).state('r1', { zone: 'east', phase: 'working', battery: 90, boot: 3 }, true);
-  expect(stage.view.robots.r1).toMatchObject({ stale: true, phase: 'working', battery: 90 });
+  expect(stage.view.robots.r1).toMatchObject({ stale: false, phase: 'working', battery: 90 });
 });
 
 test('the broker goes down: everything keeps its last value', () => {
