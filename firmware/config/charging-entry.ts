@@ -3,7 +3,8 @@
 import * as z from 'zod';
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
-import { daysSchema, timeOfDay, timeZoneSchema } from './schedule-entry.ts';
+import { daysSchema, timeOfDay } from './schedule-entry.ts';
+import { timeZoneSchema } from './time-zone-entry.ts';
 
 const MAX_APPROACH_MS = 24 * 3_600_000;
 /** A robot ignores a sudden drop of its battery for this long. */

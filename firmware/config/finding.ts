@@ -6,6 +6,7 @@
 import type { Problem } from './config-error.ts';
 import { type Path, pathText, startsWith } from './path.ts';
 import type { Source } from './source.ts';
+import { thousandsDotHint } from './written-number.ts';
 
 /** An applied `--set` option. */
 export interface Setting {
@@ -14,6 +15,8 @@ export interface Setting {
   readonly option: string;
   /** The value exactly as typed. */
   readonly typed: string;
+  /** Like `Source.typedAt`, for a path inside the value. */
+  readonly typedAt?: (path: Path) => string | null;
   /** A character in the value that looks like another one. */
   readonly suspect?: Problem | undefined;
 }
@@ -28,8 +31,8 @@ export interface Finding {
   readonly also?: readonly Path[];
   readonly what: string;
   readonly mend: string;
-  /** A string is expected, and YAML read the unquoted value as a number or a boolean. */
-  readonly wantsQuotes?: boolean;
+  /** A better message from the unquoted value as typed, which YAML turns from 18.30 into 18.3. */
+  readonly withTyped?: (typed: string) => Pick<Finding, 'what' | 'mend'>;
 }
 
 /**
@@ -79,27 +82,34 @@ export function withCause(
 }
 
 function problemOf(finding: Finding, source: Source, settings: readonly Setting[]): Problem {
-  const { what } = finding;
   const paths = [finding.path, ...(finding.also ?? [])];
-  const path = pathText(finding.path);
+  const typed = typedValue(finding.path, source, settings);
+  const worded = (typed === null ? undefined : finding.withTyped?.(typed)) ?? finding;
+  // A value that is a thousand times too small is the likely cause of any problem with it.
+  const [mend = worded.mend] = (finding.atKey ? [] : paths).flatMap(
+    (touched) => thousandsDotHint(touched, typedValue(touched, source, settings)) ?? [],
+  );
+  const problem = { path: pathText(finding.path), what: worded.what, mend };
   for (const touched of paths) {
     const setting = settings.findLast((candidate) => isBehind(candidate, touched, source));
-    if (setting !== undefined) {
-      const hint = hintOf(finding, setting.typed);
-      return { where: setting.option, line: null, column: null, path, what, mend: hint };
-    }
+    if (setting !== undefined)
+      return { where: setting.option, line: null, column: null, ...problem };
   }
   const written = paths.find((candidate) => source.has(candidate)) ?? finding.path;
   const { line, column } = source.positionOf(written, finding.atKey ?? false);
-  const hint = hintOf(finding, source.typedAt(written));
-  return { where: `${source.shown}:${line}:${column}`, line, column, path, what, mend: hint };
+  return { where: `${source.shown}:${line}:${column}`, line, column, ...problem };
 }
 
-/** Quotes the text as typed, because YAML has already turned 0012 into 12. */
-function hintOf({ path, mend: hint, wantsQuotes }: Finding, typed: string | null): string {
-  if (!wantsQuotes || typed === null) return hint;
-  const key = path.at(-1);
-  return `put the value in quotes: ${typeof key === 'string' ? `${key}: ` : ''}"${typed}"`;
+/** The value at `path` as it was typed in an option or in the file; null if that is unknown. */
+export function typedValue(
+  path: Path,
+  source: Source,
+  settings: readonly Setting[],
+): string | null {
+  const setting = settings.findLast((candidate) => startsWith(path, candidate.path));
+  if (setting === undefined) return source.typedAt(path);
+  const inside = path.slice(setting.path.length);
+  return inside.length === 0 ? setting.typed : (setting.typedAt?.(inside) ?? null);
 }
 
 /** Whether the option set the path `touched` or one of its parents, or implicitly created it. */

@@ -68,5 +68,6 @@ export {
 } from './text/read-file.ts';
 export { validateTimes } from './validate.ts';
 export { chargingFractions, validateCharging } from './validate-charging.ts';
+export { misleadingValues } from './warnings.ts';
 export { parseWebhookUrl } from './webhook-url.ts';
 export { readZones } from './zones.ts';

@@ -33,7 +33,7 @@ import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
 import { chargingWarnings } from './validate-charging.ts';
-import { numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
+import { misleadingValues, numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
 import { readZone, readZones } from './zones.ts';
 
 interface LoadOptions {
@@ -134,6 +134,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
       };
     }),
     ...located([
+      ...misleadingValues(source, settings),
       ...warningsIn(value, config, now),
       ...chargingWarnings(value),
       ...numberedZone(source),

@@ -22,8 +22,8 @@ export function isMapping(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The entries of `robots` or `pads` in a swarm file that may be invalid, with their paths. */
-export function membersAt(value: unknown, kind: 'robots' | 'pads') {
+/** The entries of a list of members in a swarm file that may be invalid, with their paths. */
+export function membersAt(value: unknown, kind: 'robots' | 'pads' | 'corridors') {
   const members = valueAt(value, [kind]);
   return (Array.isArray(members) ? members : []).map((member: unknown, index) => {
     return { member, path: [kind, index] satisfies Path };

@@ -1,4 +1,4 @@
-/** The times, days and time zone of `charging.schedule`. Errors translate other common notations. */
+/** The times and days of `charging.schedule`. Errors translate other common notations. */
 
 import * as z from 'zod';
 import {
@@ -7,7 +7,6 @@ import {
   WEEKDAYS,
   type Weekday,
 } from '../../src/roles/charging/schedule.ts';
-import { nearest } from './nearest.ts';
 
 export function timeOfDay(description: string, example: string) {
   return z
@@ -21,16 +20,16 @@ const NAMED_TIMES = new Map([
   ['midnight', '00:00'],
 ]);
 
-function timeHint(text: string): string {
+export function timeHint(text: string): string {
   const lower = text.trim().toLowerCase();
   const meant = NAMED_TIMES.get(lower) ?? twentyFourHourTime(lower);
   if (meant !== null) return `use 24-hour format: "${meant}"`;
   return 'use a time from "00:00" to "24:00", such as "18:30"';
 }
 
-/** Converts `6pm`, `6:30 p.m.`, `18.30`, `18h`, `1830` and `18:30:00`. */
+/** Converts `6pm`, `6:30 p.m.`, `18.30`, `18,30`, `18h`, `1830` and `18:30:00`. */
 function twentyFourHourTime(text: string): string | null {
-  const match = /^(\d{1,2})[:.h]?([0-5]\d)?(?::\d\d)? ?(?:([ap])\.?m\.?)?$/.exec(text);
+  const match = /^(\d{1,2})[:.,h]?([0-5]\d)?(?::\d\d)? ?(?:([ap])\.?m\.?)?$/.exec(text);
   if (match === null) return null;
   const [, hours, minutes = '00', half] = match;
   if (half !== undefined && Number(hours) > 12) return null;
@@ -77,34 +76,4 @@ function daysMeantBy(text: string): string[] | null {
   if (ends.length > 2 || ends.includes(-1)) return null;
   const count = ((last - first + WEEKDAYS.length) % WEEKDAYS.length) + 1;
   return Array.from({ length: count }, (_, day) => WEEKDAYS[(first + day) % WEEKDAYS.length]!);
-}
-
-export const timeZoneSchema = z
-  .string()
-  .refine(isTimeZone, { error: ({ input }) => timeZoneHint(String(input)) })
-  .meta({
-    description:
-      'The IANA time zone of the schedule. Defaults to the system time zone of each robot.',
-    examples: ['Europe/Berlin'],
-  });
-
-/** Abbreviations are refused: `EST` has no daylight saving time, and `BST` is in Bangladesh. */
-function isTimeZone(name: string): boolean {
-  if (!/\/|^(?:UTC|GMT)$/i.test(name)) return false;
-  try {
-    new Intl.DateTimeFormat('en-US', { timeZone: name });
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-function timeZoneHint(text: string): string {
-  const zones = Intl.supportedValuesOf('timeZone');
-  const cityOf = (zone: string): string => zone.slice(zone.lastIndexOf('/') + 1);
-  const typed = cityOf(text.slice(0, 64)).replaceAll(' ', '_');
-  const city = typed.length > 4 ? nearest(typed, zones.map(cityOf)) : null;
-  const meant = zones.find((zone) => cityOf(zone) === city);
-  if (meant !== undefined) return `did you mean '${meant}'?`;
-  return 'use an IANA time zone, such as Europe/Berlin, America/New_York or UTC (see timedatectl list-timezones)';
 }

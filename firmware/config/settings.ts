@@ -12,6 +12,7 @@ import type { Setting } from './finding.ts';
 import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, pathText, withoutSecrets } from './path.ts';
 import { readYaml } from './read-yaml.ts';
+import { typedAt } from './source.ts';
 import type { Cause } from './yaml-causes.ts';
 
 /** Applies the values of --set to `value`, in order and in place. Throws ConfigError. */
@@ -52,7 +53,14 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       what: yaml.suspect.what,
       mend: yaml.suspect.mend,
     };
-    if (path !== null) settings.push({ path, option, typed, ...(suspect && { suspect }) });
+    if (path === null) continue;
+    settings.push({
+      path,
+      option,
+      typed,
+      typedAt: (inside) => typedAt(yaml.document, inside, false),
+      ...(suspect && { suspect }),
+    });
   }
   if (problems.length > 0) throw new ConfigError('the command line', problems);
   return settings;

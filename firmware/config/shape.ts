@@ -18,7 +18,9 @@ import {
   valueAt,
   withoutSecrets,
 } from './path.ts';
+import { timeHint } from './schedule-entry.ts';
 import { swarmSchema, type WrittenSwarm } from './schema.ts';
+import { hasSmallUnit, readingsOf } from './written-number.ts';
 
 type Issue = z.core.$ZodIssue;
 
@@ -75,9 +77,10 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
       if (value === undefined) return [missing(path, context)];
       const branch = issue.errors.find((issues) => fits(issues, value));
       if (branch !== undefined) return branch.flatMap((inner) => findingsOf(inner, path, context));
-      return [
-        { path, what: mustBe(path, kindsAt(path, context), value), mend: exampleOf(path, context) },
-      ];
+      const takesNumber = issue.errors.some(([first]) => isNumberExpected(first));
+      const hint =
+        (takesNumber && rewriteHint(path, 'number', context)) || exampleOf(path, context);
+      return [{ path, what: mustBe(path, kindsAt(path, context), value), mend: hint }];
     }
     case 'invalid_value': {
       if (value === undefined) return [missing(path, context)];
@@ -129,6 +132,10 @@ function findingsOf(issue: Issue, base: Path, context: SchemaContext): ShapeFind
   }
 }
 
+function isNumberExpected(issue: Issue | undefined): boolean {
+  return issue?.code === 'invalid_type' && issue.expected === 'number' && issue.path.length === 0;
+}
+
 /** A string that looks like a number needs quotes. */
 function asWritten(value: unknown): string {
   const looksOdd = typeof value === 'string' && /^[\d.+-]/.test(value);
@@ -159,15 +166,23 @@ function isSwitchedOn(path: Path, issue: Issue, context: SchemaContext): boolean
   return isOfKind && !isSwitch && schemaAt(path, context) instanceof z.ZodOptional;
 }
 
-/** The number or boolean that a text such as `35 %` or `yes` stands for, or null. */
-function meantBy(value: unknown, expected: string): string | null {
+/** The fix for a text such as `35 %`, `120,000` or `yes` that stands for a number or a boolean. */
+function rewriteHint(path: Path, expected: string, context: SchemaContext): string | null {
+  const value = valueAt(context.root, path);
   if (typeof value !== 'string') return null;
   const word = value.trim().toLowerCase();
+  const key = path.at(-1);
+  const use = typeof key === 'string' ? `use ${key}: ` : 'use ';
   if (expected === 'boolean')
-    return ON.includes(word) ? 'true' : OFF.includes(word) ? 'false' : null;
+    return ON.includes(word) || OFF.includes(word) ? `${use}${ON.includes(word)}` : null;
   if (expected !== 'number' && expected !== 'int') return null;
-  const number = /^(-?\d+(?:[.,]\d+)?) ?%?$/.exec(word)?.[1];
-  return number?.replace(',', '.') ?? null;
+  const [first, decimal] = readingsOf(word.replace(/ ?%$/, ''));
+  if (first === undefined) return null;
+  const takesFractions =
+    !hasSmallUnit(path) && isFit(Math.trunc(Number(decimal)) + 0.5, path, context);
+  if (decimal === undefined || !takesFractions) return `${use}${first}`;
+  if (!isFit(Number(first), path, context)) return `${use}${decimal}`;
+  return `${use}${first} if the separator marks thousands, or ${decimal} if it marks decimals`;
 }
 
 function typeMismatch(path: Path, expected: string, context: SchemaContext): ShapeFinding {
@@ -188,13 +203,31 @@ function typeMismatch(path: Path, expected: string, context: SchemaContext): Sha
       what,
       mend: 'use a separate link for each broker: radio: [{ mqtt: URL }, { mqtt: URL }]',
     };
-  const meant = meantBy(value, expected);
-  if (meant !== null) return { path, what, mend: `use ${path.at(-1)}: ${meant}` };
+  const rewrite = rewriteHint(path, expected, context);
+  if (rewrite !== null) return { path, what, mend: rewrite };
+  const finding = { path, what, mend: exampleOf(path, context) };
+  if (
+    typeof value === 'number' &&
+    typeof example === 'string' &&
+    /^(?:[a-z]{3} )?\d\d:\d\d$/.test(example)
+  ) {
+    const withTyped = (typed: string) => ({
+      what: invalidValue(path, typed),
+      mend: timeHint(typed),
+    });
+    return { ...finding, withTyped };
+  }
   const isWord = typeof value === 'number' || typeof value === 'boolean';
   // For a setting that accepts any text, such as a path, adding quotes is not the fix.
   const isName = isFit(String(value), path, context) && !isFit(' ', path, context);
-  const wantsQuotes = expected === 'string' && isWord && isName;
-  return { path, what, mend: exampleOf(path, context), wantsQuotes };
+  if (expected !== 'string' || !isWord || !isName) return finding;
+  const key = path.at(-1);
+  const name = typeof key === 'string' ? `${key}: ` : '';
+  const withTyped = (typed: string) => ({
+    what,
+    mend: `put the value in quotes: ${name}"${typed}"`,
+  });
+  return { ...finding, withTyped };
 }
 
 function mustBe(path: Path, expected: string, value: unknown): string {

@@ -130,7 +130,7 @@ function offsetOf(document: Document, path: Path, key: boolean): number {
   return offset;
 }
 
-function typedAt(document: Document, path: Path, key: boolean): string | null {
+export function typedAt(document: Document, path: Path, key: boolean): string | null {
   let node: unknown = document.contents;
   for (const [index, part] of path.entries()) {
     const side = key && index === path.length - 1 ? 'key' : 'value';

@@ -10,13 +10,15 @@ import { allRobots } from '../../src/protocol/index.ts';
 import { BODIES } from '../body/bodies.ts';
 import { mayHaveRawPassword } from '../mqtt/broker-url.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
-import type { Finding } from './finding.ts';
+import { type Finding, type Setting, typedValue } from './finding.ts';
 import { type Locations, matches } from './locations.ts';
-import { HOME, looksLikeKey, type Path, pathText, valueAt } from './path.ts';
+import { HOME, looksLikeKey, membersAt, type Path, pathText, valueAt } from './path.ts';
 import { radioPathsIn, transportWarnings } from './radio-entry.ts';
 import type { Source } from './source.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
+import { invertedOffset } from './time-zone-entry.ts';
 import { chargingFractions } from './validate-charging.ts';
+import { hasSmallUnit, thousandsDotHint } from './written-number.ts';
 
 const SECRET_FILES: readonly Path[] = [
   ['key', 'file'],
@@ -32,9 +34,43 @@ export function warningsIn(value: unknown, config: SwarmConfig, locations: Locat
     ...chargingFractions(value),
     ...chargingSeconds(config),
     ...rawPasswords(value),
+    ...inheritedNames(value),
     ...transportWarnings(value),
     ...BODIES.flatMap((body) => body.warnings?.(config) ?? []),
   ];
+}
+
+/** Values of a valid swarm file or scenario that do not mean what they appear to. */
+export function misleadingValues(source: Source, settings: readonly Setting[]): Finding[] {
+  const dotted = numberPaths(source.value, []).flatMap((path): Finding[] => {
+    const typed = hasSmallUnit(path) ? typedValue(path, source, settings) : null;
+    const mend = thousandsDotHint(path, typed);
+    if (mend === null) return [];
+    const what = `${path.at(-1)} is ${Number(typed)}, because the dot in ${typed} is a decimal point`;
+    return [{ path, what, mend }];
+  });
+  return [...dotted, ...invertedOffset(source.value)];
+}
+
+function numberPaths(value: unknown, path: Path): Path[] {
+  if (typeof value === 'number') return [path];
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, part]) =>
+    numberPaths(part, [...path, Array.isArray(value) ? Number(key) : key]),
+  );
+}
+
+/** The monitor drops every message with such a name, because any object seems to contain it. */
+function inheritedNames(value: unknown): Finding[] {
+  const members = (['robots', 'pads', 'corridors'] as const).flatMap((kind) =>
+    membersAt(value, kind).map(({ path }): Path => [...path, 'id']),
+  );
+  return [['zone'], ...members].flatMap((path) => {
+    const name = valueAt(value, path);
+    if (typeof name !== 'string' || !Object.hasOwn(Object.prototype, name)) return [];
+    const what = `the name '${name}' is reserved in JavaScript, so the monitor and commands such as roost top ignore all messages that contain it`;
+    return [{ path, what, mend: `use another name, such as ${name.replaceAll('_', '')}-1` }];
+  });
 }
 
 /**

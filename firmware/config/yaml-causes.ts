@@ -3,7 +3,7 @@
  * consequences, often in many places.
  */
 
-import { type Document, isCollection, isScalar, Lexer, type Pair, visit } from 'yaml';
+import { type Document, isScalar, Lexer, type Pair, type Scalar, visit } from 'yaml';
 import { describeOddCharacter, oddCharacters } from './text/clean-text.ts';
 
 export interface Cause {
@@ -15,6 +15,7 @@ export interface Cause {
 
 /** Deeper than any settings file, and still cheap to parse. */
 const MAX_BRACKETS = 64;
+const MAX_NUMBER_CHARACTERS = 32;
 const MANY_DASHES = /^[ \t]*(?:[-?:][ \t]+){64}/m;
 
 /** Detects nesting that would keep the parser busy for minutes. */
@@ -111,28 +112,21 @@ export function knownSyntaxCause(text: string): Cause | null {
 }
 
 /**
- * Keeps mapping keys as typed, so that 01 does not become 1. Returns duplicate keys, and numbers
- * with a decimal comma, which separates two settings inside braces.
+ * Keeps mapping keys as typed, so that 01 does not become 1, and keeps numbers with commas in one
+ * piece. Returns duplicate keys.
  */
 export function normalizeKeys(document: Document, text: string): Cause[] {
   const causes: Cause[] = [];
   visit(document, {
-    Map: (_, { items, flow }) => {
+    Map: (_, map) => {
+      if (map.flow) map.items = withNumbersJoined(map.items, text);
       const names = new Set<unknown>();
-      for (const [index, { key }] of items.entries()) {
+      for (const { key } of map.items) {
         if (!isScalar(key)) continue;
         if (typeof key.value !== 'symbol') key.value = key.source ?? String(key.value ?? '');
         const offset = key.range?.[0] ?? 0;
-        if (flow && isFraction(items[index - 1], items[index]!, text)) {
-          const number = `${(items[index - 1]!.value as { source: string }).source}`;
-          const what = `'${number},${key.source}' has a decimal comma, which YAML reads as a separator`;
-          causes.push({ offset, what, mend: `use ${number}.${key.source}` });
-        } else if (names.has(key.value) && typeof key.value === 'string')
-          causes.push({
-            offset,
-            what: 'duplicate setting',
-            mend: 'remove one of the two',
-          });
+        if (names.has(key.value) && typeof key.value === 'string')
+          causes.push({ offset, what: 'duplicate setting', mend: 'remove one of the two' });
         names.add(key.value);
       }
     },
@@ -140,15 +134,27 @@ export function normalizeKeys(document: Document, text: string): Cause[] {
   return causes;
 }
 
-/** Detects `32,5` in braces, which parses as the value 32 and a key 5 without a value. */
-function isFraction(before: Pair | undefined, { key, value }: Pair, text: string): boolean {
-  if (!isScalar(key) || !isScalar(before?.value) || isCollection(value)) return false;
-  const whole = before.value;
-  const isEmpty = value === null || (isScalar(value) && value.value === null);
-  return (
-    isEmpty &&
-    typeof whole.value === 'number' &&
-    /^\d+$/.test(key.source ?? '') &&
-    text.slice(whole.range?.[1], key.range?.[0]) === ','
-  );
+/**
+ * In braces, `32,5` parses as the value 32 and a key 5 without a value. It becomes the string that
+ * it is outside of braces, because the right fix depends on the setting.
+ */
+function withNumbersJoined(pairs: readonly Pair[], text: string): Pair[] {
+  const kept: Pair[] = [];
+  for (const pair of pairs) {
+    const { key, value } = pair;
+    const number = kept.at(-1)?.value;
+    if (isScalar(number) && isScalar(key) && value === null && isSplit(number, key, text)) {
+      number.source = `${number.source},${key.source}`;
+      number.value = number.source;
+      number.range = [number.range![0], key.range![1], key.range![2]];
+    } else kept.push(pair);
+  }
+  return kept;
+}
+
+function isSplit(start: Scalar, rest: Scalar, text: string): boolean {
+  const [from = 0, end = 0] = start.range ?? [];
+  const [restFrom = 0, to = 0] = rest.range ?? [];
+  const isAdjacent = restFrom === end + 1 && to - from <= MAX_NUMBER_CHARACTERS;
+  return isAdjacent && /^-?\d[\d.,]*,\d[\d.]*(?: ?[%a-z]+)?$/i.test(text.slice(from, to));
 }

@@ -11,6 +11,7 @@ import {
   type FileHints,
   isMapping,
   locate,
+  misleadingValues,
   parseSource,
   problemText,
   readSource,
@@ -55,6 +56,7 @@ export function readScenario(
   const warnings = [
     ...source.suspects,
     ...locate(chargingFractions(source.value, robotLevelPaths(source.value)), source, options),
+    ...locate(misleadingValues(source, options), source, options),
   ];
   for (const warning of warnings) onWarning(problemText(warning));
   return scenario;

@@ -8,7 +8,9 @@ import {
   checkAgainst,
   loadZones,
   locate,
+  misleadingValues,
   parseSource,
+  problemText,
   robotCharging,
   swarmSchema,
   validateCharging,
@@ -132,6 +134,8 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
       EXIT.usage,
     );
   const zones = loadZones(config ?? DEFAULT_FILE, { set });
+  for (const warning of new Set(zones.flatMap(({ warnings = [] }) => warnings)))
+    say(`warning: ${warning}`);
   return zones.map((file) => {
     const { roster, charging } = file;
     const zone = {
@@ -159,5 +163,7 @@ function chargingFrom(set: readonly string[]): Zone['charging'] {
   const findings = Array.isArray(checked) ? checked : validateCharging(checked);
   if (Array.isArray(checked) || findings.length > 0)
     throw new ConfigError(COMMAND_LINE, locate(findings, source, settings));
+  for (const warning of locate(misleadingValues(source, settings), source, settings))
+    say(`warning: ${problemText(warning)}`);
   return chargingOf(checked.charging);
 }

@@ -143,16 +143,6 @@ test.each([
   expect(aboutSet(window(`${NIGHT}, days: [${day}], chargeTo: 100`))).toContain(hint);
 });
 
-test.each([
-  ['Berlin', "'Europe/Berlin'"],
-  ['America/New York', "'America/New_York'"],
-  ['Europe/Berln', "'Europe/Berlin'"],
-  ['BST', 'IANA'],
-  ['UTC+2', 'IANA'],
-])('the error about the time zone %s suggests %s', (zone, hint) => {
-  expect(aboutSet(`charging.timeZone=${zone}`)).toContain(hint);
-});
-
 test('a mistake in a range or in the shared levels is reported once, at its line', () => {
   const robots = 'robots:\n  - { ids: r1..9, board: virtual, charging: { requestBelow: 95 } }';
   expect(complaint(withLines({ robots }))).toMatchSnapshot();

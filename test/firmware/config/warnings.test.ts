@@ -76,6 +76,18 @@ test.each<[string, Setup]>([
   ['a script that does not exist', withBoard('{ program: [node, ./drive.js] }')],
   ['a socket that is a file', withBoard('{ socket: ./drive.py }', { 'drive.py': '' })],
   ['a zone that YAML reads as another number', withZone('01')],
+  ['a robot named __proto__', { settings: { robots: '[{ id: __proto__, board: virtual }]' } }],
+  ['a pad named toString', { settings: { pads: '[{ id: toString, board: virtual }]' } }],
+  [
+    'a corridor named hasOwnProperty',
+    {
+      settings: {
+        pads: '[{ id: a1, board: virtual, through: [hasOwnProperty] }]',
+        corridors: '[{ id: hasOwnProperty }]',
+      },
+    },
+  ],
+  ['a zone named constructor', withZone('constructor')],
 ])('warns about %s', (_, setup) => {
   const warnings = check(setup);
   expect(warnings).toMatch(/^(?!error)./);

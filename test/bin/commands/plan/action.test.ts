@@ -32,6 +32,11 @@ test('a pad just within reach gets no warning', async () => {
   expect([stderr, JSON.parse(stdout).zones[0].isInReach]).toEqual(['', true]);
 });
 
+test('a misleading value in --set gets a warning', async () => {
+  const { code, stderr } = await plan('--set charging.timeZone=Etc/GMT+2');
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/warning: .*UTC-2/)]);
+});
+
 test('--set changes the battery levels', async () => {
   const { stdout } = await plan('--charge 1h30m --set charging.chargeTo=80 --json');
   const { reckonedWith } = JSON.parse(stdout).zones[0];
