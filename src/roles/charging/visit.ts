@@ -12,6 +12,8 @@ export interface Visit {
   readonly flowed: boolean;
   /** The body's alarm, and the highest level at the time it was raised. */
   readonly alarm: { readonly text: string; readonly percent: number } | null;
+  /** The highest level at the time that the body began to report a pause; null without a pause. */
+  readonly pausedAtPercent: number | null;
   /** The body reports a cause, a pause or an alarm, that explains a lack of current. */
   readonly isPaused: boolean;
 }
@@ -36,6 +38,7 @@ export function beginVisit(atMs: number, report: ChargeReport): Visit {
     dryAtMs: null,
     flowed: false,
     alarm: null,
+    pausedAtPercent: null,
     isPaused: false,
   };
   return updateVisit(visit, atMs, report);
@@ -49,10 +52,13 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   const percent = maxPercent ?? 0;
   const began = text === null ? null : { text, percent };
   const alarm = visit.alarm?.text === text ? visit.alarm : began;
-  // If the battery has gained while the alarm was active, the alarm is unrelated to charging.
-  const alarmExplainsStall =
-    alarm !== null && charging !== true && percent - alarm.percent < PROOF_PERCENT;
-  const isPaused = paused || alarmExplainsStall;
+  const pausedAtPercent = paused ? (visit.pausedAtPercent ?? percent) : null;
+  // If the battery has gained during an alarm or a pause, that report is not about charging.
+  const hasNoGainSince = (level: number | null = null): boolean =>
+    level !== null && percent - level < PROOF_PERCENT;
+  const isPaused =
+    (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
+    (charging !== true && hasNoGainSince(alarm?.percent));
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
@@ -61,9 +67,10 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
     firstPercent: visit.firstPercent ?? batteryPercent,
     maxPercent,
     gainedAtMs: gained || hasResumed ? atMs : visit.gainedAtMs,
-    dryAtMs: charging === false || paused ? dryAtMs : null,
+    dryAtMs: charging === false ? dryAtMs : null,
     flowed: visit.flowed || charging === true,
     alarm,
+    pausedAtPercent,
     isPaused,
   };
 }
