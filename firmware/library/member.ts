@@ -118,7 +118,7 @@ const CLOSED = 'its program has closed it';
 export function readReport<Values>(
   read: (value: unknown) => Reading<Values>,
   given: Values,
-): Omit<Report<Values>, 'unknown'> {
+): Pick<Report<Values>, 'values' | 'bad' | 'ignored'> {
   const fields = Object.entries(given as object).filter(([, value]) => value !== undefined);
   const reading = read(Object.fromEntries(fields));
   return reading.issue === undefined ? reading : { values: {} as Values, bad: [], ignored: [] };

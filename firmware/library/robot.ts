@@ -43,8 +43,8 @@ export interface RobotStop {
 export interface SwarmRobot {
   /**
    * Reports what has changed. Valid fields always count, and a bad one becomes unknown. Throws a
-   * TypeError for a programming error, but not for a sensor value such as NaN. An invalid `activity`
-   * or `need` is logged, and counts as null.
+   * TypeError for a programming error, but not for a sensor value such as NaN. An invalid `paused`,
+   * `activity` or `need` is logged, and counts as null.
    */
   report(values: RobotFields): void;
   /** `take` drives to the pad and off it again. When it returns, the robot is clear of the pad. */

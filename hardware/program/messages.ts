@@ -84,6 +84,11 @@ export interface Report<Values> {
   readonly unknown: readonly string[];
   /** Invalid values of keys that older programs may use for their own purposes. They count as null. */
   readonly ignored: readonly (ReportIssue & { readonly key: string })[];
+  /**
+   * An object such as `{"ok":true}`, which has unknown keys and none of the robot's or pad's state.
+   * It proves that the program runs, but unlike `{}` it does not confirm the previous report.
+   */
+  readonly isAcknowledgement: boolean;
   readonly issue?: undefined;
 }
 

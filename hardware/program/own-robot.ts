@@ -13,7 +13,8 @@ import { problemFields, withCode } from '../../src/roles/body.ts';
 import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
-import { type BadField, forLog, type RobotFields, type RobotOrder, type Spot } from './messages.ts';
+import type { BadField, RobotFields, RobotOrder, Spot } from './messages.ts';
+import { NamedPad } from './named-pad.ts';
 import { joinProblems, Reported } from './reported.ts';
 
 /** Persistent storage for whether the robot may be on a pad. */
@@ -30,6 +31,8 @@ export interface OwnRobotPorts {
   onReport(report: BodyReport): void;
   /** Called whenever the robot reports its coordinates. */
   readonly onSpot?: ((spot: Spot) => void) | undefined;
+  /** Receives a warning for the log. */
+  onNotice?(text: string): void;
   /** The ids of the pads, in the order of the roster. */
   readonly pads: readonly string[];
   readonly memory: PadMemory;
@@ -46,6 +49,7 @@ export class OwnRobot implements Body {
   private readonly ports: OwnRobotPorts;
   private readonly send: (order: RobotOrder) => void;
   private readonly tracker: DockStateTracker;
+  private readonly namedPad: NamedPad;
   private readonly timer: Timer;
   private reported = new Reported<RobotFields>();
   /** A battery above 1 proves that the program reports percent. */
@@ -58,8 +62,6 @@ export class OwnRobot implements Body {
   private isSent = false;
   /** An approach that is waiting for the disk write, and the dock state before it. */
   private pendingApproach: { readonly from: DockState } | null = null;
-  /** The id that the program has given for the pad under the robot. */
-  private padId: string | null = null;
   private remembersPad: boolean;
   /** Neither the program nor the disk has said where the robot is. */
   private isPlaceGuessed: boolean;
@@ -75,6 +77,7 @@ export class OwnRobot implements Body {
     this.remembersPad = ports.memory.remembered?.[0] === 1;
     this.isPlaceGuessed = !this.remembersPad;
     this.tracker = new DockStateTracker(this.remembersPad, ports.crossingMs ?? CROSSING_MS);
+    this.namedPad = new NamedPad(ports.pads, (text) => ports.onNotice?.(text));
     this.timer = ports.makeTimer(() => this.update());
     this.reports = new ReportQueue(this.report());
   }
@@ -85,7 +88,7 @@ export class OwnRobot implements Body {
     const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused, activity, need } = current;
     const { place } = this.tracker;
-    const pad = this.padId === null ? -1 : this.ports.pads.indexOf(this.padId);
+    const { pad } = this.namedPad;
     const reach = this.ports.pads.flatMap((id, pad) => {
       const ms = reachMs && Object.hasOwn(reachMs, id) ? reachMs[id] : undefined;
       return ms === undefined ? [] : [[pad, ms]];
@@ -93,7 +96,7 @@ export class OwnRobot implements Body {
     return {
       place,
       ...(this.isPlaceGuessed ? { isPlaceGuessed: true } : {}),
-      ...(pad >= 0 && place !== 'away' ? { pad } : {}),
+      ...(pad !== null && place !== 'away' ? { pad } : {}),
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
       ...(paused ? { paused } : {}),
@@ -126,16 +129,18 @@ export class OwnRobot implements Body {
     this.change();
   }
 
-  /** The program has sent a report. */
-  hear(values: RobotFields, bad: readonly BadField[] = []): void {
+  /** The program has sent a report, or an acknowledgement (messages.ts). */
+  hear(values: RobotFields, bad: readonly BadField[] = [], isAcknowledgement = false): void {
     this.lostReason = null;
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if ((values.battery ?? 0) > 1) this.reportsPercent = true;
-    if (values.pad !== undefined) this.padId = values.pad;
     // An empty answer confirms the last place. A bad place leaves the pad reserved.
-    const isEmpty = Object.keys(values).length === 0 && bad.length === 0;
+    const isEmpty = Object.keys(values).length === 0 && bad.length === 0 && !isAcknowledgement;
     const place = isEmpty ? this.tracker.ignored : values.place;
     if (place) this.handleDockState(place);
+    const isAway = this.tracker.place === 'away';
+    this.namedPad.hear(values.pad, isAway);
+    if (place && isAway) this.namedPad.clear();
     if (values.at) this.ports.onSpot?.(values.at);
     this.sendDesired();
     this.change();
@@ -164,7 +169,6 @@ export class OwnRobot implements Body {
     this.tracker.hear(reported);
     this.isPlaceGuessed = false;
     const isAway = this.tracker.place === 'away';
-    if (isAway) this.padId = null;
     // Also persist a docking that was not commanded.
     if (this.remembersPad === isAway) this.remember(!isAway);
   }
@@ -172,7 +176,7 @@ export class OwnRobot implements Body {
   private approach(pad: number): void {
     const pending = { from: this.tracker.place };
     this.pendingApproach = pending;
-    this.padId = null;
+    this.namedPad.approach(pad);
     this.tracker.approach(this.ports.clock.nowMs());
     // The robot must not drive until the approach is on disk.
     this.remember(true, () => {
@@ -229,7 +233,7 @@ export class OwnRobot implements Body {
   /** One text names all problems. The code is that of the first. */
   private alarm(battery: number | null): Alarm | null {
     const problems = this.reported.problems(this.ports.clock.nowMs());
-    const invalid = joinProblems([...problems, this.fractionHint(battery), this.unknownPad()]);
+    const invalid = joinProblems([...problems, this.fractionHint(battery), this.namedPad.problem]);
     const code = invalid === null ? 'program-alarm' : 'program-report-invalid';
     return withCode(code, joinProblems([invalid, this.reported.values.alarm]));
   }
@@ -248,12 +252,6 @@ export class OwnRobot implements Body {
   private fractionHint(battery: number | null): string | null {
     if (this.reportsPercent || !battery) return null;
     return 'the program reports a battery level of at most 1 %; if that is a fraction, report a percentage (95, not 0.95)';
-  }
-
-  private unknownPad(): string | null {
-    const { pads } = this.ports;
-    if (this.padId === null || pads.includes(this.padId)) return null;
-    return `the program reports an unknown pad "${forLog(this.padId)}"; use one of: ${pads.join(', ')}`;
   }
 
   private update(): void {

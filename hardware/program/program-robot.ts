@@ -8,7 +8,7 @@ import { Program } from './program.ts';
 import { readRobotLine } from './read-report.ts';
 import { StartupWait } from './startup-wait.ts';
 
-interface ProgramRobotPorts extends OwnRobotPorts, ProgramLinkPorts {
+interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {
   /** Whether the program responds. */
   onBoard?(answers: boolean): void;
 }
@@ -24,8 +24,8 @@ export async function openProgramRobot(
   ports.onBoard?.(false);
   const start = new StartupWait(ports);
   const program = await Program.open<RobotOrder, RobotFields>(connection, readRobotLine, ports, {
-    onReport(values, _line, bad) {
-      robot.hear(values, bad);
+    onReport(values, _line, bad, isAcknowledgement) {
+      robot.hear(values, bad, isAcknowledgement);
       ports.onBoard?.(true);
       start.heard();
     },

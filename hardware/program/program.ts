@@ -16,7 +16,12 @@ interface ProgramListener<Values> {
   /** A new run has started, and was asked for a full report. */
   onUp?(): void;
   /** `bad` are the fields that are invalid or stale. */
-  onReport(values: Values, line: string, bad: readonly BadField[]): void;
+  onReport(
+    values: Values,
+    line: string,
+    bad: readonly BadField[],
+    isAcknowledgement: boolean,
+  ): void;
   /** Invalid output, which is also logged. `line` is null if it was too long to keep. */
   onIssue?(issue: ReportIssue, line: string | null): void;
   /** With `hasEnded`, the program has exited. Otherwise it is hung, and may still respond. */
@@ -97,10 +102,13 @@ export class Program<Order extends { readonly do: string }, Values extends objec
         onPoll: () => {
           for (const field of this.measurements) field.nextPoll();
         },
-        onReport: (values, line, bad) => {
+        onReport: ({ values, bad, isAcknowledgement }, line) => {
           this.link!.answered();
-          const stale = this.measurements.flatMap((field) => field.hear(values, bad));
-          listener.onReport(values, line, [...bad, ...stale]);
+          // A program that acknowledges polls sends its measurements only when they change.
+          const stale = isAcknowledgement
+            ? []
+            : this.measurements.flatMap((field) => field.hear(values, bad));
+          listener.onReport(values, line, [...bad, ...stale], isAcknowledgement);
         },
         onIssue: (issue, line) => {
           listener.onIssue?.(issue, line);

@@ -21,8 +21,6 @@ interface FieldResult {
   readonly value?: unknown;
   readonly fix?: string;
   readonly isMeasured?: boolean;
-  /** The invalid value gets only a warning, because releases before the key accepted any value. */
-  readonly isIgnored?: boolean;
 }
 
 type Rule = (value: unknown) => FieldResult;
@@ -107,23 +105,25 @@ const activity: Rule = (value) => {
   const word = typeof value === 'string' ? value.trim().toLowerCase() : null;
   if (word === 'idle' || word === 'busy') return { value: word };
   if (word === '') return { value: null };
-  return { value: null, fix: 'use "idle", "busy" or null', isIgnored: true };
+  return { fix: 'use "idle", "busy" or null' };
 };
 
 const need: Rule = (value) => {
   const percent = toPercent(value);
   if (percent === 0 || isBetween(percent, 1, 100)) return { value: percent || null };
-  return {
-    value: null,
-    fix: 'use a percentage from 1 to 100 (60, not 0.6), or null',
-    isIgnored: true,
-  };
+  return { fix: 'use a percentage from 1 to 100 (60, not 0.6), or null' };
 };
 
 const optional =
   (rule: Rule): Rule =>
   (value) =>
     value === null ? { value } : rule(value);
+
+/**
+ * Releases before 0.3.0 ignored these keys, so a program may use them for something else. An invalid
+ * value counts as null, and gets only a warning.
+ */
+const SHARED_KEYS: readonly string[] = ['pad', 'paused', 'activity', 'need'];
 
 const PROBLEMS = { fault: problem('a fault'), alarm: problem('an alarm') };
 const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
@@ -170,18 +170,24 @@ function validate<Values>(
   const unknown = Object.keys(report).filter((key) => !Object.hasOwn(rules, key));
   for (const [key, given] of Object.entries(report)) {
     if (!Object.hasOwn(rules, key)) continue;
-    const { value, fix, isMeasured = false, isIgnored } = rules[key]!(given);
+    const { value, fix, isMeasured = false } = rules[key]!(given);
     if (value !== undefined) values[key] = value;
     if (fix === undefined) continue;
     const what = `${key} is ${forLog(describe(given))}`;
-    if (isIgnored) ignored.push({ key, what: `${what}, which Roost ignores`, fix });
-    else bad.push({ key, what, fix, isMeasured });
+    if (SHARED_KEYS.includes(key)) {
+      values[key] = null;
+      ignored.push({ key, what: `${what}, which Roost ignores`, fix });
+    } else bad.push({ key, what, fix, isMeasured });
   }
   // Loggers use `at` for a time or a source line.
-  const hasField =
-    Object.keys(values).length > ignored.length || bad.some(({ key }) => key !== 'at');
-  if (unknown.length > 0 && !hasField) return { issue: { what: 'no known report key', fix } };
-  return { values: values as Values, bad, unknown, ignored };
+  const hasState =
+    Object.keys(values).some((key) => !SHARED_KEYS.includes(key)) ||
+    bad.some(({ key }) => key !== 'at');
+  if (hasState || unknown.length === 0)
+    return { values: values as Values, bad, unknown, ignored, isAcknowledgement: false };
+  // A log line with its own `activity` must not erase the one from the reports.
+  for (const { key } of ignored) delete values[key];
+  return { values: values as Values, bad: [], unknown, ignored: [], isAcknowledgement: true };
 }
 
 function toNumber(value: unknown): number {

@@ -1,13 +1,13 @@
 /**
  * The session with one run of a program: sends commands as JSON lines, and validates its output.
  *
- * The program is polled. Only a report counts as an answer, because a thread may keep printing
+ * The program is polled. Only a JSON object counts as an answer, because a thread may keep printing
  * while the main loop hangs and would miss a `leave`.
  */
 
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
-import { type BadField, forLog, type Reading, type ReportIssue } from './messages.ts';
+import { forLog, type Reading, type Report, type ReportIssue } from './messages.ts';
 
 const ASK_EVERY_MS = 2000;
 const MAX_UNKNOWN_KEYS = 20;
@@ -23,6 +23,11 @@ export const MAX_START_MS = 600_000;
  */
 const CHECK_INTERVAL_MS = 1000;
 
+const NO_KNOWN_KEY: ReportIssue = {
+  what: 'no known report key, so the line only shows that the program is running',
+  fix: 'reply to {"do":"report"} with a full report, and write logs to stderr',
+};
+
 interface SessionPorts {
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
@@ -33,8 +38,7 @@ interface SessionPorts {
 interface SessionListener<Values> {
   /** The program is about to be asked for a report. */
   onPoll?(): void;
-  /** A report: its valid fields, and its invalid ones. */
-  onReport(values: Values, line: string, bad: readonly BadField[]): void;
+  onReport(report: Report<Values>, line: string): void;
   /** A bad field, or a line that is not a report. `line` is null if it was too long to keep. */
   onIssue(issue: ReportIssue, line: string | null): void;
   /** A key that this version does not know and ignores. Called once per key. */
@@ -55,6 +59,7 @@ export class Session<Order extends { readonly do: string }, Values> {
   /** Checks without an answer since the last poll; null if no answer is pending. */
   private missedChecks: number | null = null;
   private hasReported = false;
+  private hasAcknowledged = false;
   /**
    * The value of `missedChecks` at the last line that was not a report; null if none since the
    * poll.
@@ -138,8 +143,17 @@ export class Session<Order extends { readonly do: string }, Values> {
       return;
     }
     this.markResponsive();
-    const { values, bad } = reading;
-    for (const field of bad) this.listener.onIssue(field, line);
+    this.warnAbout(reading, line);
+    this.listener.onReport(reading, line);
+  }
+
+  private warnAbout(reading: Report<Values>, line: string): void {
+    if (reading.isAcknowledgement && Object.keys(reading.values as object).length === 0) {
+      if (!this.hasAcknowledged) this.listener.onIssue(NO_KNOWN_KEY, line);
+      this.hasAcknowledged = true;
+      return;
+    }
+    for (const field of reading.bad) this.listener.onIssue(field, line);
     for (const field of reading.ignored) {
       if (!this.ignoredKeys.has(field.key)) this.listener.onIssue(field, line);
       this.ignoredKeys.add(field.key);
@@ -149,7 +163,6 @@ export class Session<Order extends { readonly do: string }, Values> {
       this.unknownKeys.add(key);
       this.listener.onUnknown?.(key);
     }
-    this.listener.onReport(values, line, bad);
   }
 
   private noise(issue: ReportIssue, line: string | null): void {

@@ -1,4 +1,4 @@
-/** `activity` and `need` in a program's reports, over JSON lines and through the library. */
+/** `activity`, `need` and `paused` in a program's reports, over JSON lines and through the library. */
 
 import { expect, test } from 'vitest';
 import { Robot } from '../../../firmware/library/robot.ts';
@@ -25,7 +25,7 @@ const ADAPTERS = {
       readRobotLine,
       { clock: time, makeTimer: time.makeTimer, write() {} },
       {
-        onReport: (values, _line, bad) => body.hear(values, bad),
+        onReport: ({ values, bad }) => body.hear(values, bad),
         onIssue: ({ what }) => warnings.push(what),
         onHung() {},
       },
@@ -59,6 +59,17 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
     expect(warnings).toEqual([]);
   });
 
+  test(`${name}: an invalid paused counts as null, with one warning and no alarm`, async () => {
+    const time = new HandTime();
+    const warnings: string[] = [];
+    const { body, report } = open(time, warnings);
+    for (const paused of [true, 'by Roost', { since: 3 }]) report({ place: 'docked', paused });
+    await time.pass(10_000);
+    expect(body.report()).toMatchObject({ alarm: null, fault: null });
+    expect(body.report()).not.toHaveProperty('paused');
+    expect(warnings).toHaveLength(1);
+  });
+
   test.each([
     { activity: 'mowing', need: 'water' },
     { activity: 3, need: true },
@@ -81,8 +92,11 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
   });
 }
 
-test("a logger's line with a key of the same name is still not a report", () => {
-  expect(readRobotLine('{"level":"info","activity":"planning"}').issue).toBeDefined();
+test("a logger's line with a key of the same name leaves the job unchanged", () => {
+  const { body, report } = ADAPTERS.lines(new HandTime(), []);
+  report({ place: 'away', activity: 'busy' });
+  report({ level: 'info', activity: 'planning' });
+  expect(body.report().activity).toBe('busy');
 });
 
 test('the job of a hung program is suspended, and that of an exited one is forgotten', () => {

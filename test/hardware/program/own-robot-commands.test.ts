@@ -146,13 +146,3 @@ test('a robot that docks by itself is remembered on disk, and names its pad unti
   expect(robot.report()).not.toHaveProperty('pad');
   expect(robot.report()).not.toHaveProperty('paused');
 });
-
-test('an unknown pad counts as not named, with a hint', async () => {
-  const { robot } = await workingRobot();
-  robot.hear({ place: 'docked', pad: 'p1' });
-  robot.hear({ pad: 'dock' });
-  expect(robot.report()).not.toHaveProperty('pad');
-  expect(robot.report().alarm).toMatchInlineSnapshot(
-    `"the program reports an unknown pad "dock"; use one of: p1, p2"`,
-  );
-});

@@ -133,6 +133,18 @@ describe('lines that cross', () => {
     expect(place()).toBe('away');
   });
 
+  test('an acknowledgement does not confirm a report that crossed a command', async () => {
+    const { time, body, hear, tell, place } = robot();
+    await hear({ place: 'away' });
+    await tell('approach');
+    await hear({ place: 'away' });
+    await time.pass(1000);
+    body.hear({}, [], true);
+    expect(place()).toBe('approaching');
+    body.hear({});
+    expect(place()).toBe('away');
+  });
+
   test('a program that has followed is believed at once', async () => {
     const { hear, tell: send, place } = robot();
     await hear({ place: 'away' });

@@ -71,10 +71,30 @@ test.each([
   "{ place: 'away' }",
   'sent {"place":"away"}',
   '{"place":"away',
-  '{"do":"report"}',
   `{"${'\\"'.repeat(30_000)}`,
 ])('line %# is not a report', (line) => {
   expect(read(line)).toBeNull();
+});
+
+test.each([
+  ['{"ok":true}', true],
+  ['{"do":"report"}', true],
+  ["{'ok': True, 'at': '12:00', 'pad': 7}", true],
+  ['{}', false],
+  ['{"activity":"idle"}', false],
+  ['{"ok":true,"battery":255}', false],
+  ['{"ok":true,"fault":null}', false],
+])('%s is an acknowledgement: %s', (line, isAcknowledgement) => {
+  expect(readRobotLine(line)).toMatchObject({ isAcknowledgement });
+});
+
+test('every JSON object is a reply, from a robot and from a pad', () => {
+  fc.assert(
+    fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (object) => {
+      const line = JSON.stringify(object);
+      expect([readRobotLine(line).issue, readPadLine(line).issue]).toEqual([undefined, undefined]);
+    }),
+  );
 });
 
 test('a long text is cut between characters', () => {

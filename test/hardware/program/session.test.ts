@@ -22,7 +22,7 @@ function talk() {
     readRobotLine,
     { clock: time, makeTimer: time.makeTimer, write: (text) => written.push(text) },
     {
-      onReport: (values) => heard.push(values),
+      onReport: ({ values }) => heard.push(values),
       onIssue: (issue, line) => reported.push(formatIssue(issue, line)),
       onUnknown: (key) => reported.push(`unknown ${key}`),
       onHung: (isHung) => reported.push(isHung ? 'hung' : 'answers again'),
@@ -32,7 +32,7 @@ function talk() {
   return { time, written, heard, told: reported, session, says };
 }
 
-test('orders are objects on lines of their own, and the first asks for everything', () => {
+test('each command is one JSON line, and the first requests a report', () => {
   const { session, written } = talk();
   session.send({ do: 'wait', pad: 'p1', ahead: 2 });
   session.send({ do: 'approach', pad: 'p1' });
@@ -43,7 +43,7 @@ test('orders are objects on lines of their own, and the first asks for everythin
   ]);
 });
 
-test('what is known is taken, what is not is ignored and told once', () => {
+test('known keys are applied, and an unknown key is logged once', () => {
   const { heard, told: reported, says } = talk();
   const whole = {
     ...{ place: 'docked', battery: 61.5, charging: true, fault: null, alarm: null },
@@ -69,7 +69,7 @@ test('each mistake is logged with its line and fix', () => {
   expect(`\n${reported.join('\n')}\n`).toMatchInlineSnapshot(`
     "
     the program wrote Motor ready: not a JSON object; write reports such as {"place":"docked"} to stdout, and everything else to stderr
-    the program wrote {"level":"info"}: no known report key; write reports such as {"place":"docked"} to stdout, and everything else to stderr
+    the program wrote {"level":"info"}: no known report key, so the line only shows that the program is running; reply to {"do":"report"} with a full report, and write logs to stderr
     the program wrote {"place":"gone"}: place is "gone"; use one of these strings: away, approaching, docked, leaving
     the program wrote {"battery":610,"charging":"maybe"}: battery is 610; check the gauge, and report a percentage (0 to 100), or null if there is no gauge
     the program wrote {"battery":610,"charging":"maybe"}: charging is "maybe"; use true, false or null
@@ -81,13 +81,7 @@ test('each mistake is logged with its line and fix', () => {
   `);
 });
 
-const NOISE = [
-  'lidar ok',
-  '{"level":"info","at":"12:00"}',
-  '[]',
-  '{"place":"aw',
-  'x'.repeat(70_000),
-];
+const NOISE = ['lidar ok', '"ok"', '[]', '{"place":"aw', 'x'.repeat(70_000)];
 
 test.each(NOISE.map((line) => [line.slice(0, 30), line]))(
   'a program that prints only %s has hung',
@@ -103,6 +97,19 @@ test.each(NOISE.map((line) => [line.slice(0, 30), line]))(
   },
 );
 
+test.each(['{"ok":true}', '{"level":"info","at":"12:00"}'])(
+  'a program that replies only %s keeps running, with one warning',
+  async (line) => {
+    const { time, told: reported, says } = talk();
+    for (let ms = 0; ms < START_WITHIN_MS + ANSWER_WITHIN_MS; ms += 2000) {
+      says(line);
+      await time.pass(2000);
+    }
+    expect(reported).toHaveLength(1);
+    expect(reported).not.toContain('hung');
+  },
+);
+
 test('a garbled answer is asked for again, also while the program counts as hung', async () => {
   const { time, written, told: reported, says } = talk();
   says('{"place":"away"}');
@@ -115,7 +122,7 @@ test('a garbled answer is asked for again, also while the program counts as hung
   }
 });
 
-test('a program that prints while it loads has more time to start, but not for ever', async () => {
+test('a program that prints while it loads gets a longer, but limited, time to start', async () => {
   const { time, told: reported, says } = talk();
   for (let ms = 0; ms < MAX_START_MS; ms += 30_000) {
     expect(reported).not.toContain('hung');
@@ -143,7 +150,7 @@ test('a program that does not answer has hung, until it reports again', async ()
   expect(written).toHaveLength(3);
 });
 
-test('a program that loads for long has not hung, unless it never says anything', async () => {
+test('a program that loads slowly counts as hung only after the start timeout', async () => {
   const { time, told: reported } = talk();
   await time.pass(START_WITHIN_MS - 1);
   expect(reported).toEqual([]);
@@ -151,7 +158,7 @@ test('a program that loads for long has not hung, unless it never says anything'
   expect(reported).toEqual(['hung']);
 });
 
-test('whoever stood still itself does not take its program for hung', async () => {
+test('a pause of Roost itself does not make the program count as hung', async () => {
   const { time, told: reported, says } = talk();
   for (let times = 0; times < 3; times += 1) {
     await time.freeze(60_000);
@@ -161,7 +168,7 @@ test('whoever stood still itself does not take its program for hung', async () =
   expect(reported).toEqual([]);
 });
 
-test('once it is closed nothing is said or heard, and no alarm is left', () => {
+test('a closed session sends and reads nothing, and leaves no timer', () => {
   const { time, written, heard, session, says } = talk();
   session.hear(Buffer.from('{"battery":5}'));
   session.close();
@@ -174,7 +181,7 @@ test('once it is closed nothing is said or heard, and no alarm is left', () => {
   });
 });
 
-test('a line without an end fills no memory, and the next one is heard', () => {
+test('an endless line uses bounded memory, and the next line is read', () => {
   const { heard, told: reported, session, says } = talk();
   for (let kilobytes = 0; kilobytes < 200; kilobytes += 1) session.hear(Buffer.alloc(1024, 'x'));
   says('', '{"battery":7}');
@@ -198,7 +205,7 @@ const values = fc.record(
   { requiredKeys: [] },
 );
 
-test('whatever is right arrives whole, however its bytes are cut', () => {
+test('valid reports arrive whole, however their bytes are split', () => {
   const cuts = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 });
   fc.assert(
     fc.property(fc.array(values), cuts, (all, sizes) => {
@@ -215,7 +222,7 @@ test('whatever is right arrives whole, however its bytes are cut', () => {
   );
 });
 
-test('any line is either taken or told with a mend, and none breaks the talk', () => {
+test('any line is applied or logged with a fix, and the session continues', () => {
   const nearly = values.chain((one) =>
     fc.tuple(fc.constant(JSON.stringify(one)), fc.nat(), fc.string()).map(([text, at, more]) => {
       const place = at % (text.length + 1);
