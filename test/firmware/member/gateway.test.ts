@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import { vdaTopics } from '../../../firmware/telemetry/vda5050/topics.ts';
 import { isControllerFence } from '../../../src/protocol/index.ts';
-import { ALARM } from '../../integration/processes/alarm-patterns.ts';
 import type { TraceLine } from '../../integration/processes/judge.ts';
 import { problemsOf } from '../telemetry/vda5050/official.ts';
 import { Operator, topicOf } from './operator.ts';
@@ -89,7 +88,7 @@ describe('robots that hear only the pad', () => {
   });
 
   test('elect no leader otherwise, and charge only with tokens from the controller', async () => {
-    await withSwarm({ ...SERIAL, expectedAlarms: [ALARM.noMajority] }, async (swarm) => {
+    await withSwarm({ ...SERIAL, expectedAlarms: ['no-majority'] }, async (swarm) => {
       isolateRobots(swarm);
       await swarm.startAll();
       await swarm.eachEnters();
