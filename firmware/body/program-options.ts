@@ -1,7 +1,7 @@
 /** The options of `program`, `socket` and `own` that say what a board needs to run the program. */
 
 import type * as z from 'zod';
-import { homeProblem } from '../config/path.ts';
+import { HOME, homeProblem, linkHint } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { ProgramFilesConfig } from '../config/swarm-config.ts';
 import type { ResolveContext } from './kind.ts';
@@ -17,6 +17,16 @@ export function rejectHome(context: z.core.ParsePayload<string>): void {
   if (message !== null) context.issues.push({ code: 'custom', input: '', message, continue: true });
 }
 
+/** Unlike a command, a deployed path cannot be absolute, so expanding `~` would not help. */
+function rejectDeployedHome(context: z.core.ParsePayload<string>): void {
+  const home = HOME.exec(context.value)?.[0];
+  if (home === undefined) return;
+  const message =
+    `'${home}' is not expanded here, and the path must be relative to the swarm file's directory; ` +
+    `if it is outside, ${linkHint(context.value)}`;
+  context.issues.push({ code: 'custom', input: '', message, continue: true });
+}
+
 /** A program and its arguments. */
 export function commandSchema({ z }: SchemaKit) {
   return z
@@ -28,7 +38,7 @@ export function filesSchema({ z }: SchemaKit): z.ZodRawShape {
   const path = z
     .string()
     .regex(/\S/, { error: 'specify a path, or remove the entry' })
-    .check(rejectHome);
+    .check(rejectDeployedHome);
   return {
     files: z
       .array(path)

@@ -27,7 +27,15 @@ export {
 export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
 export { loadSwarm, loadZones } from './load.ts';
 export { notifyPaths } from './notify-entry.ts';
-export { describe, isMapping, type Path, pathText, valueAt, withoutSecrets } from './path.ts';
+export {
+  describe,
+  isMapping,
+  linkHint,
+  type Path,
+  pathText,
+  valueAt,
+  withoutSecrets,
+} from './path.ts';
 export { swarmSchema } from './schema.ts';
 export { jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';

@@ -1,6 +1,7 @@
 /** Paths into the configuration, such as `robots.0.board`, and how messages print its values. */
 
 import { homedir } from 'node:os';
+import { quoted } from '../platform/shell-word.ts';
 
 export type Path = readonly (string | number)[];
 
@@ -83,6 +84,23 @@ export function homeProblem(path: string): string | null {
   const home = HOME.exec(path)?.[0];
   if (home === undefined) return null;
   return `'${home}' is not expanded here; use ${path.replace(home, () => homedir())}`;
+}
+
+/** How to deploy a path from outside the swarm file's directory. */
+export function linkHint(path: string): string {
+  const [home = ''] = HOME.exec(path) ?? [];
+  const parts = path
+    .slice(home.length)
+    .replace(/(?<=.)\/$/, '')
+    .split('/');
+  // A link cannot contain %id or a wildcard, so it points to the directory above.
+  const variable = parts.findIndex((part) => /[%*?]/.test(part));
+  const target = variable < 0 ? parts : parts.slice(0, variable);
+  const name = target.at(-1) ?? '';
+  if (/^\.{0,2}$/.test(name)) return 'move the files there, and use a relative path';
+  const rest = /[*?]/.test(path) ? [] : parts.slice(target.length);
+  const source = home === '' ? quoted(target.join('/')) : `~/${quoted(target.slice(1).join('/'))}`;
+  return `create a link there with ln -s ${source} . and use ./${[name, ...rest].join('/')}`;
 }
 
 /** Whether YAML would read the unquoted text as something other than a string. */

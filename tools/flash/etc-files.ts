@@ -33,7 +33,8 @@ import {
   type NamedFilesRequest,
   namedFiles,
 } from './named-files.ts';
-import { type Program, programOf } from './program-files.ts';
+import type { SecretSources } from './program/private-files.ts';
+import { NO_PROGRAM, type Program, programOf } from './program-files.ts';
 
 const MEMBER_ENV = 'member.env';
 const SWARM_FILE = 'swarm.yaml';
@@ -56,14 +57,14 @@ export interface Etc extends UdpHost {
   readonly devices: readonly string[];
 }
 
-interface EtcRequest extends NamedFilesRequest {
+interface EtcRequest extends NamedFilesRequest, SecretSources {
   /** Additional variables for member.env, which an operator set on that board by hand. */
   readonly settings?: Readonly<Record<string, string>> | undefined;
   /** Nothing will be deployed, so a broken program must not prevent a status report or rollback. */
   readonly isInspection?: boolean | undefined;
+  /** The member's program, if it was already read. */
+  readonly program?: Program | undefined;
 }
-
-const NO_PROGRAM: Program = { files: [], command: [], warnings: [] };
 
 /** Throws a ConfigError that lists all problems. */
 export function etcFilesOf(request: EtcRequest): Etc {
@@ -89,7 +90,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const digest = digestOf(all, request, variables);
   const content = memberEnv(request, role, { ...variables, ROOST_CONFIGURATION: digest });
   all.push({ path: MEMBER_ENV, content, isSecret: false });
-  const program = request.isInspection ? NO_PROGRAM : programOf(config, id, env);
+  const program =
+    request.program ?? (request.isInspection ? NO_PROGRAM : programOf(config, id, request));
   assertSeparate(config, all, program);
   return {
     id,

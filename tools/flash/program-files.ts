@@ -23,6 +23,8 @@ import {
   pythonModuleFiles,
   requirementPaths,
 } from './program/imports.ts';
+import type { ProgramNotes } from './program/notes.ts';
+import type { SecretSources } from './program/private-files.ts';
 import { byPath } from './release/sums.ts';
 
 export type { ProgramFile };
@@ -34,7 +36,7 @@ export const PROGRAM_LIST = 'program.list';
  */
 export const REQUIREMENTS_RECORD = 'program.requirements';
 
-export interface Program {
+export interface Program extends ProgramNotes {
   /** Sorted by path. Empty if the member has no program, or all of it is installed on the board. */
   readonly files: readonly ProgramFile[];
   /** The command line. Empty if Roost starts no program. */
@@ -42,35 +44,43 @@ export interface Program {
   readonly warnings: readonly string[];
 }
 
+export const NO_PROGRAM: Program = {
+  files: [],
+  command: [],
+  warnings: [],
+  leftOut: [],
+  exposed: [],
+};
+
 /** Throws ConfigError if a file is missing or private. */
 export function programFiles(config: SwarmConfig, id: string): ProgramFile[] {
   return [...programOf(config, id).files];
 }
 
 /** Throws ConfigError if a file is missing or private. */
-export function programOf(
-  config: SwarmConfig,
-  id: string,
-  env: NodeJS.ProcessEnv = process.env,
-): Program {
+export function programOf(config: SwarmConfig, id: string, sources: SecretSources = {}): Program {
   const own = boardsOf(config, id);
-  if (!own.some((board) => 'folder' in board)) return { files: [], command: [], warnings: [] };
+  if (!own.some((board) => 'folder' in board)) return NO_PROGRAM;
   const others = writtenZones(config);
-  const collector = new Collector([config, ...others], id, env);
+  const collector = new Collector([config, ...others], id, sources);
   const isVisitor = allRobots(config.roster).some((robot) => robot.id === id && robot.visitor);
   const away = others.filter(({ zone }) => isVisitor && zone !== config.zone);
   const boards = [...own, ...away.flatMap((zone) => boardsOf(zone, id))];
   for (const board of boards) {
     addCommand(collector, commandOf(board), dirname(config.file));
     for (const path of ('files' in board && board.files) || [])
-      addScript(collector, collector.require(path, 'this entry in the files list'));
+      addScript(
+        collector,
+        collector.require(path, 'this entry in the files list', { isEntry: true }),
+      );
   }
   const requirements = boards.flatMap((one) => ('requirements' in one && one.requirements) || []);
   const record = requirements.slice(0, 1).map((path) => addRequirements(collector, path));
   return {
     files: [...collector.files.values(), ...record].sort((a, b) => byPath(a.path, b.path)),
     command: commandOf(own[0]!),
-    warnings: [...collector.warnings],
+    warnings: boards.flatMap((board) => absolutePathWarnings(board, dirname(config.file))),
+    ...collector.notes(),
   };
 }
 
@@ -126,9 +136,14 @@ function addCommand(collector: Collector, command: readonly string[], folder: st
     const path = collector.offer(arg.replace(/^--[\w-]+=/, ''));
     if (path !== null) addScript(collector, path);
   }
-  for (const path of command.filter((word) => word.startsWith(folder + sep)))
-    collector.warnings.add(
-      `${path} is an absolute path, so it is not deployed; to deploy it, use .${path.slice(folder.length)}`,
+}
+
+function absolutePathWarnings(board: BoardConfig, folder: string): string[] {
+  return commandOf(board)
+    .filter((word) => word.startsWith(folder + sep))
+    .map(
+      (path) =>
+        `${path} is an absolute path, so it is not deployed; to deploy it, use .${path.slice(folder.length)}`,
     );
 }
 
@@ -212,14 +227,17 @@ function addRequirements(collector: Collector, written: string): ProgramFile {
   const main = collector.require(written, 'the requirements file');
   const lists = new Set([main]);
   const sources: string[] = [];
-  const isHidden = (name: string): boolean => name.startsWith('.');
   for (const list of lists) {
-    const text = requireText(collector, list, 'the requirements file');
+    const text = requireText(
+      collector,
+      list,
+      list === main ? 'the requirements file' : 'this file in the requirements',
+    );
     const { includes, packages } = requirementPaths(text, list);
     for (const path of includes) lists.add(path);
     for (const path of packages) {
-      const isClutter = collector.inside(path) === '.' ? undefined : isHidden;
-      sources.push(collector.require(path, 'this package in the requirements', isClutter));
+      const hasArchives = collector.inside(path) !== '.';
+      sources.push(collector.require(path, 'this package in the requirements', { hasArchives }));
     }
   }
   const inputs = [...collector.files.values()].filter(

@@ -29,6 +29,15 @@ export function releaseTar(
 
 /** Built in memory, so that secrets are never written to the local disk. */
 export function etcTar(files: readonly EtcFile[]): Buffer {
+  return Buffer.concat(tarParts(files));
+}
+
+/** Like `etcTar`, without a second copy of a large program. */
+export function etcTarStream(files: readonly EtcFile[]): Readable {
+  return Readable.from(tarParts(files));
+}
+
+function tarParts(files: readonly EtcFile[]): Buffer[] {
   const parts: Buffer[] = [];
   for (const { path, content, isSecret, isExecutable } of files) {
     const header = Buffer.alloc(BLOCK);
@@ -45,5 +54,5 @@ export function etcTar(files: readonly EtcFile[]): Buffer {
     if (needsPax) parts.push(new Pax({ path, mtime: new Date(0) }).encode());
     parts.push(header, content, Buffer.alloc((BLOCK - (content.length % BLOCK)) % BLOCK));
   }
-  return Buffer.concat([...parts, Buffer.alloc(2 * BLOCK)]);
+  return [...parts, Buffer.alloc(2 * BLOCK)];
 }

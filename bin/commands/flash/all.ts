@@ -5,6 +5,7 @@ import { flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { type FlashReport, flashBoard } from '../../../tools/flash/flash-board.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus } from '../../../tools/flash/installed-board.ts';
+import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -24,8 +25,14 @@ export async function run(command: FlashCommand): Promise<void> {
     const config = loadSwarm(command.config, { set: command.set });
     for (const id of without) findMember(config, id);
     const ids = flashingOrder(config.roster, without);
-    const warnings = ids.flatMap((id) => etcOf(command, id).warnings);
-    for (const warning of new Set(warnings)) reporter.warn(warning);
+    // Only the messages are kept, because each member's program may be large.
+    const checked = ids.map((id) => {
+      const { warnings, program } = etcOf(command, id);
+      return { warnings, leftOut: program.leftOut, exposed: program.exposed };
+    });
+    for (const warning of new Set(checked.flatMap(({ warnings }) => warnings)))
+      reporter.warn(warning);
+    reportNotes(checked, dryRun, reporter);
     const guard = shippedGuard();
     await using packages = openReleaseSource(command, reporter);
     await packages.check();

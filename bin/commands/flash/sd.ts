@@ -17,6 +17,7 @@ import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import type { Etc } from '../../../tools/flash/etc-files.ts';
 import { hostnameProblem, mdnsHostname } from '../../../tools/flash/host-names.ts';
+import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
@@ -77,6 +78,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
     reporter.warn(`${misnamed}; change radio.udp or --host so that they match`);
   for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
+  reportNotes([etc.program], isDry, reporter);
   if (program.version !== null) reporter.log(describeProgram(program, isDry));
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {

@@ -1,51 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { linkSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { linkSync, symlinkSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { newKeyText } from '../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { newReleaseKeyText } from '../../../firmware/update/signature.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
+import { localProgram } from '../../../tools/flash/ota/local-program.ts';
 import { programOf, programVersion } from '../../../tools/flash/program-files.ts';
 import { newMasterText } from '../../../tools/keys/master.ts';
-import { scratchFolder } from '../../support/scratch.ts';
+import { KEY, MASTER, PASSWORD, useFarm } from './program/farm.ts';
 
-const scratch = scratchFolder();
-const KEY = newKeyText();
-const MASTER = newMasterText();
-const PASSWORD = 'the-password-of-r2';
-let count = 0;
-let folder: string;
-
-beforeEach(() => {
-  folder = join(scratch, `${count++}`, 'my farm');
-  put({ 'swarm.key': KEY, 'swarm.master': MASTER, 'logins/r2': `${PASSWORD}\n` }, 0o600);
-  put({ 'logins/r1': 'short\n' }, 0o600);
-});
-
-function put(files: Record<string, string | Buffer>, mode = 0o644): void {
-  for (const [path, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content, { mode });
-  }
-}
-
-function swarm(members: string): string {
-  const start = 'swarm: farm\nkey: { file: ./swarm.key }\nradio: { mqtt: "mqtt://hub" }\n';
-  put({
-    'farm.yaml': `${start}broker: { passwordFile: ./logins/%id }\nstate: ./memory\n${members}`,
-  });
-  return join(folder, 'farm.yaml');
-}
-
-function withBoard(board: string): string {
-  return swarm(
-    `zone: main\nrobots: [{ id: r1, board: { ${board} } }, { id: r2, board: virtual }]\npads: [{ id: p1, board: virtual }]\n`,
-  );
-}
-
-const program = (board: string) => programOf(loadSwarm(withBoard(board)), 'r1');
-const paths = (board: string) => program(board).files.map(({ path }) => path);
+const { at, put, swarm, withBoard, program, paths } = useFarm();
 
 describe('a program consists of', () => {
   test('a Python script, its local imports, and arguments that name files', () => {
@@ -112,7 +77,7 @@ describe('a program consists of', () => {
   test('nothing if its paths are absolute', () => {
     const board = 'program: [/opt/rover/venv/bin/python, /opt/rover/drive.py]';
     expect(program(board)).toMatchObject({ files: [], warnings: [] });
-    expect(program(`program: [python3, "${folder}/drive.py"]`).warnings).toEqual([
+    expect(program(`program: [python3, "${at('drive.py')}"]`).warnings).toEqual([
       expect.stringContaining('use ./drive.py'),
     ]);
   });
@@ -141,12 +106,22 @@ test('the version follows content and executable bits, and the configuration dig
     ['2', '755'],
   ].map(([text, mode]) => {
     put({ 'drive.py': text! });
-    execFileSync('chmod', [mode!, join(folder, 'drive.py')]);
+    execFileSync('chmod', [mode!, at('drive.py')]);
     const { digest, program } = etcFilesOf({ config, set: [], id: 'r1' });
     return { digest, version: programVersion(program.files) };
   });
   expect(new Set(versions.map(({ version }) => version)).size).toBe(3);
   expect(new Set(versions.map(({ digest }) => digest)).size).toBe(1);
+});
+
+test('the programs of several members share one copy of equal files', () => {
+  const pool = new Map<string, Buffer>();
+  const [first, second] = [1, 2].map(() => {
+    const file = { path: 'map', content: Buffer.from('north'), isExecutable: false };
+    return [...localProgram([file], pool).contents.values()].at(-1);
+  });
+  expect(String(first)).toBe('north');
+  expect(second).toBe(first);
 });
 
 describe('private files', () => {
@@ -179,21 +154,22 @@ describe('private files', () => {
 
   beforeEach(() => {
     put({ ...PRIVATE, 'drive.py': '# a short program\n', 'maps/ü 1.pgm': '' });
-    for (const [path, target] of Object.entries(LINKS)) symlinkSync(target, join(folder, path));
-    linkSync(join(folder, 'swarm.key'), join(folder, 'hard'));
+    for (const [path, target] of Object.entries(LINKS)) symlinkSync(target, at(path));
+    linkSync(at('swarm.key'), at('hard'));
   });
 
   test('are left out of a folder, as is clutter', () => {
     put({ 'venv/pyvenv.cfg': '', 'backup.tgz': '', '__pycache__/a.pyc': '', 'swarm.yaml': '' });
     put({ '../shared/arm.py': '' });
-    symlinkSync('../shared', join(folder, 'shared'));
-    symlinkSync('..', join(folder, 'maps/up'));
-    symlinkSync('..', join(folder, 'parent'));
-    const { files, warnings } = program('program: [python3, drive.py], files: [.]');
+    symlinkSync('../shared', at('shared'));
+    symlinkSync('..', at('maps/up'));
+    symlinkSync('..', at('parent'));
+    const { files, leftOut } = program('program: [python3, drive.py], files: [.]');
     expect(files.map(({ path }) => path)).toEqual(['drive.py', 'maps/ü 1.pgm', 'shared/arm.py']);
-    expect(warnings.join('\n')).toContain(
-      'settings.py contains a swarm key, so it is not deployed',
-    );
+    expect(leftOut.find(({ path }) => path === 'copies/settings.py')?.reason).toMatchObject({
+      isWarning: true,
+      isSecret: true,
+    });
   });
 
   test('are refused when files names them', () => {
@@ -211,7 +187,7 @@ describe('private files', () => {
     const config = { ...loadSwarm(withBoard('socket: s, files: [a.py]')), key: { env: 'K' } };
     const other = newKeyText();
     put({ 'a.py': `KEY = "${other.trim()}"` });
-    expect(() => programOf(config, 'r1', { K: other })).toThrow('a swarm key');
+    expect(() => programOf(config, 'r1', { env: { K: other } })).toThrow('a swarm key');
   });
 });
 

@@ -12,9 +12,18 @@ export interface LocalProgram {
   readonly contents: ReadonlyMap<string, Buffer>;
 }
 
-export function localProgram(files: readonly ProgramFile[]): LocalProgram {
+/** The programs of several members share the `pool` of contents, so that each is held only once. */
+export function localProgram(
+  files: readonly ProgramFile[],
+  pool = new Map<string, Buffer>(),
+): LocalProgram {
   const list = programList(files);
   const contents = files.toSorted((a, b) => byPath(a.path, b.path)).map(({ content }) => content);
+  const pooled = (content: Buffer): [string, Buffer] => {
+    const hash = sha256(content);
+    if (!pool.has(hash)) pool.set(hash, content);
+    return [hash, pool.get(hash)!];
+  };
   return {
     id: programVersion(files),
     ordered: {
@@ -22,6 +31,6 @@ export function localProgram(files: readonly ProgramFile[]): LocalProgram {
       sumsBytes: list.length,
       sizes: contents.map(({ length }) => length),
     },
-    contents: new Map([list, ...contents].map((content) => [sha256(content), content])),
+    contents: new Map([list, ...contents].map(pooled)),
   };
 }

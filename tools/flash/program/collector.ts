@@ -1,13 +1,13 @@
 /**
  * Reads a program's files from the swarm file's folder, and keeps everything else out.
  *
- * A private file that the program names or imports is an error, because the program would not run
- * without it. A private file that merely lies in a listed folder is left out. Links are followed,
- * and the board receives plain files.
+ * Each file that is not deployed gets a note with the reason. A private file that the program names
+ * or imports may be an error instead (secret-search.ts). Links are followed, and the board receives
+ * plain files.
  */
 
 import { existsSync, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import {
   configError,
   isWired,
@@ -15,7 +15,10 @@ import {
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
-import { PrivateFiles, realPath } from './private-files.ts';
+import type { FileNote, ProgramNotes, Reason } from './notes.ts';
+import { missingMistake, outsideMistake } from './path-mistakes.ts';
+import { ACCESS_TOKENS, PrivateFiles, realPath, type SecretSources } from './private-files.ts';
+import { gravest, type Secret } from './secret-search.ts';
 
 export interface ProgramFile {
   /** Relative to the swarm file's folder, and to `etc/` on the board. */
@@ -29,17 +32,61 @@ const RESERVED =
   /^(swarm\.yaml[^/]*|member\.env|program\.(list|requirements)|roost-(access\.[^/]*|run\.sh)|node_modules\/roost)(\/|$)/;
 /** `sha256sum` escapes these characters, so the list of files cannot hold them. */
 const UNLISTABLE = /[\\\p{Cc}]/u;
-/** Left out of a folder unless `files` names them. An archive may be a backup that holds keys. */
-const CLUTTER =
-  /^\.|^(__pycache__|node_modules|swarm\.schema\.json)$|~$|\.(pyc|swp|zip|tar|tgz|gz|xz|bz2|zst|7z|deb|img)$/;
-/** Files that mark a virtual environment and a flashed SD card. */
-const FOREIGN_FOLDER_MARKS = ['pyvenv.cfg', 'cmdline.txt'];
+const LIST_IT = 'to deploy it, add its path to files';
+
+type Clutter = readonly [name: RegExp, why: string];
+
+const HIDDEN: Clutter = [/^\./, 'is hidden'];
+/** Left out of a folder unless `files` names them. A disk image could also exceed the size limit. */
+const CLUTTER: readonly Clutter[] = [
+  HIDDEN,
+  [/^node_modules$/, 'holds npm packages, of which only the imported ones are deployed'],
+  [/^(__pycache__|swarm\.schema\.json)$|~$|\.(pyc|swp)$/, 'is generated or temporary'],
+  [/\.(zip|tar|tgz|gz|xz|bz2|zst|7z|deb|img)$/, 'is an archive or an image, which may hold keys'],
+];
+/** Folders that are recognized by a file in them. */
+const FOREIGN_FOLDERS: readonly (readonly [mark: string, reason: Reason])[] = [
+  [
+    'pyvenv.cfg',
+    { why: 'is a virtual environment', fix: 'list its packages in requirements', isWarning: false },
+  ],
+  ['cmdline.txt', { why: 'looks like an SD card', fix: LIST_IT, isWarning: false }],
+];
+/** Published packages quote example secrets, and would break without those files. */
+const PACKAGE = /(^|\/)node_modules\/|-\d[^/]*\.(whl|tar\.gz)$/;
+const PRIVATE_MODE: Reason = {
+  why: 'is private on this machine',
+  fix: 'move it out of the program, or run chmod o+r on it if it is not secret',
+  isWarning: true,
+};
 /** The files are held in memory, and a board keeps up to three copies. */
 const MAX_BYTES = 256_000_000;
 
+interface Omission extends Reason {
+  /** The command fails if the program needs the file. */
+  readonly isFatal?: boolean;
+}
+
+/** How the collector came to a path. */
+interface Route {
+  /** The real folders above it, starting at the listed one. Empty if the program names the path. */
+  readonly parents: readonly string[];
+  readonly clutter: readonly Clutter[];
+}
+
+interface RequireOptions {
+  /** The path is an entry of `files`, which may be a directory. */
+  readonly isEntry?: boolean;
+  /** The path may be a folder of Python packages, which are archives. */
+  readonly hasArchives?: boolean;
+}
+
 export class Collector {
   readonly files = new Map<string, ProgramFile>();
-  readonly warnings = new Set<string>();
+  /** The folders whose content was collected. */
+  private readonly folders = new Set<string>();
+  private readonly omissions = new Map<string, Omission>();
+  private readonly exposures = new Map<string, Reason>();
   private readonly folder: string;
   private readonly id: string;
   private readonly privateFiles: PrivateFiles;
@@ -47,10 +94,10 @@ export class Collector {
   private readonly configuration: ReadonlySet<string>;
   private bytes = 0;
 
-  constructor(zones: readonly SwarmConfig[], id: string, env: NodeJS.ProcessEnv) {
+  constructor(zones: readonly SwarmConfig[], id: string, sources: SecretSources) {
     this.folder = dirname(zones[0]!.file);
     this.id = id;
-    this.privateFiles = new PrivateFiles(zones, env);
+    this.privateFiles = new PrivateFiles(zones, sources);
     this.configuration = new Set(
       zones.flatMap(({ file, broker, boards }) => [
         file,
@@ -58,6 +105,15 @@ export class Collector {
         ...[...boards.values()].filter(isWired).map((board) => board.file),
       ]),
     );
+  }
+
+  notes(): ProgramNotes {
+    const list = (reasons: ReadonlyMap<string, Reason>): FileNote[] =>
+      [...reasons].map(([path, reason]) => ({
+        path: this.label(path),
+        reason,
+      }));
+    return { leftOut: list(this.omissions), exposed: list(this.exposures) };
   }
 
   /** The normalized form of a relative path, or null if it leaves the swarm file's folder. */
@@ -80,18 +136,14 @@ export class Collector {
    * Adds a file or folder that the program needs, and returns its normalized path. `role` completes
    * "this is ...". Throws ConfigError.
    */
-  require(written: string, role: string, isClutter: (name: string) => boolean = isUsualClutter) {
+  require(written: string, role: string, options: RequireOptions = {}): string {
+    const { isEntry = false, hasArchives = false } = options;
     const refuse = (what: string, hint: string): never => {
-      const where = shownPath(resolve(this.folder, written)) || '.';
+      const where = shownPath(resolve(this.folder, written)).replace(/\p{Cc}/gu, '?') || '.';
       throw configError(where, `${role} of ${this.id} ${what}`, hint);
     };
-    const path =
-      this.inside(written) ??
-      refuse(
-        "must be a relative path inside the swarm file's directory",
-        'move it there, or create a link to it there',
-      );
-    const stats = this.stat(path) ?? refuse('does not exist', 'create it, or correct the path');
+    const path = this.inside(written) ?? refuse(...outsideMistake(written, this.folder));
+    const stats = this.stat(path) ?? refuse(...missingMistake(written, isEntry));
     if (this.isConfiguration(path)) return path;
     if (RESERVED.test(path)) refuse('has a name that is reserved on the board', 'rename it');
     if (this.isInVirtualEnvironment(path))
@@ -99,9 +151,12 @@ export class Collector {
         'belongs to a virtual environment, which works only on this machine',
         'use python3 as the command, and list the packages with requirements: ./requirements.txt',
       );
-    const reason = this.add(path, stats, isClutter, []);
-    if (reason !== null)
-      refuse(`${reason}, so it cannot be deployed`, 'remove it from the program');
+    const omission = this.visit(path, stats, {
+      parents: [],
+      clutter: hasArchives ? [HIDDEN] : CLUTTER,
+    });
+    if (omission?.isFatal)
+      refuse(`${omission.why}, so it cannot be deployed`, 'remove it from the program');
     return path;
   }
 
@@ -110,8 +165,14 @@ export class Collector {
     const path = this.inside(written);
     const stats = path === null ? null : this.stat(path);
     if (path === null || !stats?.isFile()) return null;
-    this.addOrSkip(path, stats, isUsualClutter, []);
+    this.visit(path, stats, { parents: [], clutter: CLUTTER });
     return this.files.has(path) ? path : null;
+  }
+
+  private label(path: string): string {
+    if (!this.stat(path)?.isDirectory()) return path;
+    const isPartial = [...this.files.keys()].some((file) => file.startsWith(`${path}/`));
+    return `${isPartial ? 'the rest of ' : ''}${path}/`;
   }
 
   private isConfiguration(path: string): boolean {
@@ -123,65 +184,73 @@ export class Collector {
     return this.stat(`${path}/pyvenv.cfg`) !== null || this.isInVirtualEnvironment(dirname(path));
   }
 
-  private addOrSkip(...args: Parameters<Collector['add']>): void {
-    const [path] = args;
-    const absolute = join(this.folder, path);
-    if (RESERVED.test(path) || this.isConfiguration(path)) return;
-    // Keys and state are expected next to the swarm file, and need no warning.
-    if (this.privateFiles.byLocation(absolute, path) !== null) return;
-    const reason = this.add(...args);
-    if (reason !== null)
-      this.warnings.add(`${shownPath(absolute)} ${reason}, so it is not deployed`);
+  /** Adds a path, or records and returns why it is left out. `stats` is null for a broken link. */
+  private visit(path: string, stats: Stats | null, route: Route): Omission | null {
+    if (this.files.has(path) || this.isConfiguration(path)) return null;
+    const omission = this.add(path, stats, route);
+    if (omission === null || this.folders.has(path)) this.omissions.delete(path);
+    else this.omissions.set(path, omission);
+    return omission;
   }
 
-  /** Returns why `path` was not added, or null. `parents` are the real folders above it. */
-  private add(
-    path: string,
-    stats: Stats,
-    isClutter: (name: string) => boolean,
-    parents: readonly string[],
-  ): string | null {
-    if (this.files.has(path)) return null;
+  private add(path: string, stats: Stats | null, route: Route): Omission | null {
+    const isNamed = route.parents.length === 0;
     const absolute = join(this.folder, path);
     const located = path === '.' ? null : this.privateFiles.byLocation(absolute, path);
-    if (located !== null) return `is ${located}`;
-    if (UNLISTABLE.test(path)) return 'has a backslash or a control character in its name';
-    if (stats.isDirectory()) return this.addFolder(path, isClutter, parents);
-    if (!stats.isFile()) return 'is not a regular file';
-    if (this.bytes + stats.size > MAX_BYTES)
+    // Keys and state are expected next to the swarm file, and need no warning.
+    if (located?.level === 'refused') return secretReason(`is ${located.what}`, located, false);
+    if (RESERVED.test(path))
+      return { why: 'has a name that is reserved on the board', isWarning: false };
+    const skipped = isNamed ? null : skipReason(absolute, route.clutter);
+    if (skipped !== null) return skipped;
+    if (stats === null) return { why: 'is a broken link', isWarning: true };
+    if (UNLISTABLE.test(path))
+      return fatal('has a backslash or a control character in its name', true);
+    if (stats.isDirectory()) return this.addFolder(path, route);
+    if (stats.isSocket()) return fatal('is a socket', false);
+    if (!stats.isFile()) return fatal('is not a regular file', true);
+    return this.addFile(path, stats, located, isNamed);
+  }
+
+  private addFile(
+    path: string,
+    { size, mode }: Stats,
+    located: Secret | null,
+    isNamed: boolean,
+  ): Omission | null {
+    const absolute = join(this.folder, path);
+    if (this.bytes + size > MAX_BYTES)
       throw configError(
         shownPath(absolute),
         `with this file, the program of ${this.id} exceeds ${formatBytes(MAX_BYTES)}`,
         'list fewer files, and copy large data to the board separately',
       );
+    // SQLite keeps recent rows next to the database, which sorts first.
+    const ofDatabase = this.omissions.get(path.replace(/-(wal|shm)$/, ''));
+    if (!isNamed && ofDatabase?.isSecret) return ofDatabase;
     const content = this.read(absolute, () => readFileSync(absolute));
-    const contained = this.privateFiles.byContent(content);
-    if (contained !== null) return `contains ${contained}`;
+    const secret = gravest([located, this.privateFiles.byContent(absolute, content, mode)]);
+    if (secret !== null && !(secret.level === 'suspected' && PACKAGE.test(path))) {
+      const why = `${secret === located ? 'is' : 'contains'} ${secret.what}`;
+      if (secret.level !== 'suspected' || !isNamed) return secretReason(why, secret, true);
+      const fix = 'keep secrets in the data directory on the board instead';
+      this.exposures.set(path, { why, fix, isWarning: true, isSecret: true });
+    } else if ((mode & 0o004) === 0) this.exposures.set(path, PRIVATE_MODE);
     this.bytes += content.length;
-    this.files.set(path, { path, content, isExecutable: (stats.mode & 0o100) !== 0 });
+    this.files.set(path, { path, content, isExecutable: (mode & 0o100) !== 0 });
     return null;
   }
 
-  private addFolder(
-    path: string,
-    isClutter: (name: string) => boolean,
-    parents: readonly string[],
-  ): string | null {
+  private addFolder(path: string, { parents, clutter }: Route): Omission | null {
     const absolute = join(this.folder, path);
     const real = realPath(absolute);
     const above = path === '.' ? parents : [realPath(this.folder), ...parents];
     if (above.some((parent) => join(parent, sep).startsWith(join(real, sep))))
-      return 'is a link to one of its parent directories';
+      return fatal('is a link to one of its parent directories', true);
+    this.folders.add(path);
     for (const name of this.read(absolute, () => readdirSync(absolute)).sort()) {
       const child = posix.join(path, name);
-      if (isClutter(name)) continue;
-      if (FOREIGN_FOLDER_MARKS.some((mark) => existsSync(join(absolute, name, mark)))) continue;
-      const stats = this.stat(child);
-      if (stats === null)
-        this.warnings.add(
-          `${shownPath(join(absolute, name))} is a broken link, so it is not deployed`,
-        );
-      else if (!stats.isSocket()) this.addOrSkip(child, stats, isClutter, [...parents, real]);
+      this.visit(child, this.stat(child), { parents: [...parents, real], clutter });
     }
     return null;
   }
@@ -199,6 +268,22 @@ export class Collector {
   }
 }
 
-function isUsualClutter(name: string): boolean {
-  return CLUTTER.test(name);
+/** Why a listed folder's entry is not part of the program, or null. */
+function skipReason(absolute: string, clutter: readonly Clutter[]): Reason | null {
+  const foreign = FOREIGN_FOLDERS.find(([mark]) => existsSync(join(absolute, mark)));
+  if (foreign !== undefined) return foreign[1];
+  const why = clutter.find(([name]) => name.test(basename(absolute)))?.[1];
+  return why === undefined ? null : { why, fix: LIST_IT, isWarning: false };
+}
+
+function secretReason(why: string, { level, what }: Secret, isWarning: boolean): Omission {
+  const reason = { why, isWarning, isSecret: true, isFatal: level === 'refused' };
+  if (level === 'suspected') return { ...reason, fix: LIST_IT };
+  if (what !== ACCESS_TOKENS) return reason;
+  const fix = 'if it is other data, give it mode 0644 and a name without "token"';
+  return { ...reason, fix };
+}
+
+function fatal(why: string, isWarning: boolean): Omission {
+  return { why, isWarning, isFatal: true };
 }

@@ -10,7 +10,7 @@ import { posix } from 'node:path';
 
 const NAME = String.raw`[\p{L}\p{N}_]`;
 const PYTHON_IMPORT = new RegExp(
-  String.raw`(?:^|[;:])[ \t]*(?:from[ \t]*((?:\.|${NAME})+)[ \t]+)?import\b[ \t]*(\([^)]*\)|[^\n;]*)`,
+  String.raw`(?:^|[;:])[ \t]*(?:from[ \t]*((?:\.|${NAME})+)[ \t]+)?import\b[ \t]*(\([^()]*\)|[^\n;]*)`,
   'gmu',
 );
 const DOTTED_NAME = new RegExp(String.raw`^${NAME}+(?:\.${NAME}+)*`, 'u');
@@ -91,10 +91,10 @@ export function requirementPaths(text: string, path: string): RequirementPaths {
   const packages: string[] = [];
   for (const line of lines(text).map((each) => each.replace(/(^|\s)#.*/, '').trim())) {
     const [, option, value = line] = PIP_OPTION.exec(line) ?? [];
-    const target = value.replace(/\s*;.*|\s+--.*/, '').replace(/^(['"])(.*)\1$/, '$2');
+    const target = value.replace(/(?<!\s)(\s*;|\s+--).*/, '').replace(/^(['"])(.*)\1$/, '$2');
     if (/^\/|:/.test(target)) continue;
     if (option === undefined || /^--?e/.test(option)) {
-      const file = target.replace(/\[.*\]$/, '');
+      const file = target.replace(/\[[^[]*\]$/, '');
       if (/^\.|^[^-].*(\/|\.(whl|zip|tar\.gz)$)/.test(file)) packages.push(posix.normalize(file));
     } else (/^--?f/.test(option) ? packages : includes).push(posix.join(path, '..', target));
   }

@@ -1,11 +1,12 @@
 /**
- * Recognizes the files that must never reach a board as part of a program. They lie in the same
+ * Recognizes the files that must not reach a board as part of a program. They lie in the same
  * folder as the program, and may have been linked, copied or renamed, so each file is judged by
  * its name, its real location and its content.
  */
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { parseBrokerUrl } from '../../../firmware/config/choices.ts';
 import {
   ADMINISTRATOR_ID,
   IDENTICAL_ID,
@@ -14,107 +15,170 @@ import {
   secretText,
 } from '../../../firmware/config/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { brokerUrlsOf } from '../../broker/urls.ts';
 import { masterPathBeside } from '../../keys/master.ts';
+import { gzipHead, isZipOfSecrets } from './archives.ts';
+import { type NearbyFile, nearbyFiles } from './nearby-files.ts';
+import {
+  CONTENTS,
+  NAMES,
+  PASSWORD_NAME,
+  PASSWORD_TEXT,
+  URL_TEXT,
+  WHOLE_TEXTS,
+} from './secret-rules.ts';
+import { gravest, type Level, type Rule, type Secret, search, shortText } from './secret-search.ts';
+import { readTokenFile } from './token-file.ts';
 
-type Rule = readonly [pattern: RegExp, what: string];
+export interface SecretSources {
+  readonly env?: NodeJS.ProcessEnv | undefined;
+  /** The value of `--wifi-password-file`. */
+  readonly wifiPasswordFile?: string | undefined;
+}
 
-/** Matched against each component of a path. */
-const NAMES: readonly Rule[] = [
-  [/\.(key|master)$/i, 'a key'],
-  [/\.(password|passwd)$/i, 'a password file'],
-  [/^\.env(\..*|rc)?$|\.env$/i, 'an environment file'],
-  [/^\.(git|hg|svn)$/, 'version control data'],
-  [/^\.(ssh|gnupg|aws|netrc|npmrc|pypirc)$/, 'a credential store'],
-  [/\.log(\.\d+)?(\.gz)?$|^nohup\.out$/i, 'a log'],
-  [/^mosquitto\.db$/, "a broker's database"],
-];
-
-const CONTENTS: readonly Rule[] = [
-  [/roost-master-\d+\s+[\w-]{20}/, 'a master key'],
-  [/roost-key-\d+\s+swarm=\w/, 'a swarm key'],
-  [/^\s*[0-9a-f]{64}\s*$/i, 'a swarm key'],
-  // The start of every Ed25519 key in PKCS #8, with or without its PEM armor.
-  [/MC4CAQAwBQYDK2VwBCIEI[\w+/]{20}/, 'a release key'],
-  [/PRIVATE KEY-----(?:\s|\\[rn])+(?:[\w+/]{40}|Proc-Type)/, 'a private key'],
-  [/^[\w.-]+:\$[67]\$[\w+/=$]{40}/m, "a broker's passwords"],
-  [/^(?=.*\bswarm"?:).*(?:mqtt|ws)s?:\/\/[^\s:@/]*:[^\s@/]+@/s, "a swarm's broker password"],
-  [/^roost-(?:state|places) \d+\s/, "a member's state"],
-  [/^\{"v":\d+,"t":\d+,"mono":/m, 'a trace'],
-  [/^\{"level":"\w+","time":"[^"]+","member":/m, 'a log'],
-];
+export const ACCESS_TOKENS = "a monitor's access tokens";
 
 /** A shorter password could occur in a program by chance, so it only matches a whole file. */
 const MIN_SEARCHED_LENGTH = 12;
+/** Shorter files can be equal by chance. */
+const MIN_COPY_LENGTH = 8;
+/** Typed secrets that also occur in ordinary files, such as a table of digits. */
+const COMMONPLACE = /^(\d+|(.)\2*|0?123456789.*|abcdefghij.*)$/i;
+/** The files whose content is worth looking for in other files, unless their mode marks them. */
+const TELLING_NAME = /token|pass|psk|pw|wi-?fi|wlan|wpa|\.(url|key|master|env)\b/i;
+
+/** If more than this share of the files is private, the user's umask is the likely cause. */
+const USUAL_SHARE = 0.8;
 
 export class PrivateFiles {
   private readonly folder: string;
+  private readonly memberIds: ReadonlySet<string>;
+  private readonly isPrivateUsual: boolean;
   /** What lies at each real path. */
   private readonly locations = new Map<string, string>();
-  /** The swarm's actual secrets in their usual encodings, as Latin-1 text. */
-  private readonly secrets = new Map<string, string>();
+  /** The actual secrets in their usual encodings, as Latin-1 text, followed by the general rules. */
+  private readonly rules: Rule[] = [];
+  /** The actual secrets that only match a whole file. */
+  private readonly copies = new Map<string, Secret>();
+  private readonly tokens = new Set<string>();
 
   /** `zones` are all zones of one swarm file. */
-  constructor(zones: readonly SwarmConfig[], env: NodeJS.ProcessEnv) {
+  constructor(
+    zones: readonly SwarmConfig[],
+    { env = process.env, wifiPasswordFile }: SecretSources,
+  ) {
     this.folder = realPath(dirname(zones[0]!.file));
-    this.addSecret(Buffer.from(env.ROOST_BROKER_PASSWORD ?? '').toString('latin1'), 'a password');
-    for (const { key, broker, boards, state, notify = [] } of zones) {
-      const ids = [...boards.keys(), ADMINISTRATOR_ID, IDENTICAL_ID, MONITOR_USER];
-      const pathsOf = (path: string) => new Set(ids.map((id) => path.replaceAll('%id', id)));
-      if ('env' in key) this.addKey(Buffer.from(env[key.env] ?? ''), 'a swarm key');
-      else
-        for (const path of pathsOf(key.file)) {
-          this.addKey(this.protect(path, 'a swarm key'), 'a swarm key');
-          this.addKey(this.protect(masterPathBeside(path), 'the master key'), 'the master key');
-        }
-      for (const path of broker.passwordFile === null ? [] : pathsOf(broker.passwordFile))
-        this.addSecret(this.protect(path, 'a password file').toString('latin1'), 'a password');
-      for (const target of notify) {
-        const what = 'a notification URL';
-        if ('url' in target) this.addSecret(target.url, what);
-        if ('urlFile' in target)
-          this.addSecret(this.protect(target.urlFile, what).toString('latin1'), what);
-      }
-      // State may share a folder with the program. Its files are then recognized by content.
-      if (!`${this.folder}${sep}`.startsWith(join(realPath(state), sep)))
-        this.locations.set(realPath(state), "the swarm's state directory");
+    this.memberIds = new Set(zones.flatMap(({ boards }) => [...boards.keys()]));
+    this.addSecret(latin1(env.ROOST_BROKER_PASSWORD ?? ''), 'a password');
+    for (const zone of zones) this.addZone(zone, env);
+    if (wifiPasswordFile !== undefined && wifiPasswordFile !== '-') {
+      const text = shortText(readSmall(resolve(wifiPasswordFile))) ?? '';
+      for (const secret of [text, text.split('\n')[0]!])
+        this.addSecret(secret, 'the Wi-Fi password', 'suspected');
     }
+    const nearby = nearbyFiles(this.folder);
+    const ordinary = nearby.filter(({ path }) => !TELLING_NAME.test(basename(path)));
+    const privateCount = ordinary.filter(({ mode }) => isPrivate(mode)).length;
+    this.isPrivateUsual = privateCount > ordinary.length * USUAL_SHARE;
+    for (const file of nearby) this.learnFrom(file);
+    this.rules.push(...CONTENTS);
   }
 
   /** What the file or folder at the absolute `path` is, or null if its location allows it. */
-  byLocation(path: string, name: string): string | null {
+  byLocation(path: string, name: string): Secret | null {
     const real = realPath(path);
-    const parts = [...name.split('/'), ...relative(this.folder, real).split(sep)];
-    const named = NAMES.find(([pattern]) => parts.some((part) => pattern.test(part)));
+    const refused = (what: string): Secret => ({ level: 'refused', what });
     for (let at = real; !`${this.folder}${sep}`.startsWith(join(at, sep)); at = dirname(at)) {
       const known = this.locations.get(at);
-      if (known !== undefined) return at === real ? known : `part of ${known}`;
-      if (existsSync(join(at, 'roost.passwd'))) return "part of a broker's configuration directory";
+      if (known !== undefined) return refused(at === real ? known : `part of ${known}`);
+      if (existsSync(join(at, 'roost.passwd')))
+        return refused("part of a broker's configuration directory");
       if (basename(at) === '') break;
     }
-    return named?.[1] ?? null;
+    const parts = [...name.split('/'), ...relative(this.folder, real).split(sep)];
+    return gravest(NAMES.filter(({ pattern }) => parts.some((part) => pattern.test(part))));
   }
 
-  /** What private data `content` contains, or null. */
-  byContent(content: Buffer): string | null {
-    // Without zero bytes, UTF-16 text reads like ASCII.
-    const text = content.toString('latin1').replaceAll('\0', '');
-    const whole = text.replace(/^(\xEF\xBB\xBF|\xFF\xFE|\xFE\xFF)/, '').trim();
-    for (const [secret, what] of this.secrets)
-      if (secret.length < MIN_SEARCHED_LENGTH ? whole === secret : text.includes(secret))
-        return what;
-    return CONTENTS.find(([pattern]) => pattern.test(whole))?.[1] ?? null;
+  /** What private data the file at the absolute `path` contains, or null. */
+  byContent(path: string, content: Buffer, mode: number): Secret | null {
+    const whole = shortText(content) ?? '';
+    const tokenFile = this.tokenFile(path, content, mode);
+    return gravest([
+      tokenFile && { level: tokenFile.level, what: ACCESS_TOKENS },
+      search(content, this.rules),
+      loneSecret(path, whole, mode),
+      this.copies.get(whole),
+      this.inArchive(content),
+    ]);
+  }
+
+  private tokenFile(path: string, content: Buffer, mode: number) {
+    return readTokenFile(content, {
+      names: [basename(path), basename(realPath(path))],
+      isPrivate: isPrivate(mode),
+      isPrivateUsual: this.isPrivateUsual,
+      memberIds: this.memberIds,
+      known: this.tokens,
+    });
+  }
+
+  private inArchive(content: Buffer): Secret | null {
+    const head = gzipHead(content);
+    const isBackup = head === null ? isZipOfSecrets(content) : search(head, this.rules) !== null;
+    return isBackup ? { level: 'suspected', what: 'a backup of private files' } : null;
+  }
+
+  private addZone(zone: SwarmConfig, env: NodeJS.ProcessEnv): void {
+    const { key, broker, boards, state, notify = [] } = zone;
+    const ids = [...boards.keys(), ADMINISTRATOR_ID, IDENTICAL_ID, MONITOR_USER];
+    const pathsOf = (path: string) => new Set(ids.map((id) => path.replaceAll('%id', id)));
+    if ('env' in key) this.addKey(Buffer.from(env[key.env] ?? ''), 'a swarm key');
+    else
+      for (const path of pathsOf(key.file)) {
+        this.addKey(this.protect(path, 'a swarm key'), 'a swarm key');
+        this.addKey(this.protect(masterPathBeside(path), 'the master key'), 'the master key');
+      }
+    for (const path of broker.passwordFile === null ? [] : pathsOf(broker.passwordFile))
+      this.addSecret(this.protect(path, 'a password file').toString('latin1'), 'a password');
+    for (const url of brokerUrlsOf(zone).map((one) => parseBrokerUrl(one)))
+      if (typeof url !== 'string')
+        this.addSecret(latin1(url.password ?? ''), 'a password', 'suspected');
+    for (const target of notify) {
+      const what = 'a notification URL';
+      if ('url' in target) this.addSecret(target.url, what);
+      if ('urlFile' in target)
+        this.addSecret(this.protect(target.urlFile, what).toString('latin1'), what);
+    }
+    // State may share a folder with the program. Its files are then recognized by content.
+    if (!`${this.folder}${sep}`.startsWith(join(realPath(state), sep)))
+      this.locations.set(realPath(state), "the swarm's state directory");
+  }
+
+  /** Remembers a secret that the swarm file does not name, so that its copies are found too. */
+  private learnFrom({ path, mode }: NearbyFile): void {
+    const name = basename(path);
+    if (!isPrivate(mode) && !TELLING_NAME.test(name)) return;
+    const content = readSmall(path);
+    const tokenFile = this.tokenFile(path, content, mode);
+    if (tokenFile?.level === 'withheld')
+      for (const token of tokenFile.tokens) {
+        this.tokens.add(token);
+        this.addSecret(token, 'an access token', 'suspected');
+      }
+    const whole = shortText(content) ?? '';
+    const named = NAMES.find(({ pattern }) => pattern.test(name));
+    const what = (named ?? loneSecret(path, whole, mode))?.what ?? (tokenFile && ACCESS_TOKENS);
+    if (what === null || whole.length < MIN_COPY_LENGTH) return;
+    // Other text may be public, such as a checksum, and so does not taint a file that quotes it.
+    const isSearched = URL_TEXT.test(whole) || (named !== undefined && /^[\w+/-]+=*$/.test(whole));
+    if (isSearched) this.addSecret(whole, what, 'suspected');
+    else this.addCopy(whole, { level: 'suspected', what: `a copy of ${what}` });
   }
 
   /** Returns the file's content, which is empty if there is no such file. */
   private protect(path: string, what: string): Buffer {
     this.locations.set(realPath(path), what);
-    try {
-      const stats = statSync(path);
-      if (stats.isFile() && stats.size <= MAX_SECRET_BYTES) return readFileSync(path);
-    } catch {
-      // Most members have no key file of their own.
-    }
-    return Buffer.alloc(0);
+    return readSmall(path);
   }
 
   private addKey(content: Buffer, what: string): void {
@@ -129,10 +193,47 @@ export class PrivateFiles {
     }
   }
 
-  private addSecret(text: string, what: string): void {
+  private addSecret(text: string, what: string, level: Level = 'refused'): void {
     const secret = text.replace(/^\xEF\xBB\xBF|\0/g, '').trim();
-    if (secret !== '') this.secrets.set(secret, what);
+    const isCommonplace = level !== 'refused' && COMMONPLACE.test(secret);
+    if (secret.length >= MIN_SEARCHED_LENGTH && !isCommonplace)
+      this.rules.push({ level, what, patterns: [secret] });
+    else if (secret !== '') this.addCopy(secret, { level, what });
   }
+
+  private addCopy(text: string, secret: Secret): void {
+    this.copies.set(text, gravest([this.copies.get(text), secret])!);
+  }
+}
+
+/** The secret in a file that holds nothing else. `whole` is the file's text. */
+function loneSecret(path: string, whole: string, mode: number): Secret | null {
+  const name = basename(path);
+  const rule = WHOLE_TEXTS.find(({ pattern }) => pattern.test(whole));
+  if (rule !== undefined) return rule;
+  if (URL_TEXT.test(whole) && isPrivate(mode) && /\.url$|notif|hook|alarm|alert/i.test(name))
+    return { level: 'suspected', what: 'a notification URL' };
+  const isPassword = PASSWORD_NAME.test(name) && PASSWORD_TEXT.test(whole);
+  return isPassword ? { level: 'suspected', what: 'a password' } : null;
+}
+
+function isPrivate(mode: number): boolean {
+  return (mode & 0o077) === 0;
+}
+
+function latin1(text: string): string {
+  return Buffer.from(text).toString('latin1');
+}
+
+/** Empty if the file is missing, unreadable or too large for a secret. */
+function readSmall(path: string): Buffer {
+  try {
+    const stats = statSync(path);
+    if (stats.isFile() && stats.size <= MAX_SECRET_BYTES) return readFileSync(path);
+  } catch {
+    // Most members have no key file of their own.
+  }
+  return Buffer.alloc(0);
 }
 
 /** The path without links, or the path itself if it does not exist. */

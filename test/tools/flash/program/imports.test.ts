@@ -115,3 +115,10 @@ test.each([
 ])('%s runs the script %s and the module %s', (line, script, module) => {
   expect([scriptOf(line.split(' ')), pythonModuleOf(line.split(' '))]).toEqual([script, module]);
 });
+
+// A quadratic pattern needs minutes for these.
+test('a megabyte of unclosed brackets or spaces is scanned within the test timeout', () => {
+  expect(pythonImports('import (\n'.repeat(120_000), 'a.py', '.')).toEqual([]);
+  for (const unit of [' ', '['])
+    expect(requirementPaths(`a${unit.repeat(1e6)}b`, 'a.txt').packages).toEqual([]);
+});
