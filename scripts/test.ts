@@ -3,6 +3,7 @@
  *
  *   npm test                                    the unit tier
  *   npm test -- --integration --system          these tiers; `--unit`, `--nightly` and `--all` exist too
+ *   npm test -- --changed[=COMMIT]              the unit tests that uncommitted or later changes affect
  *   npm test -- test/firmware -t "full disk"    the matching files; other options go to vitest
  *
  * The count comes from vitest's JSON result and not from its exit code alone, so that a file that
@@ -24,6 +25,11 @@ import { type Group, notRunNotice, selectTests, TIERS, type Tier } from './tiers
 
 const root = join(import.meta.dirname, '..');
 const selection = await selectTests(root, process.argv.slice(2));
+if (selection.affected) {
+  const { selected, of } = selection.affected;
+  process.stdout.write(`the changes affect ${selected} of ${of} test files\n`);
+  if (selected === 0) process.exit(0);
+}
 const tiers = TIERS.filter((tier) => selection.groups.some((group) => group.tier === tier));
 
 // The groups that only compute need no packages.

@@ -1,7 +1,10 @@
 /** The tiers of tests: which files belong to each, and which of them a command line selects. */
 
+import { existsSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import { createVitest, parseCLI } from 'vitest/node';
+import { affectedTests, changedFiles } from './affected.ts';
 
 export const TIERS = ['unit', 'integration', 'system', 'nightly'] as const;
 export type Tier = (typeof TIERS)[number];
@@ -113,15 +116,24 @@ interface Selection {
   /** The arguments name files, so not every file of the groups runs. */
   readonly isFiltered: boolean;
   readonly vitestArgs: readonly string[];
+  /** With `--changed`: how many test files the changes affect. */
+  readonly affected?: { readonly selected: number; readonly of: number };
+}
+
+interface TestFile {
+  readonly file: string;
+  readonly group: string;
 }
 
 /**
  * Without a tier option, file filters search all tiers, and no filter means the unit tier. `--all`
- * selects the tiers that every change must pass, which excludes the nightly one.
+ * selects the tiers that every change must pass, which excludes the nightly one. `--changed[=COMMIT]`
+ * narrows the selection to the files that are affected by changes since that commit.
  */
 export async function selectTests(root: string, args: readonly string[]): Promise<Selection> {
   const options = ['all', ...TIERS].map((name) => `--${name}`);
-  const vitestArgs = args.filter((arg) => !options.includes(arg));
+  const changed = args.find((arg) => /^--changed(=|$)/.test(arg));
+  const vitestArgs = args.filter((arg) => !options.includes(arg) && arg !== changed);
   const { filter } = parseCLI(['vitest', 'run', ...vitestArgs]);
   const isFiltered = filter.length > 0;
   const named = TIERS.filter(
@@ -129,16 +141,30 @@ export async function selectTests(root: string, args: readonly string[]): Promis
   );
   const tiers: readonly Tier[] = named.length > 0 ? named : isFiltered ? TIERS : ['unit'];
   const groups = GROUPS.filter(({ tier }) => tiers.includes(tier));
-  if (!isFiltered) return { groups, isFiltered, vitestArgs };
-  const matched = new Set((await findTests(root, filter)).map(({ group }) => group));
-  return { groups: groups.filter(({ name }) => matched.has(name)), isFiltered, vitestArgs };
+  if (!isFiltered && !changed) return { groups, isFiltered, vitestArgs };
+  const found = await findTests(root, filter);
+  const inTiers = found.filter(({ group }) => groups.some(({ name }) => name === group));
+  const tests = changed ? affectedSince(root, changed.split('=')[1] || 'HEAD', inTiers) : inTiers;
+  return {
+    groups: groups.filter(({ name }) => tests.some(({ group }) => group === name)),
+    isFiltered: true,
+    vitestArgs: changed
+      ? [...tests.map(({ file }) => file), ...vitestArgs.filter((arg) => !filter.includes(arg))]
+      : vitestArgs,
+    ...(changed && { affected: { selected: tests.length, of: inTiers.length } }),
+  };
+}
+
+function affectedSince(root: string, commit: string, tests: readonly TestFile[]): TestFile[] {
+  const read = (path: string): string =>
+    existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '';
+  const paths = tests.map(({ file }) => relative(root, file));
+  const affected = new Set(affectedTests(changedFiles(root, commit), paths, read));
+  return tests.filter((_, index) => affected.has(paths[index]!));
 }
 
 /** The test files that match vitest's filters, once for each group that includes them. */
-export async function findTests(
-  root: string,
-  filters: string[] = [],
-): Promise<{ file: string; group: string }[]> {
+export async function findTests(root: string, filters: string[] = []): Promise<TestFile[]> {
   const vitest = await createVitest('test', { root, watch: false });
   try {
     const found = await vitest.globTestSpecifications(filters);
