@@ -7,8 +7,8 @@ import { existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 const PROGRAMS = `
-  awk base64 basename bash cat chmod cmp cp cut date dd df diff dirname du echo env expr false find
-  flock getent git grep gzip head id kill ln ls mkdir mkfifo mktemp mv nice npm od perl printf pwd readlink
+  awk base64 basename bash cat chmod chown cmp comm cp cut date dd df diff dirname du echo env expr false find
+  flock getent git grep gzip head id install kill ln ls mkdir mkfifo mktemp mv nice npm od perl printf pwd readlink
   realpath rm rmdir script sed seq setsid sh sha256sum sleep sort stat stty sync tail tar tee test
   timeout touch tr true tty uname uniq wc xargs`;
 

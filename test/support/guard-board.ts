@@ -10,12 +10,14 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   readFileSync,
   readlinkSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { until } from './until.ts';
@@ -23,6 +25,7 @@ import { until } from './until.ts';
 const GUARD = fileURLToPath(new URL('../../firmware/system/guard', import.meta.url));
 export const FAKE_SYSTEMCTL = fileURLToPath(new URL('./fake-systemctl', import.meta.url));
 const NO_SYNC = fileURLToPath(new URL('./no-sync', import.meta.url));
+const WAIT_MS = 60_000;
 
 /**
  * `refuses`: its check says no to every configuration. `silent`: it runs and says nothing of its health. `compiles`: it is
@@ -72,7 +75,7 @@ export interface ReleaseOptions {
 }
 
 export function ownArch(): string {
-  return execFileSync('dpkg', ['--print-architecture'], { encoding: 'utf8' }).trim();
+  return process.arch === 'arm64' ? 'arm64' : 'amd64';
 }
 
 /** Writes its tree into a folder of its own below `parent`. */
@@ -141,6 +144,12 @@ export class GuardBoard {
     return this.run([this.guard, ...argv], input);
   }
 
+  /** Runs shell code that may call and replace the functions of the guard. */
+  call(code: string, input: Buffer | string = ''): Ran {
+    const load = 'set -- result; . "$0" >/dev/null; beside';
+    return this.run(['sh', '-c', `${load}\n${code}`, this.guard], input);
+  }
+
   get guard(): string {
     const own = join(this.root, 'opt/roost/guard/slots');
     return existsSync(own) ? own : join(this.first, 'slots');
@@ -151,7 +160,7 @@ export class GuardBoard {
       env: { ...process.env, ...this.environment(), ...this.env },
       input,
       encoding: 'utf8',
-      timeout: 60_000,
+      timeout: 2 * WAIT_MS,
     });
     if (ran.error !== undefined) throw ran.error;
     return { code: ran.status, stdout: ran.stdout, stderr: ran.stderr };
@@ -163,7 +172,7 @@ export class GuardBoard {
     const asks = spawn(this.guard, ['try', ...argv], { env, stdio: 'ignore' });
     const gone = new Promise((resolve) => asks.once('close', resolve));
     try {
-      await until('the trial', () => this.must(['result']) === 'trial', 20_000);
+      await until('the trial', () => existsSync(join(this.root, 'opt/roost/trial')), WAIT_MS);
     } finally {
       // The guard ignores signals until it has recorded the trial.
       const signals = setInterval(() => asks.kill('SIGTERM'), 50);
@@ -224,8 +233,8 @@ export class GuardBoard {
    */
   waitForMember(): void {
     const isActive = `grep -qsx active "$ROOST_ROOT"/run/fake/roost-robot.service.state`;
-    const script = `until [ -s "$ROOST_ROOT/run/roost/health" ] && ${isActive}; do sleep 0.02; done`;
-    const { code } = this.run(['timeout', '20', 'sh', '-c', script]);
+    const script = `until [ -s "$ROOST_ROOT/run/roost/health" ] && ${isActive}; do sleep 0.05; done`;
+    const { code } = this.run(['timeout', `${WAIT_MS / 1000}`, 'sh', '-c', script]);
     if (code !== 0) throw new Error(`the member of ${this.root} does not start`);
   }
 
@@ -253,7 +262,7 @@ export function etcTar({
   id = 'r1',
   more = {} as Record<string, string>,
 } = {}): Buffer {
-  const folder = execFileSync('mktemp', ['-d'], { encoding: 'utf8' }).trim();
+  const folder = mkdtempSync(join(tmpdir(), 'roost-etc-'));
   const files = {
     'swarm.yaml': 'swarm: test\n',
     'member.env': `ROOST_ROLE=${role}\nROOST_ID=${id}\nROOST_MONITOR=no\nROOST_CONFIGURATION=0123456789ab\n`,

@@ -18,11 +18,11 @@ import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();
 
-describe.each(RELEASES)('of release $name', (release) => {
+describe.each(RELEASES)('a board flashed by release $name', (release) => {
   const board = new GuardBoard(join(scratch, `${release.name}-board`));
   afterAll(() => board.powerCut());
 
-  test('a board that it flashed boots, takes a release with the guard of this version, and goes back', () => {
+  test('boots, accepts a release with the current guard, and rolls back', () => {
     execFileSync('tar', ['-x', '-C', board.root], { input: release.unpacked('board.tar.br') });
     const former = board.current();
     board.boot();
@@ -35,7 +35,7 @@ describe.each(RELEASES)('of release $name', (release) => {
     expect(board.current()).toBe(former);
   });
 
-  test('a board that it flashed takes a program, and keeps its own guard until that is healthy', async () => {
+  test('accepts a program, and keeps its old guard until an update is healthy', async () => {
     const old = new GuardBoard(join(scratch, `${release.name}-program`));
     onTestFinished(() => old.powerCut());
     execFileSync('tar', ['-x', '-C', old.root], { input: release.unpacked('board.tar.br') });

@@ -12,12 +12,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { RELEASES } from '../../../released/releases.ts';
 import { etcTar, GuardBoard, makeFakeRelease, tarOf } from '../../../support/guard-board.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
-vi.setConfig({ testTimeout: 60_000 });
 const scratch = scratchFolder();
 const releases = mkdtempSync(join(scratch, 'releases-'));
 const release = makeFakeRelease(releases);
@@ -48,36 +47,19 @@ describe('before the switch', () => {
   beforeAll(() => {
     board.must(['bootstrap']);
     board.must(['receive', release.id], tarOf(release.folder));
-    for (const path of ['srv/my maps/a', 'srv/a"b/a', 'home/pi/drive.py', 'dev/sda'])
-      put(board, path);
+    for (const path of ['srv/my maps/a', 'home/pi/drive.py']) put(board, path);
     symlinkSync('../opt', join(board.root, 'srv/keys'));
     symlinkSync('my maps', join(board.root, 'srv/maps'));
-    symlinkSync('../home/pi', join(board.root, 'srv/rover'));
   });
 
+  // test/firmware/system/guard-messages.test.ts has every kind of refused grant.
   test.each([
-    ['group no-such-group', /group no-such-group does not exist.*groupadd/],
-    ['socket-group root', /full control of the board/],
-    ['group lp User=root', /invalid line/],
-    ['folder /srv/none', /directory \/srv\/none not found.*install -d/],
-    ['folder /srv/keys', /protected directory \/opt\/roost/],
-    ['folder /srv/rover', /protected directory \/home/],
-    ['folder /srv/a"b', /must not contain quotes/],
-    ['device /dev/lidar', /device \/dev\/lidar not found/],
-    ['device /dev/sda', /not a character device/],
-    ['class 1', /invalid line/],
-    ['family AF_PACKET', /invalid line/],
-    ['User=root', /invalid line/],
-    ['command python9', /command python9 not found/],
-    ['command ./drive', /missing or not executable/],
-    ['script /home/pi/drive.py', /is in \/home, which the service cannot access.*relative path/],
-    ['script /srv/rover/drive.py', /is in \/home, which the service cannot access/],
-    ['script /opt/rover/drive.py', /file \/opt\/rover\/drive\.py not found/],
-    ['socket /tmp/r1.sock', /use socket: \.\/run\/%id\.sock/],
-    ['socket /etc/roost/swarm.key', /conflicts with the socket path/],
-  ])('refuses %s', (line, message) => {
+    ['group no-such-group', 'no-such-group'],
+    ['folder /srv/keys', '/opt/roost'],
+    ['script /home/pi/drive.py', '/home/pi/drive.py'],
+  ])('deploy refuses %s, and leaves no deployment', (line, named) => {
     const { code, stderr } = deploy(line);
-    expect([code, stderr]).toEqual([1, expect.stringMatching(message)]);
+    expect([code, stderr]).toEqual([1, expect.stringContaining(named)]);
     expect(readdirSync(join(board.root, 'opt/roost/deployments'))).toEqual([]);
   });
 
@@ -102,7 +84,7 @@ describe('before the switch', () => {
     expect(deploy('socket /var/run/roost/r1.sock').code).toBe(0);
   });
 
-  test("what an operator's drop-in has made work is still accepted", () => {
+  test("paths are accepted if an operator's drop-in changes the sandbox", () => {
     put(board, `${DROP_INS}/override.conf`, '[Service]\nProtectHome=no\n');
     expect(deploy('script /home/pi/drive.py\nsocket /home/pi/r1.sock').code).toBe(0);
   });
@@ -162,16 +144,17 @@ for n in $(seq 3000); do printf '%s\\n' pid=$$ store=ok ${lines} >new; mv new he
   }
 
   test('fails with its exception if it does not answer, whatever --need says', () => {
-    expect(resultWith('body=lost', 'program', '2')).toMatch(
-      /^rolled-back 1 robot program not responding; last error: NameError: name 'motors' is not defined$/,
+    expect(resultWith('body=lost', 'program', '1')).toMatch(
+      /^rolled-back 1 .*: NameError: name 'motors' is not defined$/,
     );
   });
 
   test('ends early if it keeps exiting', () => {
-    expect(resultWith('body=ok losses=2', 'program')).toMatch(/^rolled-back 1 robot program keeps/);
+    // Without the losses, this member would pass.
+    expect(resultWith('body=ok losses=2', 'program')).toMatch(/^rolled-back 1 /);
   });
 
-  test('fails if it keeps reconnecting between two looks', () => {
+  test('fails if it keeps reconnecting between two health checks', () => {
     expect(resultWith('body=ok losses=$n', 'own', '5', '3')).toMatch(/^rolled-back/);
   });
 

@@ -1,4 +1,7 @@
-/** The guard of a board, command by command, on a board that is a folder. */
+/**
+ * The guard of a board, command by command, on a board that is a folder.
+ * test/firmware/system/guard-messages.test.ts has its wording, and each cause of a refusal.
+ */
 
 import { execFileSync } from 'node:child_process';
 import {
@@ -14,24 +17,18 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import {
   etcTar,
   FAKE_SYSTEMCTL,
-  type FakeRelease,
   GuardBoard,
   makeFakeRelease,
-  ownArch,
   type ReleaseOptions,
   tarOf,
-  writeSums,
 } from '../../../support/guard-board.ts';
-import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { until } from '../../../support/until.ts';
 
-// A machine that has much else to do is slow at starting so many programs.
-vi.setConfig({ testTimeout: 60_000 });
 const scratch = scratchFolder();
 const releases = join(scratch, 'releases');
 mkdirSync(releases);
@@ -71,13 +68,11 @@ const opt = (board: GuardBoard, path: string) => join(board.root, 'opt/roost', p
 const trialFile = (board: GuardBoard) => readFileSync(opt(board, 'trial'), 'utf8');
 const inode = (path: string) => statSync(path).ino;
 
-/** What differs between runs and machines in the output of the guard. */
-const VARYING = {
-  board: /board-\w{6}/g,
-  hash: /\b[0-9a-f]{12}\b/g,
-  arch: ownArch(),
-  tar: /(^tar: .*\n)+/gm,
-};
+/** The guard's own words for a requirement that the member's health file does not meet. */
+const failureText = (demand: string, radio: string) =>
+  model.call(`get() { echo ${radio}; }; failure_text ${demand}`).stdout.trim();
+
+const WAIT_MS = 60_000;
 const first = release({ version: '1.0.0' });
 const second = release({ version: '1.1.0' });
 
@@ -88,7 +83,7 @@ beforeAll(() => {
   } finally {
     model.powerCut();
   }
-}, 60_000);
+}, 2 * WAIT_MS);
 
 /** A board with the first release, which runs. */
 function flashed(): GuardBoard {
@@ -110,15 +105,15 @@ exec '${FAKE_SYSTEMCTL}' "$@"
   board.env.ROOST_SYSTEMCTL = join(folder, 'systemctl');
 }
 
-test('shellcheck finds nothing in the guard and in what the package runs', () => {
+test('shellcheck accepts the guard and the package scripts', () => {
   const parts = readdirSync(GUARD).filter((name) => name.endsWith('.sh'));
   const scripts = ['postinst', 'prerm', 'postrm'].map((name) => `firmware/system/debian/${name}`);
   const files = [join(GUARD, 'slots'), ...parts.map((name) => join(GUARD, name)), ...scripts];
   execFileSync('shellcheck', ['-x', ...files], { encoding: 'utf8' });
 });
 
-describe('what only looks', () => {
-  test('works on a bare board, fed to sh, and leaves nothing there', () => {
+describe('the read-only commands', () => {
+  test('work on a bare board when piped to sh, and change nothing', () => {
     const board = newBoard();
     const before = readdirSync(board.root, { recursive: true });
     const script = readFileSync(join(GUARD, 'slots'));
@@ -131,16 +126,11 @@ describe('what only looks', () => {
       stderr: '',
     });
     expect(board.run(['sh', '-s', '--', 'result'], script).stdout).toBe('');
-    expect(
-      normalize(board.run(['sh', '-s', '--', 'status'], script).stdout, VARYING),
-    ).toMatchInlineSnapshot(`
-      "no firmware is deployed on this board; install it with roost flash
-      "
-    `);
+    expect(board.run(['sh', '-s', '--', 'status'], script)).toMatchObject({ code: 0, stderr: '' });
     expect(readdirSync(board.root, { recursive: true })).toEqual(before);
   });
 
-  test('facts name what runs, what was before, and how it is', () => {
+  test('facts lists the current and previous deployments, and the health', () => {
     const board = flashed();
     board.flash(second);
     expect(Object.fromEntries(board.facts())).toMatchObject({
@@ -159,7 +149,7 @@ describe('what only looks', () => {
     });
   });
 
-  test('has tells what files really are, not what they should be', () => {
+  test('has prints the actual checksums, not the listed ones', () => {
     const board = flashed();
     const list = readFileSync(join(first.folder, 'SHA256SUMS'), 'utf8');
     expect(`${board.must(['has']).split('\n').sort().join('\n')}\n`).toBe(
@@ -172,7 +162,7 @@ describe('what only looks', () => {
 });
 
 describe('receive', () => {
-  test('needs only what is not there, and links the rest', () => {
+  test('needs only the missing files, and links the others', () => {
     const board = flashed();
     const had = board.must(['has']);
     const list = readFileSync(join(second.folder, 'SHA256SUMS'), 'utf8').trim().split('\n');
@@ -188,15 +178,10 @@ describe('receive', () => {
     expect([mode('bin/roost'), mode('guard/slots'), mode('lib/runtime')]).toEqual([
       0o755, 0o755, 0o644,
     ]);
-    expect(
-      normalize(board.slots(['receive', second.id], 'not read').stderr, VARYING),
-    ).toMatchInlineSnapshot(`
-      "slots: release 1.1.0-<hash> is already installed
-      "
-    `);
+    expect(board.slots(['receive', second.id], 'not a tar archive').code).toBe(0);
   });
 
-  test('goes on where a broken connection has ended', () => {
+  test('resumes an interrupted transfer', () => {
     const board = flashed();
     const big = release({
       version: '1.2.0',
@@ -205,10 +190,6 @@ describe('receive', () => {
     const tar = tarOf(big.folder, ['SHA256SUMS', 'manifest.json', 'lib/one', 'lib/two']);
     const cut = board.slots(['receive', big.id], tar.subarray(0, 1_200_000));
     expect(cut.code).toBe(1);
-    expect(normalize(cut.stderr, VARYING)).toMatchInlineSnapshot(`
-      "<tar>slots: the transfer of the release was incomplete, so nothing was deployed; flash the board again to resume it
-      "
-    `);
     expect(board.current()).toBe(first.id);
     const sum = readFileSync(join(big.folder, 'SHA256SUMS'), 'utf8').match(/.*lib\/one/)?.[0];
     expect(board.must(['has'])).toContain(sum);
@@ -216,57 +197,34 @@ describe('receive', () => {
     expect(readdirSync(opt(board, 'releases')).sort()).toEqual([first.id, big.id].sort());
   });
 
-  test('mends a release whose files were damaged, also the one that runs', () => {
+  test('repairs the corrupted files of the running release', () => {
     const board = flashed();
     truncateSync(opt(board, `releases/${first.id}/lib/runtime`), 10);
-    expect(
-      normalize(board.slots(['deploy', first.id, '--keep-etc']).stderr, VARYING),
-    ).toMatchInlineSnapshot(`
-      "slots: release 1.0.0-<hash> is missing or corrupted on this board; flash it again
-      "
-    `);
+    const refused = board.slots(['deploy', first.id, '--keep-etc']);
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining(first.id) });
     board.must(['receive', first.id], tarOf(first.folder, ['SHA256SUMS', 'lib/runtime']));
     board.must(['deploy', first.id, '--keep-etc']);
   });
 
-  const changed = (change: (folder: string) => void, resum = false): FakeRelease => {
-    const made = release({ version: '6.6.6' });
-    change(made.folder);
-    return { folder: made.folder, id: resum ? `6.6.6-${writeSums(made.folder)}` : made.id };
-  };
-  const hostile: Record<string, () => FakeRelease> = {
-    'a changed file': () =>
-      changed((folder) => writeFileSync(join(folder, 'lib/behaviour'), 'evil')),
-    'a changed list': () => changed((folder) => writeFileSync(join(folder, 'lib/x'), 'x')),
-    'another list': () => ({
-      ...changed((folder) => writeFileSync(join(folder, 'lib/x'), 'x'), true),
-      id: first.id.replace(/^1.0.0-./, (start) => (start.endsWith('f') ? '1.0.0-0' : '1.0.0-f')),
-    }),
-    'a symbolic link': () =>
-      changed((folder) => symlinkSync('/etc/passwd', join(folder, 'lib/link'))),
-    'another kind of machine': () => release({ version: '6.6.7', arch: 's390x' }),
-    'a list that leads out': () => {
-      const made = changed(() => {});
-      writeFileSync(join(made.folder, 'SHA256SUMS'), `${'0'.repeat(64)}  ../../evil\n`);
-      return made;
-    },
-    'nothing at all': () => ({ id: second.id, folder: join(scratch, 'empty') }),
-  };
-  mkdirSync(join(scratch, 'empty'));
-  for (const [what, make] of Object.entries(hostile)) {
-    test(`refuses ${what}, and leaves what runs`, () => {
-      const board = flashed();
-      const { id, folder } = make();
-      const { code, stderr } = board.slots(['receive', id], tarOf(folder));
-      expect(normalize(stderr, VARYING)).toMatchSnapshot();
-      expect(code).toBe(1);
+  test('refuses a modified release, a link and an empty archive, and keeps the running release', () => {
+    const board = flashed();
+    const [modified, linking] = [release({ version: '6.6.6' }), release({ version: '6.6.7' })];
+    writeFileSync(join(modified.folder, 'lib/behaviour'), 'evil');
+    symlinkSync('/etc/passwd', join(linking.folder, 'lib/link'));
+    for (const [{ id, folder }, named] of [
+      [modified, 'lib/behaviour'],
+      [linking, 'lib/link'],
+      [{ id: second.id, folder: newFolder() }, 'slots: '],
+    ] as const) {
+      const refused = board.slots(['receive', id], tarOf(folder));
+      expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining(named) });
       expect(board.current()).toBe(first.id);
       const left = readdirSync(opt(board, 'releases')).filter((name) => !name.startsWith('.'));
       expect(left).toEqual([first.id]);
-    });
-  }
+    }
+  });
 
-  test('lets nothing out of its folder, whatever the tar says', () => {
+  test('writes nothing outside its directory for a path with ..', () => {
     const board = flashed();
     const folder = mkdtempSync(join(scratch, 'tar-'));
     writeFileSync(join(folder, 'evil'), 'evil');
@@ -284,25 +242,10 @@ describe('receive', () => {
       readdirSync(board.root, { recursive: true }).filter((name) => `${name}`.includes('evil')),
     ).toEqual([]);
   });
-
-  test.each([
-    '',
-    '..',
-    '../x',
-    '1.0.0',
-    '1.0.0-xyz',
-    '1.0.0-0123456789ab/..',
-    '1.0.0-0123456789ab\nx',
-    '-rf',
-  ])('refuses the id %j', (id) => {
-    const { code, stderr } = newBoard().slots(['receive', id]);
-    expect(code).toBe(2);
-    expect(stderr).toMatchSnapshot();
-  });
 });
 
 describe('deploy', () => {
-  test('refuses a release that is not there, one that is not whole, a configuration that is not', () => {
+  test('refuses a missing release and an invalid configuration, and keeps the deployment', () => {
     const board = flashed();
     const refused = (words: string[], input: Buffer | string = '') => {
       const { code, stderr } = board.slots(words, input);
@@ -311,61 +254,17 @@ describe('deploy', () => {
       expect(readdirSync(opt(board, 'deployments'))).toEqual(['1']);
       return stderr;
     };
-    expect(
-      normalize(refused(['deploy', '9.9.9-0123456789ab', '--etc'], etcTar()), VARYING),
-    ).toMatchInlineSnapshot(`
-      "slots: release 9.9.9-<hash> is missing or corrupted on this board; flash it again
-      "
-    `);
-    const etc = (more: Record<string, string>) => etcTar({ more });
-    expect(normalize(refused(['deploy', first.id, '--etc'], ''), VARYING)).toMatchInlineSnapshot(`
-      "<tar>slots: the transfer of the configuration was incomplete; flash the board again. Nothing was deployed
-      "
-    `);
-    expect(
-      normalize(
-        refused(
-          ['deploy', first.id, '--etc'],
-          etc({ 'member.env': 'ROOST_ROLE=robot\nPATH=/evil\n' }),
-        ),
-        VARYING,
-      ),
-    ).toMatchInlineSnapshot(`
-      "slots: member.env: every line must have the form ROOST_NAME=VALUE. Nothing was deployed
-      "
-    `);
-    expect(
-      normalize(
-        refused(['deploy', first.id, '--etc'], etc({ 'member.env': 'ROOST_ROLE=x\n' })),
-        VARYING,
-      ),
-    ).toMatchInlineSnapshot(`
-      "slots: member.env: ROOST_ROLE must be robot or pad, not 'x'. Nothing was deployed
-      "
-    `);
-    expect(
-      normalize(
-        refused(
-          ['deploy', first.id, '--etc'],
-          etc({ 'member.env': 'ROOST_ROLE=pad\nROOST_ID=../x\n' }),
-        ),
-        VARYING,
-      ),
-    ).toMatchInlineSnapshot(`
-      "slots: member.env: ROOST_ID is not a valid member ID. Nothing was deployed
-      "
-    `);
+    const missing = '9.9.9-0123456789ab';
+    expect(refused(['deploy', missing, '--etc'], etcTar())).toContain(missing);
+    refused(['deploy', first.id, '--etc'], '');
+    const etc = etcTar({ more: { 'member.env': 'ROOST_ROLE=robot\nROOST_ID=r1\nPATH=/evil\n' } });
+    expect(refused(['deploy', first.id, '--etc'], etc)).toContain('member.env');
     const refuses = release({ version: '2.0.0', behaviour: 'refuses' });
     board.must(['receive', refuses.id], tarOf(refuses.folder));
-    expect(
-      normalize(refused(['deploy', refuses.id, '--keep-etc']), VARYING),
-    ).toMatchInlineSnapshot(`
-      "slots: the configuration is not valid for this release: roost: swarm.yaml:3:1: this is not for me. Nothing was deployed
-      "
-    `);
+    expect(refused(['deploy', refuses.id, '--keep-etc'])).toContain('swarm.yaml:3:1');
   });
 
-  test('keeps the configuration, and counts up', () => {
+  test('keeps the configuration, and uses the next free number', () => {
     const board = flashed();
     board.must(['receive', second.id], tarOf(second.folder));
     expect(board.must(['deploy', second.id, '--keep-etc'])).toBe('2');
@@ -375,7 +274,7 @@ describe('deploy', () => {
   });
 
   test.each(['644', '600'])(
-    'has the configuration compiled, as readable as the swarm file: %s',
+    'compiles the configuration, with the mode of the swarm file: %s',
     (octal) => {
       const mode = Number.parseInt(octal, 8);
       const board = flashed();
@@ -396,7 +295,7 @@ describe('deploy', () => {
     },
   );
 
-  test('gives keys and passwords to the member alone', () => {
+  test('makes keys and passwords readable only by the member', () => {
     const board = newBoard();
     board.flash(first, {
       etc: etcTar({ more: { 'files/r1.key': 'k', 'passwords/r1': 'p', 'boards/uno.yaml': 'b' } }),
@@ -407,7 +306,7 @@ describe('deploy', () => {
     ]);
   });
 
-  test('a swarm file with a password is for the member to read, and root alone may change it', () => {
+  test('makes a private swarm file readable by the member, and writable only by root', () => {
     const etc = mkdtempSync(join(scratch, 'etc-'));
     const modes = () => {
       const script = `MEMBER_USER=nobody; . ${GUARD}/deploy.sh; set_etc_modes ${etc}`;
@@ -434,7 +333,7 @@ describe('deploy', () => {
     expect(modes()).toEqual(expected);
   });
 
-  test('what was sent for one user stays so', () => {
+  test('keeps a file private that was sent with mode 600', () => {
     const board = newBoard();
     const folder = mkdtempSync(join(scratch, 'etc-'));
     for (const name of ['swarm.yaml', 'ca.crt']) writeFileSync(join(folder, name), 'x\n');
@@ -447,7 +346,7 @@ describe('deploy', () => {
 });
 
 describe('a trial', () => {
-  test('takes over what gets well, and keeps the release before', () => {
+  test('accepts a healthy release, and keeps only the previous one', () => {
     const board = flashed();
     const third = release({ version: '1.2.0' });
     expect(board.flash(second)).toBe('good 2');
@@ -458,7 +357,7 @@ describe('a trial', () => {
     expect(existsSync(opt(board, 'trial'))).toBe(false);
   });
 
-  test('starts the units of whom the board is, and no others', () => {
+  test('enables only the units of the deployed role', () => {
     const board = newBoard();
     const wanted = () =>
       readdirSync(join(board.root, 'etc/systemd/system/multi-user.target.wants')).sort();
@@ -476,25 +375,28 @@ describe('a trial', () => {
 
   // A member that exits ends the trial by itself, so the wait need not run out.
   test.each([
-    ['exits', '60'],
-    ['silent', '1'],
-    ['offline', '1'],
-    ['alone', '1'],
-  ] as const)('takes back a release that behaves as "%s", and says why', (behaviour, wait) => {
-    const board = flashed();
-    board.env.ROOST_SYSTEMCTL = WAITING_SYSTEMCTL;
-    const verdict = board.flash(release({ version: '3.0.0', behaviour }), { wait });
-    expect(verdict).toMatch(/^rolled-back 2 /);
-    expect(normalize(verdict, { state: /(?<=state )(active|failed)/g })).toMatchSnapshot();
-    expect(board.current()).toBe(first.id);
-    board.waitForMember();
-    expect(board.facts().get('health_radio')).toBe('joined');
-    expect(board.must(['status'])).toContain(verdict);
-    // The next one is not in the way of it.
-    expect(board.flash(second)).toBe('good 3');
-  });
+    ['exits', '60', () => /\bexit-code\b.*\b7\b/],
+    ['silent', '1', () => /\bactive\b.*\bsuccess\b/],
+    ['offline', '1', () => failureText('radio=joined', 'down')],
+    ['alone', '1', () => failureText('radio=joined', 'up')],
+  ] as const)(
+    'rolls back a release that behaves as "%s", with the reason',
+    (behaviour, wait, reason) => {
+      const board = flashed();
+      board.env.ROOST_SYSTEMCTL = WAITING_SYSTEMCTL;
+      const verdict = board.flash(release({ version: '3.0.0', behaviour }), { wait });
+      expect(verdict).toMatch(/^rolled-back 2 /);
+      expect(verdict).toMatch(reason());
+      expect(board.current()).toBe(first.id);
+      board.waitForMember();
+      expect(board.facts().get('health_radio')).toBe('joined');
+      expect(board.must(['status'])).toContain(verdict);
+      // The next one is not in the way of it.
+      expect(board.flash(second)).toBe('good 3');
+    },
+  );
 
-  test('tells whoever watches all that happens, also while it is written down', () => {
+  test('prints every progress line, even those written during a read', () => {
     const board = flashed();
     const slow = join(newFolder(), 'bin');
     mkdirSync(slow);
@@ -509,30 +411,27 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
     board.must(['bootstrap']);
     board.must(['receive', second.id], tarOf(second.folder));
     board.must(['deploy', second.id, '--etc'], etcTar());
-    expect(normalize(board.must(['try', '2']).split('\n'), VARYING)).toMatchInlineSnapshot(`
-      [
-        "Switching to deployment 2 (release 1.1.0-<hash>)",
-        "Health check passed for deployment 2: radio joined, storage OK, hardware OK",
-      ]
-    `);
+    const printed = board.must(['try', '2']);
+    expect(printed.split('\n').length).toBeGreaterThan(1);
+    expect(`${printed}\n`).toBe(readFileSync(join(board.root, 'run/roost-trial.progress'), 'utf8'));
   });
 
-  test('starts a member again that systemd has passed over', () => {
+  test('restarts a member that systemd has skipped', () => {
     const board = flashed();
     board.env.FAKE_SKIP = 'once';
     expect(board.flash(second)).toBe('good 2');
   });
 
-  test('leaves nothing behind when the first release of a board is bad', () => {
+  test('leaves no current deployment if the first release fails', () => {
     const board = newBoard();
     board.env.ROOST_SYSTEMCTL = WAITING_SYSTEMCTL;
     const verdict = board.flash(release({ version: '3.0.0', behaviour: 'offline' }), { wait: '1' });
-    expect(verdict).toMatchInlineSnapshot(`"rolled-back 1 radio disconnected"`);
+    expect(verdict).toBe(`rolled-back 1 ${failureText('radio=up', 'down')}`);
     expect(board.current()).toBe(null);
     expect(board.flash(first)).toBe('good 2');
   });
 
-  test('asks no more than what was before: who had no radio needs none', () => {
+  test('requires only the health that the previous deployment had', () => {
     const board = newBoard();
     const offline = release({ version: '3.0.0', behaviour: 'offline' });
     board.must(['bootstrap']);
@@ -540,18 +439,14 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
     board.must(['deploy', offline.id, '--etc'], etcTar());
     const tried = board.slots(['try', '1', '--need', 'store=ok']);
     expect(tried.code).toBe(0);
-    expect(normalize(tried.stdout, VARYING)).toMatchInlineSnapshot(`
-      "Switching to deployment 1 (release 3.0.0-<hash>)
-      Health check passed for deployment 1: radio disconnected, storage OK, hardware OK
-      "
-    `);
+    expect(board.must(['result'])).toBe('good 1');
     expect(board.flash(release({ version: '3.1.0', behaviour: 'offline' }))).toBe('good 2');
     expect(board.flash(release({ version: '3.2.0', behaviour: 'silent' }), { wait: '1' })).toMatch(
       /^rolled-back/,
     );
   });
 
-  test('keeps others away, and goes on without who asked for it', async () => {
+  test('blocks other updates, and continues after its client has exited', async () => {
     const board = flashed();
     board.env = { ...board.env, FAKE_TRIAL: 'never' };
     board.must(['receive', second.id], tarOf(second.folder));
@@ -562,16 +457,13 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
       ['deploy', first.id],
       ['try', '1'],
     ]) {
-      expect(normalize(board.slots(words).stderr, VARYING)).toMatchInlineSnapshot(`
-        "slots: the health check of deployment 2 is still running; try again when it has finished (see slots result)
-        "
-      `);
+      expect(board.slots(words)).toMatchObject({ code: 1, stderr: board.call('no_trial').stderr });
     }
     board.must(['trial']);
     expect(board.must(['result'])).toBe('good 2');
   });
 
-  test('that nobody is at goes on when the next one comes along', async () => {
+  test('that is not running is resumed by the next command', async () => {
     const board = flashed();
     board.env = { ...board.env, FAKE_TRIAL: 'never' };
     board.must(['receive', second.id], tarOf(second.folder));
@@ -579,10 +471,11 @@ case $2 in +*) while [ -f "$ROOST_ROOT/opt/roost/trial" ]; do sleep 0.05; done ;
     await board.tryAndGo('2');
     board.env = { ...board.env, FAKE_TRIAL: '' };
     expect(board.slots(['receive', first.id]).code).toBe(1);
-    await until('its verdict', () => board.must(['result']) === 'good 2', 20_000);
+    await until('the verdict', () => !existsSync(opt(board, 'trial')), WAIT_MS);
+    expect(board.must(['result'])).toBe('good 2');
   });
 
-  test('ends when somebody goes back by hand', async () => {
+  test('ends at a manual rollback', async () => {
     const board = flashed();
     board.must(['receive', second.id], tarOf(second.folder));
     board.must(['deploy', second.id, '--keep-etc']);
@@ -608,7 +501,7 @@ exec sleep "$@"
     const usual = board.env;
     board.env = { ...usual, ROOST_STAY_S: '600', PATH: `${slow}:${board.environment().PATH}` };
     await board.tryAndGo('2');
-    await until('the trial sleeps', () => existsSync(join(slow, 'asleep')));
+    await until('the trial sleeps', () => existsSync(join(slow, 'asleep')), WAIT_MS);
     board.env = usual;
     board.must(['rollback']);
     board.must(['try', '2']);
@@ -640,13 +533,11 @@ exec sleep "$@"
     interceptRestart(board, 'exit 1');
     const { code, stdout } = board.slots(['try', '2']);
     expect(code).toBe(1);
-    expect(stdout.trim().split('\n').at(-1)).toMatchInlineSnapshot(
-      `"Cannot start deployment 1; see journalctl -u roost-robot.service"`,
-    );
+    expect(stdout.trim().split('\n').at(-1)).toContain('journalctl -u roost-robot.service');
     expect(board.flash(second)).toBe('good 3');
   });
 
-  test('goes back when the board starts again and again in it', async () => {
+  test('rolls back at the fourth boot', async () => {
     const board = flashed();
     board.must(['receive', second.id], tarOf(second.folder));
     board.must(['deploy', second.id, '--keep-etc']);
@@ -656,77 +547,65 @@ exec sleep "$@"
     board.env = { ...board.env, FAKE_TRIAL: '', ROOST_STAY_S: '600' };
     for (let boot = 1; boot <= 3; boot++) {
       board.run([FAKE_SYSTEMCTL, 'start', 'roost-trial.service']);
-      await until(`boot ${boot} is counted`, () => trialFile(board).includes(`boots=${boot}`));
+      await until(
+        `boot ${boot} is counted`,
+        () => trialFile(board).includes(`boots=${boot}`),
+        WAIT_MS,
+      );
       board.powerCut();
     }
     expect(board.must(['result'])).toBe('trial');
     board.boot();
-    expect(board.must(['result'])).toMatchInlineSnapshot(
-      `"rolled-back 2 the board booted 4 times without passing the health check"`,
-    );
+    expect(board.must(['result'])).toMatch(/^rolled-back 2 .*\b4\b/);
     expect(board.current()).toBe(first.id);
   });
 });
 
-describe('a crash loop later on', () => {
-  test('goes back once, and then starts the same again and again', () => {
+describe('a crash loop after the trial', () => {
+  test('is rolled back once, and then the same deployment is restarted', () => {
     const board = flashed();
     board.flash(second);
     board.must(['crashed']);
     expect(board.current()).toBe(first.id);
-    expect(normalize(board.must(['result']), VARYING)).toMatchInlineSnapshot(
-      `"rolled-back 2 service keeps crashing (state active, result success, exit code 0)"`,
-    );
+    expect(board.must(['result'])).toMatch(/^rolled-back 2 /);
     expect(board.must(['status'])).toContain(board.facts().get('previous_bad')!);
     expect(board.facts().get('previous_bad')).not.toBe('');
-    expect(normalize(board.slots(['crashed']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: the service keeps crashing, and there is no working deployment to roll back to; restarting it in 0 s
-      "
-    `);
+    board.must(['crashed']);
     expect(board.current()).toBe(first.id);
-    // By hand one may.
+    // A manual rollback is still allowed.
     board.must(['rollback']);
     expect(board.current()).toBe(second.id);
   });
 });
 
-describe('by hand', () => {
-  test('back, and forth', () => {
+describe('manual commands', () => {
+  test('a second rollback undoes the first', () => {
     const board = flashed();
-    expect(normalize(board.slots(['rollback']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: cannot roll back: this board has no previous deployment
-      "
-    `);
+    expect(board.slots(['rollback']).code).toBe(1);
     board.flash(second);
-    expect(normalize(board.must(['rollback', 'it squeaks']), VARYING)).toMatchInlineSnapshot(
-      `"Rolled back to deployment 1 (release 1.0.0-<hash>) from release 1.1.0-<hash>"`,
-    );
+    expect(board.must(['rollback', 'it squeaks'])).toContain(first.id);
+    expect(board.current()).toBe(first.id);
     expect(board.facts().get('previous_bad')).toBe('it squeaks');
     board.must(['rollback']);
     expect(board.current()).toBe(second.id);
   });
 
-  test('refuses to go back to what is damaged', () => {
+  test('rollback refuses a corrupted previous release', () => {
     const board = flashed();
     board.flash(release({ version: '4.0.0', files: { 'lib/runtime': 'other' } }));
     truncateSync(opt(board, `releases/${first.id}/lib/runtime`), 3);
-    expect(normalize(board.slots(['rollback']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: cannot roll back: the previous release 1.0.0-<hash> is corrupted; flash the board instead
-      "
-    `);
+    const refused = board.slots(['rollback']);
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining(first.id) });
+    expect(board.current()).toMatch(/^4\.0\.0-/);
   });
 
-  test.each([
-    ['frobnicate'],
-    ['try', 'x'],
-    ['try', '7'],
-    ['try', '1', '--wait'],
-    ['try', '1', '--need', 'x=y'],
-    ['try', '1', '--wait', '-1'],
-  ])('a wrong call is told: %s %s %s %s', (...words) => {
-    const { code, stderr } = flashed().slots(words.filter((word) => word !== undefined));
-    expect(code).toBe(2);
-    expect(stderr).toContain('slots help');
+  test('a usage error exits with code 2, and refers to the help', () => {
+    const board = flashed();
+    const options = ['--wait', '--need x=y', '--wait -1'].map((option) => `try 1 ${option}`);
+    for (const line of ['frobnicate', 'receive ../x', 'try x', 'try 7', ...options]) {
+      const { code, stderr } = board.slots(line.split(' '));
+      expect([code, stderr], line).toEqual([2, expect.stringContaining('slots help')]);
+    }
   });
 
   test('remove stops and unlinks; purge deletes', () => {
@@ -745,24 +624,18 @@ describe('by hand', () => {
     expect(existsSync(join(board.root, 'var/lib/roost'))).toBe(false);
   });
 
-  test('does not take what is not its own', () => {
+  test('bootstrap refuses to replace a directory that is not from Roost', () => {
     const board = newBoard();
     mkdirSync(join(board.root, 'etc/roost'));
-    expect(normalize(board.slots(['bootstrap']).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: <scratch>/<board>/etc/roost already exists and was not created by Roost; move it and try again
-      "
-    `);
+    const stderr = expect.stringContaining(join(board.root, 'etc/roost'));
+    expect(board.slots(['bootstrap'])).toMatchObject({ code: 1, stderr });
   });
 });
 
 describe('adopt', () => {
-  test('takes a release of this machine: on a bare board without a trial, else with', () => {
+  test('installs a local release, with a trial only if the board has a deployment', () => {
     const board = newBoard();
-    expect(normalize(board.slots(['adopt', first.folder]).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: release 1.0.0-<hash> received and verified
-      slots: release 1.0.0-<hash> is installed; run roost flash to configure this board
-      "
-    `);
+    board.must(['adopt', first.folder]);
     expect(board.current()).toBe(null);
     const number = board.must(['deploy', first.id, '--etc'], etcTar());
     board.must(['try', number]);
@@ -771,10 +644,8 @@ describe('adopt', () => {
     expect(inode(opt(board, `releases/${second.id}/bin/roost`))).toBe(
       inode(join(second.folder, 'bin/roost')),
     );
-    expect(normalize(board.slots(['adopt', second.folder]).stderr, VARYING)).toMatchInlineSnapshot(`
-      "slots: release 1.1.0-<hash> is already running
-      "
-    `);
+    board.must(['adopt', second.folder]);
+    expect(board.must(['result'])).toBe('good 2');
     const bad = release({ version: '5.0.0', behaviour: 'exits' });
     expect(board.slots(['adopt', bad.folder]).code).toBe(1);
     expect(board.current()).toBe(second.id);

@@ -97,7 +97,9 @@ for (const [what, release, ends, first] of [
   ['a good release', next, [good.id, next.id], 1],
   ['a bad release', bad, [good.id], Math.ceil((STEP + 1) / 2)],
 ] as const) {
-  test(`no step of flashing ${what} is one too many`, { timeout: 1_800_000 }, () => {
+  test(`a power cut at any step of flashing ${what} leaves a working board`, {
+    timeout: 1_800_000,
+  }, () => {
     let steps = 0;
     let [kept, taken] = [0, 0];
     for (let diesAt = first; ; diesAt += STEP) {

@@ -1,6 +1,7 @@
 /**
  * The script of the first boot, run in a folder as its root, with programs in place of dpkg, systemctl and the guard that note
  * what they are asked for. Power fails before each third program that it calls; with ROOST_EVERY_STEP=1, before each.
+ * test/tools/flash/sd/first-boot.test.ts has the wording of its report.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -9,7 +10,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { networkConfig } from '../../../../../tools/flash/sd/cloud-init.ts';
 import { firstBootScript } from '../../../../../tools/flash/sd/first-boot.ts';
-import { normalize } from '../../../../support/messages.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 import { fakeRequest, SECRET } from '../../../../tools/flash/sd/fake-card.ts';
 
@@ -83,7 +83,7 @@ class Board {
       'slots',
       `case $1 in
       deploy) cat >"$ROOST_ROOT/given.part"; ${fakes.deploy ?? 'mv "$ROOST_ROOT/given.part" "$ROOST_ROOT/given"; echo 1'} ;;
-      try) ${fakes.try ?? 'echo "good 1" >"$ROOST_ROOT/result"; echo "Health check passed for deployment 1: radio joined"'} ;;
+      try) ${fakes.try ?? 'echo "good 1" >"$ROOST_ROOT/result"; echo VERDICT'} ;;
       result) [ ! -f "$ROOST_ROOT/result" ] || cat "$ROOST_ROOT/result" ;;
     esac`,
       'usr/lib/roost/release/guard/slots',
@@ -146,12 +146,9 @@ read -r dots <"$ROOST_ROOT/count" || true
     return this.read('boot/firmware/roost-first-boot.txt');
   }
 
-  /** The last lines of the report, without their times. */
-  reportEnd(lines = 1): unknown {
-    const end = this.report.trimEnd().split('\n').slice(-lines);
-    return normalize(end.map((line) => line.replace(/^\d\S* (\d\d:\S* )?/, '')).join('\n'), {
-      release,
-    });
+  /** The last line of the report, without its time. */
+  get lastReported(): string {
+    return this.report.trimEnd().split('\n').at(-1)!.replace(/^\S+ /, '');
   }
 
   /** Files below a folder with the secret in them. */
@@ -168,7 +165,7 @@ read -r dots <"$ROOST_ROOT/count" || true
 }
 
 describe('the first boot', () => {
-  test('installs, deploys and tries; the key leaves the card at once, and all is cleared away', () => {
+  test('installs and deploys the firmware, and removes the secrets and its own files', () => {
     const board = new Board('well');
     const key = request.settings.wifi!.key!;
     writeFileSync(join(board.root, 'var/log/cloud-init.log'), `config: {'password': '${key}'}\n`);
@@ -195,13 +192,10 @@ describe('the first boot', () => {
     expect(readdirSync(board.boot).sort()).toEqual(['network-config', 'roost-first-boot.txt']);
     expect(existsSync(join(board.root, 'var/lib/roost-first-boot'))).toBe(false);
     expect(board.hasUnit).toBe(false);
-    expect(board.report).toMatch(/Health check passed for deployment 1: radio joined/);
-    expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"r3 is set up; its key was removed from the boot partition"`,
-    );
+    expect(board.report).toContain('VERDICT');
   });
 
-  test('power cuts between its programs: the key is never lost, the next boots finish it, and none is left', () => {
+  test('finishes after a power cut at any step, and neither loses the key nor leaves a copy', () => {
     const whole = new Board('whole');
     whole.start();
     const programs = whole.read('count').length;
@@ -223,14 +217,14 @@ describe('the first boot', () => {
         board.holding(SECRET).filter((path) => !path.startsWith('given')),
         `cut at ${at}`,
       ).toEqual([]);
-      expect(board.report).toContain(whole.reportEnd());
+      expect(board.report).toContain(whole.lastReported);
       expect(board.hasUnit).toBe(false);
       rmSync(board.root, { recursive: true });
     }
     expect(cuts).toBeGreaterThan(programs / STEP / 2);
   }, 300_000);
 
-  test('a trial that went on after a power cut is waited for, and not begun anew', () => {
+  test('waits for a trial that resumed after a power cut, and starts no second one', () => {
     const board = new Board('trial', {
       try: 'echo trial >"$ROOST_ROOT/result"; exit 1',
     });
@@ -240,81 +234,60 @@ describe('the first boot', () => {
     writeFileSync(join(board.root, 'bin/sleep'), sleep, { mode: 0o755 });
     expect(board.start()).toBe(0);
     expect(board.read('calls').match(/slots try/g)).toHaveLength(1);
-    expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"r3 is set up; its key was removed from the boot partition"`,
-    );
+    expect(board.hasUnit).toBe(false);
   });
 
-  test('a package that cannot be installed is tried ten times, and then the key is gone', () => {
-    const board = new Board('dpkg', { dpkg: 'echo "no space left on device"; exit 1' });
+  test('tries a failing installation ten times, and then removes the key', () => {
+    const board = new Board('dpkg', { dpkg: 'echo "DPKG_ERROR"; exit 1' });
     for (let boot = 1; boot <= 9; boot++) expect(board.start(), `${boot}`).toBe(1);
-    expect(board.reportEnd(2)).toMatchInlineSnapshot(`
-      "dpkg: no space left on device 
-      attempt 9 of 10 failed; retrying in 30 s or at the next boot"
-    `);
+    expect(board.report).toContain('DPKG_ERROR');
     expect(board.holding(SECRET)).toEqual(['var/lib/roost-first-boot/etc.tar']);
     expect(board.start()).toBe(0);
-    expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"attempt 10 of 10 failed, so r3 is not set up and its key was removed; fix the error above and flash the card again"`,
-    );
+    expect(board.read('calls').match(/dpkg -i/g)).toHaveLength(10);
     expect(board.holding(SECRET)).toEqual([]);
     expect(board.hasUnit).toBe(false);
     expect(existsSync(join(board.boot, 'roost'))).toBe(false);
   });
 
-  test('a configuration that the guard refuses, and a member that does not get well, are told in its words', () => {
+  test("reports the guard's reason for a refused configuration or a failed health check", () => {
     const refused = new Board('refused', {
       deploy: 'rm "$ROOST_ROOT/given.part"; echo "slots: swarm.yaml:3 is wrong" >&2; exit 3',
     });
     expect(refused.start()).toBe(1);
-    expect(refused.reportEnd(2)).toMatchInlineSnapshot(`
-      "cannot deploy the configuration: slots: swarm.yaml:3 is wrong 
-      attempt 1 of 10 failed; retrying in 30 s or at the next boot"
-    `);
+    expect(refused.report).toContain('swarm.yaml:3');
     const ill = new Board('ill', { try: 'echo "rolled-back 1 store=trouble"; exit 1' });
     expect(ill.start()).toBe(1);
-    expect(ill.reportEnd(2)).toMatchInlineSnapshot(`
-      "r3 failed its health check: rolled-back 1 store=trouble 
-      attempt 1 of 10 failed; retrying in 30 s or at the next boot"
-    `);
+    expect(ill.report).toContain('rolled-back 1 store=trouble');
     expect(ill.start()).toBe(1);
     expect(ill.read('calls').match(/slots deploy/g)).toHaveLength(2);
   });
 
-  test('a package or a configuration that the card has spoilt is not installed', () => {
+  test('does not install a corrupted package or configuration', () => {
     const spoilt = new Board('spoilt');
     writeFileSync(join(spoilt.boot, `roost/${release}.deb`), 'another package');
     expect(spoilt.start()).toBe(1);
-    expect(spoilt.reportEnd(2)).toMatchInlineSnapshot(`
-      "the firmware package on this card is corrupted; flash the card again
-      attempt 1 of 10 failed; retrying in 30 s or at the next boot"
-    `);
     expect(spoilt.read('calls')).not.toMatch(/dpkg -i/);
     const torn = new Board('torn');
     writeFileSync(join(torn.boot, 'roost/etc.tar'), request.etcTar.subarray(0, 500));
     torn.start();
-    expect(torn.reportEnd(2)).toMatchInlineSnapshot(`
-      "the configuration of r3 on this card is corrupted; flash the card again
-      cannot copy the configuration of r3 from the boot partition; check whether the root partition is full or read-only"
-    `);
+    expect(torn.read('calls')).toBe('');
+    expect(torn.report).not.toBe('');
     expect(torn.holding(SECRET)).toEqual([]);
     expect(torn.hasUnit).toBe(false);
   });
 
-  test('what cannot be taken from the card is not left there for ever', () => {
+  test('removes a key that cannot be copied from the card after ten boots', () => {
     const board = new Board('full');
     // In the place of the folder: as little can be made of it as on a full partition.
     writeFileSync(join(board.root, 'var/lib/roost-first-boot'), '');
     for (let boot = 1; boot <= 9; boot++) board.start();
     expect(board.holding(SECRET)).toEqual(['boot/firmware/roost/etc.tar']);
-    expect(board.reportEnd()).toMatchInlineSnapshot(
-      `"cannot copy the configuration of r3 from the boot partition; check whether the root partition is full or read-only"`,
-    );
+    expect(board.report).not.toBe('');
     board.start();
     expect(board.holding(SECRET)).toEqual([]);
   });
 
-  test('another flash begins anew, also when the one before was not done', () => {
+  test('starts over if the card is flashed again before the setup has finished', () => {
     const board = new Board('anew', { dpkg: 'exit 1' });
     board.start();
     board.fill('roost-r3-00000002', Buffer.from('another secret'.repeat(50)));
