@@ -68,7 +68,7 @@ function inheritedNames(value: unknown): Finding[] {
   return [['zone'], ...members].flatMap((path) => {
     const name = valueAt(value, path);
     if (typeof name !== 'string' || !Object.hasOwn(Object.prototype, name)) return [];
-    const what = `the name '${name}' is reserved in JavaScript, so the monitor and commands such as roost top ignore all messages that contain it`;
+    const what = `the name '${name}' is reserved in JavaScript, so the monitor and the commands that watch the swarm ignore all messages that contain it`;
     return [{ path, what, mend: `use another name, such as ${name.replaceAll('_', '')}-1` }];
   });
 }
