@@ -13,7 +13,7 @@ type PadContext = BenchContext<PadBench>;
 
 const MAX_ON_MS = MAX_ON_SECONDS * 1000;
 /** Allowance for the serial line, the relay, debouncing and a busy computer. */
-const LATE_MS = 500;
+export const LATE_MS = 500;
 
 export async function closeRelay(context: PadContext, forMs: number): Promise<Outcome> {
   const { dialog } = context;

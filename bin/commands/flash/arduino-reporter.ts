@@ -33,7 +33,7 @@ export function createArduinoReporter(
       if (step !== next) {
         step = next;
         drawnAtMs = 0;
-        log(textOf(next, title));
+        log(stepText(next, title));
       }
       if (!stream.isTTY || ofBytes === 0) return;
       if (doneBytes < ofBytes && performance.now() - drawnAtMs < REDRAW_MS) return;
@@ -44,7 +44,7 @@ export function createArduinoReporter(
   };
 }
 
-function textOf(step: Step, title: string): string {
+export function stepText(step: Step, title: string): string {
   switch (step) {
     case 'look':
       return 'detecting the installed firmware';

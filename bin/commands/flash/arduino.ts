@@ -5,7 +5,7 @@
 
 import { createInterface } from 'node:readline/promises';
 import { describe, type Identity } from '../../../hardware/link/identity.ts';
-import { holderOf } from '../../../hardware/serial/port-holder.ts';
+import { holderOf, type PortHolder } from '../../../hardware/serial/port-holder.ts';
 import { openBoardPort } from '../../../tools/flash/arduino/port.ts';
 import { probeFirmware } from '../../../tools/flash/arduino/probe.ts';
 import {
@@ -42,8 +42,11 @@ export async function run(command: FlashCommand): Promise<void> {
 
 async function refusePortInUse(path: string): Promise<void> {
   const holder = await holderOf(path);
-  if (holder === null) return;
-  throw new FlashError(
+  if (holder !== null) throw portInUseError(path, holder);
+}
+
+export function portInUseError(path: string, holder: PortHolder): FlashError {
+  return new FlashError(
     'refused',
     `${path} is in use by process ${holder.pid} (${holder.command}); stop that process first. If it is a Roost service, ` +
       'run: sudo systemctl stop roost-robot (or roost-pad)',
@@ -143,7 +146,8 @@ function answer(identity: Identity | null): string {
   return identity === null ? 'no Firmata version' : describe(identity);
 }
 
-function stateAfter(step: Step): string {
+/** What an interruption during `step` leaves on the board. */
+export function stateAfter(step: Step): string {
   switch (step) {
     case 'look':
     case 'reach':

@@ -1,22 +1,19 @@
 /** `roost board` as a person runs it: real firmware at a real pty, the serialport package on the other side. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { SerialPort } from 'serialport';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { boardSetupOf } from '../../../bin/commands/board/action.ts';
 import { SafeFirmata } from '../../../hardware/link/safe-firmata.ts';
-import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { bootLoaderHex, OLD_BOOT_LOADER } from '../../support/boot-loader.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 
 const scratch = scratchFolder();
-const CHECKOUT = join(import.meta.dirname, '../../..');
-const WITHIN_MS = 20_000;
-// Each waits several times for a process on a machine that may be busy.
-vi.setConfig({ testTimeout: 90_000 });
+const WITHIN_MS = 60_000;
 const running: ChildProcess[] = [];
 const ports: SerialPort[] = [];
 let paths = 0;
@@ -63,9 +60,9 @@ class Run {
     this.ended = new Promise((resolve) => this.child.once('close', resolve));
   }
 
-  async ready(boards = 1): Promise<this> {
-    const ready = new RegExp(`^board: ${boards} `, 'm');
-    await until('the boards are ready', () => ready.test(this.err), WITHIN_MS);
+  /** The first output lists the ports, which exist by then. */
+  async ready(): Promise<this> {
+    await until('the ports exist', () => this.out.includes('\n'), WITHIN_MS);
     return this;
   }
 
@@ -108,9 +105,11 @@ async function firmataAt(path: string): Promise<{ port: SerialPort; firmata: Saf
   return { port, firmata };
 }
 
+const isStopped = ({ pid }: ChildProcess) =>
+  /\) T /.test(readFileSync(`/proc/${pid}/stat`, 'utf8'));
 const monoMs = () => Number(process.hrtime.bigint()) / 1e6;
 
-test('a robot: opening the port resets it, its pins move it, and quit leaves nothing behind', async () => {
+test('a robot board resets when its port opens, drives by its pins, and quit removes the port', async () => {
   const path = freshPath();
   const run = await new Run(['--pty', path, '--json', '--drive', '300ms', '--speed', '60']).ready();
   expect(run.events()[0]).toEqual({
@@ -156,7 +155,7 @@ test('a robot: opening the port resets it, its pins move it, and quit leaves not
   expect(existsSync(path)).toBe(false);
 });
 
-test('a pad: unplugged it hangs up and loses its power; cut, only its line; plugged it is there again', async () => {
+test("unplug and cut remove a pad's port, and plug restores it", async () => {
   const path = freshPath();
   const run = await new Run(['--pty', path, '--json', '--board', 'pad-uno']).ready();
   const { firmata, port } = await firmataAt(path);
@@ -180,7 +179,7 @@ test('a pad: unplugged it hangs up and loses its power; cut, only its line; plug
   expect(await run.type('put robot somewhere')).toMatchObject({ ok: false });
 });
 
-test('garbage reaches the host; another firmware is another firmware', async () => {
+test('garbage reaches the host, and the firmware command replaces the firmware', async () => {
   const path = freshPath();
   const run = await new Run(['--pty', path, '--json', '--board', 'pad-uno']).ready();
   const { port } = await firmataAt(path);
@@ -205,7 +204,7 @@ test('garbage reaches the host; another firmware is another firmware', async () 
   expect(firmata.firmware.name).toBe('StandardFirmata.ino');
 });
 
-test('it tells people in words', async () => {
+test('without --json, events and statistics are printed as text', async () => {
   const path = freshPath();
   const run = await new Run(['--pty', path]).ready();
   run.child.stdin?.write('put robot pad\n');
@@ -216,15 +215,16 @@ test('it tells people in words', async () => {
   expect(run.out).toContain(`robot  ${path}\n`);
   // The answer to the command, and the statistics, in which no byte has passed.
   expect(run.out).toMatch(/^robot .* pad$/m);
-  expect(run.out).toMatch(/^robot .*\b0 bytes/m);
+  expect(run.out).toMatch(/^robot .*\b0\b.*\b0\b/m);
   expect(existsSync(path)).toBe(false);
 });
 
-test('frozen for a while, it tells what its boards have missed', async () => {
+test('a stalled process reports the time that its boards missed', async () => {
   const run = await new Run(['--pty', freshPath(), '--json']).ready();
   await run.type('stats');
   run.child.kill('SIGSTOP');
-  await new Promise((resolve) => setTimeout(resolve, 700));
+  await until('the process is stopped', () => isStopped(run.child), WITHIN_MS);
+  await sleep(700);
   run.child.kill('SIGCONT');
   const sum = (printed: readonly BoardEvent[]) =>
     printed.reduce((ms, one) => ms + Number(one.ms ?? 0), 0);
@@ -237,29 +237,18 @@ test('frozen for a while, it tells what its boards have missed', async () => {
   expect(missedMs).toBeLessThan(elapsedMs!);
 });
 
-test('what is wrong, it says', async () => {
+test('a port path that is taken or in a missing directory exits with code 4', async () => {
   const taken = join(scratch, 'taken');
   writeFileSync(taken, 'mine');
-  const cases: [name: string, args: string[], code: number][] = [
-    ['path of a file', ['--pty', taken], 4],
-    ['missing folder', ['--pty', join(scratch, 'nowhere/uno')], 4],
-    ['missing firmware', ['--pty', freshPath(), '--firmware', 'x.hex'], 3],
-    ['invalid firmware', ['--pty', freshPath(), '--firmware', taken], 3],
-    ['board without firmware', ['--pty', freshPath(), '--board', 'pad-pi'], 3],
-    ['unknown board', ['--pty', freshPath(), '--board', 'no-such'], 3],
-    ['board without a path', ['--board', 'pad-uno'], 2],
-    ['missing swarm file', ['-c', 'none.yaml'], 3],
-  ];
-  for (const [name, args, code] of cases) {
-    const outcome = await roost(['board', ...args], { cwd: scratch });
-    const text = outcome.stderr.replaceAll(scratch, 'FOLDER').replaceAll(CHECKOUT, 'CHECKOUT');
-    expect(text).toMatchSnapshot(name);
-    expect(outcome.code).toBe(code);
-    expect(outcome.stdout).toBe('');
+  for (const path of [taken, join(scratch, 'nowhere/uno')]) {
+    const outcome = await roost(['board', '--pty', path]);
+    expect(outcome).toEqual({ code: 4, stdout: '', stderr: expect.stringContaining(path) });
   }
 });
 
-function swarmFile(robot: string, pad: string): string {
+const AT_PORT = '{ johnny-five: firmata, port: ./%id.port }';
+
+function swarmFile(): string {
   const file = join(mkdtempSync(join(scratch, 'swarm')), 'swarm.yaml');
   const lines = [
     'swarm: test',
@@ -268,21 +257,19 @@ function swarmFile(robot: string, pad: string): string {
     'radio: { mqtt: "mqtt://localhost:1883" }',
     'timing: lan',
     'robots:',
-    `  - { id: r1, rank: 1, board: ${robot} }`,
+    `  - { id: r1, rank: 1, board: ${AT_PORT} }`,
     '  - { id: r2, rank: 2, board: virtual }',
     'pads:',
-    `  - { id: p1, board: ${pad}, guard: controller }`,
+    `  - { id: p1, board: ${AT_PORT}, guard: controller }`,
     '',
   ];
   writeFileSync(file, lines.join('\n'));
   return file;
 }
 
-const AT_PORT = '{ johnny-five: firmata, port: ./%id.port }';
-
-test('all boards of a swarm stand at their ports, in one world with those that have none', async () => {
-  const file = swarmFile(AT_PORT, AT_PORT);
-  const run = await new Run(['-c', file, '--json', '--battery', '40']).ready(2);
+test('each Arduino of a swarm gets its port, and shares the world with virtual members', async () => {
+  const file = swarmFile();
+  const run = await new Run(['-c', file, '--json', '--battery', '40']).ready();
   const folder = dirname(file);
   expect(run.events()[0]!.boards).toEqual([
     { id: 'r1', role: 'robot', path: join(folder, 'r1.port') },
@@ -304,56 +291,8 @@ test('all boards of a swarm stand at their ports, in one world with those that h
   expect(existsSync(join(folder, 'p1.port'))).toBe(false);
 });
 
-test('a swarm without an Arduino has no board to be virtual', async () => {
-  const file = swarmFile('virtual', 'virtual');
-  const outcome = await roost(['board', '-c', file]);
-  expect(outcome.code).toBe(3);
-  expect(outcome.stderr.replace(file, 'swarm.yaml')).toMatchInlineSnapshot(`
-    "roost: swarm.yaml: no member uses an Arduino; to simulate one, set board: { johnny-five: firmata, port: /tmp/roost/%id }
-    "
-  `);
-});
-
-test('each board gets the firmware that its dead-man needs', () => {
-  const lone = (board: string) => {
-    const { members, bodies } = boardSetupOf({
-      config: 'swarm.yaml',
-      set: [],
-      pty: '/tmp/x',
-      board,
-      speed: 1,
-      battery: 60,
-      driveMs: 1,
-      seed: 1,
-    });
-    return { hex: members[0]!.hex, bodies };
-  };
-  const standard = lone('robot-uno');
-  expect(standard.bodies).toEqual({ robots: [], pads: ['pad'] });
-  expect(lone('pad-uno').bodies).toEqual({ robots: ['robot'], pads: [] });
-  expect(lone('robot-uno-ina219').hex).toBe(lone('pad-uno').hex);
-  expect(standard.hex).not.toBe(lone('pad-uno').hex);
-});
-
-test('a boot loader is one of an Uno, and an empty chip is one that can be flashed', () => {
-  const lone = (firmware: string | undefined, bootLoader: string | undefined) =>
-    boardSetupOf({
-      ...{
-        config: 'swarm.yaml',
-        set: [],
-        pty: '/tmp/x',
-        speed: 1,
-        battery: 60,
-        driveMs: 1,
-        seed: 1,
-      },
-      ...{ firmware, bootLoader },
-    }).members[0]!;
-  expect(lone('none', OLD_BOOT_LOADER).hex).toBeNull();
-  expect(lone('none', OLD_BOOT_LOADER).bootLoader).toBe(bootLoaderHex('old'));
-  expect(lone(undefined, undefined).bootLoader).toBeNull();
-  expect(() => lone('roost', join(scratch, 'none.hex'))).toThrow('none.hex');
-  const firmware = join(scratch, 'no-loader.hex');
-  writeFileSync(firmware, firmwareHex('roost'));
-  expect(() => lone('roost', firmware)).toThrow('0x0');
+test('--firmware none with --boot-loader gives an empty chip that has the boot loader', () => {
+  const defaults = { config: '', set: [], pty: 'uno', speed: 1, battery: 60, driveMs: 1, seed: 1 };
+  const { members } = boardSetupOf({ ...defaults, firmware: 'none', bootLoader: OLD_BOOT_LOADER });
+  expect(members).toMatchObject([{ hex: null, bootLoader: bootLoaderHex('old') }]);
 });

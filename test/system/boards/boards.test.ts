@@ -2,14 +2,12 @@
  * Three robots and a pad as real processes, each with johnny-five on a virtual Arduino that runs real firmware behind
  * a pty: StandardFirmata for the robots, Roost's own for the pad. What counts is seen at the pins.
  *
- * The board process says how long the machine did not let it run; to the boards that was no time at all. Each test has its
- * own swarm, and mostly waits for it: they run side by side.
+ * Durations are measured in emulated time, so a stall of the machine does not count. Each test has its own swarm.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { ALARM } from '../../integration/processes/alarm-patterns.ts';
-import { missedMs } from '../../integration/processes/boards.ts';
+import type { TraceLine } from '../../integration/processes/judge.ts';
 import {
   charges,
   closures,
@@ -27,6 +25,7 @@ import {
   withSwarm,
 } from '../../integration/processes/swarm.ts';
 import { until } from '../../support/until.ts';
+import { emulatedBetween, emulatedMs } from './emulated-time.ts';
 
 /** Batteries live so much faster; motors and relays do not. */
 const SPEED = 100;
@@ -48,18 +47,20 @@ const DOCKED_LEASE_MS = 12_000;
 const withShortDockedLease: Launch = (id, args) =>
   roost(id, [...args, '--set', `timing.dockedLeaseMs=${DOCKED_LEASE_MS}`]);
 const TEST_MS = 600_000;
-/**
- * On a busy machine, virtual boards start late or stop responding for a while. With `settleMs: 0`,
- * the gap between a reconnect and the first battery reading also raises an alarm.
- */
-const SLOW_BOARDS = [ALARM.boardSilent, ALARM.portMissing, ALARM.gaugeSilent];
+/** On a busy machine, virtual boards start late or stop responding for a while. */
+const SLOW_BOARDS = ['board-unavailable', 'input-unreported', 'gauge-silent'] as const;
 
 const open = ({ untilMs }: Span) => untilMs === Number.POSITIVE_INFINITY;
 
 /** What is wrong at the pins, by the traces of the members. */
 function atThePins(swarm: Swarm): string[] {
-  const seen = swarm.boards.lines();
-  const traced = swarm.lines();
+  const emulated = <Line extends { mono: number }>(line: Line): Line => ({
+    ...line,
+    mono: emulatedMs(stalls, line.mono),
+  });
+  const stalls = swarm.boards.lines().filter(({ event }) => event === 'missed');
+  const seen = swarm.boards.lines().map(emulated);
+  const traced = swarm.lines().map(emulated);
   const held = leases(traced, 'p1');
   const anyRobot = { slackMs: SLACK_MS, sameWho: false };
   const sameRobot = { slackMs: SLACK_MS, sameWho: true };
@@ -69,6 +70,17 @@ function atThePins(swarm: Swarm): string[] {
     ...outside('a charge', charges(seen), held, sameRobot),
     ...outside('turning motors', drives(seen), visits(traced), sameRobot),
   ];
+}
+
+/**
+ * The gauge alarms that no lost board explains. With `settleMs: 0`, the gap between a
+ * reconnect and the first battery reading raises an alarm.
+ */
+function unexplainedGaugeAlarms(swarm: Swarm): TraceLine[] {
+  const alarms = swarm.lines().filter(({ event }) => event === 'alarm');
+  const lostBefore = ({ from, mono }: TraceLine) =>
+    alarms.some((one) => one.code === 'board-unavailable' && one.from === from && one.mono <= mono);
+  return alarms.filter((alarm) => alarm.code === 'gauge-silent' && !lostBefore(alarm));
 }
 
 /** Waits for a charge that has just begun. */
@@ -86,19 +98,13 @@ async function charging(swarm: Swarm): Promise<Span> {
   return last!;
 }
 
-/** How long the relay stays closed after a fault, in the time of the emulated boards: delays of the machine do not count. */
-async function closedAfter(swarm: Swarm, fault: () => Promise<unknown>): Promise<number> {
-  const missedBeforeMs = await missedMs(swarm.boards);
-  await fault();
-  const sinceMs = monoMs();
-  await until(
-    'the relay is open',
-    () => !closures(swarm.boards.lines()).some(open),
-    swarm.waitTimeoutMs,
-  );
-  const lost = (await missedMs(swarm.boards)) - missedBeforeMs;
-  const last = closures(swarm.boards.lines()).at(-1)!;
-  return last.untilMs - sinceMs - lost;
+/** How long the relay stays closed after a fault at `faultMs`, in emulated time. */
+async function closedAfter({ boards, waitTimeoutMs }: Swarm, faultMs: number): Promise<number> {
+  // The answer follows all earlier events.
+  await boards.send('stats');
+  const closure = () => closures(boards.lines()).findLast(({ fromMs }) => fromMs <= faultMs)!;
+  await until('the closure ends', () => !open(closure()), waitTimeoutMs);
+  return emulatedBetween(boards.lines(), faultMs, closure().untilMs);
 }
 
 /** Every robot charges once more, in order. */
@@ -116,18 +122,20 @@ async function goesOn(swarm: Swarm, robots = swarm.busy): Promise<void> {
 
 describe.concurrent('three robots and a pad on virtual Arduinos', () => {
   test(
-    'the relay opens by itself when the pad is killed, or frozen, while it charges',
+    'the dead-man switch opens the relay when the pad is killed or frozen during a charge',
     () =>
       withSwarm(
         { ...OPTIONS, name: 'boards-dead-man', launch: withShortDockedLease },
         async (swarm) => {
           swarm.startAll();
           await charging(swarm);
-          expect(await closedAfter(swarm, () => swarm.kill('p1'))).toBeLessThan(DEAD_MAN_MS);
+          await swarm.kill('p1');
+          expect(await closedAfter(swarm, monoMs())).toBeLessThan(DEAD_MAN_MS);
           swarm.start('p1');
 
           await charging(swarm);
-          expect(await closedAfter(swarm, () => swarm.freeze('p1'))).toBeLessThan(DEAD_MAN_MS);
+          await swarm.freeze('p1');
+          expect(await closedAfter(swarm, monoMs())).toBeLessThan(DEAD_MAN_MS);
           // Its lease ends meanwhile, so its first act after the thaw is not to close it again.
           await sleep(DOCKED_LEASE_MS);
           const closed = closures(swarm.boards.lines()).length;
@@ -152,6 +160,8 @@ describe.concurrent('three robots and a pad on virtual Arduinos', () => {
     () =>
       withSwarm({ ...OPTIONS, name: 'boards-trouble' }, async (swarm) => {
         const { boards } = swarm;
+        const closedAfterCommand = async (command: string) =>
+          closedAfter(swarm, (await boards.send(command)).mono);
         const alarm = (pattern: RegExp, since: number) =>
           swarm.line(
             `an alarm like ${pattern}`,
@@ -163,21 +173,19 @@ describe.concurrent('three robots and a pad on virtual Arduinos', () => {
 
         await charging(swarm);
         let mark = swarm.mark();
-        expect(await closedAfter(swarm, () => boards.send('cut p1'))).toBeLessThan(DEAD_MAN_MS);
+        expect(await closedAfterCommand('cut p1')).toBeLessThan(DEAD_MAN_MS);
         await alarm(/p1/, mark);
         await boards.send('plug p1');
 
         await charging(swarm);
-        expect(await closedAfter(swarm, () => boards.send('reset p1'))).toBeLessThan(SLACK_MS);
+        expect(await closedAfterCommand('reset p1')).toBeLessThan(SLACK_MS);
 
         await charging(swarm);
         await boards.send('garbage p1 2000');
         const { who } = await charging(swarm);
 
         mark = swarm.mark();
-        expect(await closedAfter(swarm, () => boards.send('firmware p1 standard'))).toBeLessThan(
-          SLACK_MS,
-        );
+        expect(await closedAfterCommand('firmware p1 standard')).toBeLessThan(SLACK_MS);
         await alarm(/StandardFirmata/, mark);
         const closed = closures(boards.lines()).length;
         // It would wait for its charge for a while, and nobody else would come.
@@ -197,13 +205,14 @@ describe.concurrent('three robots and a pad on virtual Arduinos', () => {
   );
 
   test(
-    'share it as the protocol allows; one whose board is gone leaves the queue, one that misses the pad tries again',
+    'robots take turns, one without its board leaves the queue, and one that misses the pad retries',
     () =>
       withSwarm({ ...OPTIONS, name: 'boards-share' }, async (swarm) => {
         const { boards } = swarm;
         swarm.startAll();
         await goesOn(swarm);
         expect(swarm.judge({ expectedAlarms: SLOW_BOARDS })).toEqual([]);
+        expect(unexplainedGaugeAlarms(swarm)).toEqual([]);
 
         const { who: inside } = await charging(swarm);
         const [lost, missing] = swarm.busyBut(inside);

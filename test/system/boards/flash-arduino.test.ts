@@ -1,28 +1,22 @@
 /**
  * `roost flash --arduino` as a user types it, at the port of an emulated Arduino that starts in a real boot loader:
  * Optiboot as the Uno has it, and ATmegaBOOT as old Nanos have it. Boards take their time, so two do at a time. What the
- * command decides, test/hardware/arduino/programmer tells case by case.
+ * command decides, test/tools/flash/arduino tests case by case.
  */
 
 import { execFile, spawn } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { stateAfter } from '../../../bin/commands/flash/arduino.ts';
+import { stepText } from '../../../bin/commands/flash/arduino-reporter.ts';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
 import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { killAll, type RunningProcess, run } from '../../integration/processes/run.ts';
 import { startScripted } from '../../integration/processes/scripted-robot.ts';
-import { finalError, stableText } from '../../integration/processes/stable-text.ts';
 import { withSwarm } from '../../integration/processes/swarm.ts';
 import { bootLoaderHex, OLD_BOOT_LOADER } from '../../support/boot-loader.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -60,9 +54,7 @@ async function flash(port: string, ...argv: string[]): Promise<Answer> {
   });
   const { code } = await child.ended;
   const text = child.output().join('\n');
-  // Messages quote the command as it was invoked, which is a path when this file runs alone.
-  const log = child.log().replaceAll(`${ROOST} `, 'roost ');
-  return { code, document: text === '' ? {} : JSON.parse(text), log };
+  return { code, document: text === '' ? {} : JSON.parse(text), log: child.log() };
 }
 
 const ROOST_FIRMATA = { name: 'RoostFirmata', version: '1.1', firmata: '2.6' };
@@ -97,7 +89,7 @@ describe('a new board', () => {
   );
 
   test.concurrent(
-    'gets what another programmer reads back, and what that one writes is found',
+    'is written so that avrdude reads it back, and firmware from avrdude is recognized',
     async () => {
       await using board = await boardWith('none');
       const { port } = board;
@@ -126,9 +118,9 @@ describe('a new board', () => {
   );
 });
 
-describe('a board that is in use', () => {
+describe('a board with unknown firmware', () => {
   test.concurrent(
-    "gets somebody's own program, which stays until it may go",
+    'is overwritten only with --force',
     async () => {
       await using board = await boardWith('roost');
       const { port } = board;
@@ -144,7 +136,7 @@ describe('a board that is in use', () => {
   );
 
   test.concurrent(
-    'is left as it is until a person at a terminal says yes',
+    'is overwritten only after a yes on the terminal',
     async () => {
       await using board = await boardWith(BLINK);
       const { port } = board;
@@ -157,22 +149,22 @@ describe('a board that is in use', () => {
   );
 });
 
-describe('a flashing', () => {
+describe('flashing', () => {
   test.concurrent(
-    'that is broken off in the middle says in which state the board is, and the same command mends it',
+    "that is interrupted reports the board's state, and succeeds when repeated",
     async () => {
       await using board = await boardWith('roost');
       const { port } = board;
       const argv = ['flash', '--arduino', port, '--firmware', 'standard'];
       const child: RunningProcess = run('flash', [ROOST, ...argv]);
-      await until('it writes', () => child.log().includes('writing StandardFirmata'), 60_000);
+      const writing = stepText('write', 'StandardFirmata');
+      await until('the write begins', () => child.log().includes(writing), 120_000);
       child.signal('SIGINT');
       const { signal } = await child.ended;
       expect(signal).toBe('SIGINT');
       // On a busy machine all of it may be written before the signal is there.
-      expect(child.log()).toMatch(
-        /(partly written, but the boot loader is intact|written but not verified); run the same/,
-      );
+      const states = [stateAfter('write'), stateAfter('verify')].map((text) => `${port}: ${text}`);
+      expect(child.log()).toBeOneOf(states.map((state) => expect.stringContaining(state)));
       const again = await flash(port, '--firmware', 'standard');
       expect(again).toMatchObject({ code: 0, document: { firmware: STANDARD_FIRMATA } });
     },
@@ -181,7 +173,7 @@ describe('a flashing', () => {
 
   // Two boards at once: a third beside them would have no core to keep time with.
   test(
-    'as the board files of a swarm need it makes boards with which it charges',
+    'each member of a swarm installs the firmware of its board file, and the swarm charges',
     () => {
       const boards = { speed: 100, battery: 38, bootLoader: UNO_BOOT_LOADER, firmware: 'none' };
       const charging = '{ requestBelow: 35, chargeTo: 55, settleMs: 0 }';
@@ -203,71 +195,25 @@ describe('a flashing', () => {
   );
 });
 
-describe('what is refused', () => {
-  test('a port that somebody has open, and who it is', async () => {
-    await using board = await boardWith('roost');
-    const { port } = board;
-    const holder = run('holder', ['sh', '-c', 'exec 3<>"$1"; exec sleep 600', 'sh', port]);
-    onTestFinished(() => killAll([holder]));
-    await until('it has the port', () => holdsOpen(holder.pid, 3), 10_000);
-    const { code, log } = await flash(port);
-    expect(code).toBe(3);
-    expect(stableText(finalError(log), { port, pid: `${holder.pid}` })).toMatchInlineSnapshot(
-      `"roost: <port> is in use by process <pid> (sleep 600); stop that process first. If it is a Roost service, run: sudo systemctl stop roost-robot (or roost-pad)"`,
-    );
-  });
+test('a port that another process has open is refused, and that process is named', async () => {
+  await using board = await boardWith('roost');
+  const { port } = board;
+  const argv = ['sh', '-c', 'exec 3<>"$1"; echo open; exec sleep 600', 'sh', port];
+  const holder = run('holder', argv, { keepOutput: true });
+  onTestFinished(() => killAll([holder]));
+  await until('the holder opens it', () => holder.output().length > 0, 60_000);
+  const { code, log } = await flash(port);
+  expect([code, log]).toEqual([
+    3,
+    expect.stringMatching(`${port} .*\\b${holder.pid}\\b.*sleep 600`),
+  ]);
+});
 
-  test('a port that is not there', async () => {
-    const { code, log, document } = await flash(join(scratch, 'none'));
-    expect(code).toBe(4);
-    expect(log).toContain(`${scratch}/none`);
-    expect(document).toMatchObject({ schemaVersion: 1, verdict: 'unreachable' });
-  });
-
-  test('what does not go with an Arduino', async () => {
-    expect(await flash('/dev/null', '--rollback')).toMatchObject({ code: 2 });
-    expect(await flash('/dev/null', '--all')).toMatchObject({ code: 2 });
-    expect(await flash('/dev/null', '--firmware', join(scratch, 'no.hex'))).toMatchObject({
-      code: 3,
-    });
-    const { code, log } = await flash('/dev/null', '--firmware', 'blink');
-    expect(code).toBe(2);
-    expect(finalError(log).trim()).toMatchInlineSnapshot(`
-      "roost: option '--firmware <name>' argument 'blink' is invalid. Use roost, standard, or the path of a .hex file.
-      For usage, run: roost help flash"
-    `);
-  });
-
-  test('a member without an Arduino, and the port of its radio', async () => {
-    const folder = join(scratch, 'swarm');
-    mkdirSync(folder);
-    const file = join(folder, 'swarm.yaml');
-    const port = join(folder, 'radio');
-    writeFileSync(port, '');
-    writeFileSync(
-      file,
-      [
-        'swarm: flashed',
-        'zone: east',
-        'key: { file: ./swarm.key }',
-        `radio: { serial: { driver: transparent, module: hc12, path: ${folder}/radio } }`,
-        'robots:',
-        '  - { id: r1, rank: 1, board: virtual }',
-        `  - { id: r2, rank: 2, board: { johnny-five: firmata, port: ${folder}/uno } }`,
-        'pads: [{ id: p1, board: virtual }]',
-        '',
-      ].join('\n'),
-    );
-    const errorOf = async (id: string, path: string) =>
-      stableText(finalError((await flash(path, id, '-c', file)).log), { folder });
-    expect(await errorOf('r1', port)).toMatchInlineSnapshot(
-      `"roost: <folder>/radio is the radio module of r1 according to <folder>/swarm.yaml; specify the port of its Arduino instead"`,
-    );
-    expect(await errorOf('r1', '/dev/null')).toMatchInlineSnapshot(
-      `"roost: r1 does not use an Arduino (its board in <folder>/swarm.yaml is simulated); set board: { johnny-five: firmata, port: ... }, or omit the ID: roost flash --arduino /dev/null"`,
-    );
-    expect(await errorOf('r9', '/dev/null')).toContain("'r9'");
-  });
+test('a missing port exits with code 4', async () => {
+  const { code, log, document } = await flash(join(scratch, 'none'));
+  expect(code).toBe(4);
+  expect(log).toContain(`${scratch}/none`);
+  expect(document).toMatchObject({ schemaVersion: 1, verdict: 'unreachable' });
 });
 
 /** What a terminal shows when the question is answered so. */
@@ -288,7 +234,7 @@ async function answering(port: string, keys: string): Promise<string> {
 async function avrdude(port: string, memory: string): Promise<void> {
   const argv = ['-q', '-c', 'arduino', '-p', 'm328p', '-b', '115200', '-D', '-P', port];
   for (let tries = 1; ; tries += 1) {
-    await until('the port is there again', () => existsSync(port));
+    await until('the port is there again', () => existsSync(port), 60_000);
     const problem = await promisify(execFile)('avrdude', [...argv, '-U', memory]).then(
       () => null,
       (error: unknown) => error,
@@ -296,9 +242,5 @@ async function avrdude(port: string, memory: string): Promise<void> {
     if (problem === null) break;
     if (tries === 5) throw problem;
   }
-  await until('the port is there again', () => existsSync(port));
-}
-
-function holdsOpen(pid: number, fd: number): boolean {
-  return existsSync(`/proc/${pid}/fd/${fd}`) && readlinkSync(`/proc/${pid}/exe`).endsWith('sleep');
+  await until('the port is there again', () => existsSync(port), 60_000);
 }

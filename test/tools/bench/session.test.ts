@@ -264,6 +264,15 @@ test('nobody comes onto the pad: the sequence ends after a minute, without power
   expect(stage.world.relayChanges.filter(({ closed }) => closed)).toEqual([]);
 });
 
+test('relay close reports when the relay will open', async () => {
+  const { type } = typingAt(await padOnBench(), { isSure: true });
+  expect(await type('relay close 2')).toMatchInlineSnapshot(`
+    [
+      "relay closed; it will open automatically within 2 s",
+    ]
+  `);
+});
+
 test('the dead-man of a pad is measured at the feedback; one that does not open is told loudly', async () => {
   const stage = await padOnBench();
   const { type } = typingAt(stage, { isSure: true });

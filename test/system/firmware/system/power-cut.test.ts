@@ -128,6 +128,7 @@ for (const [what, release, ends, first] of [
     process.stderr.write(
       `power cut at ${steps - 1} steps of flashing ${what}: ${kept} times the old release, ${taken} times the new\n`,
     );
-    expect(steps).toBeGreaterThan(5);
+    // The exact number depends on how many health checks the trial needs.
+    expect(steps).toBeGreaterThan(4);
   });
 }

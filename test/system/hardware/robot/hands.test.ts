@@ -12,7 +12,7 @@ const FIRMWARES = [
 ] as const;
 
 describe.each(FIRMWARES)('a robot with $wire', (options) => {
-  it('that is lifted off its pad turns its wheels for a moment only, and says so', () =>
+  it('that is lifted off its pad drives only briefly, and reports a fault', () =>
     withRobot(options, async (stage) => {
       await stage.dock();
       stage.fault({ do: 'miss', id: 'r1', times: 9 });
@@ -20,14 +20,14 @@ describe.each(FIRMWARES)('a robot with $wire', (options) => {
       stage.fault({ do: 'take', id: 'r1' });
       await stage.until('a fault', () => stage.report.fault !== null, 2000);
       expect(stage.report.place).toBe('away');
-      expect(stage.report.fault).toMatchSnapshot();
+      expect(stage.report.faultCode).toBe('lifted-off-pad');
       stage.openBodyOrFail.command({ do: 'stop' });
       await stage.pass(2000);
       expect(stage.motors).toBe('off');
       expect(stage.motorsSinceMs - liftedMs).toBeLessThan(FLICKER_MS + 600);
     }));
 
-  it('that is switched on in the dock knows where it is, and drives off when it is told to', async () => {
+  it('that is switched on in the dock reports docked, and leaves on command', async () => {
     const stage = await RobotStage.open({
       ...options,
       prepare: (fresh) => fresh.fault({ do: 'put', id: 'r1', pad: 'p1' }),

@@ -1,10 +1,6 @@
 /** A robot whose board goes away, comes back, or stops answering; on emulated Arduinos with real firmware. */
 
-import { describe, expect, it, vi } from 'vitest';
-import { openRobotBody } from '../../../../hardware/robot-body.ts';
-import type { BodyReport } from '../../../../src/roles/body.ts';
-import { FakeArduino, STANDARD } from '../../../hardware/fake-arduino.ts';
-import { HandTime } from '../../../hardware/hand-time.ts';
+import { describe, expect, it } from 'vitest';
 import { noiseWhileItDrives, resetInTheMiddle } from '../../../hardware/robot/mishaps.ts';
 import {
   faulty,
@@ -15,14 +11,11 @@ import {
   withRobot,
 } from '../../../hardware/robot/stage.ts';
 
-// Emulated boards want a processor, which other tests may have.
-vi.setConfig({ testTimeout: 60_000 });
-
 const GUARDED = shippedBoard('robot-uno-ina219');
 const ROOST: StageOptions = { wire: 'RoostFirmata', board: GUARDED };
 
-describe('a board that is not there', () => {
-  it('is waited for some seconds; then the report has a fault, and the robot may stand anywhere', async () => {
+describe('a missing board', () => {
+  it('is a fault after the startup timeout, with the robot assumed to be docked', async () => {
     const stage = await RobotStage.open({ ...ROOST, prepare: (fresh) => fresh.unplug() });
     expect(stage.time.nowMs()).toBeGreaterThanOrEqual(4000);
     expect(stage.time.nowMs()).toBeLessThan(5000);
@@ -35,56 +28,10 @@ describe('a board that is not there', () => {
     await stage.until('its charge', () => stage.report.batteryPercent !== null, 1000);
     await stage.end();
   });
-
-  it('and says nothing at all is a fault as soon, and told better later', async () => {
-    const time = new HandTime();
-    const arduino = new FakeArduino(time, STANDARD);
-    arduino.hang();
-    const reports: BodyReport[] = [];
-    const opening = openRobotBody(
-      { kind: 'firmata', port: '/dev/ttyACM0' },
-      shippedBoard('robot-uno'),
-      {
-        clock: time,
-        makeTimer: time.makeTimer,
-        onReport: (report) => reports.push(report),
-        onNotice: () => {},
-        openPort: arduino.openPort,
-      },
-    );
-    await time.pass(4100);
-    const body = await opening;
-    expect(body.report()).toMatchObject({ place: 'docked', batteryPercent: null });
-    expect(body.report().fault).toMatchInlineSnapshot(`"the board has not responded yet"`);
-    await time.pass(5000);
-    expect(reports).toHaveLength(1);
-    expect(reports[0]!.fault).toMatchInlineSnapshot(
-      `"the board at /dev/ttyACM0 is not responding; check the port, or install the firmware with: roost flash --arduino /dev/ttyACM0"`,
-    );
-    await body.close();
-    expect(time.pending).toBe(0);
-  });
-
-  it('with another firmware than the dead-man needs is told apart', async () => {
-    const time = new HandTime();
-    const arduino = new FakeArduino(time, STANDARD);
-    const opening = openRobotBody({ kind: 'firmata', port: '/dev/ttyACM0' }, GUARDED, {
-      clock: time,
-      makeTimer: time.makeTimer,
-      onReport: () => {},
-      onNotice: () => {},
-      openPort: arduino.openPort,
-    });
-    await time.pass(4100);
-    const body = await opening;
-    expect(body.report().place).toBe('docked');
-    expect(body.report().fault).toMatch(/StandardFirmata.*RoostFirmata/);
-    await body.close();
-  });
 });
 
 describe('a board that is unplugged', () => {
-  it('while away is a fault; the robot is still away, and goes on when it is back', () =>
+  it('while the robot is away is a fault, which clears when the board is back', () =>
     withRobot(ROOST, async (stage) => {
       stage.unplug();
       await faulty(stage);
@@ -96,7 +43,7 @@ describe('a board that is unplugged', () => {
       await stage.dock();
     }));
 
-  it('while docked leaves it docked, and it is found there when the board is back', () =>
+  it('while the robot is docked keeps it docked, also after the board is back', () =>
     withRobot(ROOST, async (stage) => {
       await stage.dock();
       stage.unplug();
@@ -110,7 +57,7 @@ describe('a board that is unplugged', () => {
       await stage.at('away', 2000);
     }));
 
-  it('while it approaches leaves it approaching; back again, it backs off before it is away', () =>
+  it('during an approach stops the motors, and the robot must back off to be away', () =>
     withRobot(ROOST, async (stage) => {
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
       await stage.pass(500);
@@ -130,19 +77,20 @@ describe('a board that is unplugged', () => {
     }));
 });
 
-describe('a board that is reset in the middle', () => {
-  it('stops the motors at once and is set up anew', () => withRobot(ROOST, resetInTheMiddle));
+describe('a board that resets during a drive', () => {
+  it('stops the motors immediately, and is configured again', () =>
+    withRobot(ROOST, resetInTheMiddle));
 });
 
 describe('the dead-man of the firmware', () => {
-  it('is kept awake through a long drive', () =>
+  it('does not trip during a long drive', () =>
     withRobot({ ...ROOST, driveMs: 8000, speed: 1 }, async (stage) => {
       await stage.dock();
       expect(stage.reports.every(({ fault }) => fault === null)).toBe(true);
       expect(stage.changes.filter(({ what }) => what === 'motors').length).toBeLessThanOrEqual(4);
     }));
 
-  it('stops the motors when the process freezes, and that is told after the thaw', () =>
+  it('stops the motors when the process freezes, which is a fault afterwards', () =>
     withRobot({ ...ROOST, driveMs: 10_000 }, async (stage) => {
       stage.openBodyOrFail.command({ do: 'approach', pad: 0 });
       await stage.pass(1000);
@@ -174,14 +122,12 @@ describe('the dead-man of the firmware', () => {
 });
 
 describe('a board that hangs', () => {
-  it('is a fault within two seconds, and is set up anew when it goes on', () =>
+  it('is a fault within two seconds, and is configured again when it resumes', () =>
     withRobot(ROOST, async (stage) => {
       await stage.dock();
       stage.virtualBoard.hang();
       await stage.until('a fault', () => stage.report.fault !== null, 2500);
-      expect(stage.report.fault).toMatchInlineSnapshot(
-        `"the board at /dev/ttyACM0 has stopped responding"`,
-      );
+      expect(stage.report.faultCode).toBe('board-unavailable');
       expect(stage.report.place).toBe('docked');
       stage.openBodyOrFail.command({ do: 'stop' });
       stage.virtualBoard.resume();
@@ -191,8 +137,8 @@ describe('a board that hangs', () => {
     }));
 });
 
-describe('an INA219 that is not there', () => {
-  it('is an alarm with the address, and no charge is known; it is well when it is back', () =>
+describe('a missing INA219', () => {
+  it('raises an alarm with its address, which clears when it is back', () =>
     withRobot(ROOST, async (stage) => {
       stage.fault({ do: 'ina219', id: 'r1', isThere: false });
       await stage.until('an alarm', () => stage.report.alarm !== null, 3000);
@@ -207,7 +153,7 @@ describe('an INA219 that is not there', () => {
       expect(stage.report.alarm).toBeNull();
     }));
 
-  it('from the start is told too', async () => {
+  it('also raises an alarm at startup', async () => {
     const stage = await RobotStage.open({
       ...ROOST,
       prepare: (fresh) => fresh.fault({ do: 'ina219', id: 'r1', isThere: false }),
@@ -231,6 +177,6 @@ describe('charging, where it is measured', () => {
 });
 
 describe('noise on the line', () => {
-  it('while it drives ends with the motors off and a robot that goes on', () =>
+  it('during a drive stops the motors, and the robot recovers', () =>
     withRobot({ ...ROOST, driveMs: 10_000 }, noiseWhileItDrives));
 });

@@ -10,7 +10,7 @@ import { shippedBoard, withRobot } from '../../../hardware/robot/stage.ts';
 const UNO = shippedBoard('robot-uno');
 
 describe('a robot with StandardFirmata 2.3', { timeout: 600_000 }, () => {
-  it('that is reset in the middle stops at once and is set up anew; then it charges, leaves and works', () =>
+  it('stops immediately at a reset, and then charges, leaves and works', () =>
     withRobot({ wire: 'StandardFirmata', board: UNO }, async (stage) => {
       await resetInTheMiddle(stage);
       const charge = () => stage.report.batteryPercent!;
@@ -27,10 +27,10 @@ describe('a robot with StandardFirmata 2.3', { timeout: 600_000 }, () => {
       expect(stage.report).toMatchObject({ place: 'away', fault: null });
     }));
 
-  it('that hears noise while it drives ends with the motors off, and goes on', () =>
+  it('stops its motors after noise on the line, and recovers', () =>
     withRobot({ wire: 'StandardFirmata', board: UNO, driveMs: 10_000 }, noiseWhileItDrives));
 
-  it('says when no INA219 is there, though it answers with what it has not read', () => {
+  it('raises an alarm for a missing INA219, although the firmware sends a reply', () => {
     const board = { ...UNO, battery: shippedBoard('robot-uno-ina219').battery };
     return withRobot({ wire: 'StandardFirmata', board }, async (stage) => {
       expect(stage.report.batteryPercent).not.toBeNull();

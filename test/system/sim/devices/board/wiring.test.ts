@@ -255,10 +255,10 @@ describe('a pad with RoostFirmata', () => {
     await powered(s);
   }, 60_000);
 
-  test('another firmware is flashed; what is no firmware is refused and changes nothing', async () => {
+  test('a new firmware can be flashed, and invalid HEX text changes nothing', async () => {
     const s = scene();
     await powered(s);
-    expect(() => s.board('p1').flash('no firmware')).toThrow(/line 1 is not valid Intel HEX/);
+    expect(() => s.board('p1').flash('no firmware')).toThrow(/\b1\b.*no firmware/);
     await s.pass(100);
     expect(s.pad('p1').relay.isClosed).toBe(true);
     const hex = firmwareHex('standard');

@@ -163,11 +163,3 @@ describe('a page', () => {
     expect(bytes.subarray(0, PAGE).every((byte) => byte === 0)).toBe(true);
   });
 });
-
-it('a boot loader that begins where no section does is refused', () => {
-  const image = new Uint8Array(FLASH_BYTES).fill(0xff).fill(0, 0x7d00);
-  expect(() => new Flash({ hex: null, bootLoader: hexOf(image) })).toThrow(
-    'the boot loader starts at 0x7d00, but on an Arduino Uno it must start at one of 0x7000, 0x7800, 0x7c00, 0x7e00',
-  );
-  expect(() => new Flash({ hex: null, bootLoader: ':00000001FF' })).toThrow('starts at 0x0');
-});

@@ -1,22 +1,32 @@
-/** What is and is not written to an Arduino, and the errors. Each test has its own fake board. */
+/** What is and is not written to an Arduino, and the errors. Each test has its own fake board and virtual time. */
 
-import { describe, expect, it } from 'vitest';
-import { FLASH_BYTES } from '../../../../../hardware/board/intel-hex.ts';
-import { firmwareHex } from '../../../../../sim/devices/board/mcu/firmware.ts';
-import { imageOf, PAGE_BYTES } from '../../../../../tools/flash/arduino/image.ts';
+import { syncBuiltinESMExports } from 'node:module';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { FLASH_BYTES } from '../../../../hardware/board/intel-hex.ts';
+import { imageOf, PAGE_BYTES } from '../../../../tools/flash/arduino/image.ts';
 import {
   type ExistingFirmware,
   type ProgramOptions,
   type ProgramResult,
   program,
   type Step,
-} from '../../../../../tools/flash/arduino/program.ts';
-import type { ProgrammerError } from '../../../../../tools/flash/arduino/programmer-error.ts';
-import { hexOf } from '../../../../hardware/arduino/hex-of.ts';
+} from '../../../../tools/flash/arduino/program.ts';
+import type { ProgrammerError } from '../../../../tools/flash/arduino/programmer-error.ts';
+import { hexOf } from '../../../hardware/arduino/hex-of.ts';
 import { FakeBoard, type FakeBoardOptions } from './fake-board.ts';
 
-const IMAGE = imageOf(firmwareHex('roost'));
 const EMPTY = new Uint8Array(FLASH_BYTES).fill(0xff);
+const IMAGE = imageOf(hexOf(EMPTY.map((byte, at) => (at < 8 * PAGE_BYTES ? at % 251 : byte))));
+
+// The programmer also imports `node:timers/promises`, whose exports follow only after a sync.
+beforeEach(() => {
+  vi.useFakeTimers().setTimerTickMode('nextTimerAsync');
+  syncBuiltinESMExports();
+});
+afterEach(() => {
+  vi.useRealTimers();
+  syncBuiltinESMExports();
+});
 
 /** A flash with these bytes in every page. */
 const filled = (byte: number) => EMPTY.slice().fill(byte, 0, IMAGE.length);
@@ -58,8 +68,8 @@ function run(fake: FakeBoardOptions, options: Partial<ProgramOptions> = {}): Run
   return { board, steps, found, done };
 }
 
-describe.concurrent('a board with another Firmata', () => {
-  it('is asked, written, read back and asked again', async () => {
+describe('a board with another Firmata', () => {
+  it('is probed, written, verified and probed again', async () => {
     const { board, steps, found, done } = run({
       flash: filled(7),
       says: saysAfter('StandardFirmata.ino'),
@@ -81,7 +91,7 @@ describe.concurrent('a board with another Firmata', () => {
   it.each([
     [1, [57_600, 57_600, 115_200, 57_600]],
     [3, [57_600, 115_200, 57_600, 57_600]],
-  ])('is asked once more when opening %i of its port was too early', async (opening, openings) => {
+  ])('is probed again if its port hangs up at opening %i', async (opening, openings) => {
     const { board, done } = run({
       flash: filled(7),
       says: saysAfter('StandardFirmata.ino'),
@@ -91,7 +101,7 @@ describe.concurrent('a board with another Firmata', () => {
     expect(board.openings).toEqual(openings);
   });
 
-  it('is only looked at in a dry run', async () => {
+  it('is not written in a dry run', async () => {
     const { board, done } = run(
       { flash: filled(7), says: saysAfter('StandardFirmata.ino') },
       { dryRun: true },
@@ -102,7 +112,7 @@ describe.concurrent('a board with another Firmata', () => {
   });
 });
 
-describe.concurrent('what is there already', () => {
+describe('a firmware that is already installed', () => {
   it('is not written again', async () => {
     const { board, done } = run({ flash: withImage() });
     expect(await done).toMatchObject({ did: 'same', now: { name: 'RoostFirmata' } });
@@ -116,14 +126,14 @@ describe.concurrent('what is there already', () => {
   });
 });
 
-describe.concurrent('a board that speaks no Firmata', () => {
-  it('is written without a word when it is empty', async () => {
+describe('a board without Firmata', () => {
+  it('is written without confirmation if it is empty', async () => {
     const { found, done } = run({});
     expect(await done).toMatchObject({ did: 'written', found: { identity: null, empty: true } });
     expect(found).toMatchObject([{ identity: null, empty: true }]);
   });
 
-  it('keeps what it has when nobody says that it may go', async ({ expect }) => {
+  it('keeps its firmware without confirmation', async () => {
     const { board, done } = run({ flash: filled(7) });
     await expect(done).rejects.toMatchObject({
       kind: 'refused',
@@ -135,7 +145,7 @@ describe.concurrent('a board that speaks no Firmata', () => {
     expect(board.isOpen).toBe(false);
   });
 
-  it('is written when a person says so, whose thinking no boot loader waits for', async () => {
+  it('is written after confirmation, and its port is closed during the question', async () => {
     let board: FakeBoard | null = null;
     const { done, board: own } = run(
       { flash: filled(7) },
@@ -151,7 +161,7 @@ describe.concurrent('a board that speaks no Firmata', () => {
     expect(own.openings).toEqual([57_600, 115_200, 115_200, 57_600]);
   });
 
-  it('is written with force, and nobody is asked', async () => {
+  it('is written with force, without a question', async () => {
     const confirm = async () => {
       throw new Error('asked');
     };
@@ -159,24 +169,24 @@ describe.concurrent('a board that speaks no Firmata', () => {
     expect(await done).toMatchObject({ did: 'written' });
   });
 
-  it('may be left with a firmware that speaks none either', async () => {
+  it('accepts another firmware without Firmata', async () => {
     const { done } = run({ says: () => null }, { expected: null });
     expect(await done).toMatchObject({ did: 'written', now: null });
   });
 });
 
-it.concurrent('an old boot loader is found at its speed', async () => {
+it('an old boot loader is found at 57600 baud', async () => {
   const { board, done } = run({ baud: 57_600 });
   expect(await done).toMatchObject({ did: 'written', bootLoader: { baud: 57_600 } });
   expect(board.openings).toEqual([57_600, 115_200, 57_600, 57_600]);
 });
 
-it.concurrent('answers that come late are not taken for others', async () => {
+it('late answers are not mistaken for answers to later commands', async () => {
   const { done } = run({ lateAnswers: 3 });
   expect(await done).toMatchObject({ did: 'written' });
 });
 
-describe.concurrent('what goes wrong', () => {
+describe('errors', () => {
   const failing = async (
     fake: FakeBoardOptions,
     kind: 'refused' | 'unreachable',
@@ -192,24 +202,21 @@ describe.concurrent('what goes wrong', () => {
   };
 
   it.for<[string, FakeBoardOptions]>([
-    [
-      'nobody answers: the wrong port, or the wrong kind of board',
-      { baud: null, says: () => null },
-    ],
-    ['a firmware answers, and no boot loader', { baud: null, says: () => 'StandardFirmata.ino' }],
-    ['the board dies in the middle: half written, and how to go on', { diesAtPage: 5 }],
-    ['the cable is pulled in the middle', { unpluggedAtPage: 5 }],
-    ['a byte of the flash is worn out', { badByte: 130 }],
-    ['the new firmware says that it is another one', { says: () => 'StandardFirmata.ino' }],
-    ['the new firmware says nothing', { says: () => null }],
-  ])('%s', async ([, fake], { expect }) => {
+    ['neither a firmware nor a boot loader responds', { baud: null, says: () => null }],
+    ['only the firmware responds', { baud: null, says: () => 'StandardFirmata.ino' }],
+    ['the board stops responding during the write', { diesAtPage: 5 }],
+    ['the cable is unplugged during the write', { unpluggedAtPage: 5 }],
+    ['a byte fails verification', { badByte: 130 }],
+    ['the new firmware reports another name', { says: () => 'StandardFirmata.ino' }],
+    ['the new firmware does not respond', { says: () => null }],
+  ])('%s', async ([, fake]) => {
     const { message } = await failing(fake, 'unreachable');
     expect(message).toMatchSnapshot();
   });
 
   it.for([{ signature: [0x1e, 0x94, 0x06] }, { signature: [1, 2, 3] }])(
-    'another chip: $signature',
-    async ({ signature }, { expect }) => {
+    'an unsupported chip is refused: $signature',
+    async ({ signature }) => {
       const fake = { signature, flash: filled(7) };
       const { board, message } = await failing(fake, 'refused', { force: true });
       expect(message).toMatchSnapshot();
@@ -217,15 +224,18 @@ describe.concurrent('what goes wrong', () => {
     },
   );
 
-  it.each([1, 5])('after a break at page %i, the same command needs no force', async (pages) => {
-    const fake = { diesAtPage: pages, flash: filled(7) };
-    const { board, message } = await failing(fake, 'unreachable', { force: true });
-    expect(message).toContain(`${pages * PAGE_BYTES}`);
-    const again = run({ flash: board.flash });
-    expect(await again.done).toMatchObject({ did: 'written' });
-  });
+  it.each([1, 5])(
+    'after an interruption at page %i, the same command needs no force',
+    async (pages) => {
+      const fake = { diesAtPage: pages, flash: filled(7) };
+      const { board, message } = await failing(fake, 'unreachable', { force: true });
+      expect(message).toContain(`${pages * PAGE_BYTES}`);
+      const again = run({ flash: board.flash });
+      expect(await again.done).toMatchObject({ did: 'written' });
+    },
+  );
 
-  it('a firmware for which the boot loader leaves no room', async ({ expect }) => {
+  it('a firmware that overlaps the boot loader is refused', async () => {
     const image = imageOf(hexOf(EMPTY.slice().fill(1, 0, 0x7900)));
     const { board, message } = await failing({ baud: 57_600 }, 'refused', { image });
     expect(message).toMatchInlineSnapshot(
@@ -234,7 +244,7 @@ describe.concurrent('what goes wrong', () => {
     expect(board.pagesWritten).toBe(0);
   });
 
-  it('the port can not be opened: as the port says it', async () => {
+  it('an error from opening the port is passed on', async () => {
     const openPort = async () => {
       throw new Error('there is no port /dev/ttyACM0');
     };
@@ -243,7 +253,7 @@ describe.concurrent('what goes wrong', () => {
 });
 
 describe('an image', () => {
-  it('has whole pages, up to the last byte that the file says', () => {
+  it('has whole pages, up to the last programmed byte', () => {
     const flash = EMPTY.slice();
     flash[PAGE_BYTES] = 1;
     expect(imageOf(hexOf(flash))).toHaveLength(2 * PAGE_BYTES);
@@ -252,7 +262,7 @@ describe('an image', () => {
     expect(imageOf(hexOf(flash))).toHaveLength(PAGE_BYTES);
   });
 
-  it('has something in it', () => {
+  it('must not be empty', () => {
     expect(() => imageOf(':00000001FF')).toThrowErrorMatchingInlineSnapshot(
       `[Error: the firmware is empty]`,
     );

@@ -1,0 +1,32 @@
+/** What `roost bench` refuses before it opens a board. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { roostHere } from '../../roost-here.ts';
+
+const scratch = scratchFolder();
+writeFileSync(
+  join(scratch, 'swarm.yaml'),
+  `swarm: bench
+zone: main
+key: { env: ROOST_KEY }
+radio: { mqtt: "mqtt://hub" }
+robots:
+  - { id: r1, board: { johnny-five: firmata, port: ./uno } }
+  - { id: r2, board: virtual }
+pads: [{ id: p1, board: virtual }]
+`,
+);
+
+test.each([
+  ['r2', 3],
+  ['r9', 3],
+  ['r1 relay close', 2],
+  ['r1 stop', 2],
+])('roost bench %s is refused with exit code %i', async (line, expected) => {
+  const { code, stdout, stderr } = await roostHere(['bench', ...line.split(' ')], { cwd: scratch });
+  expect(stderr).toMatchSnapshot();
+  expect([code, stdout]).toEqual([expected, '']);
+});
