@@ -230,9 +230,11 @@ export class Collector {
     if (!isNamed && ofDatabase?.isSecret) return ofDatabase;
     const content = this.read(absolute, () => readFileSync(absolute));
     const secret = gravest([located, this.privateFiles.byContent(absolute, content, mode)]);
-    if (secret !== null && !(secret.level === 'suspected' && PACKAGE.test(path))) {
+    const mayBeNeeded = secret?.level === 'suspected' || secret?.level === 'own';
+    if (secret !== null && !(mayBeNeeded && PACKAGE.test(path))) {
       const why = `${secret === located ? 'is' : 'contains'} ${secret.what}`;
-      if (secret.level !== 'suspected' || !isNamed) return secretReason(why, secret, true);
+      if (!mayBeNeeded || (secret.level === 'suspected' && !isNamed))
+        return secretReason(why, secret, true);
       const fix = 'keep secrets in the data directory on the board instead';
       this.exposures.set(path, { why, fix, isWarning: true, isSecret: true });
     } else if ((mode & 0o004) === 0) this.exposures.set(path, PRIVATE_MODE);

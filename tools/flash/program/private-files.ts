@@ -26,6 +26,7 @@ import {
   PASSWORD_TEXT,
   URL_TEXT,
   WHOLE_TEXTS,
+  WIFI_NAME,
 } from './secret-rules.ts';
 import { gravest, type Level, type Rule, type Secret, search, shortText } from './secret-search.ts';
 import { readTokenFile } from './token-file.ts';
@@ -124,7 +125,10 @@ export class PrivateFiles {
 
   private inArchive(content: Buffer): Secret | null {
     const head = gzipHead(content);
-    const isBackup = head === null ? isZipOfSecrets(content) : search(head, this.rules) !== null;
+    const isBackup =
+      head === null
+        ? isZipOfSecrets(content)
+        : (search(head, this.rules)?.level ?? 'own') !== 'own';
     return isBackup ? { level: 'suspected', what: 'a backup of private files' } : null;
   }
 
@@ -167,8 +171,9 @@ export class PrivateFiles {
       }
     const whole = shortText(content) ?? '';
     const named = NAMES.find(({ pattern }) => pattern.test(name));
-    const what = (named ?? loneSecret(path, whole, mode))?.what ?? (tokenFile && ACCESS_TOKENS);
-    if (what === null || whole.length < MIN_COPY_LENGTH) return;
+    const secret = named ?? loneSecret(path, whole, mode);
+    const what = secret?.what ?? (tokenFile && ACCESS_TOKENS);
+    if (what === null || secret?.level === 'own' || whole.length < MIN_COPY_LENGTH) return;
     // Other text may be public, such as a checksum, and so does not taint a file that quotes it.
     const isSearched = URL_TEXT.test(whole) || (named !== undefined && /^[\w+/-]+=*$/.test(whole));
     if (isSearched) this.addSecret(whole, what, 'suspected');
@@ -213,8 +218,8 @@ function loneSecret(path: string, whole: string, mode: number): Secret | null {
   if (rule !== undefined) return rule;
   if (URL_TEXT.test(whole) && isPrivate(mode) && /\.url$|notif|hook|alarm|alert/i.test(name))
     return { level: 'suspected', what: 'a notification URL' };
-  const isPassword = PASSWORD_NAME.test(name) && PASSWORD_TEXT.test(whole);
-  return isPassword ? { level: 'suspected', what: 'a password' } : null;
+  if (!PASSWORD_NAME.test(name) || !PASSWORD_TEXT.test(whole)) return null;
+  return { level: WIFI_NAME.test(name) ? 'suspected' : 'own', what: 'a password' };
 }
 
 function isPrivate(mode: number): boolean {

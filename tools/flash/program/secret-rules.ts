@@ -24,7 +24,7 @@ export const NAMES: readonly TextRule[] = [
   text('refused', 'a credential store', /^\.(ssh|gnupg|aws|netrc|npmrc|pypirc)$/),
   text('refused', 'a log', /\.log(\.\d+)?(\.gz)?$|^nohup\.out$/i),
   text('refused', "a broker's database", /^mosquitto\.db$/),
-  text('suspected', 'a credential store', /\.(p12|pfx|jks)$|^secrets\.ya?ml$/i),
+  text('own', 'a credential store', /\.(p12|pfx|jks)$|^secrets\.ya?ml$/i),
   text('suspected', "a monitor's data", /^monitor-(history\.sqlite|notify-\w{6}\.json$)/),
   text('suspected', 'a notification URL', /^notify\.url/),
   text('suspected', 'a backup', /\.(zip|7z|tgz|tar(\.\w+)?)\.(bak|old|orig|\d+)$/i),
@@ -33,6 +33,7 @@ export const NAMES: readonly TextRule[] = [
 /** The name of a file that holds only a password, as for `--wifi-password-file`. */
 export const PASSWORD_NAME =
   /^(wi-?fi|wlan|wpa|(.*[-_.]|wifi)?(pass(word|wd|phrase)?|psk|pw)([-_].*)?)(\.(txt|secret|bak|old))?$/i;
+export const WIFI_NAME = /wi-?fi|wlan|wpa|psk/i;
 export const PASSWORD_TEXT = /^[\x20-\x7e]{8,64}$/;
 
 /** Matched against the whole text of a short file. */
@@ -70,11 +71,11 @@ export const CONTENTS: readonly Rule[] = [
   // A token from the manual, in a file that is not a valid token file, and the link of `roost up`.
   content('suspected', 'an access token', /^(?:# ?)?[a-z]\S{0,63}[ \t]+["'`]?[0-9a-f]{48}\W/gim),
   content('suspected', 'an access token', /\/#token=[\w%-]{16}/g),
-  content('suspected', 'a private key', /^PuTTY-User-Key-File-\d|^-----BEGIN PGP PRIVATE/gm),
+  content('own', 'a private key', /^PuTTY-User-Key-File-\d|^-----BEGIN PGP PRIVATE/gm),
   // A finder pattern of the QR code that `roost join` prints: "██ ▄▄▄▄▄ █" in UTF-8.
   content('suspected', 'a QR code', /(?:\xE2\x96\x88){2} (?:\xE2\x96\x84){5} \xE2\x96\x88/g),
   content('suspected', "a bridge's password", /^[ \t]*remote_password[ \t]+[^\s=:.]/gm),
-  content('suspected', 'password hashes', /^[\w.@-]+:(?:\$(?:apr1|2[aby])\$|\{SHA\})\S{20}/gm),
+  content('own', 'password hashes', /^[\w.@-]+:(?:\$(?:apr1|2[aby])\$|\{SHA\})\S{20}/gm),
   content('suspected', 'a broker password', /ROOST_BROKER_PASSWORD(?:=|: )["']?[^\s"'$<{.]/g),
   content('suspected', 'a swarm key', /ROOST_\w{0,40}KEY(?:=|: )["']?[\w+/-]{43}/g),
   content(
@@ -85,7 +86,7 @@ export const CONTENTS: readonly Rule[] = [
   ),
   content('suspected', 'a Wi-Fi password', /^ *access-points:/gm, /^ +password: \S/gm),
   content(
-    'suspected',
+    'own',
     'a notification URL',
     /hooks\.slack\.com\/\w{1,20}\/\w|discord(?:app)?\.com\/api\/webhooks\/\d|\/\/ntfy\.sh\/[\w-]{8}|\?tpl=yes&/g,
   ),

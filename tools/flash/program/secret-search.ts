@@ -1,14 +1,16 @@
 /** Searches a file's content for secrets, in pieces, so that a large file is never copied. */
 
 /**
- * What happens to a secret that the program names directly. In a listed directory, all are left out.
+ * What happens to a secret. A listed directory loses all but the last kind.
  *
- * - `refused`: the command fails. Add nothing to this level, because such a program would stop deploying.
- * - `withheld`: the file is left out.
- * - `suspected`: the file is deployed with a warning, because the program may need it.
+ * - `refused`: the command fails if the program names the file. Add nothing to this level, because
+ *   such a program would stop deploying.
+ * - `withheld`: the file is left out even if the program names it.
+ * - `suspected`: probably one of Roost's secrets. It is deployed with a warning if the program names it.
+ * - `own`: probably the program's own secret. It is deployed with a warning, because the program needs it.
  */
 export type Level = (typeof LEVELS)[number];
-const LEVELS = ['refused', 'withheld', 'suspected'] as const;
+const LEVELS = ['refused', 'withheld', 'suspected', 'own'] as const;
 
 export interface Secret {
   readonly level: Level;

@@ -81,6 +81,23 @@ function zipListing(name: string): Buffer {
   return Buffer.concat([Buffer.from('PK\x03\x04'), entry, Buffer.from(name)]);
 }
 
+const OWN: Record<string, string> = {
+  'on-alarm.sh': 'curl -d @- https://hooks.slack.com/services/T0/B0/example\n',
+  'discord.json': '{ "url": "https://discord.com/api/webhooks/1/example/slack" }',
+  htpasswd: 'ann:$apr1$5f2b9c0e$qT7xKp2LmZ9vRb4WnYc8Hd\n',
+  'broker-password': 'apples and plums\n',
+  'ssh.ppk': 'PuTTY-User-Key-File-3: ssh-ed25519\n',
+  'client.p12': '0',
+  'secrets.yaml': 'mqtt_password: word\n',
+};
+
+test.each(Object.keys(OWN))("a program's own secret in %s is deployed with a warning", (name) => {
+  const path = `data/${name}`;
+  put({ [path]: OWN[name]! }, 0o600);
+  const { files, leftOut, exposed } = program(DIRECTORY);
+  expect([files.length, leftOut, secretsIn(exposed)]).toEqual([1, [], [path]]);
+});
+
 describe('a likely secret', () => {
   const LIKELY: Record<string, string | Buffer> = {
     'invalid-token-file': `alice ${TOKEN} # day shift\n`,
@@ -88,23 +105,17 @@ describe('a likely secret', () => {
     bookmark: 'http://127.0.0.1:8080/#token=qT7xKp2LmZ9vRb4W\n',
     'qr-code': qrPicture('roost-key-1 swarm=farm zone=main member=r2').text,
     ntfy: 'https://ntfy.example.com/roost-5f2b9c0e7a41\n',
-    'on-alarm.sh': 'curl -d @- https://hooks.slack.com/services/T0/B0/example\n',
-    'discord.json': '{ "url": "https://discord.com/api/webhooks/1/example/slack" }',
+    slack: 'https://hooks.slack.com/services/T0/B0/example\n',
     'basic-auth': 'https://roost:word@example.com/\n',
     'notify.url': 'http://192.168.1.20:1880/roost\n',
     'old-swarm.yaml': 'swarm: farm\nnotify:\n  - url: "https://example.com/5f2b9c0e"\n',
     'bridge.conf': 'connection office\nremote_password word\n',
-    htpasswd: 'ann:$apr1$5f2b9c0e$qT7xKp2LmZ9vRb4WnYc8Hd\n',
     'roost.service': '[Service]\nEnvironment=ROOST_BROKER_PASSWORD=word\n',
     exports: `export ROOST_KEY=${SHA256}\n`,
     'wifi.txt': 'apples and pears\n',
-    'broker-password': 'apples and plums\n',
     'wifi.nmconnection': '[wifi-security]\nkey-mgmt=wpa-psk\npsk=apples\n',
     'wpa_supplicant.conf': 'network={\n\tssid="farm"\n\tpsk="apples"\n}\n',
     'network-config': 'wlan0:\n  access-points:\n    farm:\n      password: "apples"\n',
-    'ssh.ppk': 'PuTTY-User-Key-File-3: ssh-ed25519\n',
-    'client.p12': '0',
-    'secrets.yaml': 'mqtt_password: word\n',
     'farm.tar.xz.old': '0',
     'gzip-backup': gzipSync(`swarm.key\0\0${KEY}`),
     'zip-backup': zipListing('farm/swarm.master'),
@@ -151,7 +162,7 @@ describe('a likely secret', () => {
   });
 
   test('is deployed with a warning if the script imports it, and without one in an npm package', () => {
-    const hook = `// ${LIKELY['on-alarm.sh']}`;
+    const hook = `// ${OWN['on-alarm.sh']}`;
     put({ 'main.js': "import './hook.js';\nimport 'chat';\n", 'hook.js': hook });
     put({ 'node_modules/chat/package.json': '{}', 'node_modules/chat/index.js': hook });
     const { files, exposed } = programOf(loadSwarm(withBoard('program: [node, main.js]')), 'r1');
