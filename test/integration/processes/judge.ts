@@ -297,6 +297,15 @@ export function judge(lines: readonly TraceLine[], options: JudgeOptions): strin
   ];
 }
 
+/**
+ * `judge` for real processes. A stall of half a second is hours of work for a fast simulated body,
+ * so its gauge then seems frozen. Tests in virtual time still treat that alarm as a failure.
+ */
+export function judgeProcesses(lines: readonly TraceLine[], options: JudgeOptions): string[] {
+  const expectedAlarms = [...(options.expectedAlarms ?? []), 'gauge-frozen' as const];
+  return judge(lines, { ...options, expectedAlarms });
+}
+
 export function compare(a: readonly [number, number], b: readonly [number, number]): number {
   return a[0] - b[0] || a[1] - b[1];
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { useOfAttempt } from '../../../src/protocol/index.ts';
-import { RELEASES } from '../../released/releases.ts';
+import { RELEASES, type Release } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -16,12 +16,14 @@ import { type Launch, roost, type Swarm, withSwarm } from './swarm.ts';
 const scratch = scratchFolder();
 
 /** Starts members with the program of a release; this checkout lends it the runtime. */
-function programOf({ name, reportedVersion, unpacked }: (typeof RELEASES)[number]): Launch {
+function programOf({ name, reportedVersion, unpacked }: Release): Launch {
   const folder = mkdtempSync(join(scratch, `${name}-`));
-  mkdirSync(join(folder, 'lib'));
-  const manifest = { version: reportedVersion, optionalDependencies: {} };
-  writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
-  const program = join(folder, 'lib/roost.mjs');
+  mkdirSync(join(folder, 'lib/member'), { recursive: true });
+  const manifest = JSON.stringify({ version: reportedVersion, optionalDependencies: {} });
+  // The first two releases read it one directory above the program, and later ones two.
+  for (const path of ['package.json', 'lib/package.json'])
+    writeFileSync(join(folder, path), manifest);
+  const program = join(folder, 'lib/member/roost.mjs');
   writeFileSync(program, unpacked('roost.mjs.br'));
   return (id, args) => run(id, [process.execPath, program, ...args]);
 }
@@ -29,6 +31,9 @@ function programOf({ name, reportedVersion, unpacked }: (typeof RELEASES)[number
 const LEASE_MS = 2000;
 const DOCKED_LEASE_MS = 6000;
 const OF_STAY: ReadonlySet<string> = new Set(['enter', 'renew', 'exit']);
+
+/** Release 0.2.0 also reports version 0.1.0. */
+const hasDockedLease = ({ reportedVersion }: Release) => reportedVersion !== '0.1.0';
 
 const isDockedRenewal = ({ event, until, mono }: TraceLine) =>
   event === 'renew' && until! - mono > LEASE_MS;
@@ -61,8 +66,8 @@ async function freezeDocked(swarm: Swarm, robot: string): Promise<void> {
   }
 }
 
-test.each(RELEASES)(
-  'a member of $name that knows only the second of two brokers shares the swarm',
+test.concurrent.each(RELEASES)(
+  'a member of $name joins through the second of two brokers',
   async (release) => {
     const former = programOf(release);
     await withSwarm({ name: `links-${release.name}`, robots: 3, launch }, async (swarm) => {
@@ -85,17 +90,17 @@ const CASES = RELEASES.flatMap((release) =>
 );
 
 test.concurrent.each(CASES)(
-  'members of $name and of this version, with guard: $guard',
+  'members of $name and of this version share a pad through updates and rollbacks, with guard: $guard',
   { timeout: 600_000 },
   async ({ release, guard }) => {
     const former = programOf(release);
     const isFormer = new Set(['r2', 'r5']);
-    // The releases refuse the setting, so it is not in the swarm file.
+    // Releases before 0.3.0 refuse the setting, so it is not in the swarm file.
+    const lease = ['--set', `timing.dockedLeaseMs=${DOCKED_LEASE_MS}`];
+    const formerLease = hasDockedLease(release) ? lease : [];
     const launch: Launch = (id, args) =>
-      isFormer.has(id)
-        ? former(id, args)
-        : roost(id, [...args, '--set', `timing.dockedLeaseMs=${DOCKED_LEASE_MS}`]);
-    const options = { name: 'releases', guard, speed: 3000, telemetry: true, traceFrames: true };
+      isFormer.has(id) ? former(id, [...args, ...formerLease]) : roost(id, [...args, ...lease]);
+    const options = { name: 'releases', guard, speed: 3000, telemetry: true };
     await withSwarm({ ...options, launch, timeoutMs: 585_000 }, async (swarm) => {
       const allServed = (robots = swarm.busy) => swarm.entries(1, robots);
       const acceptor = guard === 'controller' ? 'p1' : 'r4';
@@ -140,7 +145,7 @@ test.concurrent.each(CASES)(
   },
 );
 
-test.each(CASES)(
+test.concurrent.each(CASES)(
   'a robot on standby gives way to a robot of $name, with guard: $guard',
   async ({ release, guard }) => {
     const former = programOf(release);
@@ -180,8 +185,8 @@ function isAdmitFor(line: TraceLine, use: string): boolean {
   return isFromPeer && line.kind === 'admit' && useOfAttempt(message!.attempt) === use;
 }
 
-test.concurrent('a robot whose state a later version wrote says so and stops, and the others go on', async () => {
-  await withSwarm({ name: 'later-state', robots: 4 }, async (swarm) => {
+test.concurrent('a robot refuses the state of a later version and exits, and the others continue', async () => {
+  await withSwarm({ name: 'later-state', robots: 3 }, async (swarm) => {
     swarm.startAll();
     await swarm.entries(1);
     await swarm.kill('r1');

@@ -16,7 +16,7 @@ import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
 import { type Boards, type BoardsOptions, startBoards } from './boards.ts';
 import { type Ether, startEther } from './ether.ts';
-import { compare, type JudgeOptions, judge, stays, type TraceLine } from './judge.ts';
+import { compare, type JudgeOptions, judgeProcesses, stays, type TraceLine } from './judge.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 import { Traces } from './traces.ts';
 
@@ -333,7 +333,7 @@ export class Swarm {
     const { fence } = this.lines()[entry]!;
     const isIt = (line: TraceLine) =>
       line.event === 'release' && compare(line.fence!, fence!) === 0;
-    return this.line('the pad is free', isIt, 0);
+    return this.line('the lease ends', isIt, 0);
   }
 
   /** Who leads the newest epoch that anybody knows of. */
@@ -394,7 +394,7 @@ export class Swarm {
   }
 
   judge(options: Partial<JudgeOptions> = {}): string[] {
-    return judge(this.lines(), { robots: this.busy, ...options });
+    return judgeProcesses(this.lines(), { robots: this.busy, ...options });
   }
 
   /** Ends all members, so that nothing of their folder changes any more. */
