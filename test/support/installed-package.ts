@@ -19,7 +19,7 @@ const run = promisify(execFile);
  */
 export async function installPackage(
   project: string,
-  { checkout = CHECKOUT } = {},
+  { checkout = CHECKOUT, buildEnv = process.env } = {},
 ): Promise<string> {
   const staging = mkdtempSync(join(tmpdir(), 'roost-pack-'));
   try {
@@ -27,11 +27,15 @@ export async function installPackage(
       if (path !== 'dist/') cpSync(join(checkout, path), join(staging, path), { recursive: true });
     }
     const builder = JSON.stringify(join(checkout, 'scripts/package/write-program.ts'));
-    await run(process.execPath, [
-      '-e',
-      `import(${builder}).then((module) => module.writeDist(process.argv[1]))`,
-      join(staging, 'dist'),
-    ]);
+    await run(
+      process.execPath,
+      [
+        '-e',
+        `import(${builder}).then((module) => module.writeDist(process.argv[1]))`,
+        join(staging, 'dist'),
+      ],
+      { env: buildEnv },
+    );
     const options = ['--ignore-scripts', '--offline', `--cache=${join(staging, 'npm-cache')}`];
     const { stdout } = await run('npm', ['pack', '--silent', ...options], { cwd: staging });
     mkdirSync(project, { recursive: true });

@@ -11,7 +11,6 @@ import {
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { FleetTool } from '../../firmware/telemetry/vda5050/fleet-tool.ts';
-import { ALARM } from '../processes/alarm-patterns.ts';
 import { PATIENT, type Swarm, withSwarm } from '../processes/swarm.ts';
 
 const SWARM = 'processes';
@@ -90,7 +89,7 @@ export async function runBrokerScenario({ name, url, supportsDots }: Broker): Pr
     await swarm.until('nothing is retained', async () => {
       return (await retainedTopics(swarm, url)).length === 0;
     });
-    expect(swarm.judge({ expectedAlarms: [ALARM.noMajority] })).toEqual([]);
+    expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 }
 

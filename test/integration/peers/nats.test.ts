@@ -22,13 +22,15 @@ test('a swarm charges, reports, obeys and shuts down on NATS', async () => {
 test('a feed that NATS refuses for the dot in its serial number names the setting', async () => {
   const { url, supportsDots } = await startNats();
   const log: string[] = [];
-  const record = (message: string) => void log.push(message);
+  const record = (level: string) => (message: string) => void log.push(`${level} ${message}`);
   const feed = createVdaFeed({
     ...{ url, version: '2.1', swarm: 'orchard', id: 'r1', wallMs: Date.now },
-    log: { info: record, warn: record },
+    log: { info: record('info'), warn: record('warn') },
     onCommand: () => ({ status: 'ok' }),
   });
   onTestFinished(() => feed.close());
   await until('the feed reports its connection', () => log.length > 0, 60_000);
-  expect(log.join('\n')).toContain(supportsDots ? 'connected' : 'telemetry.vda5050SerialNumber');
+  expect(log.join('\n')).toMatch(
+    supportsDots ? /^info/m : /^warn.*telemetry\.vda5050SerialNumber/m,
+  );
 });

@@ -10,9 +10,9 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ALARM } from './alarm-patterns.ts';
+import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
 import type { RunningProcess } from './run.ts';
-import { finalError, stableText } from './stable-text.ts';
+import { finalError, messagePattern } from './stable-text.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 async function refusal(child: RunningProcess): Promise<string> {
@@ -20,7 +20,7 @@ async function refusal(child: RunningProcess): Promise<string> {
   return child.log();
 }
 
-test.concurrent('two processes with one id: the second is told so and stops, the first goes on', async ({
+test.concurrent('a second process with the same ID exits, and the first continues', async ({
   expect,
 }) => {
   await withSwarm({ name: 'twins', robots: 3 }, async (swarm) => {
@@ -30,28 +30,22 @@ test.concurrent('two processes with one id: the second is told so and stops, the
     const [r3, r1] = [swarm.process('r3'), swarm.process('r1')];
     const onSameFolder = swarm.start('r1', { trace: 'r1-second' });
     expect(await refusal(onSameFolder)).toMatch(new RegExp(`\\b${r1.pid}\\b`));
-    const errors = new Set<string>();
     for (const first of [r3, r1]) {
       const { id } = first;
       const state = join(swarm.folder, `state-of-${id}-twin`);
       const second = swarm.start(id, { trace: `${id}-twin`, state });
-      errors.add(
-        stableText(finalError(await refusal(second)).replace(/run: .*roost/, 'run: roost'), { id }),
-      );
+      const error = finalError(await refusal(second));
+      expect(error).toMatch(messagePattern((reason) => duplicateIdText(id, reason)));
+      // Only the last robot of the file can be one that was appended.
+      expect(error.includes('added: true')).toBe(id === 'r3');
       const after = swarm.mark();
       await swarm.entries(1, swarm.busy, after);
       expect(first.isAlive(), first.log()).toBe(true);
     }
-    expect([...errors]).toMatchInlineSnapshot(`
-      [
-        "roost: <id> is already running elsewhere: another process answered with the same ID; stop one of them, or give this one a different ID. If <id> is new to this swarm, set added: true on its line in the swarm file, start it, then run: roost member add <id>",
-        "roost: <id> is already running elsewhere: another process answered with the same ID; stop one of them, or give this one a different ID",
-      ]
-    `);
   });
 });
 
-test.concurrent('keys and ids that are not fit for use', async () => {
+test.concurrent('a member refuses an unusable key file, ID or setting with exit code 3', async () => {
   await withSwarm({ name: 'keys', robots: 3 }, async (swarm) => {
     const { keyFile } = swarm;
     const key = readFileSync(keyFile);
@@ -77,8 +71,8 @@ function damagedFiles(swarm: Swarm, id: string): string[] {
   return files.filter((file) => file.startsWith(`${id}.state.damaged-`));
 }
 
-test.concurrent('damaged state files: a robot charges and does not vote, a pad admits under a new epoch', async () => {
-  const options = { traceFrames: true, tireless: ['r5'] };
+test.concurrent('with a damaged state file, a robot charges without voting and a pad admits again', async () => {
+  const options = { traceFrames: true, tireless: ['r4', 'r5'] };
   await withSwarm({ name: 'damaged', ...options }, async (swarm) => {
     swarm.startAll();
     await swarm.entries(1);
@@ -112,7 +106,7 @@ test.concurrent('damaged state files: a robot charges and does not vote, a pad a
     await swarm.entries(1, swarm.busy, cut);
     expect(damagedFiles(swarm, 'p1')).toHaveLength(1);
     expect(pad.log()).toContain(damagedFiles(swarm, 'p1')[0]);
-    const lost = { expectedAlarms: [ALARM.lostState], lostDisks: ['r2', 'p1'] };
+    const lost = { expectedAlarms: ['state-lost'], lostDisks: ['r2', 'p1'] } as const;
     expect(swarm.judge(lost)).toEqual([]);
   });
 });
@@ -132,42 +126,45 @@ async function fillDisk(swarm: Swarm, id: string): Promise<() => void> {
   return () => rmSync(path, { force: true });
 }
 
-test.concurrent('a full disk', async () => {
-  await withSwarm({ name: 'full-disk', traceFrames: true }, async (swarm) => {
-    const reportsIt = (id: string) =>
-      swarm.until(`${id} reports ENOSPC`, () => swarm.process(id).log().includes('ENOSPC'));
-    swarm.startAll(swarm.members.filter((id) => id !== 'r1'));
-    await swarm.entries(1, swarm.busyBut('r1'));
+test.concurrent('a member with a full disk sends nothing that it must store first, and recovers', async () => {
+  await withSwarm(
+    { name: 'full-disk', traceFrames: true, tireless: ['r4', 'r5'] },
+    async (swarm) => {
+      const reportsIt = (id: string) =>
+        swarm.until(`${id} reports ENOSPC`, () => swarm.process(id).log().includes('ENOSPC'));
+      swarm.startAll(swarm.members.filter((id) => id !== 'r1'));
+      await swarm.entries(1, swarm.busyBut('r1'));
 
-    // At the start: without a boot number on disk not one frame is sent.
-    const frees = await fillDisk(swarm, 'r1');
-    swarm.start('r1');
-    await reportsIt('r1');
-    await swarm.entries(1, swarm.busyBut('r1'));
-    const sent = swarm.lines().filter(({ from, event }) => from === 'r1' && event === 'tx');
-    expect(sent).toEqual([]);
-    frees();
-    await swarm.entries(1, ['r1'], 0);
+      // At the start: without a boot number on disk not one frame is sent.
+      const frees = await fillDisk(swarm, 'r1');
+      swarm.start('r1');
+      await reportsIt('r1');
+      await swarm.entries(1, swarm.busyBut('r1'));
+      const sent = swarm.lines().filter(({ from, event }) => from === 'r1' && event === 'tx');
+      expect(sent).toEqual([]);
+      frees();
+      await swarm.entries(1, ['r1'], 0);
 
-    // While it runs: the one whose disk is full cannot vote, and the others do without it.
-    await swarm.leads('r5');
-    const freeAgain = await fillDisk(swarm, 'r2');
-    const before = swarm.mark();
-    await swarm.kill('r5');
-    await swarm.until('another robot leads', () => swarm.leader() !== 'r5');
-    await swarm.entries(1, swarm.busyBut('r5', 'r2'), before);
-    await reportsIt('r2');
-    const votes = swarm
-      .lines()
-      .slice(before)
-      .filter(({ from, kind, event }) => event === 'tx' && from === 'r2' && VOTES.has(kind));
-    expect(votes).toEqual([]);
-    const savedAtMs = () => statSync(swarm.stateFile('r2')).mtimeMs;
-    const lastSaveMs = savedAtMs();
-    freeAgain();
-    await swarm.until('r2 saves again', () => savedAtMs() !== lastSaveMs);
-    swarm.start('r5');
-    await swarm.entries(1);
-    expect(swarm.judge()).toEqual([]);
-  });
+      // While it runs: the one whose disk is full cannot vote, and the others do without it.
+      await swarm.leads('r5');
+      const freeAgain = await fillDisk(swarm, 'r2');
+      const before = swarm.mark();
+      await swarm.kill('r5');
+      await swarm.until('another robot leads', () => swarm.leader() !== 'r5');
+      await swarm.entries(1, swarm.busyBut('r5', 'r2'), before);
+      await reportsIt('r2');
+      const votes = swarm
+        .lines()
+        .slice(before)
+        .filter(({ from, kind, event }) => event === 'tx' && from === 'r2' && VOTES.has(kind));
+      expect(votes).toEqual([]);
+      const savedAtMs = () => statSync(swarm.stateFile('r2')).mtimeMs;
+      const lastSaveMs = savedAtMs();
+      freeAgain();
+      await swarm.until('r2 saves again', () => savedAtMs() !== lastSaveMs);
+      swarm.start('r5');
+      await swarm.entries(1);
+      expect(swarm.judge()).toEqual([]);
+    },
+  );
 });

@@ -16,7 +16,8 @@ export interface BoardLine {
   readonly on?: boolean;
   readonly pad?: string | null;
   readonly percent?: number;
-  readonly statistics?: { readonly missedMs: number };
+  /** Of missed: how long the boards stood still because their process stalled. */
+  readonly ms?: number;
 }
 
 /** Commands such as `unplug r2`, `relay p1 welded`, `miss r1 2`. */
@@ -42,9 +43,4 @@ export function startBoards(
   if (bootLoader !== undefined) argv.push('--boot-loader', bootLoader);
   if (firmware !== undefined) argv.push('--firmware', firmware);
   return startScripted('board', ['board', ...argv]);
-}
-
-/** How long the boards have stood still because their process was held up, in milliseconds. */
-export async function missedMs(boards: Boards): Promise<number> {
-  return (await boards.send('stats')).statistics!.missedMs;
 }

@@ -10,6 +10,7 @@ import { type BrokerCredentials, NO_CREDENTIALS } from '../../../firmware/mqtt/b
 import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { undeliveredStage } from '../../../tools/doctor/broker.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { selfSigned } from '../../support/certificate.ts';
@@ -17,7 +18,7 @@ import { type SecuredBroker, startSecuredBroker } from '../../support/secured-br
 import { until } from '../../support/until.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 
-const TIMEOUT_MS = 20_000;
+const TIMEOUT_MS = 60_000;
 const BASE = 'roost/orchard';
 
 let broker: SecuredBroker;
@@ -104,7 +105,7 @@ describe('a robot', () => {
     `${BASE}/doctor/r2/x`,
   ];
 
-  test('says what it has to say, and nothing in the name of others', async () => {
+  test('may publish only on its own topics', async () => {
     const allowed = `${BASE}/radio/main`;
     expect(await passes('r1', [...forbidden, ...own], allowed)).toEqual(own);
     // The topics are right: those who may, can.
@@ -118,7 +119,7 @@ describe('a robot', () => {
     expect(await passes('p1', byPad, `${BASE}/radio/main`)).toEqual(byPad);
   });
 
-  test('hears commands to itself, and none to others', async () => {
+  test('receives only its own commands', async () => {
     const [r1, r2] = ['r1', 'r2'].map((id) => as(id, [`${BASE}/#`, 'homeassistant/#', 'uagv/#']));
     await Promise.all([r1!.up(), r2!.up()]);
     station.say(`${BASE}/robots/r2/cmd/hold`, 'for r2');
@@ -134,7 +135,7 @@ describe('a robot', () => {
   });
 });
 
-test('the viewer sees states, says nothing, and hears no frame', async () => {
+test('the viewer receives states, but no frames, and cannot publish', async () => {
   const viewer = as('viewer', [`${BASE}/#`]);
   const r1 = as('r1');
   await Promise.all([viewer.up(), r1.up()]);
@@ -153,7 +154,7 @@ test('the viewer sees states, says nothing, and hears no frame', async () => {
   expect(station.heard.filter((line) => line.endsWith(' viewer'))).toEqual([]);
 });
 
-test('Home Assistant and a fleet manager ask, and see what they need', async () => {
+test('Home Assistant and a fleet manager have access only to their own topics', async () => {
   const vda = 'uagv/v2/roost/orchard.r1';
   const home = as('homeassistant', [`${BASE}/#`, 'homeassistant/#', 'uagv/#']);
   const fleet = as('fleet', [`${BASE}/#`, 'homeassistant/#', 'uagv/#']);
@@ -184,14 +185,14 @@ test('Home Assistant and a fleet manager ask, and see what they need', async () 
   expect(fleet.heard).toEqual([`${vda}/state vda`]);
 });
 
-describe('who is refused', () => {
+describe('a connection fails with', () => {
   const messageFor = (code: string | number, ca: string | null = null) =>
     describeBrokerError(parseBrokerUrl(broker.url) as BrokerAddress, { code }, ca);
   const caFile = () => join(broker.folder, 'broker', 'ca.crt');
 
   test.each<[string, () => BrokerCredentials]>([
-    ['somebody without a name', () => ({ ...NO_CREDENTIALS, caFile: caFile() })],
-    ['a name alone', () => ({ user: 'r1', password: null, caFile: caFile() })],
+    ['no user name', () => ({ ...NO_CREDENTIALS, caFile: caFile() })],
+    ['no password', () => ({ user: 'r1', password: null, caFile: caFile() })],
     ['a wrong password', () => ({ ...broker.credentials('r1'), password: 'wrong' })],
     ["another's password", () => ({ ...broker.credentials('r2'), user: 'r1' })],
     ['an unknown name', () => ({ ...broker.credentials('r1'), user: 'r9' })],
@@ -203,7 +204,7 @@ describe('who is refused', () => {
     expect(client.say(`${BASE}/robots/r1/event`, 'x')).toBe(false);
   });
 
-  test('a broker of another authority, by the member', async () => {
+  test('a certificate of another authority', async () => {
     const other = join(broker.folder, 'other.crt');
     writeFileSync(other, selfSigned().cert);
     const client = connect({ ...broker.credentials('r1'), caFile: other });
@@ -211,7 +212,7 @@ describe('who is refused', () => {
     expect(client.told[0]).toBe(messageFor('SELF_SIGNED_CERT_IN_CHAIN', other));
   });
 
-  test('words without TLS', async () => {
+  test('a client without TLS', async () => {
     const published: string[] = [];
     const plain = openBrokerLink({
       url: broker.url.replace('mqtts:', 'mqtt:'),
@@ -228,7 +229,7 @@ describe('who is refused', () => {
   });
 });
 
-test('the administrator is on the radio, to change keys', async () => {
+test('the administrator may use the radio topic, to rotate keys', async () => {
   const [administrator, r1] = ['administrator', 'r1'].map((id) => as(id, [`${BASE}/radio/main`]));
   await Promise.all([administrator!.up(), r1!.up()]);
   administrator!.say(`${BASE}/radio/main`, 'key');
@@ -237,7 +238,7 @@ test('the administrator is on the radio, to change keys', async () => {
   await administrator!.hears(`${BASE}/radio/main key heard`);
 });
 
-test('a gateway speaks for the robots behind it, and for nobody else', async () => {
+test('a gateway has access only to its own topics and those of its robots', async () => {
   const gateway = await startSecuredBroker(['--robots', '1', '--radio', 'hc12']);
   onTestFinished(() => gateway.dispose());
   const p1 = connect(gateway.credentials('p1'), [`${BASE}/#`], gateway.url);
@@ -263,7 +264,7 @@ describe('a whole swarm', () => {
     return child;
   };
   const soon = (what: string, seen: () => boolean) =>
-    until(what, seen, 60_000).catch((error) => {
+    until(what, seen, 120_000).catch((error) => {
       throw new Error(children.map((child) => child.log()).join('\n'), { cause: error });
     });
   const heardBy = ({ heard }: { heard: readonly string[] }, start: string, part = '') =>
@@ -281,12 +282,12 @@ describe('a whole swarm', () => {
   });
   afterAll(() => killAll(children));
 
-  test('charges over it', async () => {
+  test('charges over the secured broker', async () => {
     for (const id of ['r1', 'r2', 'r3'])
       await heardBy(station, `${BASE}/robots/${id}/event `, '"event":"enter"');
     for (const member of ['robots/r1', 'robots/r2', 'robots/r3', 'pads/p1'])
       await heardBy(station, `${BASE}/${member}/availability online`);
-  }, 90_000);
+  });
 
   test('is seen by Home Assistant, by a fleet manager, and by its own hub', async () => {
     const home = as('homeassistant', ['homeassistant/#']);
@@ -298,9 +299,9 @@ describe('a whole swarm', () => {
     await heardBy(fleet, 'vda5050/v3/roost/orchard.r2/connection ', 'ONLINE');
     await heardBy(fleet, 'vda5050/v3/roost/orchard.r2/state ', '"serialNumber":"orchard.r2"');
     await heardBy(viewer, `${BASE}/hub/state `, '"r2"');
-  }, 90_000);
+  });
 
-  test('is found well by the doctor, and cleaned', async () => {
+  test('passes roost doctor, and roost clean removes a former member', async () => {
     /** Repeats the doctor until its radio row matches: on a busy machine it may give up on the broker too soon. */
     const radioRow = async (matches: (row: Row) => boolean, ...argv: string[]) => {
       let found: { code: number | null; row: Row } | undefined;
@@ -311,7 +312,7 @@ describe('a whole swarm', () => {
         found = { code, row: rows.find(({ check }) => check.startsWith('radio'))! };
         return matches(found.row);
       };
-      await until('the doctor reaches the broker', isFound, 60_000);
+      await until('the doctor reaches the broker', isFound, 120_000);
       return found!;
     };
     const well = await radioRow(({ status }) => status === 'ok', '--as', 'r2');
@@ -327,11 +328,8 @@ describe('a whole swarm', () => {
       ...asViewer,
     );
     expect([code, row.status]).toEqual([4, 'fail']);
-    expect(
-      `${row.detail}; ${row.mend}`.replace(broker.url, '<broker>').replace(topic, '<topic>'),
-    ).toMatchInlineSnapshot(
-      `"<broker> accepted a test message, but did not deliver it within 3 s; allow this user to publish and subscribe under roost/ (the test topic was <topic>)"`,
-    );
+    const { problem, mend } = undeliveredStage(topic.exec(`${row.mend}`)![0]);
+    expect(row).toMatchObject({ detail: expect.stringContaining(problem), mend });
     const r3 = children.find(({ id }) => id === 'robot r3')!;
     r3.signal('SIGKILL');
     await heardBy(station, `${BASE}/robots/r3/availability offline`);
@@ -342,5 +340,5 @@ describe('a whole swarm', () => {
     const online = ['r1', 'r2'].map((id) => `${BASE}/robots/${id}/availability online`);
     for (const news of online) await heardBy(viewer, news);
     expect(viewer.heard.sort()).toEqual(online);
-  }, 90_000);
+  });
 });

@@ -14,8 +14,8 @@ const messageFor = (url: string, code: string | number) =>
   describeBrokerError(parseBrokerUrl(url) as BrokerAddress, { code }, null);
 const NOT_AUTHORIZED = 5;
 
-test('a broker that is not there yet, is killed, and comes back', async () => {
-  await withSwarm({ name: 'broker', telemetry: true }, async (swarm) => {
+test('robots charge after the broker starts late, and after it restarts', async () => {
+  await withSwarm({ name: 'broker', robots: 3, telemetry: true }, async (swarm) => {
     await swarm.broker.kill();
     swarm.startAll();
     const said = messageFor(swarm.broker.url, 'ECONNREFUSED');
@@ -63,7 +63,7 @@ test('a broker at localhost is found while the machine waits for its IPv4 addres
   }
 });
 
-test('a broker that refuses', async () => {
+test('a member logs a refused login and keeps running', async () => {
   const strict = await startMosquitto({ users: { swarm: 'right' } });
   try {
     await withSwarm({ name: 'refused', robots: 3 }, async (swarm) => {

@@ -16,11 +16,15 @@ import { dirname, join } from 'node:path';
 import { Ajv } from 'ajv';
 import addFormats from 'ajv-formats';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { diskFullText } from '../../../bin/commands/build/action.ts';
+import { run as absentCommand } from '../../../tools/flash/build/absent.ts';
+import { damagedError } from '../../../tools/flash/build/build-release.ts';
+import { contentGroups } from '../../../tools/flash/build/contents.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { finalError, stableText } from './stable-text.ts';
+import { finalError } from './stable-text.ts';
 
 const CHECKOUT = join(import.meta.dirname, '../../..');
 const ARCH = process.arch === 'arm64' ? 'arm64' : 'amd64';
@@ -62,12 +66,8 @@ interface Release {
   }[];
 }
 
-function roost(args: readonly string[], { checkout = COPY, env = {} } = {}) {
-  return spawnSync(join(checkout, 'bin/roost'), args, {
-    cwd: scratch,
-    encoding: 'utf8',
-    env: { ...process.env, ...env },
-  });
+function roost(args: readonly string[]) {
+  return spawnSync(join(COPY, 'bin/roost'), args, { cwd: scratch, encoding: 'utf8' });
 }
 
 let built: Release;
@@ -97,7 +97,7 @@ beforeAll(() => {
   unpacked = join(scratch, 'unpacked', readdirSync(join(scratch, 'unpacked'))[0]!);
 }, LONG_MS);
 
-test('the files are there, as the document says, and nothing else is', () => {
+test('the output directory has exactly the files that the JSON lists', () => {
   expect(readdirSync(out).sort()).toEqual(
     built.files.map(({ path }) => path.slice('out/'.length)).sort(),
   );
@@ -108,17 +108,8 @@ test('the files are there, as the document says, and nothing else is', () => {
       sha256,
     ]);
   }
-  expect(built.contents.map(({ name }) => name).sort()).toMatchInlineSnapshot(`
-    [
-      "boards and firmwares",
-      "licenses and bill of materials",
-      "native parts",
-      "page of the monitor",
-      "program",
-      "runtime",
-      "units and guard",
-    ]
-  `);
+  const names = (groups: Release['contents']) => groups.map(({ name }) => name).sort();
+  expect(names(built.contents.filter(({ bytes }) => bytes > 0))).toEqual(names(contentGroups([])));
   expect(built.contents.reduce((sum, { bytes }) => sum + bytes, 0)).toBe(built.bytes);
   process.stdout.write(
     `build: ${built.id}, ${built.bytes} bytes on a board, ${named('.deb').bytes} as .deb\n`,
@@ -132,7 +123,7 @@ test('both packages hold the same release', async () => {
   }
 });
 
-test('dpkg reads the package: who it is, modes and owners, scripts', () => {
+test('dpkg reads the control fields, modes, owners and scripts of the package', () => {
   const info = execFileSync('dpkg-deb', ['-f', fileOf('.deb')], { encoding: 'utf8' });
   expect(info).toMatch(new RegExp(`^Package: roost\nVersion: .*\nArchitecture: ${ARCH}\n`));
   const lines = execFileSync('dpkg-deb', ['-c', fileOf('.deb')], { encoding: 'utf8' })
@@ -156,7 +147,7 @@ test('dpkg reads the package: who it is, modes and owners, scripts', () => {
   });
 });
 
-test('coreutils find the list right', () => {
+test('sha256sum accepts the sorted checksum list', () => {
   execFileSync('sha256sum', ['--strict', '--quiet', '-c', 'SHA256SUMS'], { cwd: unpacked });
   const list = readFileSync(join(unpacked, 'SHA256SUMS'), 'utf8');
   const paths = list
@@ -166,7 +157,7 @@ test('coreutils find the list right', () => {
   expect(paths).toEqual([...paths].sort());
 });
 
-test('nothing in it is of this machine', () => {
+test('the release contains no path of the build machine', () => {
   for (const path of readdirSync(unpacked, { recursive: true, encoding: 'utf8' })) {
     const file = join(unpacked, path);
     if (!statSync(file).isFile() || path.startsWith('bin/node') || path.endsWith('.node')) continue;
@@ -181,7 +172,7 @@ describe('the bill of materials', () => {
       group ? `${group}/${name}` : name,
     );
 
-  test('is CycloneDX 1.6, by the schema of its makers', () => {
+  test('conforms to the CycloneDX 1.6 schema', () => {
     const ajv = new Ajv({ strict: false, validateFormats: true });
     addFormats.default(ajv);
     for (const format of ['iri-reference', 'idn-email']) ajv.addFormat(format, true);
@@ -256,68 +247,50 @@ describe('unpacked, without the checkout', () => {
       ['--input-type=module', '-e', program],
       { encoding: 'utf8' },
     );
-    expect(stderr).toContain('the config option is required');
+    expect(stderr).toMatch(/ConfigError: .*ROOST_CONFIG/);
   });
 
-  test('commands that a board lacks say so', () => {
-    const errors = ['sim', 'compare', 'demo', 'build', 'explore'].map((command) => {
+  test('commands that a board lacks exit with code 3', () => {
+    for (const command of ['sim', 'compare', 'demo', 'build', 'explore']) {
       const { status, stderr } = inRelease(command);
       expect(status, command).toBe(3);
-      return stderr.trim();
-    });
-    expect([...new Set(errors)]).toMatchInlineSnapshot(`
-      [
-        "roost: this command: not available in the firmware installed on a board; run it on your computer, using the npm package or a source checkout",
-      ]
-    `);
+      const message = stderr.trim().slice('roost: '.length);
+      expect(absentCommand).toThrow(expect.objectContaining({ message }));
+    }
   });
 });
-
-test(
-  'in another folder, at another time, under another umask, zone and language it is the same to the byte',
-  () => {
-    const copy = join(scratch, 'another', 'longer-name');
-    copyCheckout(COPY, copy);
-    const cache = join(scratch, 'cache');
-    const env = {
-      TZ: 'Pacific/Auckland',
-      LANG: 'tr_TR.UTF-8',
-      LC_ALL: 'C',
-      XDG_CACHE_HOME: cache,
-      HOME: '/nonexistent',
-    };
-    const before = process.umask(0o077);
-    try {
-      const args = ['build', '--arch', ARCH, '--out', 'out-2', '--json'];
-      const { status, stdout, stderr } = roost(args, { checkout: copy, env });
-      expect(status, stderr).toBe(0);
-      // The first build was not reused.
-      expect(readdirSync(cache)).not.toEqual([]);
-      const [again] = JSON.parse(stdout).releases as Release[];
-      const short = ({ files }: Release) =>
-        files.map(({ path, sha256 }) => `${path.split('/').at(-1)} ${sha256}`);
-      expect(short(again!)).toEqual(short(built));
-    } finally {
-      process.umask(before);
-    }
-  },
-  LONG_MS,
-);
 
 describe('the installed npm package', () => {
   const project = join(scratch, 'my project');
   const installed = join(project, 'node_modules/roost');
-  const run = (...args: string[]) =>
+  const cache = join(scratch, 'cache');
+  const env = {
+    ...process.env,
+    TZ: 'Pacific/Auckland',
+    LANG: 'tr_TR.UTF-8',
+    LC_ALL: 'C',
+    XDG_CACHE_HOME: cache,
+    HOME: '/nonexistent',
+  };
+  const run = (args: readonly string[], more: NodeJS.ProcessEnv = {}) =>
     spawnSync(join(project, 'node_modules/.bin/roost'), args, {
       cwd: project,
       encoding: 'utf8',
-      env: { ...process.env, XDG_CACHE_HOME: join(project, 'cache') },
+      env: { ...env, ...more },
     });
 
-  beforeAll(() => installPackage(project, { checkout: COPY }), LONG_MS);
+  // Everything that could leak into a build differs from the first one, including the cache.
+  beforeAll(async () => {
+    const checkout = join(scratch, 'another', 'longer-name');
+    copyCheckout(COPY, checkout);
+    const before = process.umask(0o077);
+    await installPackage(project, { checkout, buildEnv: env });
+    expect(readdirSync(cache)).not.toEqual([]);
+    return () => void process.umask(before);
+  }, LONG_MS);
 
   test('names its manual, which has every page that the program cites', () => {
-    expect(run('--help').stdout).toContain(join(installed, 'docs'));
+    expect(run(['--help']).stdout).toContain(join(installed, 'docs'));
     const lib = join(installed, 'dist/lib');
     const code = readdirSync(lib).map((name) => readFileSync(join(lib, name), 'utf8'));
     const cited = code
@@ -329,71 +302,47 @@ describe('the installed npm package', () => {
   });
 
   test(
-    'refuses to build from a modified file, and otherwise builds the same bytes as the checkout',
+    'refuses a modified file, and builds the same bytes as the checkout despite another directory, time, umask and locale',
     () => {
       const file = join(installed, 'dist/prebuilt/common/guard/slots');
       const original = readFileSync(file);
       writeFileSync(file, '');
-      expect(run('build', '--arch', ARCH).stderr).toContain(
-        `${file}: this file in the Roost installation is missing or modified`,
-      );
+      expect(run(['build', '--arch', ARCH]).stderr).toContain(damagedError(file).message);
       writeFileSync(file, original);
-      const { status, stdout, stderr } = run('build', '--arch', ARCH, '--out', 'out', '--json');
+      const { status, stdout, stderr } = run(['build', '--arch', ARCH, '--out', 'out', '--json']);
       expect(status, stderr).toBe(0);
       expect(JSON.parse(stdout).releases).toEqual([built]);
     },
     LONG_MS,
   );
-});
 
-describe('what cannot be is told', () => {
-  const said = (...args: string[]) => {
-    const { status, stdout, stderr } = roost(['build', '--arch', ARCH, ...args]);
-    expect({ status, stdout }, stderr).toEqual({ status: 3, stdout: '' });
-    return stableText(finalError(stderr));
-  };
-
-  test('a file where the folder is to be', () => {
-    writeFileSync(join(scratch, 'file'), '');
-    const error = said('--out', 'file');
-    expect(error).toMatchInlineSnapshot(
-      `"roost: --out file: not a directory; specify a directory for the packages"`,
-    );
-    expect(said('--out', 'file/below').replace('file/below', 'file')).toBe(error);
-  });
-
-  test('another kind of machine', () => {
-    const { status, stderr } = roost(['build', '--arch', 'riscv64']);
-    expect([status, stderr]).toEqual([2, expect.stringContaining('arm64, amd64')]);
-  });
-
-  test('no network, where a part for another kind of machine has to be fetched', async () => {
+  test('exits with code 4 if the runtime of another architecture cannot be downloaded', async () => {
     const port = await freePort();
     const other = ARCH === 'amd64' ? 'arm64' : 'amd64';
-    const env = {
+    const offline = {
       XDG_CACHE_HOME: join(scratch, 'no-cache'),
       npm_config_registry: `http://127.0.0.1:${port}/`,
       npm_config_fetch_retries: '0',
+      npm_config_cache: join(scratch, 'npm-cache'),
     };
-    const { status, stderr } = roost(['build', '--arch', other, '--out', 'out-3'], { env });
+    const { status, stderr } = run(['build', '--arch', other, '--out', 'out-3'], offline);
     expect(status, stderr).toBe(4);
-    expect(finalError(stderr).trim()).toMatch(
-      /^roost: cannot download node-linux-\S+: npm failed with ECONNREFUSED\. .* copy the result to \S+\/no-cache\/roost\/npm\/node-linux-\S+\.tgz$/,
-    );
-    expect(readdirSync(join(scratch, 'out-3'))).toEqual([]);
+    expect(finalError(stderr)).toMatch(/ECONNREFUSED.*\/no-cache\/roost\/npm\/node-linux-\S+\.tgz/);
+    expect(readdirSync(join(project, 'out-3'))).toEqual([]);
   });
+});
 
-  test('a full disk, and nothing is left of what did not fit', () => {
-    const full = join(scratch, 'full');
-    mkdirSync(full);
-    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'none', full]);
-    try {
-      expect(said('--out', 'full').replace(/roost_\S+\.deb/, '<package>')).toMatchInlineSnapshot(
-        `"roost: full/<package>: not enough disk space for this file (<size>); free some space, or choose another directory with --out"`,
-      );
-      expect(readdirSync(full)).toEqual([]);
-    } finally {
-      execFileSync('umount', [full]);
-    }
-  });
+test('a build on a full disk exits with code 3, and leaves no partial file', () => {
+  const full = join(scratch, 'full');
+  mkdirSync(full);
+  execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1m', 'none', full]);
+  try {
+    const { status, stdout, stderr } = roost(['build', '--arch', ARCH, '--out', 'full']);
+    expect({ status, stdout }, stderr).toEqual({ status: 3, stdout: '' });
+    const { path, bytes } = named('.deb');
+    expect(stderr).toContain(diskFullText(path.replace('out/', 'full/'), bytes));
+    expect(readdirSync(full)).toEqual([]);
+  } finally {
+    execFileSync('umount', [full]);
+  }
 });

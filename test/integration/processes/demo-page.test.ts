@@ -77,7 +77,7 @@ it('shows real robots as they charge, and lets a person command them', async () 
   };
   await until('the history has frames and events', hasHistory, TIMEOUT_MS);
 
-  await shows('a robot on the pad', ({ pads }) => pads.p1!.occupant !== null);
+  await shows('an occupant', ({ pads }) => pads.p1!.occupant !== null);
   const [epoch] = view!.pads.p1!.fence!;
   const release = await command({ verb: 'release', member: 'p1', reason: 'it hangs there' });
   expect(release).toEqual({ schemaVersion: 1, ok: true, error: null });

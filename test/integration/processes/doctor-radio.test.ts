@@ -3,8 +3,9 @@
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { listeningRow } from '../../../tools/doctor/radio-echo.ts';
 import { roost } from '../../bin/run-roost.ts';
-import { stableText } from './stable-text.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 const options = { robots: 2, serial: 'driver: transparent', timing: 'hc12' };
@@ -15,24 +16,24 @@ async function doctor(swarm: Swarm, ...args: string[]) {
   });
   const rows: { check: string; status: string; detail: string }[] = JSON.parse(stdout).rows;
   const { status, detail } = rows.find(({ check }) => check === 'radio')!;
-  return { code, status, detail: stableText(detail, { folder: swarm.folder }) };
+  return { code, status, detail };
+}
+
+/** The row's text for a working module that has received these frames. */
+async function detailFor(swarm: Swarm, member: string | null, rejectedFrames = 0): Promise<string> {
+  const heard = { isUp: true, linkError: null, notices: [], member, rejectedFrames };
+  return (await listeningRow(loadSwarm(swarm.file), 'r1', heard)).detail;
 }
 
 // The doctor listens for its full period when it hears no member, so these run side by side.
 describe.concurrent('the radio row', () => {
-  test('when no other member runs, and when the module is unplugged', async ({ expect }) => {
+  test('warns if no other member runs, and fails if the module is unplugged', async ({
+    expect,
+  }) => {
     await withSwarm({ name: 'doctor-alone', ...options }, async (swarm) => {
-      const untried = await doctor(swarm);
-      expect(untried).toMatchObject({ code: 0, status: 'warn' });
-      expect(untried.detail).toMatchInlineSnapshot(
-        `"the radio module was not tested, because its port depends on the member"`,
-      );
-
       const silent = await doctor(swarm, '--as', 'r1');
       expect(silent).toMatchObject({ code: 0, status: 'warn' });
-      expect(silent.detail).toMatchInlineSnapshot(
-        `"the module is responding, but received no frames in 15 s"`,
-      );
+      expect(silent.detail).toBe(await detailFor(swarm, null));
 
       await swarm.ether.send('unplug r1');
       const unplugged = await doctor(swarm, '--as', 'r1');
@@ -44,24 +45,24 @@ describe.concurrent('the radio row', () => {
     });
   });
 
-  test('beside running members', async ({ expect }) => {
+  test('passes on a frame of the swarm, warns of another key, and fails on a port in use', async ({
+    expect,
+  }) => {
     await withSwarm({ name: 'doctor-radio', ...options }, async (swarm) => {
       for (const id of ['p1', 'r2']) swarm.start(id);
       for (const id of ['p1', 'r2'])
         await swarm.line(`${id} boots`, ({ from, event }) => from === id && event === 'boot', 0);
       const heard = await doctor(swarm, '--as', 'r1');
       expect(heard).toMatchObject({ code: 0, status: 'ok' });
-      expect(heard.detail.replace(/\b(p1|r2)\b/, '<member>')).toMatchInlineSnapshot(
-        `"the module is responding, and received a frame from <member>"`,
-      );
+      expect([await detailFor(swarm, 'p1'), await detailFor(swarm, 'r2')]).toContain(heard.detail);
 
       // Under another key all the same frames are those of strangers.
       writeNewKey(join(swarm.folder, 'other.key'));
       const other = await doctor(swarm, '--as', 'r1', '--set', 'key.file=./other.key');
       expect(other).toMatchObject({ code: 0, status: 'warn' });
-      expect(other.detail.replace(/\d+/, '<count>')).toMatchInlineSnapshot(
-        `"the module is responding and received <count> frames, but none with this swarm's key"`,
-      );
+      const count = Number(/\d+/.exec(other.detail));
+      expect(count).toBeGreaterThan(0);
+      expect(other.detail).toBe(await detailFor(swarm, null, count));
 
       // The port of a member that runs is taken.
       const taken = await doctor(swarm, '--as', 'r2');

@@ -12,7 +12,7 @@ const LINKS = [
 ] as const;
 
 test.each(WHOLE ? LINKS : LINKS.slice(-2))(
-  '%i ms each way, and up to %i ms more',
+  'all robots charge with a delay of %i ms each way and %i ms of jitter',
   // The whole set prints the figures of the documentation, so each swarm then has the machine to itself.
   { concurrent: !WHOLE },
   async (delayMs, jitterMs) => {

@@ -2,12 +2,13 @@
 
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { ownRobotText, unusableProgramText } from '../../../bin/commands/demo/action.ts';
 import { ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import type { TraceLine } from './judge.ts';
 import { killAll, run } from './run.ts';
-import { stableText } from './stable-text.ts';
+import { messagePattern } from './stable-text.ts';
 import { Traces } from './traces.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -34,15 +35,7 @@ test('the example shares the pad of a demo', { timeout: 180_000 }, async () => {
   );
   demo.signal('SIGINT');
   expect(await demo.ended, demo.log()).toEqual({ code: 0, signal: null });
-  expect(
-    stableText(
-      demo
-        .log()
-        .split('\n')
-        .find((line) => /\bown\b/.test(line)) ?? '',
-      { folder },
-    ),
-  ).toMatchInlineSnapshot(`"roost: your program controls the robot "own""`);
+  expect(demo.log()).toContain(ownRobotText());
   const { overlaps, entriesByRobot } = JSON.parse(demo.output().join('\n'));
   expect(overlaps).toBe(0);
   for (const id of ROBOTS) expect(entriesByRobot[id], id).toBeGreaterThan(0);
@@ -52,15 +45,12 @@ test('the example shares the pad of a demo', { timeout: 180_000 }, async () => {
   expect(Math.max(...leasesMs)).toBeLessThanOrEqual(2000);
 });
 
-test('a program that does not start is told before the demo begins', async () => {
+test('the demo exits with code 4 if the program does not start', async () => {
   const outcome = await roost(['demo', '--program', 'python3 nowhere.py'], { cwd: ROOT });
   expect(outcome.code).toBe(4);
-  // Python words its own error, and names the checkout in it.
-  const python = /\S*python\S*: can't open file .*No such file or directory/;
-  const error = outcome.stderr
-    .replace(python, '<error of Python>')
-    .replace(/cd .* &&/, 'cd <folder> &&');
-  expect(error.trim()).toMatchInlineSnapshot(
-    `"roost: cannot use the robot program "python3 nowhere.py": sh -c cd <folder> && exec python3 nowhere.py exited (exit code 2); last line on stderr: <error of Python>"`,
+  expect(outcome.stderr).toMatch(
+    messagePattern((why) => unusableProgramText('python3 nowhere.py', [why])),
   );
+  // Python's own error is passed on.
+  expect(outcome.stderr).toContain('[Errno 2]');
 });

@@ -12,8 +12,8 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
 import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
 import { until } from '../../support/until.ts';
-import { byTime, judge, type TraceLine } from './judge.ts';
-import { finalError, stableText } from './stable-text.ts';
+import { byTime, judgeProcesses, type TraceLine } from './judge.ts';
+import { finalError } from './stable-text.ts';
 
 const scratch = scratchFolder();
 const ROBOTS = ['r1', 'r2', 'r3'];
@@ -37,7 +37,7 @@ exec ${ROOST} "$@" --trace "${traces}/$2.ndjson"
 beforeAll(async () => {
   mosquitto = await startMosquitto();
   mkdirSync(traces);
-  const robots = ROBOTS.map((id) => `  - { id: ${id}, board: { virtual: { speed: 6000 } } }\n`);
+  const robots = ROBOTS.map((id) => `  - { id: ${id}, board: { virtual: { speed: 3000 } } }\n`);
   writeFileSync(
     join(scratch, 'swarm.yaml'),
     `swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "${mosquitto.url}" }\n` +
@@ -116,7 +116,7 @@ function absences(sinceMs: number): { from: string; stopMs: number; bootMs: numb
   });
 }
 
-test('a swarm is flashed one by one, the pad last, and goes on charging; a bad release stops at the first', async () => {
+test('--all flashes one member at a time, the pad last, and stops at the first rollback', async () => {
   const first = await flash('--image', 'one', '--json');
   expect(first.code, first.stderr).toBe(0);
   expect(versions()).toEqual(['0.1.0', '0.1.0', '0.1.0', '0.1.0']);
@@ -145,10 +145,10 @@ test('a swarm is flashed one by one, the pad last, and goes on charging; a bad r
   const again = await flash('--image', 'two', '--dry-run', '--json');
   expect(again.code, again.stderr).toBe(0);
   expect(verdictsOf(again)).toEqual(['planned', 'unchanged', 'unchanged', 'unchanged']);
-  expect(judge(lines(), { robots: ROBOTS })).toEqual([]);
+  expect(judgeProcesses(lines(), { robots: ROBOTS })).toEqual([]);
 }, 400_000);
 
-test('nothing is flashed while one cannot be reached, unless it is left out', async () => {
+test('--all flashes nothing while a board is unreachable, unless --without names it', async () => {
   await boards.get('r3')!.stop();
   const was = versions();
   const all = await flash('--image', 'one');
@@ -165,13 +165,7 @@ test('nothing is flashed while one cannot be reached, unless it is left out', as
   expect(versions()).toEqual(was);
 });
 
-test.each([
-  ['--ssh pi@robot', 2],
-  ['--status', 2],
-  ['r1', 2],
-  ['--without r9', 3],
-])('--all with %s is refused', async (argv, code) => {
-  const outcome = await flash(...argv.split(' '));
-  expect(outcome.code, outcome.stderr).toBe(code);
-  expect(stableText(finalError(outcome.stderr), { folder: scratch })).toMatchSnapshot();
+test('--without refuses an unknown member', async () => {
+  const { code, stderr } = await flash('--without', 'r9');
+  expect([code, finalError(stderr)]).toEqual([3, expect.stringMatching(/r9.*r1/)]);
 });

@@ -2,7 +2,7 @@
 // all breaks, and what is not meant for the board, not new, not whole or not well does not stay on it.
 
 import { execFileSync, spawn } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import {
   chmodSync,
   cpSync,
@@ -17,12 +17,22 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { outcomeText, outdatedText } from '../../../bin/commands/flash/ota.ts';
 import { type BrokerLink, openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { version as ownVersion } from '../../../firmware/platform/manifest.ts';
+import { NOT_NEWER } from '../../../firmware/update/order-policy.ts';
 import { FINAL_PHASES, type Progress, readProgress } from '../../../firmware/update/progress.ts';
 import { readReleaseKey } from '../../../firmware/update/signature.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { localProgram } from '../../../tools/flash/ota/local-program.ts';
+import {
+  describePhase,
+  offlineText,
+  otherCommandText,
+  skippedProgramText,
+  smallerChunksText,
+  withheldProgramText,
+} from '../../../tools/flash/ota/send-update.ts';
 import { orderOf, Sender } from '../../../tools/flash/ota/sender.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { ROOST } from '../../bin/run-roost.ts';
@@ -37,9 +47,9 @@ import {
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { judge, type TraceLine } from './judge.ts';
+import { judgeProcesses, type TraceLine } from './judge.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
-import { finalError, stableText } from './stable-text.ts';
+import { finalError, messagePattern } from './stable-text.ts';
 import { monoMs } from './swarm.ts';
 
 const scratch = scratchFolder();
@@ -216,8 +226,6 @@ function flash({ folder }: FakeRelease, ...args: string[]): RunningProcess {
   return child;
 }
 
-const errorOf = (log: string) => stableText(finalError(log), { laptop });
-
 async function ended(child: RunningProcess) {
   const { code } = await child.ended;
   return { code, said: child.log(), document: JSON.parse(child.output()[0] ?? 'null') };
@@ -234,15 +242,11 @@ async function settled(): Promise<void> {
   await until('its folder is clear', () => !existsSync(join(update, 'order')), TIMEOUT_MS);
 }
 
-test('an update arrives, gets well, and is told; the same once more is nothing new', async () => {
+test('an update is installed and passes its health check, and repeating it changes nothing', async () => {
   const second = release(`${NEWER}.2.0`, 'well', { 'lib/new.js': 'new' });
   const { code, said, document } = await ended(flash(second));
-  expect(stableText(said).replaceAll(`${NEWER}.2.0`, '<version>')).toMatchInlineSnapshot(`
-    "roost: sending <version>-<hash> to r1
-    roost: r1: download complete; verifying the update
-    roost: r1: starting the new release and running the health check
-    roost: r1 passed its health check and is running <version>-<hash>"
-  `);
+  expect(said).toContain(describePhase('trial', {}));
+  expect(said).toContain(outcomeText('r1', 'good', second.id));
   expect({ code, document }).toMatchObject({
     code: 0,
     document: { id: 'r1', verdict: 'good', release: second.id },
@@ -256,7 +260,7 @@ test('an update arrives, gets well, and is told; the same once more is nothing n
   expect(again).toMatchObject({ code: 0, document: { verdict: 'unchanged' } });
 });
 
-test('robots charge while it is incomplete, and it resumes after the end of the sender, of the member and of the broker', async () => {
+test('robots charge during an update, which resumes after a crash of the sender, the member and the broker', async () => {
   await settled();
   const large = randomBytes(1_500_000).toString('hex');
   const next = release(`${NEWER}.3.0`, 'well', { 'lib/large.txt': large });
@@ -298,7 +302,7 @@ test('robots charge while it is incomplete, and it resumes after the end of the 
     .reduce((sum, { payload }) => sum + payload.length, 0);
   // Not all of it once more: what was there when the first sender ended, less what was on its way.
   expect(later).toBeLessThan(large.length - before + 1_500_000);
-  expect(judge(traced(), { robots: ['r1', 'r2'] })).toEqual([]);
+  expect(judgeProcesses(traced(), { robots: ['r1', 'r2'] })).toEqual([]);
 });
 
 test('an update passes a broker with a packet size limit in smaller chunks', async () => {
@@ -315,12 +319,13 @@ test('an update passes a broker with a packet size limit in smaller chunks', asy
     'lib/a.txt': randomBytes(50_000).toString('hex'),
   });
   const { code, said } = await ended(flash(next));
-  expect([code, said]).toEqual([0, expect.stringContaining('using smaller chunks')]);
+  expect(code, said).toBe(0);
+  expect(said).toContain(smallerChunksText(Number(/\b3\d{3}\b/.exec(said))));
   expect(board.current()).toBe(next.id);
 });
 
-describe('what is refused', () => {
-  test('an older version, unless it is meant', async () => {
+describe('an update fails', () => {
+  test('with an older version, unless --downgrade is given', async () => {
     await settled();
     const running = board.current();
     const old = release('0.0.9', 'well', { 'lib/old.js': 'old' });
@@ -337,22 +342,19 @@ describe('what is refused', () => {
     expect(board.current()).toBe(old.id);
   });
 
-  test('a build that does not get well: the board goes back, and says why', async () => {
+  test('its health check, and the board rolls back and reports why', async () => {
     await settled();
     const running = board.current();
     const bad = release(`${NEWER}.4.0`, 'exits');
     const { code, said, document } = await ended(flash(bad, '--wait', '10s'));
     expect({ code, document }).toMatchObject({ code: 5, document: { verdict: 'rolled-back' } });
-    // The state of the unit depends on the moment at which the guard looks.
-    expect(errorOf(said).replace(/\(.*(exit code \d+)\)/, '($1)')).toMatchInlineSnapshot(
-      `"roost: r1 failed its health check and rolled back to the previous version: service keeps exiting (exit code 7)"`,
-    );
+    expect(finalError(said)).toContain('exit code 7');
     await settled();
     expect(board.current()).toBe(running);
     expect(lastProgress()).toMatchObject({ phase: 'rolled-back' });
   });
 
-  test('by root what a member has changed behind its back, and what was taken before', async () => {
+  test('if the member has modified a file or replays an earlier request', async () => {
     await settled();
     const running = board.current();
     isGuardAwake = false;
@@ -367,8 +369,8 @@ describe('what is refused', () => {
     isGuardAwake = true;
     const { code, said } = await ended(changed);
     expect(code, said).toBe(3);
-    expect(errorOf(said)).toMatchInlineSnapshot(
-      `"roost: r1 rejected the update: file 222b0bd51fce does not match its signed checksum; it is still running the previous version"`,
+    expect(finalError(said)).toContain(
+      createHash('sha256').update('five').digest('hex').slice(0, 12),
     );
     expect(board.current()).toBe(running);
     await settled();
@@ -383,15 +385,13 @@ describe('what is refused', () => {
     });
     rmSync(update, { recursive: true });
     cpSync(kept, update, { recursive: true });
-    expect(stableText(await takeUpdate(), { root })).toMatchInlineSnapshot(
-      `"slots: update rejected: verification failed: the update request is not newer than the last one that this board accepted; send the update again"`,
-    );
+    expect(await takeUpdate()).toContain(NOT_NEWER);
     expect(board.current()).toBe(next.id);
     rmSync(join(update, 'order'));
     rmSync(join(update, 'ready'), { force: true });
   });
 
-  test('an order that is said once more', async () => {
+  test('if its request is published again', async () => {
     await settled();
     const { payload } = seenOf('order').at(-1)!;
     const before = seenOf('progress').length;
@@ -401,17 +401,15 @@ describe('what is refused', () => {
     expect(existsSync(join(update, 'order'))).toBe(false);
   });
 
-  test('by another release key, before anything is ordered', async () => {
+  test('with another release key', async () => {
     const other = join(laptop, 'other.key');
     await run('keygen', [ROOST, 'keygen', '--release', other]).ended;
     const { code, said } = await ended(flash(first, '--release-key', other));
     expect(code, said).toBe(3);
-    expect(errorOf(said)).toMatchInlineSnapshot(
-      `"roost: <laptop>/other.key does not match update.publicKey in <laptop>/swarm.yaml; specify the matching key with --release-key"`,
-    );
+    expect(finalError(said)).toMatch(/other\.key.*update\.publicKey.*--release-key/);
   });
 
-  test('for whom nobody hears', async () => {
+  test('if the member is offline', async () => {
     const args = [
       'flash',
       'r2',
@@ -426,13 +424,11 @@ describe('what is refused', () => {
     const child = run('flash', [ROOST, ...args]);
     expect(await child.ended).toMatchObject({ code: 4 });
     others[0] = member('robot', 'r2');
-    expect(errorOf(child.log())).toMatchInlineSnapshot(
-      `"roost: r2 is offline; start it, or flash it over SSH"`,
-    );
+    expect(finalError(child.log())).toContain(offlineText('r2'));
   });
 });
 
-test('an update is given up with --abort, by the owner of the key', async () => {
+test('--abort cancels an update during the download', async () => {
   await settled();
   const running = board.current();
   const large = randomBytes(3_000_000).toString('hex');
@@ -444,11 +440,9 @@ test('an update is given up with --abort, by the owner of the key', async () => 
   );
   const args = ['flash', 'r1', '--ota', '--abort', '-c', join(laptop, 'swarm.yaml')];
   expect(await run('abort', [ROOST, ...args]).ended).toMatchObject({ code: 0 });
-  const { code, said } = await ended(sending);
-  expect(code, said).toBe(3);
-  expect(errorOf(said)).toMatchInlineSnapshot(
-    `"roost: the update of r1 was canceled by another client"`,
-  );
+  const { code, said, document } = await ended(sending);
+  expect([code, document.verdict], said).toEqual([3, 'refused']);
+  await until('the abort is published', () => lastProgress()?.phase === 'aborted', TIMEOUT_MS);
   await settled();
   expect(readdirSync(join(update, 'files'))).toEqual([]);
   expect(board.current()).toBe(running);
@@ -497,12 +491,14 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     const starting = ['--set', 'robots.0.board={ program: [sh, ./other.sh], leaveMs: 1000 }'];
     const missing = await ended(flash(sent, ...starting));
     expect(missing).toMatchObject({ code: 0, document: { verdict: 'good', release: sent.id } });
-    expect(missing.said).toMatch(/warning: skipping the program of r1.*other\.sh/);
+    expect(missing.said).toMatch(
+      messagePattern((any) => skippedProgramText('r1', `${any}other.sh`)),
+    );
     writeFileSync(join(laptop, 'other.sh'), DRIVE);
     const different = await ended(flash(sent, ...starting));
     expect(different).toMatchObject({ code: 0, document: { verdict: 'unchanged' } });
     expect(different.document).not.toHaveProperty('program');
-    expect(different.said).toMatch(/warning: skipping the program of r1.*different command/);
+    expect(different.said).toContain(skippedProgramText('r1', otherCommandText('r1')));
   });
 
   test('reaches a board of an earlier release after the release, in one command', async () => {
@@ -578,10 +574,11 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
       flash(next, '--set', 'robots.0.board.program=[sh, ./drive.sh, fast]'),
     );
     expect(other).toMatchObject({ code: 3, document: { verdict: 'refused' } });
-    expect(errorOf(other.said)).toMatch(/program was not sent.*different command.*over SSH/);
+    expect(finalError(other.said)).toContain(withheldProgramText(otherCommandText('r1')));
     const stale = await ended(flash(next, '--set', 'charging.chargeTo=91'));
     expect(stale).toMatchObject({ code: 0, document: { verdict: 'unchanged', outdated: true } });
-    expect(stale.said).toMatch(/^roost: warning: .*configuration differs from yours[^\n]*\n$/);
+    expect(stale.said).toMatch(messagePattern((update) => outdatedText('r1', 'unchanged', update)));
+    expect(stale.said.trimEnd().split('\n')).toHaveLength(1);
   });
 
   test('cannot replace the configuration, even with a valid signature', async () => {

@@ -15,11 +15,10 @@ import {
   openBoard,
   orchard,
   release,
-  stable,
 } from './ssh-orchard.ts';
 import { finalError } from './stable-text.ts';
 
-describe('what stands in the way is told, and the board is as it was:', () => {
+describe('flashing fails and leaves the board unchanged with', () => {
   // One board for all: that it stays as it was is what they are about.
   beforeAll(async () => {
     await openBoard();
@@ -30,10 +29,16 @@ describe('what stands in the way is told, and the board is as it was:', () => {
   });
   afterAll(closeBoard);
   afterEach(() => board.asItWas());
-  const cases: [what: string, code: number, prepare: () => string[] | Promise<string[]>][] = [
+  const cases: [
+    what: string,
+    code: number,
+    data: RegExp,
+    prepare: () => string[] | Promise<string[]>,
+  ][] = [
     [
-      'a package for another kind of machine',
+      'a package for another architecture',
       3,
+      /(?=.*amd64)(?=.*arm64).*--arch/,
       () => {
         release('other', { arch: process.arch === 'arm64' ? 'amd64' : 'arm64' });
         return ['r1', '--image', 'other'];
@@ -42,6 +47,7 @@ describe('what stands in the way is told, and the board is as it was:', () => {
     [
       'a 32-bit system',
       3,
+      /armhf/,
       () => {
         board.program('dpkg', 'echo armhf');
         return ['r1', '--image', 'two'];
@@ -50,6 +56,7 @@ describe('what stands in the way is told, and the board is as it was:', () => {
     [
       'a full disk',
       3,
+      /\b1(\.0)? MB.*apt-get clean/,
       () => {
         board.program(
           'df',
@@ -59,8 +66,9 @@ describe('what stands in the way is told, and the board is as it was:', () => {
       },
     ],
     [
-      'a disk that gets full in the middle',
+      'a disk that fills up during the copy',
       3,
+      /tar: .*apt-get clean.*0\.1\.0-/,
       () => {
         const full = join(board.root, '../full');
         board.program(
@@ -75,8 +83,9 @@ describe('what stands in the way is told, and the board is as it was:', () => {
       },
     ],
     [
-      'a sudo that asks, without a terminal',
+      'a sudo that needs a password, without a terminal',
       3,
+      /NOPASSWD/,
       () => {
         board.program('id', 'echo 1000');
         board.program('sudo', 'echo "sudo: a password is required" >&2; exit 1');
@@ -86,6 +95,7 @@ describe('what stands in the way is told, and the board is as it was:', () => {
     [
       'another host key',
       4,
+      /ssh-keygen -R/,
       async () => {
         await board.changeHostKey();
         return ['r1', '--image', 'one'];
@@ -94,35 +104,44 @@ describe('what stands in the way is told, and the board is as it was:', () => {
     [
       'an unknown host key',
       4,
+      /^(?!.*verification).* ssh \S+@127\.0\.0\.1$/m,
       () => {
         board.forget();
         return ['r1', '--image', 'one'];
       },
     ],
     [
-      'nobody there',
+      'a stopped SSH server',
       4,
+      /systemctl enable --now ssh/,
       async () => {
         await board.stop();
         return ['r1', '--image', 'one'];
       },
     ],
-    ['an address that is an option', 3, () => ['r1', '--ssh', `-oProxyCommand=touch ${orchard}/x`]],
+    [
+      'an address that is an option',
+      3,
+      /-oProxyCommand.*ssh:\/\/user@host/,
+      () => ['r1', '--ssh', `-oProxyCommand=touch ${orchard}/x`],
+    ],
     [
       'a package that was tampered with',
       3,
+      /tampered: .*lib\/big\.bin/,
       () => {
         cpSync(join(orchard, 'one'), join(orchard, 'tampered'), { recursive: true });
         writeFileSync(join(orchard, 'tampered/lib/big.bin'), 'something else');
         return ['r1', '--image', 'tampered'];
       },
     ],
-    ['nobody of that name', 3, () => ['r9', '--image', 'one']],
-    ['no package', 3, () => ['r1', '--image', 'none.deb']],
-    ['the board of another', 3, () => ['r2', '--image', 'one']],
+    ['an unknown member', 3, /r9.*r1/, () => ['r9', '--image', 'one']],
+    ['a missing package', 3, /none\.deb/, () => ['r1', '--image', 'none.deb']],
+    ['the board of another member', 3, /r1.*r2.*--force/, () => ['r2', '--image', 'one']],
     [
-      'a clock that is wrong',
+      'a wrong clock',
       3,
+      /timedatectl/,
       () => {
         board.program(
           'date',
@@ -134,6 +153,7 @@ describe('what stands in the way is told, and the board is as it was:', () => {
     [
       'a release that refuses the configuration',
       3,
+      /swarm\.yaml:7:3: no such thing.*0\.1\.0-/,
       () => {
         release('strict', {
           files: { 'lib/check': 'echo "swarm.yaml:7:3: no such thing" >&2; exit 3' },
@@ -142,17 +162,17 @@ describe('what stands in the way is told, and the board is as it was:', () => {
       },
     ],
   ];
-  test.each(cases)('%s', async (_what, code, prepare) => {
+  test.each(cases)('%s', async (_what, code, data, prepare) => {
     const was = current();
     const outcome = await flash(...(await prepare()));
     expect(outcome.code, outcome.stderr).toBe(code);
-    expect(stable(finalError(outcome.stderr)).replace(/@\d{10}/, '@<now>')).toMatchSnapshot();
+    expect(finalError(outcome.stderr)).toMatch(data);
     expect(current()).toBe(was);
     expect(health()).toContain('radio=joined');
   });
 });
 
-describe('the machine itself', () => {
+describe('--here', () => {
   eachItsBoard();
   const here = (...argv: string[]) => {
     const env = {
@@ -164,7 +184,7 @@ describe('the machine itself', () => {
   };
 
   // Without root there is no such way, and the guard of a folder is none.
-  test('is flashed in the same way, and taken back', async () => {
+  test('flashes and rolls back this machine', async () => {
     const first = release('one');
     release('two', { version: '0.2.0' });
     for (const name of ['one', 'two']) {
@@ -187,7 +207,7 @@ describe('a user who is not root', () => {
   };
   const asked = () => readFileSync(join(board.root, '../sudo'), 'utf8');
 
-  test('needs a sudo that asks nothing', async () => {
+  test('can flash with a sudo that needs no password', async () => {
     become('shift; exec "$@"');
     release('one');
     const done = await flash('r1', '--image', 'one');
@@ -195,7 +215,7 @@ describe('a user who is not root', () => {
     expect(asked()).toMatch(/^-n true\n-n sh -c/);
   });
 
-  test('types the password here, and it stands on no command line', async () => {
+  test('enters the sudo password locally, and it appears on no command line', async () => {
     become(
       '[ "$1" != -n ] || exit 1\nIFS= read -r word\n[ "$word" = "open sesame" ] || { echo "Sorry, try again." >&2; exit 1; }\nshift 4; exec "$@"',
     );
@@ -215,8 +235,9 @@ describe('a user who is not root', () => {
     expect(ran).toMatchObject({ code: 0, stdout: "the input\nit's $HOME\n" });
     expect(board.commands().join('\n')).not.toContain('sesame');
     const refused = openSshShell({ ...options, askSecret: async () => 'shut' });
-    expect(await refused.catch(({ message }) => stable(message))).toMatchInlineSnapshot(
-      `"<user>@127.0.0.1: incorrect sudo password; log in as a user with root access, or add "USER ALL=(ALL) NOPASSWD: ALL" to a file in /etc/sudoers.d on the board"`,
-    );
+    await expect(refused).rejects.toMatchObject({
+      kind: 'refused',
+      message: expect.stringContaining('NOPASSWD'),
+    });
   });
 });

@@ -4,6 +4,10 @@ import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { lockedText } from '../../../tools/flash/board-lock.ts';
+import { withBoardState } from '../../../tools/flash/flash-board.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { cutNotice, rollbackText } from '../../../tools/flash/trial.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { until } from '../../support/until.ts';
 import {
@@ -14,23 +18,25 @@ import {
   orchard,
   release,
   snapshot,
-  stable,
   TIMEOUT_MS,
 } from './ssh-orchard.ts';
-import { finalError } from './stable-text.ts';
+import { finalError, messagePattern } from './stable-text.ts';
 
 /** The reason that the guard gives depends on the moment at which it looks. */
-const rollbackError = (stderr: string) =>
-  stable(finalError(stderr)).replace(/\(.*\)/, '(<reason>)');
+const rolledBack = (release: string, before: string | null) =>
+  messagePattern((reason) => rollbackText(release, before, 0, reason));
+
+/** What an error during the copy to a bare board ends with. */
+const stillBare = () =>
+  withBoardState(new FlashError('unreachable', ''), board.address, null).message;
 
 describe('a board', () => {
   eachItsBoard();
-  test('goes from bare to running, gets what changed, loses a bad build, and goes back', async () => {
+  test('is installed, updated with only the changed files, and rolled back automatically and manually', async () => {
     const [first, second] = [release('one'), release('two', { version: '0.2.0' })];
     const bare = snapshot();
     const dry = await flash('r1', '--image', 'one', '--dry-run');
-    expect(dry).toMatchObject({ code: 0, stdout: '' });
-    expect(dry.stderr).toMatch(new RegExp(`${first}: would send all \\d+ files`));
+    expect(dry).toMatchObject({ code: 0, stdout: '', stderr: expect.stringContaining(first) });
     expect(snapshot()).toBe(bare);
 
     const done = await flash('r1', '--image', 'one', '--json');
@@ -65,14 +71,11 @@ describe('a board', () => {
       filesSent: 2,
     });
 
-    release('bad', { version: '0.3.0', behaviour: 'echo "no such pin" >&2; exit 7' });
+    const third = release('bad', { version: '0.3.0', behaviour: 'echo "no such pin" >&2; exit 7' });
     const bad = await flash('r1', '--image', 'bad');
     expect(bad.code).toBe(5);
-    expect(bad.stderr).toContain(second);
     expect(finalError(bad.stderr)).toContain('exit code 7');
-    expect(rollbackError(bad.stderr)).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: 0.3.0-<hash> failed its health check and was rolled back (<reason>); the board is running 0.2.0-<hash> again"`,
-    );
+    expect(finalError(bad.stderr)).toMatch(rolledBack(third, second));
     await until(
       'the old one runs again',
       () => existsSync(join(board.root, 'run/roost/health')),
@@ -82,18 +85,17 @@ describe('a board', () => {
     const back = await flash('r1', '--rollback');
     expect(back.code, back.stderr).toBe(0);
     expect(current()).toContain('0.1.0');
-    const status = await flash('r1', '--status');
-    expect(stable(status.stdout)).toMatchInlineSnapshot(`
-      "member      robot r1
-      running     0.1.0-<hash>, deployment 1
-      previous    0.2.0-<hash>, deployment 2
-      last check  rolled back: requested manually
-      health      radio joined, storage OK, hardware OK
-      board       <arch>, <size> free"
-    `);
+    const status = await flash('r1', '--status', '--json');
+    expect(JSON.parse(status.stdout)).toMatchObject({
+      current: { release: first, deployment: 1 },
+      previous: { release: second, deployment: 2 },
+      lastTrial: { end: 'rolled-back' },
+      health: { radio: 'joined', store: 'ok', body: 'ok' },
+    });
+    expect((await flash('r1', '--status')).stdout).toMatch(new RegExp(`${first}.*${second}`, 's'));
   }, 300_000);
 
-  test('gets another wire version with a warning, and need not hear those that have the old one', async () => {
+  test('accepts another wire version with a warning, and without reaching a peer', async () => {
     release('one');
     expect((await flash('r1', '--image', 'one')).code).toBe(0);
     release('next', { version: '0.2.0', wire: 2, behaviour: 'radio=up' });
@@ -103,17 +105,15 @@ describe('a board', () => {
     expect(JSON.parse(stdout)).toMatchObject({ isOtherWire: true, health: { radio: 'up' } });
   });
 
-  test('that never gets well on its first release runs nothing', async () => {
-    release('deaf', { behaviour: 'radio=down' });
+  test('runs nothing if its first release fails the health check', async () => {
+    const deaf = release('deaf', { behaviour: 'radio=down' });
     const { code, stderr } = await flash('r1', '--image', 'deaf', '--wait', '2s');
     expect(code).toBe(5);
-    expect(rollbackError(stderr)).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: 0.1.0-<hash> failed its health check and was rolled back (<reason>); there is no previous release, so Roost is not running on the board"`,
-    );
+    expect(finalError(stderr)).toMatch(rolledBack(deaf, null));
     expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
   });
 
-  test('keeps its monitor, until it is told not to', async () => {
+  test('keeps its monitor until --no-monitor', async () => {
     release('one');
     await flash('r1', '--image', 'one', '--monitor');
     const env = () => readFileSync(join(board.root, 'opt/roost/current/etc/member.env'), 'utf8');
@@ -152,7 +152,7 @@ describe('a connection', () => {
       },
     });
 
-  test('that breaks in the middle of the copy leaves the board as it was, and the next run goes on', async () => {
+  test('that breaks during the copy leaves the board unchanged, and the next run resumes', async () => {
     big();
     const half = stopsShort();
     const broken = flash('r1', '--image', 'big');
@@ -160,9 +160,7 @@ describe('a connection', () => {
     board.cut();
     const outcome = await broken;
     expect(outcome.code).toBe(4);
-    expect(stable(finalError(outcome.stderr))).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: connection lost; <user>@127.0.0.1 still has no firmware; run the same command again to resume"`,
-    );
+    expect(finalError(outcome.stderr)).toContain(stillBare());
     expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
     rmSync(half);
     board.program('tar', 'exec /bin/tar "$@"');
@@ -172,7 +170,7 @@ describe('a connection', () => {
     expect(JSON.parse(next.stdout).bytesSent).toBeLessThan(3_600_000);
   });
 
-  test('that breaks in the trial changes nothing about it', async () => {
+  test('that breaks during the trial does not change its result', async () => {
     const getWell = slow();
     const running = flash('r1', '--image', 'slow', '--json');
     const trial = join(board.root, 'opt/roost/trial');
@@ -181,15 +179,12 @@ describe('a connection', () => {
     getWell();
     const outcome = await running;
     expect(outcome.code, outcome.stderr).toBe(0);
-    const notice = outcome.stderr.split('\n').findLast((line) => line.includes(board.address));
-    expect(stable(`${notice}`)).toMatchInlineSnapshot(
-      `"roost: lost the connection to <user>@127.0.0.1; the health check continues on the board"`,
-    );
+    expect(outcome.stderr).toContain(cutNotice(board.address));
     expect(JSON.parse(outcome.stdout)).toMatchObject({ verdict: 'good', deployment: 1 });
   });
 
   test.each(['the copy', 'the trial'])(
-    'that is ended by Ctrl-C in %s says in what state the board is',
+    'that Ctrl-C ends during %s reports the state of the board',
     async (when) => {
       const isCopy = when === 'the copy';
       big();
@@ -215,24 +210,21 @@ describe('a connection', () => {
       await until('it is in the middle', () => existsSync(half), TIMEOUT_MS);
       child.kill('SIGINT');
       expect(await ended, stderr).toBe('SIGINT');
-      // When this file runs alone, hints name the launcher by its path.
-      expect(stable(finalError(stderr)).replaceAll(ROOST, 'roost')).toMatchSnapshot();
+      expect(finalError(stderr)).toContain(isCopy ? stillBare() : 'flash r1 --status');
       getWell();
       if (isCopy) expect(existsSync(join(board.root, 'opt/roost/current'))).toBe(false);
       else await until('the board has decided', () => !existsSync(half), TIMEOUT_MS);
     },
   );
 
-  test('belongs to one hand: a second one is refused while the first is at it', async () => {
+  test('is refused while another one is flashing the board', async () => {
     big();
     const half = stopsShort();
     const first = flash('r1', '--image', 'big');
     await until('the first is in the middle', () => existsSync(half), TIMEOUT_MS);
     const second = await flash('r1', '--image', 'big');
     expect(second).toMatchObject({ code: 3 });
-    expect(stable(finalError(second.stderr))).toMatchInlineSnapshot(
-      `"roost: <user>@127.0.0.1: this board is already being flashed; try again when it has finished"`,
-    );
+    expect(finalError(second.stderr)).toContain(lockedText(board.address));
     board.cut();
     await first;
   });

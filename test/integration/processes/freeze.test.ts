@@ -29,7 +29,7 @@ async function sleepThroughLease(swarm: Swarm, moment: 'occupied' | 'any'): Prom
 }
 
 test.concurrent.each(['controller', 'robots'] as const)(
-  'SIGSTOP on a pad with guard: %s',
+  'the swarm recovers from a frozen occupant and a frozen leader, with guard: %s',
   async (guard) => {
     const leader = 'r4';
     const options = { name: `freeze-${guard}`, guard, robots: 4, speed: 2000, tireless: [leader] };
@@ -40,7 +40,7 @@ test.concurrent.each(['controller', 'robots'] as const)(
       for (const moment of ['occupied', 'any'] as const) {
         // If the signal arrives just as the charge ends, the robot reports that end instead.
         const endsByLease = async () => (await sleepThroughLease(swarm, moment)) === 'lease-over';
-        await swarm.until('a thawed robot finds that its lease is over', endsByLease);
+        await swarm.until('a thawed robot exits with lease-over', endsByLease);
       }
 
       // The leader sleeps until there is another.

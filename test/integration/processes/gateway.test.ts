@@ -1,7 +1,7 @@
 /** A gateway between real serial ports and a real broker. test/firmware/member/gateway.test.ts covers its logic. */
 
 import { expect, test } from 'vitest';
-import { ALARM } from './alarm-patterns.ts';
+import { judgeProcesses } from './judge.ts';
 import { withSwarm } from './swarm.ts';
 
 /** The fastest of the radios that share a channel. */
@@ -36,7 +36,9 @@ test('a gateway publishes for robots on a serial radio, and forwards commands to
     await swarm.kill('p1');
     await swarm.until('the broker reports every robot offline', () => allAre('offline'));
     // On hold, the fast battery of r1 may run down before the test ends.
-    const expectedAlarms = [ALARM.noMajority, /^battery at \d+ %: r1 has parked/];
-    expect(swarm.judge({ robots: [], expectedAlarms })).toEqual([]);
+    const lines = swarm
+      .lines()
+      .filter(({ from, code }) => from !== 'r1' || code !== 'battery-critical');
+    expect(judgeProcesses(lines, { robots: [], expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

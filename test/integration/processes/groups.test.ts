@@ -16,10 +16,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { fullText } from '../../../firmware/member/slots/acquire-slot.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
-import { judge, type TraceLine } from './judge.ts';
+import { judgeProcesses, type TraceLine } from './judge.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 import { logMessages } from './stable-text.ts';
 import { Traces } from './traces.ts';
@@ -88,10 +90,10 @@ async function charged(since: number): Promise<void> {
         .slice(since)
         .flatMap(({ event, from }) => (event === 'enter' ? [from] : [])),
     );
-  await until('every robot was on the pad', () => entered().size === ROBOTS, TIMEOUT_MS);
+  await until('every robot enters', () => entered().size === ROBOTS, TIMEOUT_MS);
 }
 
-test('four robots draw four places, keep them, and share a pad; a fifth waits', async () => {
+test('four robots acquire four slots, keep them after a crash, and share a pad; a fifth waits', async () => {
   start('pad', ['pad', 'p1']);
   const first = machines.map((machine) => start(machine));
   await charged(0);
@@ -100,11 +102,11 @@ test('four robots draw four places, keep them, and share a pad; a fifth waits', 
 
   // One more, and power cuts: each comes back as who it was.
   const surplus = start('machine-5');
-  const waits = () =>
-    logMessages(surplus.log()).find((text) => text.includes('identical-robots.md'));
-  await until('the fifth reports that it waits', () => waits() !== undefined, TIMEOUT_MS);
-  expect(waits()).toMatchInlineSnapshot(
-    `"all 4 robot slots are taken, so this robot cannot join or charge; remove it, or give the swarm more slots and new state (docs/run/identical-robots.md)"`,
+  const full = fullText(loadSwarm(join(folder, 'swarm.yaml')));
+  await until(
+    'the fifth reports that it waits',
+    () => logMessages(surplus.log()).includes(full),
+    TIMEOUT_MS,
   );
   await killAll(first.slice(0, 2));
   const since = traces.mark();
@@ -113,13 +115,13 @@ test('four robots draw four places, keep them, and share a pad; a fifth waits', 
   expect(again.map(slotOf)).toEqual(slots.slice(0, 2));
 
   const robots = machines.map((_, index) => `robot-${index + 1}`);
-  expect(judge(traces.lines(), { robots })).toEqual([]);
+  expect(judgeProcesses(traces.lines(), { robots })).toEqual([]);
   expect(slotOf(surplus)).toBeNull();
   surplus.signal('SIGTERM');
   expect(await surplus.ended).toMatchObject({ code: 0 });
 });
 
-test('a copied card: the robot that starts with it hears the first one, and draws a place of its own', async () => {
+test('a robot with a copy of the state of another acquires a different slot', async () => {
   start('pad', ['pad', 'p1']);
   const first = machines.slice(0, 3).map((machine) => start(machine));
   await until('three robots have places', () => first.every(slotOf), TIMEOUT_MS);

@@ -2,10 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { roost } from '../../bin/run-roost.ts';
-import { judge } from './judge.ts';
+import { judgeProcesses } from './judge.ts';
+import { logMessages, messagePattern } from './stable-text.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 /** Nothing here depends on how fast the machine is. */
@@ -17,6 +19,10 @@ async function memberAdd(swarm: Swarm, ...args: string[]): Promise<string> {
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   return stdout;
 }
+
+/** A member warns of a swarm file that contradicts its stored state. */
+const fileWarnings = (log: string) =>
+  logMessages(log, 'warn').filter((text) => text.includes('swarm.yaml: '));
 
 async function start(swarm: Swarm, id: string): Promise<void> {
   const since = swarm.mark();
@@ -80,23 +86,24 @@ test.each([
     const r4 = `#${memberOf(loadSwarm(swarm.file).roster, 'r4')}`;
     const lines = JSON.parse(JSON.stringify(swarm.lines()).replaceAll(`"${r4}"`, '"r4"'));
     // A member that had lost its state, or was mistaken for another, would have raised an alarm.
-    expect(judge(lines, { robots, expectedExits: ['stopped'] })).toEqual([]);
+    expect(judgeProcesses(lines, { robots, expectedExits: ['stopped'] })).toEqual([]);
     expect(readFileSync(swarm.keyFile)).toEqual(key);
-    for (const member of swarm.processes.values())
-      expect(member.log()).not.toContain('conflicts with');
+    for (const member of swarm.processes.values()) expect(fileWarnings(member.log())).toEqual([]);
     const { stdout } = await roost(['check', '-c', swarm.file, '--json']);
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, warnings: [], members: { version: 1 } });
   });
 });
 
-test('a robot that was appended without added: true is told so when it starts', async () => {
+test('a robot that was appended without added: true exits and names the setting', async () => {
   await withSwarm({ name: 'unmarked', robots: 3 }, async (swarm) => {
     swarm.startAll();
     await swarm.entries(1);
     await memberAdd(swarm, 'r4');
     const robot = swarm.start('r4', { set: ['robots.r4.added=false'] });
     await robot.ended;
-    expect(robot.log()).toMatch(/conflicts with the stored state of r1: p1 .*added: true/);
-    expect(robot.log()).toMatch(/running elsewhere.*If r4 is new to this swarm, set added: true/);
+    expect(fileWarnings(robot.log())).toEqual([expect.stringMatching(/r1.*p1.*added: true/)]);
+    expect(robot.log()).toMatch(
+      messagePattern((any) => `${duplicateIdText('r4', any)}${any}added: true`),
+    );
   });
 });

@@ -5,7 +5,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { SEED } from '../../support/seed.ts';
-import { judge } from './judge.ts';
+import { judgeProcesses } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 const TOPIC = 'roost/processes/radio/test';
@@ -28,7 +28,7 @@ function foreignFrames(swarm: Swarm): () => Buffer {
   let sequence = 0;
   return () => {
     sequence += 1;
-    const header = { source: random.below(6), boot: 1, sequence };
+    const header = { source: random.below(swarm.members.length), boot: 1, sequence };
     return Buffer.from(codec.seal(header, { kind: 'election', epoch: 9 })!);
   };
 }
@@ -58,8 +58,8 @@ function hostileFrame(recorded: readonly Buffer[], foreign: () => Buffer): Buffe
   }
 }
 
-test('frames of strangers do no harm, and are counted', async () => {
-  await withSwarm({ name: 'hostile', telemetry: true }, async (swarm) => {
+test('members drop and count malformed, forged and replayed frames, and keep charging', async () => {
+  await withSwarm({ name: 'hostile', robots: 3, telemetry: true }, async (swarm) => {
     const client = await swarm.connect();
     const recorded: Buffer[] = [];
     const states = new Map<string, { frames: { dropped: Record<string, number> } }>();
@@ -102,7 +102,7 @@ test('frames of strangers do no harm, and are counted', async () => {
     await swarm.entries(1);
     // Some forged frames look like those of another wire version, which raises an alarm.
     const lines = swarm.lines().filter((line) => !('wire' in line));
-    expect(judge(lines, { robots: swarm.busy })).toEqual([]);
+    expect(judgeProcesses(lines, { robots: swarm.busy })).toEqual([]);
     for (const id of swarm.members)
       expect(swarm.process(id).isAlive(), swarm.process(id).log()).toBe(true);
   });

@@ -3,7 +3,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { ROOST } from '../../bin/run-roost.ts';
-import { ALARM } from './alarm-patterns.ts';
 import type { TraceLine } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
@@ -28,7 +27,7 @@ function framesOf(swarm: Swarm, robot: string, since: number, event: string): Tr
 }
 
 describe('keys', () => {
-  test('are changed while the swarm charges, and a revoked robot is heard by nobody', async () => {
+  test('are rotated while the swarm charges, and all members reject a revoked robot', async () => {
     const options = { name: 'keys', robots: 4, key: './%id.key', traceFrames: true };
     await withSwarm(options, async (swarm) => {
       administrator(swarm, 'keygen', '--master');
@@ -49,7 +48,7 @@ describe('keys', () => {
       for (const id of [...others, 'p1']) {
         const drops = ({ event, from, reason }: TraceLine) =>
           event === 'drop' && from === id && (reason === 'revoked' || reason === 'unknown-key');
-        await swarm.line(`${id} drops a frame of r4`, drops, revoked);
+        await swarm.line(`${id} rejects r4`, drops, revoked);
       }
       expect(framesOf(swarm, 'r4', revoked, 'rx')).toEqual([]);
 
@@ -59,7 +58,7 @@ describe('keys', () => {
       swarm.start('r1');
       await swarm.entries(1, others, back);
       // Whoever is shut out finds nobody to vote for it.
-      const expectedAlarms = [ALARM.noMajority];
+      const expectedAlarms = ['no-majority'] as const;
       expect(swarm.judge({ robots: others, expectedAlarms })).toEqual([]);
     });
   });

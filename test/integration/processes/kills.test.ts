@@ -12,7 +12,7 @@ async function killAndRestart(swarm: Swarm, ...ids: string[]): Promise<void> {
 }
 
 test.concurrent.each(['controller', 'robots'] as const)(
-  'kill -9 of whoever matters, on a pad with guard: %s',
+  'charging continues after kill -9 of the token holder, the occupant or the leader, with guard: %s',
   async (guard) => {
     // Two robots that never charge leave the pad free now and then, so that the token can rest.
     const options = { name: `kill-${guard}`, guard, tireless: ['r4', 'r5'] };
@@ -38,7 +38,7 @@ test.concurrent.each(['controller', 'robots'] as const)(
   },
 );
 
-test.concurrent('kill -9 of the controller of a pad, with a robot on it and without', async () => {
+test.concurrent('charging continues after kill -9 of the controller of an occupied or a free pad', async () => {
   await withSwarm({ name: 'kill-pad', robots: 3 }, async (swarm) => {
     swarm.startAll();
     await swarm.entries(1);

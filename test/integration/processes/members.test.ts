@@ -3,7 +3,6 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
-import { ALARM } from './alarm-patterns.ts';
 import type { TraceLine } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
@@ -20,10 +19,10 @@ function write(swarm: Swarm): void {
   writeFileSync(swarm.file, text);
 }
 
-async function change(swarm: Swarm, ...argv: string[]): Promise<string> {
-  const { code, stdout, stderr } = await roost(['member', ...argv, '-c', swarm.file]);
+async function change(swarm: Swarm, ...argv: string[]): Promise<unknown> {
+  const { code, stdout, stderr } = await roost(['member', ...argv, '--json', '-c', swarm.file]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-  return stdout;
+  return JSON.parse(stdout);
 }
 
 /** Nine processes on a machine with other things to do: nothing here depends on how fast it goes. */
@@ -54,32 +53,26 @@ test('members are added, removed and replaced while the swarm charges', {
 
     swarm.start('r6');
     await swarm.line('r6 has started', ({ from, event }) => from === 'r6' && event === 'boot', 0);
-    expect(await change(swarm, 'add', 'r6')).toMatchInlineSnapshot(`
-      "r6 was added to the swarm (membership version 1: r1, r2, r3, r4, r5, r6)
-      "
-    `);
+    expect(await change(swarm, 'add', 'r6')).toMatchObject({
+      version: 1,
+      robots: [...first, 'r6'],
+    });
     await swarm.entries(1, ['r6']);
     await swarm.leads('r6');
 
     // One that is off learns of all that it has missed.
     await swarm.kill('r1');
-    expect(await change(swarm, 'remove', 'r6')).toMatchInlineSnapshot(`
-      "r6 was removed from the swarm (membership version 2: r1, r2, r3, r4, r5)
-      "
-    `);
+    expect(await change(swarm, 'remove', 'r6')).toMatchObject({ version: 2, robots: first });
     const removed = swarm.mark();
     await swarm.leads('r5');
 
     await swarm.kill('r3');
     rmSync(swarm.stateFile('r3'));
     swarm.start('r3');
-    const outside = ({ from, event, reason }: { from: string; event: string; reason?: string }) =>
-      from === 'r3' && event === 'alarm' && ALARM.lostState.test(reason ?? '');
-    await swarm.line('r3 has lost its disk', outside, removed);
-    expect(await change(swarm, 'replace', 'r3')).toMatchInlineSnapshot(`
-      "r3 is a voting member again with its new disk (membership version 3: r1, r2, r3, r4, r5)
-      "
-    `);
+    const outside = ({ from, event, code }: TraceLine) =>
+      from === 'r3' && event === 'alarm' && code === 'state-lost';
+    await swarm.line('r3 raises state-lost', outside, removed);
+    expect(await change(swarm, 'replace', 'r3')).toMatchObject({ version: 3, robots: first });
 
     swarm.start('r7');
     await swarm.line('r7 has started', ({ from, event }) => from === 'r7' && event === 'boot', 0);
@@ -97,7 +90,6 @@ test('members are added, removed and replaced while the swarm charges', {
       expect(later.filter(({ event, robot }) => event === 'admit' && robot === 'r6')).toEqual([]);
     }
     const robots = ['r1', 'r2', 'r3', 'r7'];
-    const lost = { lostDisks: ['r3'], expectedAlarms: [ALARM.lostState] };
-    expect(swarm.judge({ robots, ...lost })).toEqual([]);
+    expect(swarm.judge({ robots, lostDisks: ['r3'], expectedAlarms: ['state-lost'] })).toEqual([]);
   });
 });

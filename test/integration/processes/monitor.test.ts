@@ -47,7 +47,7 @@ async function attach({ annotate }: TestContext, page: Page, name: string): Prom
 const alarmOf = (page: Page, id: string) =>
   page.locator('.alarm', { has: page.locator(`.alarm-where a:text-is("${id}")`) });
 
-test('eight processes are shown right, also when one is killed on the pad, and when the broker is gone', async (context) => {
+test('the page follows eight members through a crash on the pad and a broker outage', async (context) => {
   await withPage({ name: 'page', ...EIGHT }, '', async (stage) => {
     await isShown(stage, context);
     await aKillOnThePad(stage, context);
@@ -111,7 +111,7 @@ async function aBrokerThatIsGone({ swarm, page }: Stage, context: TestContext): 
   await attach(context, page, 'monitor-broker-back');
 }
 
-test('a pad is taken from a robot that hangs on it: by somebody, for a reason, by a new epoch', async (context) => {
+test('releasing a pad from the page starts a new epoch, and records the operator and the reason', async (context) => {
   // Each charge takes minutes, and everybody wants one.
   const options = {
     name: 'page-release',

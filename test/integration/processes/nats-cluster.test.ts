@@ -3,11 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { EXIT } from '../../../bin/errors.ts';
+import { type Command, describeCommand } from '../../../firmware/telemetry/command.ts';
 import type { MemberView, SwarmView } from '../../../monitor/view/view.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type NatsNode, startNatsCluster } from '../../support/nats-cluster.ts';
-import { ALARM } from './alarm-patterns.ts';
 import { startMonitor } from './monitored.ts';
+import { logMessages } from './stable-text.ts';
 import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
 
 /** A pause of the radio as long as a JetStream election would end a lease. */
@@ -86,25 +87,27 @@ test('charging continues and monitoring recovers when any one NATS node is kille
       await command('resume', 'r3');
     }
 
-    const warning = `p1, r1, r2 and r3: redundancy reduced: ${dead!.url} is down`;
-    const warns = ({ alarms }: SwarmView) => alarms.some(({ text }) => text === warning);
+    const parts = [dead!.url, ...swarm.members];
+    const warns = ({ alarms }: SwarmView) =>
+      alarms.some(
+        ({ code, text }) => code === 'link-down' && parts.every((part) => text.includes(part)),
+      );
     await swarm.until('the monitor warns', async () => warns(await view()));
     // A command sees retained messages, which the cluster stores a moment after delivering them.
     await swarm.until('top warns', async () => warns(JSON.parse(await command('top', '--json'))));
     for (const { id, health } of membersOf(await view()))
       expect(health.dropped, id).not.toHaveProperty('replayed');
     // No command is executed twice.
-    const holds =
-      swarm
-        .process('r3')
-        .log()
-        .split(/received the command \\"hold\\"/).length - 1;
+    const hold = describeCommand({ verb: 'hold', by: null, reason: null } as Command);
+    const holds = logMessages(swarm.process('r3').log()).filter((text) =>
+      text.includes(hold),
+    ).length;
     expect(holds).toBeGreaterThanOrEqual(rounds);
     expect(holds).toBeLessThanOrEqual(rounds + unansweredHolds);
 
     expect(JSON.parse(await command('shutdown', '--json'))).toMatchObject({ absent: [], left: {} });
-    expect(await command('clean', '--all')).toContain('cleared roost/processes/robots/r1/state');
+    expect(await command('clean', '--all')).toContain('roost/processes/robots/r1/state');
     expect(swarm.lines().filter(({ reason }) => reason === 'lease-over')).toEqual([]);
-    expect(swarm.judge({ expectedAlarms: [ALARM.noMajority] })).toEqual([]);
+    expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

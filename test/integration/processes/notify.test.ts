@@ -2,14 +2,16 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { GROUP_WAIT_MS } from '../../../monitor/notify/alarm-tracker.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
+import { notifyFailureText } from '../../../monitor/notify/outbox.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startWebhook } from '../../support/webhook-server.ts';
 import { killAll } from './run.ts';
-import { monoMs, PATIENT, roost, type Swarm, withSwarm } from './swarm.ts';
+import { messagePattern } from './stable-text.ts';
+import { PATIENT, roost, type Swarm, withSwarm } from './swarm.ts';
 
-const OUTAGE_MS = 60_000;
 /** r1 needs a charge at the start, and that takes minutes. */
 const ONE_CHARGING = {
   ...{ name: 'notify', robots: 3, speed: 10, tireless: ['r2', 'r3'], battery: () => 30 },
@@ -20,7 +22,7 @@ async function startMonitor(swarm: Swarm, urls: readonly string[]) {
   const options = urls.flatMap((url) => ['--notify', `${url}/SECRET?token=SECRET`]);
   const child = roost('monitor', ['monitor', '-c', swarm.file, '--http', '0', ...options]);
   swarm.defer(() => killAll([child]));
-  const address = () => /monitor: (http:\S+)/.exec(child.log())?.[1];
+  const address = () => /http:\/\/127\.0\.0\.1:\d+\/(?=\s)/.exec(child.log())?.[0];
   await swarm.until('the monitor serves its page', () => address() !== undefined);
   const view = async () => (await (await fetch(`${address()}api/state`)).json()) as SwarmView;
   return { child, view };
@@ -30,7 +32,8 @@ function summaryOf(received: readonly Notification[]) {
   return received.map(({ event, alarms }) => [event, ...alarms.map(({ member }) => member)]);
 }
 
-test('a robot killed while charging is one alarm and one clearance, also for a webhook that is down for a minute', async () => {
+// test/monitor/notify/notifier.test.ts covers outages of minutes to days in virtual time.
+test('a robot killed while charging is one alarm and one clearance, also for a webhook that starts late', async () => {
   await withSwarm(ONE_CHARGING, async (swarm) => {
     const webhook = await startWebhook();
     const port = await freePort();
@@ -43,15 +46,15 @@ test('a robot killed while charging is one alarm and one clearance, also for a w
     });
 
     await swarm.kill('r1');
-    const killedMs = monoMs();
     await swarm.until('the alarm arrives', () => webhook.received.length > 0);
     expect(webhook.received[0]).toMatchObject({ severity: 'critical', alarms: [{ pad: 'p1' }] });
     expect(webhook.received[0]!.title).toContain('r1');
     swarm.start('r1');
     await swarm.until('the alarm clears', () => webhook.received.length > 1);
-    await swarm.until('both are logged as sent', () => /sent to.*Cleared/.test(first.child.log()));
-    expect(first.child.log()).toMatch(/alarm raised: r1[\s\S]*alarm cleared: r1/);
-    expect(first.child.log()).toMatch(/cannot notify target 1 .*connection refused/);
+    const logs = (text: string) => first.child.log().includes(text);
+    await swarm.until('both are logged', () => webhook.received.every(({ title }) => logs(title)));
+    expect(first.child.log()).toContain(webhook.received[0]!.alarms[0]!.id);
+    expect(first.child.log()).toMatch(messagePattern((any) => notifyFailureText(any, any, 1)));
 
     // Neither a planned shutdown nor a restart of the monitor is worth a message.
     const shutdown = roost('shutdown', ['shutdown', '-c', swarm.file]);
@@ -61,7 +64,7 @@ test('a robot killed while charging is one alarm and one clearance, also for a w
     await killAll([first.child]);
     const second = await startMonitor(swarm, urls);
     await swarm.until('the new monitor has noticed', () => /all-silent/.test(second.child.log()));
-    await sleep(Math.max(killedMs + OUTAGE_MS - monoMs(), 12_000));
+    await sleep(GROUP_WAIT_MS + 2000);
 
     const late = await startWebhook({ port });
     await swarm.until('the late webhook has both', () => late.received.length > 1);

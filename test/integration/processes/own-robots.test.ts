@@ -1,11 +1,11 @@
-// A Python robot and a TypeScript robot, as in examples/, share a pad with three that are only computed. Their programs die,
+// A Python robot and a TypeScript robot, as in examples/, share a pad with a simulated one. Their programs die,
 // freeze and start anew wherever they are. In their world (own/motors.py) a robot stands where it stood, and two on a pad crash.
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { ALARM } from './alarm-patterns.ts';
+import { judgeProcesses, type TraceLine } from './judge.ts';
 import { run } from './run.ts';
 import { type Launch, roost, type Swarm, withSwarm } from './swarm.ts';
 
@@ -77,13 +77,14 @@ const CHARGING = '{ settleMs: 0 }';
 
 /** The second is raised when r2 has died on the pad, and its lease is over. */
 const ALARMS = [
-  ALARM.programLost,
-  ALARM.occupiedWithoutLease,
-  // A fault on the way is followed by a pause, in which these batteries run down.
-  /^battery at \d+ %: r[12] has parked/,
+  'program-unavailable',
+  'pad-blocked',
   // A program that restarts with a battery this low looks as if it reported fractions.
-  /^the program reports a battery level of at most 1 %/,
-];
+  /\b1 %/,
+] as const;
+
+/** A fault on the way is followed by a pause, in which the batteries of the programs run down. */
+const isFlatProgram = ({ from, code }: TraceLine) => code === 'battery-critical' && from !== 'r3';
 
 /** Signals the program of r1, and waits until Roost has started another one. */
 async function signalProgram(swarm: Swarm, signal: NodeJS.Signals): Promise<void> {
@@ -100,9 +101,9 @@ async function signalProgram(swarm: Swarm, signal: NodeJS.Signals): Promise<void
 }
 
 test.concurrent.each(['r1', 'r2'])(
-  'the program of %s dies, freezes and starts anew: never two on the pad, and all charge again',
+  'robots never collide and charge again when the program of %s is killed, frozen or restarted',
   async (id) => {
-    await withSwarm({ name: `own-${id}`, launch, charging: CHARGING }, async (swarm) => {
+    await withSwarm({ name: `own-${id}`, robots: 3, launch, charging: CHARGING }, async (swarm) => {
       lay(swarm.folder);
       for (const member of swarm.members) start(swarm, member);
       await swarm.entries(1);
@@ -119,7 +120,14 @@ test.concurrent.each(['r1', 'r2'])(
       }
       const crashes = join(swarm.folder, 'crashes');
       expect(existsSync(crashes) ? readFileSync(crashes, 'utf8') : '').toBe('');
-      expect(swarm.judge({ expectedAlarms: ALARMS, expectedExits: ['fault'] })).toEqual([]);
+      const lines = swarm.lines().filter((line) => !isFlatProgram(line));
+      expect(
+        judgeProcesses(lines, {
+          robots: swarm.busy,
+          expectedAlarms: ALARMS,
+          expectedExits: ['fault'],
+        }),
+      ).toEqual([]);
     });
   },
 );

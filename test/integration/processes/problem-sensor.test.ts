@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
+import { brokerState } from '../../../bin/commands/monitor/action.ts';
 import { problemSensorTopics } from '../../../firmware/telemetry/index.ts';
 import {
   DISCOVERY_TOPIC,
@@ -15,6 +16,7 @@ import { killAll } from './run.ts';
 import { roost } from './swarm.ts';
 
 const TOPICS = problemSensorTopics('orchard');
+const CONNECTED = brokerState({ up: true, reason: null });
 const soon = (what: string, isSo: () => boolean) => until(what, isSo, 60_000);
 
 async function connectAs(broker: SecuredBroker, id: string, topics: string[]) {
@@ -41,7 +43,7 @@ function startMonitor({ file }: SecuredBroker) {
   return monitor;
 }
 
-test('is announced, follows a dead robot, and is unavailable without the monitor', async () => {
+test('the sensor is announced, reports a dead robot, and is unavailable without the monitor', async () => {
   const broker = await startBroker();
   const { client, latest } = await connectAs(broker, 'homeassistant', Object.values(TOPICS));
   const robot = await connectAs(broker, 'r1', ['homeassistant/status']);
@@ -54,7 +56,7 @@ test('is announced, follows a dead robot, and is unavailable without the monitor
 
   latest.delete(TOPICS.discovery);
   await client.publishAsync('homeassistant/status', 'online');
-  await soon('the hub is connected', () => monitor.log().includes('connected to the broker'));
+  await soon('the hub is connected', () => monitor.log().includes(CONNECTED));
   for (const payload of ['online', 'offline'])
     await robot.client.publishAsync('roost/orchard/robots/r1/availability', payload);
   await soon('the sensor shows a problem', () => state().problem);
@@ -70,7 +72,7 @@ test('is announced, follows a dead robot, and is unavailable without the monitor
   await soon('the sensor is unavailable', () => latest.get(TOPICS.availability) === 'offline');
 });
 
-test('does no harm with an access list that lacks its topics', async () => {
+test('the monitor stays connected if the access list lacks the topics of the sensor', async () => {
   const broker = await startBroker();
   const acl = join(broker.folder, 'broker', 'roost.acl');
   const lacking = readFileSync(acl, 'utf8').replace(
@@ -84,5 +86,5 @@ test('does no harm with an access list that lacks its topics', async () => {
   const monitor = startMonitor(broker);
   await soon('the hub publishes', () => latest.has('roost/orchard/hub/state'));
   await soon('the sensor publishes', () => latest.get(TOPICS.availability) === 'online');
-  expect(monitor.log().match(/connected to the broker/g)).toHaveLength(1);
+  expect(monitor.log().split(CONNECTED).length - 1).toBe(1);
 });

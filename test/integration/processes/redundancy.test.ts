@@ -1,15 +1,17 @@
 /** Real processes with two links, of which one is killed, frozen or misconfigured. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { linkConnectedText } from '../../../firmware/member/member.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
-import { ALARM } from './alarm-patterns.ts';
 import { brokerLink, SERIAL_LINK, serialLink, udpLink } from './breakable-links.ts';
 import type { TraceLine } from './judge.ts';
 import { killAll, run } from './run.ts';
-import { monoMs, roost, type Swarm, withSwarm } from './swarm.ts';
+import { logMessages } from './stable-text.ts';
+import { type Launch, monoMs, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const LEASE_MS = 8000;
 const LEASES = `leaseMs: ${LEASE_MS}, dockedLeaseMs: ${LEASE_MS}`;
@@ -21,6 +23,22 @@ const SETUPS = {
   'a broker and UDP': udpLink,
   'a broker and a serial radio': serialLink,
 };
+
+/** Starts a member with a health file next to its swarm file. */
+const launch: Launch = (id, args) => {
+  const health = join(args[args.indexOf('-c') + 1]!, `../${id}.health`);
+  return run(id, ['env', `ROOST_HEALTH=${health}`, ROOST, ...args]);
+};
+
+/** Waits until the pad's health file lists these links as lost, and one warning names them all. */
+function padLoses(swarm: Swarm, ...names: string[]): Promise<void> {
+  const namesAll = (text: string) => names.every((name) => text.includes(name));
+  return swarm.until(`p1 loses ${names.join()}`, () => {
+    const health = readFileSync(join(swarm.folder, 'p1.health'), 'utf8');
+    const lost = /^lostlinks=.*/m.exec(health)?.[0] ?? '';
+    return namesAll(lost) && logMessages(swarm.process('p1').log(), 'warn').some(namesAll);
+  });
+}
 
 const CASES = Object.entries(SETUPS).flatMap(([setup, open]) =>
   [0, 1].map((index) => ({ setup, open, index, which: ['first', 'second'][index] })),
@@ -34,7 +52,7 @@ async function chargesThrough(swarm: Swarm, fail: () => unknown): Promise<void> 
   await fail();
   const failedMs = monoMs();
   const isLater = ({ event, mono }: TraceLine) => event === 'enter' && mono > failedMs;
-  await swarm.line('the next robot enters', isLater, since);
+  await swarm.line('another entry', isLater, since);
   const isRenewal = ({ event, mono }: TraceLine) => event === 'renew' && mono > failedMs + LEASE_MS;
   await swarm.line('a lease is renewed after the outage has outlasted it', isRenewal, since);
 }
@@ -46,6 +64,7 @@ test.concurrent.each(CASES)(
     const profile = isSerial ? 'hc12' : 'lan, slotMs: 150, retryMs: 400, beatMs: 800';
     const options = {
       ...CHARGING,
+      launch,
       name: `redundancy-${open.name}-${index}`,
       timing: `{ profile: ${profile}, ${LEASES} }`,
       // Each member gets its links from --set. Only `roost ether` uses this entry.
@@ -57,15 +76,14 @@ test.concurrent.each(CASES)(
       for (const id of swarm.members)
         swarm.start(id, { set: [`radio=[${links.map((one) => one.entry(id)).join(', ')}]`] });
       const allConnected = (id: string) =>
-        links.every(({ name }) => swarm.process(id).log().includes(`${name} is connected`));
+        links.every(({ name }) => swarm.process(id).log().includes(linkConnectedText(name)));
       await swarm.until('all links connect', () => swarm.members.every(allConnected));
 
       await chargesThrough(swarm, () => link.freeze());
       const thawed = swarm.mark();
       link.thaw();
       await chargesThrough(swarm, () => link.kill());
-      const warning = `redundancy lost: ${link.name} is down`;
-      await swarm.until('the pad warns', () => swarm.process('p1').log().includes(warning));
+      await padLoses(swarm, link.name);
 
       const lines = swarm.lines();
       expect(lines.filter(({ event, reason }) => event === 'exit' && reason !== 'done')).toEqual(
@@ -73,13 +91,13 @@ test.concurrent.each(CASES)(
       );
       expect(lines.slice(thawed).filter(({ reason }) => reason === 'replayed')).toEqual([]);
       expect(swarm.members.filter((id) => !swarm.process(id).isAlive())).toEqual([]);
-      expect(swarm.judge({ robots: [], expectedAlarms: [ALARM.runsLow] })).toEqual([]);
+      expect(swarm.judge({ robots: [] })).toEqual([]);
     });
   },
 );
 
 test.concurrent('a refused password, a missing device and a frozen broker stop no charge, key rotation or shutdown', async () => {
-  const options = { name: 'redundancy-broken', robots: 2, key: './%id.key' };
+  const options = { name: 'redundancy-broken', robots: 2, key: './%id.key', launch };
   const timing = '{ profile: hc12, leaseMs: 6000 }';
   await withSwarm({ ...options, timing }, async (swarm) => {
     const secured = await startMosquitto({ users: { roost: 'right' } });
@@ -102,9 +120,7 @@ test.concurrent('a refused password, a missing device and a frozen broker stop n
     await administrator('rotate');
     await swarm.entries(1);
     const pad = swarm.process('p1');
-    await swarm.until('the pad warns', () =>
-      /redundancy lost: .* and serial are down/.test(pad.log()),
-    );
+    await padLoses(swarm, frozen.name, `:${secured.port}`, 'serial');
     expect(pad.log()).not.toContain('mistyped');
     expect(swarm.judge()).toEqual([]);
 

@@ -15,7 +15,7 @@ async function replay(path: string): Promise<ReplayResult> {
   return replaying.end();
 }
 
-test('a swarm with a kill, a freeze and an orderly end', async () => {
+test('the traces of killed, frozen and stopped members replay without differences', async () => {
   const options = { name: 'replay', robots: 3, traceFrames: true, telemetry: true };
   await withSwarm(options, async (swarm) => {
     const client = await swarm.connect();

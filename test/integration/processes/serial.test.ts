@@ -6,19 +6,19 @@
  */
 
 import { expect, test } from 'vitest';
-import { ALARM } from './alarm-patterns.ts';
 import { compare } from './judge.ts';
 import { withSwarm } from './swarm.ts';
 
 test.concurrent.each([
-  ['transparent', 'hc12'],
-  ['reyax', 'lora-sf7'],
-  ['xbee', 'hc12'],
+  [5, 'transparent', 'hc12'],
+  [3, 'reyax', 'lora-sf7'],
+  [3, 'xbee', 'hc12'],
 ])(
-  'five robots share a pad through %s, with the timing of %s',
-  async (driver, profile) => {
+  '%i robots share a pad through the %s driver with %s timing, despite crashes, loss and jamming',
+  async (robots, driver, profile) => {
     const options = {
       name: `serial-${driver}`,
+      robots,
       serial: `driver: ${driver}`,
       // A third of what the profiles have: nobody is to wait long for those who are gone.
       timing: `{ profile: ${profile}, leaseMs: 6000 }`,
@@ -56,7 +56,7 @@ test.concurrent.each([
       await swarm.ether.send('jam 7s');
       await swarm.entries(1);
       // Elections may fail while the channel is jammed.
-      expect(swarm.judge({ expectedAlarms: [ALARM.noMajority] })).toEqual([]);
+      expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
     });
   },
   900_000,

@@ -7,7 +7,9 @@ import { connectAsync } from 'mqtt';
 import { type TestContext, test } from 'vitest';
 import { EXIT } from '../../../bin/errors.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
+import { stopOverdueText } from '../../../firmware/member/member.ts';
 import { statusLine } from '../../../firmware/service/status.ts';
+import { ROOST } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { debuggerUrl, evaluateAt } from '../../support/inspector.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
@@ -68,9 +70,9 @@ async function startService(
     `WATCHDOG_USEC=${WATCHDOG_SEC}000000`,
     `ROOST_HEALTH=${health}`,
     'ROOST_RELEASE=0.1.0-0123456789ab',
+    'NODE_OPTIONS=--inspect-port=0',
   ];
-  const node = [process.execPath, '--inspect-port=0', join(root, 'bin/main.ts')];
-  const program = ['perl', LAUNCHER, ...node];
+  const program = ['perl', LAUNCHER, ROOST];
   const child = run(id, ['env', ...settings, ...program, role, id, '-c', config, '--trace', trace]);
   onTestFinished(() => killAll([child]));
   const hears = async (text: string, since = 0): Promise<void> => {
@@ -96,7 +98,7 @@ async function startService(
   return { traced, life: child, heard: receiver.heard, hears, isWell, health };
 }
 
-test.concurrent('ready without a broker, joined with one; a robot on the pad leaves it before it ends', async (context) => {
+test.concurrent('a robot is ready without a broker, joins with one, and leaves the pad before it exits', async (context) => {
   const { expect } = context;
   const broker = await startMosquitto();
   try {
@@ -138,7 +140,7 @@ test.concurrent('ready without a broker, joined with one; a robot on the pad lea
   }
 });
 
-test.concurrent('a member whose loop stands still feeds no watchdog, whatever stalls it', async (context) => {
+test.concurrent('a member whose main loop is stalled stops feeding the watchdog', async (context) => {
   const { expect } = context;
   const robot = await startService(context, 'robot', 'r1', writeSwarm(await freePort()));
   await robot.hears('READY=1');
@@ -154,18 +156,22 @@ test.concurrent('a member whose loop stands still feeds no watchdog, whatever st
     globalThis.setTimeout = (act, ms, ...rest) => real(ms < 1000 ? () => {} : act, ms, ...rest);
     0`,
   );
-  await until('r1 logs the stall', () => /systemd will restart/.test(robot.life.log()), WITHIN_MS);
+  await until(
+    'r1 logs the stall',
+    () => logMessages(robot.life.log(), 'error').some((text) => text.includes('systemd')),
+    WITHIN_MS,
+  );
   // A message that was sent before the stall may still be on its way.
   const isStarved = async () => {
     const before = feeds();
     await sleep(WATCHDOG_SEC * 1000);
     return feeds() === before;
   };
-  await until('a whole watchdog period passes without a feed', isStarved, 3 * WATCHDOG_SEC * 1000);
+  await until('a whole watchdog period passes without a feed', isStarved, WITHIN_MS);
   expect(robot.life.isAlive()).toBe(true);
 });
 
-test.concurrent('a robot whose board is lost says so, and ends without knowing where it stands', async (context) => {
+test.concurrent('a robot whose board is lost reports it, and exits within the time that it asked for', async (context) => {
   const { expect } = context;
   const config = writeSwarm(await freePort(), 'johnny-five: firmata, port: /dev/ttyACM-nowhere');
   const robot = await startService(context, 'robot', 'r1', config);
@@ -174,16 +180,13 @@ test.concurrent('a robot whose board is lost says so, and ends without knowing w
   robot.life.signal('SIGTERM');
   expect(await robot.life.ended).toEqual({ code: 0, signal: null });
   // It gives up well within the time that it has asked of systemd, which would kill it after that.
-  const warning = logMessages(robot.life.log()).findLast((message) => /\b6 s\b/.test(message));
-  expect(warning).toMatchInlineSnapshot(
-    `"the robot has not confirmed leaving the pad after 6 s; stopping anyway"`,
-  );
+  expect(logMessages(robot.life.log(), 'warn')).toContain(stopOverdueText(6000));
   const asked = () => /EXTEND_TIMEOUT_USEC=(\d+)/.exec(robot.heard.join())?.[1];
   await until('r1 asks for time to stop', () => asked() !== undefined, WITHIN_MS);
   expect(Number(asked())).toBeGreaterThan(6e6);
 });
 
-test.concurrent('one that is shut down with its swarm ends so that its unit does not start it again', async (context) => {
+test.concurrent('a member that is shut down exits with the code that prevents a restart', async (context) => {
   const { expect } = context;
   const broker = await startMosquitto();
   try {

@@ -1,8 +1,8 @@
 /** `roost shutdown` against real members. test/firmware/member/upkeep.test.ts covers the order of stopping. */
 
 import { expect, test } from 'vitest';
+import { stoppedText } from '../../../bin/commands/shutdown/action.ts';
 import { roost } from '../../bin/run-roost.ts';
-import { ALARM } from './alarm-patterns.ts';
 import { PATIENT, withSwarm } from './swarm.ts';
 
 test('roost shutdown ends every member with exit code 0', async () => {
@@ -15,23 +15,18 @@ test('roost shutdown ends every member with exit code 0', async () => {
     });
     await client.subscribeAsync('roost/processes/+/+/availability');
     swarm.startAll();
-    await swarm.until('all members are online', () => online.size === swarm.members.length);
+    await swarm.until('every member connects', () => online.size === swarm.members.length);
     await swarm.someoneInside();
 
     const { code, stdout, stderr } = await roost(['shutdown', '-c', swarm.file, '--json']);
     expect(code, stderr).toBe(0);
-    const { stopped, absent, left } = JSON.parse(stdout);
+    const { stopped, absent, left, tookMs } = JSON.parse(stdout);
     expect(stopped.toSorted()).toEqual(swarm.members.toSorted());
     expect({ absent, left }).toEqual({ absent: [], left: {} });
-    expect(
-      stderr
-        .trimEnd()
-        .split('\n')
-        .at(-1)!
-        .replace(/\d+\.\d/, 'N'),
-    ).toMatchInlineSnapshot(`"roost: stopped 4 members in N s"`);
+    const withoutTime = (text: string) => text.replace(/\d+\.\d/g, '');
+    expect(withoutTime(stderr)).toContain(withoutTime(stoppedText(4, tookMs)));
     for (const id of swarm.members)
       expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
-    expect(swarm.judge({ robots: [], expectedAlarms: [ALARM.noMajority] })).toEqual([]);
+    expect(swarm.judge({ robots: [], expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

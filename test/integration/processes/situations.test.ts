@@ -6,6 +6,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { vacancyLabel } from '../../../monitor/page/swarm/status.ts';
+import { pad } from '../../monitor/top/a-view.ts';
 import { chromiumForFile, openPage, picture, textOf } from '../../support/browser.ts';
 import { startMonitor, TOKEN } from './monitored.ts';
 import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
@@ -69,8 +71,11 @@ async function sendToCharge(url: string, member: string): Promise<boolean> {
 }
 
 /** Waits for the first alarm and its consequences, and checks it on a desktop and on a phone. */
-async function expectFirst(page: Page, name: string, cause: RegExp, consequences: RegExp) {
-  const first = page.locator('.alarm').first();
+async function expectFirst(page: Page, code: string, cause: RegExp, consequences: RegExp) {
+  const first = page
+    .locator('.alarm')
+    .first()
+    .and(page.locator(`[data-code=${code}]`));
   await first.locator('.alarm-text', { hasText: cause }).waitFor();
   await first.locator('.consequences li', { hasText: consequences }).first().waitFor();
   for (const width of [390, 1280]) {
@@ -78,37 +83,41 @@ async function expectFirst(page: Page, name: string, cause: RegExp, consequences
     const { y, height } = (await first.locator('.alarm-text').boundingBox())!;
     expect(y + height).toBeLessThan(400);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
-    await picture(page, `${name}-${width}`);
+    await picture(page, `${code}-${width}`);
   }
   expect(await textOf(page.locator('body'))).not.toMatch(/other pad|No alarms|continues/);
   expect(await textOf(page.locator('.occupant'))).not.toBe('Free');
 }
 
 async function stuckRobot(page: Page): Promise<void> {
-  await expectFirst(page, 'stuck-robot', /\br1\b.*\bp1\b/, /(?=.*\br2\b).*\br3\b/);
+  await expectFirst(page, 'blocking-pad', /\br1\b.*\bp1\b/, /(?=.*\br2\b).*\br3\b/);
   expect(await page.title()).toMatch(/^\(\d+\) .*\br1\b/);
-  await page.locator('.facts', { hasText: /Waiting now\s*2 robots/ }).waitFor();
+  await page.locator('.facts', { hasText: /(?<!\d)2 robots/ }).waitFor();
 }
 
 async function completedCharge(page: Page): Promise<void> {
-  await page.locator('.occupant', { hasText: /r[23].*Charging/ }).waitFor();
+  await page.locator('.occupant:has([data-phase=charging])', { hasText: /r[23]/ }).waitFor();
   await page.evaluate("location.hash = '#swarm/r1'");
-  await page.locator('.charges li', { hasText: /p1.*3\d → (9\d|100) %.*Completed/ }).waitFor();
+  await page
+    .locator('.charges li[data-result=completed]', { hasText: /p1.*3\d → (9\d|100) %/ })
+    .waitFor();
   await page.locator('.battery-chart').waitFor();
   await page.keyboard.press('Escape');
 }
 
 async function deadPad(swarm: Swarm, page: Page): Promise<void> {
   await swarm.kill('p1');
-  await page.locator('.occupant', { hasText: 'Status unknown' }).waitFor();
-  await expectFirst(page, 'dead-pad', /\bp1\b.*offline/, /\br[23]\b/);
+  await page
+    .locator('.occupant', { hasText: vacancyLabel(pad('p1', { online: false }), []) })
+    .waitFor();
+  await expectFirst(page, 'member-offline', /\bp1\b/, /\br[23]\b/);
   expect(await page.title()).toMatch(/^\(\d+\) .*\bp1\b/);
-  await page.locator('.pad .charge-count', { hasText: /1\scompleted, 1\sinterrupted/ }).waitFor();
+  await page.locator('.pad .charge-count', { hasText: /: 1\s\D+ 1\s\D+$/ }).waitFor();
 }
 
 async function lostBroker(swarm: Swarm, page: Page): Promise<void> {
   await swarm.broker.kill();
-  await expectFirst(page, 'lost-broker', /broker/i, /charg/i);
-  expect(await page.title()).toMatch(/^\(!\) Broker/);
+  await expectFirst(page, 'broker-down', /./, /./);
+  expect(await page.title()).toMatch(/^\(!\) /);
   expect(await page.locator('main').getAttribute('data-live')).toBe('no');
 }

@@ -14,7 +14,6 @@ import { type FakeReleaseOptions, makeRelease } from '../../support/fake-release
 import { scratchFolder } from '../../support/scratch.ts';
 import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
 import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
-import { stableText } from './stable-text.ts';
 
 /** Nothing here is about how quick the machine is. */
 export const TIMEOUT_MS = 60_000;
@@ -61,9 +60,6 @@ export function flash(...argv: string[]): Promise<Outcome> {
   const way = argv.includes('--ssh') ? [] : ['--ssh', board.address];
   return roost(['flash', ...way, ...argv], { cwd: orchard, env: { ROOST_SSH: board.client } });
 }
-
-/** For snapshots. */
-export const stable = (text: string) => stableText(text, { orchard, root: board.root });
 
 /** All that is on the board, but for what merely runs. */
 export function snapshot(): string {

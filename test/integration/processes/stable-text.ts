@@ -1,4 +1,4 @@
-/** Prepares the output of a command for a snapshot. */
+/** Extracts the parts of a command's output that tests compare. */
 
 /** Replaces each value by `<name>`, and release hashes, architectures, ssh users and sizes by placeholders. */
 export function stableText(text: string, values: Readonly<Record<string, string>> = {}): string {
@@ -18,8 +18,17 @@ export function finalError(stderr: string): string {
   return stderr.slice(start);
 }
 
-/** The messages in the log of a member, which has a JSON document on each line. */
-export function logMessages(log: string): string[] {
+/** The messages in a member's JSON log, optionally only those of one level. */
+export function logMessages(log: string, level?: 'info' | 'warn' | 'error'): string[] {
   const lines = log.split('\n').slice(0, -1);
-  return lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line).msg);
+  const entries = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line));
+  return entries
+    .filter((entry) => level === undefined || entry.level === level)
+    .map(({ msg }) => msg);
+}
+
+/** A pattern for a product message, in which the argument passed to `build` stands for any text. */
+export function messagePattern(build: (anyText: string) => string): RegExp {
+  const parts = build('\0').split('\0');
+  return new RegExp(parts.map((part) => part.replace(/[^\w ]/g, '\\$&')).join('.*'));
 }

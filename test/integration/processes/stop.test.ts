@@ -1,7 +1,6 @@
 /** Signals reach a real member. test/firmware/member/stop.test.ts covers the logic of stopping. */
 
 import { expect, test } from 'vitest';
-import { ALARM } from './alarm-patterns.ts';
 import { PATIENT, withSwarm } from './swarm.ts';
 
 test('SIGTERM, SIGINT and SIGHUP stop a member with exit code 0, and a robot leaves its pad', async () => {
@@ -27,6 +26,6 @@ test('SIGTERM, SIGINT and SIGHUP stop a member with exit code 0, and a robot lea
     }
     expect(swarm.isOpen('r1')).toBe(false);
     expect(await swarm.freedAfter(swarm.entryOf('r1'))).toMatchObject({ robot: 'r1' });
-    expect(swarm.judge({ robots: ['r1'], expectedAlarms: [ALARM.noMajority] })).toEqual([]);
+    expect(swarm.judge({ robots: ['r1'], expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

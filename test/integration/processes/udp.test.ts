@@ -6,9 +6,11 @@ import { once } from 'node:events';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { loopbackAddresses } from '../../support/udp-ports.ts';
-import { judge } from './judge.ts';
+import { judgeProcesses } from './judge.ts';
+import { logMessages, messagePattern } from './stable-text.ts';
 import { withSwarm } from './swarm.ts';
 
 const MEMBERS = ['r1', 'r2', 'r3', 'p1'];
@@ -38,7 +40,7 @@ test('robots on IPv4 and IPv6 charge, listen on loopback only, and stop graceful
   });
 });
 
-test('a pad waits for a port in use, and then neither answers nor minds a flood', async () => {
+test('a pad waits for a port in use, and then ignores a flood of datagrams', async () => {
   const udp = await loopbackAddresses(MEMBERS);
   await withSwarm(over('udp-flood', udp), async (swarm) => {
     const port = portOf(udp.p1!);
@@ -46,7 +48,7 @@ test('a pad waits for a port in use, and then neither answers nor minds a flood'
     await once(squatter, 'listening');
     swarm.startAll();
     await swarm.until('p1 reports it', () =>
-      swarm.process('p1').log().includes(`${port} is in use`),
+      logMessages(swarm.process('p1').log(), 'warn').some((text) => text.includes(`${port} `)),
     );
     squatter.close();
 
@@ -88,14 +90,14 @@ test('a robot that the running members do not know is added, and a copy of it st
     const lines = swarm
       .lines()
       .map((one) => (one.leader === '#4' ? { ...one, leader: 'r4' } : one));
-    expect(judge(lines, { robots: swarm.busy })).toEqual([]);
+    expect(judgeProcesses(lines, { robots: swarm.busy })).toEqual([]);
 
     const state = join(swarm.folder, 'copied-state');
     cpSync(join(swarm.folder, 'state/r4.state'), join(state, 'r4.state'));
     const original = swarm.process('r4');
     const twin = swarm.start('r4', { state, trace: 'copy', set: [`radio.udp.r4=${copy}`] });
     await swarm.until('the copy stops', () => !twin.isAlive());
-    expect(twin.log()).toContain('same ID');
+    expect(twin.log()).toMatch(messagePattern((reason) => duplicateIdText('r4', reason)));
     await swarm.entries(1, ['r4']);
     expect(original.isAlive()).toBe(true);
   });

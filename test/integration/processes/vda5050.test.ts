@@ -6,7 +6,7 @@ import { withSwarm } from './swarm.ts';
 
 const TIMEOUT_MS = 120_000;
 
-test('a robot is followed, sent to charge, killed, started again and ended', async () => {
+test('a fleet tool follows a robot through a charge, a crash, a restart and a stop', async () => {
   // A charge takes some seconds, and none is needed by itself for a while.
   const options = { name: 'vda5050', robots: 1, telemetry: true, speed: 200, battery: () => 60 };
   await withSwarm(options, async (swarm) => {

@@ -4,12 +4,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { linesOf } from '../../../sim/replay/lines.ts';
 import { TraceReplay } from '../../../sim/replay/trace-replay.ts';
-import { alarms } from './judge.ts';
 import { withSwarm } from './swarm.ts';
 
 const RADIO = 'roost/processes/radio/test';
 
-test('the alarm reaches the log, the events, the state and the trace, and a replay of that', async () => {
+test('a frame of a later wire version raises one alarm in the log, events, state and trace', async () => {
   const options = { name: 'wire-version', robots: 2, telemetry: true, traceFrames: true };
   await withSwarm(options, async (swarm) => {
     const client = await swarm.connect();
@@ -33,7 +32,7 @@ test('the alarm reaches the log, the events, the state and the trace, and a repl
     await client.subscribeAsync([RADIO, 'roost/processes/+/+/state', 'roost/processes/+/+/event']);
     swarm.startAll();
     await swarm.entries(1);
-    expect(alarms(swarm.lines())).toEqual([]);
+    expect(swarm.judge()).toEqual([]);
     await swarm.until('a frame is recorded', () => later !== null);
 
     const reasonOf = (id: string) => told.get(id)![0]!.reason;

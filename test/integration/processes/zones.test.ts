@@ -94,7 +94,7 @@ function ear(id: string) {
 /** What the monitor answers. */
 let ask: (path: string) => Promise<unknown>;
 
-test('both charge, one monitor sees both, and neither hears the other', async () => {
+test('two zones charge under one monitor, and neither receives the frames of the other', async () => {
   const [east, all] = [ear('east-r2'), ear('monitor')];
   await Promise.all([east.up(), all.up()]);
   const monitor = begin('monitor', '--http', '0');

@@ -87,7 +87,7 @@ async function openPad(kind: Kind): Promise<PadUnderTest> {
 }
 
 const robot = (kind: Kind) => (percent: number) => openRobot(kind, percent);
-bodyContract('a robot with a program of its own', robot('program'), ROBOT_OPTIONS);
-bodyContract('a robot whose program connects', robot('socket'), ROBOT_OPTIONS);
-padBodyContract('a pad with a program of its own', () => openPad('program'), { relay: true });
-padBodyContract('a pad whose program connects', () => openPad('socket'), { relay: true });
+bodyContract('a robot whose program uses pipes', robot('program'), ROBOT_OPTIONS);
+bodyContract('a robot whose program uses a socket', robot('socket'), ROBOT_OPTIONS);
+padBodyContract('a pad whose program uses pipes', () => openPad('program'), { relay: true });
+padBodyContract('a pad whose program uses a socket', () => openPad('socket'), { relay: true });
