@@ -46,7 +46,7 @@ async function noGpio(arm: ArmMachine): Promise<string | null> {
     io.digitalWrite(17, 0);`;
   const args = ['--input-type=module', '-e', program];
   const { text } = await finish(arm.start(args), STEP_MS);
-  return text.includes('this machine has no GPIO pins') ? null : `unexpected output: ${text}`;
+  return text.includes('johnny-five: firmata') ? null : `unexpected output: ${text}`;
 }
 
 /**

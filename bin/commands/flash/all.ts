@@ -80,7 +80,7 @@ function checkOptions({ id, ssh, status, rollback, monitor }: FlashCommand): voi
     );
 }
 
-function summary(reports: readonly FlashReport[]): string {
+export function summary(reports: readonly Pick<FlashReport, 'id' | 'verdict'>[]): string {
   const by = (verdict: FlashReport['verdict']) =>
     reports.filter((report) => report.verdict === verdict).map(({ id }) => id);
   const parts = [

@@ -166,7 +166,11 @@ function verdictText(verdict: Verdict): string {
 }
 
 /** The board's program, compared with the one on this machine. No row if neither has one. */
-function programRows({ program }: Facts, command: FlashCommand, id: string): [string, string][] {
+export function programRows(
+  { program }: Pick<Facts, 'program'>,
+  command: FlashCommand,
+  id: string,
+): [string, string][] {
   const onBoard =
     program === null ? 'none deployed' : `${program.version}, ${plural(program.files, 'file')}`;
   try {

@@ -51,7 +51,7 @@ afterAll(() => {
   for (const folder of mounted.splice(0).reverse()) must('umount', '--lazy', folder);
 });
 
-test('the guard has taken the release out of the package', async () => {
+test('dpkg installs a complete release whose runtime starts on ARM', async () => {
   expect(await board.run('dpkg --print-architecture')).toBe('arm64');
   expect(await board.run('ls /opt/roost/releases')).toBe(release.id);
   await board.run(`cd ${program('')} && sha256sum --quiet --strict -c SHA256SUMS`);
@@ -65,7 +65,7 @@ function enter(): void {
   if (mounted.length === 0) for (const folder of ['/proc', '/dev']) share(folder);
 }
 
-test('a robot there charges in a swarm with members of this machine', async () => {
+test('an ARM robot charges in a swarm with native members', async () => {
   const launch: Launch = (id, args) =>
     id === ARM_ROBOT
       ? run(id, ['chroot', board.folder, '/usr/bin/env', '-C', '/', program('bin/roost'), ...args])
@@ -98,7 +98,7 @@ test('a robot there charges in a swarm with members of this machine', async () =
   });
 });
 
-test('its serial port sends through a real terminal device', async () => {
+test('the ARM serial port addon sends and receives through a pty', async () => {
   const [near, far] = [join(scratch, 'near'), join(scratch, 'far')];
   const socat = spawn('socat', [`pty,raw,echo=0,link=${near}`, `pty,raw,echo=0,link=${far}`]);
   try {

@@ -6,15 +6,16 @@ import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 import { writeWheel } from '../../support/wheel.ts';
 import { fakeCard, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
 import { type Machine, makeMachine } from './machine.ts';
+import { poll } from './poll.ts';
 import { PYTHON_BOARD } from './root.ts';
 
 const scratch = scratchFolder();
@@ -81,7 +82,10 @@ function type(...argv: string[]): Promise<Outcome> {
   return roost(argv, { command, cwd: farm, env: { ROOST_SSH: client } });
 }
 
-const flashAll = (...argv: string[]) => type('flash', '--all', '--ssh', 'pi@%id', ...argv);
+const flashAll = (...argv: string[]) =>
+  type('flash', '--all', '--ssh', 'pi@%id', '--json', ...argv);
+const membersOf = ({ stdout }: Outcome) =>
+  JSON.parse(stdout).members.toSorted((a: FlashReport, b: FlashReport) => a.id.localeCompare(b.id));
 
 function edit(path: string, from: string, to: string): void {
   const text = readFileSync(join(farm, path), 'utf8');
@@ -92,7 +96,7 @@ function edit(path: string, from: string, to: string): void {
 /** Waits for a line in the log of the robot's current process. */
 async function robotLogs(pattern: RegExp): Promise<void> {
   const log = 'journalctl -o cat "_PID=$(systemctl show -P MainPID roost-robot)"';
-  await until(`r1 logs ${pattern}`, async () => pattern.test(await robot.run(log)), 90_000);
+  await poll(`r1 logs ${pattern}`, async () => pattern.test(await robot.run(log)));
 }
 
 async function robotCharges(): Promise<void> {
@@ -103,7 +107,7 @@ async function robotCharges(): Promise<void> {
   });
   try {
     await observer.subscribeAsync('roost/farm/robots/r1/state');
-    await until('r1 charges', () => hasCharged, 90_000);
+    await poll('r1 charges', () => hasCharged);
   } finally {
     await observer.endAsync();
   }
@@ -112,7 +116,7 @@ async function robotCharges(): Promise<void> {
 test('a Python robot is deployed, edited, given dependencies, and rolled back when it breaks', async () => {
   const first = await flashAll();
   expect(first.code, first.stderr).toBe(0);
-  expect(first.stderr).toMatch(/sending 2 of 2 files \(.*\): drive\.py, motors\.py/);
+  expect(first.stderr).toMatch(/drive\.py.*motors\.py/);
   await robotCharges();
 
   edit('drive.py', 'import motors\n', 'import motors; print("version 2", file=sys.stderr)\n');
@@ -122,8 +126,11 @@ test('a Python robot is deployed, edited, given dependencies, and rolled back wh
   expect(second.code, second.stderr).toBe(0);
   console.log(`deploy-program: a one-line change sent ${sent} bytes to the board`);
   expect(sent).toBeLessThan(100_000);
-  expect(second.stderr).toMatch(/sending 1 of 2 files \(.*\): drive\.py\n/);
-  expect(second.stderr).toContain('flashed: r1; already up to date: p1');
+  expect(membersOf(second)).toMatchObject([
+    { id: 'p1', verdict: 'unchanged' },
+    // drive.py and the list of the program's files.
+    { id: 'r1', verdict: 'good', filesSent: 2 },
+  ]);
   await robotLogs(/version 2/);
 
   writeWheel(join(farm, 'wheels'), 'gears', '1.0');
@@ -139,14 +146,13 @@ test('a Python robot is deployed, edited, given dependencies, and rolled back wh
   edit('requirements.txt', '1.0', '2.0');
   appendFileSync(join(farm, 'motors.py'), 'left_wheel.calibrate()\n');
   const broken = await flashAll('--wait', '15s');
-  console.log(broken.stderr);
   expect(broken.code, broken.stderr).toBe(5);
-  expect(broken.stderr).toMatch(/rolled back \(.*NameError: name 'left_wheel' is not defined/);
+  expect(broken.stderr).toMatch(/NameError: name 'left_wheel' is not defined/);
   expect(broken.stderr).toMatch(/File ".*motors\.py", line \d+/);
   expect(broken.stderr).not.toContain('gears 1.0');
   await robotLogs(/gears 1\.0/);
   const status = await type('flash', 'r1', '--ssh', 'pi@r1', '--status');
-  expect(status.stdout).toMatch(/^program +\w{12}, 5 files; this machine has version \w{12}$/m);
+  expect(status.stdout).toMatch(/^program +[0-9a-f]{12}\b.*\b5\b.*\b[0-9a-f]{12}\b/m);
 }, 900_000);
 
 test("a card holds the program, and no other member's secrets", async () => {

@@ -13,8 +13,8 @@ import { freePort } from '../../support/free-port.ts';
 import { writeSums } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 import { type Machine, makeMachine } from './machine.ts';
+import { poll } from './poll.ts';
 import { realRelease } from './release.ts';
 
 const scratch = scratchFolder();
@@ -92,7 +92,7 @@ function variant(from: string, name: string, change: (folder: string) => void): 
 
 const status = async () => JSON.parse((await flash('--status', '--json')).stdout);
 
-test('a bare board is flashed, updated, flashed with a bad build, and taken back', async () => {
+test('a bare board is flashed and updated over SSH, and rolls back a bad build', async () => {
   const { tree, deb } = await realRelease();
   const { folder, id } = tree;
 
@@ -110,10 +110,8 @@ test('a bare board is flashed, updated, flashed with a bad build, and taken back
   expect(await machine.run('systemctl is-active roost-robot')).toBe('active');
   expect(await machine.run('stat -L -c "%a %U" /etc/roost/swarm.key')).toBe('600 roost');
   expect(await machine.run('ls /tmp')).not.toContain('roost-guard');
-  await until(
-    'the pad admits r1',
-    () => /"event":"admit".*"robot":"r1"/.test(readFileSync(padTrace, 'utf8')),
-    60_000,
+  await poll('the pad admits r1', () =>
+    /"event":"admit".*"robot":"r1"/.test(readFileSync(padTrace, 'utf8')),
   );
 
   const same = await flash('--image', deb, '--json');
@@ -139,12 +137,13 @@ test('a bare board is flashed, updated, flashed with a bad build, and taken back
   expect(taken.stderr).toContain(second.release);
   expect(taken.stderr).toMatch(/\b7\b.*no such pin/s);
   say(`a build that ends at start was taken back in ${taken.seconds} s`);
-  await until(
-    'the one before runs',
-    async () => (await status()).health.radio === 'joined',
-    60_000,
-  );
-  expect((await status()).current.release).toBe(second.release);
+  const hasJoined = async () =>
+    (await machine.exec('grep radio=joined /run/roost/health')).code === 0;
+  await poll('the previous release joins', hasJoined);
+  expect(await status()).toMatchObject({
+    current: { release: second.release },
+    health: { radio: 'joined' },
+  });
 
   const back = await flash('--rollback', '--json');
   expect(back.code, back.stderr).toBe(0);

@@ -20,7 +20,7 @@ const PULSE = 23;
 const NOTHING = 'z'.repeat(64);
 
 test(
-  'bodies, plugin and package keep what they promise there',
+  'the GPIO tests and smoke tests pass on ARM',
   async () => {
     const script = spawn(join(root, 'scripts/gpio-arm64'), { stdio: ['ignore', 'pipe', 'pipe'] });
     onTestFinished(() => void script.kill());
@@ -39,7 +39,7 @@ test(
   LONG_MS,
 );
 
-describe('a pad that gives power', () => {
+describe('a pad with a closed relay', () => {
   let arm: ArmMachine;
   let pad: ChildProcess | null = null;
   let said = '';
@@ -95,7 +95,7 @@ describe('a pad that gives power', () => {
   }
 
   test(
-    'while it lives, it sends pulses; after SIGKILL they end',
+    'sends pulses until it is killed',
     async () => {
       const child = await power('hold');
       await until('pulses', () => of(PULSE).length > 30, 60_000);
@@ -111,7 +111,7 @@ describe('a pad that gives power', () => {
   );
 
   test(
-    'after SIGSTOP they end too; an orderly end opens the relay and gives the pins back',
+    'sends no pulses while frozen, and opens the relay and releases its pins after SIGTERM',
     async () => {
       const child = await power('hold');
       await until('pulses', () => of(PULSE).length > 8, 60_000);
@@ -127,7 +127,7 @@ describe('a pad that gives power', () => {
   );
 
   test.each(['exit', 'throw'] as const)(
-    'a process that ends by %s opens its relay as its last act',
+    'opens the relay when its process ends by %s',
     async (end) => {
       const child = await power(end);
       await ended(child);

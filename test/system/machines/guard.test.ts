@@ -1,17 +1,13 @@
 /** The guard on machines that boot, with the real units and the real systemd. Most of it is waiting: side by side. */
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { FakeRelease } from '../../support/guard-board.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 import { type Machine, makeMachine } from './machine.ts';
+import { poll } from './poll.ts';
 import { flashLines, tinyPackage, tinyRelease } from './tiny-firmware.ts';
 
 const scratch = scratchFolder();
-/** Five machines boot at a time, and other tests have theirs. */
-const TIMEOUT_MS = 180_000;
 const report = (line: string) => process.stderr.write(`${line}\n`);
 
 const flash = (machine: Machine, release: FakeRelease, wait?: number) =>
@@ -20,6 +16,9 @@ const result = (machine: Machine) => machine.run('/opt/roost/guard/slots result'
 const running = (machine: Machine) => machine.run('. /run/roost/health; echo "$release"');
 const isActive = async (machine: Machine) =>
   (await machine.exec('systemctl is-active roost-robot')).stdout.trim();
+/** The guard's own words for a member without a radio. */
+const offlineReason = (machine: Machine) =>
+  machine.run('. /opt/roost/guard/trial.sh; get() { :; }; failure_text radio=up');
 
 /**
  * Makes the time of a trial begin only when an `offline` member is ready. Otherwise a slow start would use up a short
@@ -40,7 +39,7 @@ esac
 }
 
 describe.concurrent('a board', () => {
-  test('runs what it was given, after a boot too; what is bad is taken back', async () => {
+  test('runs a good release also after a reboot, and rolls back bad ones', async () => {
     const board = makeMachine();
     await board.boot();
     await waitForOfflineMembers(board);
@@ -48,32 +47,28 @@ describe.concurrent('a board', () => {
     const first = await flash(board, good);
     expect(first.stderr).not.toMatch(/denied|fail/i);
     expect(first).toMatchObject({ code: 0 });
-    expect(first.stdout).toContain('radio connected (no peers), storage OK, hardware OK');
+    expect(await board.run('cat /run/roost/health')).toContain('radio=up\nstore=ok\nbody=ok');
     expect(await result(board)).toBe('good 1');
     expect(await running(board)).toBe(good.id);
     report(`bare board: ${first.stdout.trim().split('\n').at(-1)}`);
 
     await board.reboot();
-    await until(
-      'the member runs after a boot',
-      async () => (await isActive(board)) === 'active',
-      TIMEOUT_MS,
-    );
+    await poll('the member runs after a boot', async () => (await isActive(board)) === 'active');
     expect(await board.run('systemctl show -p ActiveState --value roost-trial')).toBe('inactive');
 
     const bad = [
-      ['exits', /^rolled-back 2 .*exit code 7.*cannot find my left wheel$/],
-      ['offline', /^rolled-back 3 radio disconnected/],
+      ['exits', /^rolled-back 2 .*\b7\b.*cannot find my left wheel$/],
+      ['offline', `rolled-back 3 ${await offlineReason(board)}`],
     ] as const;
     for (const [does, reason] of bad) {
       const { code } = await flash(
         board,
         tinyRelease(scratch, '2.0.0', does),
-        does === 'exits' ? 30 : 5,
+        does === 'exits' ? 120 : 2,
       );
       expect(code).toBe(1);
       expect(await result(board)).toMatch(reason);
-      await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
+      await poll('the old one runs', async () => (await isActive(board)) === 'active');
       expect(await running(board)).toBe(good.id);
       report(`a release that ${does}: ${await result(board)}`);
     }
@@ -85,7 +80,7 @@ describe.concurrent('a board', () => {
     ).toBe('600 roost\n644 root\n755 root');
   });
 
-  test('goes back from a crash loop later on, once, and then starts the same for good', async () => {
+  test('rolls back a later crash loop once, and then keeps restarting that deployment', async () => {
     const board = makeMachine();
     await board.boot();
     const [before, after] = ['1.0.0', '1.1.0'].map((version) =>
@@ -97,27 +92,23 @@ describe.concurrent('a board', () => {
     const started = performance.now();
     await board.run('touch /var/lib/roost/crash');
     const readsCurrent = () => board.run('basename $(readlink /opt/roost/current/release)');
-    await until('it goes back', async () => (await readsCurrent()) === before!.id, TIMEOUT_MS);
+    await poll('it goes back', async () => (await readsCurrent()) === before!.id);
     report(
       `a crash loop was taken back after ${Math.round((performance.now() - started) / 1000)} s`,
     );
     const verdict = /^rolled-back 2 .*the wheel came off$/;
-    await until('it says why', async () => verdict.test(await result(board)), TIMEOUT_MS);
+    await poll('it says why', async () => verdict.test(await result(board)));
     // That one crashes as well.
     const waits = 'systemctl show -p ActiveState --value roost-rollback';
-    await until(
-      'it is started again later',
-      async () => (await board.run(waits)) === 'activating',
-      TIMEOUT_MS,
-    );
+    await poll('it is started again later', async () => (await board.run(waits)) === 'activating');
     expect(await readsCurrent()).toBe(before!.id);
     await board.run('rm /var/lib/roost/crash');
-    await until('it runs in the end', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
+    await poll('the member recovers', async () => (await isActive(board)) === 'active');
     expect(await readsCurrent()).toBe(before!.id);
     expect(await board.run('/opt/roost/guard/slots status')).toContain('the wheel came off');
   });
 
-  test('goes on with a trial that nobody watches any more, and after a power cut', async () => {
+  test('resumes a trial after its client has exited and the power has failed', async () => {
     const board = makeMachine({ diskMegabytes: 1200 });
     await board.boot();
     await waitForOfflineMembers(board);
@@ -127,20 +118,20 @@ describe.concurrent('a board', () => {
     const offline = tinyRelease(scratch, '2.0.0', 'offline');
     const watching = board.exec(flashLines(board, scratch, offline, 15), { signal: gone.signal });
     const switched = async () => (await board.exec('grep state=wait /opt/roost/trial')).code === 0;
-    await until('it has switched', switched, TIMEOUT_MS);
+    await poll('it has switched', switched);
     gone.abort();
     await watching;
     await board.powerCut();
     await board.boot();
-    await until('its verdict', async () => (await result(board)) !== 'trial', TIMEOUT_MS);
-    expect(await result(board)).toMatch(/^rolled-back 2 radio disconnected/);
-    await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
+    await poll('its verdict', async () => (await result(board)) !== 'trial');
+    expect(await result(board)).toContain(`rolled-back 2 ${await offlineReason(board)}`);
+    await poll('the old one runs', async () => (await isActive(board)) === 'active');
     expect(await running(board)).toBe(good.id);
     report(`a trial went on after a power cut: ${await result(board)}`);
   });
 });
 
-test.concurrent('the package: install, upgrade, a bad one, remove, install again, purge', async () => {
+test.concurrent('the package installs, upgrades, rolls back a bad release, and is removed and purged', async () => {
   const board = makeMachine();
   await board.boot();
   const install = (release: FakeRelease) => {
@@ -153,7 +144,6 @@ test.concurrent('the package: install, upgrade, a bad one, remove, install again
   expect(await board.run(files)).toBe('');
 
   expect((await install(one!)).stderr).toContain('roost flash');
-  writeFileSync(join(scratch, 'none'), '');
   const etc = flashLines(board, scratch, one!);
   expect(await board.exec(etc)).toMatchObject({ code: 0 });
   expect(await running(board)).toBe(one!.id);
@@ -165,14 +155,14 @@ test.concurrent('the package: install, upgrade, a bad one, remove, install again
   const bad = await install(tinyRelease(scratch, '1.2.0', 'exits'));
   expect(bad.code).not.toBe(0);
   expect(await result(board)).toMatch(/^rolled-back 3 /);
-  await until('the old one runs', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
+  await poll('the old one runs', async () => (await isActive(board)) === 'active');
   expect(await running(board)).toBe(two!.id);
 
   expect(await install(two!)).toMatchObject({ code: 0 });
   expect(await board.exec('dpkg -r roost')).toMatchObject({ code: 0 });
   expect(await isActive(board)).toBe('inactive');
   expect(await install(two!)).toMatchObject({ code: 0 });
-  await until('it runs again', async () => (await isActive(board)) === 'active', TIMEOUT_MS);
+  await poll('it runs again', async () => (await isActive(board)) === 'active');
   expect(await board.exec('dpkg -P roost')).toMatchObject({ code: 0 });
   expect(await board.run(files)).toBe('');
   expect((await board.exec('id roost')).code).toBe(1);
@@ -180,7 +170,7 @@ test.concurrent('the package: install, upgrade, a bad one, remove, install again
   report('the package was installed, upgraded, taken back, removed, installed again and purged');
 });
 
-test.concurrent('the package goes into a root that does not run, and its firmware starts at the first boot', async () => {
+test.concurrent('the package installs into an image, and an upgrade is tried at the next boot', async () => {
   const board = makeMachine();
   board.copyIn(tinyPackage(scratch, tinyRelease(scratch, '1.0.0')), '/root/roost.deb');
   expect(await board.exec('dpkg -i /root/roost.deb')).toMatchObject({ code: 0 });
@@ -195,6 +185,6 @@ test.concurrent('the package goes into a root that does not run, and its firmwar
   expect(upgraded.code, upgraded.stderr).toBe(0);
   expect(await board.run('cat /opt/roost/trial')).toContain('deployment=2');
   await board.boot();
-  await until('it is well', async () => (await result(board)) === 'good 2', TIMEOUT_MS);
+  await poll('it is well', async () => (await result(board)) === 'good 2');
   expect(await running(board)).toBe(third.id);
 });

@@ -99,7 +99,7 @@ export class Machine {
     });
     const deadlineMs = performance.now() + BOOT_WITHIN_MS;
     while (!(await this.#isUp())) {
-      if (failure === null && performance.now() < deadlineMs) await sleep(100);
+      if (failure === null && performance.now() < deadlineMs) await sleep(250);
       else throw new Error(`${this.#name} doesn't boot: ${failure ?? 'time-out'}\n${console}`);
     }
     if (this.#addresses !== null) await giveAddresses(this.#addresses, this);

@@ -14,12 +14,11 @@ import { freePort } from '../../support/free-port.ts';
 import { writeSums } from '../../support/guard-board.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 import { type Machine, makeMachine } from './machine.ts';
+import { poll } from './poll.ts';
 import { realRelease } from './release.ts';
 import { PYTHON_BOARD } from './root.ts';
 
-const WITHIN_MS = 60_000;
 const EXAMPLES = join(import.meta.dirname, '../../../examples');
 const scratch = scratchFolder();
 const file = join(scratch, 'swarm.yaml');
@@ -91,7 +90,7 @@ async function isClear(): Promise<boolean> {
   return !/order|ready|[0-9a-f]{64}/.test(left);
 }
 
-test('an update over MQTT, and a bad build that is taken back', async () => {
+test('an update over MQTT is installed, and a build that exits is rolled back', async () => {
   const { tree, deb } = await realRelease();
   await install(deb, tree.id);
   expect(await machine.run('systemctl is-active roost-robot roost-update.path')).toMatch(
@@ -100,7 +99,7 @@ test('an update over MQTT, and a bad build that is taken back', async () => {
 
   // A trial requires of the new release only what the old one had reached.
   const health = () => machine.run('cat /run/roost/health');
-  await until('the member joins', async () => (await health()).includes('radio=joined'), WITHIN_MS);
+  await poll('the member joins', async () => (await health()).includes('radio=joined'));
 
   const next = variant(tree.folder, 'next', (at) =>
     writeFileSync(join(at, 'LICENSES'), `another text\n${'x'.repeat(700_000)}\n`),
@@ -116,7 +115,7 @@ test('an update over MQTT, and a bad build that is taken back', async () => {
     good.document.release,
   );
   expect(await health()).toMatch(/radio=joined/);
-  await until('the update folder is clear', isClear, WITHIN_MS);
+  await poll('the update folder is clear', isClear);
 
   const bad = variant(tree.folder, 'bad', (at) => {
     const whole = readFileSync(join(at, 'bin/roost'), 'utf8').replace(
@@ -128,7 +127,7 @@ test('an update over MQTT, and a bad build that is taken back', async () => {
   const taken = await flash('--image', bad);
   expect(taken.code, taken.stderr).toBe(5);
   expect(taken.document).toMatchObject({ verdict: 'rolled-back' });
-  expect(taken.document.error).toMatch(/exit code 7/);
+  expect(taken.document.error).toMatch(/\b7\b/);
   say(
     `a build that ends at start was taken back in ${taken.seconds} s, and said: ${taken.document.error}`,
   );
@@ -142,7 +141,7 @@ test('a changed program arrives, and a broken one is rolled back with its error'
   const motors = join(scratch, 'motors.py');
   const working = readFileSync(motors, 'utf8').replace('SPEED = 1.5', 'SPEED = 1.6');
   const deployed = () => machine.run('cat /etc/roost/motors.py');
-  await until('the update folder is clear', isClear, WITHIN_MS);
+  await poll('the update folder is clear', isClear);
   writeFileSync(motors, working);
   const good = await flash(...image);
   expect(good.code, good.stderr).toBe(0);

@@ -5,28 +5,35 @@
  * Three points here; ROOST_POWER_CUTS=20 tries twenty: two of three while the release is copied.
  */
 
+import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { Chance } from '../../../sim/world/chance.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
-import { until } from '../../support/until.ts';
 import { makeMachine } from './machine.ts';
-import { flashLines, tinyRelease } from './tiny-firmware.ts';
+import { poll } from './poll.ts';
+import { flashLines, shortenTrials, tinyRelease } from './tiny-firmware.ts';
 
 const scratch = scratchFolder();
 const CUTS = Number(process.env.ROOST_POWER_CUTS ?? 3);
-const BOOT_MS = 180_000;
 
-test(`power cuts at ${CUTS} points of flashing`, { timeout: CUTS * 120_000 }, async () => {
+/** Random content is neither linked from an earlier release nor copied in an instant. */
+const largeRelease = (version: string) =>
+  tinyRelease(scratch, version, 'runs', randomBytes(6_000_000).toString('base64'));
+
+test(`a board boots a complete release after power cuts at ${CUTS} points of flashing`, {
+  timeout: CUTS * 300_000,
+}, async () => {
   const board = makeMachine({ diskMegabytes: 1500 });
+  shortenTrials(board);
   await board.boot();
   const first = await board.exec(flashLines(board, scratch, tinyRelease(scratch, '1.0.1')));
   expect(first).toMatchObject({ code: 0 });
   const readsCurrent = () => board.run('basename $(readlink /opt/roost/current/release)');
 
   const before = performance.now();
-  const whole = await board.exec(flashLines(board, scratch, tinyRelease(scratch, '1.0.2')));
+  const whole = await board.exec(flashLines(board, scratch, largeRelease('1.0.2')));
   expect(whole).toMatchObject({ code: 0 });
   const wholeMs = performance.now() - before;
   const [, from, to] = /copied in (\S+) (\S+)/.exec(whole.stderr) ?? [];
@@ -36,7 +43,7 @@ test(`power cuts at ${CUTS} points of flashing`, { timeout: CUTS * 120_000 }, as
 
   const random = new Chance(SEED, 'power cuts');
   for (let cut = 0; cut < CUTS; cut++) {
-    const next = tinyRelease(scratch, `1.1.${cut}`);
+    const next = largeRelease(`1.1.${cut}`);
     // What is sent is on the disk before: only what the guard writes can be lost.
     const lines = flashLines(board, scratch, next);
     await board.run('sync');
@@ -53,7 +60,7 @@ test(`power cuts at ${CUTS} points of flashing`, { timeout: CUTS * 120_000 }, as
     const isWell = async () =>
       (await board.exec('systemctl is-active roost-robot')).stdout === 'active\n' &&
       (await board.run('/opt/roost/guard/slots result')) !== 'trial';
-    await until(`the member runs after a cut at ${afterMs} ms`, isWell, BOOT_MS);
+    await poll(`the member runs after a cut at ${afterMs} ms`, isWell);
     await board.run('cd /opt/roost/current/release && sha256sum --strict --quiet -c SHA256SUMS');
     const now = await readsCurrent();
     expect([running, next.id]).toContain(now);

@@ -6,12 +6,11 @@ import { beforeAll, expect, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { accessFiles, accessVariables } from '../../../tools/flash/access.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 import { makeMachine } from './machine.ts';
+import { poll } from './poll.ts';
 import { realRelease } from './release.ts';
 
 const MANUAL = readFileSync(join(import.meta.dirname, '../../../docs/run/board.md'), 'utf8');
-const WITHIN_MS = 60_000;
 const scratch = scratchFolder();
 const board = makeMachine({ name: 'access', network: 'own' });
 let release: string;
@@ -43,7 +42,7 @@ const socket = connect('./run/r1.sock');
 socket.on('data', () => socket.write('{"place":"away","battery":80}\\n'));
 `;
 
-/** Deploys r1 with these settings and files, and returns what the guard prints. */
+/** Deploys r1 with these settings and files, and returns the guard's exit code and output. */
 async function deploy(settings: string, program: Record<string, string>, options = '') {
   const etc = join(scratch, 'etc');
   const write = (path: string, content: string | Buffer) => {
@@ -72,11 +71,11 @@ robots:
   for (const [path, content] of Object.entries(program)) write(path, content);
   await board.run('rm -rf /root/etc');
   board.copyIn(etc, '/root/etc');
-  const { stdout, stderr } = await board.exec(
+  const { code, stdout, stderr } = await board.exec(
     `slots=/opt/roost/guard/slots; number=$(tar -C /root/etc -c . | $slots deploy ${release} --etc) &&
     $slots try $number ${options}`,
   );
-  return stdout + stderr;
+  return { code, output: stdout + stderr };
 }
 
 const starts = async () => (await board.run('cat /var/lib/roost-data/starts')).split('\n');
@@ -86,7 +85,7 @@ const show = (property: string) => board.run(`systemctl show --value -p ${proper
 async function rightsAfter(act: () => Promise<unknown>): Promise<string> {
   const before = (await starts()).length;
   await act();
-  await until('the program starts', async () => (await starts()).length > before, WITHIN_MS);
+  await poll('the program starts', async () => (await starts()).length > before);
   return (await starts()).at(-1)!;
 }
 
@@ -99,30 +98,31 @@ beforeAll(async () => {
 });
 
 const PROGRAM = 'board: { program: [node, ./probe.mjs] }';
-const GOOD = /Health check passed for deployment \d+/;
+const GOOD = { code: 0, output: expect.any(String) };
+const failure = (pattern: RegExp) => ({ code: 1, output: expect.stringMatching(pattern) });
+const health = () => board.run('cat /run/roost/health');
 
-test('a first deployment whose program crashes is taken back, with the error', async () => {
+test('a first deployment whose program crashes is stopped, and the error is reported', async () => {
   const files = { 'probe.mjs': 'motors.start();' };
-  expect(await deploy(PROGRAM, files, '--need store=ok')).toMatch(
-    /no previous deployment to roll back to.*ReferenceError: motors is not defined/,
+  expect(await deploy(PROGRAM, files, '--need store=ok')).toEqual(
+    failure(/ReferenceError: motors is not defined/),
   );
+  expect((await board.exec('test -L /opt/roost/current')).code).toBe(1);
 });
 
-test('grants come and go with their deployment, and the data folder stays', async () => {
+test('grants switch with their deployment, and the data directory is kept', async () => {
   const files = { 'probe.mjs': PROBE };
-  expect(await deploy(PROGRAM, files, '--need store=ok')).toMatch(GOOD);
+  expect(await deploy(PROGRAM, files, '--need store=ok')).toEqual(GOOD);
   expect(await starts()).toEqual(['- - -']);
 
   const pid = await show('MainPID');
   const granting = (groups: string) =>
     `board: { program: [node, ./probe.mjs], allow: { devices: [camera, can, gpiomem, /dev/full], groups: [${groups}], folders: [/srv/my maps] } }`;
   await board.run('groupadd maps; install -d -g maps -m 770 "/srv/my maps"');
-  expect(await deploy(granting(''), files)).toMatch(
-    /no permission to write to .*group maps.*Nothing was deployed/,
-  );
+  expect(await deploy(granting(''), files)).toEqual(failure(/\/srv\/my maps.*\bmaps\b.*\b770\b/));
   expect(await show('MainPID')).toBe(pid);
 
-  expect(await deploy(granting('maps'), files)).toMatch(GOOD);
+  expect(await deploy(granting('maps'), files)).toEqual(GOOD);
   expect(await starts()).toEqual(['- - -', 'netlink folder -']);
   expect((await show('DeviceAllow')).split('\n')).toEqual(
     expect.arrayContaining(['char-81 rw', 'char-*gpiomem* rw', '/dev/full rw', 'char-188 rw']),
@@ -140,9 +140,8 @@ test("socket: another user's service connects, and the body is lost without it",
   const files = { 'drive.mjs': CLIENT };
   await board.run(recipe('useradd'));
   // As on a new card, where the program's service is not installed yet.
-  expect(await deploy(settings, files, '--need store=ok')).toMatch(
-    /Health check passed .*program not responding/,
-  );
+  expect(await deploy(settings, files, '--need store=ok')).toEqual(GOOD);
+  expect(await health()).toContain('body=lost');
 
   // This board has no Python.
   const unit = recipe('PartOf=').replace(
@@ -151,17 +150,18 @@ test("socket: another user's service connects, and the body is lost without it",
   );
   await board.run('cat >/etc/systemd/system/rover.service', { input: unit });
   await board.run(recipe('systemctl enable'));
-  expect(await deploy(settings, files)).toMatch(/Health check passed .*hardware OK/);
+  expect(await deploy(settings, files)).toEqual(GOOD);
+  expect(await health()).toContain('body=ok');
   expect(await board.run('stat -Lc "%G %a" /etc/roost/run/r1.sock')).toBe('rover 660');
 });
 
 test('own: the service runs the program with the runtime and library of the release', async () => {
   await board.run('systemctl disable --now rover');
-  expect(await deploy(recipe('own: true'), { 'rover.ts': recipe('import {') })).toMatch(GOOD);
+  expect(await deploy(recipe('own: true'), { 'rover.ts': recipe('import {') })).toEqual(GOOD);
   expect(await board.run(`tr '\\0' ' ' </proc/${await show('MainPID')}/cmdline`)).toBe(
     'node ./rover.ts',
   );
-  expect(await board.run('cat /run/roost/health')).toContain(`release=${release}\n`);
+  expect(await health()).toContain(`release=${release}\n`);
   await board.run('systemctl stop roost-robot');
   expect(await show('Result')).toBe('success');
   expect(await board.run('ls /run/roost')).not.toContain('health');

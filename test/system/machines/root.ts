@@ -53,7 +53,7 @@ function tarball({ suite, arch, packages }: Root): string {
   const file = join(folder, `${suite}-${arch}-${key}.tar`);
   if (existsSync(file)) return file;
   mkdirSync(folder, { recursive: true });
-  process.stderr.write(`makes a root file system: ${suite} for ${arch}\n`);
+  process.stderr.write(`building a Debian root: ${suite} for ${arch}\n`);
   // Files of tests run side by side: one makes it, and the others wait.
   const make =
     'file=$1; shift; [ -e "$file" ] || { mmdebstrap "$@" "$file.new" && mv "$file.new" "$file"; }';

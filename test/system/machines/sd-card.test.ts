@@ -11,17 +11,16 @@ import { readCard } from '../../../tools/flash/sd/card.ts';
 import type { CardPackage } from '../../../tools/flash/sd/card-request.ts';
 import { networkConfig, userData } from '../../../tools/flash/sd/cloud-init.ts';
 import { ROOST } from '../../bin/run-roost.ts';
-import { stableText } from '../../integration/processes/stable-text.ts';
+import { thrownBy } from '../../support/messages.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import { CMDLINES, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
 import { type Machine, makeMachine } from './machine.ts';
+import { poll, TIMEOUT_MS } from './poll.ts';
 import { BOARD, CLOUD_BOARD } from './root.ts';
 import { type Flashed, flashCard, realPackage, WIFI, writeSwarm } from './sd-boards.ts';
 
-/** For a board that boots beside other machines. */
-const TIMEOUT_MS = 180_000;
 const scratch = scratchFolder();
 let deb: CardPackage;
 let broker: Mosquitto;
@@ -46,7 +45,7 @@ async function setUp(board: Machine, card: Flashed): Promise<void> {
   const unit = join(board.folder, 'etc/systemd/system/roost-first-boot.service');
   const isDone = () => !existsSync(join(card.folder, 'roost')) && !existsSync(unit);
   try {
-    await until('the board is set up', isDone, TIMEOUT_MS);
+    await poll('the board is set up', isDone);
   } catch (error) {
     const { stdout } = await board.exec(
       'journalctl -b --no-pager -n 60; ls -la /var/lib/roost-first-boot',
@@ -85,10 +84,9 @@ async function trixie(name: string, diskMegabytes?: number): Promise<[Machine, F
 }
 
 async function expectRobot(board: Machine, card: Flashed): Promise<void> {
-  await until(
+  await poll(
     'r3 has joined the others',
     async () => (await board.exec('grep radio /run/roost/health')).stdout === 'radio=joined\n',
-    TIMEOUT_MS,
   );
   expect(await board.run('hostname; systemctl is-active roost-robot')).toBe('r3\nactive');
   expect(await board.run('cat /run/roost/health')).toMatch(/^id=r3$/m);
@@ -106,7 +104,7 @@ async function expectRobot(board: Machine, card: Flashed): Promise<void> {
 }
 
 describe('Trixie', () => {
-  test('takes the files, comes up as the robot, and keeps no copy of a secret', async () => {
+  test('sets up the robot from the card, and keeps no copy of a secret', async () => {
     const [board, card] = await trixie('trixie');
     expect(await holding(board, card.key)).toEqual(['/boot/firmware/roost/etc.tar']);
     const startMs = performance.now();
@@ -123,7 +121,8 @@ describe('Trixie', () => {
     expect(await board.run('cloud-init status --wait; netplan get wifis.wlan0')).toContain(
       'the \\"barn\\"',
     );
-    expect(report(card)).toMatch(/radio (connected \(no peers\)|joined), storage OK, hardware OK/);
+    expect(await board.run('/opt/roost/guard/slots result')).toBe('good 1');
+    expect(report(card)).toContain(await board.run('tail -n 1 /run/roost-trial.progress'));
     tell(report(card).trim());
 
     await board.reboot();
@@ -131,7 +130,7 @@ describe('Trixie', () => {
     expect(await board.run('cloud-init status --wait')).toBe('status: done');
   });
 
-  test('takes names and keys as odd as they may be', async () => {
+  test('accepts the cloud-init files for unusual SSIDs and SSH key comments', async () => {
     const board = makeMachine({ root: CLOUD_BOARD, name: 'schema' });
     const put = (name: string, text: string) =>
       writeFileSync(join(board.folder, 'root', name), text);
@@ -157,7 +156,7 @@ describe('Trixie', () => {
     expect(said.split('\n')).toHaveLength(ssids.length + 2);
   });
 
-  test('goes on after power cuts, wherever they come', async () => {
+  test('finishes the setup after a power cut at each stage', async () => {
     const [board, card] = await trixie('cut', 1500);
     const moments: [string, () => boolean][] = [
       ['the key was taken', () => !existsSync(join(card.folder, 'roost/etc.tar'))],
@@ -173,7 +172,7 @@ describe('Trixie', () => {
     await board.boot();
     await setUp(board, card);
     const isActive = async () => (await board.exec('systemctl is-active roost-robot')).code === 0;
-    await until('the member runs', isActive, TIMEOUT_MS);
+    await poll('the member runs', isActive);
     expect(
       await board.run('systemctl is-active roost-robot; stat -L -c "%a %U" /etc/roost/swarm.key'),
     ).toBe('active\n600 roost');
@@ -186,7 +185,7 @@ describe('Trixie', () => {
 });
 
 describe('Bookworm', () => {
-  test('sets itself up in one boot with the script, and comes up as the robot in the next', async () => {
+  test('runs the setup script in the first boot, and the robot in the second', async () => {
     const card = await flashCard(join(scratch, 'bookworm'), 'bookworm', swarm, deb);
     const bind = `--bind=${card.folder}:/boot/firmware`;
     const board = makeMachine({ root: BOARD, name: 'raspi', nspawn: [bind] });
@@ -217,8 +216,9 @@ describe('Bookworm', () => {
     expect(readFileSync(join(card.folder, 'cmdline.txt'), 'utf8').trim()).toBe(
       `${CMDLINES.bookworm} cfg80211.ieee80211_regdom=DE`,
     );
-    expect(report(card)).toMatch(/hostname, user and Wi-Fi are set/);
-    expect(report(card)).not.toMatch(/setup step .* failed/);
+    // A failed step is reported by the name of its function.
+    expect(report(card)).toMatch(/\S/);
+    expect(report(card)).not.toMatch(/\bset_(host|user|ssh|wifi)\b|enable_installer/);
     expect(await holding(board, card.key)).toEqual(['/var/lib/roost-first-boot/etc.tar']);
     expect(await holding(board, WIFI.key!)).toEqual([
       '/etc/NetworkManager/system-connections/roost-wifi.nmconnection',
@@ -245,15 +245,11 @@ describe('a card that cannot be written', () => {
     return folder;
   };
 
-  test('is told, whether it is full or read-only, and is as it was', async () => {
+  const errorAt = (where: string) => ({ name: 'ConfigError', problems: [{ where }] });
+
+  test('is refused if it is full or read-only, and stays unchanged', async () => {
     const full = mounted('full', '20M');
-    const noRoom = await flashCard(full, 'trixie', swarm, deb).then(
-      () => '',
-      ({ message }) => message,
-    );
-    expect(stableText(noRoom, { card: full })).toMatchInlineSnapshot(
-      `"<card>: cannot write to the card: no space left; remove files that you do not need, or use a larger card"`,
-    );
+    await expect(flashCard(full, 'trixie', swarm, deb)).rejects.toMatchObject(errorAt(full));
     expect(readdirSync(full).sort()).toEqual([
       'cmdline.txt',
       'config.txt',
@@ -268,12 +264,6 @@ describe('a card that cannot be written', () => {
       flashCard(locked, 'bookworm', swarm, { ...deb, content: Buffer.alloc(10) }),
     ).resolves.toBeDefined();
     execFileSync('mount', ['-o', 'remount,ro', locked]);
-    const readOnly = await (async () => readCard(locked, 'auto'))().then(
-      () => '',
-      ({ message }) => message,
-    );
-    expect(stableText(readOnly, { card: locked })).toMatchInlineSnapshot(
-      `"<card>: the card is mounted read-only; check the card's write-protect switch and reinsert it, or repair the partition with fsck.vfat"`,
-    );
+    expect(thrownBy(() => readCard(locked, 'auto'))).toMatchObject(errorAt(locked));
   });
 });

@@ -5,7 +5,6 @@
  */
 
 import { execFileSync } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -47,7 +46,13 @@ done
 
 const BOARD = 'firmware/system';
 
-export function tinyRelease(parent: string, version: string, does: Does = 'runs'): FakeRelease {
+/** `ballast` is the content of a file that makes the release take longer to copy. */
+export function tinyRelease(
+  parent: string,
+  version: string,
+  does: Does = 'runs',
+  ballast = '',
+): FakeRelease {
   const units = Object.fromEntries(
     ['robot', 'pad', 'monitor']
       .map((role) => `systemd/roost-${role}.service`)
@@ -56,8 +61,6 @@ export function tinyRelease(parent: string, version: string, does: Does = 'runs'
       }),
   );
   const notify = readFileSync(join(BOARD, 'systemd/notify.pl'), 'utf8');
-  // Something that takes a moment to write, and another moment to send.
-  const ballast = randomBytes(6_000_000).toString('base64');
   return makeFakeRelease(parent, {
     version,
     files: {
@@ -67,6 +70,15 @@ export function tinyRelease(parent: string, version: string, does: Does = 'runs'
       'systemd/notify.pl': notify,
       ...units,
     },
+  });
+}
+
+/** A tiny firmware cannot become unhealthy by itself, so a trial need not watch it for five seconds. */
+export function shortenTrials(machine: Machine): void {
+  const folder = join(machine.folder, 'etc/systemd/system/roost-trial.service.d');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'stay.conf'), '[Service]\nEnvironment=ROOST_STAY_S=1\n', {
+    flush: true,
   });
 }
 

@@ -6,19 +6,18 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { ROOST } from '../../bin/run-roost.ts';
 import type { TraceLine } from '../../integration/processes/judge.ts';
 import { type RunningProcess, run } from '../../integration/processes/run.ts';
 import { Traces } from '../../integration/processes/traces.ts';
 import { debuggerUrl, evaluateAt } from '../../support/inspector.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
 import { makeMachine } from './machine.ts';
+import { poll, TIMEOUT_MS } from './poll.ts';
 import { realRelease } from './release.ts';
 
-const roost = join(import.meta.dirname, '../../../bin/main.ts');
 const scratch = scratchFolder();
-const WITHIN_MS = 60_000;
 const WATCHDOG_SEC = 10;
 /** As in the description of the units: how exposed a service may be, of 10. */
 const MAX_EXPOSURE = 2;
@@ -35,7 +34,7 @@ const show = (unit: string, property: string) =>
   board.run(`systemctl show --value -p ${property} ${unit}`);
 const health = async () => (await board.exec('cat /run/roost/health')).stdout;
 const hasHealth = (line: string) =>
-  until(`health says ${line}`, async () => (await health()).includes(`${line}\n`), WITHIN_MS);
+  poll(`health says ${line}`, async () => (await health()).includes(`${line}\n`));
 /** Its process id while it is ready; null otherwise. */
 async function readyPid(unit: string): Promise<string | null> {
   const state = await show(unit, 'ActiveState');
@@ -49,7 +48,7 @@ async function untilReady(unit: string, but: string | null = null): Promise<stri
     pid = await readyPid(unit);
     return pid !== null && pid !== but;
   };
-  await until(`${unit} is ready`, isReady, WITHIN_MS).catch(async (error: Error) => {
+  await poll(`${unit} is ready`, isReady).catch(async (error: Error) => {
     throw new Error(`${error.message}: ${(await board.exec(`systemctl status ${unit}`)).stdout}`);
   });
   return pid!;
@@ -59,7 +58,7 @@ async function untilReady(unit: string, but: string | null = null): Promise<stri
 async function turnInCircle(pid: string): Promise<void> {
   await board.run(`kill -USR1 ${pid}`);
   const log = () => board.run(`journalctl -q -o cat _PID=${pid}`);
-  await until('it listens for a debugger', async () => debuggerUrl(await log()) !== null);
+  await poll('it listens for a debugger', async () => debuggerUrl(await log()) !== null);
   await evaluateAt(debuggerUrl(await log())!, 'for (;;);', 200);
 }
 
@@ -121,7 +120,7 @@ pads:
 `;
 }
 
-test('what Node.js made of the member is there for its starts, and nobody but root can change it', async () => {
+test('the member uses its compile cache and compiled configuration, which only root can change', async () => {
   const count = (which: string) =>
     board.run(`find /opt/roost/current/cache -type f ${which} | wc -l`).then(Number);
   expect(await count('')).toBeGreaterThan(10);
@@ -133,13 +132,11 @@ test('what Node.js made of the member is there for its starts, and nobody but ro
   expect(await board.run('ls /opt/roost/current/cache')).toMatch(
     new RegExp(`^v[0-9.]+-.*-${user}$`, 'm'),
   );
-  const units = '-u roost-robot';
-  expect(await board.run(`journalctl -q -o cat ${units}`)).not.toContain(
-    'loading the swarm file instead',
-  );
+  // A member that cannot use the compiled configuration logs a warning with its path.
+  expect(await board.run('journalctl -q -o cat -u roost-robot')).not.toContain('compiled.json');
 });
 
-test('robot and monitor are ready after the boot, though there is no broker', async () => {
+test('the robot and the monitor become ready after a boot without a broker', async () => {
   await board.reboot();
   const pid = await untilReady('roost-robot');
   await untilReady('roost-monitor');
@@ -156,9 +153,9 @@ test('robot and monitor are ready after the boot, though there is no broker', as
   say('the unit of the pad does nothing on the board of a robot');
 });
 
-describe('closed in', () => {
+describe('the sandbox', () => {
   test.each(['robot', 'pad', 'monitor'])(
-    'roost-%s is exposed to 2.0 of 10 at most',
+    'gives roost-%s an exposure score of at most 2.0',
     async (name) => {
       const text = await board.run(`systemd-analyze security --no-pager roost-${name}.service`);
       const score = Number(/Overall exposure level for \S+: ([\d.]+)/.exec(text)?.[1]);
@@ -168,7 +165,7 @@ describe('closed in', () => {
     },
   );
 
-  test('its own state is all that the member can write, and it has no power over the system', async () => {
+  test('lets the member write only its own state, without any capability', async () => {
     const pid = await untilReady('roost-robot');
     const status = await board.run(`cat /proc/${pid}/status`);
     expect(status).toMatch(/^CapEff:\t0+$/m);
@@ -187,12 +184,12 @@ describe('closed in', () => {
   });
 });
 
-describe('started again', () => {
+describe('systemd restarts', () => {
   async function broken(what: string, unit: string, harm: (pid: string) => Promise<unknown>) {
     const before = await untilReady(unit);
     const sinceMs = performance.now();
     await harm(before);
-    await until(`${unit} is gone`, async () => (await show(unit, 'MainPID')) !== before, WITHIN_MS);
+    await poll(`${unit} is gone`, async () => (await show(unit, 'MainPID')) !== before);
     await untilReady(unit, before);
     // Until the journal has caught up, its last result is that of the test before.
     const result = await board.run(
@@ -208,7 +205,7 @@ describe('started again', () => {
     expect(await broken('kill -9', 'roost-robot', kill('KILL'))).toContain("'signal'");
   });
 
-  test('a member and a monitor that were stopped in their tracks', async () => {
+  test('a member and a monitor that were frozen by SIGSTOP', async () => {
     const units = ['roost-robot', 'roost-monitor'];
     const results = await Promise.all(
       units.map((unit) => broken(`SIGSTOP of ${unit}`, unit, kill('STOP'))),
@@ -216,44 +213,47 @@ describe('started again', () => {
     for (const result of results) expect(result).toContain("'watchdog'");
   });
 
-  test('a member that turns in a circle', async () => {
+  test('a member in an endless loop', async () => {
     const result = await broken('endless loop', 'roost-robot', turnInCircle);
     expect(result).toContain("'watchdog'");
   });
 });
 
-describe('no crash loop, so the guard leaves the firmware alone', () => {
+describe('the guard does not roll back', () => {
   const deployment = () => board.run('readlink /opt/roost/current');
 
-  test('started by hand very often', async () => {
-    await set('roost-robot.service', 'z', '[Unit]\nStartLimitBurst=3\n');
+  /** Runs `act`, and waits until the guard has handled the failure of the unit with this result. */
+  async function failWith(result: string, act: () => Promise<unknown>): Promise<void> {
+    const count = async (match: string) =>
+      Number(await board.run(`journalctl -q -o cat ${match} | wc -l`));
+    const failures = () => count(`UNIT=roost-robot.service UNIT_RESULT=${result}`);
+    const guardRuns = () => count('UNIT=roost-rollback.service JOB_RESULT=done');
+    await board.run('journalctl --sync');
+    const before = { failures: await failures(), guardRuns: await guardRuns() };
+    await act();
+    await poll(`the result ${result}`, async () => (await failures()) > before.failures);
+    await poll('the guard has run', async () => (await guardRuns()) > before.guardRuns);
+  }
+
+  test('after manual restarts that reach the start limit', async () => {
+    await set('roost-robot.service', 'z', '[Unit]\nStartLimitBurst=3\nStartLimitIntervalSec=1h\n');
     const before = await deployment();
-    await board.exec('for i in 1 2 3 4; do systemctl restart roost-robot; done');
-    const said = () => board.run('journalctl -q -o cat -u roost-rollback');
-    await until(
-      'the guard looks',
-      async () => (await said()).includes('repeated manual restarts'),
-      WITHIN_MS,
+    await failWith('start-limit-hit', () =>
+      board.exec('for i in 1 2 3 4; do systemctl restart roost-robot; done'),
     );
     await untilReady('roost-robot');
     expect(await deployment()).toBe(before);
     say('restarted four times by hand: it goes on');
   });
 
-  test('killed since it did not stop in time', async () => {
+  test('after a stop that timed out', async () => {
     await set('roost-robot.service', 'z', '[Service]\nTimeoutStopSec=2\n');
     await board.run('systemctl reset-failed roost-robot; systemctl restart roost-robot');
     const pid = await untilReady('roost-robot');
     const before = await deployment();
     // A stopped one would go on: systemd sends SIGCONT after SIGTERM.
     await turnInCircle(pid);
-    await board.run('systemctl stop roost-robot');
-    const said = () => board.run('journalctl -q -o cat -u roost-rollback');
-    await until(
-      'the guard looks',
-      async () => (await said()).includes('did not stop in time and was killed'),
-      WITHIN_MS,
-    );
+    await failWith('timeout', () => board.run('systemctl stop roost-robot'));
     expect(await deployment()).toBe(before);
     expect(await show('roost-robot', 'ActiveState')).not.toBe('active');
     say('hung and told to stop: killed, and it stays stopped');
@@ -262,11 +262,11 @@ describe('no crash loop, so the guard leaves the firmware alone', () => {
   });
 });
 
-test('a state that cannot be saved is trouble, and the journal says where and how to mend it', async () => {
+test('a read-only state directory gives store=trouble, and the journal names the file', async () => {
   await set('roost-robot.service', 'read-only', '[Service]\nReadOnlyPaths=/var/lib/roost\n');
   await board.run('systemctl restart roost-robot');
   await hasHealth('store=trouble');
-  await until('the journal tells', async () => (await errors()) !== '', WITHIN_MS);
+  await poll('the journal tells', async () => (await errors()) !== '');
   const line = await errors();
   say(`read-only state: ${line}`);
   expect(line).toMatch(/\/var\/lib\/roost\/r1\.state.*EROFS/);
@@ -283,13 +283,12 @@ test('a state that cannot be saved is trouble, and the journal says where and ho
   }
 });
 
-test('a robot that is told to stop leaves the pad first', async () => {
+test('a charging robot leaves the pad before its service stops', async () => {
   await broker.restart();
   const trace = join(scratch, 'p1.ndjson');
   others = ['robot r2', 'pad p1'].map((who) =>
     run(who, [
-      process.execPath,
-      roost,
+      ROOST,
       ...who.split(' '),
       '-c',
       join(scratch, 'etc/swarm.yaml'),
@@ -303,9 +302,9 @@ test('a robot that is told to stop leaves the pad first', async () => {
   traces.follow(trace);
   onTestFinished(() => traces.close());
   const admits = ({ event, robot }: TraceLine) => event === 'admit' && robot === 'r1';
-  await traces.line('the pad admits r1', admits, 0, WITHIN_MS);
+  await traces.line('the pad admits r1', admits, 0, TIMEOUT_MS);
   const status = () => show('roost-robot', 'StatusText');
-  await until('it charges', async () => (await status()).startsWith('charging;'), WITHIN_MS);
+  await poll('it charges', async () => (await status()).startsWith('charging;'));
   say(`systemctl status: ${await status()}`);
   const sinceMs = performance.now();
   await board.run('systemctl stop roost-robot');
@@ -313,7 +312,7 @@ test('a robot that is told to stop leaves the pad first', async () => {
   expect(await show('roost-robot', 'Result')).toBe('success');
   const frees = ({ event, robot, reason }: TraceLine) =>
     event === 'release' && robot === 'r1' && reason === 'released';
-  await traces.line('the pad is free', frees, 0, WITHIN_MS);
+  await traces.line('p1 releases r1', frees, 0, TIMEOUT_MS);
   say(`left the pad and ended in ${seconds} s`);
   expect(await health()).toBe('');
 });

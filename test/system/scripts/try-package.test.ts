@@ -4,7 +4,9 @@ import { expect, it } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
-it('installs as users install it, and starts', { timeout: 600_000 }, () => {
+it('the package and a checkout install and start in each of five ways', {
+  timeout: 600_000,
+}, () => {
   // As typed in a shell: npm and vitest have put settings and programs of their own into this environment.
   const PATH = process.env.PATH!.split(':').filter((folder) => !folder.includes('node_modules'));
   const shell = Object.entries(process.env).filter(
