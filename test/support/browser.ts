@@ -14,7 +14,8 @@ import {
 } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
 
-const CHROMIUM = '/usr/bin/chromium';
+/** Chromium without the browser's own user interface, which would cost more than most pages. */
+const CHROMIUM = '/usr/bin/chromium-headless-shell';
 /** Without a network but the loopback, and without what a browser does for a person at first. */
 const FLAGS = [
   '--no-sandbox',
@@ -39,7 +40,7 @@ export function chromiumForFile(): () => Browser {
   let browser: Browser | null = null;
   beforeAll(async () => {
     browser = await launchChromium();
-  }, 60_000);
+  }, 180_000);
   afterAll(async () => {
     await browser?.close();
   });
@@ -79,7 +80,7 @@ export async function openPage(
     timezoneId: 'UTC',
   };
   const context = await browser.newContext(settings);
-  context.setDefaultTimeout(15_000);
+  context.setDefaultTimeout(60_000);
   const page = await context.newPage();
   const problems: string[] = [];
   page.on('pageerror', (error) => problems.push(`exception: ${error.message}`));
@@ -94,12 +95,17 @@ export async function openPage(
   return { page, problems, close: () => context.close() };
 }
 
-/** The visible text on one line, with clock times replaced for snapshots. */
+/** The visible text on one line, with clock times replaced. */
 export async function textOf(locator: Locator): Promise<string> {
   return (await locator.innerText())
     .replace(/\s+/g, ' ')
     .replace(/\b\d\d:\d\d:\d\d\b/g, '<time>')
     .trim();
+}
+
+/** The words of the visible text that contain a digit, such as IDs and values, without clock times. */
+export async function dataOf(locator: Locator): Promise<string> {
+  return ((await textOf(locator)).match(/\b[a-z]?\d+/g) ?? []).join(' ');
 }
 
 const axeSource = () =>

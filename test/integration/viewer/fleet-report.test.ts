@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { robots, writeSwarm } from '../../bin/commands/sim/swarm-files.ts';
-import { roostHere } from '../../bin/roost-here.ts';
+import { roost } from '../../bin/run-roost.ts';
 import { axeFindings, chromiumForFile, openPage, picture } from '../../support/browser.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -24,14 +24,12 @@ test.each([
       charging: { schedule },
     });
     const file = join(folder, `${count}.html`);
-    expect((await roostHere(['sim', '-c', config, '--for', time, '--report', file])).code).toBe(0);
+    expect((await roost(['sim', '-c', config, '--for', time, '--report', file])).code).toBe(0);
     const { page, problems, close } = await openPage(chromium(), pathToFileURL(file).href);
     onTestFinished(close);
     await page.getByRole('application').waitFor();
     expect(await page.locator('.chart.battery:visible').count()).toBe(charts);
-    expect(await page.getByRole('region', { name: 'Recommended changes' }).count()).toBe(
-      count === 3 ? 0 : 1,
-    );
+    expect(await page.locator('#advice').count()).toBe(count === 3 ? 0 : 1);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
       await picture(page, `fleet-${count}-${colorScheme}`);

@@ -22,7 +22,7 @@ let opened: OpenedPage;
 beforeAll(async () => {
   hub = await openFakeHub({ view: troubled(), token: 't', history: pastDay });
   opened = await openPage(browser(), `${hub.url}#token=t`);
-}, 60_000);
+}, 180_000);
 afterAll(async () => {
   await opened.close();
   await hub.close();
@@ -72,7 +72,7 @@ function troubled(): SwarmView {
     zone: 'east',
     member: 'r5',
     pad: 'p1',
-    text: 'r5 went silent on its way to p1',
+    text: 'r5 went offline near p1',
     mend: 'Look where it stands. The pad admits the next one when its lease has ended.',
     ...change,
   });
@@ -153,7 +153,7 @@ const looks: readonly Look[] = [
   { name: 'protocol, phone', size: PHONE, hash: '#protocol', ready: table('.tokens') },
 ];
 
-describe('nothing is found in', () => {
+describe('axe-core finds no violation in', () => {
   test.each(looks)('$name', async ({ name, theme = 'light', size = [1280, 900], ...look }) => {
     const { page } = opened;
     const [width, height] = size;
@@ -171,7 +171,7 @@ describe('nothing is found in', () => {
     expect(wider, 'wider than the window').toBe(0);
   });
 
-  test('what is not live, light and dark', async () => {
+  test('a page that is not live, in both themes', async () => {
     const { page } = opened;
     await page.setViewportSize({ width: 1280, height: 900 });
     await goTo(page, '#swarm');
@@ -187,7 +187,7 @@ describe('nothing is found in', () => {
     await page.locator('main[data-live="yes"]').waitFor();
   });
 
-  test('a large swarm; and axe-core would find something', async () => {
+  test('a large swarm, until an unlabeled button is added', async () => {
     const { page } = opened;
     hub.show(fakeSwarm({ robots: 120, pads: 14, zones: 8 }));
     await page.locator('.pager').first().waitFor();

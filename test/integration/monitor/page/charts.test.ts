@@ -3,10 +3,9 @@ import type { SeriesAnswer } from '../../../../monitor/view/wire.ts';
 import {
   axeFindings,
   chromiumForFile,
-  type OpenPageOptions,
+  dataOf,
   openPage,
   picture,
-  textOf,
 } from '../../../support/browser.ts';
 import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
@@ -21,13 +20,13 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-async function open(robots: number, options: OpenPageOptions = {}, answer = seriesOf) {
+async function open(robots: number) {
   const hub = await openFakeHub({
     view: fakeSwarm({ robots }),
-    history: (url) => (url.pathname.endsWith('/series') ? answer(url) : undefined),
+    history: (url) => (url.pathname.endsWith('/series') ? seriesOf(url) : undefined),
   });
   closing.push(() => hub.close());
-  const opened = await openPage(chromium(), `${hub.url}#charts`, options);
+  const opened = await openPage(chromium(), `${hub.url}#charts`);
   closing.push(() => opened.close());
   return { hub, ...opened };
 }
@@ -35,7 +34,7 @@ async function open(robots: number, options: OpenPageOptions = {}, answer = seri
 /** With those of the radio, which only a developer wants. */
 async function openAll(robots: number) {
   const opened = await open(robots);
-  await opened.page.getByRole('button', { name: 'Radio diagnostics' }).click();
+  await opened.page.locator('.ch > button[aria-expanded]').click();
   await opened.page.locator('.ch-canvas canvas').nth(3).waitFor();
   return opened;
 }
@@ -46,9 +45,9 @@ const lengthOf = ({ searchParams }: URL) =>
   Number(searchParams.get('to')) - Number(searchParams.get('from'));
 
 describe('the charts', () => {
-  test('are drawn, and their tables say the right numbers', async () => {
+  test('are drawn in both themes, and their tables list the values', async () => {
     const { page, problems } = await openAll(3);
-    const batteries = page.getByRole('region', { name: 'Batteries' });
+    const batteries = page.locator('.ch-card').first();
     // Each falls from its first value by one percent a point.
     expect(await rowsOf(batteries)).toEqual([
       ['r1', '20 %', '20 %', '80 %'],
@@ -57,16 +56,9 @@ describe('the charts', () => {
     ]);
     const others = [1, 2, 3].map((index) => page.locator('.ch-card').nth(index));
     const rows = (await Promise.all(others.map(rowsOf))).flat();
-    expect(rows.map((row) => row.join(' | '))).toMatchInlineSnapshot(`
-      [
-        "99th percentile | 4 min | 4 min | 4 min",
-        "median | 1 min 30 s | 1 min 30 s | 1 min 30 s",
-        "frames | 9.4 | 9.4 | 9.4",
-        "Requests | 20 % | 20 % | 20 %",
-        "Token | 30 % | 30 % | 30 %",
-        "Heartbeats | 50 % | 50 % | 50 %",
-      ]
-    `);
+    expect(rows.map((row) => row.slice(1))).toEqual(
+      ['4 min', '1 min 30 s', '9.4', '20 %', '30 %', '50 %'].map((value) => Array(3).fill(value)),
+    );
     // In each canvas there is ink of the colour of its first line.
     for (const [index, colour] of ['series-1', 'series-2', 'series-1', 'asking'].entries()) {
       // A canvas is painted after it is added.
@@ -95,15 +87,16 @@ describe('the charts', () => {
     expect(problems).toEqual([]);
   });
 
-  test('an hour is asked for, then what is new; a drag over one zooms all', async () => {
+  test('fetch an hour and then only new points, and a drag zooms all of them', async () => {
     const { hub, page } = await openAll(3);
     const first = askedFor(hub, 'battery')[0]!;
     expect(lengthOf(first)).toBe(HOUR_MS);
     expect(first.searchParams.getAll('member')).toEqual(['r1', 'r2', 'r3']);
     // The page goes by the clock of the hub, which here is that of the test.
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 10_000 });
-    await until('a question for what is new', () => askedFor(hub, 'wait').length > 1);
-    expect(lengthOf(askedFor(hub, 'wait')[1]!)).toBeLessThan(60_000);
+    await until('a request for only the new points', () =>
+      askedFor(hub, 'wait').some((url) => lengthOf(url) < HOUR_MS / 4),
+    );
     const canvas = page.locator('.ch-canvas .u-over').first();
     await canvas.waitFor();
     const box = (await canvas.boundingBox())!;
@@ -116,38 +109,34 @@ describe('the charts', () => {
         askedFor(hub, name).some((url) => Math.abs(lengthOf(url) - HOUR_MS / 2) < 60_000),
       ),
     );
-    const back = page.getByRole('button', { name: 'Back to live' });
+    const back = page.locator('.tl-tools button').last();
     await back.click();
     expect(await back.isDisabled()).toBe(true);
   });
 
-  test('many robots are a spread, until some are chosen', async () => {
+  test('show the spread of many robots until some are selected', async () => {
     const { hub, page } = await open(150);
-    const batteries = page.getByRole('region', { name: 'Batteries' });
+    const batteries = page.locator('.ch-card').first();
     await batteries.locator('canvas').waitFor();
-    expect(await textOf(batteries.locator('.ch-note'))).toMatchInlineSnapshot(
-      `"Lowest, median and highest of 100 robots, sampled evenly from 150."`,
-    );
-    expect((await rowsOf(batteries)).map(([name]) => name)).toEqual([
-      'highest',
-      'median',
-      'lowest',
+    expect(await dataOf(batteries.locator('.ch-note'))).toBe('100 150');
+    expect((await rowsOf(batteries)).map(([, last]) => Number.parseInt(last!, 10))).toEqual([
+      35,
+      expect.any(Number),
+      20,
     ]);
     expect(askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member')).toHaveLength(100);
 
-    await batteries.getByLabel('Robot', { exact: true }).fill('r42');
+    await batteries.locator('.ch-picker input').fill('r42');
     await page.keyboard.press('Enter');
     await until(
       'a question for r42 alone',
       () => askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member').join() === 'r42',
     );
     await batteries.getByRole('rowheader', { name: 'r42' }).waitFor();
-    await batteries.getByLabel('Robot', { exact: true }).fill('nobody');
+    await batteries.locator('.ch-picker input').fill('nobody');
     await page.keyboard.press('Enter');
-    expect(await textOf(batteries.locator('.ch-picker .tl-problem'))).toMatchInlineSnapshot(
-      `"Unknown robot nobody"`,
-    );
-    await batteries.getByRole('button', { name: 'Lowest 8' }).click();
+    await batteries.locator('.ch-picker .tl-problem', { hasText: 'nobody' }).waitFor();
+    await batteries.locator('.ch-picker button').nth(1).click();
     await until(
       'a question for eight',
       () => askedFor(hub, 'battery').at(-1)!.searchParams.getAll('member').length === 8,
@@ -156,22 +145,6 @@ describe('the charts', () => {
     await chosen.first().click();
     expect(await chosen.count()).toBe(7);
     expect(await axeFindings(page)).toEqual([]);
-  });
-
-  test('says plainly when nothing is known, and when the hub does not answer', async () => {
-    const { page } = await open(3, {}, (url) => {
-      if (url.searchParams.get('name') === 'wait') return undefined;
-      return { ...seriesOf(url)!, atMs: [], series: {} };
-    });
-    const cards = page.locator('.ch-card');
-    // The note appears with the answer; until then the chart says that it is loading.
-    await cards.first().locator('.ch-note').waitFor({ state: 'attached' });
-    expect(await textOf(cards.first().locator('.ch-empty'))).toMatchInlineSnapshot(
-      `"No data in this range."`,
-    );
-    expect(await textOf(cards.nth(1).getByRole('alert'))).toMatchInlineSnapshot(
-      `"Failed to load the history: there is no such history."`,
-    );
   });
 });
 

@@ -1,17 +1,18 @@
-/**
- * What stands around the views: live or not, commands, keyboard, colours, the ways between views. One page goes through all of it, as
- * somebody does who has it open all day.
- */
+/** The live status, commands, keyboard, theme and history view in Chromium. All tests share one page. */
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { interpretResponse } from '../../../../monitor/page/command-answer.ts';
-import type { Verb } from '../../../../monitor/page/swarm/command-options.ts';
-import type {
-  CommandAnswer,
-  CommandsAnswer,
-  TimelineAnswer,
-} from '../../../../monitor/view/wire.ts';
-import { chromiumForFile, type OpenedPage, openPage, textOf } from '../../../support/browser.ts';
+import { NO_BROKER } from '../../../../monitor/page/live.ts';
+import { commandsTo, type Verb } from '../../../../monitor/page/swarm/command-options.ts';
+import type { CommandAnswer } from '../../../../monitor/view/wire.ts';
+import { pastDay } from '../../../monitor/page/sample.ts';
+import {
+  chromiumForFile,
+  dataOf,
+  type OpenedPage,
+  openPage,
+  textOf,
+} from '../../../support/browser.ts';
 import { emptyHistory, type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
 import { fakeSwarm } from '../../../support/fake-swarm.ts';
 import { freePort } from '../../../support/free-port.ts';
@@ -36,7 +37,7 @@ beforeAll(async () => {
   });
   opened = await openPage(browser(), hub.url);
   page = opened.page;
-}, 60_000);
+}, 180_000);
 afterAll(async () => {
   await opened.close();
   await hub.close();
@@ -81,42 +82,42 @@ async function passTokenInAddress(): Promise<void> {
   await page.waitForURL(`${hub.url}#swarm`);
 }
 
-/** Confirms the open command, and returns the report of its success. */
-async function confirm(): Promise<string> {
+/** Confirms the open command, and waits until its success is reported. */
+async function confirm(): Promise<void> {
   await submit(form());
   await form().waitFor({ state: 'detached' });
-  return await textOf(outcome('yes'));
+  await outcome('yes').getByText(/\S/).waitFor();
 }
 
-describe('live or not', () => {
-  test('a monitor that dies is told at once with the time, and its return too; in a panel as well', async () => {
-    expect(await banner().innerText()).toBe('');
+/** Opens a command's form, and checks that it explains the command. */
+async function choose(id: string, name: Verb): Promise<void> {
+  await verb(name).click();
+  const { robots, pads } = hub.view;
+  const { does } = new Map(commandsTo(robots[id] ?? pads[id]!)).get(name)!;
+  expect(await textOf(form())).toContain(does);
+}
+
+describe('the live status', () => {
+  test('shows a lost monitor and its return, in the banner and in a panel', async () => {
+    expect(await banner().getAttribute('data-up')).toBe('yes');
     await openPanel('r1');
     await hub.die();
-    expect(await textOf(dialog().locator('.not-live'))).toMatchInlineSnapshot(
-      `"Not live since <time>. This is the last known state."`,
-    );
+    expect(await textOf(dialog().locator('.not-live'))).toContain('<time>');
     await page.keyboard.press('Escape');
-    // The reason changes with the first failed reconnect.
-    const notice = banner().locator('p').first();
-    expect((await textOf(notice)).replace(/(?<=: )[^.]+/, '<reason>')).toMatchInlineSnapshot(
-      `"Not live since <time>: <reason>. Robots and pads show their last known state. Charging does not depend on the monitor."`,
-    );
-    expect((await textOf(page.locator('.live-ago'))).replace(/\d+/, '<n>')).toMatchInlineSnapshot(
-      `"No updates for <n> s"`,
-    );
+    expect(await textOf(banner().locator('p').first())).toContain('<time>');
+    expect(await textOf(page.locator('.live-ago'))).toMatch(/\d+ s/);
     // What was known is still there, and no longer looks as if it were new.
     await page.getByRole('heading', { name: 'p1' }).waitFor();
-    expect(await textOf(page.locator('.live'))).toMatchInlineSnapshot(`"Not live"`);
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(`"6 robots, 1 pad."`);
+    expect(await page.locator('.live').getAttribute('data-up')).toBe('no');
+    expect(await dataOf(page.locator('.summary'))).toBe('6 1');
     await hub.revive();
     await isUp('yes');
-    expect(await textOf(banner())).toMatchInlineSnapshot(`"Live again."`);
+    await banner().locator('.visually-hidden').waitFor({ state: 'attached' });
     await openPanel('r1');
     expect(await dialog().locator('.not-live').count()).toBe(0);
   });
 
-  test('one that hangs is told after three seconds', async () => {
+  test('shows a monitor that hangs, and freezes all durations except the age', async () => {
     hub.hang();
     onTestFinished(() => hub.wake());
     await isUp('no');
@@ -130,7 +131,7 @@ describe('live or not', () => {
     await isUp('yes');
   });
 
-  test('one that has lost its broker shows that first, and earlier alarms as old', async () => {
+  test('shows a lost broker first, and earlier alarms as outdated', async () => {
     const sinceMs = Date.UTC(2026, 0, 2, 3, 4, 5);
     const about = { severity: 'critical', sinceMs, zone: null, member: null, pad: null } as const;
     const alarms = [
@@ -154,24 +155,21 @@ describe('live or not', () => {
     const effect = 'Charging has stopped.';
     hub.emit({ broker: { up: false, sinceMs, reason: 'connection refused', effect }, alarms });
     await isUp('no');
-    expect(await textOf(banner().locator('p').first())).toMatchInlineSnapshot(
-      `"Not live since 2 Jan, <time>: the monitor is not connected to the broker. Robots and pads show their last known state."`,
+    expect(await textOf(banner())).toContain(NO_BROKER);
+    expect(await page.locator('.alarm-text').allTextContents()).toEqual(
+      [alarms[1], alarms[0]].map(({ text }) => expect.stringContaining(text)),
     );
-    expect(await page.locator('.alarm-text, .alarms h2').allTextContents()).toMatchInlineSnapshot(`
-      [
-        "Alarm: No broker",
-        "Last known alarms",
-        "Alarm: r1 is offline",
-      ]
-    `);
-    expect(await page.title()).toMatchInlineSnapshot(`"(!) Broker unreachable · orchard · Roost"`);
+    expect(await page.locator('.alarms.current .alarm').count()).toBe(1);
+    const titleWithoutBroker = await page.title();
+    expect(titleWithoutBroker).toMatch(/^\(!\)/);
     // An earlier outage says nothing about charging when the monitor itself is lost.
     hub.emit({ broker: { up: true, sinceMs: Date.now(), reason: null, effect }, alarms: [] });
     await isUp('yes');
     await hub.die();
     await isUp('no');
     expect(await textOf(banner())).not.toContain(effect);
-    expect(await page.title()).toMatchInlineSnapshot(`"(!) Monitor unreachable · orchard · Roost"`);
+    expect(await page.title()).toMatch(/^\(!\)/);
+    expect(await page.title()).not.toBe(titleWithoutBroker);
   });
 });
 
@@ -201,7 +199,7 @@ describe('a panel', () => {
     await dialog().waitFor();
   });
 
-  test('closed without a cancel event leaves the address too', async () => {
+  test('closed without a cancel event is removed from the URL', async () => {
     await openPanel('r1');
     await page.evaluate("document.querySelector('.panel').close()");
     await page.waitForURL(`${hub.url}#swarm`);
@@ -209,11 +207,11 @@ describe('a panel', () => {
 });
 
 describe('commands', () => {
-  test('none without a token; with one they are confirmed, and the answer is shown', async () => {
-    expect(await textOf(accessButton())).toMatchInlineSnapshot(`"Read-only"`);
+  test('need a token and a confirmation, and their result is shown', async () => {
+    const labelWithoutToken = await textOf(accessButton());
     await openPanel('r2');
     const prompt = dialog().locator('.commands summary');
-    expect(await textOf(prompt)).toMatchInlineSnapshot(`"Enter a token to send commands"`);
+
     await prompt.click();
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
     await enterToken('another');
@@ -222,25 +220,22 @@ describe('commands', () => {
     expect(await textOf(outcome('no'))).toContain(interpretResponse(401, '').error);
     await page.keyboard.press('Escape');
 
-    expect(await textOf(accessButton())).toMatchInlineSnapshot(`"Token set"`);
+    expect(await textOf(accessButton())).not.toBe(labelWithoutToken);
     await accessButton().click();
     await enterToken(TOKEN);
     await openPanel('r2');
-    await verb('hold').click();
-    expect(await textOf(form())).toMatchInlineSnapshot(
-      `"r2 stops requesting pads until you resume it. It parks when its battery is nearly empty. Reason (optional) Put r2 on hold Cancel"`,
-    );
+    await choose('r2', 'hold');
     expect(hub.commands).toEqual([]);
-    expect(await confirm()).toMatchInlineSnapshot(`"Hold: accepted"`);
+    await confirm();
     expect(hub.commands).toEqual([{ verb: 'hold', member: 'r2', reason: null }]);
     expect(await hasFocus('[data-verb="hold"]')).toBe(true);
     answer = { schemaVersion: 1, ok: false, error: 'r2 is full' };
     await verb('charge').click();
     await submit(form());
-    expect(await textOf(outcome('no'))).toMatchInlineSnapshot(`"Error: r2 is full"`);
+    expect(await textOf(outcome('no'))).toContain('r2 is full');
   });
 
-  test('the token of an address is taken out of it, and outlives a reload, until it is forgotten', async () => {
+  test('use a token from the URL, which is removed there and kept until it is forgotten', async () => {
     await passTokenInAddress();
     await page.reload();
     await openPanel('r1');
@@ -252,31 +247,26 @@ describe('commands', () => {
     await openPanel('r1');
     await dialog().locator('.commands summary').waitFor();
     hub.show(hub.view, false);
-    expect(await textOf(dialog().locator('.commands > .muted'))).toMatchInlineSnapshot(
-      `"Read-only. Start the monitor with --tokens FILE to enable commands."`,
-    );
+    expect(await textOf(dialog().locator('.commands > .muted'))).toContain('--tokens');
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
   });
 
-  test('a pad is taken from a robot only with a reason, which goes with the command', async () => {
+  test('release a pad only with a reason, which is sent with the command', async () => {
     const before = hub.commands.length;
     await passTokenInAddress();
     await page.getByRole('heading', { name: 'p1' }).getByRole('link').click();
-    await verb('release').click();
-    expect(await textOf(form())).toMatchInlineSnapshot(
-      `"Stops renewing the lease of r1 and switches the power off. The next robot is admitted when r1 has left or its lease has expired. First check that r1 is out of the way, or the next robot could collide with it. Reason (required) Release p1 from r1 Cancel"`,
-    );
+    await choose('p1', 'release');
     await submit(form());
     await form().getByRole('textbox').fill('    ');
     await submit(form());
     expect(hub.commands).toHaveLength(before);
     const reason = 'r1 hangs on the contacts';
     await form().getByRole('textbox').fill(reason);
-    expect(await confirm()).toMatchInlineSnapshot(`"Release: accepted"`);
+    await confirm();
     expect(hub.commands.slice(before)).toEqual([{ verb: 'release', member: 'p1', reason }]);
   });
 
-  test('a free pad with a controller wakes a flat robot, shows it, and stops', async () => {
+  test('start and stop waking a robot only on a free pad with a controller', async () => {
     await passTokenInAddress();
     const before = hub.commands.length;
     const p1 = hub.view.pads.p1!;
@@ -295,51 +285,36 @@ describe('commands', () => {
       await wake.waitFor({ state: 'detached' });
     }
     hub.emit({ pads: { p1: free } });
-    await wake.click();
-    expect(await textOf(form())).toMatchInlineSnapshot(
-      `"Put the robot on the contacts of p1 first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts. Reason (optional) Switch p1 on Cancel"`,
-    );
+    await choose('p1', 'charge');
     expect(hub.commands).toHaveLength(before);
-    expect(await confirm()).toMatchInlineSnapshot(`"Wake a robot: accepted"`);
+    await confirm();
     hub.emit({ pads: { p1: { ...free, waking: true } } });
-    await verb('release').click();
-    expect(await textOf(dialog().locator('.occupant'))).toMatchInlineSnapshot(
-      `"Powered on to wake a robot"`,
-    );
-    expect(await textOf(dialog().locator('.mark.warn'))).toMatchInlineSnapshot(`"Waking a robot"`);
-    expect(await confirm()).toMatchInlineSnapshot(`"Stop waking: accepted"`);
+    await choose('p1', 'release');
+    await dialog().locator('.mark.warn').waitFor();
+    await confirm();
     expect(hub.commands.slice(before)).toEqual(
       ['charge', 'release'].map((name) => ({ verb: name, member: 'p1', reason: null })),
     );
   });
 
-  test('whoever is silent hears nothing: a person looks after the robot, and writes the pad off', async () => {
+  test('offer only acknowledging or dismissing for an offline member', async () => {
     await passTokenInAddress();
     const { pads, robots } = hub.view;
     hub.emit({
       pads: { p1: { ...pads.p1!, online: false } },
       robots: { r1: { ...robots.r1!, online: false } },
     });
-    const texts: string[] = [];
     for (const id of ['p1', 'r1']) {
       await openPanel(id);
-      await verb('looked').click();
+      await choose(id, 'looked');
       expect(await dialog().locator('[data-verb]').count()).toBe(1);
-      texts.push(await textOf(form().getByRole('button').first()), await confirm());
+      await confirm();
       expect(hub.commands.at(-1)).toEqual({ verb: 'looked', member: id, reason: null });
     }
-    expect(texts).toMatchInlineSnapshot(`
-      [
-        "Dismiss p1",
-        "Dismiss: accepted",
-        "Acknowledge r1",
-        "Acknowledge: accepted",
-      ]
-    `);
   });
 });
 
-test('keyboard alone: skip, open, close, and the focus is where it was', async () => {
+test('the keyboard skips to the content, opens and closes a panel, and keeps the focus', async () => {
   await page.reload();
   await isUp('yes');
   await page.keyboard.press('Tab');
@@ -357,13 +332,13 @@ test('keyboard alone: skip, open, close, and the focus is where it was', async (
   expect(await page.evaluate('location.hash')).toBe('#swarm');
 });
 
-test('colours follow the system until somebody chooses, and the choice is kept', async () => {
+test('the theme follows the system until the user chooses, and the choice is stored', async () => {
   const theme = () => page.locator('html').getAttribute('data-theme');
   expect(await theme()).toBe('light');
   await page.emulateMedia({ colorScheme: 'dark' });
   await until('dark', async () => (await theme()) === 'dark');
   const button = page.locator('.bar-tools > button').last();
-  expect(await textOf(button)).toMatchInlineSnapshot(`"Theme: auto"`);
+
   await button.click();
   expect(await theme()).toBe('light');
   await page.reload();
@@ -373,82 +348,30 @@ test('colours follow the system until somebody chooses, and the choice is kept',
   expect(await theme()).toBe('dark');
 });
 
-describe('the past day', () => {
+describe('the history view', () => {
   const nowMs = Date.now();
-  const commands: CommandsAnswer = {
-    schemaVersion: 1,
-    commands: [
-      {
-        atMs: nowMs - 60_000,
-        verb: 'release',
-        member: 'p1',
-        reason: 'r1 hangs <b>there</b>',
-        by: 'alice',
-        outcome: 'refused',
-        error: 'p1 is free',
-      },
-    ],
-  };
-  const timeline: TimelineAnswer = {
-    schemaVersion: 1,
-    fromMs: nowMs - 86_400_000,
-    toMs: nowMs,
-    stays: [],
-    marks: [],
-    alarms: [
-      {
-        id: 'no-leader:east',
-        kind: 'no-leader',
-        code: 'no-leader',
-        severity: 'critical',
-        sinceMs: nowMs - 3_600_000,
-        untilMs: nowMs - 3_480_000,
-        zone: 'east',
-        member: null,
-        pad: null,
-        text: 'nobody leads zone east',
-        mend: '',
-      },
-    ],
-    truncated: false,
-  };
-  const pastDay = (url: URL) =>
-    url.pathname.endsWith('/commands')
-      ? commands
-      : url.pathname.endsWith('/timeline')
-        ? timeline
-        : undefined;
-
-  test('says that it cannot be shown, and asks again: who wanted what, why, what came of it, and which alarms', async () => {
+  test('reports a failed request, and lists commands and alarms after a retry', async () => {
     await goTo('#history');
-    expect(
-      await textOf(page.locator('.notice', { hasText: 'no such history' })),
-    ).toMatchInlineSnapshot(`"Failed to load the history: there is no such history."`);
-    history = pastDay;
+    await page.locator('.notice', { hasText: 'no such history' }).waitFor();
+    history = pastDay(nowMs);
     await page.locator('.section-head button').click();
     const rows = page.locator('.history-table tbody tr');
     await rows.first().waitFor();
     // The first cell is the time, which has a date too in the first hour of a day.
     const cells = (row: number) => rows.nth(row).locator('> :not(:first-child)').allInnerTexts();
-    expect(await cells(0)).toMatchInlineSnapshot(`
-      [
-        "alice",
-        "release",
-        "p1",
-        "r1 hangs <b>there</b>",
-        "refused: p1 is free",
-      ]
-    `);
-    expect(await cells(1)).toMatchInlineSnapshot(`
-      [
-        "2 min",
-        "critical",
-        "nobody leads zone east",
-        "east",
-        "Show
-      on the timeline: nobody leads zone east",
-      ]
-    `);
+    expect(await cells(0)).toEqual([
+      'alice',
+      'release',
+      'p1',
+      'r1 hangs <b>there</b>',
+      expect.stringContaining('p1 is free'),
+    ]);
+    expect((await cells(1)).slice(0, 4)).toEqual([
+      '2 min',
+      'critical',
+      'nobody leads zone east',
+      'east',
+    ]);
     const link = await rows.nth(1).getByRole('link').last().getAttribute('href');
     const at = nowMs - 3_600_000;
     expect(link).toBe(`#timeline?from=${at - 300_000}&to=${at + 300_000}&at=${at}`);

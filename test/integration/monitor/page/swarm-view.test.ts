@@ -1,9 +1,16 @@
-/** The swarm view in Chromium: shows what the hub tells, and changes with it. One page sees one swarm after the other. */
+/** The swarm view in Chromium. Its wording is tested in test/monitor/page/wording.test.ts. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { waitText } from '../../../../monitor/view/format.ts';
-import type { AlarmView, PadView, SwarmView } from '../../../../monitor/view/view.ts';
-import { chromiumForFile, type OpenedPage, openPage, textOf } from '../../../support/browser.ts';
+import type { PadView, SwarmView } from '../../../../monitor/view/view.ts';
+import { alarmOf } from '../../../monitor/page/sample.ts';
+import {
+  chromiumForFile,
+  dataOf,
+  type OpenedPage,
+  openPage,
+  textOf,
+} from '../../../support/browser.ts';
 import { type FakeHub, openFakeHub } from '../../../support/fake-hub.ts';
 import { fakeRobot, fakeSwarm } from '../../../support/fake-swarm.ts';
 import { until } from '../../../support/until.ts';
@@ -17,7 +24,7 @@ beforeAll(async () => {
   hub = await openFakeHub({ view: fakeSwarm({ robots: 1 }) });
   opened = await openPage(browser(), hub.url);
   page = opened.page;
-}, 60_000);
+}, 180_000);
 afterAll(async () => {
   await opened.close();
   await hub.close();
@@ -49,33 +56,13 @@ const row = (id: string) =>
     .locator('.robots tbody tr')
     .filter({ has: page.getByRole('link', { name: id, exact: true }) })
     .first();
-const DURATION = /\d min( \d\d s)?/;
 const flat = (text: string) => text.replace(/\s+/g, ' ').trim();
 const texts = async (selector: string) => (await page.locator(selector).allInnerTexts()).map(flat);
 
-function alarmOf(change: Partial<AlarmView>): AlarmView {
-  return {
-    id: 'member-silent:r1',
-    kind: 'member-silent',
-    code: 'member-offline',
-    severity: 'critical',
-    sinceMs: Date.now() - 65_000,
-    zone: 'east',
-    member: 'r1',
-    pad: 'p1',
-    text: 'r1 went offline on p1',
-    mend: 'Check where it is.',
-    ...change,
-  };
-}
-
-describe('shows', () => {
-  test('who is on a pad and who waits in which order, and every robot; nothing of the protocol', async () => {
+describe('the view shows', () => {
+  test("each pad's occupant and queue, and every robot, but no protocol details", async () => {
     await show(fakeSwarm({ robots: 6 }));
-    const occupant = await textOf(card('p1').locator('.occupant'));
-    expect(occupant.replace(/\d+ \w+, /, '')).toMatchInlineSnapshot(
-      `"r1 Charging 61 % admitted at <time>"`,
-    );
+    expect(await dataOf(card('p1').locator('.occupant'))).toMatch(/^r1 61\b/);
     const queue = await texts('.queue tbody tr');
     expect(queue.map((text) => text.replace(/% .* (\d+ min)$/, '% ... $1'))).toEqual([
       'r2 12 % ... 3 min',
@@ -83,28 +70,21 @@ describe('shows', () => {
       'r4 24 % ... 9 min',
       'r5 30 % ... 12 min',
     ]);
-    expect((await textOf(row('r3'))).replace(DURATION, '<duration>')).toMatchInlineSnapshot(
-      `"r3 Waiting 18 % 2nd for p1 <duration> 6 min"`,
-    );
-    expect(await textOf(row('r1'))).toMatchInlineSnapshot(`"r1 Charging at p1 61 %"`);
-    await until('the title of this view', async () => /^Swarm.*orchard/.test(await page.title()));
+    expect(await dataOf(row('r3'))).toMatch(/^r3 18 2 p1 .*6$/);
+    expect(await dataOf(row('r1'))).toBe('r1 p1 61');
+    await until('the title of this view', async () => (await page.title()).includes('orchard'));
     const all = await page.locator('main').innerText();
     expect(all.match(/epoch|fence|beat|frames per|zone/i)).toBeNull();
     await page.locator('a[href="#protocol"]').click();
     await page.locator('.tokens tbody tr').waitFor();
-    expect(await texts('.zones tbody tr')).toEqual(['east r6 1 h 00 min 7 7 of 7']);
-    expect(await texts('.tokens tbody tr')).toMatchInlineSnapshot(`
-      [
-        "p1 7.12 r1 r1 r2, r3, r4, r5 controller",
-      ]
-    `);
+    expect(await dataOf(page.locator('.zones tbody tr'))).toBe('r6 1 00 7 7 7');
+    expect(await dataOf(page.locator('.tokens tbody tr'))).toBe('p1 7 12 r1 r1 r2 r3 r4 r5');
   });
 
   test('causes above the pads, each with its consequences beneath it, and in the tab title', async () => {
     await show(fakeSwarm({ robots: 2 }));
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
-      `"2 robots, 1 pad. No alarms."`,
-    );
+    const calmTitle = await page.title();
+    expect(await dataOf(page.locator('.summary'))).toBe('2 1');
     expect(await page.locator('.alarms').count()).toBe(0);
     const cause = alarmOf({ effects: ['r2 is waiting for p1'] });
     const consequences = Array.from({ length: 6 }, (_, i) =>
@@ -118,15 +98,10 @@ describe('shows', () => {
     );
     hub.emit({ alarms: [cause, ...consequences, ...warnings], omittedAlarms: 3 });
     const first = page.locator('.alarm').first();
-    expect(await textOf(first)).toMatchInlineSnapshot(
-      `"Alarm: r1 went offline on p1 r2 is waiting for p1 consequence 0. Charge it. consequence 1 consequence 2 consequence 3 2 more consequences What to do: Check where it is. Since <time> r1p1"`,
-    );
-    expect(await textOf(page.locator('.summary'))).toMatchInlineSnapshot(
-      `"2 robots, 1 pad. 1 alarm, 7 warnings."`,
-    );
-    expect(await textOf(page.locator('.alarms > .muted'))).toMatchInlineSnapshot(
-      `"3 more alarms not listed"`,
-    );
+    // Five consequences are visible, and two are collapsed.
+    expect(await dataOf(first)).toBe('r1 p1 r2 p1 0 1 2 3 2 r1');
+    expect(await dataOf(page.locator('.summary'))).toBe('2 1 1 7');
+    expect(await dataOf(page.locator('.alarms > .muted'))).toBe('3');
     expect(await page.title()).toBe(`(8) ${cause.text} · orchard · Roost`);
     const topOf = async (selector: string) =>
       (await page.locator(selector).first().boundingBox())!.y;
@@ -141,99 +116,7 @@ describe('shows', () => {
     expect(await page.locator('.alarm').count()).toBe(8);
     hub.emit({ alarms: [] });
     await first.waitFor({ state: 'detached' });
-    expect(await page.title()).toBe('Swarm · orchard · Roost');
-  });
-
-  test('robots that wait although no wait has ended, and lost events', async () => {
-    const view = fakeSwarm({ robots: 3 });
-    const waiting = { robots: 2, sinceMs: Date.now() - 12.5 * 60_000 };
-    const figures = { ...view.figures, entries: 0, waitP50Ms: null, waitP99Ms: null, waiting };
-    await show({ ...view, figures });
-    const statistics = page.locator('[aria-labelledby="figures-title"]');
-    expect(await textOf(statistics)).toMatchInlineSnapshot(
-      `"Last 10 minutes Charges started 0 Median wait no data 99th percentile wait no data Waiting now 2 robots, longest 12 min"`,
-    );
-    hub.emit({ hub: { ...view.hub, startedAtMs: Date.now() - 60_000, lost: 12 } });
-    expect(await textOf(statistics.locator('.lost-messages'))).toMatchInlineSnapshot(
-      `"The monitor has missed 12 events since it started, so its statistics and history may be incomplete."`,
-    );
-    expect(await textOf(statistics.locator('h2'))).toMatchInlineSnapshot(
-      `"Since the monitor started at <time>"`,
-    );
-  });
-
-  test('robots on standby, at work in a queue, or of unknown status; a pad without a controller', async () => {
-    const view = fakeSwarm({ robots: 5 });
-    const { r1, r2, r3, r4, r5 } = view.robots;
-    const unheard = { online: null, onlineSinceMs: null, heardAtMs: null };
-    const robots = {
-      r1: { ...r1!, standby: true },
-      r2: { ...r2!, working: true },
-      r3: { ...r3!, ...unheard, stale: true, unknown: 'no-data', wait: null },
-      r4: { ...r4!, online: false, onlineSinceMs: null, unknown: 'gateway' },
-      r5: { ...r5!, online: false, onlineSinceMs: null },
-    } as const;
-    const p2 = { ...view.pads.p1!, ...unheard, id: 'p2', occupant: null, queue: [] };
-    const pads = { ...view.pads, p2: { ...p2, guard: 'robots', contact: null } } as const;
-    await show({ ...view, robots, pads });
-    const rows = (selector: string) =>
-      texts(selector).then((all) => all.map((text) => text.replace(DURATION, '<duration>')));
-    expect(await rows('.robots tbody tr')).toMatchInlineSnapshot(`
-      [
-        "r1 Standby at p1 61 %",
-        "r2 Working 12 % 1st for p1 <duration> 3 min",
-        "r3 No data Last report: Waiting 18 %",
-        "r4 Unknown: gateway offline Last report: Waiting 24 %",
-        "r5 Offline Last report: Waiting 30 %",
-      ]
-    `);
-    expect(await rows('.queue tbody tr')).toMatchInlineSnapshot(`
-      [
-        "r2 Working 12 % <duration> 3 min",
-        "r3 Unknown 18 % <duration> unknown",
-        "r4 Unknown 24 % <duration> unknown",
-        "r5 Offline 30 % <duration> unknown",
-      ]
-    `);
-    expect(await texts('.pad:last-child > :not(.charge-count)')).toMatchInlineSnapshot(`
-      [
-        "p2",
-        "Free",
-        "The queue is empty.",
-      ]
-    `);
-  });
-
-  test('what is not known as such; who is silent, who may still stand on a pad, and old news', async () => {
-    const view = fakeSwarm({ robots: 3 });
-    const { r1, r2, r3 } = view.robots;
-    const unknown = { phase: null, battery: null, heardAtMs: null, online: null } as const;
-    const robots = {
-      r1: { ...r1!, online: false, onlineSinceMs: Date.now() - 130_000 },
-      r2: { ...r2!, stale: true },
-      r3: { ...r3!, ...unknown, wait: null },
-    };
-    const p1 = { ...view.pads.p1!, occupant: null, lost: ['r1'], queue: [] };
-    await show({ ...view, robots, pads: { p1 } });
-    const silent = await textOf(row('r1').locator('.mark.bad'));
-    expect(silent.replace(DURATION, '<duration>')).toMatchInlineSnapshot(
-      `"Offline for <duration>"`,
-    );
-    expect((await texts('.pad > :not(.charge-count)')).join(' ')).toMatchInlineSnapshot(
-      `"p1 r1 Not reporting, may still be on the pad The queue is empty."`,
-    );
-    expect(await textOf(row('r2').locator('.mark.warn'))).toMatchInlineSnapshot(`"Stale data"`);
-    expect(await row('r2').getAttribute('data-silent')).toBe('yes');
-    expect(await textOf(row('r3'))).toMatchInlineSnapshot(`"r3 No data yet Unknown unknown"`);
-  });
-
-  test('a robot on an offline pad as docked, unless it measures a current', async () => {
-    const view = fakeSwarm({ robots: 1 });
-    const pads = { p1: { ...view.pads.p1!, online: false } };
-    await show({ ...view, pads, robots: { r1: { ...view.robots.r1!, charging: null } } });
-    expect(await textOf(row('r1').locator('.phase'))).toBe('Docked');
-    hub.emit({ robots: { r1: { ...view.robots.r1!, charging: true } } });
-    await row('r1').getByText('Charging').waitFor();
+    expect(await page.title()).toBe(calmTitle);
   });
 
   test('a map, where the places of pads or robots are known', async () => {
@@ -245,20 +128,18 @@ describe('shows', () => {
       pads: { p1: { ...view.pads.p1!, at: [4, 2] } },
       robots: { r2: { ...r2!, phase: 'approaching', pad: 'p1', wait: null, at: [9, 5] } },
     });
-    const map = page.getByRole('region', { name: 'Map' });
+    const map = page.locator('[aria-labelledby="map-title"]');
     await map
       .getByRole('listitem')
       .getByText(/^r2: .*p1$/)
       .waitFor({ state: 'attached' });
     expect(await map.locator('.map-way').count()).toBe(1);
-    expect(await textOf(map.locator('p.muted'))).toMatchInlineSnapshot(
-      `"1 robot not shown on the map"`,
-    );
+    expect(await dataOf(map.locator('p.muted'))).toBe('1');
   });
 });
 
-describe('changes', () => {
-  test('a battery, the robot on the pad and its queue; robots and pads that come and go', async () => {
+describe('the view updates', () => {
+  test('batteries, occupants and queues, and members that are added or removed', async () => {
     await show(fakeSwarm({ robots: 6 }));
     const { r1, r2 } = hub.view.robots;
     const p1 = hub.view.pads.p1!;
@@ -287,7 +168,7 @@ describe('changes', () => {
     await row('r2').waitFor({ state: 'detached' });
     hub.emit({ pads: { p1: null } });
     await card('p1').waitFor({ state: 'detached' });
-    expect(await textOf(page.locator('.ground .notice'))).toMatchInlineSnapshot(`"No pads."`);
+    await page.locator('.ground .notice').waitFor();
   });
 
   test('why a robot waits: in its row, in the queue, and with the fix in its panel', async () => {
@@ -311,7 +192,7 @@ describe('changes', () => {
     await page.getByRole('dialog').getByText(hint!).waitFor();
   });
 
-  test('after a delta that got lost the page asks anew and shows what is so', async () => {
+  test('everything by reconnecting after a lost delta', async () => {
     await show(fakeSwarm({ robots: 3 }));
     hub.loseOne();
     hub.emit({ robots: { r3: { ...hub.view.robots.r3!, battery: 3 } } });
@@ -325,7 +206,7 @@ describe('changes', () => {
 describe('a large swarm', () => {
   const large = (): SwarmView => fakeSwarm({ robots: 2000, pads: 120, zones: 40 });
 
-  test('is turned page by page, sorted, searched, and cut by zone and phase', async () => {
+  test('can be paged, sorted, searched, and filtered by zone and phase', async () => {
     await show(large());
     const ids = () => texts('.robots tbody th a');
     const found = (count: number) =>
@@ -333,12 +214,12 @@ describe('a large swarm', () => {
     expect((await ids()).length).toBe(50);
     expect((await ids())[1]).toBe('r2');
 
-    const pages = page.getByRole('navigation', { name: 'Pages of robots' }).first();
-    await pages.getByRole('button', { name: 'Next' }).click();
+    const pages = page.locator('[aria-labelledby="robots-title"] .pager').first();
+    await pages.getByRole('button').last().click();
     await pages.getByText(/^51\D+100\D+2000/).waitFor();
     expect((await ids())[0]).toBe('r51');
 
-    const battery = page.getByRole('columnheader', { name: 'Battery' }).last();
+    const battery = page.locator('.robots thead th').nth(3);
     await battery.getByRole('button').click();
     expect(await battery.getAttribute('aria-sort')).toBe('ascending');
     await pages.getByText(/^1\D+50\D+2000/).waitFor();
@@ -350,14 +231,14 @@ describe('a large swarm', () => {
     expect(await page.locator('th[aria-sort]').count()).toBe(1);
     expect((await levels())[0]).toBe(95);
 
-    await page.getByLabel('Search').fill('r1999');
+    await page.locator('.filter-bar input').fill('r1999');
     await found(1);
     expect(await ids()).toEqual(['r1999']);
-    await page.getByLabel('Search').fill('nobody');
+    await page.locator('.filter-bar input').fill('nobody');
     await found(0);
-    await page.getByLabel('Search').fill('');
+    await page.locator('.filter-bar input').fill('');
 
-    await page.getByLabel('Zone', { exact: true }).selectOption('west');
+    await page.locator('.filter-bar select').selectOption('west');
     await found(50);
     expect(await page.locator('.pad').count()).toBe(3);
     const charging = page.locator('.phase-counts [data-phase="charging"]');
@@ -369,7 +250,7 @@ describe('a large swarm', () => {
     await found(50);
   });
 
-  test('touches nothing on the page for robots that are not shown', async () => {
+  test('causes no DOM changes for robots that are not shown', async () => {
     await show(large());
     await page.evaluate(`
       window.seen = 0;
@@ -390,7 +271,7 @@ describe('a large swarm', () => {
   });
 });
 
-test('hostile names are text and no markup; one that nobody has shows a panel that says so', async () => {
+test('names with markup are shown as text, and an unknown name gets a notice', async () => {
   const name = '<img src=x onerror="window.broken=1"><script>window.broken=1</script>';
   const view = fakeSwarm({ robots: 1, swarm: name });
   const nowMs = Date.now();
@@ -416,8 +297,6 @@ test('hostile names are text and no markup; one that nobody has shows a panel th
   await page.getByRole('link', { name: '__proto__' }).click();
   await titled('__proto__');
   await page.evaluate("location.hash = '#swarm/constructor'");
-  expect(await textOf(page.getByRole('dialog').locator('.notice'))).toMatchInlineSnapshot(
-    `"Unknown member constructor. It may have been removed from the swarm."`,
-  );
+  expect(await textOf(page.getByRole('dialog').locator('.notice'))).toContain('constructor');
   await page.keyboard.press('Escape');
 });

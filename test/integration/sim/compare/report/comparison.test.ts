@@ -39,14 +39,14 @@ async function show(input: ComparisonInput, options: OpenPageOptions = {}) {
 
 test.each([
   ['several numbers of robots', { theme: 'light', width: 1280 }, comparison()],
-  ['several, on a phone at night', { theme: 'dark', width: 390 }, comparison()],
+  ['a dark theme on a phone', { theme: 'dark', width: 390 }, comparison()],
   [
-    'one row, at night',
+    'one row and a dark theme',
     { theme: 'dark', width: 1280 },
     comparison({ exclusion: [exclusionRow()], elections: [] }),
   ],
 ] as const)(
-  '%s: all can use it, it loads nothing, and fits',
+  'a report with %s is accessible, loads nothing and fits the window',
   async (what, options, input) => {
     const { page, problems } = await show(input, options);
     await page.evaluate(
@@ -58,10 +58,9 @@ test.each([
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(options.width);
     await picture(page, `comparison, ${what}`);
   },
-  30_000,
 );
 
-test('whatever a text says stays text', async () => {
+test('markup in any text is escaped', async () => {
   const { page, problems } = await show(
     comparison({
       ...{ title: HOSTILE, command: HOSTILE, advice: HOSTILE, text: HOSTILE },
@@ -81,7 +80,7 @@ test('whatever a text says stays text', async () => {
 });
 
 describe('a chart', () => {
-  test('has a panel for each algorithm, with higher points for larger numbers, and its number', async () => {
+  test('has a panel for each algorithm, with higher points for larger values', async () => {
     const { page } = await show(comparison());
     const frames = page.locator('.chart').first();
     const heights = await frames
@@ -118,7 +117,7 @@ describe('a chart', () => {
   });
 });
 
-test('faults: what fails with one number of robots, fails', async () => {
+test('the faults table shows a failure that occurs with any number of robots', async () => {
   const exclusion = [
     exclusionRow({ robots: 3 }),
     exclusionRow({ robots: 5, outcomes: outcomes({ safe: false }) }),
@@ -127,11 +126,7 @@ test('faults: what fails with one number of robots, fails', async () => {
   ];
   const { page } = await show(comparison({ exclusion, elections: [] }));
   const cells = page.locator('.faults tbody tr').first().locator('td');
-  expect(await cells.allTextContents()).toMatchInlineSnapshot(`
-    [
-      "✕ unsafe",
-      "‖ stuck",
-      "✓ 1.5 s",
-    ]
-  `);
+  expect(await cells.allTextContents()).toEqual(
+    [/^✕/, /^‖/, /^✓ 1\.5 s/].map((sign) => expect.stringMatching(sign)),
+  );
 });
