@@ -23,10 +23,11 @@ import type { Robot, SwarmRobot, Turn } from './robot.ts';
 /** Starts an `alarm` that describes a misuse of the library, which the bench cannot see itself. */
 export const BENCH_MISTAKE = 'mistake: ';
 
-const NO_TURN_HANDLER = 'the program has no turn handler; call robot.onTurn(async (turn) => ...)';
-const NO_STOP_HANDLER =
+export const NO_TURN_HANDLER =
+  'the program has no turn handler; call robot.onTurn(async (turn) => ...)';
+export const NO_STOP_HANDLER =
   'the program has no stop handler, so the robot keeps driving when it must park; call robot.onStop(...) and switch the motors off there';
-const LEAVES_EARLY =
+export const LEAVES_EARLY =
   'the turn handler does not wait for the end of its turn, so the robot never charges; await turn.over before leaving the pad';
 
 /** The symbolic link to the bench's socket. It exists only while the bench is running. */

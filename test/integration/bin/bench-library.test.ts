@@ -4,13 +4,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { LEAVES_EARLY, NO_STOP_HANDLER, NO_TURN_HANDLER } from '../../../firmware/library/bench.ts';
 import { LIBRARY_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
 import { cleanEnvironment, ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const scratch = scratchFolder();
 const template = join(scratch, 'template');
@@ -37,34 +36,44 @@ const DOCK_ANYWAY = `await (await import('node:timers/promises'))
   .setTimeout(3000, null, { signal: turn.signal }).catch(() => {});`;
 const BLOCK = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8000);';
 
-const MISTAKES: Readonly<Record<string, { change: Change; named: readonly string[] }>> = {
-  'a fraction for percent': {
-    change: ['battery()', 'battery() / 100'],
-    named: ['not 0.61'],
-  },
-  'an error code for percent': { change: ['battery()', '255'], named: [WORDING.noBattery] },
-  'a fraction for a need': { change: ['900 }', '900, need: 0.6 }'], named: ['need is 0.6'] },
-  'a crash': { change: [DRIVE, 'setImmediate(() => turn.drive());'], named: ['TypeError: turn.'] },
-  'no turn handler': { change: ['robot.onTurn(', 'void ('], named: ['no turn handler'] },
-  'no stop handler': { change: ['robot.onStop(stop);', ''], named: ['no stop handler'] },
-  'an ignored signal': {
-    change: [DRIVE, DOCK_ANYWAY],
-    named: [WORDING.ignoresLeave, WORDING.ignoresStop],
-  },
-  'a blocked event loop': { change: [DRIVE, BLOCK], named: [WORDING.noAnswer] },
-  'no wait for the end of the turn': { change: ['await turn.over;', ''], named: ['turn.over'] },
-  'a leaveMs that is too short': { change: ['900', '100'], named: ['but leaveMs is 100'] },
-  'no getClear': { change: ['{ getClear: backOff }', ''], named: ['pass getClear'] },
-  'no exit': { change: ['clearInterval(reporting);', ''], named: [WORDING.keepsRunning] },
-};
+const MISTAKES: Readonly<Record<string, { change: Change; named: readonly (string | RegExp)[] }>> =
+  {
+    'a fraction for percent': {
+      change: ['battery()', 'battery() / 100'],
+      named: [/\b0\.\d+ %/],
+    },
+    'an error code for percent': { change: ['battery()', '255'], named: [WORDING.noBattery] },
+    'a fraction for a need': {
+      change: ['900 }', '900, need: 0.6 }'],
+      named: [/\bneed\b.* 0\.6\b/],
+    },
+    'a crash': {
+      change: [DRIVE, 'setImmediate(() => turn.drive());'],
+      named: ['TypeError: turn.'],
+    },
+    'no turn handler': { change: ['robot.onTurn(', 'void ('], named: [NO_TURN_HANDLER] },
+    'no stop handler': { change: ['robot.onStop(stop);', ''], named: [NO_STOP_HANDLER] },
+    'an ignored signal': {
+      change: [DRIVE, DOCK_ANYWAY],
+      named: [WORDING.ignoresLeave, WORDING.ignoresStop],
+    },
+    'a blocked event loop': { change: [DRIVE, BLOCK], named: [WORDING.noAnswer] },
+    'a missing await of turn.over': { change: ['await turn.over;', ''], named: [LEAVES_EARLY] },
+    'a leaveMs that is too short': { change: ['900', '100'], named: [/leaveMs.* 100\b/] },
+    'no getClear': { change: ['{ getClear: backOff }', ''], named: [WORDING.howToLeave] },
+    'no exit': { change: ['clearInterval(reporting);', ''], named: [WORDING.keepsRunning] },
+  };
 
-test.concurrent.for(Object.entries(MISTAKES))('%s', async ([name, mistake], { expect }) => {
-  const { code, stdout } = await roost(CHECK, { cwd: projectWith(name, mistake.change) });
-  // A busy machine may add complaints about slow answers.
-  const found = JSON.parse(stdout).mistakes.join('\n');
-  for (const text of mistake.named) expect(found).toContain(text);
-  expect(code).toBe(5);
-});
+test.concurrent.for(Object.entries(MISTAKES))(
+  'the check reports %s',
+  async ([name, mistake], { expect }) => {
+    const { code, stdout } = await roost(CHECK, { cwd: projectWith(name, mistake.change) });
+    // A busy machine may add complaints about slow answers.
+    const found = JSON.parse(stdout).mistakes.join('\n');
+    for (const text of mistake.named) expect(found).toMatch(text);
+    expect(code).toBe(5);
+  },
+);
 
 test('the unchanged program passes, and leaves no trace in the state of its member', async () => {
   const cwd = projectWith('unchanged', ['', '']);
@@ -91,7 +100,7 @@ robot.onStop(`;
   const shows = (text: string) => until(text, () => output.includes(text), 60_000);
   await shows('"activity":"idle","need":60');
   bench.stdin.write('approach p1\nready\n');
-  await shows('usage: approach [p2]');
+  await shows('approach [p2]');
   await shows('"activity":"busy","need":null');
   bench.stdin.end();
   await once(bench, 'exit');

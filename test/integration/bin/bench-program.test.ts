@@ -1,18 +1,22 @@
-/** `roost bench r1 --check`: mistakes put into the example program, one at a time, and each is named. */
+/** `roost bench --check` names each mistake that is put into the Python example. */
 
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
+import { LINE_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
 import { scratchFolder } from '../../support/scratch.ts';
+
+// The checks mostly wait.
+vi.setConfig({ maxConcurrency: 10 });
 
 const scratch = scratchFolder();
 const EXAMPLES = join(import.meta.dirname, '../../../examples');
 const PROGRAM = readFileSync(join(EXAMPLES, 'drive.py'), 'utf8');
 
-/** All that is said to be wrong with the example once this text in it is another. */
+/** The mistakes that the check finds after `right` is replaced with `broken`. */
 async function mistakesWith(name: string, [right, broken]: readonly [string, string]) {
   const folder = join(scratch, name);
   mkdirSync(folder);
@@ -26,28 +30,31 @@ async function mistakesWith(name: string, [right, broken]: readonly [string, str
   return checkProgram({
     connection: { kind: 'program', program: ['python3', 'drive.py'], folder },
     ports: { clock, makeTimer: (ring) => clockTimer(clock, ring) },
-    ...{ leaveMs: 900, pad: 'p1', say: () => {}, onStderr: () => {} },
+    leaveMs: 900,
+    pad: 'p1',
+    say() {},
+    onStderr() {},
   });
 }
 
 const MISTAKES: Readonly<
-  Record<string, { change: readonly [right: string, wrong: string]; named: RegExp }>
+  Record<string, { change: readonly [right: string, wrong: string]; named: RegExp | string }>
 > = {
   'debug output on stdout': {
     change: ['reported = None', 'reported = None\nprint("motors ready")'],
-    named: /JSON/,
+    named: /motors ready.*stdout/,
   },
   'an error code for percent': {
     change: ['motors.battery()', '255'],
-    named: /battery is 255/,
+    named: /\bbattery\b[^{}]*\b255\b[^{}]*$/,
   },
   'another name for the pad': {
     change: ['"leaveMs": 900', '"leaveMs": 900, "pad": "north"'],
     named: /north/,
   },
-  'leaving the pad after a stop': {
+  'undocking on stop': {
     change: ['do == "leave"', 'do == "leave" or "resume" in command'],
-    named: /stay docked/,
+    named: WORDING.leavesEarly,
   },
   'a fraction for percent': {
     change: ['motors.battery()', 'motors.battery() / 100'],
@@ -55,13 +62,13 @@ const MISTAKES: Readonly<
   },
   'an unknown activity': {
     change: ['"leaveMs": 900', '"leaveMs": 900, "activity": "mowing"'],
-    named: /activity is "mowing"/,
+    named: /"mowing".*"idle"/,
   },
-  'a key that is misspelt': {
+  'a misspelled key': {
     change: ['"battery"', '"batery"'],
     named: /batery/,
   },
-  'an end by an order': {
+  'a crash on a command': {
     change: [
       '    do = command["do"]\n',
       '    do = command["do"]\n    pad = command["pad"] if do else None\n',
@@ -70,62 +77,58 @@ const MISTAKES: Readonly<
   },
   'no answer to report': {
     change: [' or do == "report"', ''],
-    named: /\{"do":"report"\}/,
+    named: WORDING.noAnswer,
   },
-  'the pad in place of a wait': {
+  'an approach instead of a wait': {
     change: ['do == "approach"', 'do in ("approach", "wait")'],
-    named: /\{"do":"approach"\}/,
+    named: WORDING.drivesWhileWaiting,
   },
-  'away on its way': {
+  'away during the approach': {
     change: ['motors.place()', 'motors.place().replace("approaching", "away")'],
-    named: /away.*approaching/,
+    named: WORDING.awayOnApproach,
   },
-  'no leaving': {
+  'an ignored leave': {
     change: ['        motors.back_off()', '        pass'],
-    named: /docked.*away/,
+    named: WORDING.howToLeave,
   },
-  'a time to leave that is too short': {
+  'a leaveMs that is too short': {
     change: ['"leaveMs": 900', '"leaveMs": 100'],
     named: /leaveMs.* 100\b/,
   },
-  'a program that waits for its robot': {
+  'a blocking drive': {
     change: [
       '        motors.drive_to(command["pad"])\n',
-      '        motors.drive_to(command["pad"])\n        while motors.place() != "docked":\n            pass\n',
+      '        motors.drive_to(command["pad"])\n        while motors.place() != "docked":\n            __import__("time").sleep(0.01)\n',
     ],
-    named: /\{"do":"leave"\}/,
+    named: WORDING.ignoresLeave,
   },
-  'no stop': {
+  'an ignored stop': {
     change: ['do in ("stop", "exit")', 'do == "exit"'],
-    named: /\{"do":"stop"\}/,
+    named: WORDING.ignoresStop,
   },
-  'no end': {
+  'no exit when stdin closes': {
     change: ['    commands.put({"do": "exit"})', '    pass'],
-    named: /stdin/,
+    named: WORDING.keepsRunning,
   },
 };
 
-test('the example as it is does nothing wrong', { timeout: 120_000 }, async () => {
-  expect(await mistakesWith('right', ['', ''])).toEqual([]);
-});
+// The short pause lets the cases meet both an idle robot and one with a need.
+const JOBS = readFileSync(join(EXAMPLES, 'jobs.py'), 'utf8').replace('10, 20', '10, 2');
 
-test('the example with jobs does nothing wrong', { timeout: 120_000 }, async () => {
-  // The short pause lets the cases meet both an idle robot and one with a need.
-  const jobs = readFileSync(join(EXAMPLES, 'jobs.py'), 'utf8').replace('10, 20', '10, 2');
-  expect(await mistakesWith('jobs', [PROGRAM, jobs])).toEqual([]);
-});
-
-test("Python's repr is accepted in place of JSON", { timeout: 120_000 }, async () => {
-  expect(await mistakesWith('repr', ['json.dumps(state)', 'state'])).toEqual([]);
+test.concurrent.for<[name: string, right: string, replacement: string]>([
+  ['the unchanged example', '', ''],
+  ['the example with jobs', PROGRAM, JOBS],
+  ["Python's repr in place of JSON", 'json.dumps(state)', 'state'],
+])('the check accepts %s', async ([name, right, replacement], { expect }) => {
+  expect(await mistakesWith(name, [right, replacement])).toEqual([]);
 });
 
 test.concurrent.for(Object.entries(MISTAKES))(
-  '%s',
+  'the check reports %s',
   async ([name, { change, named }], { expect }) => {
-    const mistakes = await mistakesWith(name.replaceAll(' ', '-'), change);
     // A busy machine may add complaints about slow answers.
-    const found = mistakes.find((mistake) => named.test(mistake));
-    expect(found, mistakes.join('\n')).toBeDefined();
-    expect(found?.replaceAll(/\d[\d.]*/g, 'N')).toMatchSnapshot();
+    expect(await mistakesWith(name, change)).toContainEqual(
+      typeof named === 'string' ? expect.stringContaining(named) : expect.stringMatching(named),
+    );
   },
 );

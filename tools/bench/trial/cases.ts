@@ -5,6 +5,7 @@
 
 import { forLog } from '../../../hardware/program/messages.ts';
 import { type ProgramHarness, START_MS } from './harness.ts';
+import { MISTAKES } from './wording.ts';
 
 interface ConformanceCase {
   readonly title: string;
@@ -47,10 +48,7 @@ export const CASES: readonly ConformanceCase[] = [
       await harness.until(() => typeof harness.state.battery === 'number', MEASURED_MS);
       const { battery = null } = harness.state;
       if (battery === null) report(harness.wording.noBattery);
-      else if (battery > 0 && battery <= 1)
-        report(
-          `the program reports a battery level of ${battery} %, which looks like a fraction: report 61 for 61 %, not 0.61`,
-        );
+      else if (battery > 0 && battery <= 1) report(MISTAKES.fraction(battery));
       if (!isAway(harness)) await leave(harness, report, 'at startup');
     },
   },
@@ -81,10 +79,7 @@ export const CASES: readonly ConformanceCase[] = [
     async play(harness, pad, report) {
       await approach(harness, pad, report);
       const named = harness.state.pad ?? pad;
-      if (named !== pad)
-        report(
-          `the robot was sent to ${pad}, but the program reports the pad "${forLog(named)}": use the pad ID from the swarm file`,
-        );
+      if (named !== pad) report(MISTAKES.otherPad(pad, forLog(named)));
       // A robot that docked on its own initiative gets `stop`, and charges where it is.
       harness.send({ do: 'stop', resume: true });
       if (await harness.until(() => harness.dockState !== 'docked', HEARD_MS))
@@ -183,14 +178,9 @@ async function leave(
   if (!inTime) await harness.until(isClear, 4 * leaveMs + SLOW_MS);
   const tookMs = Math.ceil(performance.now() - fromMs);
   if (!wasOnPad && harness.dockStates.includes('docked')) report(harness.wording.ignoresLeave);
-  else if (isClear() && !inTime)
-    report(
-      `when told to leave ${when}, the robot took ${tookMs} ms to clear the pad, but leaveMs is ${leaveMs}: increase leaveMs in the robot's board settings in the swarm file, and in the program if it reports one`,
-    );
+  else if (isClear() && !inTime) report(MISTAKES.leavesSlowly(when, tookMs, leaveMs));
   if (isClear()) return;
-  report(
-    `when told to leave ${when}, the program keeps reporting ${harness.dockState}: ${harness.wording.howToLeave}`,
-  );
+  report(MISTAKES.neverLeaves(when, harness.dockState, harness.wording));
   throw new CannotContinue();
 }
 

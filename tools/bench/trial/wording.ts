@@ -61,3 +61,15 @@ export const LIBRARY_WORDING: Wording = {
   howToLeave:
     'drive clear of the pad and return from the turn handler, and pass getClear to joinSwarm for a restart on the pad',
 };
+
+/** The mistakes that contain a value, and read the same for both interfaces. */
+export const MISTAKES = {
+  fraction: (battery: number): string =>
+    `the program reports a battery level of ${battery} %, which looks like a fraction: report 61 for 61 %, not 0.61`,
+  otherPad: (pad: string, reported: string): string =>
+    `the robot was sent to ${pad}, but the program reports the pad "${reported}": use the pad ID from the swarm file`,
+  leavesSlowly: (when: string, tookMs: number, leaveMs: number): string =>
+    `when told to leave ${when}, the robot took ${tookMs} ms to clear the pad, but leaveMs is ${leaveMs}: increase leaveMs in the robot's board settings in the swarm file, and in the program if it reports one`,
+  neverLeaves: (when: string, place: string | null, { howToLeave }: Wording): string =>
+    `when told to leave ${when}, the program keeps reporting ${place}: ${howToLeave}`,
+};
