@@ -7,6 +7,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
+import { ROOST } from '../../../bin/run-roost.ts';
 import { startAedes } from '../../../support/aedes-broker.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { until } from '../../../support/until.ts';
@@ -45,7 +46,7 @@ async function startService(body: string) {
     output += chunk;
   });
   const exit = once(child, 'close');
-  const shows = (text: string) => until(text, () => output.includes(text));
+  const shows = (text: string) => until(text, () => output.includes(text), 60_000);
   await shows('started');
   return { child, config, health, exit, shows, output: () => output };
 }
@@ -75,6 +76,6 @@ test('a program with its own SIGTERM handler decides when to close', async () =>
 test('exits with 80 after the swarm is shut down, so that systemd does not restart it', async () => {
   const { config, exit, shows } = await startService('robot.ended.then(() => process.exit(0))');
   await shows('READY=1');
-  await promisify(execFile)(join(BIN, 'roost'), ['shutdown', '-c', config]);
+  await promisify(execFile)(ROOST, ['shutdown', '-c', config]);
   expect(await exit).toEqual([80, null]);
 });

@@ -13,7 +13,11 @@ test('messages that follow an idle moment wait for the batch, and a burst is com
   const received: { text: string; atMs: number }[] = [];
   let isUp = false;
   const link = openBrokerLink({
-    ...{ url: broker.url, clientName: 'test', topics: ['t'], backlogBytes: 0, batchMs: BATCH_MS },
+    url: broker.url,
+    clientName: 'test',
+    topics: ['t'],
+    backlogBytes: 0,
+    batchMs: BATCH_MS,
     onUp: () => {
       isUp = true;
     },
@@ -24,7 +28,7 @@ test('messages that follow an idle moment wait for the batch, and a burst is com
   onTestFinished(() => link.close());
   const client = await connectAsync(broker.url);
   onTestFinished(() => client.endAsync(true));
-  await until('the link is up', () => isUp);
+  await until('the connection', () => isUp);
 
   const sent = Array.from({ length: 900 }, (_, index) => `${index}`);
   for (const text of sent) client.publish('t', text);

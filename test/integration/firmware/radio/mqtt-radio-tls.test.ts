@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
+import { readAuthority } from '../../../../firmware/mqtt/authority.ts';
 import { NO_CREDENTIALS } from '../../../../firmware/mqtt/broker-access.ts';
 import { type MqttRadioOptions, openMqttRadio } from '../../../../firmware/radio/mqtt-radio.ts';
 import {
@@ -14,8 +15,8 @@ import {
   stationOn,
 } from '../../../contracts/radio.ts';
 import { startAedes } from '../../../support/aedes-broker.ts';
+import { brokerError, NOT_TRUSTED } from '../../../support/broker-error.ts';
 import { selfSigned } from '../../../support/certificate.ts';
-import { normalize } from '../../../support/messages.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { startTcpProxy } from '../../../support/tcp-proxy.ts';
 import { until } from '../../../support/until.ts';
@@ -50,22 +51,15 @@ function radioOn(options: Omit<MqttRadioOptions, 'topic' | 'listener'>): Station
   return station;
 }
 
-test('a certificate that is not trusted is told, with the mend', async () => {
+test('an untrusted certificate is reported once', async () => {
   const broker = await startBroker(selfSigned());
   const station = radioOn({ url: broker.url });
   await until('a reason is told', () => station.links.length > 0);
   await sleep(150);
-  expect(normalize(station.links)).toMatchInlineSnapshot(`
-    [
-      {
-        "reason": "this machine does not trust the certificate of mqtts://127.0.0.1:<port>; specify its CA certificate with broker: { caFile: ./ca.crt }",
-        "up": false,
-      },
-    ]
-  `);
+  expect(station.links).toEqual([{ up: false, reason: brokerError(broker.url, NOT_TRUSTED) }]);
 });
 
-test('the authority that the configuration names is trusted, and no other', async () => {
+test('only the configured CA is trusted, and its file is read at each attempt', async () => {
   const [own, other] = [selfSigned(), selfSigned()];
   const broker = await startBroker(own);
   const caFile = join(folder, 'ca.crt');
@@ -77,25 +71,19 @@ test('the authority that the configuration names is trusted, and no other', asyn
     writeFileSync(`${caFile}.new`, content);
     renameSync(`${caFile}.new`, caFile);
     await until('another reason is reported', () => station.links.length > before);
-    return normalize(station.links[before]!.reason);
+    return station.links[before]!.reason;
   };
   await until('a reason is told', () => station.links.length > 0);
-  expect(normalize(station.links[0]!.reason)).toMatchInlineSnapshot(
-    `"the CA certificate <scratch>/ca.crt was not found; copy the broker's ca.crt to that path, or fix broker.caFile"`,
-  );
-  expect(await reasonWith('no certificate\n')).toMatchInlineSnapshot(
-    `"<scratch>/ca.crt is not a valid CA certificate; copy the broker's ca.crt to that path, or fix broker.caFile"`,
-  );
+  expect(station.links[0]!.reason).toBe(readAuthority(caFile));
+  expect(await reasonWith('no certificate\n')).toBe(readAuthority(caFile));
   // What the system trusts is not trusted here.
-  expect(await reasonWith(other.cert)).toMatchInlineSnapshot(
-    `"the certificate of mqtts://127.0.0.1:<port> was not signed by the CA in <scratch>/ca.crt; copy this broker's ca.crt to that path, or fix broker.caFile"`,
-  );
-  // Whoever renews it copies a file, and that is all; for a while with the old one in it.
+  expect(await reasonWith(other.cert)).toBe(brokerError(broker.url, NOT_TRUSTED, caFile));
+  // A renewal only replaces the file, which holds both certificates for a while.
   writeFileSync(caFile, `${other.cert}${own.cert}`);
   await allUp(station);
 });
 
-test('what was sent into a dead TLS connection does not come out when it heals', async () => {
+test('frames sent into a dead TLS connection are not delivered when it recovers', async () => {
   const broker = await startBroker(trusted);
   const proxy = await startTcpProxy(broker.port);
   onTestFinished(() => proxy.close());

@@ -2,6 +2,7 @@ import dns from 'node:dns';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectMqtt, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { parseBrokerUrl } from '../../../../firmware/mqtt/broker-url.ts';
 import {
   MQTT_MTU_BYTES,
   type MqttRadioOptions,
@@ -16,8 +17,14 @@ import {
   stationOn,
 } from '../../../contracts/radio.ts';
 import { startAedes } from '../../../support/aedes-broker.ts';
+import {
+  brokerError,
+  CONNECTION_REFUSED,
+  HTTP_NOT_FOUND,
+  NO_CONNACK,
+  NOT_AUTHORIZED,
+} from '../../../support/broker-error.ts';
 import { freePort } from '../../../support/free-port.ts';
-import { normalize } from '../../../support/messages.ts';
 import { type Mosquitto, startMosquitto } from '../../../support/mosquitto.ts';
 import { inOwnTime } from '../../../support/own-time.ts';
 import { startTcpProxy, type TcpProxy } from '../../../support/tcp-proxy.ts';
@@ -81,14 +88,14 @@ radioContract('the MQTT radio, through aedes,', async (): Promise<Air> => {
   };
 });
 
-describe('a broker that is there', () => {
+describe('with a running broker', () => {
   let broker: Mosquitto;
   beforeAll(async () => {
     broker = await startMosquitto();
   });
   afterAll(() => broker.dispose());
 
-  test('frames are small, not retained, QoS 0, and leave at once', async () => {
+  test('frames are limited in size, not retained, and sent with QoS 0', async () => {
     const seen: { qos: number; retain: boolean; bytes: number }[] = [];
     const other = clientOn(broker.url);
     await new Promise((resolve) => other.once('connect', resolve));
@@ -127,7 +134,7 @@ describe('a broker that is there', () => {
     await other.publishAsync(topic, '', { qos: 1, retain: true });
   });
 
-  test('a flood is heard or lost, in order, and later frames pass', async () => {
+  test('a flood arrives in order, and later frames still pass', async () => {
     const [a, b] = [radioOn(broker.url), radioOn(broker.url)];
     await allUp(a, b);
     for (let i = 0; i < 20_000; i++) a.radio.send(Uint8Array.of(i >> 8, i & 255, 1, 1, 1, 1));
@@ -139,7 +146,7 @@ describe('a broker that is there', () => {
     expect(b.heard).toEqual([...b.heard].sort());
   });
 
-  test('a broker that restarts is found again', async () => {
+  test('the radio reconnects after the broker restarts', async () => {
     const [a, b] = [radioOn(broker.url, {}), radioOn(broker.url, {})];
     await allUp(a, b);
     for (let round = 0; round < 2; round++) {
@@ -152,24 +159,19 @@ describe('a broker that is there', () => {
   });
 });
 
-describe('a network that swallows everything', () => {
-  test('is noticed, and what was sent into it does not come out when it heals', async () => {
+describe('a network that drops every packet', () => {
+  test('is detected, and frames sent into it are not delivered when it recovers', async () => {
     const broker = await startBroker();
     const proxy = await startProxy(broker.port);
-    const connect = { ...quick, keepaliveSeconds: 1, connectTimeoutMs: 300 };
-    const a = radioOn(`mqtt://127.0.0.1:${proxy.port}`, connect);
+    const url = `mqtt://127.0.0.1:${proxy.port}`;
+    const a = radioOn(url, { ...quick, keepaliveSeconds: 1, connectTimeoutMs: 1000 });
     const b = radioOn(broker.url);
     await allUp(a, b);
     const reported = a.links.length;
     proxy.blackhole();
     for (let i = 0; i < 10; i++) a.radio.send(Uint8Array.of(0xdd, i));
     await until('it is noticed', () => !isUp(a));
-    expect(normalize(a.links[reported])).toMatchInlineSnapshot(`
-      {
-        "reason": "the broker at mqtt://127.0.0.1:<port> stopped responding",
-        "up": false,
-      }
-    `);
+    expect(a.links[reported]).toEqual({ up: false, reason: expect.stringContaining(url) });
     await sleep(100);
     proxy.heal();
     await allUp(a);
@@ -179,19 +181,14 @@ describe('a network that swallows everything', () => {
     expect(b.heard).toEqual(['01']);
   });
 
-  test('is told when it is there from the start, and closing does not hang', async () => {
+  test('is reported once while connecting, and does not block closing', async () => {
     const broker = await startBroker();
     const proxy = await startProxy(broker.port);
     proxy.blackhole();
     const url = `mqtt://127.0.0.1:${proxy.port}`;
     const a = radioOn(url, { ...quick, connectTimeoutMs: 100 });
     await until('it is told', () => a.links.length > 0);
-    expect(normalize(a.links[0])).toMatchInlineSnapshot(`
-      {
-        "reason": "mqtt://127.0.0.1:<port> is not responding; check the network connection, and that this address is an MQTT broker",
-        "up": false,
-      }
-    `);
+    expect(a.links[0]).toEqual({ up: false, reason: brokerError(url, NO_CONNACK) });
     await sleep(300);
     expect(a.links).toHaveLength(1); // once, not at each try
     proxy.heal();
@@ -201,7 +198,7 @@ describe('a network that swallows everything', () => {
   });
 });
 
-describe('a broker that cannot be used is told in plain words', () => {
+describe('the radio reports the reason if', () => {
   async function reasonOf(url: string, connect: MqttRadioOptions['connect'] = quick) {
     const station = radioOn(url, connect);
     await until('a reason is told', () => station.links.length > 0);
@@ -220,18 +217,16 @@ describe('a broker that cannot be used is told in plain words', () => {
     return station.links[0]!.reason;
   }
 
-  test('nobody listens', async () => {
+  test('the connection is refused', async () => {
     const port = await freePort();
-    expect(
-      normalize(await reasonOf(`mqtt://robot:secret@127.0.0.1:${port}`)),
-    ).toMatchInlineSnapshot(
-      `"cannot connect to mqtt://127.0.0.1:<port> (connection refused); start the broker, or check the address"`,
-    );
-    expect(
-      normalize(await reasonOf(`ws://robot:secret@localhost:${port}/mqtt`)),
-    ).toMatchInlineSnapshot(
-      `"cannot connect to ws://localhost:<port>/mqtt (connection refused); start the broker, or check the address"`,
-    );
+    for (const url of [
+      `mqtt://robot:secret@127.0.0.1:${port}`,
+      `ws://robot:secret@localhost:${port}/mqtt`,
+    ]) {
+      const reason = await reasonOf(url);
+      expect(reason).toBe(brokerError(url, CONNECTION_REFUSED));
+      expect(reason).not.toContain('secret');
+    }
   });
 
   test.each(['ENOTFOUND', 'EAI_AGAIN'])('the name lookup fails with %s', async (code) => {
@@ -240,29 +235,30 @@ describe('a broker that cannot be used is told in plain words', () => {
       process.nextTick(done, error);
     const lookup = vi.spyOn(dns, 'lookup').mockImplementation(fail as never);
     onTestFinished(() => lookup.mockRestore());
-    expect(await reasonOf('mqtt://nowhere.invalid')).toMatchSnapshot();
+    const url = 'mqtt://nowhere.invalid';
+    expect(await reasonOf(url)).toBe(brokerError(url, error));
     expect(lookup).toHaveBeenCalled();
   });
 
-  test('bad user name or password; and good ones pass', async () => {
+  test('the user name or password is wrong', async () => {
     const broker = await startBroker({ users: { robot: 'p@ss:wörd' } });
     const at = `127.0.0.1:${broker.port}`;
     for (const credentials of ['robot:wrong@', 'nobody:wrong@']) {
-      expect(normalize(await reasonOf(`mqtt://${credentials}${at}`))).toMatchInlineSnapshot(
-        `"the broker at mqtt://127.0.0.1:<port> refused the connection: not authorized; check the user name, password and access list"`,
+      expect(await reasonOf(`mqtt://${credentials}${at}`)).toBe(
+        brokerError(broker.url, NOT_AUTHORIZED),
       );
     }
     const good = radioOn(`mqtt://robot:${encodeURIComponent('p@ss:wörd')}@${at}`);
     await allUp(good);
   });
 
-  test('no TLS there', async () => {
+  test('the server does not use TLS', async () => {
     const broker = await startBroker();
     const reason = await firstReasonOf(`mqtts://127.0.0.1:${broker.port}`);
     expect(reason).toContain(`mqtts://127.0.0.1:${broker.port}`);
   });
 
-  test('no MQTT there', async () => {
+  test('the server does not use MQTT', async () => {
     const { createServer } = await import('node:http');
     const server = createServer((_request, response) => response.writeHead(404).end());
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -271,17 +267,16 @@ describe('a broker that cannot be used is told in plain words', () => {
       server.close();
     });
     const { port } = server.address() as { port: number };
-    expect(normalize(await reasonOf(`ws://127.0.0.1:${port}/mqtt`))).toMatchInlineSnapshot(
-      `"ws://127.0.0.1:<port>/mqtt is not an MQTT WebSocket endpoint (HTTP 404); check the port and the path"`,
-    );
+    const url = `ws://127.0.0.1:${port}/mqtt`;
+    expect(await reasonOf(url)).toBe(brokerError(url, HTTP_NOT_FOUND));
     expect(await firstReasonOf(`mqtt://127.0.0.1:${port}`)).toContain(`127.0.0.1:${port}`);
   });
 
   test.each(['http://host', 'nonsense', 'mqtt://robot:secret@', 'mqtt://host/path'])(
-    'the URL %s',
+    'the URL %s is invalid',
     async (url) => {
       const reason = await reasonOf(url);
-      expect(reason).toMatchSnapshot();
+      expect(reason).toBe(parseBrokerUrl(url));
       expect(reason).not.toContain('secret');
     },
   );

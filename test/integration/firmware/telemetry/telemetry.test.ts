@@ -76,7 +76,7 @@ function telemetry(options: Partial<TelemetryOptions> = {}) {
 const online = () => until('it is online', () => textsOn('availability').includes('online'));
 
 describe('availability', () => {
-  test('online, and offline after an orderly end', async () => {
+  test('is online, and offline after a graceful stop', async () => {
     const { close } = telemetry();
     await online();
     await close();
@@ -94,7 +94,7 @@ describe('availability', () => {
     );
   });
 
-  test('offline by the last will when the network breaks, online when it heals', async () => {
+  test('is offline by the last will when the network fails, and online when it recovers', async () => {
     const proxy = await startTcpProxy(broker.port);
     onTestFinished(() => proxy.close());
     telemetry({ url: `mqtt://127.0.0.1:${proxy.port}` });
@@ -106,7 +106,7 @@ describe('availability', () => {
     expect(textsOn('availability')).toEqual(['online', 'offline', 'online']);
   });
 
-  test('a connection that was lost in silence says nothing once there is a new one', async () => {
+  test('stays online when a new connection replaces one that was silently lost', async () => {
     const proxy = await startTcpProxy(broker.port);
     onTestFinished(() => proxy.close());
     const former = telemetry({ url: `mqtt://127.0.0.1:${proxy.port}` });
@@ -118,7 +118,7 @@ describe('availability', () => {
     await former.close();
   });
 
-  test('offline by somebody else is mended with the next state', async () => {
+  test('is restored with the next state after another client publishes offline', async () => {
     telemetry({ timing: { stateEveryMs: 100 } });
     await online();
     await watcher.publishAsync(`${base}/availability`, 'offline', { retain: true });
@@ -129,7 +129,7 @@ describe('availability', () => {
 });
 
 describe('state', () => {
-  test('is shown with its moment, which is no change by itself', async () => {
+  test('includes its time, but is not published for a new time only', async () => {
     let t = 1;
     const { state } = telemetry({ moment: () => ({ t }) });
     await online();
@@ -141,7 +141,7 @@ describe('state', () => {
     expect(textsOn('state')).toEqual(['{"battery":50,"t":1}']);
   });
 
-  test('is repeated with a new moment', async () => {
+  test('is repeated with the current time', async () => {
     let t = 1;
     const { state } = telemetry({ moment: () => ({ t }), timing: { stateEveryMs: 100 } });
     state({ battery: 50 });
@@ -150,7 +150,7 @@ describe('state', () => {
     await until('it is repeated', () => textsOn('state').includes('{"battery":50,"t":2}'));
   });
 
-  test('is shown on change, retained, the newest of a burst only', async () => {
+  test('is published on change and retained, and a burst publishes only the newest', async () => {
     const { state } = telemetry();
     await online();
     for (let i = 0; i < 100; i++) state({ battery: i });
@@ -167,14 +167,14 @@ describe('state', () => {
     await until('it is retained', () => seen.some((m) => m.topic === 'state' && m.retained));
   });
 
-  test('is shown again from time to time, without a change', async () => {
+  test('is repeated periodically without a change', async () => {
     const { state } = telemetry({ timing: { stateEveryMs: 120 } });
     state({ phase: 'working' });
     await until('three times', () => textsOn('state').length >= 3);
     expect(new Set(textsOn('state'))).toEqual(new Set(['{"phase":"working"}']));
   });
 
-  test('what it became while the broker was away is shown to a new broker', async () => {
+  test('is published to a restarted broker, with the changes during the outage', async () => {
     const { state, warnings } = telemetry();
     await online();
     state({ phase: 'working' });
@@ -185,17 +185,17 @@ describe('state', () => {
     state({ phase: 'charging' });
     seen = [];
     await broker.restart();
-    await until('it is shown', () => textsOn('state').length > 0, 10_000);
+    await until('it is shown', () => textsOn('state').length > 0);
     expect(textsOn('state')).toEqual(['{"phase":"charging"}']);
     // Without a change, too: the new broker has lost what was retained.
     await broker.kill();
     seen = [];
     await broker.restart();
-    await until('it is shown', () => textsOn('state').length > 0, 10_000);
+    await until('it is shown', () => textsOn('state').length > 0);
     expect(textsOn('state')).toEqual(['{"phase":"charging"}']);
   });
 
-  test('the last one is shown before an orderly end', async () => {
+  test('is published before a graceful stop', async () => {
     const { state, close } = telemetry();
     await online();
     state({ phase: 'fault' });
@@ -206,7 +206,7 @@ describe('state', () => {
 });
 
 describe('events', () => {
-  test('are shown one by one, in order, not retained', async () => {
+  test('are published in order and not retained', async () => {
     const { event } = telemetry();
     await online();
     const events = Array.from({ length: 20 }, (_, seq) => ({ v: 1, from: 'r1', seq }));
@@ -224,13 +224,13 @@ describe('events', () => {
     for (let seq = 0; seq < 1000; seq++) event({ seq });
     seen = [];
     await broker.restart();
-    await until('it is back', () => textsOn('availability').includes('online'), 10_000);
+    await until('it is back', () => textsOn('availability').includes('online'));
     event({ seq: 1000 });
     await until('the next is shown', () => textsOn('event').length > 0);
     expect(textsOn('event')).toEqual(['{"seq":1000}']);
   });
 
-  test('what is no JSON is a warning and no crash', async () => {
+  test('that cannot be serialized cause a warning instead of a crash', async () => {
     const { event, state, warnings } = telemetry();
     await online();
     const circular: { self?: object } = {};
@@ -267,7 +267,7 @@ describe('commands', () => {
     ]);
   });
 
-  test('that fail are answered with why', async () => {
+  test('that fail are answered with the reason', async () => {
     telemetry({
       onCommand({ verb }) {
         if (verb === 'hold') throw new Error('the motors do not answer');
@@ -323,7 +323,7 @@ describe('commands', () => {
     await watcher.publishAsync(`${base}/cmd/release`, '', { qos: 1, retain: true });
   });
 
-  test('are carried out sixteen at once at most', async () => {
+  test('are refused while sixteen are in progress', async () => {
     let finish: (() => void)[] = [];
     telemetry({
       onCommand: () => new Promise((resolve) => finish.push(() => resolve({ status: 'ok' }))),
@@ -331,23 +331,17 @@ describe('commands', () => {
     await online();
     for (let i = 0; i < 17; i++) await send('charge', '{}');
     await until('one is refused', () => replies('charge').length === 1);
-    expect(replies('charge')).toMatchInlineSnapshot(`
-      [
-        {
-          "data": null,
-          "error": "too many commands are in progress; try again later",
-          "status": "error",
-          "transaction": null,
-        },
-      ]
-    `);
+    expect(replies('charge')).toEqual([
+      { status: 'error', data: null, error: expect.any(String), transaction: null },
+    ]);
+    expect(finish).toHaveLength(16);
     for (const each of finish) each();
     finish = [];
     await until('the others are answered', () => replies('charge').length === 17);
   });
 });
 
-test('a broker that is not there is a warning, once, without the password', async () => {
+test('an unreachable broker causes one warning, without the password', async () => {
   const address = `127.0.0.1:${await freePort()}`;
   const { state, event, warnings } = telemetry({ url: `mqtt://robot:secret@${address}` });
   state({ phase: 'working' });

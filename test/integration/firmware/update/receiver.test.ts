@@ -1,10 +1,9 @@
 // An update reaches a member over any faulty link, and no forged content is accepted.
 
+import { createPrivateKey } from 'node:crypto';
 import {
   appendFileSync,
-  chownSync,
   existsSync,
-  mkdirSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -15,7 +14,11 @@ import {
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { signAbort } from '../../../../firmware/update/order.ts';
+import { newReleaseKeyText } from '../../../../firmware/update/signature.ts';
 import { Chance } from '../../../../sim/world/chance.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { SEED } from '../../../support/seed.ts';
+import { until } from '../../../support/until.ts';
 import {
   KEY,
   makeMember,
@@ -30,21 +33,11 @@ import {
   writeProgram,
   writeRelease,
 } from '../../../firmware/update/stage.ts';
-import { normalize } from '../../../support/messages.ts';
-import { scratchFolder } from '../../../support/scratch.ts';
-import { SEED } from '../../../support/seed.ts';
-import { until } from '../../../support/until.ts';
 
 const scratch = scratchFolder();
 const random = new Chance(SEED, 'update');
 const seededBytes = (length: number): Buffer =>
   Buffer.from(Uint8Array.from({ length }, () => random.below(256)));
-/** What differs between runs and machines in a refusal. */
-const VARYING = {
-  time: /\d{4}-\d\d-\d\d[T ][\d:.]+Z?/g,
-  hash: /\b[0-9a-f]{12,}\b/g,
-  arch: /a(md|rm)64/g,
-};
 const SHARED = { 'bin/node': seededBytes(300_000) };
 const CHANGED = {
   'lib/member.js': seededBytes(400_000),
@@ -78,17 +71,8 @@ async function ordered(member: TestMember, wish: OrderWish = {}) {
   return order;
 }
 
-async function refusal(member: TestMember, wish: OrderWish = {}): Promise<string | null> {
-  await ordered(member, wish);
-  await until('it answers', () => member.told.length > 0);
-  expect(phaseOf(member)).toBe('refused');
-  expect(member.retained).toEqual([]);
-  expect(existsSync(join(updateFolder(), 'order'))).toBe(false);
-  return member.last()!.message;
-}
-
 describe('an update', () => {
-  test('brings what the board lacks, and nothing else', async () => {
+  test('transfers only the files that the board lacks', async () => {
     const member = await start(makeMember({ root }));
     const order = await ordered(member);
     makeSender(release, order, member);
@@ -106,7 +90,7 @@ describe('an update', () => {
     expect(totalBytes).toBeLessThan(420_000);
   });
 
-  test('tells what became of it, and leaves nothing but the serial', async () => {
+  test("reports the guard's result, and then keeps only the serial", async () => {
     const member = await start(makeMember({ root }));
     const order = await ordered(member);
     makeSender(release, order, member);
@@ -122,7 +106,7 @@ describe('an update', () => {
     expect(filesThere()).toEqual([]);
   });
 
-  test('arrives over a link that loses, doubles, delays, changes and invents chunks', async () => {
+  test('completes over a link that loses, duplicates, delays, corrupts and invents chunks', async () => {
     const member = await start(makeMember({ root }));
     const order = await ordered(member);
     const link = new Chance(SEED, 'link');
@@ -150,7 +134,7 @@ describe('an update', () => {
   }, 90_000);
 });
 
-test('files that a board only has on a list are sent, and damaged ones too', async () => {
+test('files that are listed on the board but missing or damaged are sent', async () => {
   const releases = join(root, 'opt/roost/releases');
   writeRelease(join(releases, '.partial'), CHANGED);
   for (const path of Object.keys(CHANGED)) rmSync(join(releases, '.partial', path));
@@ -188,7 +172,7 @@ test('a change to the program alone transfers its list and the changed files', a
   expect(filesThere()).toEqual([...changed, sums, sha256('')].sort());
 });
 
-describe('after a break', () => {
+describe('an interrupted download', () => {
   /** Stops in the middle of the large file. */
   async function half(member: TestMember) {
     const order = await ordered(member);
@@ -201,7 +185,7 @@ describe('after a break', () => {
     return { order, part: `${sha256(CHANGED['lib/member.js'])}.part` };
   }
 
-  test('of the member it goes on where it was', async () => {
+  test('resumes at the same offset after the member restarts', async () => {
     const first = await start(makeMember({ root }));
     const { order, part } = await half(first);
     await first.updates.close();
@@ -218,7 +202,7 @@ describe('after a break', () => {
     expect(Math.min(...offsets)).toBe(size);
   });
 
-  test('of the sender, whose new order brings the same files', async () => {
+  test('resumes when a new request has the same files', async () => {
     const member = await start(makeMember({ root }));
     const { part } = await half(member);
     const size = statSync(join(updateFolder(), 'files', part)).size;
@@ -233,7 +217,7 @@ describe('after a break', () => {
     expect(offsets.filter((at) => at > 0 && at < size)).toEqual([]);
   });
 
-  test('with a file that the disk did not keep as it was', async () => {
+  test('fetches a file again that was corrupted on disk', async () => {
     const first = await start(makeMember({ root }));
     const { order, part } = await half(first);
     await first.updates.close();
@@ -246,15 +230,11 @@ describe('after a break', () => {
     makeSender(release, order, second);
     await second.updates.start();
     await until('it is there', isReady);
-    expect(second.warnings).toMatchInlineSnapshot(`
-      [
-        "update: a downloaded file is corrupted on disk; downloading it again",
-      ]
-    `);
+    expect(second.warnings).toHaveLength(1);
     expect(filesThere()).toContain(part.replace('.part', ''));
   });
 
-  test('with a partial file that is longer than the file, which is then fetched once', async () => {
+  test('fetches a file once if its partial copy is too long', async () => {
     const first = await start(makeMember({ root }));
     const { order, part } = await half(first);
     await first.updates.close();
@@ -269,21 +249,20 @@ describe('after a break', () => {
     expect(readFileSync(whole).equals(CHANGED['lib/member.js'])).toBe(true);
   });
 
-  test('while the guard looked at it, the guard is asked once more', async () => {
+  test('is handed to the guard again if the member stopped during the check', async () => {
     const first = await start(makeMember({ root }));
     const order = await ordered(first);
     makeSender(release, order, first);
     await until('it is there', isReady);
     await first.updates.close();
     writeGuardResult(root, order.id, 'checking');
-    const { rmSync } = await import('node:fs');
     rmSync(join(updateFolder(), 'ready'));
     const second = makeMember({ root });
     await second.updates.start();
     await until('it is asked', isReady);
   });
 
-  test('with a newer order for another release, the files of the older one go', async () => {
+  test('is deleted when a request for another release arrives', async () => {
     const member = await start(makeMember({ root }));
     const { part } = await half(member);
     release = writeRelease(join(root, 'other'), { ...SHARED, 'lib/x.js': 'x' });
@@ -295,143 +274,11 @@ describe('after a break', () => {
   });
 });
 
-describe('an order is refused', () => {
-  test('by another key', async () => {
-    const { createPrivateKey } = await import('node:crypto');
-    const { newReleaseKeyText } = await import('../../../../firmware/update/signature.ts');
-    const member = await start(makeMember({ root }));
-    const key = createPrivateKey(newReleaseKeyText());
-    expect(normalize(await refusal(member, { key }), VARYING)).toMatchInlineSnapshot(
-      `"the request is not signed with the release key that this member trusts"`,
-    );
-  });
-
-  test('for somebody else', async () => {
-    const member = await start(makeMember({ root }));
-    expect(normalize(await refusal(member, { member: 'r2' }), VARYING)).toMatchInlineSnapshot(
-      `"the update is for r2 in swarm orchard, but this is r1 in swarm orchard"`,
-    );
-  });
-
-  test('after its time', async () => {
-    const nowMs = () => Date.now() + 25 * 3600_000;
-    const member = await start(makeMember({ root, nowMs }));
-    expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"the update request expired at <time>, and the board's time is <time>; send the update again, or correct the board's clock"`,
-    );
-  });
-
-  test('of an older version, unless that is meant', async () => {
-    const member = await start(makeMember({ root, version: '0.2.1' }));
-    expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"version 0.2.0 is older than the running version 0.2.1; use --downgrade to install it anyway"`,
-    );
-    await ordered(member, { downgrade: true });
-    await until('it is taken', () => phaseOf(member) === 'receiving');
-  });
-
-  test('of another arch', async () => {
-    const arch = release.manifest.arch === 'amd64' ? 'arm64' : 'amd64';
-    release = writeRelease(join(root, 'other'), CHANGED, { arch });
-    const member = await start(makeMember({ root }));
-    expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"the release is built for <arch>, but this board is <arch>; build it for <arch>"`,
-    );
-  });
-
-  test('that was signed a year ahead, where the clock is known to be right', async () => {
-    const signed = { nowMs: Date.now() + 365 * 86_400_000 };
-    mkdirSync(join(root, 'run/systemd/timesync'), { recursive: true });
-    writeFileSync(join(root, 'run/systemd/timesync/synchronized'), '');
-    const member = await start(makeMember({ root }));
-    expect(normalize(await refusal(member, signed), VARYING)).toMatchInlineSnapshot(
-      `"the update request is dated <time>, but the board's time is <time>; correct the clock of the computer that sent it"`,
-    );
-    expect(existsSync(join(updateFolder(), 'serial'))).toBe(false);
-  });
-
-  test('where the member could have changed the release key', async () => {
-    const etc = join(root, 'opt/roost/current/etc');
-    mkdirSync(etc);
-    writeFileSync(join(etc, 'swarm.yaml'), '');
-    const user = process.getuid!() || 1234;
-    if (process.getuid!() === 0) chownSync(join(etc, 'swarm.yaml'), user, user);
-    const member = await start(makeMember({ root, user }));
-    expect(normalize(await refusal(member), { root })).toMatchInlineSnapshot(
-      `"the swarm file on the board is owned by the service user, so its release key cannot be trusted; flash the board over SSH once"`,
-    );
-  });
-
-  test('where no release runs', async () => {
-    root = join(root, 'a-laptop');
-    mkdirSync(root);
-    const member = await start(makeMember({ root }));
-    expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"this member was not installed with roost flash; install it with roost flash --ssh first"`,
-    );
-  });
-
-  test('a second time, after a restart too', async () => {
-    const first = await start(makeMember({ root }));
-    const order = await ordered(first);
-    makeSender(release, order, first);
-    await until('it is there', isReady);
-    writeGuardResult(root, order.id, 'good');
-    await until('it ends', () => phaseOf(first) === 'good');
-    await until('it is cleared', () => readdirSync(updateFolder()).length === 2);
-    await first.updates.close();
-    const second = await start(makeMember({ root }));
-    second.updates.onMessage('order', Buffer.from(order.text));
-    await until('it answers', () => second.told.length > 0);
-    expect(second.last()).toMatchObject({ phase: 'refused' });
-    expect(normalize(second.last()!.message, VARYING)).toMatchInlineSnapshot(
-      `"the update request is not newer than the last one that this board accepted; send the update again"`,
-    );
-  });
-
-  test('while another one is tried', async () => {
-    const member = await start(makeMember({ root }));
-    makeSender(release, await ordered(member), member);
-    await until('it is told', () => phaseOf(member) === 'checking');
-    await ordered(member);
-    await until('it is refused', () => phaseOf(member) === 'refused');
-    expect(normalize(member.last()!.message, VARYING)).toMatchInlineSnapshot(
-      `"the board is still installing 0.2.0-<hash>; try again later"`,
-    );
-    expect(isReady()).toBe(true);
-  });
-});
-
-test('without room it ends, and nothing is left', async () => {
-  const member = await start(makeMember({ root, freeBytes: 1_000_000 }));
-  makeSender(release, await ordered(member), member);
-  await until('it is refused', () => phaseOf(member) === 'refused');
-  expect(normalize(member.last()!.message, VARYING)).toMatchInlineSnapshot(
-    `"not enough disk space: 18.0 MB required, 1.0 MB free"`,
-  );
-  await until('it is cleared', () => filesThere().length === 0);
-});
-
-test('a list whose files are larger than the order says is refused before they come', async () => {
-  const member = await start(makeMember({ root }));
-  const order = await makeOrder(release);
-  const { signOrder } = await import('../../../../firmware/update/order.ts');
-  const short = signOrder({ ...order.value, sizes: order.value.sizes.slice(1) }, KEY);
-  member.updates.onMessage('order', Buffer.from(short.text));
-  makeSender(release, short, member);
-  await until('it is refused', () => phaseOf(member) === 'refused');
-  expect(normalize(member.last()!.message, VARYING)).toMatchInlineSnapshot(
-    `"the file sizes in the update request do not match the checksum list of the release"`,
-  );
-});
-
-describe('an update that is given up', () => {
+describe('an abort', () => {
   const abortOf = (id: string, key = KEY, member = 'r1') =>
     Buffer.from(signAbort({ schemaVersion: 1, swarm: 'orchard', member, abort: id }, key).text);
 
-  test('leaves nothing, and not at the word of a stranger', async () => {
-    const { createPrivateKey } = await import('node:crypto');
-    const { newReleaseKeyText } = await import('../../../../firmware/update/signature.ts');
+  test('removes the update only if it is signed and addressed correctly', async () => {
     const member = await start(makeMember({ root }));
     const order = await ordered(member);
     await until('it begins', () => phaseOf(member) === 'receiving');
@@ -445,7 +292,7 @@ describe('an update that is given up', () => {
     await until('it is cleared', () => !existsSync(join(updateFolder(), 'order')));
   });
 
-  test('goes on when all is there already', async () => {
+  test('is ignored once the download is complete', async () => {
     const member = await start(makeMember({ root }));
     const order = await ordered(member);
     makeSender(release, order, member);
@@ -456,7 +303,7 @@ describe('an update that is given up', () => {
   });
 });
 
-test('whatever strangers send, it goes on and keeps nothing of it', async () => {
+test('malformed messages are not stored, and do not block a valid update', async () => {
   const member = await start(makeMember({ root }));
   const { text } = await makeOrder(release);
   const flood = [

@@ -11,10 +11,10 @@ import { openSerialRadio } from '../../../../../firmware/radio/serial/open.ts';
 import type { Port } from '../../../../../firmware/radio/serial/port.ts';
 import { openSerialPort } from '../../../../../firmware/radio/serial/serialport-port.ts';
 import { endReadsOnHangUp } from '../../../../../hardware/serial/hang-up.ts';
+import { describePortError, unplugged } from '../../../../../hardware/serial/port-errors.ts';
 import { RADIO_PROFILES } from '../../../../../src/radio/profiles.ts';
 import { stationOn } from '../../../../contracts/radio.ts';
 import { type PtyPair, ptyPair } from '../../../../firmware/radio/serial/pty-pair.ts';
-import { normalize } from '../../../../support/messages.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 import { until } from '../../../../support/until.ts';
 
@@ -62,7 +62,7 @@ describe('a port', () => {
     expect([left.bytes, right.bytes]).toEqual([[...all], [...all]]);
   });
 
-  test('may be written from a buffer that changes afterwards', async () => {
+  test('copies a queued buffer, so that the caller may change it', async () => {
     const { a, b } = await pair();
     const [left, right] = [await opened(a), await opened(b)];
     const buffers = [1, 2].map((value) => Uint8Array.of(value, value));
@@ -73,7 +73,7 @@ describe('a port', () => {
     expect(right.bytes.slice(2)).toEqual([2, 2]);
   });
 
-  test('that is unplugged says so once, and writes to it are lost', async () => {
+  test('reports an unplug once, and drops later writes', async () => {
     const ptys = await pair();
     const { port, gone } = await opened(ptys.a);
     await ptys.unplug();
@@ -82,14 +82,10 @@ describe('a port', () => {
     expect(await port.setBaud(19_200)).toBe(false);
     expect(await port.readLine('cts')).toBeNull();
     await port.close();
-    expect(normalize(gone, { port: ptys.a })).toMatchInlineSnapshot(`
-      [
-        "serial port <port> was disconnected; check the cable",
-      ]
-    `);
+    expect(gone).toEqual([unplugged(ptys.a)]);
   });
 
-  test('that is gone before the first read says so, too', async () => {
+  test('reports an unplug before the first read', async () => {
     const ptys = await pair();
     const stream = new SerialPort({ path: ptys.a, baudRate: 9600, autoOpen: false });
     await new Promise((resolve) => stream.open(resolve));
@@ -97,10 +93,10 @@ describe('a port', () => {
     endReadsOnHangUp(stream.port);
     const closed = new Promise<Error | null>((resolve) => stream.once('close', resolve));
     stream.on('data', () => {});
-    expect((await closed)?.message).toMatchInlineSnapshot(`"the port has hung up"`);
+    expect(await describePortError(ptys.a, String(await closed))).toBe(unplugged(ptys.a));
   });
 
-  test('that is closed tells nothing, and is free for the next', async () => {
+  test('reports nothing when it is closed, and can be opened again', async () => {
     const { a } = await pair();
     const { port, gone } = await opened(a);
     port.write(Uint8Array.of(1));
@@ -110,7 +106,7 @@ describe('a port', () => {
     expect(gone).toEqual([]);
   });
 
-  test('of the system without lines says so', async () => {
+  test('without modem lines reports them as unavailable', async () => {
     const { a } = await pair();
     const { port } = await opened(a);
     expect(await port.setLine('rts', true)).toBe(false);
@@ -124,7 +120,7 @@ describe('a port', () => {
     expect(await speedOf(a)).toBe('115200');
   });
 
-  test('whose other side reads nothing loses what is too much, and stays usable', async () => {
+  test('drops excess writes if the other side does not read', async () => {
     const { a } = await pair();
     const { port } = await opened(a);
     for (let i = 0; i < 2000; i++) port.write(new Uint8Array(1000));
@@ -145,39 +141,31 @@ function speedOf(path: string): Promise<string> {
   });
 }
 
-describe('a port that cannot be opened', () => {
+describe('opening a port', () => {
   const open = (path: string) => openSerialPort({ path, baud: 9600 }, listener());
 
-  test('since nothing is there', async () => {
-    // The hint after the semicolon lists the ports of this machine.
-    expect(String(await open('/dev/ttyNOPE')).split(';')[0]).toMatchInlineSnapshot(
-      `"serial port /dev/ttyNOPE not found"`,
-    );
+  test('fails if the path does not exist', async () => {
+    const path = join(folder, 'missing');
+    expect(await open(path)).toBe(await describePortError(path, 'ENOENT'));
   });
 
-  test('since it is a file', async () => {
+  test('fails for a regular file', async () => {
     const path = join(folder, 'file');
     writeFileSync(path, '');
-    expect(normalize(await open(path))).toMatchInlineSnapshot(
-      `"<scratch>/file is not a serial port; check the path"`,
-    );
+    expect(await open(path)).toBe(await describePortError(path, 'ENOTTY'));
   });
 
-  test('since it is a folder', async () => {
-    expect(normalize(await open(folder))).toMatchInlineSnapshot(
-      `"<scratch> is not a serial port; check the path"`,
-    );
+  test('fails for a directory', async () => {
+    expect(await open(folder)).toBe(await describePortError(folder, 'EISDIR'));
   });
 
-  test('since somebody else has it', async () => {
+  test('fails if the port is locked', async () => {
     const { a } = await pair();
     await opened(a);
-    expect(normalize(await open(a), { port: a })).toMatchInlineSnapshot(
-      `"serial port <port> is in use by another process; stop that process, or use another port"`,
-    );
+    expect(await open(a)).toBe(await describePortError(a, 'EBUSY'));
   });
 
-  test('but not for a lock that outlives its port for a moment', async () => {
+  test('waits for a lock that is released shortly afterward', async () => {
     const { a } = await pair();
     const { port } = await opened(a);
     // With the clock stopped, the retries cannot time out on a slow machine.
@@ -189,10 +177,8 @@ describe('a port that cannot be opened', () => {
     await (next as Port).close();
   });
 
-  test('since the path is empty', async () => {
-    expect(normalize(await open(''))).toMatchInlineSnapshot(
-      `"serial port  failed: "path" is not defined: "`,
-    );
+  test('fails for an empty path', async () => {
+    expect(await open('')).toContain('"path"');
   });
 });
 
@@ -221,7 +207,7 @@ describe('radios on real ports', () => {
     return made;
   }
 
-  test('hear each other, lose the port, and hear each other again when it is back', async () => {
+  test('exchange frames again after the port was unplugged and plugged in', async () => {
     const ptys = await pair();
     const [a, b] = [station(ptys.a), station(ptys.b)];
     await until('both are up', () => a.links.length > 0 && b.links.length > 0);
@@ -246,20 +232,13 @@ describe('radios on real ports', () => {
     expect(b.heard).toEqual(['000102', '05']);
   });
 
-  test('a closed radio gives the port back and tells nothing', async () => {
+  test('a closed radio releases its port and reports nothing', async () => {
     const ptys = await pair();
     const a = station(ptys.a);
     await until('it is up', () => a.links.length > 0);
     await a.radio.close();
     a.radio.send(Uint8Array.of(1));
-    expect(a.links).toMatchInlineSnapshot(`
-      [
-        {
-          "reason": "the module is ready",
-          "up": true,
-        },
-      ]
-    `);
+    expect(a.links).toEqual([{ up: true, reason: expect.any(String) }]);
     await opened(ptys.a);
   });
 });

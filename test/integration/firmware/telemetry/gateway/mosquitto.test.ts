@@ -189,10 +189,10 @@ const changesOf = (id: string) =>
     (text, at, all) => text !== 'online' || all[at - 1] !== text,
   );
 const isNow = (id: string, what: string) =>
-  until(`${id} is ${what}`, () => textsOn(`${id}/availability`).at(-1) === what, 10_000);
+  until(`${id} is ${what}`, () => textsOn(`${id}/availability`).at(-1) === what);
 
-describe('what members show', () => {
-  test('appears on their own topics, as if they had published it', async () => {
+describe('the reports of members', () => {
+  test("appear on the members' own topics", async () => {
     // Counters are no change, so they arrive with the refresh.
     const member = new Member(R3);
     await until('all of it is there', () =>
@@ -226,7 +226,7 @@ describe('what members show', () => {
     expect(warnings).toEqual([]);
   });
 
-  test('includes why a robot waits, as state and as event', async () => {
+  test('include why a robot waits, as state and as event', async () => {
     const member = new Member(R3);
     await isNow('robots/r3', 'online');
     const waiting = { pad: 'p1', reason: 'pad-starting', position: 1, secondsLeft: 170 };
@@ -241,7 +241,7 @@ describe('what members show', () => {
     expect(jsonOn('robots/r3/event')).toMatchObject([{ event: 'waiting', ...waiting }]);
   });
 
-  test('is retained where it should be', async () => {
+  test('are retained for availability and state', async () => {
     new Member(R3);
     await isNow('robots/r3', 'online');
     await until('it is shown', () => textsOn('robots/r3/state').length > 0);
@@ -257,7 +257,7 @@ describe('what members show', () => {
 });
 
 describe('availability', () => {
-  test('a member that falls silent is offline, and online when it is heard again', async () => {
+  test('a member is offline while it is not heard, and online afterward', async () => {
     const member = new Member(R3);
     new Member(0);
     await isNow('robots/r3', 'online');
@@ -271,7 +271,7 @@ describe('availability', () => {
     expect(changesOf('robots/r3')).toEqual(['online', 'offline', 'online']);
   });
 
-  test('when the gateway is cut off, the broker says offline for all that it spoke for', async () => {
+  test('the last wills mark all members offline when the gateway is disconnected', async () => {
     const member = new Member(R3);
     new Member(0);
     await isNow('robots/r3', 'online');
@@ -287,7 +287,7 @@ describe('availability', () => {
     );
   });
 
-  test('a gateway that stops in order says offline for all', async () => {
+  test('a gateway that stops gracefully marks all members offline', async () => {
     new Member(R3);
     new Member(0);
     await isNow('robots/r3', 'online');
@@ -316,10 +316,10 @@ describe('commands', () => {
       { status: 'ok', data: {}, error: null, transaction: 't1' },
     ]);
     expect(member.obeyed).toEqual(['hold']);
-    member.error = 'the battery is full';
+    member.error = 'a test refusal';
     await send('charge', 't2');
     expect(await reply('charge')).toEqual([
-      { status: 'error', data: null, error: 'the battery is full', transaction: 't2' },
+      { status: 'error', data: null, error: 'a test refusal', transaction: 't2' },
     ]);
   });
 
@@ -336,7 +336,7 @@ describe('commands', () => {
     },
   );
 
-  test('to a member that hears nothing are answered by the gateway', async () => {
+  test('to an unreachable member get an error from the gateway', async () => {
     const member = new Member(R3);
     await isNow('robots/r3', 'online');
     radio.losses.command = 99;

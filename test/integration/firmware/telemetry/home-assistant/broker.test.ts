@@ -105,7 +105,7 @@ function swarm(telemetry: string, radio = 'mqtt: mqtt://localhost') {
   return loadSwarm(path, { env: {} });
 }
 
-test('is retained, so that it is there when Home Assistant comes later', async () => {
+test('the discovery message is retained for a Home Assistant that starts later', async () => {
   announce();
   await first();
   const later: Seen[] = [];
@@ -116,7 +116,7 @@ test('is retained, so that it is there when Home Assistant comes later', async (
   expect(JSON.parse(found.text)).toEqual(announced('robots', 'r1').payload);
 });
 
-test('comes again when Home Assistant has started, and for nothing else', async () => {
+test('the discovery message is repeated only when Home Assistant comes online', async () => {
   announce();
   await first();
   await home.publishAsync('homeassistant/status', 'offline');
@@ -130,14 +130,14 @@ test('comes again when Home Assistant has started, and for nothing else', async 
   expect(new Set(announcements().map(({ text }) => text)).size).toBe(1);
 });
 
-test('comes again when the broker has lost it', async () => {
+test('the discovery message is repeated after the broker restarts', async () => {
   announce();
   await first();
   await broker.restart();
-  await until('it is announced again', () => announcements().length >= 2, 15_000);
+  await until('it is announced again', () => announcements().length >= 2);
 });
 
-test('buttons are obeyed, and the member is told who asks', async () => {
+test('each button sends its command with Home Assistant as the sender', async () => {
   announce();
   await first();
   const { components } = discoverySchema.parse(JSON.parse(announcements()[0]!.text));
@@ -154,7 +154,7 @@ test('buttons are obeyed, and the member is told who asks', async () => {
 
 const replies = () => seen.filter(({ topic }) => topic.endsWith('/reply'));
 
-test('entities are there while the member is, and read the topics that it writes', async () => {
+test('entities use the availability and state topics of the member', async () => {
   const telemetry = announce();
   telemetry.state({ id: 'r1', battery: 40 });
   await first();
@@ -170,7 +170,7 @@ test('entities are there while the member is, and read the topics that it writes
   await until('it has a state', () => has(state_topic, '{"id":"r1","battery":40}'));
 });
 
-test('the swarm file asks for it', async () => {
+test('homeAssistant: true publishes the discovery message', async () => {
   opened(openTelemetry(swarm('homeAssistant: true'), { ...options(), version: '7.8.9' }));
   await first();
   const { device } = JSON.parse(announcements()[0]!.text);
@@ -178,7 +178,7 @@ test('the swarm file asks for it', async () => {
   expect(device).not.toHaveProperty('via_device');
 });
 
-test('or does not', async () => {
+test('homeAssistant: false publishes no discovery message', async () => {
   opened(openTelemetry(swarm('homeAssistant: false'), options()));
   await until('it is online', () => seen.some(({ text }) => text === 'online'));
   await home.publishAsync('homeassistant/status', 'online');
@@ -187,7 +187,7 @@ test('or does not', async () => {
   expect(announcements()).toEqual([]);
 });
 
-test('a member behind a gateway is shown behind it, and the gateway is not', async () => {
+test('only a member behind a gateway has a via_device', async () => {
   const config = swarm('homeAssistant: true', 'serial: { driver: transparent, path: /dev/null }');
   opened(openTelemetry(config, options()));
   opened(openTelemetry(config, { ...options(), kind: 'pads', id: 'p1' }));

@@ -63,15 +63,14 @@ function withTool(version: VdaVersion) {
   });
 }
 
-const states = (count: number) =>
-  until(`${count} states`, () => tool.states.length >= count, 10_000);
+const states = (count: number) => until(`${count} states`, () => tool.states.length >= count);
 const connection = (state: string) =>
-  until(`it is ${state}`, () => tool.connectionStates.at(-1) === state, 10_000);
+  until(`it is ${state}`, () => tool.connectionStates.at(-1) === state);
 
 describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
   withTool(version);
 
-  test('connection: online, broken by the last will, online again, offline at the end', async () => {
+  test('the connection topic follows a lost connection, a reconnect and a stop', async () => {
     const proxy = await startTcpProxy(broker.port);
     onTestFinished(() => proxy.close());
     let wallMs = 1_000;
@@ -129,8 +128,8 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     expect(tool.errors).toEqual([]);
   });
 
-  test('what it cannot do fails, with an error that names the action', async () => {
-    const answers: CommandOutcome[] = [{ status: 'error', error: 'the battery is full' }];
+  test('an unsupported or refused action fails with an error that names it', async () => {
+    const answers: CommandOutcome[] = [{ status: 'error', error: 'a test refusal' }];
     const { state } = feed({
       version,
       onCommand() {
@@ -156,7 +155,7 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
     await until('both fail', () => tool.actions.a5 === 'FAILED');
     expect(types()).toEqual([chargingFailed, chargingFailed]);
     const reasons = tool.errors.map(({ errorDescription }) => errorDescription).sort();
-    expect(reasons).toEqual(['it broke', 'the battery is full']);
+    expect(reasons).toEqual(['a test refusal', 'it broke']);
     await tool.act({ a6: 'clearInstantActions' });
     await until('all is cleared', () => tool.actions.a6 === 'FINISHED');
     expect(tool.actions).toEqual({ a6: 'FINISHED' });
@@ -164,10 +163,10 @@ describe.each(VDA_VERSIONS)('VDA 5050 %s', (version) => {
   });
 });
 
-describe('both versions alike', () => {
+describe('behavior that both versions share', () => {
   withTool('3.0');
 
-  test('the first state is sent at once, and no other within the gap', async () => {
+  test('the first state is sent immediately, and no other within the gap', async () => {
     const { state } = feed({ timing: { stateGapMs: 600_000, stateEveryMs: 600_000 } });
     state(robotState());
     await states(1);
@@ -191,7 +190,7 @@ describe('both versions alike', () => {
     expect(tool.seen.some(({ topic, retained }) => topic === 'state' && retained)).toBe(false);
   });
 
-  test('nothing new is nothing said, but for the regular state', async () => {
+  test('an unchanged state is sent only periodically', async () => {
     const { state } = feed();
     state(robotState());
     await states(1);
@@ -203,7 +202,7 @@ describe('both versions alike', () => {
     await states(4);
   });
 
-  test('a state that is asked for comes, changed or not', async () => {
+  test('stateRequest sends the state even if it has not changed', async () => {
     const { state } = feed();
     state(robotState());
     await states(1);
@@ -214,7 +213,7 @@ describe('both versions alike', () => {
     await states(3);
   });
 
-  test('an action that comes twice is done once', async () => {
+  test('a duplicate action runs once', async () => {
     let commands = 0;
     const { state } = feed({
       onCommand() {
@@ -231,7 +230,7 @@ describe('both versions alike', () => {
     expect(commands).toBe(1);
   });
 
-  test('nonsense is told in the state and in the log, and does nothing', async () => {
+  test('a malformed message is reported in the state and the log, and is ignored', async () => {
     let commands = 0;
     const { state } = feed({
       onCommand() {
@@ -245,15 +244,10 @@ describe('both versions alike', () => {
       await tool.send('instantActions', payload);
     }
     await tool.send('instantActions', 'x'.repeat(10_000_000));
-    await until('all is refused', () => tool.errors.length === 4, 10_000);
-    expect(tool.errors.map(({ errorDescription }) => errorDescription)).toMatchInlineSnapshot(`
-      [
-        "the message is not valid JSON",
-        "the message is not a JSON object",
-        "timestamp must be a string",
-        "the message is 10000000 bytes, but the limit is 65536",
-      ]
-    `);
+    await until('all is refused', () => tool.errors.length === 4);
+    expect(tool.errors.map(({ errorDescription }) => errorDescription)).toEqual(
+      [/JSON/, /JSON/, /timestamp/, /10000000.*65536/].map((data) => expect.stringMatching(data)),
+    );
     expect(tool.errors).toMatchObject([
       { errorType: 'VALIDATION_FAILURE' },
       {},
@@ -298,16 +292,14 @@ describe('both versions alike', () => {
     });
     state(robotState());
     await until('it is told', () => warnings.length > 0);
-    expect(warnings[0]).toMatchInlineSnapshot(
-      `"VDA 5050: instantActions: retained messages are ignored; send the message without the retain flag"`,
-    );
+    expect(warnings).toEqual([expect.stringMatching(/instantActions.*retain/)]);
     await tool.act({ a2: 'stateRequest' });
     await until('the next is taken', () => tool.actions.a2 === 'FINISHED');
     expect(tool.actions).toEqual({ a2: 'FINISHED' });
     expect(commands).toBe(0);
   });
 
-  test('a broker that comes back is told all', async () => {
+  test('the connection and action states are published to a restarted broker', async () => {
     const { state } = feed();
     state(robotState());
     await states(1);
@@ -317,14 +309,14 @@ describe('both versions alike', () => {
     state(robotState({ phase: 'charging', place: 'docked' }));
     tool.seen.length = 0;
     await broker.restart();
-    await until('it is online', () => tool.connectionStates.includes('ONLINE'), 10_000);
+    await until('it is online', () => tool.connectionStates.includes('ONLINE'));
     // The tool may have come back later than the robot, and states are not retained.
     await tool.act({ a2: 'stateRequest' });
-    await until('its state is shown', () => tool.states.length > 0, 10_000);
+    await until('its state is shown', () => tool.states.length > 0);
     expect(tool.actions).toMatchObject({ a1: 'FINISHED' });
   });
 
-  test('the last state is shown before an orderly end, and nothing after it', async () => {
+  test('the last state is sent before a graceful stop, and nothing after it', async () => {
     const made = feed({ timing: { stateGapMs: 60_000 } });
     made.state(robotState());
     await states(1);

@@ -43,7 +43,7 @@ function open(kind: 'robots' | 'pads', id: string, vda5050: VdaVersion | null) {
   return { ...made, commands };
 }
 
-test('robots have the feed that the swarm file asks for, beside their own topics; pads have none', async () => {
+test('robots publish the configured VDA 5050 version, and pads publish none', async () => {
   const all = [
     open('robots', 'old', '2.1'),
     open('robots', 'new', '3.0'),
@@ -56,23 +56,23 @@ test('robots have the feed that the swarm file asks for, beside their own topics
     'uagv/v2/roost/orchard.old/state',
     'vda5050/v3/roost/orchard.new/state',
   ];
-  await until('all states', () => expected.every((topic) => topics.has(topic)), 10_000);
+  await until('all states', () => expected.every((topic) => topics.has(topic)));
   await Promise.all(all.map((each) => each.close()));
   const states = [...topics].filter((topic) => topic.endsWith('/state'));
   expect(states.sort()).toEqual(expected.sort());
 });
 
-test('an instant action is a command of nobody', async () => {
+test('an instant action becomes a command without a sender', async () => {
   const tool = await FleetTool.start(broker.url, '3.0', 'orchard', 'r1');
   const robot = open('robots', 'r1', '3.0');
-  await until('its state', () => tool.states.length > 0, 10_000);
+  await until('its state', () => tool.states.length > 0);
   await tool.act({ a1: 'startCharging' });
-  await until('it has come', () => robot.commands.length > 0, 10_000);
+  await until('it has come', () => robot.commands.length > 0);
   expect(robot.commands).toEqual([
     { verb: 'charge', pad: null, reason: null, by: null, transaction: null },
   ]);
   await robot.close();
-  await until('it is offline', () => tool.connectionStates.at(-1) === 'OFFLINE', 10_000);
+  await until('it is offline', () => tool.connectionStates.at(-1) === 'OFFLINE');
   expect(tool.problems).toEqual([]);
   await tool.close();
 });

@@ -1,0 +1,65 @@
+/** The messages for a broker that cannot be used. */
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { readAuthority } from '../../../firmware/mqtt/authority.ts';
+import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
+import { parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import {
+  brokerError,
+  CONNECTION_REFUSED,
+  HTTP_NOT_FOUND,
+  NOT_AUTHORIZED,
+  NOT_TRUSTED,
+} from '../../support/broker-error.ts';
+import { startFakeBroker } from '../../support/fake-broker.ts';
+import { normalize } from '../../support/messages.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const folder = scratchFolder();
+
+test.each<[what: string, url: string, error: object, caFile?: string]>([
+  ['a refused WebSocket connection', 'ws://robot:secret@hub/mqtt', CONNECTION_REFUSED],
+  ['an unknown host name', 'mqtt://hub', { code: 'ENOTFOUND' }],
+  ['a temporary lookup failure', 'mqtt://hub', { code: 'EAI_AGAIN' }],
+  ['a refused login', 'mqtt://robot:secret@hub', NOT_AUTHORIZED],
+  ['a web server without MQTT', 'ws://hub/mqtt', HTTP_NOT_FOUND],
+  ['an untrusted certificate', 'mqtts://hub', NOT_TRUSTED],
+  ['a certificate of another CA', 'mqtts://hub', NOT_TRUSTED, 'ca.crt'],
+])('the message for %s names the broker and the fix', (_what, url, error, caFile) => {
+  expect(brokerError(url, error, caFile)).toMatchSnapshot();
+});
+
+test.each(['nonsense', 'mqtt://robot:secret@', 'mqtt://host/path'])(
+  'the URL %s is refused',
+  (url) => {
+    expect(parseBrokerUrl(url)).toMatchSnapshot();
+  },
+);
+
+test('a missing or invalid CA file is named with the fix', () => {
+  const file = join(folder, 'ca.crt');
+  expect(normalize(readAuthority(file))).toMatchSnapshot();
+  writeFileSync(file, 'no certificate\n');
+  expect(normalize(readAuthority(file))).toMatchSnapshot();
+});
+
+test('a link reports a broker that no longer answers its pings', async () => {
+  const broker = await startFakeBroker();
+  onTestFinished(() => broker.close());
+  const [up, down] = [Promise.withResolvers<void>(), Promise.withResolvers<string>()];
+  const link = openBrokerLink({
+    url: broker.url,
+    clientName: 'test',
+    topics: ['t'],
+    backlogBytes: 1024,
+    timing: { keepaliveSeconds: 1 },
+    onUp: up.resolve,
+    onDown: down.resolve,
+    onMessage() {},
+  });
+  onTestFinished(() => link.close());
+  await up.promise;
+  expect(normalize(await down.promise)).toMatchSnapshot();
+});
