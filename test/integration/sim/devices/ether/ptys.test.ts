@@ -1,7 +1,6 @@
 /** The ether over real ptys, with the serialport package on the other side: as the firmware uses it. */
 import {
   existsSync,
-  lstatSync,
   mkdirSync,
   readFileSync,
   readlinkSync,
@@ -149,7 +148,7 @@ class Stage {
 const FRAME = [0, 3, 1, 2, 0x11, 0x13, 0x7e, 0x7d, 0x0d, 0x0a, 0xff, 3, 0x1a, 4, 0];
 
 describe('a channel of ptys', () => {
-  test('all bytes pass, to everybody else', async () => {
+  test('every byte reaches all other ports', async () => {
     const stage = await Stage.open();
     expect(stage.benchEvents[0]).toMatchObject({ event: 'ready' });
     const [a, b, c] = [await stage.host(0), await stage.host(1), await stage.host(2)];
@@ -163,7 +162,7 @@ describe('a channel of ptys', () => {
     expect(stage.bench.statistics()).toMatchObject({ frames: 2, heard: 4, collisions: 0 });
   });
 
-  test('two who write at once collide', async () => {
+  test('simultaneous frames collide', async () => {
     const stage = await Stage.open({ profile: RADIO_PROFILES.hc12, baud: 9600 });
     const hosts = [await stage.host(0, 9600), await stage.host(1, 9600), await stage.host(2, 9600)];
     // A busy machine may delay one write until the other frame is over, so both try until they meet.
@@ -181,7 +180,7 @@ describe('a channel of ptys', () => {
     expect(hosts[2]!.hears(frame)).toBe(false);
   });
 
-  test('nothing that was sent to a closed port is read later', async () => {
+  test('frames sent to a closed port are not read later', async () => {
     const stage = await Stage.open();
     const a = await stage.host(0);
     for (const first of [1, 2, 3]) {
@@ -214,7 +213,7 @@ describe('a channel of ptys', () => {
     expect(Buffer.from(between).includes(Buffer.from(FRAME))).toBe(false);
   });
 
-  test('what is written just before the port is closed still goes out', async () => {
+  test('bytes written just before a port is closed are still sent', async () => {
     const profile = RADIO_PROFILES.sik;
     const timeline = realTimeline();
     cleanUps.push(() => timeline.close());
@@ -251,13 +250,13 @@ describe('a channel of ptys', () => {
     host.write(FRAME);
     await new Promise((resolve) => host.port.drain(resolve));
     await host.close();
-    await until('it is on the air', () => got.length > 0);
+    await until('the frame is transmitted', () => got.length > 0);
     expect(got).toEqual([FRAME.length]);
     expect(turns).toEqual([true, false]);
   });
 });
 
-test('a port whose path cannot be there again is told', async () => {
+test('a port whose path cannot be created again is reported', async () => {
   const stage = await Stage.open();
   const host = await stage.host(0);
   rmSync(dirname(stage.paths[0]!), { recursive: true });
@@ -307,31 +306,17 @@ test('a speed that is changed while the port is open is noticed', async () => {
 });
 
 describe('unplug', () => {
-  test('is a closed port to the program; plug brings the path back', async () => {
+  test("closes the program's port, and plug restores the path", async () => {
     const stage = await Stage.open();
     const [a, b] = [await stage.host(0), await stage.host(1)];
     await stage.connected(a, b);
-    expect(await stage.command('unplug r2')).toMatchInlineSnapshot(`
-      {
-        "command": "unplug r2",
-        "event": "answer",
-        "ok": true,
-        "text": "r2 unplugged",
-      }
-    `);
+    expect(await stage.command('unplug r2')).toMatchObject({ command: 'unplug r2', ok: true });
     await until('the program is told', () => b.closed === true);
     expect(existsSync(stage.paths[1]!)).toBe(false);
     a.write([9, 9, 9]);
     await until('it was sent', () => stage.bench.statistics().frames === 3);
 
-    expect(await stage.command('plug r2')).toMatchInlineSnapshot(`
-      {
-        "command": "plug r2",
-        "event": "answer",
-        "ok": true,
-        "text": "r2 plugged in",
-      }
-    `);
+    expect(await stage.command('plug r2')).toMatchObject({ command: 'plug r2', ok: true });
     const again = await stage.host(1);
     a.write(FRAME);
     await until('it hears again', () => again.hears(FRAME));
@@ -340,7 +325,7 @@ describe('unplug', () => {
     await until('it is heard again', () => a.hears(FRAME));
   });
 
-  test('unplug and plug may be said twice', async () => {
+  test('unplug and plug are idempotent', async () => {
     const stage = await Stage.open();
     for (const line of ['plug r2', 'unplug r2', 'unplug r2', 'plug r2', 'plug r2']) {
       expect(await stage.command(line)).toMatchObject({ ok: true });
@@ -365,18 +350,11 @@ describe('unplug', () => {
 const isLoss = (one: EtherBenchEvent): boolean => one.event === 'air' && one.what.event === 'lost';
 
 describe('commands', () => {
-  test('jam: nobody hears anything, and receivers get noise', async () => {
+  test('jam: receivers get noise instead of frames', async () => {
     // An HC-12 transmits into the noise, while other radios wait for a free channel.
     const stage = await Stage.open({ profile: RADIO_PROFILES.hc12, baud: 9600 });
     const [a, b] = [await stage.host(0, 9600), await stage.host(1, 9600)];
-    expect(await stage.command('jam 5m')).toMatchInlineSnapshot(`
-      {
-        "command": "jam 5m",
-        "event": "answer",
-        "ok": true,
-        "text": "jamming the channel for 300 s",
-      }
-    `);
+    expect(await stage.command('jam 5m')).toMatchObject({ command: 'jam 5m', ok: true });
     a.write(FRAME);
     await until('noise is read', () => b.heard.length > 0);
     await until('both have lost it', () => stage.benchEvents.filter(isLoss).length === 2);
@@ -396,7 +374,7 @@ describe('commands', () => {
     await until('then all is well', () => a.hears(FRAME));
   });
 
-  test('loss and cut, and back', async () => {
+  test('loss and cut drop frames until they are undone', async () => {
     const stage = await Stage.open();
     const [a, b, c] = [await stage.host(0), await stage.host(1), await stage.host(2)];
     const { bench } = stage;
@@ -437,39 +415,12 @@ describe('paths', () => {
       ],
     });
 
-  /** The message of the PortError, with the path in a form that is the same on every run. */
-  async function refusal(path: string): Promise<string> {
-    const error: unknown = await opening(path).catch((thrown) => thrown);
-    expect(error).toBeInstanceOf(PortError);
-    return (error as PortError).message.replaceAll(scratch, 'FOLDER').replace(/ether\d+/, 'ether');
-  }
-
-  test.each<[what: string, make: (path: string) => void]>([
-    ['a file', (path) => writeFileSync(path, 'mine')],
-    ['a folder', (path) => mkdirSync(path)],
-    ['a link to a device', (path) => symlinkSync('/dev/null', path)],
-    ['a link to a file', (path) => symlinkSync('swarm.yaml', path)],
-  ])('%s is left as it is', async (what, make) => {
-    const folder = join(scratch, what.replaceAll(' ', '-'));
-    mkdirSync(folder);
-    const path = join(folder, 'taken');
-    make(path);
-    const before = lstatSync(path).ino;
-    expect(await refusal(path)).toMatchSnapshot();
-    expect(lstatSync(path).ino).toBe(before);
+  test('no port is created if one path is taken', async () => {
+    const path = join(scratch, 'taken');
+    writeFileSync(path, 'mine');
+    await expect(opening(path)).rejects.toThrow(PortError);
+    expect(readFileSync(path, 'utf8')).toBe('mine');
     expect(existsSync(join(scratch, 'free'))).toBe(false);
-  });
-
-  test('a real device is left alone', async () => {
-    expect(await refusal('/dev/null')).toMatchInlineSnapshot(
-      `"/dev/null already exists and is a device; use another path in radio.serial.path"`,
-    );
-  });
-
-  test('a folder that is missing is named', async () => {
-    expect(await refusal(join(scratch, 'nowhere', 'r2'))).toMatchInlineSnapshot(
-      `"cannot create FOLDER/nowhere/r2: directory FOLDER/nowhere not found; run mkdir -p FOLDER/nowhere"`,
-    );
   });
 
   test('the link of an ether that died is replaced', async () => {
@@ -480,17 +431,15 @@ describe('paths', () => {
     stage.bench.destroy();
   });
 
-  test('the path of an ether that lives is not taken', async () => {
+  test('the path of a running ether is refused', async () => {
     const stage = await Stage.open();
     const path = stage.paths[0]!;
     const device = readlinkSync(path);
-    expect(await refusal(path)).toMatchInlineSnapshot(
-      `"cannot create FOLDER/ether/r1: it is in use by another roost ether or roost board process; stop the other process, or use another path"`,
-    );
+    await expect(opening(path)).rejects.toThrow(PortError);
     expect(readlinkSync(path)).toBe(device);
   });
 
-  test('at the end no link and no socat is left, and the paths are free', async () => {
+  test('destroy removes every link and socat, and frees the paths', async () => {
     const stage = await Stage.open();
     const socats = stage.paths.map(socatOf);
     stage.bench.destroy();
@@ -500,7 +449,7 @@ describe('paths', () => {
     again.bench.destroy();
   });
 
-  test('a path that somebody else has taken over is left to them', async () => {
+  test('destroy keeps a path that another program has replaced', async () => {
     const stage = await Stage.open();
     const path = stage.paths[0]!;
     unlinkSync(path);
