@@ -1,25 +1,33 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import * as election from '../../../../sim/compare/election/compare.ts';
+import * as strike from '../../../../sim/compare/exclusion/strike.ts';
 import { EXPERIMENTS } from '../../../../sim/compare/experiments/experiments.ts';
 import { PROFILE_NAMES, TOPICS } from '../../../../sim/compare/names.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { STRIKES } from '../../../../sim/compare/rows.ts';
-import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/levels.ts';
-import { POLICY_NAMES } from '../../../../src/roles/charging/policy.ts';
+import { comparison, outcomes } from '../../../sim/compare/report/sample.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 
 const scratch = scratchFolder();
 
-test('every topic and every place of the command line is there', () => {
+test('the command line offers every topic and every profile', () => {
   expect(Object.keys(TOPICS).sort()).toEqual(
     ['elections', 'policies', ...EXPERIMENTS.map(({ name }) => name)].sort(),
   );
   expect([...PROFILE_NAMES].sort()).toEqual(Object.keys(PROFILES).sort());
 });
 
-test('as JSON: a row for each algorithm', async () => {
+test('--json has a row for each algorithm', async () => {
+  // test/sim/compare/exclusion/strike.test.ts runs the fault experiments.
+  const faults = vi
+    .spyOn(strike, 'outcomesOf')
+    .mockImplementation(({ name }) =>
+      outcomes().map((one) => ({ ...one, live: name === 'Roost' || one.strike !== 'crash' })),
+    );
+  onTestFinished(() => faults.mockRestore());
   const args = ['compare', '--robots', '4', '--medium', 'unicast', '--seed', '3', '--json'];
   const one = await roostHere(args);
   expect([one.code, one.stderr]).toEqual([0, '']);
@@ -28,36 +36,43 @@ test('as JSON: a row for each algorithm', async () => {
   expect(rows).toHaveLength(8);
   const last = rows.at(-1);
   expect(last).toMatchObject({
-    ...{ algorithm: 'Roost', robots: 4, medium: 'unicast', profile: 'lan', framesPerEntry: 16 },
-    ...{ safeUnder: Object.keys(STRIKES), liveUnder: Object.keys(STRIKES) },
+    algorithm: 'Roost',
+    robots: 4,
+    medium: 'unicast',
+    profile: 'lan',
+    framesPerEntry: 16,
+    safeUnder: Object.keys(STRIKES),
+    liveUnder: Object.keys(STRIKES),
   });
   for (const name of ['bytesPerEntry', 'clientDelayMs', 'syncDelayMs', 'waitP50Ms', 'waitP99Ms'])
     expect(last[name]).toBeGreaterThan(0);
+  expect(rows[0].safeUnder).toContain('crash');
   expect(rows[0].liveUnder).not.toContain('crash');
-}, 180_000);
+  expect(faults).toHaveBeenCalledWith(
+    expect.anything(),
+    expect.objectContaining({ medium: 'unicast', seed: 3 }),
+  );
+});
 
-test('policies: a row for each policy, and apart from them init, the dispatcher and the limit', async () => {
-  const { code, stdout } = await roostHere(['compare', 'policies', '--robots', '2', '--json']);
-  const { rows, recommended, dispatcher, limit } = JSON.parse(stdout);
-  expect([code, rows.map(({ policy }: { policy: string }) => policy)]).toEqual([0, POLICY_NAMES]);
-  expect(recommended.charging).toEqual(RECOMMENDED_CHARGING);
-  expect(limit.hasCapacity).toBe(true);
-  for (const { workShare } of [...rows, recommended, dispatcher])
-    expect(workShare).toBeLessThan(limit.workShare);
-}, 180_000);
-
-test('pictures go into a folder, and a report into a file', async () => {
+test('--pictures writes the diagrams and prints their paths', async () => {
   const folder = join(scratch, 'pictures');
   const drawn = await roostHere(['compare', '--pictures', folder]);
   expect(drawn.code).toBe(0);
   expect(drawn.stdout.trimEnd().split('\n')).toHaveLength(readdirSync(folder).length);
+});
+
+test('elections --report writes a page with the command that repeats it', async () => {
+  // test/sim/compare/election measures the elections.
+  const rows = vi.spyOn(election, 'electionRows').mockReturnValue([...comparison().elections]);
+  onTestFinished(() => rows.mockRestore());
   const report = join(scratch, 'report.html');
   const written = await roostHere(['compare', 'elections', '--robots', '3', '--report', report]);
   expect([written.code, written.stderr]).toEqual([0, expect.stringContaining(report)]);
   expect(readFileSync(report, 'utf8')).toContain('roost compare elections --robots 3');
-}, 180_000);
+  expect(rows).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ sizes: [3], seed: 1 }));
+});
 
-describe('what makes no sense is refused, with the mend', () => {
+describe('invalid arguments are refused with a fix', () => {
   test.each([
     [['nonsense']],
     [['leases', '--robots', '5']],

@@ -1,136 +1,106 @@
 /** Advice names a change that helps, and there is none when the outcome is fine. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
-import { isBetter, type Measures } from '../../../../bin/commands/sim/advice/problems.ts';
+import { expect, test } from 'vitest';
+import {
+  describeEffect,
+  isBetter,
+  type Measures,
+  problemsIn,
+} from '../../../../bin/commands/sim/advice/problems.ts';
+import { remediesFor } from '../../../../bin/commands/sim/advice/remedies.ts';
+import { planOf } from '../../../../bin/commands/sim/plan.ts';
+import { runPart } from '../../../../bin/commands/sim/run-seed.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
+import { simIn } from './follow-advice.ts';
 import { pad, robots, writeSwarm } from './swarm-files.ts';
 
 const folder = scratchFolder();
+const sim = (line: string) => simIn(folder, line);
 
-interface Result {
-  readonly workShare: number;
-  readonly outcomes: { readonly ranEmpty: number; readonly chargesInterrupted: number };
-  readonly problems: readonly string[];
-  readonly advice: readonly { change: string; effect: string; command: string }[];
-}
-
-async function sim(line: string): Promise<Result> {
-  const args = line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
-  const { code, stdout, stderr } = await roostHere([...args.slice(1), '--json'], { cwd: folder });
-  expect(code, stdout + stderr).toBe(0);
-  return JSON.parse(stdout);
-}
-
-/** Applies the advice that matches, with its own seed and with another. */
-async function follow(settings: object, options: string, named: RegExp) {
-  writeSwarm(folder, 'swarm.yaml', settings);
-  const line = `roost sim -c swarm.yaml ${options}`;
-  const before = await sim(line);
-  const advice = before.advice.find(({ change }) => named.test(change));
-  expect(advice, JSON.stringify(before.advice)).toBeDefined();
-  const after = await sim(advice!.command);
-  const percent = ({ workShare }: Result) => `${(100 * workShare).toFixed(1)} %`;
-  expect(advice!.effect).toContain(`time at work from ${percent(before)} to ${percent(after)}`);
-  // Several seeds are not searched for advice.
-  const others = (command: string) =>
-    sim(`${command.replace(/--seed \d/, '')} --seeds 4..5 --threads 1`);
-  return {
-    before,
-    after,
-    othersBefore: await others(line),
-    othersAfter: await others(advice!.command),
-  };
-}
+const FINE: Measures = {
+  ranEmpty: 0,
+  critical: 0,
+  reserve: 9,
+  waitShare: 0,
+  workShare: 0.6,
+  leasesLost: 0,
+  tripsTimedOut: 0,
+  dockings: 20,
+};
 
 test('a fleet that is fine gets no advice', async () => {
   writeSwarm(folder, 'swarm.yaml');
-  expect(await sim('roost sim -c swarm.yaml --radio wifi')).toMatchObject({
+  expect(await sim('roost sim -c swarm.yaml --radio wifi --drive 5s --for 8h')).toMatchObject({
     problems: [],
     advice: [],
   });
 });
 
-describe('advice that is followed', { timeout: 120_000 }, () => {
-  test('too few pads: the fewest that are enough', async () => {
-    const { after, othersBefore, othersAfter } = await follow(
-      { robots: robots(9) },
-      '--work 4h --for 12h',
-      /use 3 pads/,
-    );
-    expect(after.problems).toEqual([]);
-    expect(
-      (await sim('roost sim -c swarm.yaml --work 4h --for 12h --pads 2')).problems,
-    ).not.toEqual([]);
-    expect(othersAfter.workShare).toBeGreaterThan(othersBefore.workShare + 0.2);
-  });
+test('an overloaded pad gets the advice to add pads, whose command has the stated effect', async () => {
+  writeSwarm(folder, 'swarm.yaml');
+  const before = await sim('roost sim -c swarm.yaml --work 1h --charge 1h --drive 1s --for 3h');
+  const { command, effect } = before.advice.find((one) => one.command.includes('--pads'))!;
+  const after = await sim(command);
+  expect(after.workShare).toBeGreaterThan(before.workShare);
+  expect(effect).toContain((100 * after.workShare).toFixed(1));
+});
 
-  test('a long drive: a higher requestBelow', async () => {
-    const settings = { robots: robots(1), charging: { requestBelow: 20 } };
-    const { after, othersBefore, othersAfter } = await follow(
-      settings,
-      '--work 2h --drive 30min',
-      /requestBelow/,
-    );
-    expect(after.problems).toEqual([]);
-    expect(othersBefore.outcomes.ranEmpty).toBeGreaterThan(0);
-    expect(othersAfter.outcomes.ranEmpty).toBe(0);
-  });
+test('each problem and its change are described', () => {
+  const before = { ...FINE, waitShare: 0.2, leasesLost: 5, tripsTimedOut: 4, critical: 2 };
+  const texts = [before, { ...FINE, ranEmpty: 1 }].flatMap((measures) => [
+    ...problemsIn(measures).map((problem) => problem.describe(measures)),
+    describeEffect(measures, { ...FINE, workShare: 0.75 }),
+  ]);
+  expect(texts).toMatchInlineSnapshot(`
+    [
+      "2 robots reached the critical battery level",
+      "robots spent 20.0 % of their time waiting for a pad",
+      "a robot turned back 4 times because its trip to a pad timed out",
+      "a robot aborted a charge or a trip to a pad 5 times because its lease was not renewed in time",
+      "this changes robots at the critical level from 2 to 0, time waiting from 20.0 % to 0.0 %, timed-out trips from 4 to 0, lost leases from 5 to 0, time at work from 60.0 % to 75.0 %",
+      "a battery ran empty once",
+      "this changes empty batteries from 1 to 0, time at work from 60.0 % to 75.0 %",
+    ]
+  `);
+});
 
-  test('waits although the pad is often free: top-ups', async () => {
-    const { after, othersBefore, othersAfter } = await follow(
-      { robots: robots(5) },
-      '--for 8h --seed 2',
-      /topUpBelow/,
-    );
-    expect(after.problems).toEqual([]);
-    expect(othersAfter.workShare).toBeGreaterThan(othersBefore.workShare + 0.01);
-  });
-
-  test('a drive that exceeds the timeout: approachMs', async () => {
-    const { before, after } = await follow({ robots: robots(2) }, '--drive 15min', /approachMs/);
-    expect(before.problems).toEqual([expect.stringContaining('timed out')]);
-    expect(after.problems).toEqual([]);
-  });
-
-  test('robots that crowd one pad: their setting pads', async () => {
-    const settings = {
-      robots: robots(6).map((robot) => ({ ...robot, pads: ['a'] })),
-      pads: [pad('a'), pad('b'), pad('c')],
-    };
-    const { after, othersBefore, othersAfter } = await follow(
-      settings,
-      '--work 4h --for 12h',
-      /fit every pad/,
-    );
-    expect(after.problems).toEqual([]);
-    expect(othersAfter.workShare).toBeGreaterThan(othersBefore.workShare + 0.1);
-  });
-
-  const STALLS = '--radio wifi --stall-for 25s --stall-every 2h --work 2h --charge 30min';
-  const SHORT = {
-    robots: robots(2),
+test('the first step of each remedy names its change and its purpose', () => {
+  const config = writeSwarm(folder, 'all.yaml', {
+    robots: robots(3).map((robot) => ({ ...robot, pads: ['a'] })),
+    pads: [pad('a'), pad('b')],
     timing: { beatMs: 6000, leaseMs: 20_000, dockedLeaseMs: 20_000 },
-  };
-
-  test.each([/timing\.dockedLeaseMs/, /second link/])(
-    'stalls that outlast the lease: %s',
-    async (named) => {
-      const { before, othersBefore, othersAfter } = await follow(SHORT, STALLS, named);
-      expect(before.problems).toEqual([expect.stringContaining('lease')]);
-      expect(othersAfter.outcomes.chargesInterrupted).toBeLessThan(
-        othersBefore.outcomes.chargesInterrupted / 2,
-      );
-    },
-  );
+  });
+  const { scenario } = planOf(null, { config, for: 60_000, drive: 900_000 }, () => {});
+  const task = { scenario, given: null, commit: null, command: '', historyMs: scenario.forMs };
+  const history = runPart(task, 1, null).histories[0]!;
+  const timedOut = history.robots.map((robot) => ({ ...robot, tripsTimedOut: 1 }));
+  const remedies = remediesFor({
+    scenario,
+    hasFixedBattery: true,
+    history: { ...history, robots: timedOut },
+    radio: { mqtt: 'mqtt://hub' },
+  });
+  expect(remedies.map(({ name, steps }) => `${name}: ${steps[0]!.text}`)).toMatchInlineSnapshot(`
+    [
+      "longer leases: set timing.leaseMs to 30000 and timing.dockedLeaseMs to 180000, so that leases outlast the outages (a crashed robot then blocks its pad for up to 3 min)",
+      "a second link: add a second link on a separate network to the radio setting",
+      "a longer approachMs: set charging.approachMs to 1800000, so that robots have time to reach a pad",
+      "top-ups: set charging.topUpBelow to 50, so that robots top up while a pad is free",
+      "a higher requestBelow: set charging.requestBelow to 50 and charging.approachMs to 1800000, so that robots request a pad earlier",
+      "robots that fit every pad: make bot1, bot2, bot3 fit every pad, and remove the pads setting from their entries",
+      "more pads: use 3 pads instead of 2",
+    ]
+  `);
 });
 
 test('a run that ends because charges keep being interrupted names the lease', async () => {
   writeSwarm(folder, 'short.yaml', {
     timing: { beatMs: 6000, leaseMs: 20_000, dockedLeaseMs: 20_000 },
   });
-  const args = 'sim short.yaml --radio wifi --stall-for 25s --for 8h --json'.split(' ');
+  const args =
+    'sim short.yaml --radio wifi --stall-for 25s --work 1h --drive 1s --for 2h --json'.split(' ');
   const { code, stdout } = await roostHere(args, { cwd: folder });
   const { failures, advice } = JSON.parse(stdout);
   expect([code, failures[0].promise]).toEqual([6, 'L4']);
@@ -138,26 +108,22 @@ test('a run that ends because charges keep being interrupted names the lease', a
   expect((await sim(advice[0].command)).outcomes.chargesInterrupted).toBe(0);
 });
 
-test('a problem that no change solves gets no advice, and says so', async () => {
+test('a problem that no change solves is reported without advice', async () => {
   writeSwarm(folder, 'far.yaml', { robots: robots(1) });
-  const args = ['sim', 'far.yaml', '--work', '1h', '--drive', '2h', '--report', 'far.html'];
+  const args = 'sim far.yaml --work 5min --drive 10min --for 20min --report far.html'.split(' ');
   const { stdout } = await roostHere(args, { cwd: folder });
-  expect(stdout).toMatch(/^problem: a battery ran empty/m);
-  expect(stdout).not.toContain('advice:');
-  expect(readFileSync(join(folder, 'far.html'), 'utf8')).toContain('but none clearly helped');
+  const lines = stdout.match(/^(problem|advice).*/gm)!;
+  expect(lines.join('\n').replaceAll(/\d+/g, 'N')).toMatchInlineSnapshot(
+    `"problem: a battery ran empty once"`,
+  );
+  const html = readFileSync(join(folder, 'far.html'), 'utf8');
+  expect(/[^<>]*a higher requestBelow[^<>]*/.exec(html)?.[0]).toMatchInlineSnapshot(
+    `"These changes were simulated separately, but none clearly helped: top-ups, a higher requestBelow."`,
+  );
 });
 
 test('a change is no improvement if it is marginal, or makes something else worse', () => {
-  const before: Measures = {
-    ranEmpty: 0,
-    critical: 0,
-    reserve: 9,
-    waitShare: 0.2,
-    workShare: 0.6,
-    leasesLost: 0,
-    tripsTimedOut: 0,
-    dockings: 20,
-  };
+  const before = { ...FINE, waitShare: 0.2 };
   const good = { ...before, waitShare: 0.04, workShare: 0.75 };
   expect(isBetter(before, good)).toBe(true);
   for (const flaw of [

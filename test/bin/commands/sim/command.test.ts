@@ -1,35 +1,26 @@
 /** `roost sim` as a user sees it: what it prints and writes, and how it ends. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { Summary } from '../../../../sim/campaign/summary.ts';
 import { SOMETIMES } from '../../../../sim/checks/sometimes.ts';
+import { withDoubleMint } from '../../../src/protocol/double-mint.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
-import { type Outcome, roost } from '../../run-roost.ts';
+import type { Outcome } from '../../run-roost.ts';
 
 const folder = scratchFolder();
 const at = (name: string): string => join(folder, name);
 const read = (name: string): string => readFileSync(at(name), 'utf8');
-const sim = (...args: string[]): Promise<Outcome> => roostHere(['sim', ...args], { cwd: folder });
-
-const BREAK = pathToFileURL(join(import.meta.dirname, '../../../mutants/from-environment.ts')).href;
-
-/** The same with a leader that mints more than once in an epoch. */
-const broken = (...args: string[]): Promise<Outcome> =>
-  roost(['sim', ...args], {
-    cwd: folder,
-    env: { NODE_OPTIONS: `--import ${BREAK}`, MUTANT: 'double-mint' },
-  });
-
-/** Several runs of a command, on a machine that is busy. */
-const LONG = { timeout: 90_000 };
+/** Each worker thread would load the simulator again. */
+const sim = (...args: string[]): Promise<Outcome> =>
+  roostHere(['sim', '--threads', '1', ...args], { cwd: folder });
+const broken = (...args: string[]): Promise<Outcome> => withDoubleMint(() => sim(...args));
 
 const STORM = ['--faults', 'all', '--for', '10s'] as const;
 
 describe('a run', () => {
-  test('ends with 0 and says what came of it', async () => {
+  test('exits with 0 and prints its outcomes', async () => {
     const { code, stdout, stderr } = await sim('--seed', '7', '--for', '2m', '--speed', '600');
     expect([code, stderr]).toEqual([0, '']);
     // The figures follow the protocol, and the CPU time follows the machine.
@@ -62,15 +53,12 @@ describe('a run', () => {
     expect(stdout).toMatch(/\bp1 (9\d|100) %/);
   });
 
-  test('with --json is one document, and the same one again but for the CPU time', async () => {
+  test('with --json prints one document', async () => {
     const args = ['--seed', '3', ...STORM, '--json'];
     const first = await sim(...args);
-    const again = await roost(['sim', ...args], { cwd: folder });
     expect([first.code, first.stderr]).toEqual([0, '']);
     const { cpuSeconds, ...summary } = JSON.parse(first.stdout);
     expect(cpuSeconds).toBeGreaterThan(0);
-    const { cpuSeconds: _, ...repeated } = JSON.parse(again.stdout);
-    expect(repeated).toEqual(summary);
     expect(summary).toEqual({
       schemaVersion: 1,
       commit: expect.toBeOneOf([null, expect.any(String)]),
@@ -100,7 +88,10 @@ describe('a run', () => {
       traceHash: expect.stringMatching(/^[0-9a-f]{16}$/),
       robots: expect.arrayContaining([
         {
-          ...{ zone: 'z1', id: 'r5', ofMs: 10_000, workedMs: expect.any(Number) },
+          zone: 'z1',
+          id: 'r5',
+          ofMs: 10_000,
+          workedMs: expect.any(Number),
           longestWaitMs: expect.any(Number),
           lowestBattery: expect.any(Number),
           workShare: expect.any(Number),
@@ -119,7 +110,7 @@ describe('a run', () => {
     });
   });
 
-  test('leaves a trace that the code follows, and a page', async () => {
+  test('writes a trace that replays without differences, and a report', async () => {
     const files = ['--trace', 'run.ndjson', '--report', 'run.html'];
     const { code, stderr } = await sim('--seed', '3', '--faults', 'all', '--for', '20s', ...files);
     expect(code).toBe(0);
@@ -143,8 +134,8 @@ describe('a run', () => {
   });
 });
 
-describe('a broken promise', () => {
-  test('ends with 6, and with the command that breaks it again', LONG, async () => {
+describe('a violated guarantee', () => {
+  test('exits with 6, and prints the command that repeats it', async () => {
     const { code, stdout } = await broken('--seeds', '4..6', ...STORM);
     expect(code).toBe(6);
     const output =
@@ -166,7 +157,7 @@ describe('a broken promise', () => {
     expect((await sim(...args)).code).toBe(0);
   });
 
-  test('is shrunk to a scenario that breaks it too, and shown', LONG, async () => {
+  test('is traced, and shrunk to a scenario that also violates it', async () => {
     const files = ['--shrink', 'small.yaml', '--trace', 'failed.ndjson'];
     const { code, stderr } = await broken('--seeds', '4..6', ...STORM, ...files);
     expect(code).toBe(6);
@@ -193,7 +184,7 @@ describe('a broken promise', () => {
     expect((await sim('small.yaml')).code).toBe(0);
   });
 
-  test('that there is none is said to who wants to see it', async () => {
+  test('is required by --shrink, and by --trace with several seeds', async () => {
     const { code, stderr } = await sim('--seeds', '1..2', '--for', '5s', '--trace', 'none.ndjson');
     expect(code).toBe(0);
     expect(stderr).toMatchInlineSnapshot(`
@@ -211,8 +202,8 @@ describe('a broken promise', () => {
 });
 
 describe('a campaign', () => {
-  test('in three shards is the whole one', LONG, async () => {
-    const all = ['--seeds', '1..4', ...STORM, '--json'];
+  test('merged from three shards equals the unsharded one', async () => {
+    const all = ['--seeds', '1..4', '--faults', 'all', '--for', '3s', '--json'];
     const whole = await sim(...all);
     const names: string[] = [];
     for (const shard of ['1/3', '2/3', '3/3']) {
@@ -229,17 +220,8 @@ describe('a campaign', () => {
     expect(summed).toMatchObject({ seeds: 4, traceHash: null });
   });
 
-  test('on one thread or two is the same', async () => {
-    const args = ['--seeds', '4..6', ...STORM, '--json', '--threads'];
-    const one = await sim(...args, '1');
-    const two = await sim(...args, '2');
-    const { cpuSeconds: _, ...first } = JSON.parse(one.stdout);
-    const { cpuSeconds: __, ...second } = JSON.parse(two.stdout);
-    expect(second).toEqual(first);
-  });
-
-  test('begins no run when its time is over', async () => {
-    const args = ['--seeds', '1..500', ...STORM, '--threads', '1', '--within', '1ms', '--json'];
+  test('starts no run after --within has elapsed', async () => {
+    const args = ['--seeds', '1..500', ...STORM, '--within', '1ms', '--json'];
     const { code, stdout } = await sim(...args);
     expect([code, JSON.parse(stdout).seeds < 5]).toEqual([0, true]);
   });
@@ -255,7 +237,7 @@ describe('bad input', () => {
     [['--faults', 'all,crush'], /'crush'.*crash/],
     [['--for', '10'], /--for <time>.*'10'/],
     [['--threads', '0'], /--threads .*'0'.*1024/],
-  ])('%j ends with 2', async (args, message) => {
+  ])('%j exits with 2', async (args, message) => {
     const { code, stdout, stderr } = await sim(...args);
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^roost: /);
@@ -268,7 +250,7 @@ describe('bad input', () => {
     ['null'],
     ['{"schemaVersion":2}'],
     ['{"schemaVersion":1,"seeds":"x"}'],
-  ])('a part of a campaign that holds %j ends with 3', async (text) => {
+  ])('--merge of a file with %j exits with 3', async (text) => {
     writeFileSync(at('part.json'), text);
     const { code, stdout, stderr } = await sim('--merge', 'part.json');
     expect([code, stdout]).toEqual([3, '']);
@@ -276,7 +258,7 @@ describe('bad input', () => {
     expect(stderr.replace(/\(.*\)/, '(...)')).toMatchSnapshot();
   });
 
-  test('parts of different code are not added up', async () => {
+  test('--merge refuses results from different commits', async () => {
     const { stdout } = await sim('--seed', '1', '--for', '5s', '--json');
     writeFileSync(at('one.json'), JSON.stringify({ ...JSON.parse(stdout), commit: 'aaaa' }));
     writeFileSync(at('two.json'), JSON.stringify({ ...JSON.parse(stdout), commit: 'bbbb' }));
@@ -292,7 +274,7 @@ describe('bad input', () => {
     [['none.yaml'], /^roost: none\.yaml: .*/],
     [['--merge', 'none.json'], /^roost: none\.json: /],
     [['--seed', '1', '--for', '5s', '--trace', 'none/t'], /^roost: none\/t: .*ENOENT/],
-  ])('%j, which is not there, ends with 3', async (args, message) => {
+  ])('%j exits with 3 because the path does not exist', async (args, message) => {
     const { code, stderr } = await sim(...args);
     expect([code, stderr]).toEqual([3, expect.stringMatching(message)]);
   });

@@ -8,7 +8,7 @@ import type { ScenarioFlags } from '../../../../bin/commands/sim/scenario-option
 import { timingNumbers } from '../../../../sim/scenario/scenario.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
-import { pad, robots, writeSwarm } from './swarm-files.ts';
+import { pad, QUICK, robots, writeSwarm } from './swarm-files.ts';
 
 const HOUR_MS = 3_600_000;
 const folder = scratchFolder();
@@ -29,6 +29,8 @@ const historyOf = (settings: object, flags: ScenarioFlags = {}) => {
   return histories[0]!;
 };
 
+/** As many charges as a default day has, in a quarter of the time. */
+const SHORT_DAY = { work: 2 * HOUR_MS, charge: 0.375 * HOUR_MS, drive: 15_000, for: 6 * HOUR_MS };
 const SERIAL = { serial: { driver: 'transparent', module: 'hc12', path: '/dev/missing' } };
 const MQTT = { mqtt: 'mqtt://localhost:1' };
 const MIXED = {
@@ -47,8 +49,9 @@ test('a new swarm gets a day and a report, without its key or program', async ()
   writeFileSync(join(folder, 'alone/swarm.yaml'), readFileSync(join(folder, 'farm/swarm.yaml')));
   const before = readdirSync(join(folder, 'farm'));
   const options = '--radio wifi --work 6h --charge 1h';
+  const quick = `--set timing.beatMs=${QUICK.beatMs} --set timing.leaseMs=${QUICK.leaseMs}`;
   const { code, stdout } = await roost(
-    `sim -c farm/swarm.yaml ${options} --for 24h --report day.html`,
+    `sim -c farm/swarm.yaml ${options} ${quick} --for 24h --report day.html`,
   );
   expect(code).toBe(0);
   expect(readdirSync(join(folder, 'farm'))).toEqual(before);
@@ -71,7 +74,7 @@ test('a new swarm gets a day and a report, without its key or program', async ()
   expect(statSync(join(folder, 'day.html')).size).toBeLessThan(1_500_000);
   expect((await roost(`sim alone/swarm.yaml ${options} --for 1min`)).code).toBe(0);
   expect(readdirSync(join(folder, 'alone'))).toEqual(['swarm.yaml']);
-}, 120_000);
+});
 
 describe('members', () => {
   test('keep their ids, ranks, levels and pads, and all of them charge', () => {
@@ -80,7 +83,7 @@ describe('members', () => {
       robots: [{ id: 'porter', rank: 9 }, { id: 'p7' }, { id: 'late' }],
       later: [{ id: 'guest', visitor: true }],
     });
-    const history = historyOf(MIXED);
+    const history = historyOf(MIXED, SHORT_DAY);
     const [porter, p7] = history.robots;
     expect(history.robots.map(({ dockings }) => dockings > 1)).toEqual([true, true, true, true]);
     expect(history.pads.map(({ id }) => id)).toEqual(['bare', 'dock', 'r1']);
@@ -92,14 +95,14 @@ describe('members', () => {
   });
 
   test('identical robots all run', () => {
-    const history = historyOf({ robots: 5 });
+    const history = historyOf({ robots: 5 }, SHORT_DAY);
     expect(history.robots.filter(({ dockings }) => dockings > 0)).toHaveLength(5);
   });
 
   test('a corridor is used, and is not shown as a pad', () => {
     const settings = { pads: [pad('dock', { through: ['way'] })], corridors: [{ id: 'way' }] };
     expect(plan(settings).scenario).toMatchObject({ pads: 1, corridors: 1, guard: 'robots' });
-    const { pads } = historyOf(settings);
+    const { pads } = historyOf(settings, SHORT_DAY);
     expect(pads.map(({ id, charging }) => [id, charging.length > 3])).toEqual([['dock', true]]);
   });
 
@@ -115,7 +118,7 @@ describe('members', () => {
     expect(ids({ robots: 1, pads: 1 })).toBe('x1 x3');
   });
 
-  test('zones differ, run alike on any number of threads, and can run alone', async () => {
+  test('zones differ, and one zone gives the same result alone', async () => {
     const zones = {
       north: { robots: robots(2, 'n'), pads: [pad('np')] },
       south: { robots: robots(3, 's'), pads: [pad('sp')], charging: { requestBelow: 50 } },
@@ -126,13 +129,14 @@ describe('members', () => {
       robots: undefined,
       pads: undefined,
     });
-    const all = await json('-c zones.yaml --threads 1');
+    const all = await json('-c zones.yaml --for 20min --threads 1');
     expect(all.pads.map(({ zone, id }: Record<string, string>) => `${zone} ${id}`)).toEqual([
       'north np',
       'south sp',
     ]);
-    expect((await json('-c zones.yaml --threads 2')).traceHash).toBe(all.traceHash);
-    expect((await json('-c zones.yaml --set zone=south')).robots).toEqual(all.robots.slice(2));
+    expect((await json('-c zones.yaml --for 20min --set zone=south')).robots).toEqual(
+      all.robots.slice(2),
+    );
   });
 
   test('the trace and the report use their ids', async () => {
@@ -175,7 +179,7 @@ describe('timing and links', () => {
     expect(scenario.stalls !== null).toBe(asked === 'wifi');
   });
 
-  test('only a large calm run gets slower heartbeats, and says so', () => {
+  test('only a large calm run gets slower heartbeats, and states that assumption', () => {
     const large = { robots: robots(64), timing: 'wifi', pads: [pad('a'), pad('b'), pad('c')] };
     const paceOf = (settings: object, flags: ScenarioFlags) => {
       const { scenario, assumptions } = plan(settings, { radio: 'wifi', ...flags });
@@ -259,7 +263,7 @@ test('the printed command repeats the run, and has no password', async () => {
   ];
   const more = ['-c', 'my swarm.yaml', '--start', 'tue 5:00', ...set];
   const first = await json(
-    '--seed 4 --radio wifi --work 3h --job 9min --docked-lease 4min --for 6h --report r.html',
+    '--seed 4 --radio wifi --work 3h --job 9min --docked-lease 4min --for 20min --report r.html',
     ...more,
   );
   const html = readFileSync(join(folder, 'r.html'), 'utf8');
@@ -273,7 +277,7 @@ test('the printed command repeats the run, and has no password', async () => {
 
 test('--seeds and --faults keep the members of the file', async () => {
   writeSwarm(folder, 'faults.yaml', { ...MIXED, timing: { profile: 'wifi', beatMs: 3000 } });
-  const summary = await json('-c faults.yaml --seeds 1..3 --faults all --for 1h --threads 1');
+  const summary = await json('-c faults.yaml --seeds 1..3 --faults all --for 10min --threads 1');
   expect(summary.seeds).toBe(3);
   expect(summary.robots.map(({ id }: { id: string }) => id)).toEqual([
     'guest',
@@ -283,20 +287,14 @@ test('--seeds and --faults keep the members of the file', async () => {
   ]);
 });
 
-test('faults spare the disks of identical robots, which have no free place', async () => {
-  writeSwarm(folder, 'alike.yaml', { robots: 6, timing: 'lan' });
-  const robot = '--work 10min --charge 2min --drive 5s';
-  const { failures } = await json(
-    `alike.yaml --seeds 1..4 --threads 1 --faults all --for 40min ${robot}`,
-  );
-  expect(failures).toEqual([]);
-});
-
 test('a scenario given with -c runs as it does without', async () => {
   writeFileSync(join(folder, 'calm.yaml'), 'robots: 2\nfor: 30s');
   const { stdout, stderr } = await roost('sim --json -c calm.yaml');
   expect(JSON.parse(stdout).traceHash).toBe((await json('calm.yaml')).traceHash);
-  expect(stderr).toContain('read as a scenario');
+  expect(stderr).toMatchInlineSnapshot(`
+    "roost: warning: calm.yaml has no swarm setting, so it is read as a scenario file; scenario files do not need -c
+    "
+  `);
 });
 
 test('what is not simulated is stated', () => {

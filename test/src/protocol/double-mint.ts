@@ -1,0 +1,19 @@
+import { vi } from 'vitest';
+import { Leader } from '../../../src/protocol/leader.ts';
+
+/** Lets leaders in this thread mint more than once in an epoch, which violates S2. */
+export async function withDoubleMint<T>(act: () => Promise<T>): Promise<T> {
+  const { replaceToken } = Leader.prototype;
+  const spy = vi.spyOn(Leader.prototype, 'replaceToken').mockImplementation(function (
+    this: Leader,
+    ...args
+  ) {
+    (this as unknown as { mintedEpoch: Map<unknown, unknown> }).mintedEpoch.clear();
+    replaceToken.apply(this, args);
+  });
+  try {
+    return await act();
+  } finally {
+    spy.mockRestore();
+  }
+}
