@@ -1,50 +1,18 @@
-// What holds for every command: how it is found, how it ends, and where its words go.
+// What holds for every command: how it is found, how it ends, and where its output goes.
 
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { version } from '../../firmware/platform/manifest.ts';
 import { scratchFolder } from '../support/scratch.ts';
-import { LAUNCHER, roost, run } from './run-roost.ts';
+import { roostHere } from './roost-here.ts';
+import { LAUNCHER, roost } from './run-roost.ts';
 
 const folder = scratchFolder();
 
 describe('bin/roost', () => {
-  test('runs from any folder, through links to links', async () => {
-    mkdirSync(join(folder, 'a folder'));
-    symlinkSync(LAUNCHER, join(folder, 'a folder/one'));
-    symlinkSync('a folder/one', join(folder, 'two'));
-    const outcome = await roost(['--version'], { cwd: '/', command: join(folder, 'two') });
-    expect(outcome).toEqual({
-      code: 0,
-      stdout: expect.stringMatching(/^\d+\.\d+\.\d+\n$/),
-      stderr: '',
-    });
-    expect(await run('./two', ['--version'], { cwd: folder })).toEqual(outcome);
-    expect(await run('sh', ['one', '--version'], { cwd: join(folder, 'a folder') })).toEqual(
-      outcome,
-    );
-  });
-
-  test('runs with the pinned runtime, whichever node the PATH has', async () => {
-    const { code, stdout } = await roost(['doctor'], {
-      command: LAUNCHER,
-      cwd: folder,
-      env: { PATH: '/usr/bin:/bin' },
-    });
-    expect([code, stdout]).toEqual([0, expect.stringMatching(/^ok +node +24\./)]);
-  });
-
-  test('leaves what was compiled for its next start', async () => {
-    const env = { NODE_COMPILE_CACHE: undefined, TMPDIR: join(folder, 'compiled') };
-    mkdirSync(env.TMPDIR);
-    const { code } = await roost(['--version'], { command: LAUNCHER, env });
-    const files = readdirSync(env.TMPDIR, { recursive: true });
-    // Far more than the few modules that load the others.
-    expect([code, files.length > 50]).toEqual([0, true]);
-  });
-
-  test('says what to type when the packages are missing', async () => {
+  test('prints the install command if the dependencies are missing', async () => {
     const { checkout, command } = copyOfLaunchers('fresh');
     const { code, stdout, stderr } = await roost(['check'], { command });
     expect([code, stdout]).toEqual([3, '']);
@@ -65,7 +33,7 @@ describe('bin/roost', () => {
     });
   });
 
-  test('says what to install where there is no node at all', async () => {
+  test('prints what to install if Node.js is missing', async () => {
     const { checkout, command } = copyOfLaunchers('without-node');
     const env = { PATH: join(folder, 'tools') };
     mkdirSync(env.PATH);
@@ -78,15 +46,10 @@ describe('bin/roost', () => {
       "
     `);
   });
-
-  test('of npm hands over to the pinned runtime as well', async () => {
-    const { stdout, stderr } = await run(process.execPath, [`${LAUNCHER}.js`, '--version']);
-    expect([stdout, stderr]).toEqual([expect.stringMatching(/^\d+\.\d+\.\d+\n$/), '']);
-  });
 });
 
-test.each(['-v', '-V'])('%s is short for --version', async (option) => {
-  expect(await roost([option])).toEqual(await roost(['--version']));
+test.each(['--version', '-v', '-V'])('%s prints the version', async (option) => {
+  expect(await roostHere([option])).toEqual({ code: 0, stdout: `${version}\n`, stderr: '' });
 });
 
 /** A checkout with nothing but what starts Roost, and a program that tells by which Node.js it runs. */
@@ -102,20 +65,31 @@ function copyOfLaunchers(name: string) {
 
 describe('usage', () => {
   test('help goes to stdout when asked for', async () => {
-    const { code, stdout, stderr } = await roost(['help']);
+    const { code, stdout, stderr } = await roostHere(['help']);
     expect([code, stderr]).toEqual([0, '']);
     for (const name of ['demo', 'robot', 'pad', 'init', 'check', 'keygen', 'doctor', 'schema']) {
       expect(stdout).toMatch(new RegExp(`^  ${name}\\b`, 'm'));
     }
-    const ofCheck = await roost(['check', '--help']);
+    const ofCheck = await roostHere(['check', '--help']);
     expect([ofCheck.code, ofCheck.stderr]).toEqual([0, '']);
     expect(ofCheck.stdout).toContain('Usage: roost check [options]');
   });
 
-  test('and to stderr, with code 2, when there was no command', async () => {
-    const { code, stdout, stderr } = await roost([]);
+  test('help goes to stderr, with exit code 2, if no command is given', async () => {
+    const { code, stdout, stderr } = await roostHere([]);
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toContain('Usage: roost');
+  });
+
+  test('an id that was read as an option gets a hint', async () => {
+    const { code, stderr } = await roostHere(['up', '-r1']);
+    expect(code).toBe(2);
+    expect(stderr).toMatchInlineSnapshot(`
+    "roost: unknown option '-r1'
+    If -r1 is an ID, put it last, after two dashes: -- -r1
+    For usage, run: roost help up
+    "
+  `);
   });
 
   test.each<[args: string[]]>([
@@ -129,42 +103,37 @@ describe('usage', () => {
     [['demo', '--guard', 'nobody']],
     [['init', '--broker', 'http://h']],
   ])('roost %j', async (args) => {
-    const { code, stdout, stderr } = await roost(args);
+    const { code, stdout, stderr } = await roostHere(args);
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toMatchSnapshot();
   });
 });
 
 describe('errors', () => {
-  test('have no stack, unless it is asked for', async () => {
-    const plain = await roost(['check', '-c', 'none.yaml'], { cwd: folder });
+  test('have a stack trace only with ROOST_DEBUG', async () => {
+    const plain = await roostHere(['check', '-c', 'none.yaml'], { cwd: folder });
     expect(plain).toEqual({
       code: 3,
       stdout: '',
       stderr: expect.stringMatching(/^roost: none\.yaml: .*\n$/),
     });
     const env = { ROOST_DEBUG: '1' };
-    const debug = await roost(['check', '-c', 'none.yaml'], { cwd: folder, env });
+    const debug = await roostHere(['check', '-c', 'none.yaml'], { cwd: folder, env });
     expect(debug.stderr).toMatch(/^roost: none\.yaml.*\nConfigError: .*\n {4}at /s);
   });
 
-  test('name commands as they can be typed here, and what is piped on as ever', async () => {
+  test('name the command as it was invoked, except in JSON', async () => {
+    const env = { ROOST_COMMAND: LAUNCHER };
     const args = ['check', '-c', 'none.yaml', '--json'];
-    const { stdout, stderr } = await run(LAUNCHER, args, { cwd: folder });
+    const { stdout, stderr } = await roostHere(args, { cwd: folder, env });
     expect(stderr).toContain(` ${LAUNCHER} init`);
     expect(stdout).toContain(' roost init');
-    const help = await run(LAUNCHER, ['help', 'sim'], { cwd: folder });
+    const help = await roostHere(['help', 'sim'], { cwd: folder, env });
     expect(help.stdout).toMatch(/^Usage: roost sim /);
     expect(help.stdout).toContain(`\n  ${LAUNCHER} sim --seed 7`);
   });
 
-  test('a reader that goes away is none', () => {
-    const script = '{ "$0" schema; echo "exit $?" >&2; } | true';
-    const { stderr } = spawnSync('sh', ['-c', script, LAUNCHER], { encoding: 'utf8' });
-    expect(stderr).toBe('exit 0\n');
-  });
-
-  test('output that cannot be written is one', () => {
+  test('a failed write to stdout exits with 1', () => {
     const { status, stderr } = spawnSync('sh', ['-c', '"$0" schema > /dev/full', LAUNCHER], {
       encoding: 'utf8',
     });

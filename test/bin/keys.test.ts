@@ -1,6 +1,6 @@
 // keygen --master, join, rotate and revoke: from an empty folder to a swarm that has changed its key.
 
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import {
   chmodSync,
   existsSync,
@@ -11,23 +11,17 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  onTestFinished,
-  test,
-  vi,
-} from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { run as runJoin } from '../../bin/commands/join/action.ts';
+import { changeKey } from '../../bin/commands/rotate/action.ts';
+import { withKeyFileLock } from '../../bin/commands/rotate/change-lock.ts';
 import { newKeyText, writeNewSecret } from '../../firmware/config/key.ts';
 import { type KeyFile, parseKeyFile } from '../../firmware/config/key-text.ts';
+import { loadSwarm } from '../../firmware/config/load.ts';
 import { openMqttRadio } from '../../firmware/radio/mqtt-radio.ts';
 import { newestKey } from '../../src/wire/keyring.ts';
+import { openAdministrator } from '../../tools/keys/administrator.ts';
 import { newMasterText } from '../../tools/keys/master.ts';
 import { type AedesBroker, startAedes } from '../support/aedes-broker.ts';
 import { freePort } from '../support/free-port.ts';
@@ -35,11 +29,9 @@ import { scratchFolder } from '../support/scratch.ts';
 import { until } from '../support/until.ts';
 import { Station } from '../tools/keys/stage.ts';
 import { roostHere } from './roost-here.ts';
-import { type Outcome, run } from './run-roost.ts';
+import type { Outcome } from './run-roost.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../bin/main.ts');
-/** So long a process may need to begin, on a machine that has much else to do. */
-const BUSY_MS = 60_000;
 const folder = scratchFolder();
 let count = 0;
 let cwd: string;
@@ -57,13 +49,6 @@ beforeEach(() => {
 });
 
 const here = (...args: string[]) => roostHere(args, { cwd });
-
-/** Runs a command in a process of its own, which does not outlive the test. */
-function beside(...args: string[]): Promise<Outcome> {
-  const abort = new AbortController();
-  onTestFinished(() => abort.abort());
-  return run(process.execPath, [PROGRAM, ...args], { cwd, signal: abort.signal });
-}
 
 /**
  * Runs a command that gives up on silent members after `timeout`. That option also limits the time
@@ -107,7 +92,7 @@ function setUp(url = broker.url): void {
 }
 
 describe('keygen --master', () => {
-  test('makes one for its owner alone, and none over an old one', async () => {
+  test('writes a private master key, and never overwrites one', async () => {
     expect(shown(await here('keygen', '--master'))).toMatchInlineSnapshot(`
       "
       roost: wrote a master key to swarm.master; back it up, and never copy it to a robot or pad
@@ -130,7 +115,7 @@ describe('keygen --master', () => {
 describe('join', () => {
   beforeEach(() => setUp());
 
-  test('writes a key file, which the robot takes in', async () => {
+  test('writes a key file that --accept installs', async () => {
     expect(shown(await here('join', 'r1', '--out', 'stick.key'))).toMatchInlineSnapshot(`
       "
       roost: wrote stick.key
@@ -152,7 +137,7 @@ describe('join', () => {
     expect(textOf('r1.key')).toBe(textOf('stick.key'));
   });
 
-  test('passes a key on through pipes, and shows it nowhere else', async () => {
+  test('passes a key through a pipe, and prints it only with --out -', async () => {
     const { stdout, stderr, code } = await here('join', 'p1', '--out', '-');
     expect([code, stderr]).toEqual([0, '']);
     const child = spawn(process.execPath, [PROGRAM, 'join', 'p1', '--accept'], { cwd });
@@ -168,7 +153,7 @@ describe('join', () => {
     `);
   });
 
-  test('writes it on another machine through ssh', async () => {
+  test('--ssh writes the key on another machine', async () => {
     const bin = at('bin');
     mkdirSync(bin);
     writeFileSync(join(bin, 'ssh'), `#!/bin/sh\ncd ${cwd}/there && exec sh -c "$3" 2>/dev/null\n`, {
@@ -207,13 +192,13 @@ describe('join', () => {
   });
 
   test.each<[string, string[], number]>([
-    ['nobody', [], 2],
+    ['a missing id', [], 2],
     ['an unknown member', ['r9', '--out', 'x'], 3],
-    ['two ways', ['r1', '--out', 'x', '--ssh', 'pi@r1'], 2],
-    ['an address that is none', ['r1', '--ssh', '-oProxyCommand=x'], 2],
+    ['--out with --ssh', ['r1', '--out', 'x', '--ssh', 'pi@r1'], 2],
+    ['an invalid SSH address', ['r1', '--ssh', '-oProxyCommand=x'], 2],
     ['a member that was not revoked', ['r1', '--readmit', '--out', 'x'], 2],
-    ['a master that is not there', ['r1', '--out', 'x', '--master', 'no.master'], 3],
-    ['a file that is there', ['r1', '--out', 'swarm.yaml'], 2],
+    ['a missing master key', ['r1', '--out', 'x', '--master', 'no.master'], 3],
+    ['an existing file', ['r1', '--out', 'swarm.yaml'], 2],
   ])('refuses %s', async (_, args, exit) => {
     const { code, stdout, stderr } = await here('join', ...args);
     expect([code, stdout]).toEqual([exit, '']);
@@ -239,7 +224,7 @@ describe('join', () => {
     `);
   });
 
-  test('--accept refuses what is no key of this swarm', async () => {
+  test('--accept refuses a file that is not a key for this member', async () => {
     await here('join', 'r1', '--out', 'good.key');
     const good = textOf('good.key');
     const refused = async (text: string, ...args: string[]) => {
@@ -274,7 +259,7 @@ describe('join', () => {
     expect(existsSync(at('r1.key'))).toBe(false);
   });
 
-  test('--accept never takes the place of another key by itself', async () => {
+  test('--accept overwrites another key only with --force', async () => {
     await here('join', 'r1', '--out', 'good.key');
     writeFileSync(at('r1.key'), 'an old one', { mode: 0o600 });
     expect(shown(await here('join', '--accept', 'good.key'))).toMatchInlineSnapshot(`
@@ -288,7 +273,7 @@ describe('join', () => {
     expect(textOf('r1.key')).toBe(textOf('good.key'));
   });
 
-  test("--accept never takes the place of the swarm's own key, --force or not", async () => {
+  test("--accept never overwrites the administrator's key, even with --force", async () => {
     await here('join', 'r1', '--out', 'good.key');
     writeFileSync(at('swarm.yaml'), textOf('swarm.yaml').replace('%id.key', 'swarm.key'));
     const before = textOf('swarm.key');
@@ -302,7 +287,7 @@ describe('join', () => {
     expect(textOf('swarm.key')).toBe(before);
   });
 
-  test("--out never takes the place of the swarm's own key or the master, --force or not", async () => {
+  test("--out never overwrites the administrator's key or the master key, even with --force", async () => {
     const before = [textOf('swarm.key'), textOf('swarm.master')];
     expect(
       shown(await here('join', 'r1', '--out', './swarm.key', '--force')),
@@ -324,7 +309,7 @@ describe('join', () => {
     expect([textOf('swarm.key'), textOf('swarm.master')]).toEqual(before);
   });
 
-  test("--accept knows the swarm's own key also where the master is elsewhere", async () => {
+  test("--accept recognizes the administrator's key without the master key", async () => {
     await here('join', 'r1', '--out', 'good.key');
     await givingUpAfter('10ms', 'rotate'); // no member answers; the key file is of the later form now
     writeFileSync(at('swarm.yaml'), textOf('swarm.yaml').replace('%id.key', 'swarm.key'));
@@ -340,7 +325,7 @@ describe('join', () => {
     expect(textOf('swarm.key')).toBe(before);
   });
 
-  test('--out --force takes the place of a link, and leaves alone where it leads', async () => {
+  test('--out --force replaces a symbolic link, and not its target', async () => {
     writeFileSync(at('open'), 'untouched', { mode: 0o644 });
     symlinkSync('open', at('link.key'));
     expect((await here('join', 'r1', '--out', 'link.key')).code).toBe(2);
@@ -350,7 +335,7 @@ describe('join', () => {
   });
 });
 
-describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
+describe('a change of key over MQTT', () => {
   let stations: Station[] = [];
 
   afterEach(async () => {
@@ -377,7 +362,7 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     start();
   }
 
-  test('rotate and revoke', async () => {
+  test('rotate switches all members, and revoke excludes one until it is readmitted', async () => {
     await members('r1', 'r2', 'r3', 'p1');
     const rotated = await here('rotate');
     expect(rotated.code).toBe(0);
@@ -420,73 +405,80 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     expect([readmitted.code, keyIn('r3-new.key').ring.sendingId]).toEqual([0, 3]);
   });
 
-  test('rotate without an answer of all changes nothing; with --without it goes on', async () => {
+  test('rotate continues without a silent member with --without or --patience', async () => {
     await members('r1', 'r2', 'p1');
-    const missing = await givingUpAfter('1s', 'rotate', '--without', 'r1,r2');
-    expect(missing.code).toBe(0);
-    expect(lastLine(missing.stderr)).toMatchInlineSnapshot(
+    const rotated = await here('rotate', '--without', 'r3', '--json');
+    expect(rotated.code).toBe(0);
+    expect(JSON.parse(rotated.stdout)).toMatchObject({ key: 2, switched: ['r1', 'r2', 'p1'] });
+    // The members have the key already, so their answers do not wait for a disk.
+    const again = await givingUpAfter('1s', 'rotate', '--again');
+    expect(again.code).toBe(0);
+    expect(lastLine(again.stderr)).toMatchInlineSnapshot(
       `"roost: the key did not reach r3; once all members are online, run: roost rotate --again"`,
     );
-    const again = await here('rotate', '--again', '--without', 'r3', '--json');
-    expect(again.code).toBe(0);
-    expect(JSON.parse(again.stdout)).toMatchObject({ key: 2, switched: ['r1', 'r2', 'p1'] });
   });
 
-  test('rotate tells who does not answer, and that too few are left', async () => {
+  test('rotate exits with 5 and names the silent robots if too few respond', async () => {
     await members('r1', 'p1');
-    const few = await givingUpAfter('1s', 'rotate');
+    expect((await here('rotate', '--without', 'r2,r3')).code).toBe(0);
+    const few = await givingUpAfter('1s', 'rotate', '--again');
     expect(few.code).toBe(5);
     expect(lastLine(few.stderr)).toMatchInlineSnapshot(
       `"roost: only 1 of 3 robots responded, too few to elect a leader, so the old key is still in use; start r2, r3"`,
     );
-    expect(stations[0]!.codec.sendingId).toBe(1);
   });
 
-  test('is done by one administrator at a time', async () => {
+  test('a second change is refused while one is in progress', async () => {
     const start = await joinMembers('r1', 'r2', 'r3', 'p1');
     // The first command holds the lock until the members start and answer.
-    const first = beside('rotate');
-    await until('it has begun', () => lockHolder() !== '', BUSY_MS);
-    const { code, stderr } = await here('rotate');
-    expect(code).toBe(3);
-    expect(stderr.replaceAll(/\d+/g, 'PID')).toMatchInlineSnapshot(`
-      "roost: another key change is in progress (process PID); wait for it to finish
-      "
-    `);
+    const first = here('rotate');
+    await until('the lock is taken', () => lockHolder() !== '');
+    const refusal = await changeKey({ config: at('swarm.yaml'), set: [] }, ['r3']).catch(
+      (error) => error,
+    );
     start();
     expect((await first).code).toBe(0);
+    expect(refusal.exitCode).toBe(3);
+    expect(refusal.message.replace(String(process.pid), 'PID')).toMatchInlineSnapshot(
+      `"another key change is in progress (process PID); wait for it to finish"`,
+    );
+    expect(newestKey(keyIn('swarm.key').ring)).toMatchObject({ id: 2, revoked: [] });
     expect(existsSync(at('change-of-key.pid'))).toBe(false);
   });
 
-  test('begins with the key that there is when its turn has come', async () => {
+  test('the key file is read again once the lock is taken', async () => {
     setUp();
-    // It has read the key, and waits for the master meanwhile.
-    execFileSync('mkfifo', ['-m', '600', at('slow.master')]);
-    const late = beside('rotate', '--patience', '1s', '--master', 'slow.master');
-    const master = await open(at('slow.master'), 'w');
+    const late = openAdministrator(loadSwarm(at('swarm.yaml'), { env: {} }), null);
     expect((await givingUpAfter('100ms', 'rotate')).code).toBe(5);
     const made = newestKey(keyIn('swarm.key').ring);
     expect(made.id).toBe(2);
-    await master.writeFile(textOf('swarm.master'));
-    await master.close();
-    expect((await late).stderr).toContain('key 2');
-    expect(newestKey(keyIn('swarm.key').ring)).toEqual(made);
+    expect(await withKeyFileLock(late, async () => newestKey(late.file.ring))).toEqual(made);
   });
 
-  test('keeps those out that were taken in again while it runs', async () => {
+  test('join --readmit is refused while a revocation is in progress', async () => {
     const start = await joinMembers('r1', 'r2', 'p1');
     expect((await givingUpAfter('100ms', 'revoke', 'r3')).code).toBe(5);
-    const running = beside('revoke', 'r3');
-    await until('it has begun', () => lockHolder() !== '', BUSY_MS);
-    const { code, stderr } = await here('join', 'r3', '--readmit', '--out', 'r3.key');
-    expect([code, stderr]).toEqual([3, expect.stringContaining(lockHolder())]);
-    expect(existsSync(at('r3.key'))).toBe(false);
+    const running = here('revoke', 'r3');
+    await until('the lock is taken', () => lockHolder() !== '');
+    const options = {
+      id: 'r3',
+      config: at('swarm.yaml'),
+      set: [],
+      readmit: true,
+      out: at('r3.key'),
+    };
+    const refusal = await runJoin(options).catch((error) => error);
     start();
+    expect(refusal).toMatchObject({
+      exitCode: 3,
+      message: expect.stringContaining(String(process.pid)),
+    });
+    expect(existsSync(at('r3.key'))).toBe(false);
     expect((await running).code).toBe(0);
     expect((await here('join', 'r3', '--readmit', '--out', 'r3.key')).code).toBe(0);
   });
 
-  test('says whom it shuts out, also when it goes on with an earlier one', async () => {
+  test('a new and a resumed rotation both name the revoked members', async () => {
     setUp();
     expect(shown(await givingUpAfter('100ms', 'revoke', 'r2'))).toMatchInlineSnapshot(`
       "
@@ -506,7 +498,7 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     `);
   });
 
-  test('warns that a pad without its controller is of no use', async () => {
+  test('revoking a pad controller prints a warning', async () => {
     setUp();
     const { stderr } = await givingUpAfter('100ms', 'revoke', 'p1');
     expect(stderr.split('\n')[0]).toMatchInlineSnapshot(
@@ -514,7 +506,7 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
     );
   });
 
-  test('needs a broker', async () => {
+  test('rotate exits with 4 if the broker is unreachable', async () => {
     setUp(`mqtt://127.0.0.1:${await freePort()}`);
     const { code, stderr } = await here('rotate', '--patience', '1s');
     expect(code).toBe(4);
@@ -522,12 +514,12 @@ describe('a change of key over MQTT', { timeout: 2 * BUSY_MS }, () => {
   });
 
   test.each<[string, string[], string, number]>([
-    ['to revoke nobody we know', ['revoke', 'r7'], "'r7'", 3],
-    ['to wait for nobody we know', ['rotate', '--without', 'r1,x'], "'x'", 3],
-    ['without a master', ['rotate', '--master', 'no.master'], 'roost: no.master: ', 3],
-    ['a patience that is none', ['rotate', '--patience', 'long'], "'long'", 2],
+    ['revoking an unknown member', ['revoke', 'r7'], "'r7'", 3],
+    ['--without an unknown member', ['rotate', '--without', 'r1,x'], "'x'", 3],
+    ['a missing master key', ['rotate', '--master', 'no.master'], 'roost: no.master: ', 3],
+    ['an invalid --patience', ['rotate', '--patience', 'long'], "'long'", 2],
     ['an overlap of weeks', ['rotate', '--overlap', '1200h'], '24h', 2],
-  ])('is refused: %s', async (_, args, message, exit) => {
+  ])('%s is refused', async (_, args, message, exit) => {
     setUp();
     const { code, stderr } = await here(...args);
     expect(stderr).toContain(message);

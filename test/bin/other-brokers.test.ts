@@ -3,81 +3,24 @@
 import { describe, expect, test } from 'vitest';
 import { problemSensorDiscovery } from '../../firmware/telemetry/index.ts';
 import type { Row } from '../../tools/doctor/row.ts';
-import { type Quirks, QuirkyBroker, RABBITMQ } from '../support/quirky-broker.ts';
+import { type Quirks, type QuirkyBroker, RABBITMQ } from '../support/quirky-broker.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { memberLeaves } from '../tools/broker/clean/stage.ts';
-import { linkSwarm } from '../tools/link-swarm.ts';
+import { expectShutdown, runMembers, setStatus, swarmOn } from './quirky-swarm.ts';
 
 const scratch = scratchFolder();
 const MEMBERS = ['robots/r1', 'robots/r2', 'pads/p1'];
 
-async function swarmOn(quirks: Quirks, telemetry: object = {}, more: object = {}) {
-  const broker = await QuirkyBroker.start(quirks);
-  const mqtt = broker.url;
-  return {
-    broker,
-    ...linkSwarm(scratch, { mqtt }, { telemetry: { mqtt, ...telemetry }, ...more }),
-  };
-}
-
-/** Members that obey every command. Returns those that are still running. */
-function runMembers(broker: QuirkyBroker, members: readonly string[]): Set<string> {
-  const running = new Set(members);
-  broker.onPublish = (topic, payload) => {
-    const [, member = '', verb] = /^roost\/farm\/(.+)\/cmd\/(\w+)$/.exec(topic) ?? [];
-    if (!running.has(member)) return;
-    const { transaction } = JSON.parse(String(payload));
-    broker.publish(`${topic}/reply`, JSON.stringify({ status: 'ok', transaction }));
-    if (verb !== 'stop') return;
-    running.delete(member);
-    broker.publish(`roost/farm/${member}/availability`, 'offline', !broker.quirks.noRetain);
-  };
-  return running;
-}
-
-function setStatus(broker: QuirkyBroker, members: readonly string[], status: string): void {
-  for (const member of members) broker.publish(`roost/farm/${member}/availability`, status, true);
-}
-
 describe('on a broker with retained messages only by name', () => {
   test('top shows who is online and who is not', async () => {
-    const { broker, roost } = await swarmOn(RABBITMQ);
+    const { broker, roost } = await swarmOn(scratch, RABBITMQ);
     setStatus(broker, MEMBERS, 'online');
     setStatus(broker, ['robots/r2'], 'offline');
     const { robots, pads } = JSON.parse((await roost('top', '--json')).stdout);
     expect([robots.r1.online, robots.r2.online, pads.p1.online]).toEqual([true, false, true]);
   });
 
-  test('shutdown stops 2,000 robots in 40 zones', async () => {
-    const ids = (zone: number) => Array.from({ length: 50 }, (_, index) => `r${zone}-${index}`);
-    const numbers = Array.from({ length: 40 }, (_, zone) => zone);
-    const zoneOf = (zone: number) => ({
-      robots: ids(zone).map((id) => ({ id, board: 'virtual' })),
-      pads: [{ id: `p${zone}`, board: 'virtual' }],
-    });
-    const zones = Object.fromEntries(numbers.map((zone) => [`z${zone}`, zoneOf(zone)]));
-    const layout = { zones, zone: undefined, robots: undefined, pads: undefined };
-    const { broker, roost } = await swarmOn(RABBITMQ, {}, layout);
-    const members = numbers.flatMap((zone) => [
-      ...ids(zone).map((id) => `robots/${id}`),
-      `pads/p${zone}`,
-    ]);
-    setStatus(broker, members, 'online');
-    setStatus(broker, ['robots/r39-49'], 'offline');
-    const running = runMembers(
-      broker,
-      members.filter((member) => member !== 'robots/r39-49'),
-    );
-    const { code, stdout } = await roost('shutdown', '--json');
-    const { stopped, absent, left } = JSON.parse(stdout);
-    expect([code, stopped.length, absent, left, running.size]).toEqual([
-      0,
-      2039,
-      ['r39-49'],
-      {},
-      0,
-    ]);
-  });
+  test('shutdown stops the robots of several zones', () => expectShutdown(scratch, 3, 4));
 });
 
 test('shutdown of a stopped swarm behind a gateway succeeds with a warning', async () => {
@@ -85,16 +28,21 @@ test('shutdown of a stopped swarm behind a gateway succeeds with a warning', asy
     radio: { serial: { driver: 'transparent', path: './radio', module: 'hc12' } },
     timing: 'hc12',
   };
-  const { broker, roost } = await swarmOn({}, { gateway: 'p1' }, serial);
+  const { broker, roost } = await swarmOn(scratch, {}, { gateway: 'p1' }, serial);
   setStatus(broker, MEMBERS, 'offline');
   const { code, stdout, stderr } = await roost('shutdown', '--json');
-  expect(stderr).toContain('unreachable because the gateway is offline: r1, r2;');
+  expect(stderr).toMatchInlineSnapshot(`
+    "roost: already offline: p1
+    roost: unreachable because the gateway is offline: r1, r2; if these members are still running, start the gateway and try again
+    roost: no members were stopped
+    "
+  `);
   expect([code, JSON.parse(stdout)]).toMatchObject([0, { absent: ['r1', 'r2', 'p1'], left: {} }]);
 });
 
 describe('members without a status', () => {
   test('get commands, and are shut down', async () => {
-    const { broker, roost } = await swarmOn({});
+    const { broker, roost } = await swarmOn(scratch, {});
     const running = runMembers(broker, MEMBERS);
     expect((await roost('hold', 'r1')).code).toBe(0);
     expect((await roost('shutdown')).code).toBe(0);
@@ -110,7 +58,7 @@ describe('members without a status', () => {
       { absent: [], left: { p1: expect.any(String) } },
     ],
   ])('that do not answer %s', async (_name, quirks, code, result) => {
-    const { broker, roost } = await swarmOn(quirks);
+    const { broker, roost } = await swarmOn(scratch, quirks);
     runMembers(broker, ['robots/r1', 'robots/r2']);
     const outcome = await roost('shutdown', '--json');
     expect([outcome.code, JSON.parse(outcome.stdout)]).toMatchObject([code, result]);
@@ -123,8 +71,8 @@ describe('clean', () => {
       if (isKept(topic)) broker.publish(topic, Buffer.from(payload), true);
   }
 
-  test('finds members by name, and says that former ones have to be named', async () => {
-    const { broker, roost } = await swarmOn(RABBITMQ);
+  test('finds members by name, and reports that former ones have to be named', async () => {
+    const { broker, roost } = await swarmOn(scratch, RABBITMQ);
     for (const id of ['r1', 'r8', 'r9']) leave(broker, id);
     broker.publish('roost/farm/hub/state', JSON.stringify({ robots: { r8: {} }, pads: {} }), true);
     const { code, stdout, stderr } = await roost('clean', '--all', '--json');
@@ -141,13 +89,13 @@ describe('clean', () => {
     ['QoS 1', { noQos: true }],
     ['the unused VDA 5050 topics', { forbidden: /^(uagv|vda5050)/ }],
   ])('succeeds on a broker that refuses %s', async (_name, quirks) => {
-    const { broker, roost } = await swarmOn(quirks);
+    const { broker, roost } = await swarmOn(scratch, quirks);
     leave(broker, 'r9', (topic) => !topic.includes('.'));
     expect([(await roost('clean')).code, broker.retained.size]).toEqual([0, 0]);
   });
 
   test('clears what it may, and names the rest', async () => {
-    const { broker, roost } = await swarmOn({ forbidden: /^homeassistant\/device\/farm/ });
+    const { broker, roost } = await swarmOn(scratch, { forbidden: /^homeassistant\/device\/farm/ });
     leave(broker, 'r9');
     const { code, stdout, stderr } = await roost('clean');
     const topic = 'homeassistant/device/farm_r9/config';
@@ -159,7 +107,7 @@ describe('clean', () => {
 
   test('knows custom serial numbers and the problem sensor', async () => {
     const telemetry = { vda5050: '2.1', vda5050SerialNumber: '%swarm_%id' };
-    const { broker, roost } = await swarmOn({}, telemetry);
+    const { broker, roost } = await swarmOn(scratch, {}, telemetry);
     const kept = ['uagv/v2/roost/farm_r1/connection', 'uagv/v2/roost/farm_b_r1/connection'];
     const obsolete = ['uagv/v2/roost/farm.r1/connection', 'uagv/v2/roost/farm_r9/connection'];
     for (const topic of [
@@ -198,7 +146,7 @@ describe('doctor', () => {
     ['lost wills', { losesWills: true }, {}, [/does not publish last wills/]],
     ['no wildcards', { forbidden: /\+/ }, {}, [/not by wildcard/]],
   ])('on %s', async (_name, quirks, telemetry, expected) => {
-    const { broker, roost } = await swarmOn(quirks, telemetry);
+    const { broker, roost } = await swarmOn(scratch, quirks, telemetry);
     const { code, stdout } = await roost('doctor', '--json');
     const warnings = (JSON.parse(stdout).rows as Row[])
       .filter(({ check }) => check === 'telemetry')

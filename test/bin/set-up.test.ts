@@ -1,19 +1,11 @@
 // init, check, keygen and schema: from an empty folder to a swarm that is fit for use.
 
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { scratchFolder } from '../support/scratch.ts';
 import { roostHere } from './roost-here.ts';
-import { LAUNCHER, type Outcome, run } from './run-roost.ts';
+import type { Outcome } from './run-roost.ts';
 
 const folder = scratchFolder();
 let count = 0;
@@ -30,7 +22,7 @@ const here = (...args: string[]) => roostHere(args, { cwd });
 const shown = ({ code, stdout, stderr }: Outcome) => `\n${stdout}${stderr}exit ${code}\n`;
 
 describe('init', () => {
-  test('writes a swarm that is fit for use, and says how to go on', async () => {
+  test('writes a valid swarm, and prints the next steps', async () => {
     expect(shown(await here('init', 'orchard'))).toMatchInlineSnapshot(`
       "
       Next, start the swarm:
@@ -72,7 +64,7 @@ describe('init', () => {
     expect((await here('schema')).stdout).toBe(schema);
   });
 
-  test('the file is one to read', async () => {
+  test('explains each setting in the swarm file', async () => {
     await here('init', 'orchard', '--robots', '2');
     expect(`\n${readFileSync(join(cwd, 'orchard/swarm.yaml'), 'utf8')}`).toMatchInlineSnapshot(`
       "
@@ -139,7 +131,7 @@ describe('init', () => {
     expect(stdout).toContain('telemetry  none');
   });
 
-  test('takes wishes', async () => {
+  test('applies --robots, --pads, --guard, --swarm and --broker', async () => {
     const wishes = ['--robots', '5', '--pads', '2', '--guard', 'robots', '--swarm', 'plum'];
     expect(
       shown(await here('init', ...wishes, '--broker', 'mqtt://hub:1884')),
@@ -194,7 +186,7 @@ describe('init', () => {
     expect(JSON.parse(json.stdout).charging).toMatchObject({ approachMs: 90_000, settleMs: 0 });
   });
 
-  test('says whom else the members tell', async () => {
+  test('check lists the Home Assistant and VDA 5050 feeds', async () => {
     expect((await here('init')).code).toBe(0);
     const also = ['--set', 'telemetry.homeAssistant=true', '--set', 'telemetry.vda5050="3.0"'];
     const { stdout } = await here('check', ...also);
@@ -205,7 +197,7 @@ describe('init', () => {
     expect(telemetry).toMatchObject({ homeAssistant: true, vda5050: '3.0' });
   });
 
-  test('takes the name of the folder for the swarm, as far as it can be one', async () => {
+  test('derives a valid swarm name from the folder', async () => {
     const { stdout } = await here('init', 'Müller & Söhne');
     expect(stdout).toContain(" check -c 'Müller & Söhne/swarm.yaml'\n");
     expect(readFileSync(join(cwd, 'Müller & Söhne/swarm.yaml'), 'utf8')).toContain(
@@ -221,7 +213,7 @@ describe('init', () => {
     expect(existsSync(join(cwd, 'b'))).toBe(false);
   });
 
-  test('never takes the place of what is there', async () => {
+  test('never overwrites existing files', async () => {
     writeFileSync(join(cwd, 'swarm.key'), 'precious');
     writeFileSync(join(cwd, 'swarm.yaml'), 'mine');
     expect(shown(await here('init'))).toMatchInlineSnapshot(`
@@ -234,23 +226,7 @@ describe('init', () => {
     expect(readFileSync(join(cwd, 'swarm.key'), 'utf8')).toBe('precious');
   });
 
-  test('the next commands can be typed as they stand', async () => {
-    const { stdout } = await run(LAUNCHER, ['init', "it's new"], { cwd });
-    const lines = stdout.split('\n').filter((line) => line.includes(' check '));
-    const { code, stdout: checked } = await run('sh', ['-c', lines[0]!], { cwd });
-    expect([code, checked]).toEqual([0, expect.stringContaining("it's new/swarm.yaml")]);
-  });
-
-  test('a command that is in the PATH is called by its name', async () => {
-    const bin = join(cwd, 'bin');
-    mkdirSync(bin);
-    symlinkSync(LAUNCHER, join(bin, 'roost'));
-    const env = { PATH: `${bin}:/usr/bin:/bin` };
-    const { stdout } = await run('sh', ['-c', 'roost init'], { cwd, env });
-    expect(stdout).toContain('\n  roost check\n');
-  });
-
-  test('robots that are only computed can live faster, and others cannot', async () => {
+  test('--speed applies only to simulated robots', async () => {
     expect((await here('init', 'fast', '--speed', '600')).stdout).not.toContain('--speed');
     const { robots } = JSON.parse((await here('check', '-c', 'fast/swarm.yaml', '--json')).stdout);
     expect(robots).toMatchObject(Array(3).fill({ board: { speed: 600 } }));
@@ -263,7 +239,7 @@ describe('init', () => {
     expect((await here('init', 'real', '--speed', '200000')).code).toBe(2);
   });
 
-  test("a first program of one's own lies beside the swarm file, and drives a robot", async () => {
+  test('--board program writes a program for the first robot', async () => {
     const { code, stdout } = await here('init', 'mine', '--board', 'program');
     expect([code, stdout]).toEqual([0, expect.stringContaining('roost bench r1 --check -c')]);
     expect(readFileSync(join(cwd, 'mine/drive.py'), 'utf8')).toContain('import motors');
@@ -278,7 +254,7 @@ describe('init', () => {
     expect(timing).toMatchObject({ profile: 'wifi', leaseMs: 30_000, dockedLeaseMs: 180_000 });
   });
 
-  test('a file in the way', async () => {
+  test('exits with 3 if the folder is a file', async () => {
     writeFileSync(join(cwd, 'orchard'), '');
     const { code, stderr } = await here('init', 'orchard');
     expect([code, stderr]).toEqual([3, expect.stringMatching(/^roost: orchard: .*EEXIST/)]);
@@ -292,7 +268,7 @@ describe('check', () => {
     cwd = made;
   });
 
-  test('tells what is wrong with the file', async () => {
+  test('lists the problems of the swarm file', async () => {
     const outcome = await here('check', '--set', 'timing.leaseMs=300', '--set', 'zone=a b');
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
@@ -305,7 +281,7 @@ describe('check', () => {
     `);
   });
 
-  test('tells what is wrong with the key', async () => {
+  test('reports an invalid key', async () => {
     const outcome = await roostHere(['check'], { cwd, env: { ROOST_KEY: 'short' } });
     expect(shown(outcome)).toMatchInlineSnapshot(`
       "
@@ -327,7 +303,7 @@ describe('check', () => {
     expect((await radio('mode: FU2, baud: 4800')).stdout).not.toContain('warning: --set');
   });
 
-  test('--json of a good one', async () => {
+  test('--json describes a valid swarm, without passwords', async () => {
     const set = ['--set', 'radio.mqtt=mqtt://me:secret@hub', '--set', 'timing.leaseMs=2500'];
     const { code, stdout, stderr } = await here('check', '--json', ...set);
     expect([code, stderr]).toEqual([0, '']);
@@ -346,7 +322,7 @@ describe('check', () => {
     expect(stdout).not.toContain('secret');
   });
 
-  test('--json of a bad one holds the problems, and stderr the words', async () => {
+  test('--json lists the problems of an invalid swarm, and so does stderr', async () => {
     writeFileSync(join(cwd, 'bad.yaml'), 'swarm: 3\n');
     const { code, stdout, stderr } = await here('check', '--json', '-c', 'bad.yaml');
     expect(code).toBe(3);
@@ -391,7 +367,7 @@ describe('keygen', () => {
     expect(readdirSync(cwd)).toEqual([]);
   });
 
-  test('a folder that is not there', async () => {
+  test('exits with 3 if the folder does not exist', async () => {
     expect(shown(await here('keygen', 'no/a.key'))).toMatchInlineSnapshot(`
       "
       roost: no/a.key: no such file or directory (ENOENT); check the path and its permissions

@@ -7,7 +7,7 @@ import { version } from '../../firmware/platform/manifest.ts';
 import { archOf } from '../../firmware/update/arch.ts';
 import { publicKeyOf } from '../../firmware/update/signature.ts';
 import type { takeUpdate } from '../../firmware/update/take.ts';
-import { roost } from '../bin/run-roost.ts';
+import { roostHere } from '../bin/roost-here.ts';
 import { makeOrder, PUBLIC_KEY, writeRelease } from '../firmware/update/stage.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { RELEASES } from './releases.ts';
@@ -43,7 +43,9 @@ async function boardWithUpdate(to: string, downgrade = false) {
 
 /** The command that the guard of a board with this version runs. */
 function verify(board: string) {
-  return roost(['update-verify', 'update', '-c', 'swarm.yaml', '--last', 'last'], { cwd: board });
+  return roostHere(['update-verify', 'update', '-c', 'swarm.yaml', '--last', 'last'], {
+    cwd: board,
+  });
 }
 
 // The commit that `npm run release` tags contains a baseline of its own version, named after it.

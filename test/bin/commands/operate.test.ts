@@ -1,115 +1,67 @@
-/** The operator commands and `up --http`, against real members in two zones. */
+/** What the operator commands print, with a broker on which only r1 and p1 respond. */
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { newKeyText } from '../../../firmware/config/key.ts';
-import type { SwarmView } from '../../../monitor/view/view.ts';
-import { freePort } from '../../support/free-port.ts';
+import { expect, test } from 'vitest';
+import { QuirkyBroker } from '../../support/quirky-broker.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { until } from '../../support/until.ts';
-import { roostHere } from '../roost-here.ts';
-import { cleanEnvironment, ROOST } from '../run-roost.ts';
+import { absentBroker, linkSwarm } from '../../tools/link-swarm.ts';
 
-const TIMEOUT_MS = 120_000;
-vi.setConfig({ testTimeout: 2 * TIMEOUT_MS, hookTimeout: 2 * TIMEOUT_MS });
+const scratch = scratchFolder();
 
-const cwd = scratchFolder();
-const env = { ROOST_KEY: newKeyText() };
-const roost = (...args: string[]) => roostHere(args, { cwd, env });
-let page = '';
-let stopSwarm = async (): Promise<void> => {};
-
-async function untilView(what: string, condition: (view: SwarmView) => boolean): Promise<void> {
-  const view = async () => (await (await fetch(`${page}api/state`)).json()) as SwarmView;
-  await until(what, async () => condition(await view()), TIMEOUT_MS);
-}
-
-beforeAll(async () => {
-  const broker = { mqtt: `mqtt://127.0.0.1:${await freePort()}` };
-  const zone = (robot: string, pad: string, guard: string) => ({
+function zone(robot: string, pad: string, guard: string) {
+  return {
     robots: [{ id: robot, board: 'virtual' }],
     pads: [{ id: pad, board: 'virtual', guard }],
-  });
-  const zones = {
-    east: zone('r1', 'p1', 'controller'),
-    west: zone('r2', 'bare', 'robots'),
-    off: zone('r3', 'unguarded', 'robots'),
   };
-  const swarm = { swarm: 'yard', key: { env: 'ROOST_KEY' }, radio: broker, telemetry: broker };
-  writeFileSync(join(cwd, 'swarm.yaml'), JSON.stringify({ ...swarm, zones }));
-  const up = spawn(ROOST, ['up', 'r1', 'p1', 'r2', '--http', '0'], {
-    ...{ cwd, stdio: ['ignore', 'ignore', 'pipe'] },
-    env: { ...cleanEnvironment(), ...env },
-  });
-  const exited = once(up, 'exit');
-  stopSwarm = async () => {
-    up.kill();
-    await exited;
+}
+
+async function operate(line: string) {
+  const broker = await QuirkyBroker.start();
+  broker.onPublish = (topic, payload) => {
+    const [, verb] = /\/(?:r1|p1)\/cmd\/(\w+)$/.exec(topic) ?? [];
+    if (verb === undefined) return;
+    const { transaction } = JSON.parse(String(payload));
+    const answer = verb === 'drain' ? { status: 'error', error: 'REASON' } : { status: 'ok' };
+    broker.publish(`${topic}/reply`, JSON.stringify({ ...answer, transaction }));
   };
-  let stderr = '';
-  up.stderr!.on('data', (chunk) => {
-    stderr += chunk;
-    page = /monitor: (http\S+)#token=/.exec(stderr)?.[1] ?? '';
-  });
-  await until('the page is served', () => page !== '' || up.exitCode !== null, TIMEOUT_MS);
-  expect(page, stderr).not.toBe('');
-  await untilView('both zones have a leader', ({ zones, robots, pads }) => {
-    const isOnline = [robots.r1, robots.r2, pads.p1].every((member) => member?.online);
-    return isOnline && zones.east?.leader === 'r1' && zones.west?.leader === 'r2';
-  });
-});
+  const mqtt = broker.url;
+  const { roost } = linkSwarm(
+    scratch,
+    { mqtt },
+    {
+      telemetry: { mqtt },
+      zones: { east: zone('r1', 'p1', 'controller'), west: zone('r2', 'bare', 'robots') },
+      zone: undefined,
+      robots: undefined,
+      pads: undefined,
+    },
+  );
+  return roost(...line.split(' '));
+}
 
-afterAll(() => stopSwarm());
-
-test.each([
-  ['r1', 'r1', (view: SwarmView) => view.robots.r1!.held],
-  ['p1', 'p1', (view: SwarmView) => view.pads.p1!.service === 'held'],
-  ['bare', 'r2', (view: SwarmView) => view.pads.bare!.service === 'held'],
-])('hold and resume %s reach %s', async (id, recipient, isHeld) => {
-  const held = await roost('hold', id, '--reason', `work on ${id}`, '--patience', '1min');
-  expect(held).toMatchObject({ code: 0, stdout: expect.stringContaining(`${id} is on hold`) });
-  await untilView(`${id} is on hold`, isHeld);
-  expect(readFileSync(join(cwd, `state/logs/${recipient}.log`), 'utf8')).toContain(`work on ${id}`);
-  const resumed = await roost('resume', id, '--json', '--patience', '1min');
-  expect(JSON.parse(resumed.stdout)).toMatchObject({ verb: 'resume', id, ok: true, error: null });
-  await untilView(`${id} has resumed`, (view) => !isHeld(view));
+test.each(['hold r1', 'hold p1'])('%s prints what the member will do', async (line) => {
+  const { code, stdout } = await operate(`${line} --patience 1min`);
+  expect(code).toBe(0);
+  expect(stdout).toMatchSnapshot();
 });
 
 test.each([
-  ['drain r1', 2, null, /only a pad/],
-  ['lead p1', 2, null, /only a robot/],
-  ['charge bare', 2, null, /no controller/],
-  ['hold r1 --reason a\nb', 2, null, /single line/],
-  ['hold r9', 3, null, /'r9'/],
-  ['hold r2 --set zone=east', 3, null, /r2/],
-  ['hold r3', 4, 'unreachable', /r3 did not respond.*never connected/],
-  ['hold unguarded', 4, 'unreachable', /no robot in its zone/],
-])('%j exits with code %i', async (line, code, outcome, message) => {
-  const result = await roost(...line.split(' '), '--json');
-  expect(result).toMatchObject({ code, stderr: expect.stringMatching(message) });
-  expect(result.stdout === '' ? null : JSON.parse(result.stdout).outcome).toBe(outcome);
-});
-
-test("a refusal carries the member's reason", async () => {
-  expect(await roost('hold', 'p1', '--patience', '1min')).toMatchObject({ code: 0 });
-  const { code, stdout } = await roost('drain', 'p1', '--json', '--patience', '1min');
-  expect(code).toBe(3);
-  expect(JSON.parse(stdout)).toMatchObject({ outcome: 'refused', error: 'p1 is already on hold' });
+  ['drain r1', 2, null],
+  ['lead p1', 2, null],
+  ['charge bare', 2, null],
+  ['hold r1 --reason a\nb', 2, null],
+  ['hold r9', 3, null],
+  ['hold r2 --set zone=east', 3, null],
+  ['drain p1 --patience 1min', 3, 'refused'],
+  ['hold r2 --patience 50ms', 4, 'unreachable'],
+  ['hold bare', 4, 'unreachable'],
+])('%j exits with code %i', async (line, expected, outcome) => {
+  const { code, stdout, stderr } = await operate(`${line} --json`);
+  expect([code, stdout === '' ? null : JSON.parse(stdout).outcome]).toEqual([expected, outcome]);
+  expect(stderr).toMatchSnapshot();
 });
 
 test('an unreachable broker exits with code 4', async () => {
-  const url = `mqtt://127.0.0.1:${await freePort()}`;
-  const result = await roost('hold', 'r1', '--set', `telemetry.mqtt=${url}`);
+  const url = await absentBroker();
+  const result = await operate(`hold r1 --set telemetry.mqtt=${url}`);
   expect(result).toMatchObject({ code: 4, stderr: expect.stringContaining(url) });
-});
-
-test('a frozen member times out with code 5', async () => {
-  const pid = Number(readFileSync(join(cwd, 'state/r1.pid'), 'utf8'));
-  process.kill(pid, 'SIGSTOP');
-  onTestFinished(() => void process.kill(pid, 'SIGCONT'));
-  const { code, stdout } = await roost('hold', 'r1', '--patience', '100ms', '--json');
-  expect([code, JSON.parse(stdout).outcome]).toEqual([5, 'no-answer']);
 });

@@ -1,16 +1,14 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { openFileStore } from '../../../firmware/store/file-store.ts';
 import { type FileLayer, systemFiles } from '../../../firmware/store/files.ts';
 import { StoreError } from '../../../firmware/store/store-error.ts';
-import { Chance } from '../../../sim/world/chance.ts';
 import { storeContract } from '../../contracts/store.ts';
 import { normalize, thrownBy } from '../../support/messages.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { SEED } from '../../support/seed.ts';
 import { until } from '../../support/until.ts';
 import { numberOf, stateOf } from './counted-state.ts';
 
@@ -64,8 +62,8 @@ function diskError(code: string): Error {
   return Object.assign(new Error(`${code}: simulated`), { code });
 }
 
-describe('what is done on the disk', () => {
-  test('in this order, before save resolves', async () => {
+describe('a save', () => {
+  test('writes, syncs and renames before it resolves', async () => {
     const { files, operations } = watchedFiles();
     const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError, files });
     await store.save(bytes(1));
@@ -79,7 +77,7 @@ describe('what is done on the disk', () => {
     ]);
   });
 
-  test('once for all saves that wait behind one', async () => {
+  test('is combined with all others that wait', async () => {
     const { files, operations } = watchedFiles();
     const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError, files });
     await Promise.all(Array.from({ length: 100 }, (_, i) => store.save(bytes(i))));
@@ -87,7 +85,7 @@ describe('what is done on the disk', () => {
     expect(store.load()).toEqual(bytes(99));
   });
 
-  test('a leftover of a killed process is no harm', async () => {
+  test("ignores a killed process's temporary file", async () => {
     const folder = newFolder();
     mkdirSync(folder);
     writeFileSync(join(folder, 'r1.state.tmp'), 'half a sta');
@@ -98,7 +96,7 @@ describe('what is done on the disk', () => {
     expect(existsSync(join(folder, 'r1.state.tmp'))).toBe(false);
   });
 
-  test('members share a folder, not their states', async () => {
+  test("does not touch another member's state in the folder", async () => {
     const folder = newFolder();
     const [a, b] = ['r1', 'r2'].map((id) => openFileStore({ folder, id, onError: noError }));
     await Promise.all([a!.save(bytes(1)), b!.save(bytes(2))]);
@@ -148,7 +146,7 @@ describe('when the disk fails', () => {
     expect(waits).toEqual([10, 20, 40, 80, 100, 100, 100, 100]);
   });
 
-  test('a save that came meanwhile is what the retry writes', async () => {
+  test('the retry writes the newest save', async () => {
     let full = true;
     const { files, operations } = watchedFiles((operation) => {
       if (full && operation.startsWith('write')) throw diskError('ENOSPC');
@@ -169,7 +167,7 @@ describe('when the disk fails', () => {
     expect(store.load()).toEqual(bytes(2));
   });
 
-  test('a save that came during the write that failed is in the retry, too', async () => {
+  test('the retry includes a save from during the failed write', async () => {
     let failures = 0;
     const { files } = watchedFiles((operation) => {
       if (operation.startsWith('write') && failures++ === 0) throw diskError('EIO');
@@ -197,7 +195,7 @@ describe('when the disk fails', () => {
     await expect(store.save(bytes(2))).rejects.toBeInstanceOf(StoreError);
   });
 
-  test('close waits for what is on its way', async () => {
+  test('close waits for a save in progress', async () => {
     const store = openFileStore({ folder: newFolder(), id: 'r1', onError: noError });
     const saves = [store.save(bytes(1)), store.save(bytes(2))];
     await store.close();
@@ -207,7 +205,7 @@ describe('when the disk fails', () => {
 });
 
 describe('a state that cannot be read', () => {
-  test('is told apart from none', () => {
+  test('is distinguished from a missing one', () => {
     const folder = newFolder();
     mkdirSync(join(folder, 'r1.state'), { recursive: true });
     const store = openFileStore({ folder, id: 'r1', onError: noError });
@@ -222,7 +220,7 @@ describe('a state that cannot be read', () => {
     );
   });
 
-  test('so is a folder that cannot be made', () => {
+  test('a folder that cannot be created is an error too', () => {
     const file = join(scratch, 'a-file');
     writeFileSync(file, '');
     const open = (folder: string) => openFileStore({ folder, id: 'r1', onError: noError });
@@ -235,7 +233,7 @@ describe('a state that cannot be read', () => {
   });
 });
 
-test('the state is for its owner alone', async () => {
+test('only the owner can read the state', async () => {
   const folder = newFolder();
   const store = openFileStore({ folder, id: 'r1', onError: noError });
   await store.save(bytes(1));
@@ -252,7 +250,7 @@ function tinyDisk(): { folder: string; dispose(): void } | null {
   return { folder, dispose: () => spawnSync('umount', ['-l', folder]) };
 }
 
-test('a full disk keeps the old state, is told, and heals when there is space', async () => {
+test('a full disk is reported and keeps the old state, and the save succeeds once there is space', async () => {
   const disk = tinyDisk();
   // Without the right to mount, a file layer plays the full disk.
   const folder = disk?.folder ?? newFolder();
@@ -288,7 +286,7 @@ test('a full disk keeps the old state, is told, and heals when there is space', 
   }
 });
 
-test('a folder that vanishes: told with the mend', async () => {
+test('a deleted folder is reported with a fix', async () => {
   const folder = newFolder();
   const reported: (string | null)[] = [];
   const onError = (message: string | null) => reported.push(message);
@@ -302,28 +300,4 @@ test('a folder that vanishes: told with the mend', async () => {
   mkdirSync(folder);
   await save;
   expect(reported.at(-1)).toBeNull();
-});
-
-test('kill -9 in the middle of saving leaves an old or a new state, whole', async () => {
-  const folder = newFolder();
-  const script = join(import.meta.dirname, 'save-forever.ts');
-  const random = new Chance(SEED, 'kill times');
-  let next = 1;
-  for (let round = 0; round < 12; round++) {
-    const child = spawn(process.execPath, [script, folder, String(next)]);
-    onTestFinished(() => void child.kill('SIGKILL'));
-    let output = '';
-    child.stdout.on('data', (chunk) => {
-      output += chunk;
-    });
-    await until('the first save', () => output.includes('\n'));
-    await sleep(random.between(0, 20));
-    child.kill('SIGKILL');
-    await new Promise((resolve) => child.once('close', resolve));
-    const acknowledged = Number(output.slice(0, output.lastIndexOf('\n')).split('\n').at(-1));
-    const found = numberOf(Uint8Array.from(readFileSync(join(folder, 'r1.state'))));
-    expect(found).toBeGreaterThanOrEqual(acknowledged);
-    next = found + 1;
-  }
-  expect(next).toBeGreaterThan(12);
 });

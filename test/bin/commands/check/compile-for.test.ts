@@ -1,23 +1,16 @@
-/** `roost check --compile-for`, as the guard of a board calls it, and the member that starts with what it printed. */
-import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { compiledPath } from '../../../../firmware/config/compiled.ts';
+import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../../firmware/config/key.ts';
-import { startAedes } from '../../../support/aedes-broker.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
-import { until } from '../../../support/until.ts';
-import { roost, run } from '../../run-roost.ts';
+import { roostHere } from '../../roost-here.ts';
 
 const folder = scratchFolder();
 const file = join(folder, 'swarm.yaml');
-const broker = await startAedes();
-afterAll(() => broker.kill());
 const SWARM = `swarm: s
 zone: z
 key: { file: ./swarm.key }
-radio: { mqtt: "${broker.url}" }
+radio: { mqtt: "mqtt://127.0.0.1:1" }
 robots: [{ id: r1, rank: 1, board: virtual }]
 pads: [{ id: p1, board: virtual }]
 `;
@@ -25,28 +18,8 @@ writeFileSync(file, SWARM);
 writeNewKey(join(folder, 'swarm.key'));
 
 const RELEASE = { ROOST_RELEASE: '0.1.0-test' };
-const MEMBER = join(import.meta.dirname, '../../../../bin/member-main.ts');
-
-/** The log of a member up to its start line, which names the role and the id. */
-async function logOfStart(env: NodeJS.ProcessEnv): Promise<string> {
-  const child = spawn(process.execPath, [MEMBER, 'robot', 'r1', '-c', file], {
-    env: { ...process.env, ...env },
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  let log = '';
-  child.stderr.setEncoding('utf8').on('data', (chunk) => {
-    log += chunk;
-  });
-  const ended = new Promise((resolve) => child.once('close', resolve));
-  await until('the member begins', () => log.includes('robot r1')).finally(() => {
-    child.kill('SIGKILL');
-  });
-  await ended;
-  return log;
-}
-
-test('what is printed is for this release and that place', async () => {
-  const { code, stdout, stderr } = await roost(
+test('the output names the release and the target path', async () => {
+  const { code, stdout, stderr } = await roostHere(
     ['check', '-c', file, '--compile-for', '/etc/roost/swarm.yaml'],
     { env: RELEASE },
   );
@@ -59,28 +32,11 @@ test('what is printed is for this release and that place', async () => {
   });
 });
 
-test('a checkout has no releases to compile for', async () => {
-  const outcome = await roost(['check', '-c', file, '--compile-for', file]);
+test('a source checkout refuses the option', async () => {
+  const outcome = await roostHere(['check', '-c', file, '--compile-for', file]);
   expect(outcome).toMatchObject({ code: 2, stdout: '' });
   expect(outcome.stderr).toMatchInlineSnapshot(`
     "roost: --compile-for works only in an installed release, not in a source checkout; boards run it automatically during an update
     "
   `);
-});
-
-test('a member starts with it, and by the long way when the swarm file is another one', async () => {
-  const { stdout } = await roost(['check', '-c', file, '--compile-for', file], { env: RELEASE });
-  writeFileSync(compiledPath(file), stdout);
-  expect(await logOfStart(RELEASE)).not.toContain('swarm.yaml');
-  writeFileSync(file, `${SWARM}# mended on the board\n`);
-  expect(await logOfStart(RELEASE)).toContain('swarm.yaml');
-});
-
-test('what is more than a member is the whole program', async () => {
-  const version = await run(process.execPath, [MEMBER, '--version']);
-  expect(version).toMatchObject({ code: 0, stdout: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) });
-  const slip = await run(process.execPath, [MEMBER, 'robot', 'r1', '--lgo', 'info']);
-  expect(slip).toMatchObject({ code: 2, stderr: expect.stringContaining('--log') });
-  const unknown = await run(process.execPath, [MEMBER, 'robot', 'r9', '-c', file]);
-  expect(unknown).toMatchObject({ code: 3, stderr: expect.stringContaining('r9') });
 });

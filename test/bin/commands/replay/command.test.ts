@@ -7,7 +7,6 @@ import { version } from '../../../../firmware/platform/manifest.ts';
 import { traceOf } from '../../../sim/replay/storms.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
-import { roost } from '../../run-roost.ts';
 
 const folder = scratchFolder();
 let lines: readonly string[] = [];
@@ -31,8 +30,8 @@ function replay(...args: string[]) {
   return roostHere(['replay', ...args], { cwd: folder });
 }
 
-describe('a trace that the code follows', () => {
-  test('ends with 0 and a line that says how much was compared', async () => {
+describe('a matching trace', () => {
+  test('exits with 0, and prints how much was compared', async () => {
     const { code, stdout, stderr } = await replay(file('good.ndjson', whole(lines)));
     expect([code, stderr]).toEqual([0, '']);
     expect(withoutCounts(stdout)).toMatchInlineSnapshot(`
@@ -53,12 +52,12 @@ describe('a trace that the code follows', () => {
     });
   });
 
-  test('with --member takes that one alone', async () => {
+  test('with --member replays only that member', async () => {
     const { code, stdout } = await replay(file('one.ndjson', whole(lines)), '--member', 'r3');
     expect([code, stdout.match(/\b[pr]\d\b/g)]).toEqual([0, ['r3']]);
   });
 
-  test('whose last line is cut is replayed up to there, and that is said', async () => {
+  test('with a truncated last line is replayed with a warning', async () => {
     const text = whole(lines);
     const { code, stdout, stderr } = await replay(file('cut.ndjson', text.slice(0, -20)));
     expect([code, stdout]).toEqual([0, expect.stringMatching(/^cut\.ndjson: /)]);
@@ -68,7 +67,7 @@ describe('a trace that the code follows', () => {
     `);
   });
 
-  test('of another version is replayed all the same, and that is said', async () => {
+  test('from another version is replayed with a warning', async () => {
     const older = whole(lines).replaceAll(`"roost":"${version}"`, '"roost":"0.0.9"');
     const { code, stderr } = await replay(file('older.ndjson', older));
     expect(code).toBe(0);
@@ -79,7 +78,7 @@ describe('a trace that the code follows', () => {
   });
 });
 
-describe('a trace that the code does not follow', () => {
+describe('a differing trace', () => {
   function changed(): { readonly text: string; readonly number: number } {
     const index = lines.findIndex((line) => line.includes('"kind":"request"'));
     const record = JSON.parse(lines[index]!);
@@ -87,7 +86,7 @@ describe('a trace that the code does not follow', () => {
     return { text: whole(lines.with(index, JSON.stringify(record))), number: index + 1 };
   }
 
-  test('ends with 6, and shows line, what was recorded, and what the code does', async () => {
+  test('exits with 6, and prints the line, the recorded and the replayed output', async () => {
     const { text, number } = changed();
     const { code, stdout, stderr } = await replay(file('odd.ndjson', text));
     expect([code, stderr]).toEqual([6, '']);
@@ -117,7 +116,7 @@ describe('a trace that the code does not follow', () => {
   });
 });
 
-describe('a trace that is no good ends with 3', () => {
+describe('replay exits with 3 for a trace that is', () => {
   test.each([
     [
       'cut in the middle',
@@ -142,9 +141,9 @@ describe('a trace that is no good ends with 3', () => {
     expect(stderr.split('\n')).toHaveLength(2);
   });
 
-  test('no text at all', { timeout: 60_000 }, async () => {
+  test('not text', async () => {
     const name = file('zeros', '\0'.repeat(17 * 1024 * 1024));
-    const { code, stdout, stderr } = await roost(['replay', name], { cwd: folder });
+    const { code, stdout, stderr } = await replay(name);
     expect([code, stdout]).toEqual([3, '']);
     expect(stderr).toMatchInlineSnapshot(`
       "roost: zeros:1: line is too long to be a trace record; use a file recorded with --trace
@@ -152,13 +151,13 @@ describe('a trace that is no good ends with 3', () => {
     `);
   });
 
-  test('without the member that is asked for', async () => {
+  test('without the requested member', async () => {
     const { code, stderr } = await replay(file('t', whole(lines)), '--member', 'r77');
     expect(code).toBe(3);
     expect(stderr).toMatch(/^roost: t: .*\br77\b/);
   });
 
-  test('not there, or a folder', async () => {
+  test('missing, or a folder', async () => {
     expect(await replay('none')).toEqual({
       code: 3,
       stdout: '',

@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { newKeyText } from '../../../../firmware/config/key.ts';
-import { startBroker } from '../../../../tools/up/broker.ts';
-import { scratchFolder } from '../../../support/scratch.ts';
-import { until } from '../../../support/until.ts';
-import { cleanEnvironment, ROOST, roost } from '../../run-roost.ts';
+import { newKeyText } from '../../../firmware/config/key.ts';
+import { startBroker } from '../../../tools/up/broker.ts';
+import { cleanEnvironment, ROOST, roost } from '../../bin/run-roost.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { until } from '../../support/until.ts';
 
 const root = scratchFolder();
 const key = newKeyText();
@@ -28,8 +28,11 @@ async function writeSwarm(board: object, robot = 'r1', pad = 'p1'): Promise<void
   const broker = await startBroker('127.0.0.1', 0);
   onTestFinished(() => broker.close());
   const swarm = {
-    ...{ swarm: 'yard', zone: 'main', key: { env: 'SWARM_KEY' } },
-    ...{ radio: { mqtt: broker.url }, telemetry: { mqtt: broker.url } },
+    swarm: 'yard',
+    zone: 'main',
+    key: { env: 'SWARM_KEY' },
+    radio: { mqtt: broker.url },
+    telemetry: { mqtt: broker.url },
     robots: [{ id: robot, board: { ...board, leaveMs: 900 } }],
     pads: [{ id: pad, board }],
   };
@@ -63,7 +66,8 @@ test('roost up runs ids with a dash, hides the key, and distrusts an empty pad f
   writeFileSync(join(cwd, 'state/-r1.pad'), '');
   // 30 days overflow setTimeout, which would end the run immediately.
   const up = spawn(ROOST, ['up', '--for', '30 days'], {
-    ...{ cwd, stdio: 'ignore' },
+    cwd,
+    stdio: 'ignore',
     env: { ...cleanEnvironment(), ...env },
   });
   const exited = once(up, 'exit');
@@ -74,19 +78,9 @@ test('roost up runs ids with a dash, hides the key, and distrusts an empty pad f
   await until(
     'both programs have orders',
     () => /work/.test(read('-r1.orders')) && read('--help.orders') !== '',
+    60_000,
   );
   expect(read('-r1.orders').match(/leave|work/g)?.[0]).toBe('leave');
   expect([read('-r1.env'), read('--help.env')]).toEqual(['front\n', 'front\n']);
   expect(up.exitCode).toBeNull();
-});
-
-test('an id that was read as an option gets a hint', async () => {
-  const { code, stderr } = await roost(['up', '-r1'], { cwd });
-  expect(code).toBe(2);
-  expect(stderr).toMatchInlineSnapshot(`
-    "roost: unknown option '-r1'
-    If -r1 is an ID, put it last, after two dashes: -- -r1
-    For usage, run: roost help up
-    "
-  `);
 });

@@ -1,0 +1,103 @@
+/** What `roost init --board typescript` writes compiles and charges as it is. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { connect } from 'mqtt';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { AwaitedPrograms } from '../../../bin/commands/up/awaited-programs.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { acquireIdentity } from '../../../firmware/store/index.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import { programFiles } from '../../../tools/flash/program-files.ts';
+import { roostHere } from '../../bin/roost-here.ts';
+import { cleanEnvironment, ROOST, run } from '../../bin/run-roost.ts';
+import { freePort } from '../../support/free-port.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { until } from '../../support/until.ts';
+
+const TIMEOUT_MS = 120_000;
+vi.setConfig({ testTimeout: 2 * TIMEOUT_MS });
+
+const MODULES = join(import.meta.dirname, '../../../node_modules');
+const scratch = scratchFolder();
+
+async function newProject(): Promise<string> {
+  const cwd = mkdtempSync(join(scratch, 'my farm '));
+  const broker = `mqtt://127.0.0.1:${await freePort()}`;
+  const options = ['--board', 'typescript', '--robots', '1', '--broker', broker];
+  expect(await roostHere(['init', ...options], { cwd })).toMatchObject({ code: 0 });
+  return cwd;
+}
+
+function startUp(cwd: string, ...args: string[]) {
+  const child = spawn(ROOST, ['up', ...args], { cwd, env: cleanEnvironment() });
+  const exited = once(child, 'exit');
+  onTestFinished(async () => {
+    child.kill();
+    await exited;
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (chunk) => {
+      output += chunk;
+    });
+  }
+  const waitFor = async (what: string, holds = () => output.includes(what)): Promise<void> => {
+    await until(what, () => holds() || child.exitCode !== null, TIMEOUT_MS);
+    expect(holds(), `${what}; roost up printed: ${output}`).toBe(true);
+  };
+  return { child, waitFor };
+}
+
+test('the project passes the strict compiler, and deploys all that it needs', async () => {
+  const cwd = await newProject();
+  const compiler = [join(MODULES, 'typescript/bin/tsc'), '--typeRoots', join(MODULES, '@types')];
+  expect(await run(process.execPath, compiler, { cwd })).toEqual({
+    code: 0,
+    stdout: '',
+    stderr: '',
+  });
+  const files = programFiles(loadSwarm(join(cwd, 'swarm.yaml')), 'r1').map(({ path }) => path);
+  expect(files).toEqual(['motors.ts', 'package.json', 'rover.ts']);
+});
+
+test('roost up runs the program with its --set values, and the program does not outlive it', async () => {
+  const cwd = await newProject();
+  const { child, waitFor } = startUp(cwd, '--set', 'state=./other');
+  const [url] = loadSwarm(join(cwd, 'swarm.yaml')).telemetry!.urls;
+  const client = connect(url!, { reconnectPeriod: 100 }).on('error', () => {});
+  onTestFinished(() => void client.end(true));
+  let hasCharged = false;
+  client.once('connect', () => client.subscribe('roost/+/robots/r1/event'));
+  client.on('message', (_topic, payload) => {
+    const { event, reason } = JSON.parse(String(payload));
+    hasCharged ||= event === 'exit' && reason === 'done';
+  });
+  await waitFor('r1 completes a charge', () => hasCharged);
+  expect(readdirSync(join(cwd, 'other'))).toContain('r1.state');
+  child.kill('SIGKILL');
+  const isFree = (id: string) =>
+    acquireIdentity(join(cwd, 'other'), id).then(
+      (identity) => identity.release().then(() => true),
+      () => false,
+    );
+  await until('all have exited', async () => (await isFree('r1')) && isFree('p1'), TIMEOUT_MS);
+});
+
+test('roost up shows the error of a program that crashes', async () => {
+  const cwd = await newProject();
+  writeFileSync(join(cwd, 'rover.ts'), "throw new RangeError('no motor');");
+  await startUp(cwd, 'r1').waitFor('RangeError: no motor');
+});
+
+test('without run, roost up reports which program it waits for, and when it has joined', async () => {
+  const cwd = await newProject();
+  const { waitFor } = startUp(cwd, '--set', 'robots.r1.board=own');
+  const awaited = new AwaitedPrograms(['r1']);
+  await waitFor(awaited.note!);
+  startUp(cwd, 'r1');
+  const view = { robots: { r1: { online: true } }, pads: {} } as unknown as SwarmView;
+  await waitFor(awaited.take(() => view)[0]!);
+});
