@@ -12,9 +12,8 @@ const WIFI_LEASE_MS = 30 * SECOND_MS;
 async function timeToEnter(swarm: VirtualSwarm, pad: string, next: string): Promise<number> {
   const [since, crashedAtMs] = [swarm.mark(), swarm.nowMs];
   swarm.crash('r1');
-  await swarm.run(5 * MINUTE_MS);
-  const [entry] = swarm.lines({ event: 'enter', from: next, pad }, since);
-  return (entry?.mono ?? Number.POSITIVE_INFINITY) - crashedAtMs;
+  const entry = await swarm.line({ event: 'enter', from: next, pad }, since);
+  return entry.mono - crashedAtMs;
 }
 
 test.each([

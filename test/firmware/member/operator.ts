@@ -13,12 +13,16 @@ export class Operator {
   private readonly swarm: VirtualSwarm;
   private readonly link: BrokerLink;
   private readonly messages = new Map<string, string[]>();
+  /** Conditions run after every event, so each payload is parsed only once. */
+  private readonly parsed = new Map<string, unknown[]>();
   private isConnected = false;
 
   constructor(swarm: VirtualSwarm, topics: readonly string[] = []) {
     this.swarm = swarm;
     this.link = swarm.broker.openLink('operator', {
-      ...{ url: '', clientName: 'operator', backlogBytes: 0 },
+      url: '',
+      clientName: 'operator',
+      backlogBytes: 0,
       topics: ['roost/virtual/robots/#', 'roost/virtual/pads/#', ...topics],
       onUp: () => {
         this.isConnected = true;
@@ -38,7 +42,10 @@ export class Operator {
   }
 
   json<T = Record<string, unknown>>(topic: string): T[] {
-    return this.received(topic).map((text) => JSON.parse(text));
+    const values = this.parsed.get(topic) ?? [];
+    this.parsed.set(topic, values);
+    for (const text of this.received(topic).slice(values.length)) values.push(JSON.parse(text));
+    return values.slice() as T[];
   }
 
   availability(id: string): string | undefined {

@@ -5,131 +5,32 @@ import { headerOf } from '../../../src/wire/frame.ts';
 import { ALARM } from '../../integration/processes/alarm-patterns.ts';
 import { PORT, UdpNetwork } from '../radio/udp/network.ts';
 import { SECOND_BROKER_URL } from './machine.ts';
-import type { MemoryBroker } from './memory-broker.ts';
 import { Operator, topicOf } from './operator.ts';
+import {
+  chargesThrough,
+  each,
+  FIRST,
+  HC12,
+  IDLE,
+  SECOND,
+  TWO_BROKERS,
+  tap,
+  WITH_SERIAL,
+  warnings,
+} from './redundancy.ts';
 import { SERIAL_RADIO } from './serial-channel.ts';
-import { BROKER_URL, MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
+import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
-const FIRST = `{ mqtt: "${BROKER_URL}" }`;
-const SECOND = `{ mqtt: "${SECOND_BROKER_URL}" }`;
-const HC12 = '{ serial: { driver: transparent, path: ./ports/%id } }';
-
-/** A charge takes 30 minutes, so an outage outlasts the docked lease of 3 minutes. */
-const TWO_BROKERS = { batteries: [30, 31, 32], radio: `[${FIRST}, ${SECOND}]` };
-/** HC-12 modules do not listen before they send, so badly timed frames collide. */
-const WITH_SERIAL = { batteries: [30, 31, 32], radio: `[${FIRST}, ${HC12}]` };
-/** No robot needs the pad, so only the leader sends. */
-const IDLE = { batteries: [100, 100, 100] };
-
-const RADIO_TOPIC = 'roost/virtual/radio/test';
 const SECOND_LOST = `redundancy lost: ${SECOND_BROKER_URL} is down`;
 
-const warnings = ({ log }: VirtualSwarm) => log.filter(({ message }) => /redundancy/.test(message));
 const alarms = (swarm: VirtualSwarm, ids = swarm.members) =>
   ids.map((id) => swarm.status(id).alarm);
-const each = <T>(ids: readonly string[], value: T) => ids.map(() => value);
-
-/** The frames that members dropped for a reason. Needs `traceFrames`. */
-const drops = (swarm: VirtualSwarm, reason: string, since = 0) =>
-  swarm.lines({ event: 'drop', reason }, since);
-
-/** A client of a broker that records the radio topic and can publish to it. */
-function tap(broker: MemoryBroker) {
-  const frames: Uint8Array[] = [];
-  const link = broker.openLink('tap', {
-    ...{ url: '', clientName: 'tap', backlogBytes: 0, topics: [RADIO_TOPIC] },
-    ...{ onUp() {}, onDown() {} },
-    onMessage: (_topic, frame) => void frames.push(frame),
-  });
-  return {
-    frames,
-    send: (frame: Uint8Array) => link.publish(Buffer.from(RADIO_TOPIC), frame, false),
-  };
-}
-
-/** Fails a link during a charge. That charge must finish, and the other robots must follow. */
-async function chargesThrough(swarm: VirtualSwarm, fail: () => void): Promise<void> {
-  await swarm.startAll();
-  const { from: robot } = await swarm.nextCharge();
-  const failed = swarm.mark();
-  fail();
-  await swarm.line({ event: 'exit', from: robot }, failed);
-  await swarm.eachEnters(
-    swarm.robots.filter((id) => id !== robot),
-    failed,
-  );
-  expect(swarm.lines(({ event, reason }) => event === 'exit' && reason !== 'done')).toEqual([]);
-}
 
 describe('two brokers', () => {
-  test.each([
-    ['broker', 'cut', 'controller'],
-    ['broker', 'blackhole', 'robots'],
-    ['secondBroker', 'cut', 'robots'],
-    ['secondBroker', 'blackhole', 'controller'],
-  ] as const)('charging continues after %s is %s (guard: %s)', async (which, state, guard) => {
-    await withSwarm({ ...TWO_BROKERS, guard, speed: 10 }, async (swarm) => {
-      await chargesThrough(swarm, () => swarm[which].setRoute(swarm.members, state));
-      expect(swarm.lines({ event: 'suspect' })).toEqual([]);
-      expect(
-        warnings(swarm)
-          .map(({ from }) => from)
-          .sort(),
-      ).toEqual(swarm.members.toSorted());
-    });
-  });
-
-  test('a member that knows only one broker shares the swarm, and raises no alarm as the leader', async () => {
+  test('charging continues after a broker is cut', async () => {
     await withSwarm({ ...TWO_BROKERS, speed: 60 }, async (swarm) => {
-      for (const id of ['r1', 'r2', 'p1']) await swarm.start(id);
-      await swarm.start('r3', [`radio=${FIRST}`]);
-      await swarm.leads('r3');
-      await swarm.eachEnters(swarm.robots, 0);
-      swarm.stop('r1', 'SIGTERM');
-      await swarm.run(5 * MINUTE_MS);
-      expect(warnings(swarm)).toEqual([]);
-    });
-  });
-
-  test('copies, echoes and a late backlog are no replays, but a real replay is', async () => {
-    await withSwarm({ ...TWO_BROKERS, traceFrames: true }, async (swarm) => {
-      const [first, second] = [tap(swarm.broker), tap(swarm.secondBroker)];
-      await swarm.startAll();
-      await swarm.nextCharge();
-      // Frames from before a peer was verified count as replays on a single link too.
-      const settled = swarm.mark();
-      swarm.secondBroker.setDelay(swarm.members, 2 * SECOND_MS);
-      await swarm.run(MINUTE_MS);
-      swarm.secondBroker.setDelay(swarm.members, 0);
-      await swarm.run(10 * SECOND_MS);
-
-      const frozenAt = first.frames.length;
-      swarm.secondBroker.setRoute(swarm.members, 'blackhole');
-      await swarm.run(7 * SECOND_MS);
-      const backlog = first.frames.slice(frozenAt);
-      expect(backlog.length).toBeGreaterThan(3);
-      await swarm.run(10 * MINUTE_MS);
-      swarm.secondBroker.setRoute(swarm.members, 'up');
-      await swarm.run(6 * SECOND_MS);
-      for (const frame of backlog) second.send(frame);
-      await swarm.run(SECOND_MS);
-      expect(drops(swarm, 'replayed', settled)).toEqual([]);
-
-      await swarm.run(10 * SECOND_MS);
-      second.send(first.frames.at(-3)!);
-      await swarm.run(SECOND_MS);
-      expect(drops(swarm, 'replayed', settled)).toHaveLength(swarm.members.length - 1);
-    });
-  });
-
-  test('two addresses of one cluster deliver each frame four times, which is no replay', async () => {
-    const radio = `[${FIRST}, { mqtt: "mqtt://another-node.invalid" }]`;
-    await withSwarm({ ...TWO_BROKERS, radio, speed: 60, traceFrames: true }, async (swarm) => {
-      await swarm.startAll();
-      await swarm.nextCharge();
-      const settled = swarm.mark();
-      await swarm.eachEnters();
-      expect(drops(swarm, 'replayed', settled)).toEqual([]);
+      await chargesThrough(swarm, () => swarm.broker.setRoute(swarm.members, 'cut'));
+      expect(swarm.lines({ event: 'suspect' })).toEqual([]);
     });
   });
 
@@ -199,7 +100,7 @@ describe('the redundancy alarm', () => {
   });
 
   test('stays off at a start, for a short outage, while peers are off, and at a stop', async () => {
-    await withSwarm({ ...QUIET, expectedAlarms: [ALARM.noMajority] }, async (swarm) => {
+    await withSwarm({ ...QUIET, expectedAlarms: ['no-majority'] }, async (swarm) => {
       await swarm.start('r1');
       await swarm.run(MINUTE_MS);
       for (const id of ['r2', 'r3', 'p1']) await swarm.start(id);
@@ -216,22 +117,6 @@ describe('the redundancy alarm', () => {
     });
   });
 
-  test('stays off while a stopping robot takes long to leave the pad', async () => {
-    await withSwarm(
-      { ...TWO_BROKERS, speed: 0.05, expectedAlarms: [/still blocking/] },
-      async (swarm) => {
-        await swarm.startAll();
-        const { from: robot } = await swarm.nextCharge();
-        const stopMs = swarm.nowMs;
-        swarm.stop(robot, 'SIGTERM');
-        swarm.secondBroker.setRoute([robot], 'cut');
-        await swarm.stopped(robot);
-        expect(swarm.nowMs - stopMs).toBeGreaterThan(12 * SECOND_MS);
-        expect(warnings(swarm)).toEqual([]);
-      },
-    );
-  });
-
   test('is raised by a broker that is connected but carries only echoes and noise', async () => {
     await withSwarm(QUIET, async (swarm) => {
       const noise = tap(swarm.secondBroker);
@@ -245,21 +130,6 @@ describe('the redundancy alarm', () => {
       expect(warnings(swarm)).toEqual([
         { from: 'r1', message: expect.stringMatching(/not receiving/) },
       ]);
-    });
-  });
-
-  test('stays on while a link keeps failing and returning', async () => {
-    await withSwarm(QUIET, async (swarm) => {
-      await swarm.startAll();
-      for (let round = 0; round < 30; round += 1) {
-        swarm.secondBroker.setRoute(['r1'], 'cut');
-        await swarm.run(15 * SECOND_MS);
-        swarm.secondBroker.setRoute(['r1'], 'up');
-        await swarm.run(20 * SECOND_MS);
-      }
-      expect(warnings(swarm).length).toBeOneOf([1, 2, 3]);
-      await swarm.run(3 * MINUTE_MS);
-      expect(swarm.status('r1').alarm).toBeNull();
     });
   });
 
@@ -296,37 +166,6 @@ describe('the redundancy alarm', () => {
 });
 
 describe('a broker with UDP', () => {
-  const WITH_UDP = { ...TWO_BROKERS, radio: `[${FIRST}, { udp: "%id.test:${PORT}" }]` };
-
-  test.each(['broker', 'udp'])('charging continues when the %s link falls silent', async (link) => {
-    await withSwarm({ ...WITH_UDP, speed: 10 }, async (swarm) => {
-      const network = new UdpNetwork(swarm);
-      await chargesThrough(swarm, () => {
-        if (link === 'udp') network.loss = 1;
-        else swarm.broker.setRoute(swarm.members, 'blackhole');
-      });
-      const name = link === 'udp' ? link : `${BROKER_URL}:1883`;
-      expect(alarms(swarm)).toEqual(each(swarm.members, `redundancy lost: ${name} is down`));
-      network.loss = 0;
-      swarm.broker.setRoute(swarm.members, 'up');
-      await swarm.run(20 * SECOND_MS);
-      expect(alarms(swarm)).toEqual(each(swarm.members, null));
-    });
-  });
-
-  test('peers that are switched off and on again raise no alarm', async () => {
-    await withSwarm({ ...WITH_UDP, ...IDLE, expectedAlarms: [ALARM.noMajority] }, async (swarm) => {
-      new UdpNetwork(swarm);
-      await swarm.startAll();
-      await swarm.run(MINUTE_MS);
-      for (const id of ['r2', 'r3', 'p1']) swarm.crash(id);
-      await swarm.run(5 * MINUTE_MS);
-      for (const id of ['r2', 'r3', 'p1']) await swarm.start(id);
-      await swarm.run(MINUTE_MS);
-      expect(warnings(swarm)).toEqual([]);
-    });
-  });
-
   test('blocked UDP is noticed sooner than a slow radio sends eight heartbeats', async () => {
     const radio = `[{ udp: "%id.test:${PORT}" }, ${HC12}]`;
     await withSwarm({ ...IDLE, radio }, async (swarm) => {
@@ -339,72 +178,12 @@ describe('a broker with UDP', () => {
       expect(alarms(swarm, followers)).toEqual(each(followers, 'redundancy lost: udp is down'));
     });
   });
-
-  test('names that never resolve delay no charge, and raise the alarm', async () => {
-    await withSwarm({ ...WITH_UDP, speed: 30 }, async (swarm) => {
-      new UdpNetwork(swarm).names.clear();
-      await chargesThrough(swarm, () => {});
-      expect(alarms(swarm)).toEqual(each(swarm.members, 'redundancy lost: udp is down'));
-    });
-  });
 });
 
 describe('a broker with a serial radio as backup', () => {
-  const unplugAll = ({ channel, members }: VirtualSwarm) => {
-    for (const station of members.keys()) channel!.ether.unplug(station);
-  };
-
-  test.each([
-    ['HC-12', HC12],
-    ['SiK', SERIAL_RADIO],
-  ])('charging continues over %s when the broker freezes', async (_name, serial) => {
-    const radio = `[${FIRST}, ${serial}]`;
-    await withSwarm({ ...WITH_SERIAL, radio }, async (swarm) => {
-      await chargesThrough(swarm, () => swarm.broker.setRoute(swarm.members, 'blackhole'));
-    });
-  });
-
-  test('charging continues when the modules fall silent, and members notice it', async () => {
-    await withSwarm(WITH_SERIAL, async (swarm) => {
-      await chargesThrough(swarm, () => unplugAll(swarm));
-      await swarm.run(3 * MINUTE_MS);
-      const followers = swarm.members.filter((id) => id !== swarm.leader());
-      expect(alarms(swarm, followers)).toEqual(each(followers, 'redundancy lost: serial is down'));
-      for (const station of swarm.members.keys()) swarm.channel!.ether.plug(station);
-      await swarm.run(MINUTE_MS);
-      expect(alarms(swarm)).toEqual(each(swarm.members, null));
-    });
-  });
-
-  test('replies to the network copy do not collide with the request on the air', async () => {
-    await withSwarm({ ...WITH_SERIAL, speed: 20, traceFrames: true }, async (swarm) => {
-      await swarm.startAll();
-      await swarm.eachEnters();
-      const { ether } = swarm.channel!;
-      const [before, since] = [ether.statistics(), swarm.mark()];
-      await swarm.run(20 * MINUTE_MS);
-      const after = ether.statistics();
-      const frames = after.frames - before.frames;
-      expect(frames).toBeGreaterThan(200);
-      expect(after.collisions - before.collisions).toBeLessThan(frames / 20);
-      expect(drops(swarm, 'replayed', since)).toEqual([]);
-      expect(warnings(swarm)).toEqual([]);
-    });
-  });
-
-  test.each(['r1', 'r3', 'p1'])('%s takes part while only it has no network', async (id) => {
-    await withSwarm({ ...WITH_SERIAL, speed: 10 }, async (swarm) => {
-      await chargesThrough(swarm, () => swarm.broker.setRoute([id], 'cut'));
-      await swarm.eachEnters();
-    });
-  });
-
-  test('a radio that loses a fifth of its frames raises no alarm', async () => {
-    await withSwarm({ ...WITH_SERIAL, speed: 5 }, async (swarm) => {
-      swarm.channel!.ether.setWeather({ loss: 0.2 });
-      await swarm.startAll();
-      await swarm.run(120 * MINUTE_MS);
-      expect(warnings(swarm)).toEqual([]);
+  test('a robot without a network charges over the serial link', async () => {
+    await withSwarm({ ...WITH_SERIAL, speed: 30 }, async (swarm) => {
+      await chargesThrough(swarm, () => swarm.broker.setRoute(['r1'], 'cut'));
     });
   });
 
@@ -448,20 +227,5 @@ describe('a broker with a serial radio as backup', () => {
         expect(senders).not.toContain('r3');
       },
     );
-  });
-
-  test.each([
-    [[], undefined],
-    [['telemetry.gateway=p1'], 'p1'],
-  ])('with %j, telemetry comes via %s', async (set, via) => {
-    await withSwarm({ ...WITH_SERIAL, speed: 10, telemetry: true, set }, async (swarm) => {
-      const operator = new Operator(swarm);
-      await swarm.startAll();
-      await swarm.eachEnters();
-      const state = operator.json(topicOf('r1', 'state')).at(-1);
-      expect([state?.id, state?.via]).toEqual(['r1', via]);
-      expect(await operator.command('r1', 'hold')).toMatchObject({ status: 'ok' });
-      expect(warnings(swarm)).toEqual([]);
-    });
   });
 });

@@ -17,6 +17,9 @@ test('a pad on hold stays on hold through a crash, until it is resumed', async (
     const held = swarm.mark();
     expect(await operator.command('p1', 'hold')).toMatchObject({ status: 'ok' });
     await swarm.line({ event: 'exit', from: robot, reason: 'released' }, held);
+    expect((await operator.command('p1', 'drain')).error).toMatchInlineSnapshot(
+      `"p1 is already on hold"`,
+    );
 
     swarm.crash('p1');
     await swarm.start('p1');

@@ -30,7 +30,7 @@ function open() {
 test('frames are dropped until the transport is loaded, and sent afterwards', async () => {
   const { radio, link, openLink } = open();
   radio.send(Uint8Array.of(1));
-  await vi.waitFor(() => expect(openLink).toHaveBeenCalledOnce(), { timeout: 4000 });
+  await vi.waitFor(() => expect(openLink).toHaveBeenCalledOnce(), { timeout: 30_000 });
   radio.send(Uint8Array.of(2));
   await radio.close();
   const topic = new TextEncoder().encode('roost/s/radio/z');

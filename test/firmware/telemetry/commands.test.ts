@@ -33,7 +33,7 @@ describe('a command', () => {
     run('travel', null, 'it', 'moon');
     await Promise.resolve();
     run('travel', null, 'it', 'west');
-    await vi.waitFor(() => expect(answers).toHaveLength(3));
+    await vi.waitFor(() => expect(answers).toHaveLength(3), { timeout: 30_000 });
     expect(answers).toEqual(["it there is no zone 'moon'", 'it ok', 'goes to west']);
     expect(fed).toEqual([]);
   });

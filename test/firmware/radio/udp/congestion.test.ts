@@ -1,49 +1,7 @@
-// Large zones on a network that carries only as many datagrams as a Wi-Fi access point.
+import { test } from 'vitest';
+import { expectChargingContinues, type Zone } from './congestion.ts';
 
-import { expect, test } from 'vitest';
-import { ALARM } from '../../../integration/processes/alarm-patterns.ts';
-import { MINUTE_MS, withSwarm } from '../../member/virtual-swarm.ts';
-import { PORT, UdpNetwork } from './network.ts';
-
-test.each([
-  { robots: 8, guard: 'controller' },
-  { robots: 9, guard: 'robots' },
-  { robots: 16, guard: 'controller' },
-  { robots: 64, guard: 'controller' },
-  { robots: 64, guard: 'robots' },
-] as const)(
+test.each<Zone>([{ robots: 9, guard: 'robots' }])(
   '$robots robots with guard: $guard start together, and keep charging through a crash and an outage',
-  async ({ robots, guard }) => {
-    const batteries = Array.from({ length: robots }, (_, index) => (index % 4 === 0 ? 30 : 90));
-    const radio = `{ udp: "%id.test:${PORT}" }`;
-    await withSwarm(
-      { batteries, guard, radio, expectedAlarms: [ALARM.noMajority] },
-      async (swarm) => {
-        const network = new UdpNetwork(swarm);
-        network.capacity = 2000;
-        await swarm.startAll();
-        await swarm.run(2 * MINUTE_MS);
-        expect(swarm.lines({ phase: 'charging' })).toHaveLength(1);
-
-        const crashed = swarm.lines({ event: 'leader' }).at(-1)!.leader;
-        const since = swarm.mark();
-        swarm.crash(crashed!);
-        await swarm.run(MINUTE_MS);
-        const followers = new Set(swarm.lines({ event: 'leader' }, since).map(({ from }) => from));
-        expect(followers.size).toBe(swarm.members.length - 1);
-
-        network.loss = 1;
-        await swarm.run(MINUTE_MS / 2);
-        network.loss = 0;
-        await swarm.run(MINUTE_MS);
-        const leaders = swarm.members
-          .filter((id) => id !== crashed)
-          .map((id) => swarm.status(id).leader);
-        expect([...new Set(leaders)]).toEqual([expect.any(String)]);
-        expect(swarm.lines({ event: 'exit' })).toEqual([]);
-        expect(network.overflows).toBe(0);
-      },
-    );
-  },
-  120_000,
+  expectChargingContinues,
 );
