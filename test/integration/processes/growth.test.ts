@@ -20,9 +20,9 @@ async function memberAdd(swarm: Swarm, ...args: string[]): Promise<string> {
   return stdout;
 }
 
-/** A member warns of a swarm file that contradicts its stored state. */
+/** A member reports a swarm file that contradicts its stored state. */
 const fileWarnings = (log: string) =>
-  logMessages(log, 'warn').filter((text) => text.includes('swarm.yaml: '));
+  logMessages(log).filter((text) => text.includes('swarm.yaml: '));
 
 async function start(swarm: Swarm, id: string): Promise<void> {
   const since = swarm.mark();
