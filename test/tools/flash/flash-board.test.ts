@@ -60,13 +60,18 @@ const stable = (text: string) =>
     .replace(/\S*roost flash/, 'roost flash');
 
 /** The progress lines, followed by the error if there is one. */
-async function flash(facts: string, answers: Answers = {}, dryRun = false): Promise<string[]> {
+async function flash(
+  facts: string,
+  answers: Answers = {},
+  dryRun = false,
+  file = config,
+): Promise<string[]> {
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);
   await flashBoard({
     shell: boardWith(facts, answers).shell,
     id: 'r1',
-    etcFor: () => etcFilesOf({ config, set: [], id: 'r1' }),
+    etcFor: () => etcFilesOf({ config: file, set: [], id: 'r1' }),
     guard: new Map(),
     release: () => readRelease(image),
     waitMs: 1000,
@@ -165,4 +170,12 @@ test('the status shows both deployments and the reason of a manual rollback', as
     health      radio joined, storage OK, hardware OK
     board       arm64, 9.2 GB free"
   `);
+});
+
+test('a UDP member that has not heard a peer gets a notice', async () => {
+  const { file } = linkSwarm(scratch, { udp: 'farm-%id.local:7440' });
+  const lines = await flash(RUNNING.replace('radio=joined', 'radio=up'), {}, false, file);
+  expect(lines.at(-1)).toMatchInlineSnapshot(
+    `"r1 has not heard from any other member yet. This is expected for the first board; otherwise run sudo -u roost roost doctor"`,
+  );
 });

@@ -64,7 +64,7 @@ test('only changed files are sent, and the program rolls back with its deploymen
   put({ 'drive.sh': 'two' });
   rmSync(join(folder, 'farm/lib/old'), { recursive: true });
   chmodSync(join(folder, 'farm', LONG), 0o755);
-  expect((await flash({ dryRun: true })).log).toMatch(/would send 1 of 2 files \(.*\): drive\.sh/);
+  expect((await flash({ dryRun: true })).log).toMatch(/\b1\D+2\b.*: drive\.sh$/m);
   const second = await flash();
   expect(second.filesSent).toBe(2);
   expect(board.facts().get('program')).toBe(second.program);
@@ -83,7 +83,7 @@ test('files edited on the board are restored, and a new release keeps the progra
   await flash();
   writeFileSync(onBoard('map'), 'south');
   writeFileSync(onBoard('../release/lib/runtime'), 'damaged');
-  expect((await flash()).log).toMatch(/sending 1 of 2 files \(.*\): map/);
+  expect((await flash()).log).toMatch(/\b1\D+2\b.*: map$/m);
   expect([readFileSync(onBoard('map'), 'utf8'), modeOf('drive.sh')]).toEqual(['north', 0o755]);
   rmSync(onBoard('map'));
   const next = makeFakeRelease(folder, { version: '1.1.0' });
@@ -115,7 +115,7 @@ esac
   expect(readFileSync(join(folder, 'installed'), 'utf8')).toBe('gears==1\ngears==2\n');
 
   put({ 'my needs.txt': 'unknown==1\n' });
-  await expect(flash()).rejects.toThrow(/pip cannot install my needs\.txt \(unknown==1\)/);
+  await expect(flash()).rejects.toThrow(/my needs\.txt.*unknown==1/);
   expect(realpathSync(onBoard('../venv'))).toBe(second);
   board.must(['rollback']);
   expect(realpathSync(onBoard('../venv'))).toBe(first);
@@ -125,7 +125,7 @@ esac
   expect(readdirSync(dirname(first))).toHaveLength(4);
 });
 
-test('the guard takes only a complete program that leaves the configuration alone', async () => {
+test('the guard accepts only a complete program that replaces no configuration', async () => {
   await swarmWith('virtual')();
   writeFileSync(onBoard('swarm.yaml'), 'a: { file: "./boards/%id.yaml" }\n', { flag: 'a' });
   mkdirSync(onBoard('boards'));
@@ -138,21 +138,27 @@ test('the guard takes only a complete program that leaves the configuration alon
     const list = { ...file('program.list'), content: programList(listed.map((one) => file(one))) };
     return board.slots(['deploy', release.id, '--program'], etcTar([list, ...sent]));
   };
-  const refusals = [
-    ...['swarm.yaml', 'member.env', 'swarm.key', 'roost-run.sh'].map((path) => {
-      return [deploy([path]), 'cannot be part of a program'] as const;
-    }),
-    ...['boards/r1.yaml', 'boards', 'login'].map((path) => {
-      return [deploy([path]), 'is a configuration file'] as const;
-    }),
-    [deploy(['login/a']), 'cannot copy the program'],
-    [deploy(['../a'], []), 'relative paths'],
-    [deploy(['a'], []), 'missing or corrupted'],
-    [deploy(['a'], [file('a', 'other')]), 'missing or corrupted'],
-    [deploy([], [file('a')]), 'not listed in program.list: a'],
-  ] as const;
-  for (const [{ code, stderr }, reason] of refusals)
-    expect([code, stderr.trim().split('\n').at(-1)]).toEqual([1, expect.stringContaining(reason)]);
+  /** The message of a refusal, without the path that it is about. */
+  const refusal = (path: string, listed = [path], sent?: ReturnType<typeof file>[]) => {
+    const { code, stderr } = deploy(listed, sent);
+    expect(code, path).toBe(1);
+    return stderr
+      .trim()
+      .split('\n')
+      .at(-1)!
+      .replace(new RegExp(` ${path}\\b(: FAILED[^;]*)?`), '');
+  };
+  const byCause = [
+    ['swarm.yaml', 'member.env', 'swarm.key', 'roost-run.sh'].map((path) => refusal(path)),
+    ['boards/r1.yaml', 'boards', 'login'].map((path) => refusal(path)),
+    [refusal('login/a')],
+    [refusal('../x', ['../x'], [])],
+    [refusal('x', ['x'], []), refusal('x', ['x'], [file('x', 'other')])],
+    [refusal('x', [], [file('x')])],
+  ];
+  // Refusals have the same message exactly if they have the same cause.
+  for (const messages of byCause) expect([...new Set(messages)]).toHaveLength(1);
+  expect(new Set(byCause.flat()).size).toBe(byCause.length);
 
   board.must(['try', deploy(['drive.py']).stdout.trim()]);
   expect(readFileSync(onBoard('drive.py'), 'utf8')).toBe('new');

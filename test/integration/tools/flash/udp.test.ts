@@ -19,12 +19,14 @@ test('the first board passes without peers, and a release that refuses the file 
     makeFakeRelease(folder, { behaviour: 'alone' }),
   );
   expect(first).toMatchObject({ verdict: 'good', health: { radio: 'up' } });
-  expect(first.log).toContain('r1 has not heard from any other member yet');
+  expect(first.log).toMatch(/^r1 .* roost doctor$/m);
   expect(first.log).toContain('hostnamectl set-hostname farm-r1');
 
   const older = makeFakeRelease(folder, { version: '0.2.0', behaviour: 'refuses' });
-  await expect(flashFolderBoard(board, file, older)).rejects.toThrow(
-    'Nothing was deployed; the board is still running',
-  );
+  await expect(flashFolderBoard(board, file, older)).rejects.toMatchObject({
+    kind: 'refused',
+    message: expect.stringContaining('swarm.yaml:3:1'),
+  });
+  expect(board.current()).toBe(first.release);
   expect(board.facts().get('health_pid')).toBe(first.health.pid);
 });

@@ -1,249 +1,43 @@
-/** The content of the first-boot files, and the escaping of user-supplied names in them. */
+/** Python's YAML parser, dash and shellcheck accept the first-boot files. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
-import { shellWord } from '../../../../../firmware/platform/shell-word.ts';
-import { readCard } from '../../../../../tools/flash/sd/card.ts';
 import { networkConfig, userData } from '../../../../../tools/flash/sd/cloud-init.ts';
 import { firstBootScript } from '../../../../../tools/flash/sd/first-boot.ts';
-import { firstRunScript, keyfileText } from '../../../../../tools/flash/sd/first-run.ts';
-import { type CardPlan, planCard } from '../../../../../tools/flash/sd/plan.ts';
+import { firstRunScript } from '../../../../../tools/flash/sd/first-run.ts';
 import { wifiOf } from '../../../../../tools/flash/sd/wifi.ts';
-import { normalize, thrownBy } from '../../../../support/messages.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
-import {
-  type CardKind,
-  CMDLINES,
-  fakeCard,
-  fakeRequest,
-  SECRET,
-  SSH_KEY,
-} from '../../../../tools/flash/sd/fake-card.ts';
+import { fakeRequest, SSH_KEY } from '../../../../tools/flash/sd/fake-card.ts';
+import { NASTY, ssids } from '../../../../tools/flash/sd/names.ts';
 
 const scratch = scratchFolder();
 const request = fakeRequest();
-let cards = 0;
-const newCard = (kind: CardKind) => fakeCard(join(scratch, `${++cards}`), kind);
-const planOf = (folder: string, changes = {}, force = false) =>
-  planCard(readCard(folder, 'auto'), { ...request, ...changes }, force);
-const textOf = (plan: CardPlan, path: string) => {
-  const content = plan.files.find((file) => file.path === path)?.content;
-  return content instanceof Uint8Array ? Buffer.from(content).toString() : null;
-};
-const paths = (plan: CardPlan) => plan.files.map(({ path }) => path);
 
-/** SSIDs: up to 32 bytes of any printable text. */
-const ssids = fc
-  .string({ unit: 'grapheme', minLength: 1, maxLength: 32 })
-  .filter((text) => Buffer.byteLength(text) <= 32 && !/\p{Cc}/u.test(text));
-const NASTY = [
-  '"',
-  "'",
-  '\\',
-  'a: b',
-  '#x',
-  '- x',
-  '{x}',
-  '&a',
-  '*a',
-  '!x',
-  '%',
-  '`id`',
-  '$(id)',
-  '$x',
-  ' x ',
-  'ja',
-  'yes',
-  '1',
-  'null',
-  '~',
-  'Müller',
-  '🤖',
-  'a;b',
-  '65;66;',
-  '[wifi]',
-  '\u2028',
-  '\ufeff',
-];
-
-describe('Trixie', () => {
-  test('gets user-data, network-config and, last of all, a new instance', () => {
-    const plan = planOf(newCard('trixie'));
-    expect(paths(plan)).toEqual([
-      'roost/0.1.0-0123456789ab.deb',
-      'roost/etc.tar',
-      'roost/first-boot.sh',
-      'user-data',
-      'network-config',
-      'cmdline.txt',
-      'meta-data',
-    ]);
-    expect(textOf(plan, 'user-data')).toMatchSnapshot();
-    expect(textOf(plan, 'network-config')).toMatchSnapshot();
-    expect(textOf(plan, 'meta-data')).toMatchSnapshot();
-    expect(textOf(plan, 'cmdline.txt')).toBe(`${CMDLINES.trixie} cfg80211.ieee80211_regdom=DE\n`);
-    expect(plan.kept).toEqual([]);
-  });
-
-  test('keeps its command line without a Wi-Fi, and its network-config', () => {
-    const plan = planOf(newCard('trixie'), { settings: { ...request.settings, wifi: null } });
-    expect(paths(plan).slice(3)).toEqual(['user-data', 'meta-data']);
-  });
-
-  test('an instance that the command line names gives way to the new one', () => {
-    const folder = newCard('trixie');
-    writeFileSync(
-      join(folder, 'cmdline.txt'),
-      `${CMDLINES.trixie} ds=nocloud;i=rpi-imager-1 cfg80211.ieee80211_regdom=US\n`,
-    );
-    expect(textOf(planOf(folder), 'cmdline.txt')).toBe(
-      `${CMDLINES.trixie} cfg80211.ieee80211_regdom=DE\n`,
-    );
-  });
-
-  test('the key is in no file but its own', () => {
-    const plan = planOf(newCard('trixie'));
-    const holding = plan.files.filter(({ path }) => textOf(plan, path)?.includes(SECRET));
-    expect(holding).toMatchObject([{ path: 'roost/etc.tar', isSecret: true }]);
-    expect(plan.files.filter(({ isSecret }) => isSecret).map(({ path }) => path)).toEqual([
-      'roost/etc.tar',
-      'network-config',
-    ]);
-    expect(plan.files.some(({ path }) => textOf(plan, path)?.includes('correct horse'))).toBe(
-      false,
-    );
-  });
-
-  test('settings of others are kept with --force alone', () => {
-    const folder = newCard('trixie');
-    writeFileSync(join(folder, 'user-data'), '#cloud-config\nhostname: mine\n');
-    writeFileSync(join(folder, 'network-config'), 'network: {version: 2}\n');
-    expect(
-      normalize(
-        thrownBy(() => planOf(folder)),
-        { folder },
-      ),
-    ).toMatchInlineSnapshot(
-      `"ConfigError: <folder>: the card already has settings from another tool: user-data, network-config; rewrite it with Raspberry Pi Imager and skip OS customization, or use --force to back up these files as NAME.before-roost and replace them"`,
-    );
-    expect(planOf(folder, {}, true).kept).toEqual([
-      { path: 'user-data', as: 'user-data.before-roost' },
-      { path: 'network-config', as: 'network-config.before-roost' },
-    ]);
-    writeFileSync(join(folder, 'user-data'), '#cloud-config\n: [');
-    const cable = { settings: { ...request.settings, wifi: null } };
-    expect(() => planOf(folder, cable)).toThrow(/another tool: user-data;/);
-    const plan = planOf(folder, cable, true);
-    expect(paths(plan)).not.toContain('network-config');
-  });
-
-  test('what an earlier flash wrote is not of others', () => {
-    const folder = newCard('trixie');
-    writeFileSync(join(folder, 'user-data'), userData({ ...request, id: 'r9' }));
-    writeFileSync(
-      join(folder, 'network-config'),
-      networkConfig(wifiOf('old', 'old password', 'FR')),
-    );
-    expect(planOf(folder).kept).toEqual([]);
-    const cable = planOf(folder, { settings: { ...request.settings, wifi: null } });
-    expect(parse(textOf(cable, 'network-config')!)).toBeNull();
-  });
-
-  test('any name of a network is that name, for YAML', () => {
-    const check = (ssid: string) => {
-      const read = parse(networkConfig(wifiOf(ssid, 'correct horse', 'DE')));
-      expect(Object.keys(read.network.wifis.wlan0['access-points'])).toEqual([ssid]);
-    };
-    for (const ssid of NASTY) check(ssid);
-    fc.assert(fc.property(ssids, check));
-  });
-
-  test('an open network has no password', () => {
-    expect(networkConfig(wifiOf('guests', '', 'DE'))).toMatch(
-      /"guests":\n {10}auth:\n {12}key-management: none\n/,
-    );
-  });
-
-  test('keys with any comment, for the YAML of Python', () => {
-    const comments = ['"', "'; reboot #", '\\x41', ': {', 'Müller 🤖'];
-    const sshKeys = comments.map((comment) => `${SSH_KEY} ${comment}`);
-    const file = join(scratch, 'user-data');
-    writeFileSync(file, userData({ ...request, settings: { ...request.settings, sshKeys } }));
-    const program = 'import json,sys,yaml; print(json.dumps(yaml.safe_load(open(sys.argv[1]))))';
-    const read = spawnSync('python3', ['-c', program, file], { encoding: 'utf8' });
-    expect(JSON.parse(read.stdout).user.ssh_authorized_keys).toEqual(sshKeys);
-  });
-
-  test('names of networks, for the YAML of Python', () => {
-    const names = [...NASTY, ...fc.sample(ssids, { numRuns: 100, seed: 7 })];
-    const files = names.map((ssid, index) => {
-      const file = join(scratch, `network-${index}`);
-      writeFileSync(file, networkConfig(wifiOf(ssid, 'correct horse', 'DE')));
-      return file;
-    });
-    const program =
-      'import json,sys,yaml; print(json.dumps([list(yaml.safe_load(open(f))["network"]["wifis"]["wlan0"]["access-points"]) for f in sys.argv[1:]]))';
-    const read = spawnSync('python3', ['-c', program, ...files], { encoding: 'utf8' });
-    expect(read.stderr).toBe('');
-    expect(JSON.parse(read.stdout)).toEqual(names.map((name) => [name]));
-  });
+test('Python reads SSH keys with any comment from user-data', () => {
+  const comments = ['"', "'; reboot #", '\\x41', ': {', 'Müller 🤖'];
+  const sshKeys = comments.map((comment) => `${SSH_KEY} ${comment}`);
+  const file = join(scratch, 'user-data');
+  writeFileSync(file, userData({ ...request, settings: { ...request.settings, sshKeys } }));
+  const program = 'import json,sys,yaml; print(json.dumps(yaml.safe_load(open(sys.argv[1]))))';
+  const read = spawnSync('python3', ['-c', program, file], { encoding: 'utf8' });
+  expect(JSON.parse(read.stdout).user.ssh_authorized_keys).toEqual(sshKeys);
 });
 
-describe('Bookworm', () => {
-  test('gets a script that its command line names, last of all', () => {
-    const plan = planOf(newCard('bookworm'));
-    expect(paths(plan).slice(3)).toEqual([
-      'roost/wifi.nmconnection',
-      'roost/firstrun.sh',
-      'cmdline.txt',
-    ]);
-    expect(textOf(plan, 'cmdline.txt')).toBe(
-      `${CMDLINES.bookworm} cfg80211.ieee80211_regdom=DE systemd.run=/boot/firmware/roost/firstrun.sh ` +
-        'systemd.run_success_action=reboot systemd.run_failure_action=reboot systemd.unit=kernel-command-line.target\n',
-    );
-    expect(textOf(plan, 'roost/firstrun.sh')).toMatchSnapshot();
-    expect(textOf(plan, 'roost/first-boot.sh')).toMatchSnapshot();
-    expect(textOf(plan, 'roost/wifi.nmconnection')).toMatchSnapshot();
-    expect(plan.files.filter(({ isSecret }) => isSecret).map(({ path }) => path)).toEqual([
-      'roost/etc.tar',
-      'roost/wifi.nmconnection',
-    ]);
+test('Python reads any SSID from network-config', () => {
+  const names = [...NASTY, ...fc.sample(ssids, { numRuns: 100, seed: 7 })];
+  const files = names.map((ssid, index) => {
+    const file = join(scratch, `network-${index}`);
+    writeFileSync(file, networkConfig(wifiOf(ssid, 'correct horse', 'DE')));
+    return file;
   });
-
-  test('a second flash writes the same command line', () => {
-    const folder = newCard('bookworm');
-    const line = textOf(planOf(folder), 'cmdline.txt')!;
-    writeFileSync(join(folder, 'cmdline.txt'), line);
-    expect(textOf(planOf(folder), 'cmdline.txt')).toBe(line);
-  });
-
-  test('what Raspberry Pi Imager left is put aside with --force alone', () => {
-    const folder = newCard('bookworm');
-    writeFileSync(join(folder, 'firstrun.sh'), '#!/bin/bash\n');
-    writeFileSync(
-      join(folder, 'cmdline.txt'),
-      `${CMDLINES.bookworm} systemd.run=/boot/firstrun.sh systemd.run_success_action=reboot systemd.unit=kernel-command-line.target\n`,
-    );
-    expect(() => planOf(folder)).toThrow(/another tool: firstrun.sh, cmdline.txt;/);
-    const plan = planOf(folder, {}, true);
-    expect(plan.kept).toEqual([{ path: 'firstrun.sh', as: 'firstrun.sh.before-roost' }]);
-    expect(textOf(plan, 'cmdline.txt')).not.toContain('=/boot/firstrun.sh');
-  });
-
-  test('any name of a network is those bytes, for NetworkManager', () => {
-    fc.assert(
-      fc.property(fc.constantFrom(...NASTY), ssids, (nasty, drawn) => {
-        for (const ssid of [nasty, drawn]) {
-          const line = /^ssid=((?:\d+;)+)$/m.exec(keyfileText(wifiOf(ssid, '', 'DE')))![1]!;
-          expect(Buffer.from(line.split(';').slice(0, -1).map(Number)).toString()).toBe(ssid);
-        }
-      }),
-    );
-  });
+  const program =
+    'import json,sys,yaml; print(json.dumps([list(yaml.safe_load(open(f))["network"]["wifis"]["wlan0"]["access-points"]) for f in sys.argv[1:]]))';
+  const read = spawnSync('python3', ['-c', program, ...files], { encoding: 'utf8' });
+  expect(read.stderr).toBe('');
+  expect(JSON.parse(read.stdout)).toEqual(names.map((name) => [name]));
 });
 
 describe('the scripts', () => {
@@ -252,7 +46,7 @@ describe('the scripts', () => {
     'first-boot.sh': firstBootScript(request),
   };
 
-  test.each(Object.keys(scripts))('%s has nothing that shellcheck or dash complain of', (name) => {
+  test.each(Object.keys(scripts))('%s passes shellcheck and dash', (name) => {
     const file = join(scratch, name);
     writeFileSync(file, scripts[name as keyof typeof scripts]);
     expect(spawnSync('sh', ['-n', file], { encoding: 'utf8' })).toMatchObject({
@@ -265,121 +59,5 @@ describe('the scripts', () => {
       status: 0,
       stdout: '',
     });
-  });
-
-  test('a word is one word, whatever is in it', () => {
-    fc.assert(
-      fc.property(fc.constantFrom(...NASTY), fc.string({ unit: 'grapheme' }), (nasty, drawn) => {
-        const text = (nasty + drawn).replaceAll('\0', '');
-        const { stdout } = spawnSync('sh', ['-c', `printf %s ${shellWord(text)}`], {
-          encoding: 'utf8',
-        });
-        expect(stdout).toBe(text);
-      }),
-      { numRuns: 50 },
-    );
-  });
-});
-
-describe('the script for one boot of Bookworm', () => {
-  /**
-   * Runs the script in a temporary root, with stubs for programs that would change this machine.
-   */
-  const runIn = (name: string, arm = 'exit 0') => {
-    const root = join(scratch, name);
-    const boot = join(root, 'boot/firmware');
-    const bin = join(root, 'bin');
-    for (const folder of ['roost', '../../etc', '../../bin', '../../home/pi'])
-      mkdirSync(join(boot, folder), { recursive: true });
-    const line = textOf(planOf(newCard('bookworm')), 'cmdline.txt')!;
-    writeFileSync(join(boot, 'cmdline.txt'), line);
-    writeFileSync(join(boot, 'roost/firstrun.sh'), firstRunScript(request));
-    writeFileSync(join(boot, 'roost/first-boot.sh'), arm);
-    writeFileSync(join(boot, 'roost/wifi.nmconnection'), keyfileText(request.settings.wifi!));
-    writeFileSync(join(root, 'etc/hosts'), '127.0.0.1 localhost\n127.0.1.1\traspberrypi\n');
-    const fakes: Record<string, string> = {
-      getent:
-        'case "$1 $2" in "passwd roost-admin") echo roost-admin:x:1000:1000::/home/pi:/bin/bash ;; "group gpio") echo gpio:x:1 ;; *) exit 2 ;; esac',
-    };
-    for (const program of [
-      'getent',
-      'usermod',
-      'useradd',
-      'passwd',
-      'chown',
-      'systemctl',
-      'rfkill',
-    ])
-      writeFileSync(
-        join(bin, program),
-        `#!/bin/sh\n${fakes[program] ?? `echo "${program} $*" >>"$ROOST_ROOT/calls"`}\n`,
-        { mode: 0o755 },
-      );
-    const env = { ...process.env, ROOST_ROOT: root, PATH: `${bin}:${process.env.PATH}` };
-    const run = () => spawnSync('sh', [join(boot, 'roost/firstrun.sh')], { env, encoding: 'utf8' });
-    return {
-      root,
-      boot,
-      line,
-      run,
-      read: (path: string) => readFileSync(join(root, path), 'utf8'),
-    };
-  };
-
-  test('sets name, user and Wi-Fi, hands over, and takes itself out of the command line', () => {
-    const { root, boot, line, run, read } = runIn('pi', 'echo "$@" >"$ROOST_ROOT/armed"');
-    expect(run().status).toBe(0);
-    expect(read('boot/firmware/cmdline.txt').trimEnd()).toBe(
-      `${CMDLINES.bookworm} cfg80211.ieee80211_regdom=DE`,
-    );
-    expect(read('boot/firmware/cmdline.txt')).toHaveLength(line.length);
-    expect(read('etc/hostname')).toBe('r3\n');
-    expect(read('etc/hosts')).toBe('127.0.0.1 localhost\n127.0.1.1 r3\n');
-    expect(read('home/pi/.ssh/authorized_keys')).toBe(`${SSH_KEY}\n`);
-    expect(read('etc/sudoers.d/010_roost-admin')).toBe('roost-admin ALL=(ALL) NOPASSWD: ALL\n');
-    expect(read('armed')).toBe('arm\n');
-    expect(read('calls')).toMatch(
-      /usermod -a -G gpio roost-admin\npasswd -l roost-admin\n(.*\n)*systemctl enable ssh\n/,
-    );
-    const keyfile = spawnSync(
-      'stat',
-      ['-c', '%a', join(root, 'etc/NetworkManager/system-connections/roost-wifi.nmconnection')],
-      { encoding: 'utf8' },
-    );
-    expect(keyfile.stdout).toBe('600\n');
-    expect(spawnSync('ls', [join(boot, 'roost')], { encoding: 'utf8' }).stdout).toBe(
-      'first-boot.sh\n',
-    );
-  });
-
-  test('is done again after a power cut, with the same outcome', () => {
-    const { boot, run, read } = runIn('again');
-    const script = firstRunScript(request);
-    expect(run().status).toBe(0);
-    writeFileSync(join(boot, 'roost/firstrun.sh'), script);
-    expect(run().status).toBe(0);
-    expect(read('home/pi/.ssh/authorized_keys')).toBe(`${SSH_KEY}\n`);
-    expect(read('boot/firmware/cmdline.txt').trimEnd()).toBe(
-      `${CMDLINES.bookworm} cfg80211.ieee80211_regdom=DE`,
-    );
-  });
-
-  test('leaves the command line whatever else goes wrong', () => {
-    const { boot, run, read } = runIn('failing', 'exit 1');
-    spawnSync('rm', ['-r', join(boot, '../../etc')]);
-    expect(run().status).toBe(0);
-    expect(read('boot/firmware/cmdline.txt').trimEnd()).toBe(
-      `${CMDLINES.bookworm} cfg80211.ieee80211_regdom=DE`,
-    );
-    expect(
-      normalize(read('boot/firmware/roost-first-boot.txt'), {
-        time: /^\d{4}-\d\d-\d\d[T ][\d:]+Z?/gm,
-      }),
-    ).toMatchInlineSnapshot(`
-      "<time> setup step set_host failed; continuing with the next step
-      <time> setup step enable_installer failed; continuing with the next step
-      <time> hostname, user and Wi-Fi are set; rebooting to install the firmware
-      "
-    `);
   });
 });
