@@ -1,74 +1,21 @@
-// roost init --mosquitto: a broker for a new swarm, for one that is there, and what is refused.
+// `roost init --mosquitto` with openssl and git.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { run } from '../../../../bin/commands/init/action.ts';
-import { roostHere } from '../../../bin/roost-here.ts';
-import { type Lines, stage, swarmFile } from '../../../tools/broker/mosquitto/stage.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { roost } from '../../../bin/run-roost.ts';
+import { stage } from '../../../tools/broker/mosquitto/stage.ts';
 
-const { path, read, refusal, setUp } = stage();
-
-const BROKER = ['--mosquitto', 'broker'];
-const here = (...args: string[]) => roostHere(args, { cwd: path() });
-const init = (...args: string[]) => here('init', '--swarm', 'orchard', ...args);
-
-test('a new swarm has a broker, and is fit for use', async () => {
-  const url = ['--broker', 'mqtts://hub.local:8899'];
-  const { code, stdout, stderr } = await init(...BROKER, ...url, '--robots', '2');
-  expect(code).toBe(0);
-  expect(stderr).toMatchInlineSnapshot(`
-    "roost: wrote swarm.yaml, swarm.schema.json, swarm.key, .gitignore
-    roost: broker: wrote broker/ca.crt, broker/ca.key, broker/server.crt, broker/server.key, broker/mosquitto.conf, broker/README.txt, broker/roost.passwd, broker/roost.acl
-    roost: new users: r1, r2, p1, monitor, viewer, homeassistant, fleet, administrator
-    "
-  `);
-  expect(stdout).toContain('  mosquitto -c broker/mosquitto.conf\n');
-  expect(/^ +broker .*/m.exec((await here('check')).stdout)?.[0]).toMatchInlineSnapshot(
-    `"  broker     user %id, password in broker/passwords/%id.password, CA certificate broker/ca.crt"`,
-  );
-  expect(read('swarm.yaml')).toContain('radio: { mqtt: "mqtts://hub.local:8899" }');
-});
-
-test('a swarm that is there is told the lines that its file lacks, and then no more', async () => {
-  await init('--robots', '2');
-  expect((await init(...BROKER)).stderr).toMatchInlineSnapshot(`
-    "roost: swarm.yaml, swarm.schema.json, swarm.key already exist; to add a broker to an existing swarm, run roost init -c swarm.yaml --mosquitto broker
-    "
-  `);
-  expect(existsSync(path('broker'))).toBe(false);
-  const before = read('swarm.yaml');
-  const again = (...args: string[]) => here('init', '-c', 'swarm.yaml', ...BROKER, ...args);
-  const { stdout } = await again('--broker', 'mqtts://hub.local');
-  expect(read('swarm.yaml')).toBe(before);
-  expect(stdout).toMatchInlineSnapshot(`
-    "Add these lines to swarm.yaml, replacing any existing settings with the same names:
-      radio: { mqtt: "mqtts://hub.local:8883" }
-      telemetry: { mqtt: "mqtts://hub.local:8883" }
-      broker: { user: "%id", passwordFile: "./broker/passwords/%id.password", caFile: "./broker/ca.crt" }
-    Start the broker on this machine, or follow its README to install it:
-      mosquitto -c broker/mosquitto.conf
-      less broker/README.txt
-    "
-  `);
-  const lines = stdout.split('\n').filter((line) => /^ {2}(radio|telemetry|broker): /.test(line));
-  const rest = before.split('\n').filter((line) => !/^(radio|telemetry): /.test(line));
-  const text = [...rest, ...lines.map((line) => line.trim()), ''].join('\n');
-  writeFileSync(path('swarm.yaml'), text);
-  const last = await again();
-  expect(last.code).toBe(0);
-  expect(last.stderr).toMatchInlineSnapshot(`
-    "roost: broker: already up to date
-    "
-  `);
-  expect(last.stdout).not.toContain('radio: ');
-});
+const { path, read } = stage();
 
 test('git ignores keys and state, and existing lines of .gitignore stay', async () => {
   const git = (...args: string[]) => spawnSync('git', args, { cwd: path(), encoding: 'utf8' });
   git('init', '-q');
   writeFileSync(path('.gitignore'), '*.key\nnotes');
-  await init(...BROKER);
+  const args = ['init', '--swarm', 'orchard', '--mosquitto', 'broker'];
+  const { code, stderr } = await roost(args, { cwd: path() });
+  expect(code).toBe(0);
+  expect(stderr).toContain('broker/ca.crt, broker/ca.key, broker/server.crt, broker/server.key');
   mkdirSync(path('state'));
   writeFileSync(path('state/r1.state'), '');
   expect(read('.gitignore')).toMatch(/^\*\.key\nnotes\n\n# .*\n\*\.master\n/);
@@ -76,103 +23,4 @@ test('git ignores keys and state, and existing lines of .gitignore stay', async 
     ...['.gitignore', 'broker/README.txt', 'broker/ca.crt', 'broker/mosquitto.conf'],
     ...['broker/roost.acl', 'broker/server.crt', 'swarm.schema.json', 'swarm.yaml'],
   ]);
-});
-
-describe('what is refused', () => {
-  const plan = {
-    ...{ folder: '.', robots: 1, pads: 1 },
-    guard: 'controller',
-    board: 'virtual',
-  } as const;
-  const command = { ...plan, radio: 'mqtt', mosquitto: 'broker' } as const;
-
-  test.each([['mqtt://hub'], ['mqtts://me:x@hub']])(
-    '--broker %s, and nothing is written',
-    (broker) => {
-      expect(refusal(() => run({ ...command, folder: path(), broker }))).toMatchSnapshot();
-      expect(readdirSync(path())).toEqual([]);
-    },
-  );
-
-  test('a swarm file without --mosquitto, or with a folder for a new one', () => {
-    const { mosquitto: _, ...without } = command;
-    const told = refusal(() => run({ ...without, config: 'swarm.yaml' }));
-    expect(told).toMatchInlineSnapshot(
-      `"-c adds a broker to an existing swarm, so it requires --mosquitto and takes no directory argument; for example, run roost init -c swarm.yaml --mosquitto broker"`,
-    );
-    expect(refusal(() => run({ ...command, folder: 'orchard', config: 'swarm.yaml' }))).toBe(told);
-  });
-
-  test('a swarm that needs no broker', () => {
-    const radio = '{ serial: { driver: transparent, path: p } }';
-    const text = swarmFile({ radio }).replace(/^telemetry.*\n/m, '');
-    writeFileSync(path('swarm.yaml'), text);
-    const config = path('swarm.yaml');
-    expect(
-      refusal(() => run({ ...command, config, mosquitto: path('broker') })),
-    ).toMatchInlineSnapshot(
-      `"swarm.yaml: this swarm does not use an MQTT broker; add a line such as telemetry: { mqtt: "mqtts://localhost:8883" }"`,
-    );
-  });
-
-  test.each([
-    ['a member with the name of a tool', { robots: '[{ id: viewer, board: virtual }]' }],
-    ['one user for all', { broker: '{ user: robot }' }],
-    ['a user that Mosquitto cannot have', { broker: '{ user: "%id:x" }' }],
-  ])('%s', (_what, lines: Lines) => {
-    expect(refusal(() => setUp(lines))).toMatchSnapshot();
-    expect(existsSync(path('broker'))).toBe(false);
-  });
-
-  test('a machine without openssl', () => {
-    vi.stubEnv('PATH', path());
-    onTestFinished(() => void vi.unstubAllEnvs());
-    expect(refusal(() => setUp())).toMatchInlineSnapshot(
-      `"openssl is required to create certificates, but was not found; install it with: sudo apt install openssl"`,
-    );
-  });
-});
-
-describe('a list of links', () => {
-  const radioRight = 'topic readwrite roost/orchard/radio/main';
-
-  test('--radio udp uses both links', async () => {
-    const { stdout } = await init(...BROKER, '--radio', 'udp');
-    expect(stdout).not.toContain('Add these lines');
-    const { links } = JSON.parse((await here('check', '--json')).stdout);
-    expect(links).toMatchObject([{ mqtt: 'mqtts://localhost:8883' }, { udp: {} }]);
-    expect(read('broker/roost.acl')).toContain(radioRight);
-  });
-
-  test('keeps its other links, and every broker gets TLS', async () => {
-    await init();
-    const radio =
-      'radio: [{ udp: "%id.local:7440" }, { mqtt: "mqtt://hub" }, { mqtt: "mqtt://me:secret@spare" }, { mqtt: "mqtt://hub:1884" }]';
-    writeFileSync(path('swarm.yaml'), read('swarm.yaml').replace(/^radio: .*/m, radio));
-    const { stdout, stderr } = await here('init', '-c', 'swarm.yaml', ...BROKER);
-    expect(stdout.split('Start')[0]).toMatchInlineSnapshot(`
-      "Add these lines to swarm.yaml, replacing any existing settings with the same names:
-        radio:
-          - { udp: "%id.local:7440" }
-          - { mqtt: "mqtts://hub:8883" }
-          - { mqtt: "mqtts://spare:8883" }
-          - { mqtt: "mqtts://hub:8884" }
-        telemetry: { mqtt: "mqtts://hub:8883" }
-        broker: { user: "%id", passwordFile: "./broker/passwords/%id.password", caFile: "./broker/ca.crt" }
-      "
-    `);
-    expect(stderr).toContain('at mqtts://spare:8883; install a copy');
-    expect(stdout + stderr + read('broker/README.txt')).not.toContain('secret');
-    expect(read('broker/roost.acl')).toContain(radioRight);
-  });
-
-  test('over UDP alone, members get only telemetry rights', () => {
-    const lastWill = 'topic read roost/orchard/robots/r1/availability';
-    setUp({
-      radio: '{ udp: "%id.local:7440" }',
-      telemetry: '{ mqtt: ["mqtts://a", "mqtts://b"] }',
-    });
-    expect(read('broker/roost.acl')).not.toContain(radioRight);
-    expect(read('broker/roost.acl')).toContain(lastWill);
-  });
 });

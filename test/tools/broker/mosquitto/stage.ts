@@ -1,7 +1,7 @@
 /** A folder for each test, in which `roost init --mosquitto` has a swarm to set a broker up for. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { beforeEach, expect } from 'vitest';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
@@ -36,6 +36,16 @@ export function stage() {
     path,
     read: (...parts: string[]) => readFileSync(path(...parts), 'utf8'),
     inBroker,
+
+    /** Provides certificates for HOSTS, valid until 2126, so that the setup needs no openssl. */
+    addCertificates(): void {
+      mkdirSync(path('broker'));
+      for (const name of ['ca', 'server']) {
+        copyFileSync(join(import.meta.dirname, `${name}.crt`), path('broker', `${name}.crt`));
+        // The setup reads a key only to sign a new certificate.
+        writeFileSync(path('broker', `${name}.key`), '');
+      }
+    },
 
     /** As `roost init -c swarm.yaml --mosquitto broker` does it, for r1, r2 and p1, with some lines changed. */
     setUp({ hosts = HOSTS, nowMs = Date.now(), ...lines }: SetUp & Lines = {}) {
