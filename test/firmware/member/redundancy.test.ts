@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { headerOf } from '../../../src/wire/frame.ts';
-import { ALARM } from '../../integration/processes/alarm-patterns.ts';
 import { PORT, UdpNetwork } from '../radio/udp/network.ts';
 import { SECOND_BROKER_URL } from './machine.ts';
 import { Operator, topicOf } from './operator.ts';
@@ -134,13 +133,12 @@ describe('the redundancy alarm', () => {
   });
 
   test('gives way to any other alarm', async () => {
-    const expectedAlarms = [ALARM.runsLow];
-    await withSwarm({ ...TWO_BROKERS, batteries: [5, 100, 100], expectedAlarms }, async (swarm) => {
+    await withSwarm({ ...TWO_BROKERS, batteries: [5, 100, 100] }, async (swarm) => {
       swarm.secondBroker.setRoute(swarm.members, 'cut');
       for (const id of swarm.robots) await swarm.start(id);
       await swarm.run(MINUTE_MS);
       expect(alarms(swarm, ['r1', 'r2'])).toEqual([
-        expect.stringMatching(ALARM.runsLow),
+        expect.stringMatching(/^battery at \d+ %: r1 /),
         SECOND_LOST,
       ]);
     });
