@@ -15,14 +15,24 @@ interface Entry {
   readonly ring: () => void;
 }
 
-/** Enough for what one moment sets off: bytes that pass through a stream take some rounds. */
-const ROUNDS = 4;
+/** Turns of the event loop after each moment. Bytes take several to pass a real socket or pipe. */
+const TURNS_WITH_IO = 4;
 
 export class HandTime implements Clock {
   private timeMs = 0;
   private asked = 0;
   /** Those that are set: whoever lets go of an alarm is not held by it. */
   private readonly entries = new Set<Entry>();
+  private readonly turns: number;
+
+  constructor(turns = TURNS_WITH_IO) {
+    this.turns = turns;
+  }
+
+  /** Much faster, for code without real I/O: one turn settles all of its promises and ticks. */
+  static withoutIo(): HandTime {
+    return new HandTime(1);
+  }
 
   nowMs(): number {
     return this.timeMs;
@@ -87,7 +97,7 @@ export class HandTime implements Clock {
   }
 
   async settle(): Promise<void> {
-    for (let i = 0; i < ROUNDS; i++) await settled();
+    for (let i = 0; i < this.turns; i++) await settled();
   }
 
   private nextDue(untilMs: number): Entry | null {

@@ -37,7 +37,7 @@ export async function openStage(
   options: FakeArduinoOptions = ROOST,
   prepare: (arduino: FakeArduino) => void = () => {},
 ): Promise<Stage> {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const arduino = new FakeArduino(time, options);
   prepare(arduino);
   const ups: LiveBoard[] = [];

@@ -6,7 +6,7 @@ import { openArduinoPad, openEmulatedPad, openGpioPad } from './stage.ts';
 padBodyContract(
   'the virtual pad',
   async () => {
-    const time = new HandTime();
+    const time = HandTime.withoutIo();
     return {
       body: openVirtualPad(),
       clock: time,

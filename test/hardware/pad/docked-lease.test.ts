@@ -11,7 +11,7 @@ import { openArduinoPad, openGpioPad } from './stage.ts';
 
 /** The body of pad programs and of the library. Its relay obeys nothing but `forMs`. */
 async function openOwnPad(): Promise<PadUnderTest> {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const reports: PadReport[] = [];
   const relayChanges: { closed: boolean; atMs: number }[] = [];
   const relayClosed = () => relayChanges.at(-1)?.closed ?? false;

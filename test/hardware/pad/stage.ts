@@ -97,7 +97,7 @@ export async function openArduinoPad(
   options: FakeArduinoOptions = ROOST,
   prepare: (arduino: FakeArduino, world: PadWorld) => void = () => {},
 ): Promise<ArduinoStage> {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const arduino = new FakeArduino(time, options);
   const world = new PadWorld(time, arduino, { relay: 8, feedback: 9, contact: 2 });
   arduino.onPin = () => world.look();
@@ -115,7 +115,7 @@ export async function openArduinoPad(
 
 /** On the pins of this machine, which are fake. */
 export async function openGpioPad(board: PadBoard = PAD_PI): Promise<PadStage & { io: FakeIo }> {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const io = new FakeIo('GPIO');
   const world = new PadWorld(time, io, { relay: 17, feedback: 27, contact: 22 });
   io.onPin = () => world.look();
@@ -132,7 +132,7 @@ interface EmulatedStage extends PadStage {
 
 /** On the emulated Arduino with Roost's real firmware, in step with the time that is moved by hand. */
 export async function openEmulatedPad(board: PadBoard = PAD_UNO): Promise<EmulatedStage> {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const arduino = new Arduino({ hex: firmwareHex('roost') });
   const pins: Pins = {
     drive: (pin, level) => arduino.drive(`D${pin}`, level),

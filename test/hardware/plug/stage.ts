@@ -33,7 +33,7 @@ export async function plugOnStage(
   prepare: (plug: PlugDouble) => void = () => {},
   more: Partial<PlugBoard> = {},
 ): Promise<PlugStage> {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const plug = new (PLUGS[make] as new (time: PlugTime) => PlugDouble)({
     clock: time,
     makeTimer: time.makeTimer,

@@ -5,7 +5,7 @@ import { HandTime } from '../hand-time.ts';
 import { bodyOnStage, shippedBoard } from './stage.ts';
 
 bodyContract('a virtual body', async (batteryPercent) => {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const reports: BodyReport[] = [];
   const options = { speed: 12, batteryPercent, requestBelow: 35, chargeTo: 90 };
   const body = openVirtualBody(options, time, time.makeTimer, (report) => reports.push(report));

@@ -58,7 +58,7 @@ export function shippedBoard(name: string): RobotBoard {
 }
 
 export class RobotStage {
-  readonly time = new HandTime();
+  readonly time = HandTime.withoutIo();
   readonly roster: BenchSetup;
   readonly robot: Robot;
   readonly reports: BodyReport[] = [];

@@ -21,7 +21,7 @@ interface Sent {
 
 /** The test plays rosbridge, which answers only service calls by itself, with a timeout. */
 async function openRobot(start: 'away' | 'docked') {
-  const time = new HandTime();
+  const time = HandTime.withoutIo();
   const sent: Sent[] = [];
   const saved: number[] = [];
   const listeners: SocketListener[] = [];

@@ -50,7 +50,7 @@ export async function robotOnStage({
   isDiskStuck,
   ...of
 }: StageOptions = {}): Promise<Stage> {
-  const time = after?.time ?? new HandTime();
+  const time = after?.time ?? HandTime.withoutIo();
   const { makeTimer } = time;
   const robot =
     after?.robot ?? new Nav2Robot({ clock: time, makeTimer, batteryPercent: 50, ...of });
