@@ -8,6 +8,7 @@ import type { Candidate } from '../../sim/compare/baselines/election/candidates.
 import { type ElectionRun, startElectionRun } from '../../sim/compare/election/election-run.ts';
 import { PROFILES } from '../../sim/compare/profiles.ts';
 import type { RunSetup } from '../../sim/compare/world.ts';
+import { sample } from '../support/campaign.ts';
 
 const SIZES = [3, 4, 5, 9, 16, 33, 64];
 
@@ -25,19 +26,22 @@ function replaceLeader({ reign, schedule, timing }: ElectionRun): number | null 
 }
 
 export function electionContract(candidate: Candidate): void {
-  describe(`${candidate.name} is an election`, () => {
-    test.each(SIZES)('%i robots agree on one of them, and on another when it crashes', (robots) => {
-      const electorate = startElectionRun(candidate, setupWith({ robots }));
-      expect(electorate.reign.leader).not.toBeNull();
-      electorate.pass(20);
-      expect(replaceLeader(electorate)).not.toBeNull();
-      electorate.pass(20);
-      expect(electorate.reign.leader).not.toBeNull();
-      expect(electorate.reign.doubleMs).toBeNull();
-    });
+  describe(`${candidate.name} elects one leader`, () => {
+    test.each(sample(SIZES))(
+      '%i robots agree on one of them, and on another when it crashes',
+      (robots) => {
+        const electorate = startElectionRun(candidate, setupWith({ robots }));
+        expect(electorate.reign.leader).not.toBeNull();
+        electorate.pass(20);
+        expect(replaceLeader(electorate)).not.toBeNull();
+        electorate.pass(20);
+        expect(electorate.reign.leader).not.toBeNull();
+        expect(electorate.reign.doubleMs).toBeNull();
+      },
+    );
 
     test.each(['broadcast', 'unicast'] as const)(
-      'one after the other crashes as long as a majority is up, and comes back (%s)',
+      'replaces three crashed leaders in turn, and keeps a leader when they restart (%s)',
       (medium) => {
         const electorate = startElectionRun(candidate, setupWith({ robots: 7, medium }));
         const { reign, pass } = electorate;
@@ -55,7 +59,7 @@ export function electionContract(candidate: Candidate): void {
       },
     );
 
-    test('nothing is sent for elections while the leader is well', () => {
+    test('sends no election frames while the leader is healthy', () => {
       const { reign, pass } = startElectionRun(candidate, setupWith());
       pass(20);
       const { leader, group } = reign;

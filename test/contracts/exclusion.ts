@@ -4,6 +4,7 @@ import type { Contender } from '../../sim/compare/baselines/exclusion/contenders
 import { MEDIA } from '../../sim/compare/baselines/medium.ts';
 import { PROFILES } from '../../sim/compare/profiles.ts';
 import { frameMsAt, type RunSetup, stageOf } from '../../sim/compare/world.ts';
+import { sample } from '../support/campaign.ts';
 
 const [LAN] = PROFILES.lan;
 const [LORA] = PROFILES['lora-sf7'];
@@ -15,31 +16,30 @@ export function exclusionContract(contender: Contender): void {
     return stageOf(contender, full, { wants, stayMs, pauseMs: frameMsAt(full.profile) });
   };
 
-  describe(`${contender.name} is a way to share a pad`, () => {
+  describe(`${contender.name} provides mutual exclusion`, () => {
     test.each([
-      ...MEDIA.flatMap((medium) => [2, 3, 7, 16, 40].map((robots) => ({ medium, robots }))),
-    ])(
-      '$robots robots, $medium: all come onto the pad, again and again, one at a time',
-      (setup) => {
-        const { contest, until } = stage(setup, 'all');
-        until(6 * setup.robots, HOUR_MS);
-        expect(contest.overlapMs).toBeNull();
-        const times = Array.from(
-          { length: setup.robots },
-          (_, robot) => contest.entries.filter((entry) => entry.robot === robot).length,
-        );
-        expect(Math.min(...times)).toBeGreaterThanOrEqual(2);
-      },
-    );
+      ...MEDIA.flatMap((medium) =>
+        sample([2, 7, 3, 16, 40], 2).map((robots) => ({ medium, robots })),
+      ),
+    ])('$robots robots, $medium: all robots enter repeatedly, one at a time', (setup) => {
+      const { contest, until } = stage(setup, 'all');
+      until(6 * setup.robots, HOUR_MS);
+      expect(contest.overlapMs).toBeNull();
+      const times = Array.from(
+        { length: setup.robots },
+        (_, robot) => contest.entries.filter((entry) => entry.robot === robot).length,
+      );
+      expect(Math.min(...times)).toBeGreaterThanOrEqual(2);
+    });
 
-    test('whoever is alone gets in, and comes again', () => {
+    test('a single requester enters repeatedly', () => {
       const { contest, until } = stage({}, 'one');
       until(50, HOUR_MS);
       expect(contest.entries).toHaveLength(50);
       expect(contest.overlapMs).toBeNull();
     });
 
-    test('nobody else gets in while one stays', () => {
+    test('no robot enters while another is on the pad', () => {
       const { contest, until } = stage({}, 'all', 500);
       until(20, HOUR_MS);
       expect(contest.overlapMs).toBeNull();
@@ -48,15 +48,18 @@ export function exclusionContract(contender: Contender): void {
       expect(Math.min(...gaps)).toBeGreaterThanOrEqual(500);
     });
 
-    test.each([1, 2, 3])('a third of all frames is lost, seed %i', (seed) => {
-      const setup = { seed, mayLose: true, weather: { loss: 0.3 } };
-      const { contest, until } = stage(setup, 'all', 200);
-      until(40, HOUR_MS);
-      expect(contest.overlapMs).toBeNull();
-      expect(new Set(contest.entries.map(({ robot }) => robot)).size).toBe(5);
-    });
+    test.each(sample([1, 2, 3]))(
+      'all robots enter although 30 percent of frames are lost, seed %i',
+      (seed) => {
+        const setup = { seed, mayLose: true, weather: { loss: 0.3 } };
+        const { contest, until } = stage(setup, 'all', 200);
+        until(40, HOUR_MS);
+        expect(contest.overlapMs).toBeNull();
+        expect(new Set(contest.entries.map(({ robot }) => robot)).size).toBe(5);
+      },
+    );
 
-    test('on a channel where frames collide', () => {
+    test('all robots enter on a channel with collisions', () => {
       const { contest, until } = stage({ profile: LORA! }, 'all');
       until(40, HOUR_MS);
       expect(contest.overlapMs).toBeNull();

@@ -6,10 +6,11 @@ import { ALL_FAULTS } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Swarm } from '../../sim/world/swarm.ts';
+import { isCampaign, sample } from '../support/campaign.ts';
 
 const anonymous = scenarioWith({ anonymous: true, robots: 7, forMs: 120_000, speed: 600 });
 
-test('a calm swarm: each robot has a place, and all of them charge', () => {
+test('without faults, each robot gets a slot and charges', () => {
   let swarm: Swarm | null = null;
   const observe = (made: Swarm) => {
     swarm = made;
@@ -28,21 +29,22 @@ test('a calm swarm: each robot has a place, and all of them charge', () => {
 });
 
 describe('with all faults', () => {
-  test.each([1, 2, 3, 4, 5, 6])('seed %i', (seed) => {
+  test.each(sample([1, 2, 3, 4, 5, 6]))('seed %i violates no guarantee', (seed) => {
     const storm = mixScenario({ ...anonymous, faults: ALL_FAULTS }, seed, new Set());
     expect(run(storm, { crypto: nodeCrypto }).failure).toBeNull();
   });
 
-  test.each([3100, 3398])(
-    'a recording of a life of the pad that nobody heard does not stop it: seed %i',
+  test.each(sample([3100, 3398]))(
+    'replayed frames of an unknown incarnation do not stop the pad: seed %i',
     (seed) => {
       const long = scenarioWith({ anonymous: true, forMs: 30_000, faults: ALL_FAULTS });
       expect(run(mixScenario(long, seed, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
     },
   );
 
-  test('two robots with new disks are members at once, when no more than a majority is left (seed 2240)', () => {
-    const long = scenarioWith({ anonymous: true, forMs: 180_000, faults: ALL_FAULTS });
-    expect(run(mixScenario(long, 2240, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
-  });
+  if (isCampaign())
+    test('two robots with new disks join together while only a bare majority is left (seed 2240)', () => {
+      const long = scenarioWith({ anonymous: true, forMs: 180_000, faults: ALL_FAULTS });
+      expect(run(mixScenario(long, 2240, new Set()), { crypto: nodeCrypto }).failure).toBeNull();
+    });
 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { UPKEEP_KINDS } from '../../sim/run/tally.ts';
 import { eagerBody } from '../../sim/world/body.ts';
 import { Chance } from '../../sim/world/chance.ts';
+import { isCampaign, sample } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 const SEED = 3;
@@ -19,14 +20,18 @@ interface Cost {
  */
 function costOfEntries(loss: number, forMs: number): Cost {
   const random = new Chance(SEED, 'pauses');
+  let isWarmingUp = true;
   const stage = makeStage({
     seed: SEED,
     robots: 5,
     weather: { loss },
-    makeBody: (host) => eagerBody(host, () => random.between(0.5, 2.5)),
+    makeBody: (host) => eagerBody(host, () => (isWarmingUp ? 100 : random.between(0.5, 2.5))),
   });
   const { tally, swarm } = stage;
+  // Few entries are made while the swarm settles, because thousands take seconds to simulate.
   stage.run(4000);
+  isWarmingUp = false;
+  stage.run(120);
   const before = new Map(tally.frames);
   const entriesBefore = tally.entries;
   stage.run(forMs);
@@ -67,20 +72,21 @@ function costOfRest(robots: number): { beats: number; frames: number } {
 }
 
 test('a contended entry costs at most 4.2 frames without loss', () => {
-  const cost = costOfEntries(0, 4000);
-  console.log('frames per contended entry, no loss:', cost.text);
-  expect(cost.entries).toBeGreaterThan(1000);
+  const cost = costOfEntries(0, isCampaign() ? 1200 : 120);
+  if (isCampaign()) console.log('frames per contended entry, no loss:', cost.text);
+  expect(cost.entries).toBeGreaterThan(isCampaign() ? 1000 : 100);
   expect(cost.framesPerEntry).toBeLessThanOrEqual(4.2);
 });
 
-test('a contended entry costs at most 6.5 frames at 10 % loss', () => {
-  const cost = costOfEntries(0.1, 60_000);
-  console.log('frames per contended entry, 10 % loss:', cost.text);
-  expect(cost.entries).toBeGreaterThan(1000);
-  expect(cost.framesPerEntry).toBeLessThanOrEqual(6.5);
-});
+if (isCampaign())
+  test('a contended entry costs at most 6.5 frames at 10 % loss', () => {
+    const cost = costOfEntries(0.1, 60_000);
+    console.log('frames per contended entry, 10 % loss:', cost.text);
+    expect(cost.entries).toBeGreaterThan(1000);
+    expect(cost.framesPerEntry).toBeLessThanOrEqual(6.5);
+  });
 
-test.each([3, 9, 32])('an idle swarm of %i robots costs two frames a beat', (robots) => {
+test.each(sample([3, 9, 32]))('an idle swarm of %i robots costs two frames a beat', (robots) => {
   const { beats, frames } = costOfRest(robots);
   expect(frames / beats).toBeLessThanOrEqual(2.01);
   // A minute of slow beats.

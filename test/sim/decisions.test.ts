@@ -1,26 +1,34 @@
 /** A robot decides anew when something is new, and not at each frame: nothing that it decides by may change unnoticed. */
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { mixScenario } from '../../sim/campaign/mix.ts';
 import { faultsOf } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { Member } from '../../src/protocol/index.ts';
+import { isCampaign, sample } from '../support/campaign.ts';
 
-const base = scenarioWith({ faults: faultsOf(['all', 'upkeep']), pads: 2, forMs: 60_000 });
+const base = scenarioWith({
+  faults: faultsOf(['all', 'upkeep']),
+  pads: 2,
+  forMs: isCampaign() ? 60_000 : 20_000,
+});
 const hashOf = (seed: number): string =>
   run(mixScenario(base, seed, new Set()), { crypto: nodeCrypto }).traceHash;
 
-/** Goes around each step of every member. */
+/** Wraps each step of every member. A spy would be slow, because it records every call. */
 function around(look: (member: Member, step: () => void) => void): void {
   const { step } = Member.prototype;
-  vi.spyOn(Member.prototype, 'step').mockImplementation(function (this: Member, input, nowMs) {
+  onTestFinished(() => {
+    Member.prototype.step = step;
+  });
+  Member.prototype.step = function (this: Member, input, nowMs) {
     let outputs: ReturnType<typeof step> = [];
     look(this, () => {
       outputs = step.call(this, input, nowMs);
     });
     return outputs;
-  });
+  };
 }
 
 /** What robots go by, of all pads. */
@@ -32,10 +40,8 @@ const knownBy = ({ pads }: Member): string =>
     }),
   );
 
-afterEach(() => vi.restoreAllMocks());
-
-describe.each([25, 29])('in the run of seed %i', (seed) => {
-  test('whatever changes of the pads is news', () => {
+describe.each(sample([25, 29]))('in the run of seed %i', (seed) => {
+  test('every change in the view of a pad increments `news`', () => {
     const changes = { noticed: 0, unnoticed: 0 };
     around((member, step) => {
       const [known, { news }] = [knownBy(member), member];
@@ -43,11 +49,11 @@ describe.each([25, 29])('in the run of seed %i', (seed) => {
       if (knownBy(member) !== known) changes[member.news === news ? 'unnoticed' : 'noticed'] += 1;
     });
     hashOf(seed);
-    expect(changes.noticed).toBeGreaterThan(200);
+    expect(changes.noticed).toBeGreaterThan(base.forMs / 300);
     expect(changes.unnoticed).toBe(0);
   });
 
-  test('robots do the same when they think at each frame', () => {
+  test('the trace is unchanged if robots decide again at every step', () => {
     const hash = hashOf(seed);
     around(({ layers }, step) => {
       layers.context.news += 1;

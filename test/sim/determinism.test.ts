@@ -11,9 +11,10 @@ import { type RunResult, run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../sim/scenario/write.ts';
+import { isCampaign, sample } from '../support/campaign.ts';
 
 const crypto = nodeCrypto;
-const base = scenarioWith({ faults: ALL_FAULTS, forMs: 60_000 });
+const base = scenarioWith({ faults: ALL_FAULTS, forMs: isCampaign() ? 60_000 : 12_000 });
 const scenarioOf = (seed: number): Scenario => mixScenario(base, seed, new Set());
 
 function traced(scenario: Scenario): { lines: string[]; result: RunResult } {
@@ -32,25 +33,26 @@ function decided(scenario: Scenario): { decisions: ScenarioEvent[]; result: RunR
   return { decisions, result };
 }
 
-describe('one seed', () => {
-  test.each([11, 12])('is one run, to the last record: seed %i', (seed) => {
-    const first = traced(scenarioOf(seed));
-    const second = traced(scenarioOf(seed));
-    expect(first.lines.length).toBeGreaterThan(3000);
-    expect(second.lines).toEqual(first.lines);
-    expect(second.result).toEqual(first.result);
-    expect(first.result.traceHash).toMatch(/^[0-9a-f]{16}$/);
-  });
+describe('a run with a given seed', () => {
+  test.each(sample([11, 12]))(
+    'repeats record for record, with or without observers: seed %i',
+    (seed) => {
+      const first = traced(scenarioOf(seed));
+      const second = traced(scenarioOf(seed));
+      expect(first.lines.length).toBeGreaterThan(base.forMs / 20);
+      expect(second.lines.join('\n')).toBe(first.lines.join('\n'));
+      expect(second.result).toEqual(first.result);
+      expect(first.result.traceHash).toMatch(/^[0-9a-f]{16}$/);
+      expect(run(scenarioOf(seed), { crypto }).traceHash).toBe(first.result.traceHash);
+      expect(decided(scenarioOf(seed)).result.traceHash).toBe(first.result.traceHash);
+    },
+  );
 
-  test('gives another run than the next seed does', () => {
-    const hashes = [11, 12, 13].map((seed) => run({ ...base, seed }, { crypto }).traceHash);
+  test('differs from the runs of other seeds', () => {
+    const hashes = [11, 12, 13].map(
+      (seed) => run({ ...base, seed, forMs: 5000 }, { crypto }).traceHash,
+    );
     expect(new Set(hashes).size).toBe(3);
-  });
-
-  test('is the same run whether somebody watches it or not', () => {
-    const { traceHash } = run(scenarioOf(11), { crypto });
-    expect(decided(scenarioOf(11)).result.traceHash).toBe(traceHash);
-    expect(traced(scenarioOf(11)).result.traceHash).toBe(traceHash);
   });
 });
 
@@ -59,20 +61,17 @@ describe('the script of a run', () => {
   const faults = ALL_FAULTS.filter((fault) => fault !== 'lost-disk' && fault !== 'power-loss');
   const lossless = (seed: number): Scenario => ({ ...scenarioOf(seed), faults });
 
-  test.each([3, 12, 14, 18])('does the same without chance: seed %i', (seed) => {
-    const { decisions, result } = decided(lossless(seed));
-    expect(decisions.length).toBeGreaterThan(20);
-    const { eventCount: _, ...again } = run(asScript(lossless(seed), decisions), { crypto });
-    expect(result).toMatchObject(again);
-    // Without its script the seed alone does something else.
-    const alone = run(asScript(lossless(seed), []), { crypto });
-    expect(alone.traceHash).not.toBe(result.traceHash);
-  });
-
-  test('does the same when it was written down and read', () => {
-    const { decisions, result } = decided(lossless(12));
-    const text = scenarioText(asScript(lossless(12), decisions));
-    const again = run(parseScenario(text, 'script.yaml', []), { crypto });
-    expect(again.traceHash).toBe(result.traceHash);
-  });
+  test.each(sample([12, 3, 14, 18]))(
+    'repeats the run, also from a scenario file: seed %i',
+    (seed) => {
+      const { decisions, result } = decided(lossless(seed));
+      expect(decisions.length).toBeGreaterThan(isCampaign() ? 20 : 0);
+      const text = scenarioText(asScript(lossless(seed), decisions));
+      const { eventCount: _, ...again } = run(parseScenario(text, 'script.yaml', []), { crypto });
+      expect(result).toMatchObject(again);
+      // Without its script the seed alone does something else.
+      const alone = run(asScript(lossless(seed), []), { crypto });
+      expect(alone.traceHash).not.toBe(result.traceHash);
+    },
+  );
 });

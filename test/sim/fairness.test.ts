@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { SimulatedBody } from '../../sim/world/body.ts';
 import { Chance } from '../../sim/world/chance.ts';
 import type { Host } from '../../sim/world/host.ts';
+import { isCampaign, sample } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 /** Always wants the pad: some bodies are always about to run empty, others never. */
@@ -29,7 +30,7 @@ function pushyBody(host: Host, random: Chance): SimulatedBody {
   };
 }
 
-test.each([0, 1, 4])('a request is overtaken at most %i times', (maxOvertakes) => {
+test.each(sample([1, 0, 4]))('a request is overtaken at most %i times', (maxOvertakes) => {
   const random = new Chance(9, 'pauses');
   const stage = makeStage({
     seed: 9,
@@ -58,7 +59,7 @@ test.each([0, 1, 4])('a request is overtaken at most %i times', (maxOvertakes) =
         }
     },
   });
-  stage.run(30_000);
+  stage.run(isCampaign() ? 30_000 : 6000);
   expect(swarm.failure).toBeNull();
   expect(tally.entries).toBeGreaterThan(300);
   // The bound is reached, so the test would notice if it were lifted.

@@ -15,11 +15,12 @@ function summaryOf(parts: Partial<Scenario>, seed = 1) {
   return runSeed({ scenario, given: null, commit: null, command: '' }, seed);
 }
 
-describe('robots and pads of a run', () => {
-  const scarce = summaryOf({ robots: 8 });
+const scarce = summaryOf({ robots: 8 });
+
+describe('the figures of robots and pads', () => {
   const plenty = summaryOf({ robots: 2, pads: 2 });
 
-  test('wait, work and run low as pads are scarce', () => {
+  test('show longer waits and less work when pads are scarce', () => {
     expect(scarce.robots.map(({ id }) => id)).toEqual(
       Array.from({ length: 8 }, (_, index) => `r${index + 1}`),
     );
@@ -38,7 +39,7 @@ describe('robots and pads of a run', () => {
     expect(plenty.pads[0]!.busyShare).toBeLessThan(0.6);
   });
 
-  test('are added up by name: the worst, and the share of all time', () => {
+  test('are merged by name, into the longest wait and the overall share', () => {
     const both = mergeSummaries(scarce, plenty);
     const [one, other, sum] = [scarce, plenty, both].map(({ robots }) => robots[0]!);
     expect(both.robots).toHaveLength(8);
@@ -47,27 +48,27 @@ describe('robots and pads of a run', () => {
     expect(mergeSummaries(plenty, scarce)).toEqual({ ...both, cpuSeconds: expect.any(Number) });
   });
 
-  test('cost the run nothing: it goes on as without them', () => {
-    const scenario = scenarioWith({ seed: 5, forMs: MINUTE_MS, faults: ALL_FAULTS });
+  test('are collected without changing the run', () => {
+    const scenario = scenarioWith({ seed: 5, forMs: 20_000, faults: ALL_FAULTS });
     const { traceHash } = run(scenario, { crypto: nodeCrypto });
     expect(summaryOf({ ...scenario }, 5).traceHash).toBe(traceHash);
   });
 });
 
-test('pads that are stopped in order wait for nothing', () => {
+test('a graceful shutdown of the swarm violates no guarantee', () => {
   const script = [{ do: 'shut-down', atMs: 5000, forMs: 2000 } as const];
-  expect(summaryOf({ script }).failures).toEqual([]);
+  expect(summaryOf({ script, forMs: 30_000 }).failures).toEqual([]);
 });
 
-describe('what was not checked', () => {
+describe('the list of unchecked guarantees', () => {
   const describeRun = (parts: Partial<Scenario>) =>
     summaryOf(parts).notChecked.map(({ promise, why }) => `${promise}: ${why}`);
 
-  test('is nothing in a run that is long enough', () => {
-    expect(describeRun({})).toEqual([]);
+  test('is empty for a run that is long enough', () => {
+    expect(scarce.notChecked).toEqual([]);
   });
 
-  test('is who gets to a pad, when the run ends before that must be so', () => {
+  test('contains L1 for a run that is too short', () => {
     const short = describeRun({ forMs: 5000 });
     expect(short).toEqual([expect.stringMatching(/^L1: /)]);
     expect(short).toMatchInlineSnapshot(`
@@ -77,7 +78,7 @@ describe('what was not checked', () => {
     `);
   });
 
-  test('is two robots on one pad, with clocks that the swarm does not allow for', () => {
+  test('contains S1 when clocks drift beyond the bound', () => {
     const drifting = describeRun({ faults: ['drift-beyond'], forMs: 5000 });
     expect(drifting[0]).toMatch(/^S1: /);
     expect(drifting[0]).toMatchInlineSnapshot(

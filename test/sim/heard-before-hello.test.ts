@@ -1,10 +1,11 @@
 /** A robot that runs can be taken in, whichever of its frames the others heard first. */
 import { expect, test } from 'vitest';
+import { sample, seedsUpTo } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
-test('in every swarm', () => {
+test('a running robot can be added, whichever of its frames arrived first', () => {
   const refused: number[] = [];
-  for (let seed = 1; seed <= 20; seed += 1) {
+  for (const seed of sample(seedsUpTo(20))) {
     const { swarm, run } = makeStage({ seed, robots: 4, late: 1 });
     run(30_000);
     const { name, index } = swarm.robots[3]!;

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
+import { sample } from '../support/campaign.ts';
 import { makeStage, type Stage, type StageOptions } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -39,11 +40,13 @@ function giveToken({ run }: Stage, robot: Host): void {
   run(MINUTE_MS);
 }
 
-describe.each([
-  ['hc12', 3],
-  ['lan', 3],
-  ['sik', 5],
-] as const)('on %s with %i robots', (radio, robots) => {
+describe.each(
+  sample([
+    ['hc12', 3],
+    ['lan', 3],
+    ['sik', 5],
+  ]),
+)('on %s with %i robots', (radio, robots) => {
   const leads = `r${robots}`;
 
   test('a robot that the leader does not hear stays on the pad', () => {
@@ -61,7 +64,7 @@ describe.each([
   test.each([
     ['r2', 'r2'],
     ['the leader', leads],
-  ])('a request reaches %s, who rests with the token, through others', (_, rests) => {
+  ])('other members relay a request to %s, which holds the idle token', (_, rests) => {
     const stage = stageOn(radio, { robots });
     const [r1, holder] = ['r1', rests].map((name) => stage.swarm.hostOf(name)!);
     stage.run(2 * MINUTE_MS);
@@ -72,7 +75,7 @@ describe.each([
     expect(onPad(stage)).toEqual(['r1']);
   });
 
-  test('a leader that hears nobody does not keep the pad', () => {
+  test('a leader that receives no frames does not keep the pad', () => {
     const stage = stageOn(radio, { robots });
     const { swarm, run } = stage;
     const leader = swarm.hostOf(leads)!;

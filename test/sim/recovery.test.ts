@@ -9,10 +9,11 @@ import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { LAN_TIMING, timingOf } from '../../src/radio/timing.ts';
 import type { BodyReport } from '../../src/roles/body.ts';
+import { isCampaign, sample, seedsUpTo } from '../support/campaign.ts';
 import { makeStage, type Stage } from './stage.ts';
 
 const ROBOTS = 5;
-const SEEDS = 12;
+const SEEDS = sample(seedsUpTo(12));
 
 const CONTENT: BodyReport = {
   place: 'away',
@@ -71,9 +72,8 @@ const body = (host: Host): ScriptedBody => host.body as ScriptedBody;
 function waitOf({ schedule, swarm, tally, run }: Stage, host: Host, limitMs: number): number {
   const startMs = schedule.nowMs;
   const before = tally.entriesOf[host.index]!;
-  while (tally.entriesOf[host.index] === before) {
+  while (tally.entriesOf[host.index] === before && !swarm.failure) {
     if (schedule.nowMs - startMs > limitMs) return Number.POSITIVE_INFINITY;
-    expect(swarm.failure).toBeNull();
     run(Math.max(1, limitMs / 10_000));
   }
   expect(swarm.failure).toBeNull();
@@ -81,12 +81,10 @@ function waitOf({ schedule, swarm, tally, run }: Stage, host: Host, limitMs: num
 }
 
 function worst(measure: (seed: number) => number): number {
-  let max = 0;
-  for (let seed = 1; seed <= SEEDS; seed += 1) max = Math.max(max, measure(seed));
-  return max;
+  return Math.max(...SEEDS.map(measure));
 }
 
-describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
+describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bound', (radio) => {
   const sharers = { robots: ROBOTS, passive: false, relayed: false };
   const timing = radio === 'lan' ? LAN_TIMING : timingOf(radio, sharers);
   const { beatMs, slotMs, leaseMs, staggerMs } = timing;
@@ -122,12 +120,13 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
   }
 
   function report(what: string, ms: number, boundMs: number): void {
-    console.log(
-      `recovery on ${radio}, ${what}: ${ms.toFixed(0)} ms at most, bound ${boundMs.toFixed(0)} ms`,
-    );
+    if (isCampaign())
+      console.log(
+        `recovery on ${radio}, ${what}: ${ms.toFixed(0)} ms at most, bound ${boundMs.toFixed(0)} ms`,
+      );
   }
 
-  test('of an idle holder that dies', () => {
+  test('after the holder of an idle token crashes', () => {
     const bound = detectionMs + electionMs;
     const ms = worst((seed) => {
       const stage = settled(seed);
@@ -141,7 +140,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of a leader that dies with the idle token', () => {
+  test('after the leader crashes with the idle token', () => {
     const bound = detectionMs + electionMs;
     const ms = worst((seed) => {
       const stage = settled(seed);
@@ -155,7 +154,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of a leader that dies while another holds the token: nobody waits for it', () => {
+  test('after the leader crashes without the token, with no wait for an election', () => {
     const ms = worst((seed) => {
       const stage = settled(seed);
       const { first, second, leader } = robots(stage);
@@ -170,7 +169,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of leader and idle holder that die together', () => {
+  test('after the leader and the idle holder crash together', () => {
     const bound = 2 * detectionMs + electionMs;
     const ms = worst((seed) => {
       const stage = settled(seed);
@@ -185,7 +184,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of a robot that dies on the pad: its lease, and an exchange', () => {
+  test('after a robot crashes on the pad: its lease and one exchange', () => {
     const bound = leaseMs + 8 * slotMs;
     const ms = worst((seed) => {
       const stage = settled(seed);
@@ -202,7 +201,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of a docked robot that dies: its docked lease, the time to reconnect, and two mints', () => {
+  test('after a docked robot crashes: its docked lease, the time to reconnect, and two mints', () => {
     const mintMs = 2 * slotMs + answersMs;
     const bound = 180_000 + 19 * beatMs + slotMs + 2 * mintMs + 3 * slotMs;
     const ms = worst((seed) => {
@@ -220,7 +219,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of the token together with the majority: the timeout of the controller', () => {
+  test('after the token and the majority are lost: the timeout of the controller', () => {
     const requestMs = 1.25 * (1.5 * beatMs + 4 * answersMs);
     const bound = 20 * beatMs + 8 * answersMs + requestMs + 3 * slotMs;
     const ms = worst((seed) => {
@@ -235,7 +234,7 @@ describe.each(['lan', 'hc12'] as const)('recovery on %s', (radio) => {
     expect(ms).toBeLessThanOrEqual(bound);
   });
 
-  test('of a robot that dies on the pad and starts again off it: at once', () => {
+  test('after a robot crashes on the pad and restarts off it, with no wait for its lease', () => {
     const bound = 6 * slotMs + answersMs;
     const ms = worst((seed) => {
       const stage = settled(seed);

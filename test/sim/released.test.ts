@@ -5,6 +5,7 @@ import { FaultInjector } from '../../sim/faults/injector.ts';
 import type { RobotBody } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { sample } from '../support/campaign.ts';
 import { makeStage, type StageOptions } from './stage.ts';
 
 /** `enter` and `renew` are one type of event. */
@@ -49,8 +50,8 @@ function begin(options: StageOptions) {
 }
 
 describe.each(['controller', 'robots'] as const)('a pad guarded by %s', (guard) => {
-  it.each([1, 2, 3, 4])(
-    'goes to the next under a newer epoch, long before the robot is full (seed %i)',
+  it.each(sample([1, 2, 3, 4]))(
+    'passes to the next robot under a newer epoch when it is released (seed %i)',
     (seed) => {
       const stage = begin({ guard, seed });
       stage.run(5000);
@@ -71,7 +72,7 @@ describe.each(['controller', 'robots'] as const)('a pad guarded by %s', (guard) 
   );
 });
 
-describe('a robot that stands on the pad, does not drive off, and renews for ever', () => {
+describe('a robot that is stuck on the pad and keeps renewing', () => {
   const stage = begin({ seed: 7 });
   stage.run(5000);
   const stuck = stage.untilWanted();
@@ -80,7 +81,7 @@ describe('a robot that stands on the pad, does not drive off, and renews for eve
   stage.run(60_000);
   const sinceMs = stage.schedule.nowMs - 30_000;
 
-  it('keeps everybody off: that is what release is for', () => {
+  it('blocks all other robots', () => {
     expect(stuck.role!.describe()).toMatchObject({ phase: 'leaving', place: 'docked' });
     expect(stage.heard('renew', sinceMs).length).toBeGreaterThan(20);
     expect(stage.heard('enter', sinceMs)).toEqual([]);
@@ -103,7 +104,7 @@ describe('a robot that stands on the pad, does not drive off, and renews for eve
     expect(stage.heard('mint', atMs).map(({ event }) => event.reason)).toEqual(['released']);
   });
 
-  it('and when it is carried off, the others are served at once', () => {
+  it('stops blocking the others as soon as it is carried off', () => {
     const atMs = stage.schedule.nowMs;
     expect(stage.heard('enter', atMs)).toEqual([]);
     body.carryAway(80);

@@ -2,15 +2,18 @@
 import { expect, test } from 'vitest';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
+import { sample } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 
-test.each([
-  ['hc12', 4],
-  ['lora-sf7', 4],
-  ['hc12', 6],
-] as const)('whoever flaps does not lead: %s, %i robots', (radio, robots) => {
+test.each(
+  sample([
+    ['hc12', 4],
+    ['lora-sf7', 4],
+    ['hc12', 6],
+  ]),
+)('a robot in a restart loop does not block admissions: %s, %i robots', (radio, robots) => {
   const timing = timingOf(radio, { robots, passive: false, relayed: false });
   const options = { seed: 142, robots, speed: 1, radio: RADIO_PROFILES[radio], timing };
   const { swarm, run, checks } = makeStage(options);

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
+import { sample } from '../support/campaign.ts';
 import { makeStage, type Stage } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -24,11 +25,13 @@ function die(host: Host): void {
 }
 
 describe('with another pad', () => {
-  test.each([
-    [2, 2],
-    [4, 2],
-    [6, 3],
-  ])('%i robots wait for no pad that is silent for good, of %i', (robots, pads) => {
+  test.each(
+    sample([
+      [2, 2],
+      [4, 2],
+      [6, 3],
+    ]),
+  )('none of %i robots runs empty when one of %i pads stays offline', (robots, pads) => {
     const stage = makeStage({ robots, pads, speed: SPEED });
     const flat = flatOnes(stage);
     stage.run((2 * HOUR_MS) / SPEED);
@@ -37,20 +40,23 @@ describe('with another pad', () => {
     expect(flat).toEqual([]);
   });
 
-  test.each([2, 3])('nobody waits behind a robot that has broken down (seed %i)', (seed) => {
-    const stage = makeStage({ seed, robots: 4, pads: 2, speed: SPEED });
-    const flat = flatOnes(stage);
-    const { swarm, run } = stage;
-    run((2 * HOUR_MS) / SPEED);
-    const onPad = () => swarm.robots.find(({ body }) => body?.onPad === 0);
-    while (!onPad()) run(1000);
-    die(onPad()!);
-    run((16 * HOUR_MS) / SPEED);
-    expect(flat).toEqual([]);
-  });
+  test.each(sample([2, 3]))(
+    'no robot runs empty behind one that has broken down on a pad (seed %i)',
+    (seed) => {
+      const stage = makeStage({ seed, robots: 4, pads: 2, speed: SPEED });
+      const flat = flatOnes(stage);
+      const { swarm, run } = stage;
+      run((2 * HOUR_MS) / SPEED);
+      const onPad = () => swarm.robots.find(({ body }) => body?.onPad === 0);
+      while (!onPad()) run(1000);
+      die(onPad()!);
+      run((16 * HOUR_MS) / SPEED);
+      expect(flat).toEqual([]);
+    },
+  );
 });
 
-describe.each(['hc12', 'lan', 'sik'] as const)('on %s', (radio) => {
+describe.each(sample(['hc12', 'lan', 'sik']))('on %s', (radio) => {
   test.each([
     ['neither hears the other', true, true],
     ['it does not hear the pad', true, false],

@@ -2,19 +2,25 @@
 import { expect, test } from 'vitest';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
+import { sample } from '../support/campaign.ts';
 import { makeStage } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 
-test.each([
-  ['lan', 5, ['r5', 'r4', 'r3']],
-  ['lan', 5, ['r3', 'r4', 'r5']],
-  ['lan', 7, ['r4', 'r7', 'r5', 'r6', 'r3']],
-  ['lan', 5, ['r5', 'r3', 'r4']],
-  ['hc12', 5, ['r5', 'r4', 'r3']],
-  ['sik', 5, ['r5', 'r4', 'r3']],
-  ['hc12', 5, ['r3', 'r4', 'r5']],
-] as const)('on %s, of %i: %s', (radio, robots, off) => {
+test.each(
+  sample(
+    [
+      ['lan', 5, ['r5', 'r4', 'r3']],
+      ['lan', 5, ['r3', 'r4', 'r5']],
+      ['lan', 7, ['r4', 'r7', 'r5', 'r6', 'r3']],
+      ['lan', 5, ['r5', 'r3', 'r4']],
+      ['hc12', 5, ['r5', 'r4', 'r3']],
+      ['sik', 5, ['r5', 'r4', 'r3']],
+      ['hc12', 5, ['r3', 'r4', 'r5']],
+    ],
+    2,
+  ),
+)('on %s with %i robots, the others charge after %j stop gracefully', (radio, robots, off) => {
   const timing = timingOf(radio, { robots, passive: false, relayed: false });
   const options = { seed: 142, robots, speed: 1, radio: RADIO_PROFILES[radio], timing };
   const { swarm, run, checks } = makeStage(options);

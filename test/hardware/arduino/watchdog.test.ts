@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { flashOf } from '../../../hardware/board/intel-hex.ts';
-import { Arduino } from '../../../sim/devices/board/mcu/arduino.ts';
 import { firmwareHex } from '../../../sim/devices/board/mcu/firmware.ts';
 import { hexOf } from './hex-of.ts';
 import { Bench, LOW, say } from './stage.ts';
@@ -11,7 +10,7 @@ import { Bench, LOW, say } from './stage.ts';
 const BITE_MS = 256;
 
 describe('a program that is stuck with its interrupts off', () => {
-  it('lets go of the relay, says why it started, and wants to be armed anew', () => {
+  it('releases the relay, reports the reset cause, and must be armed again', () => {
     const bench = new Bench();
     bench.send(say.arm(8, LOW, 16_383), say.grant(1, 16_383), say.level(8, 1));
     expect(bench.arduino.level('D8')).toBe('high');
@@ -27,19 +26,9 @@ describe('a program that is stuck with its interrupts off', () => {
     expect(bench.state()).toMatchObject({ resetCause: 8 });
     expect(bench.changes.filter(({ pin }) => pin === 'D8')).toHaveLength(3);
   });
-
-  it('keeps the relay closed for ever with StandardFirmata, which is why there is RoostFirmata', () => {
-    const arduino = new Arduino({ hex: firmwareHex('standard') });
-    arduino.advance(2000);
-    arduino.feed(Uint8Array.of(0xf4, 8, 1, 0x91, 1, 0));
-    arduino.advance(2010);
-    arduino.hang();
-    arduino.advance(20_000);
-    expect(arduino.level('D8')).toBe('high');
-  });
 });
 
-it('is not fooled by a main loop that is stuck while interrupts go on', () => {
+it('the watchdog resets a main loop that is stuck while interrupts continue', () => {
   const flash = flashOf(firmwareHex('roost'));
   const words = new Uint16Array(flash.buffer);
   const sleep = words.indexOf(0x9588);
@@ -54,7 +43,7 @@ it('is not fooled by a main loop that is stuck while interrupts go on', () => {
   expect(starts).toBeLessThan(13);
 });
 
-it('is not fooled by a main loop that goes on while the clock stands still', () => {
+it('the watchdog resets a main loop that continues while the clock is stopped', () => {
   // The guard would never run out.
   const flash = flashOf(firmwareHex('roost'));
   const words = new Uint16Array(flash.buffer);
@@ -71,7 +60,7 @@ it('is not fooled by a main loop that goes on while the clock stands still', () 
   expect(bench.heard.filter((byte) => byte === 0xf9).length).toBeGreaterThan(7);
 });
 
-it('tells a power-on from the reset button', () => {
+it('the reset cause distinguishes a power-on from the reset button', () => {
   const bench = new Bench();
   expect(bench.state().resetCause).toBe(1);
   bench.arduino.reset();

@@ -1,15 +1,15 @@
 /** All guarantees hold while a swarm grows and its members run different forms of the swarm file. */
 import { expect, test } from 'vitest';
+import { isCampaign, sample, seedsUpTo } from '../../support/campaign.ts';
 import { growthScenario, runGrowth } from './growth.ts';
 
-const SEEDS = 300;
-
-test('three robots and one pad grow to four and two during storms', { timeout: 900_000 }, () => {
-  const runs = Array.from({ length: SEEDS }, (_, index) => {
-    const scenario = growthScenario(index + 1);
-    return { seed: scenario.seed, guard: scenario.guard, ...runGrowth(scenario) };
+test('three robots and one pad grow to four and two during storms', () => {
+  const runs = sample(seedsUpTo(300), 2).map((seed) => {
+    const scenario = growthScenario(seed);
+    return { seed, guard: scenario.guard, ...runGrowth(scenario) };
   });
   expect(runs.filter(({ failure, isGrown }) => failure !== null || !isGrown)).toEqual([]);
+  if (!isCampaign()) return;
 
   // In both orders and with both guards, both pads served robots while the files were mixed.
   for (const guard of ['controller', 'robots'])

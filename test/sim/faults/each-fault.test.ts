@@ -13,12 +13,12 @@ import { makeStage } from '../stage.ts';
 
 const STRIKES_COUNT = 30;
 
-/** What a swarm did and heard under these kinds of faults; nothing heals it. */
-function deedsUnder(
+/** A summary of the run after each round of these faults, which are never healed. */
+function* tracesUnder(
   faults: readonly FaultName[],
-  radio: RadioName = 'lan',
-  more: Partial<SwarmOptions> = {},
-): string {
+  radio: RadioName,
+  more: Partial<SwarmOptions>,
+): Generator<string> {
   const timing = timingOf(radio, { robots: 5, passive: false, relayed: false });
   const stage = makeStage({
     seed: 5,
@@ -38,12 +38,38 @@ function deedsUnder(
     for (let strike = 1; strike <= STRIKES_COUNT; strike += 1)
       schedule.at(strike * 7 * timing.beatMs, () => FAULTS[fault].trigger(scene));
   }
-  schedule.run((STRIKES_COUNT + 1) * 7 * timing.beatMs);
-  // A frame that came twice is noticed and dropped: it changes nothing but the count.
-  return `${digest.text}, ${swarm.deliveries} heard`;
+  for (let round = 1; round <= STRIKES_COUNT; round += 1) {
+    schedule.run((round + 1) * 7 * timing.beatMs);
+    // A duplicate frame is dropped, so it changes only the count.
+    yield `${digest.text}, ${swarm.deliveries} heard`;
+  }
 }
 
-/** Tested with others than a calm swarm on a network. */
+/** The runs without the fault under test, which many tests share. Each advances only on demand. */
+const controls = new Map<string, { run: Generator<string>; traces: string[] }>();
+
+/** Whether adding `fault` to `others` changes the run. Stops at the first difference. */
+function hasEffect(
+  fault: FaultName,
+  {
+    others = [],
+    radio = 'lan',
+    more = {},
+  }: { others?: FaultName[]; radio?: RadioName; more?: Partial<SwarmOptions> } = {},
+): boolean {
+  const key = JSON.stringify([others, radio, more]);
+  const control = controls.get(key) ?? { run: tracesUnder(others, radio, more), traces: [] };
+  controls.set(key, control);
+  let round = 0;
+  for (const trace of tracesUnder([...others, fault], radio, more)) {
+    control.traces[round] ??= control.run.next().value;
+    if (trace !== control.traces[round]) return true;
+    round += 1;
+  }
+  return false;
+}
+
+/** These have no effect on a calm swarm on a network, so each has a separate test. */
 const APART: readonly FaultName[] = [
   'duty-cycle',
   'power-loss',
@@ -52,32 +78,28 @@ const APART: readonly FaultName[] = [
   'charging-rules',
 ];
 
-test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s', (fault) => {
-  expect(deedsUnder([fault])).not.toBe(deedsUnder([]));
+test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s changes the run', (fault) => {
+  expect(hasEffect(fault)).toBe(true);
 });
 
-test('travel, where there are visitors', () => {
-  const more = { visitors: 2 };
-  expect(deedsUnder(['travel'], 'lan', more)).not.toBe(deedsUnder([], 'lan', more));
+test('travel changes a run with visitors', () => {
+  expect(hasEffect('travel', { more: { visitors: 2 } })).toBe(true);
 });
 
-test('charging-rules, where there is a schedule and the pad has time for it', () => {
+test('charging-rules changes a run with a schedule and an idle pad', () => {
   const more = { robots: 2, schedule: [{ from: '00:00', to: '12:00', chargeTo: 100 }] };
-  expect(deedsUnder(['charging-rules'], 'lan', more)).not.toBe(deedsUnder([], 'lan', more));
+  expect(hasEffect('charging-rules', { more })).toBe(true);
 });
 
-test('power-loss, where something is written: beside crashes', () => {
-  expect(deedsUnder(['crash', 'power-loss'])).not.toBe(deedsUnder(['crash']));
+test('power-loss changes a run in which crashes cause writes', () => {
+  expect(hasEffect('power-loss', { others: ['crash'] })).toBe(true);
 });
 
-test('no-contact-sensor, where robots stop on the pad', () => {
-  expect(deedsUnder(['crash', 'freeze', 'no-contact-sensor'])).not.toBe(
-    deedsUnder(['crash', 'freeze']),
-  );
+test('no-contact-sensor changes a run in which robots stop on the pad', () => {
+  expect(hasEffect('no-contact-sensor', { others: ['crash', 'freeze'] })).toBe(true);
 });
 
-test('duty-cycle, where the law gives a radio a share of the time', () => {
-  expect(deedsUnder(['duty-cycle'], 'hc12')).not.toBe(deedsUnder([], 'hc12'));
-  // A cable knows no such law.
-  expect(deedsUnder(['duty-cycle'])).toBe(deedsUnder([]));
+test('duty-cycle changes a run only on a radio with a legal limit', () => {
+  expect(hasEffect('duty-cycle', { radio: 'hc12' })).toBe(true);
+  expect(hasEffect('duty-cycle')).toBe(false);
 });

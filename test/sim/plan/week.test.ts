@@ -1,79 +1,23 @@
-/** Shorter runs of the weeks that `roost compare policies` and the benchmarks show. */
+/** One day of each kind of week. week.campaign.test.ts compares longer runs. */
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { dispatcherRow, ledgerOf, policyRow } from '../../../sim/plan/compare.ts';
-import { planOf } from '../../../sim/plan/plan.ts';
-import {
-  calmWeekOf,
-  type SHIFT_RULES,
-  shiftWeekOf,
-  weekOf,
-  weekWith,
-} from '../../../sim/plan/week.ts';
+import { ledgerOf, policyRow } from '../../../sim/plan/compare.ts';
+import { shiftWeekOf, weekWith } from '../../../sim/plan/week.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/levels.ts';
-import type { PolicyName } from '../../../src/roles/charging/policy.ts';
 
-const FLEET = { seed: 1, robots: 17, pads: 1, days: 3 };
+const FLEET = { seed: 1, robots: 3, pads: 1, days: 1 };
 
-const rowOf = (policy: PolicyName) => policyRow(nodeCrypto, weekOf(policy, FLEET));
+test('with the recommended settings, robots charge and none runs empty', () => {
+  const { failure, ranEmpty, visits } = policyRow(
+    nodeCrypto,
+    weekWith(RECOMMENDED_CHARGING, FLEET),
+  );
+  expect([failure, ranEmpty]).toEqual([null, 0]);
+  expect(visits).toBeGreaterThan(FLEET.robots);
+});
 
-test('who asked first is no order for a busy pad: robots run empty in the queue, and by urgency none does', () => {
-  const fifo = rowOf('fifo');
-  const urgency = rowOf('urgency');
-  expect([fifo.failure, urgency.failure]).toEqual([null, null]);
-  expect(fifo.ranEmpty).toBeGreaterThan(0);
-  expect(urgency.ranEmpty).toBe(0);
-  expect(urgency.longestWaitMs).toBeLessThan(fifo.longestWaitMs);
-  expect(urgency.leastWorkShare).toBeGreaterThan(fifo.leastWorkShare);
-}, 120_000);
-
-test('the settings of roost init come close to a central dispatcher', () => {
-  const week = weekWith(RECOMMENDED_CHARGING, FLEET);
-  const [before, after] = [rowOf('level'), policyRow(nodeCrypto, week)];
-  expect([after.failure, after.ranEmpty]).toEqual([null, 0]);
-  expect(after.workShare).toBeGreaterThan(before.workShare + 0.04);
-  expect(after.workShare).toBeGreaterThan(dispatcherRow(week, after.visits).workShare - 0.01);
-  expect(after.visits).toBeLessThanOrEqual(1.7 * before.visits);
-}, 120_000);
-
-const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
-
-test('with reported activity and a window, jobs finish and the shift starts full', () => {
-  const jobsUnder = (rules: (typeof SHIFT_RULES)[number]) => {
-    const week = shiftWeekOf(rules, { seed: 1, robots: 5, pads: 1, days: 3 });
-    const { ledger, failure } = ledgerOf(nodeCrypto, week);
-    expect(failure).toBeNull();
-    return ledger.jobFigures()!;
-  };
-  const [before, after] = [jobsUnder('before'), jobsUnder('schedule')];
-  expect(before.interrupted).toBeGreaterThan(20);
-  expect(after.interrupted).toBeLessThan(before.interrupted / 10);
-  expect(after.done).toBeGreaterThan(before.done);
-  expect(after.shiftStartLevels).toHaveLength(15);
-  expect(mean(before.shiftStartLevels)).toBeLessThan(70);
-  expect(mean(after.shiftStartLevels)).toBeGreaterThan(90);
-}, 120_000);
-
-test.each([
-  [5, '04:00'],
-  [3, '00:00'],
-])(
-  'the plan for %i robots with top-ups and a window from %s agrees with a run',
-  (robots, from) => {
-    const profile = {
-      ...{ batteryMs: 8 * 3_600_000, chargeMs: 90 * 60_000, wayMs: 60_000 },
-      ...{ requestBelow: 35, topUpBelow: 60, chargeTo: 90 },
-      schedule: [{ from, to: '06:00', topUpBelow: 90, chargeTo: 100 }],
-    };
-    const week = calmWeekOf(profile, { seed: 1, robots, pads: 1, days: 7 });
-    // Robots that never pause and report nothing. Their shifts only take the samples.
-    const shift = { from: '06:00', to: '05:59' };
-    const jobs = { jobMs: week.forMs, idleMs: 0, shift, reports: false };
-    const { ledger } = ledgerOf(nodeCrypto, { ...week, jobs });
-    const plan = planOf(robots, 1, profile);
-    expect(plan.workShare).toBeCloseTo(mean(ledger.workedMs()) / week.forMs, 1.6);
-    const endPercent = mean(ledger.jobFigures()!.shiftStartLevels);
-    expect(Math.abs(plan.windows![0]!.endPercent - endPercent)).toBeLessThan(5);
-  },
-  120_000,
-);
+test('with reported activity and a window, robots finish jobs', () => {
+  const { failure, ledger } = ledgerOf(nodeCrypto, shiftWeekOf('schedule', FLEET));
+  expect(failure).toBeNull();
+  expect(ledger.jobFigures()!.done).toBeGreaterThan(FLEET.robots);
+});

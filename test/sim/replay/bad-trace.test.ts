@@ -1,5 +1,4 @@
 /** A trace that cannot be replayed is refused with the line, what is wrong there, and how to mend it. */
-import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { version } from '../../../firmware/platform/manifest.ts';
 import { TraceError } from '../../../sim/replay/trace-error.ts';
@@ -38,7 +37,7 @@ function refusalAt(line: number, lines: readonly string[]): string {
   return message.replace(`head -n ${line - 1}`, 'head -n PREVIOUS');
 }
 
-it('is the whole trace no trouble', () => {
+it('an unchanged trace is accepted', () => {
   expect(refusal(trace)).toBeNull();
 });
 
@@ -164,31 +163,6 @@ describe('an input', () => {
   });
 });
 
-/** Sets the value at a path, of which each step is taken round the fields that there are. */
-function spoil(value: unknown, path: readonly number[], by: unknown): unknown {
-  if (typeof value !== 'object' || value === null || path.length === 0) return by;
-  const keys = Object.keys(value);
-  const key = keys[path[0]! % Math.max(1, keys.length)] ?? 'more';
-  const spoilt = spoil((value as Record<string, unknown>)[key], path.slice(1), by);
-  if (!Array.isArray(value)) return { ...value, [key]: spoilt };
-  return Object.assign([...value], { [Number(key) || 0]: spoilt });
-}
-
-it('a value that was spoilt anywhere is refused, or shows as a difference, or does no harm', () => {
-  const values = fc.constantFrom(0, -1, 1.5, 1e300, 4294967296, null, true, '', 'r1/1/1', [], {});
-  const path = fc.array(fc.nat(20), { minLength: 1, maxLength: 6 });
-  let refused = 0;
-  fc.assert(
-    fc.property(fc.nat(trace.length - 1), path, values, (index, at, by) => {
-      const line = JSON.stringify(spoil(JSON.parse(trace[index]!), at, by));
-      // Anything but a refusal with its line would be thrown here, and a hang would be noticed.
-      if (refusal(trace.with(index, line)) !== null) refused += 1;
-    }),
-    { numRuns: 400, examples: [[0, [10, 1, 3], 0]] },
-  );
-  expect(refused).toBeGreaterThan(50);
-});
-
 describe('a last line', () => {
   function endingWith(text: string): { readonly cutLine: number | null; readonly steps: number } {
     const replaying = new TraceReplay(null);
@@ -199,7 +173,7 @@ describe('a last line', () => {
     return replaying.end();
   }
 
-  it('that was cut is left out', () => {
+  it('that was truncated is ignored', () => {
     const before = replay(trace.slice(0, 50));
     for (const length of [1, 20, trace[50]!.length - 1]) {
       const { cutLine, steps } = endingWith(trace[50]!.slice(0, length));
@@ -207,7 +181,7 @@ describe('a last line', () => {
     }
   });
 
-  it('that only lacks its line break counts', () => {
+  it('that only lacks its line break is replayed', () => {
     expect(endingWith(trace[50]!).cutLine).toBeNull();
   });
 });

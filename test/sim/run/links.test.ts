@@ -8,6 +8,7 @@ import { parseScenario } from '../../../sim/file/read.ts';
 import { Run, run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
+import { isCampaign, sample } from '../../support/campaign.ts';
 
 const parse = (text: string) => parseScenario(text, 'links.yaml');
 const YARD = 'robots: 3\nspeed: 10\nfor: 30m\n';
@@ -18,21 +19,24 @@ function outcomesOf(text: string) {
   return outcomes;
 }
 
-describe.each(['link-down', 'link-freeze'])('%s in the middle of a charge', (fault) => {
+describe.each(sample(['link-down', 'link-freeze']))('%s in the middle of a charge', (fault) => {
   const script = (link: number) => `script: [{ at: 200s, ${fault}: ${link} }]\n`;
 
-  test('stops a swarm with one link', () => {
-    const { chargesCompleted, chargesInterrupted } = outcomesOf(script(1));
-    expect(chargesInterrupted).toBe(1);
-    expect(chargesCompleted).toBeLessThan(2);
-  });
+  if (isCampaign())
+    test('stops a swarm with one link', () => {
+      const { chargesCompleted, chargesInterrupted } = outcomesOf(script(1));
+      expect(chargesInterrupted).toBe(1);
+      expect(chargesCompleted).toBeLessThan(2);
+    });
 
-  test.each([
-    ['lan', 1],
-    ['lan', 2],
-    ['hc12', 1],
-    ['hc12', 2],
-  ])('interrupts no charge with a second link %s, when link %i fails', (radio, link) => {
+  test.each(
+    sample([
+      ['hc12', 1],
+      ['lan', 1],
+      ['lan', 2],
+      ['hc12', 2],
+    ]),
+  )('interrupts no charge with a second link %s, when link %i fails', (radio, link) => {
     const { chargesCompleted, chargesInterrupted } = outcomesOf(
       `links: [${radio}]\n${script(link)}`,
     );
@@ -41,11 +45,12 @@ describe.each(['link-down', 'link-freeze'])('%s in the middle of a charge', (fau
   });
 });
 
-test('a robot that has only the serial link charges beside members that have both', () => {
-  const script = 'script: [{ at: 1s, link-down: 1, of: r1 }]';
-  const { chargesCompleted, ranEmpty } = outcomesOf(`links: [hc12]\n${script}`);
-  expect([chargesCompleted > 5, ranEmpty]).toEqual([true, 0]);
-});
+if (isCampaign())
+  test('a robot with only the serial link charges among members that have both links', () => {
+    const script = 'script: [{ at: 1s, link-down: 1, of: r1 }]';
+    const { chargesCompleted, ranEmpty } = outcomesOf(`links: [hc12]\n${script}`);
+    expect([chargesCompleted > 5, ranEmpty]).toEqual([true, 0]);
+  });
 
 test('members that lose different links cannot reach each other', () => {
   const script = '[{ at: 1s, link-down: 1, of: r1 }, { at: 1s, link-down: 2, of: r2, for: 5s }]';
@@ -56,35 +61,28 @@ test('members that lose different links cannot reach each other', () => {
   expect(pairs).toEqual([false, true, true]);
 });
 
-test('each link loses its own frames, and no copy counts as a replay', () => {
-  const lossOf = (links: string) => {
-    const [onSay, onLost] = [vi.fn(), vi.fn()];
-    const script = 'script: [{ at: 1s, weather: { loss: 0.3 } }]';
-    const one = new Run(parse(`robots: 3\nfor: 5m\n${links}${script}`), {
-      crypto,
-      observe: () => [{ onSay, onLost }],
-    });
-    one.advance();
-    for (const { driver } of one.zones[0]!.swarm.hosts)
-      expect(driver!.counts.dropped.replayed ?? 0).toBeLessThan(5);
-    return onLost.mock.calls.length / (3 * onSay.mock.calls.length);
-  };
-  expect(lossOf('')).toBeCloseTo(0.3, 1);
-  expect(lossOf('links: [lan]\n')).toBeCloseTo(0.09, 1);
-});
+if (isCampaign())
+  test('each link loses its own frames, and no copy counts as a replay', () => {
+    const lossOf = (links: string) => {
+      const [onSay, onLost] = [vi.fn(), vi.fn()];
+      const script = 'script: [{ at: 1s, weather: { loss: 0.3 } }]';
+      const one = new Run(parse(`robots: 3\nfor: 5m\n${links}${script}`), {
+        crypto,
+        observe: () => [{ onSay, onLost }],
+      });
+      one.advance();
+      for (const { driver } of one.zones[0]!.swarm.hosts)
+        expect(driver!.counts.dropped.replayed ?? 0).toBeLessThan(5);
+      return onLost.mock.calls.length / (3 * onSay.mock.calls.length);
+    };
+    expect(lossOf('')).toBeCloseTo(0.3, 1);
+    expect(lossOf('links: [lan]\n')).toBeCloseTo(0.09, 1);
+  });
 
 test('the timing follows the serial link', () => {
   expect(parse('radio: wifi\nlinks: [hc12]').timing).toBe('hc12');
   const { slotMs } = parse('radio: hc12\ntiming: { drift: 0.01 }').timing as { slotMs: number };
   expect(parse('links: [hc12]\ntiming: { drift: 0.01 }').timing).toMatchObject({ slotMs });
-});
-
-test.each([
-  ['radio: sik\nlinks: [hc12]', /links\.yaml:2:\d+: sik and hc12 are serial radios/],
-  ['script: [{ at: 1s, link-down: 2 }]', /links\.yaml:1:\d+: link 2 does not exist/],
-  ['links: [lan]\nscript: [{ lose: r1/1/1, to: r2, link: 3 }]', /link 3 does not exist/],
-])('%s is refused', (text, message) => {
-  expect(() => parse(text)).toThrow(message);
 });
 
 test('a run that is written as a script has the same faults on each link', () => {
@@ -103,7 +101,7 @@ test('a run that is written as a script has the same faults on each link', () =>
 });
 
 // In seed 168 a slow robot fills its battery while it is leaving, and need not resume its charge.
-test.each([1, 2, 3, 4, 5, 6, 168])(
+test.each(sample([1, 2, 3, 4, 5, 6, 168], 0))(
   'seed %i keeps every guarantee with two links and all faults',
   (seed) => {
     const base = scenarioWith({

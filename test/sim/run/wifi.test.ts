@@ -10,6 +10,7 @@ import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { LAN_TIMING, timingOf } from '../../../src/radio/timing.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { makeStage } from '../stage.ts';
 
 const outcomesOf = (text: string) => run(parseScenario(text, 'wifi.yaml'), { crypto }).outcomes;
@@ -19,37 +20,45 @@ test('the wifi timing is that of lan with a lease of 30 s', () => {
   expect(timingOf('wifi', sharers)).toEqual({ ...LAN_TIMING, leaseMs: 30_000 });
 });
 
-test('stalls interrupt charges only when they outlast the docked lease', () => {
-  const yard = 'robots: 3\nradio: wifi\nspeed: 10\nfor: 15m\n';
-  const stalls = 'stalls: { every: 30s, for: 5s }\n';
-  const lease = (ms: number) => `timing: { profile: lan, dockedLeaseMs: ${ms} }\n`;
-  expect(outcomesOf(yard + stalls + lease(2000)).chargesInterrupted).toBeGreaterThan(2);
-  for (const calm of [stalls + lease(60_000), `stalls: none\n${lease(2000)}`]) {
-    const { chargesInterrupted, chargesCompleted } = outcomesOf(yard + calm);
-    expect([chargesInterrupted, chargesCompleted > 1]).toEqual([0, true]);
-  }
-});
+if (isCampaign())
+  test('stalls interrupt charges only when they outlast the docked lease', () => {
+    const yard = 'robots: 3\nradio: wifi\nspeed: 10\nfor: 15m\n';
+    const stalls = 'stalls: { every: 30s, for: 5s }\n';
+    const lease = (ms: number) => `timing: { profile: lan, dockedLeaseMs: ${ms} }\n`;
+    expect(outcomesOf(yard + stalls + lease(2000)).chargesInterrupted).toBeGreaterThan(2);
+    for (const calm of [stalls + lease(60_000), `stalls: none\n${lease(2000)}`]) {
+      const { chargesInterrupted, chargesCompleted } = outcomesOf(yard + calm);
+      expect([chargesInterrupted, chargesCompleted > 1]).toEqual([0, true]);
+    }
+  });
 
-test('the profile alone makes a swarm stall', () => {
-  const suspicions = (radio: 'lan' | 'wifi'): number => {
-    const stage = makeStage({ radio: RADIO_PROFILES[radio], speed: 10 });
-    let count = 0;
-    stage.swarm.observers.push({
-      onEvent: (_host, { event }) => {
-        if (event === 'suspect') count += 1;
-      },
-    });
-    stage.run(20 * 60_000);
-    return count;
-  };
-  expect(suspicions('lan')).toBe(0);
-  expect(suspicions('wifi')).toBeGreaterThan(0);
-});
+if (isCampaign())
+  test('the profile alone makes a swarm stall', () => {
+    const suspicions = (radio: 'lan' | 'wifi'): number => {
+      const stage = makeStage({ radio: RADIO_PROFILES[radio], speed: 10 });
+      let count = 0;
+      stage.swarm.observers.push({
+        onEvent: (_host, { event }) => {
+          if (event === 'suspect') count += 1;
+        },
+      });
+      stage.run(20 * 60_000);
+      return count;
+    };
+    expect(suspicions('lan')).toBe(0);
+    expect(suspicions('wifi')).toBeGreaterThan(0);
+  });
 
 test('a run that is written as a script has the same stalls', () => {
   const stalls = { everyMs: 20_000, minMs: 1000, maxMs: 4000 };
   const faults = ['crash', 'partition'] as const;
-  const scenario = scenarioWith({ seed: 5, radio: 'wifi', stalls, faults, forMs: 120_000 });
+  const scenario = scenarioWith({
+    seed: 5,
+    radio: 'wifi',
+    stalls,
+    faults,
+    forMs: isCampaign() ? 120_000 : 40_000,
+  });
   const decisions: ScenarioEvent[] = [];
   const first = run(scenario, { crypto, onDecision: (event) => decisions.push(event) });
   expect(decisions).not.toEqual([]);

@@ -6,6 +6,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { readScenario } from '../../../sim/file/read.ts';
 import { type RunResult, run } from '../../../sim/run/run.ts';
 import { NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from '../../src/roles/alarms.ts';
+import { isCampaign } from '../../support/campaign.ts';
 
 interface Watched extends RunResult {
   /** `member event` and, where it has one, its reason, each as often as it happened. */
@@ -36,21 +37,23 @@ function watch(name: string): Watched {
   return { ...result, events, lost };
 }
 
-test('calm: everybody charges, and nothing goes wrong', () => {
-  const { events, lost } = watch('calm.yaml');
-  for (const robot of ['r1', 'r2', 'r3', 'r4', 'r5']) expect(events).toContain(`${robot} enter`);
-  expect(events.filter((event) => event.includes('alarm'))).toEqual([]);
-  // Only what was sent while the others had not started yet.
-  expect([...lost.keys()]).toEqual(['down']);
-});
+if (isCampaign())
+  test('calm: every robot charges, without alarms or lost frames', () => {
+    const { events, lost } = watch('calm.yaml');
+    for (const robot of ['r1', 'r2', 'r3', 'r4', 'r5']) expect(events).toContain(`${robot} enter`);
+    expect(events.filter((event) => event.includes('alarm'))).toEqual([]);
+    // Only what was sent while the others had not started yet.
+    expect([...lost.keys()]).toEqual(['down']);
+  });
 
-test('hidden terminal: frames collide, and everybody charges all the same', () => {
-  const { events, lost } = watch('hidden-terminal.yaml');
-  expect(lost.get('collision')).toBeGreaterThan(100);
-  for (const robot of ['r1', 'r2', 'r3', 'r4']) expect(events).toContain(`${robot} enter`);
-});
+if (isCampaign())
+  test('hidden terminal: every robot charges although frames collide', () => {
+    const { events, lost } = watch('hidden-terminal.yaml');
+    expect(lost.get('collision')).toBeGreaterThan(100);
+    for (const robot of ['r1', 'r2', 'r3', 'r4']) expect(events).toContain(`${robot} enter`);
+  });
 
-test('split brain: the part without a majority says so, and admissions go on after the heal', () => {
+test('split brain: the minority raises an alarm, and admissions continue after the heal', () => {
   const { events, lost } = watch('split-brain.yaml');
   const alarms = events.filter((event) => event.endsWith(` alarm ${NO_MAJORITY}`));
   // In each part somebody notices; who does is chance.
@@ -60,9 +63,10 @@ test('split brain: the part without a majority says so, and admissions go on aft
   expect(events.slice(events.lastIndexOf('r5 leader'))).toContain('r4 enter');
 });
 
-test('death on the pad: the controller says what stands there, again after its restart', () => {
-  const { events } = watch('death-on-the-pad.yaml');
-  const alarm = `p1 alarm ${OCCUPIED_WITHOUT_LEASE}`;
-  expect(events.filter((event) => event === alarm)).toHaveLength(2);
-  expect(events.slice(events.lastIndexOf(alarm))).toContain('r3 enter');
-});
+if (isCampaign())
+  test('death on the pad: the controller raises an alarm, and again after its restart', () => {
+    const { events } = watch('death-on-the-pad.yaml');
+    const alarm = `p1 alarm ${OCCUPIED_WITHOUT_LEASE}`;
+    expect(events.filter((event) => event === alarm)).toHaveLength(2);
+    expect(events.slice(events.lastIndexOf(alarm))).toContain('r3 enter');
+  });

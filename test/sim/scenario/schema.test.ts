@@ -8,6 +8,7 @@ import { parseScenario } from '../../../sim/file/read.ts';
 import { scenarioSchemaJson } from '../../../sim/file/schema.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 import { roost } from '../../bin/run-roost.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { scenarios } from './arbitrary.ts';
 
 const json = JSON.parse(scenarioSchemaJson());
@@ -23,12 +24,12 @@ function judged(text: string): { reader: boolean; editor: boolean } {
   return { reader: isRead, editor: editor.safeParse(parse(text)).success };
 }
 
-test('both take every scenario that makes sense', () => {
+test('the reader and the schema both accept every valid scenario', () => {
   fc.assert(
     fc.property(scenarios, (scenario) => {
       expect(judged(scenarioText(scenario))).toEqual({ reader: true, editor: true });
     }),
-    { numRuns: 50 },
+    { numRuns: isCampaign() ? 50 : 10 },
   );
 });
 
@@ -107,7 +108,8 @@ test('every setting is described, and every mapping is closed', () => {
   expect(lacking).toEqual([]);
 });
 
-test('roost schema scenario prints it', async () => {
-  const { code, stdout, stderr } = await roost(['schema', 'scenario']);
-  expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: scenarioSchemaJson(), stderr: '' });
-});
+if (isCampaign())
+  test('roost schema scenario prints it', async () => {
+    const { code, stdout, stderr } = await roost(['schema', 'scenario']);
+    expect({ code, stdout, stderr }).toEqual({ code: 0, stdout: scenarioSchemaJson(), stderr: '' });
+  });

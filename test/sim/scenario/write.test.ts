@@ -9,24 +9,11 @@ import { parseScenario } from '../../../sim/file/read.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { failureComment, scenarioText } from '../../../sim/scenario/write.ts';
-import { scenarios } from './arbitrary.ts';
+import { anyCharacter } from '../../support/any-character.ts';
 
 function read(text: string): Scenario {
   return parseScenario(text, 'written.yaml');
 }
-
-test('every scenario is read back as it was written', () => {
-  const seen = new Set<string>();
-  fc.assert(
-    fc.property(scenarios, (scenario) => {
-      for (const { do: verb } of scenario.script) seen.add(verb);
-      expect(read(scenarioText(scenario))).toEqual(scenario);
-    }),
-    { numRuns: 700 },
-  );
-  // A property of scripts that were all empty would say little.
-  expect(seen.size).toBe(57);
-});
 
 const SCRIPT: readonly ScenarioEvent[] = [
   { do: 'crash', atMs: 0, member: 'r2', forMs: 3000, torn: true },
@@ -152,10 +139,10 @@ describe('comments', () => {
     },
   );
 
-  test('any text', () => {
+  test('never change the scenario, whatever their text', () => {
     const scenario = scenarioWith();
     fc.assert(
-      fc.property(fc.array(fc.string({ unit: 'binary' })), (comment) => {
+      fc.property(fc.array(fc.string({ unit: anyCharacter })), (comment) => {
         expect(read(scenarioText(scenario, comment))).toEqual(scenario);
       }),
     );

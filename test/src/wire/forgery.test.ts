@@ -17,9 +17,10 @@ import {
 import { Link, type Received } from '../../../src/wire/link.ts';
 import { Rekey } from '../../../src/wire/rekey.ts';
 import { ADMINISTRATOR, type ServiceFrame } from '../../../src/wire/service-frames.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { ROSTER } from './swarm.ts';
 
-const FORGERIES = 300_000;
+const FORGERIES = isCampaign() ? 300_000 : 18_000;
 /** Who hears it all; `PEER` speaks to it; the thief has been revoked. */
 const SELF = 3;
 const PEER = 5;
@@ -244,7 +245,7 @@ describe(`${FORGERIES} forgeries`, { timeout: 120_000 }, () => {
   const names = Object.keys(WAYS);
   const each = Math.ceil(FORGERIES / names.length);
 
-  it.each(names)('%s: none is believed', (name) => {
+  it.each(names)('%s: none is accepted', (name) => {
     const { link, keysHeard } = listener();
     const random = { word: names.indexOf(name) + 1 };
     const reasons = new Map<string, number>();
@@ -281,11 +282,11 @@ describe('one frame of each kind', () => {
     GENUINE[SAID.length + at]!,
   ]);
 
-  it.each(cases)('%s is believed as it is', (_, frame) => {
+  it.each(cases)('%s is accepted unchanged', (_, frame) => {
     expect(isBelieved(listener().link.receive(frame))).toBe(true);
   });
 
-  it.each(cases)('%s is not with any one bit flipped', (_, frame) => {
+  it.each(cases)('%s is dropped with any one bit flipped', (_, frame) => {
     for (let bit = 0; bit < frame.length * 8; bit += 1) {
       const damaged = frame.slice();
       damaged[bit >> 3]! ^= 1 << (bit & 7);
@@ -293,18 +294,21 @@ describe('one frame of each kind', () => {
     }
   });
 
-  it.each(cases)('%s is not cut short or made longer, anywhere', (_, frame) => {
-    for (let length = 0; length < frame.length; length += 1) {
-      expect(link.receive(frame.subarray(0, length)).type).toBe('drop');
-      if (length > 0) expect(link.receive(frame.subarray(length)).type).toBe('drop');
-      const without = Buffer.concat([frame.subarray(0, length), frame.subarray(length + 1)]);
-      expect(link.receive(without).type).toBe('drop');
-      const twice = Buffer.concat([frame.subarray(0, length + 1), frame.subarray(length)]);
-      expect(link.receive(twice).type).toBe('drop');
-    }
-  });
+  it.each(cases)(
+    '%s is dropped when truncated, or with any byte removed or doubled',
+    (_, frame) => {
+      for (let length = 0; length < frame.length; length += 1) {
+        expect(link.receive(frame.subarray(0, length)).type).toBe('drop');
+        if (length > 0) expect(link.receive(frame.subarray(length)).type).toBe('drop');
+        const without = Buffer.concat([frame.subarray(0, length), frame.subarray(length + 1)]);
+        expect(link.receive(without).type).toBe('drop');
+        const twice = Buffer.concat([frame.subarray(0, length + 1), frame.subarray(length)]);
+        expect(link.receive(twice).type).toBe('drop');
+      }
+    },
+  );
 
-  it('an answer to the administrator as well', () => {
+  it('an answer to the administrator is dropped when corrupted or truncated', () => {
     expect(administrator.open(TO_ADMINISTRATOR)).toMatchObject({ message: ANSWER });
     for (let bit = 0; bit < TO_ADMINISTRATOR.length * 8; bit += 1) {
       const damaged = TO_ADMINISTRATOR.slice();
@@ -316,7 +320,7 @@ describe('one frame of each kind', () => {
   });
 });
 
-describe('recorded frames, played again', () => {
+describe('replayed frames', () => {
   const MESSAGES = SAID.filter(
     (said): said is Exclude<typeof said, ServiceFrame> => !isServiceFrameKind(said),
   );
@@ -360,7 +364,7 @@ describe('recorded frames, played again', () => {
     return taken;
   }
 
-  it('are taken once in the same life of the receiver, and never again', () => {
+  it('are accepted only once by one incarnation of the receiver', () => {
     const { link: self } = listener();
     const { sealed, said } = recordedIncarnation(2);
     const first = sealed.filter((frame) => isTaken(self.receive(frame))).length;
@@ -368,7 +372,7 @@ describe('recorded frames, played again', () => {
     expect(play(self, sealed)).toBe(0);
   });
 
-  it('are never taken by a receiver that has started again, before it has a proof and after', () => {
+  it('are rejected by a restarted receiver, before and after it has a proof', () => {
     const { link: self } = listener(BOTH, false);
     const { sealed, link: sender } = recordedIncarnation(2);
     expect(play(self, sealed)).toBe(0);
@@ -378,7 +382,7 @@ describe('recorded frames, played again', () => {
     expect(isTaken(self.receive(sender.seal({ kind: 'claim', epoch: 1 })!))).toBe(true);
   });
 
-  it('are never taken once their sender has started again', () => {
+  it('are rejected after their sender has restarted', () => {
     const { link: self } = listener();
     const { sealed, link: sender } = recordedIncarnation(2);
     sender.startBoot(3);
@@ -386,7 +390,7 @@ describe('recorded frames, played again', () => {
     expect(play(self, sealed)).toBe(0);
   });
 
-  it('are worth nothing after a change of key, not even to a receiver that has just started', () => {
+  it('are rejected after a key change, even by a receiver that has just started', () => {
     const { sealed } = recordedIncarnation(2);
     const after = switchedTo(withKey(BOTH, { ...NEXT, id: 3 }), 3);
     for (const proven of [true, false]) {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Message, nextUint32, type RandomState } from '../../../src/protocol/index.ts';
 import { decodeBody, encodeBody } from '../../../src/wire/codec.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { heapBytes } from '../../support/heap.ts';
 import { SEED } from '../../support/seed.ts';
 import { WHOLE } from '../../support/whole.ts';
@@ -58,25 +59,27 @@ function mutated(random: RandomState, bytes: Uint8Array): Uint8Array {
   return result;
 }
 
-/** Runs `once` so often, in ten parts, and returns by how much the heap grew after the first. */
-function growthBytes(times: number, once: (round: number) => void): number {
-  let after = 0;
-  for (let part = 0; part < 10; part += 1) {
-    for (let round = 0; round < times / 10; round += 1) once(round);
-    if (part === 0) after = heapBytes();
-  }
-  return heapBytes() - after;
-}
-
 /** A leak of 25 bytes a frame would show. */
 const GROWTH_BYTES = 2e6;
 
-describe('a hostile medium', () => {
-  it('gets random and mutated frames dropped', { timeout: 120_000 }, () => {
+/** Runs `once` so often, and checks that the heap does not grow. The unit tier only runs a sample. */
+function repeatWithoutLeak(times: number, once: (round: number) => void): void {
+  const runTenth = (): void => {
+    for (let round = 0; round < times / 10; round += 1) once(round);
+  };
+  runTenth();
+  if (!isCampaign()) return;
+  const before = heapBytes();
+  for (let part = 1; part < 10; part += 1) runTenth();
+  expect(heapBytes() - before).toBeLessThan(GROWTH_BYTES);
+}
+
+describe('the decoder', () => {
+  it('drops random and mutated frames without leaking memory', { timeout: 120_000 }, () => {
     const random = { word: SEED };
     const reasons = new Map<string, number>();
     let accepted = 0;
-    const growth = growthBytes(FRAMES_OF_A_KIND, (round) => {
+    repeatWithoutLeak(FRAMES_OF_A_KIND, (round) => {
       const frame =
         round % 4 === 0
           ? randomBytes(random, nextUint32(random) % 300)
@@ -89,14 +92,15 @@ describe('a hostile medium', () => {
     expect([...reasons.keys()]).toEqual(
       expect.arrayContaining(['short', 'oversized', 'version', 'foreign', 'forged']),
     );
-    expect(growth).toBeLessThan(GROWTH_BYTES);
   });
 
-  it('gets bodies of somebody with the key decoded or not', { timeout: 120_000 }, () => {
+  it('handles malformed authenticated bodies without throwing or leaking memory', {
+    timeout: 120_000,
+  }, () => {
     const random = { word: SEED + 1 };
     let messages = 0;
 
-    const growth = growthBytes(FRAMES_OF_A_KIND, (round) => {
+    repeatWithoutLeak(FRAMES_OF_A_KIND, (round) => {
       const kind = KINDS[round % KINDS.length]!;
       let body: Uint8Array;
       if (round % 3 === 0) {
@@ -107,15 +111,14 @@ describe('a hostile medium', () => {
       if (decodeBody(kind, body, 0, BOUNDS)) messages += 1;
     });
     expect(messages).toBeGreaterThan(0);
-    expect(growth).toBeLessThan(GROWTH_BYTES);
 
     expect(decodeBody('token', BODIES[0]!, 0, BOUNDS)).toEqual(SEEDS[0]);
   });
 
-  it('cannot make the decoder of CBOR remember its records', () => {
+  it('rejects CBOR record definitions without storing them', () => {
     // d8 69: a record definition of cbor-x; d9 dff0 and following: records that it has numbered.
     const random = { word: SEED + 2 };
-    const growth = growthBytes(50_000, (round) => {
+    repeatWithoutLeak(50_000, (round) => {
       const body = Uint8Array.of(
         0x82,
         0xd9,
@@ -133,6 +136,5 @@ describe('a hostile medium', () => {
       );
       expect(decodeBody('claim', body, 0, BOUNDS)).toBeNull();
     });
-    expect(growth).toBeLessThan(GROWTH_BYTES);
   });
 });

@@ -21,6 +21,7 @@ import {
   unpackEvent,
   unpackState,
 } from '../../../src/wire/report-fields.ts';
+import { anyCharacter } from '../../support/any-character.ts';
 
 const ROSTER: Roster = {
   robots: Array.from({ length: 8 }, (_, index) => ({ id: `r${index + 1}`, rank: index + 1 })),
@@ -285,7 +286,7 @@ describe('counts', () => {
 const anything = fc.anything({ withNullPrototype: true, withBigInt: true, withDate: true });
 
 describe('a report', () => {
-  it('is what any value comes to as a plain one', () => {
+  it('round-trips any value that has been made plain', () => {
     fc.assert(
       fc.property(fc.dictionary(fc.string(), anything), fc.nat(9), (value, gateway) => {
         const content: ReportContent = { what: 'state', gateway, fields: [plainFields(value)] };
@@ -296,10 +297,10 @@ describe('a report', () => {
     );
   });
 
-  it('takes words and field names as they are, also unusual ones', () => {
+  it('round-trips unusual words and field names', () => {
     const values = fc.oneof(
       fc.constantFrom(...FIELDS, 'working', 'r1', 'p2', 'SIGINT', '__proto__', 'constructor', '7'),
-      fc.string({ unit: 'binary', maxLength: 200 }),
+      fc.string({ unit: anyCharacter, maxLength: 200 }),
     );
     fc.assert(
       fc.property(fc.array(fc.tuple(values, values), { maxLength: 6 }), (pairs) => {

@@ -12,6 +12,7 @@ import {
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import type { ElectionRow } from '../../../../sim/compare/rows.ts';
 import { setupWith } from '../../../contracts/election.ts';
+import { isCampaign, sample } from '../../../support/campaign.ts';
 
 const all = candidates(nodeCrypto);
 const [bully] = all;
@@ -35,35 +36,38 @@ function lacks(rows: readonly ElectionRow[]): Record<string, string> {
   );
 }
 
-test('the table says what each algorithm lacks', () => {
-  expect(lacks(rowsWith({}))).toEqual({
-    Bully: 'loss: two leaders, partition: two leaders, split: two leaders',
-    'Chang-Roberts': 'loss: two leaders, freeze: stuck, partition: two leaders, split: two leaders',
-    'Itai-Rodeh': 'loss: two leaders, freeze: stuck, partition: two leaders, split: two leaders',
-    Raft: '',
-    Roost: '',
+if (isCampaign())
+  test('the rows show the faults under which each algorithm is unsafe or stuck', () => {
+    expect(lacks(rowsWith({}))).toEqual({
+      Bully: 'loss: two leaders, partition: two leaders, split: two leaders',
+      'Chang-Roberts':
+        'loss: two leaders, freeze: stuck, partition: two leaders, split: two leaders',
+      'Itai-Rodeh': 'loss: two leaders, freeze: stuck, partition: two leaders, split: two leaders',
+      Raft: '',
+      Roost: '',
+    });
   });
-});
 
-test('the same seed gives the same rows, and another one others', () => {
+test('the rows depend only on the seed', () => {
   const rows = (seed: number) => rowsWith({ candidates: [bully!], sizes: [5, 9], seed });
   expect(rows(7)).toEqual(rows(7));
   expect(rows(7)).not.toEqual(rows(8));
 });
 
-test.each([3, 9, 32])(
-  '%i robots: Roost needs a frame for each and one more, and never more',
+test.each(sample([3, 9, 32]))(
+  'an election in Roost among %i robots takes at most one frame each, plus one',
   (robots) => {
     const { framesPerElection, worstFrames } = electionCost(roost!, setupWith({ robots }));
     expect([framesPerElection, worstFrames]).toEqual([robots + 1, robots + 1]);
   },
 );
 
-test('on a channel that all share, Roost elects with fewer frames than Raft', () => {
-  const setup = setupWith({ profile: PROFILES.hc12[0]!, robots: 9 });
-  const framesOf = (one: Candidate) => electionCost(one, setup).framesPerElection!;
-  expect(framesOf(roost!)).toBeLessThan(framesOf(raft!));
-});
+if (isCampaign())
+  test('on a shared channel, Roost elects with fewer frames than Raft', () => {
+    const setup = setupWith({ profile: PROFILES.hc12[0]!, robots: 9 });
+    const framesOf = (one: Candidate) => electionCost(one, setup).framesPerElection!;
+    expect(framesOf(roost!)).toBeLessThan(framesOf(raft!));
+  });
 
 test('a group that is too large for an algorithm has no row', () => {
   expect(rowsWith({ candidates: [{ ...bully!, maxRobots: 5 }], sizes: [5, 6] })).toHaveLength(1);

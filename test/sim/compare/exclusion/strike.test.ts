@@ -6,17 +6,19 @@ import { contenders, TEXTBOOKS } from '../../../../sim/compare/baselines/exclusi
 import { outcomesOf } from '../../../../sim/compare/exclusion/strike.ts';
 import { PROFILES } from '../../../../sim/compare/profiles.ts';
 import { STRIKES, strikesWhere } from '../../../../sim/compare/rows.ts';
+import { isCampaign } from '../../../support/campaign.ts';
 
 const SETUP = { profile: PROFILES.lan[0]!, robots: 5, medium: 'broadcast', seed: 7 } as const;
 
-test('Roost goes on, and never lets two onto the pad, whatever is tried', () => {
-  const roost = contenders(nodeCrypto).find(({ name }) => name === 'Roost')!;
-  const outcomes = outcomesOf(roost, SETUP);
-  expect(strikesWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(STRIKES));
-  expect(strikesWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(STRIKES));
-}, 60_000);
+if (isCampaign())
+  test('Roost stays safe and makes progress under every fault', () => {
+    const roost = contenders(nodeCrypto).find(({ name }) => name === 'Roost')!;
+    const outcomes = outcomesOf(roost, SETUP);
+    expect(strikesWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(STRIKES));
+    expect(strikesWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(STRIKES));
+  }, 60_000);
 
-describe('the textbooks', () => {
+describe('the textbook algorithms', () => {
   const outcomes = new Map(TEXTBOOKS.map((one) => [one.name, outcomesOf(one, SETUP)]));
   const unsafe = (strike: string) =>
     [...outcomes]
@@ -27,7 +29,7 @@ describe('the textbooks', () => {
     expect(outcomes.get(name)!.find(({ strike }) => strike === 'crash')!.live).toBe(false);
   });
 
-  test('who answers from memory lets a second one in after a restart', () => {
+  test('those that keep permissions in memory admit a second robot after a restart', () => {
     expect(unsafe('coordinator-restart')).toEqual([
       'centralised',
       'Lamport',
@@ -36,7 +38,7 @@ describe('the textbooks', () => {
     ]);
   });
 
-  test('none lets two in while processes only lose frames, freeze or are cut off', () => {
+  test('none admits two robots while processes only lose frames, freeze or are cut off', () => {
     for (const strike of ['loss', 'freeze', 'partition']) expect(unsafe(strike)).toEqual([]);
   });
 });

@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
 import { dayOf, RULES, type Rule } from '../../../../sim/compare/experiments/deadlock.ts';
+import { sample } from '../../../support/campaign.ts';
 
-const DAYS = Array.from({ length: 30 }, (_, day) => 1000 + day);
+const DAYS = sample(
+  Array.from({ length: 30 }, (_, day) => 1000 + day),
+  3,
+);
 
-test('in any order, all robots wait for each other before the day is over', () => {
+test('taking locks in any order causes a deadlock within a day', () => {
   for (const seed of DAYS) {
     const { stuckAtMs, jobs } = dayOf('any order', seed);
     expect(stuckAtMs, `seed ${seed}`).not.toBeNull();
@@ -11,7 +15,7 @@ test('in any order, all robots wait for each other before the day is over', () =
   }
 });
 
-test.each(['fixed order', 'both together'] as const)('%s: never', (rule) => {
+test.each(['fixed order', 'both together'] as const)('%s: no deadlock occurs', (rule) => {
   for (const seed of DAYS) {
     const { stuckAtMs, jobs } = dayOf(rule, seed);
     expect(stuckAtMs, `seed ${seed}`).toBeNull();
@@ -19,7 +23,7 @@ test.each(['fixed order', 'both together'] as const)('%s: never', (rule) => {
   }
 });
 
-test.each(Object.keys(RULES) as Rule[])('%s: nobody shares a thing', (rule) => {
+test.each(Object.keys(RULES) as Rule[])('%s: no two robots share a resource', (rule) => {
   for (const thing of ['corridor', 'pad'] as const) {
     const users = dayOf(rule, DAYS[0]!).jobs.filter(({ needs }) => needs.includes(thing));
     expect(users.length).toBeGreaterThan(1);

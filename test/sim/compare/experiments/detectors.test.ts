@@ -2,9 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { bullies, voted } from '../../../../sim/compare/experiments/deaf-link.ts';
 import { watch } from '../../../../sim/compare/experiments/suspicions.ts';
+import { sample } from '../../../support/campaign.ts';
 
-describe.each([1, 2, 3])('seed %i', (seed) => {
-  test('only a detector that waits longer after each mistake makes none any more', () => {
+describe.each(sample([1, 2, 3]))('seed %i', (seed) => {
+  test('only a detector that waits longer after each false suspicion stops making them', () => {
     const hours = 5;
     const fixed = watch('fixed (3 heartbeats)', seed, hours);
     const adaptive = watch('increasing (+1 per mistake)', seed, hours);
@@ -16,7 +17,7 @@ describe.each([1, 2, 3])('seed %i', (seed) => {
     expect(roost.noticedMs).toBeLessThan(adaptive.noticedMs);
   });
 
-  test('one deaf link makes two leaders, unless a majority votes', () => {
+  test('one broken link causes two leaders, unless a majority votes', () => {
     const forMs = 60_000 + 1000 * seed;
     expect(bullies(seed, forMs)).toEqual([3, 4]);
     const { leaders, epochs, visits } = voted(nodeCrypto, seed, forMs);

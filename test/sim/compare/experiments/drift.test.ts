@@ -2,12 +2,13 @@ import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { overlapMs } from '../../../../sim/compare/experiments/drift.ts';
 import { Chance } from '../../../../sim/world/chance.ts';
+import { sample } from '../../../support/campaign.ts';
 
 /** Frames between the end of a lease and the next robot's entry take no longer. */
 const FRAMES_MS = 5;
 
-test.each([1, 2, 3, 4, 5, 6])(
-  'the guard time is enough, and no more than that (seed %i)',
+test.each(sample([1, 2, 3, 4, 5, 6]))(
+  'the guard time is just long enough to prevent overlapping leases (seed %i)',
   (seed) => {
     const random = new Chance(seed, 'leases');
     const leaseMs = 2000 + random.below(30_000);

@@ -3,11 +3,12 @@ import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { ExclusionRun } from '../../../../sim/compare/exclusion/exclusion-run.ts';
 import { baselines, cutInTwo, type Half } from '../../../../sim/compare/experiments/partitions.ts';
 import { worldOf } from '../../../../sim/compare/experiments/world.ts';
+import { sample } from '../../../support/campaign.ts';
 
 const [highest, coordinator, token, roost, guardedByRobots] = baselines(nodeCrypto);
 const HALVES: readonly Half[] = ['majority', 'minority'];
 
-test('without a cut the highest robot that is heard lets in one at a time', () => {
+test('without a partition, the highest reachable robot admits one robot at a time', () => {
   const world = worldOf(5, 1);
   const contest = new ExclusionRun(highest!, world, { wants: 'all', stayMs: 1000, pauseMs: 1000 });
   world.schedule.run(60_000);
@@ -15,14 +16,14 @@ test('without a cut the highest robot that is heard lets in one at a time', () =
   expect(contest.overlapMs).toBeNull();
 });
 
-describe.each([11, 12, 13])('a swarm is cut in two (seed %i)', (seed) => {
-  test('when both halves go on, two robots are on the pad', () => {
+describe.each(sample([11, 12, 13]))('in a partition (seed %i)', (seed) => {
+  test('two robots share the pad if both halves continue', () => {
     const { visits, safe } = cutInTwo(highest!, seed, 'majority');
     expect(Math.min(visits.majority, visits.minority)).toBeGreaterThan(15);
     expect(safe).toBe(false);
   });
 
-  test('who has no leases waits for somebody in the other half until the cut is over', () => {
+  test('algorithms without leases wait until the partition heals', () => {
     for (const baseline of [coordinator!, token!])
       for (const padIn of HALVES) {
         const { visits, safe, allServedMs } = cutInTwo(baseline, seed, padIn);
@@ -32,7 +33,7 @@ describe.each([11, 12, 13])('a swarm is cut in two (seed %i)', (seed) => {
       }
   });
 
-  test('Roost goes on in the half where the pad is, and everywhere when the cut is over', () => {
+  test('Roost continues in the half with the pad, and everywhere after the heal', () => {
     for (const padIn of HALVES) {
       const { visits, safe, allServedMs } = cutInTwo(roost!, seed, padIn);
       expect(safe).toBe(true);
@@ -48,7 +49,7 @@ describe.each([11, 12, 13])('a swarm is cut in two (seed %i)', (seed) => {
     }
   });
 
-  test('without a controller the majority goes on, wherever the pad is', () => {
+  test('without a controller the majority continues, wherever the pad is', () => {
     const { visits, safe, allServedMs } = cutInTwo(guardedByRobots!, seed, 'minority');
     expect(safe).toBe(true);
     expect(visits.majority).toBeGreaterThan(15);

@@ -8,22 +8,26 @@ import { itaiRodeh } from '../../../../../sim/compare/baselines/election/itai-ro
 import { startElectionRun, worstOrder } from '../../../../../sim/compare/election/election-run.ts';
 import { successions } from '../../../../../sim/compare/election/succession.ts';
 import { electionContract, setupWith } from '../../../../contracts/election.ts';
+import { sample } from '../../../../support/campaign.ts';
 
 const candidate = textbook(itaiRodeh);
 
 electionContract(candidate);
 
-test.each([5, 16, 40])('%i robots: two rounds at least, and about N log N messages', (robots) => {
-  const members = robots - 1;
-  const frames = Array.from({ length: 20 }, (_, seed) =>
-    successions(candidate, setupWith({ robots, seed }), worstOrder(robots)),
-  )
-    .flat()
-    .map((found) => found!.frames);
-  expect(Math.min(...frames)).toBeGreaterThanOrEqual(2 * members);
-  const mean = frames.reduce((sum, count) => sum + count) / frames.length;
-  expect(mean).toBeLessThan(2.5 * members * Math.log2(members));
-});
+test.each(sample([5, 16, 40]))(
+  '%i robots: two rounds at least, and about N log N messages',
+  (robots) => {
+    const members = robots - 1;
+    const frames = Array.from({ length: 20 }, (_, seed) =>
+      successions(candidate, setupWith({ robots, seed }), worstOrder(robots)),
+    )
+      .flat()
+      .map((found) => found!.frames);
+    expect(Math.min(...frames)).toBeGreaterThanOrEqual(2 * members);
+    const mean = frames.reduce((sum, count) => sum + count) / frames.length;
+    expect(mean).toBeLessThan(2.5 * members * Math.log2(members));
+  },
+);
 
 /** Whom they elect at first, in a ring in which place k belongs to the robot `numbers[k]`. */
 function leaderOf(one: Candidate, numbers: readonly number[]): number {

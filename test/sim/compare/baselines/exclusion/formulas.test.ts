@@ -11,16 +11,17 @@ import { measureAlone, measureBusy } from '../../../../../sim/compare/exclusion/
 import { theoryOf } from '../../../../../sim/compare/exclusion/theory.ts';
 import { PROFILES } from '../../../../../sim/compare/profiles.ts';
 import { type RunSetup, stageOf } from '../../../../../sim/compare/world.ts';
+import { sample } from '../../../../support/campaign.ts';
 
 const [LAN] = PROFILES.lan;
 const SIZES = [3, 7, 13, 30];
-const SETUPS: RunSetup[] = MEDIA.flatMap((medium) =>
-  SIZES.map((robots) => ({ profile: LAN!, medium, robots, seed: 1 })),
+const SETUPS: readonly RunSetup[] = sample(
+  SIZES.flatMap((robots) => MEDIA.map((medium) => ({ profile: LAN!, medium, robots, seed: 1 }))),
 );
 
 const named = (name: string) => contenders(nodeCrypto).find((one) => one.name === name)!;
 
-describe('where everybody wants the pad, exactly what the paper says', () => {
+describe('under contention, the frames per entry match the published formula', () => {
   describe.each([
     'centralised',
     'token ring',
@@ -39,7 +40,7 @@ describe('where everybody wants the pad, exactly what the paper says', () => {
   });
 });
 
-describe('where one at a time wants it, exactly what the paper says', () => {
+describe('without contention, the frames per entry match the published formula', () => {
   describe.each(['centralised', 'Lamport', 'Ricart-Agrawala', 'Maekawa'])('%s', (name) => {
     test.each(SETUPS)('$robots robots, $medium', (setup) => {
       const { frames } = theoryOf(name, setup.robots, setup.medium);
@@ -64,7 +65,7 @@ function singly(name: string, setup: RunSetup) {
 }
 
 test.each(SETUPS)(
-  'Suzuki-Kasami, $robots robots, $medium: nothing for whoever has the token',
+  'Suzuki-Kasami, $robots robots, $medium: the token holder enters without frames',
   (setup) => {
     const { frames } = theoryOf('Suzuki-Kasami', setup.robots, setup.medium);
     const costs = singly('Suzuki-Kasami', setup);
@@ -72,17 +73,20 @@ test.each(SETUPS)(
   },
 );
 
-test.each(SETUPS)('Raymond, $robots robots, $medium: twice the way to the token', (setup) => {
-  const depths = (robot: number): number[] =>
-    robot === 0 ? [0] : [robot, ...depths(parentOf(robot))];
-  for (const { from, to, frames } of singly('Raymond', setup)) {
-    const shared = depths(from).filter((robot) => depths(to).includes(robot)).length;
-    expect(frames).toBe(2 * (depths(from).length + depths(to).length - 2 * shared));
-  }
-});
+test.each(SETUPS)(
+  'Raymond, $robots robots, $medium: an entry costs twice the distance to the token',
+  (setup) => {
+    const depths = (robot: number): number[] =>
+      robot === 0 ? [0] : [robot, ...depths(parentOf(robot))];
+    for (const { from, to, frames } of singly('Raymond', setup)) {
+      const shared = depths(from).filter((robot) => depths(to).includes(robot)).length;
+      expect(frames).toBe(2 * (depths(from).length + depths(to).length - 2 * shared));
+    }
+  },
+);
 
 test.each(SETUPS)(
-  'Maekawa, $robots robots, $medium: never more than the five rounds of the paper',
+  'Maekawa, $robots robots, $medium: an entry costs at most five rounds',
   (setup) => {
     const { framesPerEntry } = measureBusy(named('Maekawa'), setup);
     const { frames } = theoryOf('Maekawa', setup.robots, setup.medium);

@@ -35,19 +35,6 @@ describe('the serial line', () => {
     arduino.advance(40);
     expect(arduino.overruns).toBe(3);
   });
-
-  it('loses what comes before the firmware listens', () => {
-    const arduino = new Arduino({ hex: firmwareHex('standard') });
-    let said = 0;
-    arduino.feed(Uint8Array.of(0xf9));
-    arduino.advance(1);
-    arduino.onBytes = (bytes) => {
-      said += bytes.length;
-    };
-    arduino.advance(2000);
-    // The version at the start, and the name; no second version.
-    expect(said).toBe(3 + 5 + 2 * 'StandardFirmata.ino'.length);
-  });
 });
 
 describe('a reset', () => {

@@ -3,6 +3,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { I2cDevice } from '../../../../../sim/devices/board/mcu/arduino.ts';
 import type { FirmwareName } from '../../../../../sim/devices/board/mcu/firmware.ts';
+import { sample } from '../../../../support/campaign.ts';
 import { type Firmata, Stage } from './stage.ts';
 
 interface Case {
@@ -16,22 +17,22 @@ interface Case {
 
 const CASES: readonly Case[] = [
   {
-    firmware: 'standard',
-    name: 'StandardFirmata.ino',
-    version: { major: 2, minor: 3 },
-    readyMs: 2000,
-    analogs: 6,
-  },
-  {
     firmware: 'roost',
     name: 'RoostFirmata',
     version: { major: 2, minor: 6 },
     readyMs: 200,
     analogs: 8,
   },
+  {
+    firmware: 'standard',
+    name: 'StandardFirmata.ino',
+    version: { major: 2, minor: 3 },
+    readyMs: 2000,
+    analogs: 6,
+  },
 ];
 
-describe.each(CASES)('$name', ({ firmware, name, version, readyMs, analogs }) => {
+describe.each(sample(CASES))('$name', ({ firmware, name, version, readyMs, analogs }) => {
   // One board for all of them: StandardFirmata blinks for long before it starts.
   const stage = new Stage(firmware);
   let firmata: Firmata;
@@ -42,7 +43,7 @@ describe.each(CASES)('$name', ({ firmware, name, version, readyMs, analogs }) =>
     startMs = stage.arduino.nowMs;
   }, 60_000);
 
-  it('shakes hands', () => {
+  it('completes the handshake', () => {
     expect(firmata.firmware.name).toBe(name);
     expect(firmata.version).toEqual(version);
     expect(firmata.pins).toHaveLength(14 + analogs);

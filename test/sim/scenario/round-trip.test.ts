@@ -1,0 +1,20 @@
+/** Writing and reading a scenario file preserves any scenario. */
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseScenario } from '../../../sim/file/read.ts';
+import { scenarioText } from '../../../sim/scenario/write.ts';
+import { isCampaign } from '../../support/campaign.ts';
+import { scenarios } from './arbitrary.ts';
+
+test('every scenario is read back as it was written', () => {
+  const seen = new Set<string>();
+  fc.assert(
+    fc.property(scenarios, (scenario) => {
+      for (const { do: verb } of scenario.script) seen.add(verb);
+      expect(parseScenario(scenarioText(scenario), 'written.yaml')).toEqual(scenario);
+    }),
+    { numRuns: isCampaign() ? 700 : 25 },
+  );
+  // The scripts contained every kind of event.
+  if (isCampaign()) expect(seen.size).toBe(57);
+});
