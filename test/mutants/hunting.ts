@@ -14,7 +14,8 @@ const crypto = nodeCrypto;
 
 export function hunt(mutant: Mutant & { readonly hunt: Hunt }, shrinks: boolean): Caught {
   const startedAtMs = performance.now();
-  for (let seed = 1; seed <= mutant.hunt.withinSeeds; seed += 1) {
+  const seeds = Array.from({ length: mutant.hunt.withinSeeds }, (_, index) => index + 1);
+  for (const seed of new Set([mutant.knownSeed ?? 1, ...seeds])) {
     const scenario = huntScenario(mutant.hunt, seed);
     const failure = failureOf(scenario, mutant.hunt.maxRequests ?? null);
     if (!failure) continue;

@@ -22,6 +22,8 @@ export interface Mutant {
    * Null if a named test finds it, or only exhaustive search (test/sim/explore/mutants.test.ts).
    */
   readonly hunt: Hunt | null;
+  /** A seed that is known to expose the mutant. It is only tried first, so it may be outdated. */
+  readonly knownSeed?: number;
   /** The test that must fail: its file, and part of its name. */
   readonly test?: readonly [file: string, name: string];
 }

@@ -48,10 +48,10 @@ async function hunt(name: string): Promise<Caught> {
   throw new Error(`the hunt for ${name} ended with code ${code}: ${stderr}`);
 }
 
-describe('caught by the simulator', () => {
+describe('the simulator', () => {
   begin();
 
-  test.each(hunted)('$name', async ({ name, hunt }) => {
+  test.each(hunted)('catches $name', async ({ name, hunt }) => {
     const found = await caught.get(name)!;
     expect(found.seed, found.what).not.toBeNull();
     // A mutant whose own code is out of date crashes, which shows nothing about the checks.
@@ -62,12 +62,18 @@ describe('caught by the simulator', () => {
       expect(found.length).toBeLessThanOrEqual(2 * Math.max(1, found.least));
   });
 
-  test('and the rules unbroken keep every promise on the same ground', async () => {
+  test('finds no violation in the same runs without the mutants', async () => {
     const broken: string[] = [];
+    // Many mutants share a scenario.
+    const checked = new Set<string>();
     for (const { name, hunt } of hunted) {
       const last = (await caught.get(name)!.catch(() => null))?.seed;
       for (let seed = WHOLE ? 1 : (last ?? 1); seed <= (last ?? 0); seed += 1) {
-        const { failure } = runScenario(huntScenario(hunt!, seed), { crypto: nodeCrypto });
+        const scenario = huntScenario(hunt!, seed);
+        const key = JSON.stringify(scenario);
+        if (checked.has(key)) continue;
+        checked.add(key);
+        const { failure } = runScenario(scenario, { crypto: nodeCrypto });
         if (failure) broken.push(`${name}, seed ${seed}: ${failure.promise} ${failure.what}`);
       }
     }
@@ -82,7 +88,7 @@ describe('caught by the simulator', () => {
   });
 });
 
-test('what the simulator does not catch is in the table of exhaustive search', () => {
+test('every mutant without a hunt or a named test is left to the model checker', () => {
   const table = readFileSync(join(import.meta.dirname, '../sim/explore/mutants.test.ts'), 'utf8');
   const missing = MUTANTS.filter(
     ({ name, hunt, test }) => hunt === null && !test && !table.includes(`['${name}', `),

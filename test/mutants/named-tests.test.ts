@@ -17,16 +17,29 @@ interface Result {
   }[];
 }
 
-test.each(MUTANTS.filter((mutant) => mutant.test))('$name', async (mutant) => {
-  const [file, name] = mutant.test!;
-  const output = join(scratch, `${mutant.name}.json`);
-  const report = ['--reporter', 'json', '--outputFile', output];
-  const options = ['--config', CONFIG, '--bail', '1', ...report, '-t', name];
-  const command = [`MUTANT=${mutant.name}`, process.execPath, VITEST, 'run', ...options, file];
-  await run('env', command);
-  const failures = (JSON.parse(readFileSync(output, 'utf8')) as Result).testResults
-    .flatMap(({ assertionResults }) => assertionResults)
-    .flatMap(({ failureMessages }) => failureMessages);
-  // An expectation has to fail: a mutant that does not even run shows nothing.
-  expect(failures[0] ?? 'no test failed').toMatch(/^AssertionError/);
-});
+test.each(MUTANTS.filter((mutant) => mutant.test))(
+  '$name makes its named test fail',
+  async (mutant) => {
+    const [file, name] = mutant.test!;
+    const output = join(scratch, `${mutant.name}.json`);
+    const report = ['--reporter', 'json', '--outputFile', output];
+    const options = [
+      '--config',
+      CONFIG,
+      '--configLoader',
+      'native',
+      '--bail',
+      '1',
+      ...report,
+      '-t',
+      name,
+    ];
+    const command = [`MUTANT=${mutant.name}`, process.execPath, VITEST, 'run', ...options, file];
+    await run('env', command);
+    const failures = (JSON.parse(readFileSync(output, 'utf8')) as Result).testResults
+      .flatMap(({ assertionResults }) => assertionResults)
+      .flatMap(({ failureMessages }) => failureMessages);
+    // An expectation has to fail: a mutant that does not even run shows nothing.
+    expect(failures[0] ?? 'no test failed').toMatch(/^AssertionError/);
+  },
+);

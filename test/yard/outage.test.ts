@@ -17,24 +17,27 @@ test.each([
   { seed: 9, robots: 5, stallMs: 1000, programs: true },
   { seed: 10, robots: 3, stallMs: 8000 },
   { seed: 11, robots: 4, stallMs: 100_000, guard: 'robots' },
-] as const)('the leader charges, and stalls: %j', ({ stallMs, ...options }) => {
-  const yard = open(options);
-  const leader = yard.swarm.robots.at(-1)!;
-  expectToCharge(yard, leader);
-  const seen = watchPads(yard);
-  const mints = yard.logged('mint').length;
-  stall(yard, leader, stallMs);
-  yard.run(10 * MINUTE_MS);
-  expect([yard.swarm.failure, seen.thrownOff]).toEqual([null, []]);
-  expect(yard.logged('mint')).toHaveLength(mints);
-});
+] as const)(
+  'a charging leader that stalls keeps its pad and its token: %j',
+  ({ stallMs, ...options }) => {
+    const yard = open(options);
+    const leader = yard.swarm.robots.at(-1)!;
+    expectToCharge(yard, leader);
+    const seen = watchPads(yard);
+    const mints = yard.logged('mint').length;
+    stall(yard, leader, stallMs);
+    yard.run(10 * MINUTE_MS);
+    expect([yard.swarm.failure, seen.thrownOff]).toEqual([null, []]);
+    expect(yard.logged('mint')).toHaveLength(mints);
+  },
+);
 
 test.each([
   { seed: 10, robots: 3, who: 'r1' },
   { seed: 11, robots: 7, who: 'r7', sensorless: true },
   { seed: 12, robots: 5, who: 'r2', guard: 'robots' },
 ] as const)(
-  'all stall for 1 to 8 s every four minutes, and one visit is enough: %j',
+  'a charge completes although every member stalls for 1 to 8 s every four minutes: %j',
   ({ who, ...options }) => {
     const yard = open(options);
     const { swarm, schedule, run, host } = yard;
@@ -93,15 +96,18 @@ const CASES = LONG_OUTAGES.flatMap((options) =>
   ].flatMap((line) => [false, true].map((reversed) => ({ ...options, line, reversed }))),
 );
 
+/** Shorter than an hour to save time, but long enough that an outage interrupts its first half. */
+const CHARGE_MS = 20 * MINUTE_MS;
+
 test.each(CASES)(
   'an outage outlasts the docked lease: the charge resumes first: %j',
   ({ line, reversed, ...options }) => {
-    const yard = open(options);
+    const yard = open({ ...options, chargeMs: CHARGE_MS });
     lineUp(yard, line);
     const seen = watchPads(yard);
     const { hosts } = yard.swarm;
     outage(yard, 6 * MINUTE_MS, reversed ? hosts.toReversed() : hosts);
-    yard.run(130 * MINUTE_MS);
+    yard.run(2 * CHARGE_MS);
     expect(yard.swarm.failure).toBeNull();
     expect(seen.docked).toEqual(line);
     const reasons = yard.logged('exit', line[0]).map(({ event }) => event.reason);
@@ -112,7 +118,7 @@ test.each(CASES)(
 test.each(CASES)(
   'the network is down when a charge ends: the next robot is still next: %j',
   ({ line, reversed, ...options }) => {
-    const yard = open(options);
+    const yard = open({ ...options, chargeMs: CHARGE_MS });
     lineUp(yard, line);
     while (bodyOf(yard.host(line[0]!)).batteryPercent! < 89) yard.run(10_000);
     const seen = watchPads(yard);
@@ -120,7 +126,7 @@ test.each(CASES)(
     outage(yard, 2 * MINUTE_MS, reversed ? hosts.toReversed() : hosts);
     yard.run(2 * MINUTE_MS);
     expect(seen.docked).toEqual([line[1]]);
-    yard.run(65 * MINUTE_MS);
+    yard.run(CHARGE_MS + 2 * MINUTE_MS);
     expect([yard.swarm.failure, seen]).toEqual([null, { docked: line.slice(1), thrownOff: [] }]);
   },
 );
@@ -128,7 +134,7 @@ test.each(CASES)(
 test.each(CASES)(
   'the network is down while a robot drives to the pad: it is still first: %j',
   ({ line, reversed, ...options }) => {
-    const yard = open(options);
+    const yard = open({ ...options, chargeMs: CHARGE_MS });
     const seen = watchPads(yard);
     for (const name of line) {
       bodyOf(yard.host(name)).carryAway(34);
@@ -136,7 +142,7 @@ test.each(CASES)(
     }
     const { hosts } = yard.swarm;
     outage(yard, 4 * MINUTE_MS, reversed ? hosts.toReversed() : hosts);
-    yard.run(135 * MINUTE_MS);
+    yard.run(2 * CHARGE_MS + 8 * MINUTE_MS);
     expect(yard.swarm.failure).toBeNull();
     // With a long lease the robot arrives before it has to turn round.
     expect([...new Set(seen.docked)]).toEqual(line);

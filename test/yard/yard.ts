@@ -27,6 +27,8 @@ export interface YardOptions
   readonly programs?: boolean;
   /** The pads cannot detect a robot on their contacts. */
   readonly sensorless?: boolean;
+  /** The duration of a charge, if not an hour. */
+  readonly chargeMs?: number;
 }
 
 interface Logged {
@@ -45,14 +47,14 @@ export const bodyOf = (robot: Host) => robot.body as RobotBody;
 
 /** A swarm that has just been switched on, in which nobody needs a pad yet. `absent`: never switched on. */
 export function switchOn(options: YardOptions, absent: readonly string[] = []): Yard {
-  const { radio = 'lan', programs, sensorless, ...yard } = options;
+  const { radio = 'lan', programs, sensorless, chargeMs = BODIES.chargeMs, ...yard } = options;
   const passive = yard.guard === 'robots';
   const usual = timingOf(radio, { robots: yard.robots, passive, relayed: false });
   const timing = programs ? { ...usual, leaseMs: Math.max(usual.leaseMs, 30_000) } : usual;
   const stage = makeStage({
     ...yard,
     speed: 1,
-    bodies: BODIES,
+    bodies: { ...BODIES, chargeMs },
     radio: RADIO_PROFILES[radio],
     timing,
   });

@@ -50,6 +50,7 @@ export const ADMISSION: readonly Mutant[] = [
       ...only('freeze', 'delay', 'ambush', 'slow-member'),
       speed: 300,
     }),
+    knownSeed: 4,
   },
   {
     name: 'drift-ignored',
@@ -62,6 +63,7 @@ export const ADMISSION: readonly Mutant[] = [
       ...within(40, { ...PASSIVE, ...only('ambush', 'partition'), speed: 300 }),
       badClocks: true,
     },
+    knownSeed: 5,
   },
   {
     name: 'admit-of-another-attempt',
@@ -81,6 +83,7 @@ export const ADMISSION: readonly Mutant[] = [
     replace:
       'const all = new Set(this.attempts.flatMap((one) => one.admittedBy));\n    if (all.size < admissionQuorum(roster, pad)) return false;',
     hunt: within(40, { ...PASSIVE, ...only('loss', 'burst', 'flapping', 'one-way'), speed: 300 }),
+    knownSeed: 5,
   },
   {
     name: 'passive-pad-quorum-of-one',
@@ -124,6 +127,7 @@ export const ADMISSION: readonly Mutant[] = [
       speed: 300,
       forMs: 120_000,
     }),
+    knownSeed: 5,
   },
   {
     name: 'contact-ignored',

@@ -238,7 +238,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'Math.min(renewAfterMs(leaseMs, context.timing), maxGapMs)',
     replace: 'renewAfterMs(leaseMs, context.timing)',
     hunt: null,
-    test: ['test/sim/regressions.test.ts', 'a-round-trip'],
+    test: ['test/sim/regressions.campaign.test.ts', 'a-round-trip'],
   },
   {
     name: 'no-report-after-leaving',

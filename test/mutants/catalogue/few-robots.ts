@@ -89,7 +89,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     find: 'if (lostTurns >= MAX_LOST_TURNS &&',
     replace: 'if (false &&',
     hunt: null,
-    test: ['test/sim/regressions.test.ts', 'the-leader-hears-neither'],
+    test: ['test/sim/regressions.campaign.test.ts', 'the-leader-hears-neither'],
   },
   {
     name: 'new-pad-waits-for-a-leader',

@@ -73,6 +73,7 @@ export const LASTING: readonly Mutant[] = [
       speed: 30,
       forMs: 1_800_000,
     }),
+    knownSeed: 4,
   },
   {
     name: 'pad-out-of-reach-left-alone',

@@ -52,6 +52,7 @@ export const MEMBERS: readonly Mutant[] = [
     find: 'from !== context.self && !membership.isUpToDate(message.roster)',
     replace: 'from < 0',
     hunt: within(150, CHANGING),
+    knownSeed: 4,
   },
   {
     name: 'stale-majority-admits',
@@ -61,6 +62,7 @@ export const MEMBERS: readonly Mutant[] = [
     find: '(enter.roster ?? 0) !== version',
     replace: '(enter.roster ?? 0) < 0',
     hunt: within(100, TWO_LEAVE),
+    knownSeed: 52,
   },
   {
     name: 'visitors-are-counted',

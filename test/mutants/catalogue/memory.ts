@@ -37,6 +37,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'output.durable ? this.outbox.newestSave : 0',
     replace: '0 * this.outbox.newestSave',
     hunt: within(40, only('power-loss', 'partition')),
+    knownSeed: 8,
   },
   {
     name: 'frames-before-the-boot',

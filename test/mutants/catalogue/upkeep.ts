@@ -22,6 +22,7 @@ export const UPKEEP: readonly Mutant[] = [
     find: '    context.persist({ closures });\n',
     replace: '    context.durable = { ...context.durable, closures };\n',
     hunt: within(30, only('upkeep', 'crash')),
+    knownSeed: 9,
   },
   {
     name: 'appointed-beyond-the-vote',

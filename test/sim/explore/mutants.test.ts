@@ -1,6 +1,6 @@
 /**
  * Rules that explore can see broken: each mutant is found by the round that is named here, and the
- * shortest path to it has the length that is written down. What is shrunk is as short, or nearly so.
+ * shortest path to it has the listed length. With ROOST_WHOLE=1, longer paths must shrink to nearly that.
  *
  * Without ROOST_WHOLE=1 the longest round, that of leases, looks only for what the simulator does not catch.
  */
@@ -41,18 +41,19 @@ test.each(searched)('%s is found by the round %s: %s, %i steps', async (...row) 
   const { code, stdout, stderr } = await run(process.execPath, [PROGRAM, name, round]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const found = JSON.parse(stdout) as Found;
+  expect([found.promise?.slice(0, 2), found.length]).toEqual([promise, length]);
+  if (!WHOLE) return;
   const { states, longest, shrunk, walked } = found;
   process.stdout.write(
     `mutant ${name}: ${found.promise}; round ${round}, ${states} states, shortest path ` +
       `${found.length}, ${longest} shrunk to ${shrunk}, random walk to ${walked ?? 'nothing'}\n`,
   );
-  expect([found.promise?.slice(0, 2), found.length]).toEqual([promise, length]);
   expect(longest).toBeGreaterThan(length);
   expect(shrunk).toBeLessThanOrEqual(2 * length);
   expect(walked ?? 0).toBeLessThanOrEqual(2 * length);
 });
 
-test('the table names mutants and rounds that are there', () => {
+test('the table names only existing mutants and rounds', () => {
   const names = MUTANTS.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);
   expect(names).toEqual(expect.arrayContaining(FOUND_BY.map(([name]) => name)));

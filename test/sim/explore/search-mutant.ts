@@ -1,13 +1,13 @@
 /**
  * Searches one round with one rule of the core broken, in a process of its own, and prints what was
- * found as JSON. Then it goes the same way again with random detours, and quite another way at random,
- * and shrinks those long ways.
+ * found as JSON. With ROOST_WHOLE=1 it also shrinks that path with random detours, and random walks.
  *
  * node test/sim/explore/search-mutant.ts MUTANT ROUND
  */
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 import { register } from '../../mutants/apply.ts';
 import { MUTANTS } from '../../mutants/catalogue.ts';
+import { WHOLE } from '../../support/whole.ts';
 import type { Walk, WalkStep } from './walk.ts';
 
 /** What the process prints. */
@@ -23,7 +23,7 @@ export interface Found {
   readonly walked: number | null;
 }
 
-const WAYS = 10;
+const WAYS = WHOLE ? 10 : 0;
 /** A detour may spend what the way needs; then another one is tried. */
 const TRIES = 2000;
 

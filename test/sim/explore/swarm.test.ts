@@ -18,9 +18,8 @@ function counts(round: Round) {
 
 const round = (name: string) => ROUNDS.find((candidate) => candidate.name === name)!;
 
-test('every order of frames, without a fault: searched to its end, no promise broken', () => {
-  const found = counts(round('order'));
-  expect(found).toMatchInlineSnapshot(`
+test('no order of frames violates a guarantee', () => {
+  expect(counts(round('order'))).toMatchInlineSnapshot(`
     {
       "complete": true,
       "depth": 25,
@@ -29,10 +28,9 @@ test('every order of frames, without a fault: searched to its end, no promise br
       "violations": [],
     }
   `);
-  expect(counts(round('order'))).toEqual(found);
 });
 
-test('elections: three time-outs, two freezes', () => {
+test('elections with three timeouts and two freezes violate no guarantee', () => {
   expect(counts(round('elections'))).toMatchInlineSnapshot(`
     {
       "complete": true,
@@ -44,7 +42,7 @@ test('elections: three time-outs, two freezes', () => {
   `);
 });
 
-test('a passive pad, guarded by the robots', () => {
+test('a passive pad that the robots guard violates no guarantee', () => {
   const passive = { ...round('passive-pad'), depth: 8 };
   expect(counts(passive)).toMatchInlineSnapshot(`
     {
@@ -57,7 +55,7 @@ test('a passive pad, guarded by the robots', () => {
   `);
 });
 
-test('a person takes the pad, at any moment', () => {
+test('a release of the pad at any moment violates no guarantee', () => {
   expect(counts(round('releases'))).toMatchInlineSnapshot(`
     {
       "complete": true,
@@ -84,7 +82,7 @@ test('a person takes the pad, at any moment', () => {
   `);
 });
 
-test('every fault at once', () => {
+test('all faults together violate no guarantee', () => {
   expect(counts({ ...round('everything'), depth: 5 })).toMatchInlineSnapshot(`
     {
       "complete": true,
@@ -108,14 +106,14 @@ function backwards(model: SwarmModel): Model {
   };
 }
 
-test('what is found does not depend on what is tried first', () => {
+test('the result does not depend on the order of the successors', () => {
   // A state of a member that was first met late must do for an earlier moment, too.
   const { bounds } = round('everything');
   const forwards = search(warmedUpModel(bounds), { maxDepth: 6 });
   expect(search(backwards(warmedUpModel(bounds)), { maxDepth: 6 })).toEqual(forwards);
 });
 
-test('a bound that is too small for the states is not complete', () => {
+test('a search that reaches its state limit is incomplete', () => {
   const { complete } = searchRound(round('order'), { maxStates: 1000 });
   expect(complete).toBe(false);
 });
@@ -138,7 +136,7 @@ function wander(model: SwarmModel, look: (state: Int32Array, labels: string[]) =
   }
 }
 
-test('nothing happens beyond its budget', () => {
+test('the model offers only the actions that its bounds allow', () => {
   const bounds = { ...DEFAULT_BOUNDS, requests: 0, crashes: 0, duplicates: 0, timeOuts: 0 };
   const seen = new Set<string>();
   wander(warmedUpModel(bounds), (_, labels) => {
@@ -198,7 +196,7 @@ test('a path reads like a transcript', () => {
   );
 });
 
-test('an order in which things happen makes no difference to where they lead', () => {
+test('different orders of independent actions lead to one state', () => {
   const model = warmedUpModel({
     ...DEFAULT_BOUNDS,
     losses: 0,

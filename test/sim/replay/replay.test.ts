@@ -2,7 +2,15 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Member } from '../../../src/protocol/index.ts';
 import { ReplayGuard } from '../../../src/wire/guard.ts';
-import { replay, storm, traceOf } from './storms.ts';
+import { replay, traceOf as simulate, storm } from './storms.ts';
+
+const traces = new Map<number, readonly string[]>();
+
+/** Many tests start from the same trace, so each seed is simulated once. */
+function traceOf(seed: number): readonly string[] {
+  if (!traces.has(seed)) traces.set(seed, simulate(seed));
+  return traces.get(seed)!;
+}
 
 interface Fields {
   [field: string]: unknown;
@@ -35,7 +43,7 @@ afterEach(() => vi.restoreAllMocks());
 
 describe('the trace of a storm', () => {
   it('replays with top-ups, pad fit, jobs and a schedule', () => {
-    const lines = traceOf(3, 24_000, {
+    const lines = simulate(3, 24_000, {
       pads: 2,
       charging: { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 },
       fleet: { r1: { pads: [1] } },
@@ -50,7 +58,7 @@ describe('the trace of a storm', () => {
     expect(replay(lines).differences).toEqual([]);
   });
 
-  it.each([6, 18, 21, 22, 45])('is done again to the last output, seed %i', (seed) => {
+  it.each([6, 18, 21, 22, 45])('replays without a difference, seed %i', (seed) => {
     const lines = traceOf(seed);
     const { lives, steps, outputs, differences, members } = replay(lines);
     expect(differences).toEqual([]);
@@ -68,7 +76,7 @@ describe('the trace of a storm', () => {
     expect(steps + outputs + rest.length).toBe(lines.length);
   });
 
-  it('goes through JSON unharmed, and says the same when it is written late', () => {
+  it('survives JSON encoding, and no record changes after it is emitted', () => {
     const records: unknown[] = [];
     const lines: string[] = [];
     storm(32, 24_000, (record) => {
@@ -95,7 +103,7 @@ describe('the trace of a storm', () => {
     expect(each.reduce((sum, { steps }) => sum + steps, 0)).toBe(all.steps);
   });
 
-  it('may have records of the world in it', () => {
+  it('replays the same with records of the world in it', () => {
     const lines: string[] = [];
     storm(40, 24_000, (record) => lines.push(JSON.stringify(record)));
     const events = lines.map((line) => JSON.parse(line)).filter(({ from }) => from === 'world');
@@ -123,7 +131,7 @@ it('fields that an old trace lacks are replayed as unmeasured', () => {
 });
 
 describe('a difference', () => {
-  it('is told at the line of an output that was changed', () => {
+  it('is reported at the line of a changed output', () => {
     const { lines, number } = changed(
       traceOf(51),
       ({ event, kind }) => event === 'tx' && kind === 'request',
@@ -142,7 +150,7 @@ describe('a difference', () => {
   });
 
   it.each(['tx', 'timer', 'enter', 'persist', 'lease', 'own', 'command'])(
-    'is told where a %s has another number',
+    'is reported at a %s record with a changed field',
     (event) => {
       const fields: Fields = {
         tx: { bytes: 99 },
@@ -162,7 +170,7 @@ describe('a difference', () => {
     },
   );
 
-  it('is told at the place of an output that is not in the trace', () => {
+  it('is reported where an output is missing from the trace', () => {
     const lines = traceOf(51);
     const index = lines.findIndex((line) => JSON.parse(line).event === 'tx');
     const record = JSON.parse(lines[index]!);
@@ -174,7 +182,7 @@ describe('a difference', () => {
     expect(difference!.line).toBeGreaterThan(index);
   });
 
-  it('is told at an output that the code has not', () => {
+  it('is reported at a record that the code does not produce', () => {
     const lines = traceOf(51);
     const index = lines.findIndex((line) => JSON.parse(line).event === 'saved');
     const more = JSON.parse(lines[index]!);
@@ -189,7 +197,7 @@ describe('a difference', () => {
     expect(replay(odd).differences[0]).toMatchObject({ line: number, got: null });
   });
 
-  it('comes of another number in what the member was made of', () => {
+  it('results from a changed configuration', () => {
     const { lines } = changed(
       traceOf(51),
       ({ event, from }) => event === 'life' && from === 'r2',
@@ -201,7 +209,7 @@ describe('a difference', () => {
     expect(differences.map(({ member }) => member)).toEqual(['r2']);
   });
 
-  it('comes of code that lets repeated frames through', () => {
+  it('results from code that accepts replayed frames', () => {
     const lines = traceOf(32);
     const number = 1 + lines.findIndex((line) => JSON.parse(line).reason === 'replayed');
     expect(number).toBeGreaterThan(0);
@@ -220,7 +228,7 @@ describe('a difference', () => {
     });
   });
 
-  it('comes of code that fails', () => {
+  it('results from code that throws', () => {
     const lines = traceOf(51);
     const step = Member.prototype.step;
     vi.spyOn(Member.prototype, 'step').mockImplementation(function (this: Member, input, nowMs) {
@@ -236,7 +244,7 @@ describe('a difference', () => {
     );
   });
 
-  it('ends the replay of its life, and of no other', () => {
+  it('ends only the replay of its incarnation', () => {
     const lines = traceOf(45);
     const lives = lines.filter((line) => /"event":"life"/.test(line) && /"from":"r1"/.test(line));
     expect(lives.length).toBeGreaterThan(1);
@@ -252,21 +260,21 @@ describe('a difference', () => {
   });
 });
 
-describe('a member that was killed', () => {
-  it('did not come to write all that it did last', () => {
+describe('the trace of a killed member', () => {
+  it('replays when it is cut off at any record', () => {
     const lines = traceOf(51).filter((line) => JSON.parse(line).from === 'r2');
     // At any record, also in the middle of what followed from one input.
     for (let kept = 2; kept < 120; kept += 1)
       expect(replay(lines.slice(0, kept)).differences).toEqual([]);
   });
 
-  it('and started again goes on in the same trace', () => {
+  it('continues with its next incarnation', () => {
     const lines = traceOf(51).filter((line) => JSON.parse(line).from === 'r2');
     const twice = [...lines.slice(0, 57), ...lines];
     expect(replay(twice)).toMatchObject({ differences: [], lives: replay(lines).lives + 1 });
   });
 
-  it('by its owner has done all that it did, and more is a difference', () => {
+  it('must be complete if it ends with a closed record', () => {
     const all = traceOf(51);
     const { from } = JSON.parse(all.find((line) => JSON.parse(line).event === 'closed')!);
     const lines = all.filter((line) => JSON.parse(line).from === from);
