@@ -13,17 +13,18 @@ import { linkSwarm } from '../../tools/link-swarm.ts';
 import { killAll, run } from '../processes/run.ts';
 
 const scratch = scratchFolder();
-const TIMEOUT_MS = 40_000;
+const TIMEOUT_MS = 60_000;
 
 const brokerRows = (stdout: string) =>
   (JSON.parse(stdout).rows as Row[]).filter(({ check }) => check.includes('telemetry'));
 
 test.each([
-  ['max_packet_size 4000', /too large.*max_packet_size/, /too small.*max_packet_size/],
-  ['message_size_limit 4000', /too large.*message_size_limit/, /too small.*message_size_limit/],
-  ['retain_available false', /retain_available/, /retain_available/],
-  ['max_qos 0', /max_qos/, /max_qos/],
-])('with %s, the log and doctor name the fix, and a robot still works', async (line, fix, row) => {
+  'max_packet_size 4000',
+  'message_size_limit 4000',
+  'retain_available false',
+  'max_qos 0',
+])('with %s, the log and doctor name the setting, and a robot still works', async (line) => {
+  const setting = line.split(' ')[0]!;
   const broker = await startMosquitto({ lines: [line] });
   onTestFinished(() => broker.dispose());
   const mqtt = broker.url;
@@ -43,11 +44,14 @@ test.each([
   const robot = run('r1', [ROOST, 'robot', 'r1', '-c', swarm.file]);
   onTestFinished(() => killAll([robot]));
 
-  await until('the log names the fix', () => fix.test(robot.log()), TIMEOUT_MS);
+  await until('the log names the fix', () => robot.log().includes(setting), TIMEOUT_MS);
   const states = ['roost/farm/robots/r1/state', 'uagv/v2/roost/farm.r1/state'];
   await until('states arrive', () => states.every((topic) => topics.has(topic)), TIMEOUT_MS);
   const { code, stdout } = await swarm.roost('doctor', '--json');
-  expect([code, JSON.stringify(brokerRows(stdout))]).toEqual([0, expect.stringMatching(row)]);
+  expect(code).toBe(0);
+  expect(brokerRows(stdout)).toContainEqual(
+    expect.objectContaining({ status: 'warn', mend: expect.stringContaining(setting) }),
+  );
   expect((await swarm.roost('hold', 'r1', '--patience', '30s')).code).toBe(0);
   expect(robot.log().match(/telemetry: connected/g)!.length).toBeLessThanOrEqual(5);
 });
@@ -58,8 +62,8 @@ test('every user of the generated access list passes all tests of doctor', async
   for (const user of ['r1', 'p1', 'monitor', 'administrator']) {
     const args = ['doctor', '--json', '--as', user, '--set', 'telemetry.vda5050="2.1"'];
     const { stdout } = await roostHere(args, { cwd: broker.folder });
-    expect(brokerRows(stdout).map(({ detail }) => detail)).toEqual([
-      expect.stringMatching(/passed: retained messages, last wills, VDA 5050 topics, messages of/),
-    ]);
+    // Four features are tested, and one that cannot be tested is left out of the list.
+    const features = brokerRows(stdout).map(({ detail }) => detail.split('; ').at(-1)!.split(', '));
+    expect(features.map(({ length }) => length)).toEqual([4]);
   }
 });

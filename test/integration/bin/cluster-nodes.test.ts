@@ -7,6 +7,12 @@ import { NO_CREDENTIALS } from '../../../firmware/mqtt/index.ts';
 import { createTelemetry } from '../../../firmware/telemetry/telemetry.ts';
 import { abortUpdate } from '../../../tools/flash/ota/send-update.ts';
 import { roost } from '../../bin/run-roost.ts';
+import {
+  brokerError,
+  CONNECTION_REFUSED,
+  NO_CONNACK,
+  NOT_AUTHORIZED,
+} from '../../support/broker-error.ts';
 import { freePort } from '../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -67,13 +73,16 @@ test.concurrent('members and commands use the last node if only that one works',
       command(nodes, 'hold', 'r1'),
       command(nodes, 'member', 'remove', 'r2'),
       command(nodes, 'clean'),
-      abort(nodes).catch((error: Error) => error.message),
+      abort(nodes).catch((error: unknown) => error),
     ]);
     expect(JSON.parse(top.stdout).robots.r1).toMatchObject({ online: true, leader: 'r1' });
     expect(hold).toMatchObject({ code: 0, stderr: '' });
     expect(remove.stderr).toContain('not today');
-    expect(clean.stdout).toContain('cleared roost/orchard/robots/r9/state');
-    expect(update).toContain('r1 does not accept updates over MQTT');
+    expect(clean.stdout).toContain(' roost/orchard/robots/r9/state');
+    expect(update).toMatchObject({
+      kind: 'refused',
+      message: expect.stringContaining('update.publicKey'),
+    });
     expect(obeyed.filter((verb) => verb !== 'member')).toEqual(['hold']);
   } finally {
     await member.close();
@@ -90,10 +99,11 @@ test.concurrent('if no node works, the error names each one without secrets', as
   ]);
   expect(outcomes.map(({ code }) => code)).toEqual([4, 4, 4, 4, 4]);
   for (const message of [update, ...outcomes.map(({ stderr }) => stderr)]) {
-    for (const url of nodes) expect(message).toContain(url);
-    expect(message).toMatch(
-      /\(1\) cannot connect to.*\(2\) .*is not responding.*\(3\) .*refused the connection/,
+    const positions = [CONNECTION_REFUSED, NO_CONNACK, NOT_AUTHORIZED].map((error, index) =>
+      message.indexOf(brokerError(nodes[index]!, error)),
     );
+    expect(positions, message).not.toContain(-1);
+    expect(positions).toEqual(positions.toSorted((a, b) => a - b));
     expect(message).not.toContain('secret');
   }
 });

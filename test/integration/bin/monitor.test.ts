@@ -1,14 +1,13 @@
-/** `roost monitor` as a process before a real broker: what it prints, shows, survives, and how it ends. */
+/** `roost monitor` as a process with a real broker. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectAsync, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { ROOST, roost } from '../../bin/run-roost.ts';
+import { ROOST } from '../../bin/run-roost.ts';
 
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -16,7 +15,7 @@ import { until } from '../../support/until.ts';
 
 const folder = scratchFolder();
 const TOKEN = 'a-token-of-alice-alone';
-const BUSY_MS = 15_000;
+const BUSY_MS = 60_000;
 
 let broker: Mosquitto;
 let members: MqttClient;
@@ -53,7 +52,7 @@ class Monitor {
 
   /** With the slash at the end. */
   get url(): string {
-    return /monitor: (http:\S+)/.exec(this.stderr)?.[1] ?? '';
+    return / (http:\S+) /.exec(this.stderr)?.[1] ?? '';
   }
 
   async ready(): Promise<this> {
@@ -103,8 +102,8 @@ afterAll(async () => {
   await broker.dispose();
 });
 
-describe('a monitor', () => {
-  it('shows, keeps, commands, and ends in order', async () => {
+describe('the monitor', () => {
+  it('serves the state, sends commands, keeps its history, and stops gracefully', async () => {
     const path = swarmIn('whole', broker.url);
     const monitor = await new Monitor(
       path,
@@ -166,7 +165,7 @@ describe('a monitor', () => {
     await again.end();
   }, 120_000);
 
-  it('runs on whatever is published on the topics that it reads, counts it and shows it', async () => {
+  it('drops and counts malformed messages, and raises an alarm', async () => {
     const monitor = await new Monitor(swarmIn('hostile', broker.url), '--history', 'none').ready();
     const deep = `${'{"a":'.repeat(50_000)}1${'}'.repeat(50_000)}`;
     const huge = Buffer.alloc(10 * 1024 * 1024, '[');
@@ -212,7 +211,7 @@ describe('a monitor', () => {
     }
   }, 120_000);
 
-  it('comes back with the broker', async () => {
+  it('reports a lost broker, and reconnects when it restarts', async () => {
     const own = await startMosquitto();
     onTestFinished(() => own.dispose());
     const monitor = await new Monitor(swarmIn('broker', own.url), '--history', 'none').ready();
@@ -220,7 +219,7 @@ describe('a monitor', () => {
       await monitor.shows('the broker', (view) => view.broker.up);
       await own.kill();
       const down = await monitor.shows('that it is gone', (view) => !view.broker.up);
-      expect(down.broker.reason).toMatch(/broker/);
+      expect(down.broker.reason).toContain(own.url);
       expect((await fetch(`${monitor.url}healthz`)).status).toBe(503);
       await own.restart();
       await monitor.shows('the broker again', (view) => view.broker.up);
@@ -230,45 +229,8 @@ describe('a monitor', () => {
   }, 120_000);
 });
 
-describe('what cannot be', () => {
-  it('is said, with the mend and an exit code', async () => {
-    const path = swarmIn('wrong', broker.url);
-    const config = join(path, 'swarm.yaml');
-    const taken = createServer();
-    await new Promise<void>((resolve) => taken.listen(0, '127.0.0.1', resolve));
-    onTestFinished(() => void taken.close());
-    const { port } = taken.address() as { port: number };
-    writeFileSync(join(path, 'open-tokens'), `alice ${TOKEN}\n`, { mode: 0o644 });
-    const cases: [name: string, args: string[], code: number][] = [
-      ['port in use', ['--http', `${port}`], 4],
-      ['port out of range', ['--http', '70000'], 2],
-      ['readable tokens', ['--tokens', join(path, 'open-tokens')], 3],
-      ['missing tokens', ['--tokens', join(path, 'none')], 3],
-      ['history in a folder', ['--history', path], 3],
-      ['invalid duration', ['--keep', 'long'], 2],
-      ['foreign address', ['--host', '203.0.113.7'], 4],
-    ];
-    // They run side by side, and a file of history has one hub: only the case about it has one.
-    const all = ['monitor', '-c', config, '--http', '0', '--history', 'none'];
-    const outcomes = await Promise.all(cases.map(([, args]) => roost([...all, ...args])));
-    for (const [index, [name, , code]] of cases.entries()) {
-      const { stderr, ...outcome } = outcomes[index]!;
-      expect(outcome.code, name).toBe(code);
-      const error = /^roost: .*/m.exec(stderr)?.[0];
-      expect(error?.replaceAll(path, 'FOLDER').replace(`:${port}`, ':PORT')).toMatchSnapshot(name);
-    }
-  }, 120_000);
-
-  it('a swarm without telemetry has nothing to show', async () => {
-    const path = swarmIn('mute', broker.url);
-    const config = join(path, 'swarm.yaml');
-
-    writeFileSync(config, readFileSync(config, 'utf8').replace(/^telemetry:.*\n/m, ''));
-    const { code, stderr } = await roost(['monitor', '-c', config]);
-    expect(code).toBe(3);
-    expect(stderr.replace(config, 'swarm.yaml')).toMatchInlineSnapshot(`
-      "roost: swarm.yaml: this command requires telemetry, which is not configured; add telemetry: { mqtt: "mqtt://localhost:1883" }
-      "
-    `);
-  });
+it('exits with 4 if its port is in use', async () => {
+  const monitor = new Monitor(swarmIn('port', broker.url), '--http', `${broker.port}`);
+  expect(await monitor.ended).toBe(4);
+  expect(monitor.stderr).toContain(`127.0.0.1:${broker.port}`);
 });

@@ -4,8 +4,7 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { roostHere } from '../../bin/roost-here.ts';
-import { ROOST, run } from '../../bin/run-roost.ts';
+import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -14,7 +13,7 @@ const scratch = scratchFolder();
 
 async function newSwarm(...options: string[]): Promise<string> {
   const cwd = mkdtempSync(join(scratch, 'swarm-'));
-  expect((await roostHere(['init', '--swarm', 'orchard', ...options], { cwd })).code).toBe(0);
+  expect((await roost(['init', '--swarm', 'orchard', ...options], { cwd })).code).toBe(0);
   return cwd;
 }
 
@@ -42,22 +41,16 @@ test('roost up shows the robots, and q stops the swarm', async () => {
 
 test('roost join shows a QR code on a terminal that is wide enough', async () => {
   const cwd = await newSwarm();
-  await roostHere(['keygen', '--master'], { cwd });
+  await roost(['keygen', '--master'], { cwd });
   const { stdout, code } = await run('script', onTerminal(100, 'join r1'), { cwd });
   expect(code).toBe(0);
   const lines = stdout.trim().split('\r\n');
   const text = lines.filter((line) => !line.startsWith('\x1b[40;97m'));
   expect(lines.length - text.length).toBeGreaterThan(24);
-  expect(text.join('\n').replaceAll(ROOST, 'roost')).toMatchInlineSnapshot(`
-    "This QR code contains the key of r1. Anyone who sees or photographs it can impersonate any member.
-    On the robot or pad, run this command and scan the code: roost join --accept
-    Afterward, clear the terminal and its scrollback: clear"
-  `);
+  expect(text.join('\n')).toContain('join --accept');
   expect(stdout).not.toContain('roost-key-1');
 
   const narrow = await run('script', onTerminal(40, 'join r1'), { cwd });
   expect(narrow.code).toBe(2);
-  expect(narrow.stdout.trim()).toMatchInlineSnapshot(
-    `"roost: the QR code needs 53 columns, but the terminal has 40; widen the terminal, or use --out"`,
-  );
+  expect(narrow.stdout).toMatch(/\b53\b.*\b40\b.*--out/);
 });

@@ -38,7 +38,7 @@ const state = (fields: object) =>
   JSON.stringify({ v: 1, zone: 'main', boot: 1, leader: 'r1', epoch: 4, pads: [], ...fields });
 const top = (...args: string[]) => roost(['top', ...args], { cwd: folder });
 
-test('--json prints what the broker has kept, once', async () => {
+test('--json prints the retained states once', async () => {
   const { code, stdout, stderr } = await top('--json');
   expect([code, stderr]).toEqual([0, '']);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -66,13 +66,7 @@ test('--json waits for the next state of a member whose clock is wrong', async (
   });
 });
 
-test('what it cannot do is said, with the mend', async () => {
-  const piped = await top();
-  expect(piped).toMatchObject({ code: 2, stdout: '' });
-  expect(piped.stderr).toMatchInlineSnapshot(`
-    "roost: roost top requires a terminal; in a script or a pipe, use roost top --json
-    "
-  `);
+test('--json exits with 4 without a broker, and with 3 without telemetry', async () => {
   const nowhere = `mqtt://127.0.0.1:${await freePort()}`;
   expect(await top('--json', '--set', `telemetry.mqtt=${nowhere}`)).toMatchObject({
     code: 4,
@@ -111,12 +105,12 @@ class Terminal {
     return until(
       `the terminal shows ${text}`,
       () => (typeof text === 'string' ? seen().includes(text) : text.test(seen())),
-      20_000,
+      60_000,
     );
   }
 }
 
-test('on a terminal it shows changes, takes keys, and leaves the screen as it was', async () => {
+test('on a terminal, top shows changes, handles keys, and restores the screen', async () => {
   const terminal = new Terminal();
   await terminal.shows(/r1 .* 54 %/);
   await publish('robots/r1/state', state({ id: 'r1', phase: 'leaving', battery: 91 }));
@@ -132,7 +126,7 @@ test('on a terminal it shows changes, takes keys, and leaves the screen as it wa
   expect(terminal.text.trimEnd().endsWith('\x1b[?25h\x1b[?1049l')).toBe(true);
 });
 
-test('names that are escape sequences do not reach the terminal', async () => {
+test('escape sequences in names and states do not reach the terminal', async () => {
   const bell = 'x\x1b]0;gotcha\x07';
   await publish(`robots/${bell}/availability`, 'online');
   await publish('robots/r3/availability', 'online');

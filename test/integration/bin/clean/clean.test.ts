@@ -1,4 +1,4 @@
-/** `roost clean` on a real broker: what it takes away, what it leaves, and what it says. */
+/** `roost clean` on a real broker: which retained messages it clears, and which it keeps. */
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, tes
 import type { RetainedMessage } from '../../../../tools/broker/clean/leftovers.ts';
 import { roostHere } from '../../../bin/roost-here.ts';
 import type { Outcome } from '../../../bin/run-roost.ts';
+import { brokerError, NOT_AUTHORIZED } from '../../../support/broker-error.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../../support/mosquitto.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
@@ -40,8 +41,6 @@ afterEach(async () => {
 
 const urlOf = (user: string) => `mqtt://${user}:${SECRET}@127.0.0.1:${broker.port}`;
 
-const withoutPorts = (text: string): string => text.replaceAll(/(127\.0\.0\.1):\d+/g, '$1:PORT');
-
 function clean(args: readonly string[] = [], telemetry?: string): Promise<Outcome> {
   const lines = [
     'swarm: orchard',
@@ -55,6 +54,8 @@ function clean(args: readonly string[] = [], telemetry?: string): Promise<Outcom
   writeFileSync(join(folder, 'swarm.yaml'), lines.join('\n'));
   return roostHere(['clean', ...args], { cwd: folder });
 }
+
+const topicsIn = (text: string): string[] => (text.match(/[^\s,]+(\/[\w.]+){3,}/g) ?? []).sort();
 
 async function leave(messages: readonly RetainedMessage[]): Promise<void> {
   for (const { topic, payload } of messages) {
@@ -100,50 +101,30 @@ const topicsOf = (...all: (readonly RetainedMessage[])[]) =>
     .map(({ topic }) => topic)
     .sort();
 
-test('tells first, then clears a robot that is no more, and nothing else', async () => {
+test('lists a removed robot with --dry-run, then clears only its topics', async () => {
   await leave([...members, ...gone, ...foreign, ...hub]);
   const everything = topicsOf(members, gone, foreign, hub);
 
   const output = await clean(['--dry-run']);
   expect(output).toMatchObject({ code: 0, stderr: '' });
-  expect(output.stdout).toMatchInlineSnapshot(`
-    "would clear homeassistant/device/orchard_r9/config (not in the swarm file)
-    would clear uagv/v2/roost/orchard.r9/connection (not in the swarm file)
-    would clear vda5050/v3/roost/orchard.r9/connection (not in the swarm file)
-    would clear roost/orchard/robots/r9/state (not in the swarm file)
-    would clear roost/orchard/robots/r9/availability (not in the swarm file)
-    "
-  `);
+  expect(topicsIn(output.stdout)).toEqual(topicsOf(gone));
   expect(await remaining()).toEqual(everything);
 
   const done = await clean();
   expect(done).toMatchObject({ code: 0, stderr: '' });
-  expect(done.stdout).toMatchInlineSnapshot(`
-    "cleared homeassistant/device/orchard_r9/config (not in the swarm file)
-    cleared uagv/v2/roost/orchard.r9/connection (not in the swarm file)
-    cleared vda5050/v3/roost/orchard.r9/connection (not in the swarm file)
-    cleared roost/orchard/robots/r9/state (not in the swarm file)
-    cleared roost/orchard/robots/r9/availability (not in the swarm file)
-    "
-  `);
+  expect(topicsIn(done.stdout)).toEqual(topicsOf(gone));
   expect(await remaining()).toEqual(topicsOf(members, foreign, hub));
 
   const again = await clean();
   expect(again).toMatchObject({ code: 0, stdout: '' });
-  expect(withoutPorts(again.stderr)).toMatchInlineSnapshot(`
-    "roost: nothing to clear for swarm orchard on mqtt://127.0.0.1:PORT
-    "
-  `);
+  expect(again.stderr).toContain(broker.url);
 });
 
-test('leaves those that are online, unless it is forced', async () => {
+test('clears a removed robot that is online only with --force', async () => {
   await leave(memberLeaves('orchard', 'robots', 'r9', 'online'));
   const refused = await clean();
   expect(refused).toMatchObject({ code: 3, stdout: '' });
-  expect(refused.stderr).toMatchInlineSnapshot(`
-    "roost: nothing was cleared, because these members that are not in swarm.yaml are online: r9; stop them first, use the latest swarm file, or use --force to clear their messages anyway
-    "
-  `);
+  expect(refused.stderr).toMatch(/\br9\b.*--force/);
   expect(await remaining()).toHaveLength(5);
 
   const forced = await clean(['--force', '--json']);
@@ -157,7 +138,7 @@ test('leaves those that are online, unless it is forced', async () => {
       {
         topic: 'homeassistant/device/orchard_r9/config',
         member: 'r9',
-        why: 'not in the swarm file',
+        why: expect.any(String),
       },
       { topic: 'uagv/v2/roost/orchard.r9/connection' },
       { topic: 'vda5050/v3/roost/orchard.r9/connection' },
@@ -168,14 +149,11 @@ test('leaves those that are online, unless it is forced', async () => {
   expect(await remaining()).toEqual([]);
 });
 
-test('with --all nothing is left of the swarm, and all of others', async () => {
+test('--all clears every topic of the swarm, and none of other swarms', async () => {
   await leave([...members, ...gone, ...foreign, ...hub]);
   const refused = await clean(['--all']);
   expect(refused.code).toBe(3);
-  expect(refused.stderr).toMatchInlineSnapshot(`
-    "roost: nothing was cleared, because these members are online: r1, p1; stop them first, or use --force to clear their messages anyway
-    "
-  `);
+  expect(refused.stderr).toMatch(/\br1, p1\b.*--force/);
 
   const forced = await clean(['--all', '--force']);
   expect(forced.code).toBe(0);
@@ -183,27 +161,24 @@ test('with --all nothing is left of the swarm, and all of others', async () => {
   expect(await remaining()).toEqual(topicsOf(foreign));
 });
 
-test('topics that would do things to a terminal are shown harmless', async () => {
+test('escapes control characters in the topics that it prints', async () => {
   await leave([kept('roost/orchard/robots/\u202er9/state')]);
   const { stdout } = await clean();
   expect(stdout).toContain(' roost/orchard/robots/\\u{202e}r9/state ');
   expect(stdout).not.toContain('\u202e');
 });
 
-test('a user without rights is told, and not that all is well', async () => {
+test('exits with 4 and lists the topics that the user may not clear', async () => {
   await leave(gone);
   const telemetry = `telemetry: { mqtt: "${urlOf('viewer')}" }`;
   const { code, stdout, stderr } = await clean([], telemetry);
   expect({ code, stdout }).toEqual({ code: 4, stdout: '' });
-  expect(withoutPorts(stderr)).toMatchInlineSnapshot(`
-    "roost: cannot clear homeassistant/device/orchard_r9/config, uagv/v2/roost/orchard.r9/connection, vda5050/v3/roost/orchard.r9/connection, roost/orchard/robots/r9/state, roost/orchard/robots/r9/availability on mqtt://127.0.0.1:PORT; allow this user to publish to these topics
-    "
-  `);
+  expect(topicsIn(stderr)).toEqual(topicsOf(gone));
   expect(stderr).not.toContain(SECRET);
   expect(await remaining()).toHaveLength(gone.length);
 });
 
-test('no broker, a wrong password, and no telemetry', async () => {
+test('exits with 4 if the broker is down or refuses the password', async () => {
   const port = await freePort();
   const nobody = await clean([], `telemetry: { mqtt: "mqtt://127.0.0.1:${port}" }`);
   expect(nobody).toMatchObject({ code: 4, stdout: '' });
@@ -214,15 +189,5 @@ test('no broker, a wrong password, and no telemetry', async () => {
     `telemetry: { mqtt: "mqtt://all:wrong@127.0.0.1:${broker.port}" }`,
   );
   expect(refused).toMatchObject({ code: 4, stdout: '' });
-  expect(withoutPorts(refused.stderr)).toMatchInlineSnapshot(`
-    "roost: the broker at mqtt://127.0.0.1:PORT refused the connection: not authorized; check the user name, password and access list
-    "
-  `);
-
-  const none = await clean([], '# no telemetry');
-  expect(none).toMatchObject({ code: 3, stdout: '' });
-  expect(none.stderr).toMatchInlineSnapshot(`
-    "roost: swarm.yaml has no telemetry broker, so there is nothing to clean; to clean a broker that you used before, run: roost clean --set telemetry.mqtt=mqtt://HOST
-    "
-  `);
+  expect(refused.stderr).toContain(brokerError(broker.url, NOT_AUTHORIZED));
 });

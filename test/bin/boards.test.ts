@@ -3,10 +3,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { shippedBoardFile } from '../../../firmware/config/default-boards.ts';
-import { roostHere } from '../../bin/roost-here.ts';
-import type { Outcome } from '../../bin/run-roost.ts';
-import { scratchFolder } from '../../support/scratch.ts';
+import { shippedBoardFile } from '../../firmware/config/default-boards.ts';
+import { scratchFolder } from '../support/scratch.ts';
+import { roostHere } from './roost-here.ts';
+import type { Outcome } from './run-roost.ts';
 
 const folder = scratchFolder();
 let count = 0;
@@ -23,7 +23,7 @@ const shown = ({ code, stdout, stderr }: Outcome) =>
   `\n${stdout}${stderr}exit ${code}\n`.replaceAll(`${cwd}/`, '');
 
 describe('init', () => {
-  test('writes a board file for each member, for its own calibration', async () => {
+  test('writes a separate board file for each member', async () => {
     const outcome = await here('init', 'orchard', '--board', 'uno', '--robots', '2');
     expect(outcome.stderr).toMatchInlineSnapshot(`
       "roost: wrote orchard/swarm.yaml, orchard/swarm.schema.json, orchard/swarm.key, orchard/boards/r1.yaml, orchard/boards/r2.yaml, orchard/boards/board-robot.schema.json, orchard/boards/p1.yaml, orchard/boards/board-pad.schema.json, orchard/.gitignore
@@ -65,7 +65,7 @@ describe('init', () => {
     `);
   });
 
-  test('for a Raspberry Pi', async () => {
+  test('--board pi writes Raspberry Pi board files', async () => {
     await here('init', '.', '--swarm', 'grove', '--board', 'pi', '--robots', '1');
     expect(shown(await here('check'))).toMatchInlineSnapshot(`
       "
@@ -90,7 +90,7 @@ describe('init', () => {
     `);
   });
 
-  test('bare contacts have no board', async () => {
+  test('writes no board file for a pad without a controller', async () => {
     await here('init', '.', '--swarm', 'grove', '--board', 'uno-ina219', '--guard', 'robots');
     expect(readdirSync(join(cwd, 'boards')).sort()).toEqual([
       'board-robot.schema.json',
@@ -103,7 +103,7 @@ describe('init', () => {
     expect(stdout).toContain('  board p1   simulated\n');
   });
 
-  test('writes nothing where a board file stands in the way', async () => {
+  test('writes nothing if a board file already exists', async () => {
     mkdirSync(join(cwd, 'boards'));
     writeFileSync(join(cwd, 'boards/r1.yaml'), 'mine');
     const outcome = await here('init', '.', '--swarm', 'grove', '--board', 'uno');
@@ -122,7 +122,7 @@ describe('check', () => {
   beforeEach(() => here('init', '.', '--swarm', 'grove', '--robots', '1'));
   const usual = 'robots.r1.board={ johnny-five: firmata, port: /dev/roost-%id }';
 
-  test('names the usual wiring', async () => {
+  test('names the default wiring of a board without a file', async () => {
     const { stdout } = await here('check', '--set', usual);
     expect(stdout.match(/^ +board .*/gm)).toMatchInlineSnapshot(`
       [
@@ -132,7 +132,7 @@ describe('check', () => {
     `);
   });
 
-  test('--json has the whole board, and the warnings', async () => {
+  test('--json includes the resolved board and the warnings', async () => {
     const { code, stdout } = await here('check', '--json', '--set', usual);
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -151,7 +151,7 @@ describe('check', () => {
     });
   });
 
-  test('tells what is wrong in a board file', async () => {
+  test('reports the location of an error in a board file', async () => {
     const text = readFileSync(shippedBoardFile('robot-uno.yaml'), 'utf8');
     writeFileSync(join(cwd, 'r1.yaml'), text.replace('pwm: D5', 'pwm: D8'));
     const set = 'robots.r1.board={ johnny-five: firmata, port: /dev/x, file: r1.yaml }';
