@@ -2,7 +2,6 @@
 
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { useOfAttempt } from '../../../src/protocol/index.ts';
 import { RELEASES, type Release } from '../../released/releases.ts';
@@ -11,7 +10,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import type { TraceLine } from './judge.ts';
 import { run } from './run.ts';
-import { type Launch, roost, type Swarm, withSwarm } from './swarm.ts';
+import { type Launch, monoMs, PATIENT, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const scratch = scratchFolder();
 
@@ -41,10 +40,14 @@ const isDockedRenewal = ({ event, until, mono }: TraceLine) =>
 /** Makes a robot the leader, and waits until everybody was served under it. */
 async function lead(swarm: Swarm, robot: string): Promise<void> {
   const client = await swarm.connect();
+  let [nextCommandMs, pauseMs] = [0, 500];
   const isLeader = async () => {
     if (swarm.leader() === robot) return true;
+    if (monoMs() < nextCommandMs) return false;
+    // Each command restarts the election, so a slow machine needs ever longer pauses to finish one.
     await client.publishAsync(`roost/processes/robots/${robot}/cmd/lead`, '{}');
-    await sleep(500);
+    nextCommandMs = monoMs() + pauseMs;
+    pauseMs = Math.min(1.5 * pauseMs, 15_000);
     return false;
   };
   // On a busy machine another robot may take the lead meanwhile.
@@ -157,7 +160,7 @@ test.concurrent.each(CASES)(
       tireless: ['r2', 'r3'],
       traceFrames: true,
     };
-    await withSwarm({ ...options, timing: 'lan', launch }, async (swarm) => {
+    await withSwarm({ ...options, timing: PATIENT, launch }, async (swarm) => {
       const at = (name: string): string => join(swarm.folder, name);
       const motors = readFileSync(join(import.meta.dirname, '../../../examples/motors.py'), 'utf8');
       writeFileSync(at('motors.py'), motors.replace('else -2', 'else 0'));
