@@ -87,7 +87,7 @@ describe('a member at a new address that no name points to', () => {
   });
 
   test.each([
-    ['at the same time', false],
+    ['simultaneously', false],
     ['and restarts', true],
   ])('is introduced to a member that moves %s', async (_, restarts) => {
     await withRunning({}, async (swarm, network) => {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { VdaVersion } from '../../../../firmware/config/swarm-config.ts';
 import { dialectOf } from '../../../../firmware/telemetry/vda5050/dialect.ts';
 import { vdaTopics } from '../../../../firmware/telemetry/vda5050/topics.ts';
+import { isCampaign, sample } from '../../../support/campaign.ts';
 import { Operator } from '../../member/operator.ts';
 import { MINUTE_MS, SECOND_MS, type VirtualSwarm, withSwarm } from '../../member/virtual-swarm.ts';
 import { actionsMessage } from './fleet-tool.ts';
@@ -15,8 +16,13 @@ function fleetTool(swarm: VirtualSwarm, version: VdaVersion) {
   const topics = vdaTopics(version, 'virtual', 'r2', 'agv-%id');
   const operator = new Operator(swarm, [topics.state]);
   const link = swarm.broker.openLink('tool', {
-    ...{ url: '', clientName: 'tool', backlogBytes: 0, topics: [] },
-    ...{ onUp() {}, onDown() {}, onMessage() {} },
+    url: '',
+    clientName: 'tool',
+    backlogBytes: 0,
+    topics: [],
+    onUp() {},
+    onDown() {},
+    onMessage() {},
   });
   const statuses = () => {
     const state = operator.json<State>(topics.state).at(-1);
@@ -39,10 +45,12 @@ function fleetTool(swarm: VirtualSwarm, version: VdaVersion) {
   };
 }
 
-describe.each([
-  ['2.1', 'directly', false],
-  ['3.0', 'behind a gateway', true],
-] as const)('VDA 5050 %s, %s', (version, _, serial) => {
+describe.each(
+  sample([
+    ['2.1', 'directly', false],
+    ['3.0', 'behind a gateway', true],
+  ] as const),
+)('VDA 5050 %s, %s', (version, _, serial) => {
   /** At 30 %, r1 occupies the pad; at 90 % the pad stays free. */
   function scenario(
     batteries: readonly [r1: number, r2: number],
@@ -79,19 +87,21 @@ describe.each([
     });
   });
 
-  test('a robot that is docking turns back even with a low battery, and asks again', async () => {
-    await scenario([90, 30], async (swarm, tool) => {
-      await tool.sees('approaching');
-      const since = swarm.mark();
-      tool.send({ stop: 'stopCharging' });
-      await tool.ended('stop');
-      expect(swarm.lines({ from: 'r2', event: 'exit' }, since)).toMatchObject([
-        { reason: 'released' },
-      ]);
-      expect(tool.statuses()).toEqual({ stop: 'FINISHED' });
-      await swarm.nextCharge(['r2']);
+  // This one runs through a whole charge.
+  if (isCampaign())
+    test('a robot that is docking turns back even with a low battery, and asks again', async () => {
+      await scenario([90, 30], async (swarm, tool) => {
+        await tool.sees('approaching');
+        const since = swarm.mark();
+        tool.send({ stop: 'stopCharging' });
+        await tool.ended('stop');
+        expect(swarm.lines({ from: 'r2', event: 'exit' }, since)).toMatchObject([
+          { reason: 'released' },
+        ]);
+        expect(tool.statuses()).toEqual({ stop: 'FINISHED' });
+        await swarm.line({ from: 'r2', phase: 'charging' }, since);
+      });
     });
-  });
 
   test('a robot that is waiting with a low battery keeps its turn', async () => {
     await scenario([30, 30], async (swarm, tool) => {

@@ -1,0 +1,1 @@
+import './stop-charging.test.ts';
