@@ -4,8 +4,11 @@ import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { plainLine } from '../../../bin/commands/up/plain-lines.ts';
+import type { Row } from '../../../tools/doctor/row.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST } from '../../bin/run-roost.ts';
+import { record } from '../../firmware/telemetry/reports/stage.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
@@ -14,7 +17,13 @@ const TIMEOUT_MS = 120_000;
 const cwd = scratchFolder();
 const roost = (...args: string[]) => roostHere(args, { cwd });
 
-test('init, up, doctor and rotate work over UDP alone', { timeout: 2 * TIMEOUT_MS }, async () => {
+/** The line that `up` prints when a robot is admitted, without its time. */
+const admissionOf = (from: string): string =>
+  plainLine({ ...record('enter', { pad: 'p1' }), from }, undefined)!.replace(/^\S+|\n/g, '');
+
+test('init, up, doctor and rotate work over UDP without a broker', {
+  timeout: 2 * TIMEOUT_MS,
+}, async () => {
   await roost('init', '--swarm', 'farm', '--radio', 'udp', '--speed', '1000');
   const file = join(cwd, 'swarm.yaml');
   let text = readFileSync(file, 'utf8').replace('./swarm.key', '"./%id.key"');
@@ -39,22 +48,23 @@ test('init, up, doctor and rotate work over UDP alone', { timeout: 2 * TIMEOUT_M
     });
   await until(
     'two robots charge',
-    () => ['r1', 'r2'].every((id) => output.includes(`${id} is cleared to charge`)),
+    () => ['r1', 'r2'].every((id) => output.includes(admissionOf(id))),
     TIMEOUT_MS,
   );
   expect(output).not.toMatch(/broker|warning/);
-  expect((await fetch(/monitor: (http:[^#]*)/.exec(output)![1]!)).status).toBe(200);
+  expect((await fetch(/ (http:[^#]*)/.exec(output)![1]!)).status).toBe(200);
 
-  const radioRow = async () =>
-    /^\w+ +radio .*/m.exec((await roost('doctor', '--as', 'r3')).stdout)![0];
-  expect(await radioRow()).toMatch(
-    /^ok .* free for r3; .*listening: r1, r2, p1; received a frame from \w+$/,
-  );
+  const rows: Row[] = JSON.parse((await roost('doctor', '--as', 'r3', '--json')).stdout).rows;
+  // The last ID is the member from which a frame was received.
+  expect(rows.find(({ check }) => check === 'radio')).toMatchObject({
+    status: 'ok',
+    detail: expect.stringMatching(/\br3\b.*\br1, r2, p1\b.*\b(r1|r2|p1)$/),
+  });
 
   const rotated = await roost('rotate', '--without', 'r3', '--json');
   expect(JSON.parse(rotated.stdout)).toMatchObject({ key: 2, missing: ['r3'] });
 
   up.kill('SIGINT');
+  // Two robots on one pad would make this 6.
   expect(await ended).toBe(0);
-  expect(output).toContain('never two robots on a pad at the same time');
 });
