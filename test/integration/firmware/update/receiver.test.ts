@@ -16,9 +16,6 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { signAbort } from '../../../../firmware/update/order.ts';
 import { newReleaseKeyText } from '../../../../firmware/update/signature.ts';
 import { Chance } from '../../../../sim/world/chance.ts';
-import { scratchFolder } from '../../../support/scratch.ts';
-import { SEED } from '../../../support/seed.ts';
-import { until } from '../../../support/until.ts';
 import {
   KEY,
   makeMember,
@@ -33,6 +30,9 @@ import {
   writeProgram,
   writeRelease,
 } from '../../../firmware/update/stage.ts';
+import { scratchFolder } from '../../../support/scratch.ts';
+import { SEED } from '../../../support/seed.ts';
+import { until } from '../../../support/until.ts';
 
 const scratch = scratchFolder();
 const random = new Chance(SEED, 'update');
