@@ -103,7 +103,7 @@ test.concurrent.each(CASES)(
     const formerLease = hasDockedLease(release) ? lease : [];
     const launch: Launch = (id, args) =>
       isFormer.has(id) ? former(id, [...args, ...formerLease]) : roost(id, [...args, ...lease]);
-    const options = { name: 'releases', guard, speed: 3000, telemetry: true };
+    const options = { name: 'releases', guard, speed: 3000, telemetry: true, traceFrames: true };
     await withSwarm({ ...options, launch, timeoutMs: 585_000 }, async (swarm) => {
       const allServed = (robots = swarm.busy) => swarm.entries(1, robots);
       const acceptor = guard === 'controller' ? 'p1' : 'r4';
