@@ -3,9 +3,12 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'esbuild';
 import { until } from '../support/until.ts';
 import { packed } from './packed.ts';
+import { HABITS, type HabitName } from './programs/sloppy.ts';
+import { chargeOnce } from './sloppy-swarms.ts';
 import { startUserSwarm, USER_SWARMS, type UserSwarmKind } from './user-swarms.ts';
 
 export interface Recording {
@@ -46,6 +49,17 @@ export async function recordUpdateCheck({ checkout, out }: Recording): Promise<v
 export async function recordTypes({ checkout, out }: Recording): Promise<void> {
   const { packageTypes } = await import(join(checkout, 'scripts/package/types.ts'));
   writeFileSync(join(out, 'index.d.ts.br'), packed(await packageTypes()));
+}
+
+/** What disturbs the charge of each sloppy program. */
+export async function recordSloppyPrograms({ checkout, out, scratch }: Recording): Promise<void> {
+  const runs = (Object.keys(HABITS) as HabitName[]).map(async (habit, index) => {
+    // Simultaneous starts would delay the programs' replies.
+    await sleep(index * 3000);
+    return [habit, await chargeOnce(join(checkout, 'bin/roost'), habit, join(scratch, habit))];
+  });
+  const disturbances = Object.fromEntries(await Promise.all(runs));
+  writeFileSync(join(out, 'sloppy.json'), `${JSON.stringify(disturbances, null, 2)}\n`);
 }
 
 /** What user programs observe, and the state after a power cut while r1 is docked and r2 is not. */

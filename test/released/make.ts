@@ -28,7 +28,13 @@ import { startMosquitto } from '../support/mosquitto.ts';
 import { until } from '../support/until.ts';
 import { bundleMember } from './bundle-member.ts';
 import { framesOf } from './frames.ts';
-import { recordNames, recordTypes, recordUpdateCheck, recordUserSwarms } from './make-parts.ts';
+import {
+  recordNames,
+  recordSloppyPrograms,
+  recordTypes,
+  recordUpdateCheck,
+  recordUserSwarms,
+} from './make-parts.ts';
 import { packed } from './packed.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -275,6 +281,7 @@ const PARTS: Readonly<Record<string, () => unknown>> = {
   flock,
   types: () => recordTypes(recording),
   'user-swarms': () => recordUserSwarms(recording),
+  'sloppy-programs': () => recordSloppyPrograms(recording),
   setups: () =>
     execFileSync(process.execPath, [join(import.meta.dirname, 'setups-record.ts'), release, name]),
 };

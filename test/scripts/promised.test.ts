@@ -17,6 +17,17 @@ test.each(RELEASES.filter(({ has }) => has('promised.txt.br')))(
   },
 );
 
+// Programs may already use any other name for their own data (docs/inside/code.md).
+test('a report key that 0.3.0 did not have starts with the reserved prefix', () => {
+  const released = RELEASES.find(({ name }) => name === '0.3.0')!.unpacked('promised.txt.br');
+  const keysOf = (lines: readonly string[]) =>
+    lines.flatMap((line) => /^report of a \w+ program: \w+/.exec(line) ?? []);
+  const before = keysOf(released.toString().split('\n'));
+  expect(before).toContain('report of a robot program: paused');
+  const added = keysOf(readList()).filter((key) => !before.includes(key));
+  expect(added.filter((key) => !/: roost[A-Z]/.test(key))).toEqual([]);
+});
+
 test('a difference names the lines and the fix', () => {
   const differences = { removed: ['roost up --for VALUE'], unlisted: ['roost down'] };
   expect(describeDifferences(differences)).toMatchInlineSnapshot(`
