@@ -1,7 +1,4 @@
-/**
- * A swarm as `roost init --board program` writes it, over Mosquitto.
- * test/yard/outage.test.ts covers longer outages in virtual time.
- */
+/** A swarm as `roost init --board program` writes it, with its default timing, over Mosquitto. */
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,10 +11,8 @@ import { type Swarm, withSwarm } from './swarm.ts';
 
 const SWARM = 'yard';
 const LEASE_MS = 30_000;
-/** Half the default, because a new pad waits this long before it admits a robot. */
-const DOCKED_LEASE_MS = 90_000;
-/** Only the docked lease outlasts it. */
-const OUTAGE_MS = LEASE_MS + 2000;
+const DOCKED_LEASE_MS = 180_000;
+const OUTAGE_MS = 60_000;
 /** While this file exists the battery stays below `chargeTo`, so the charge outlasts the outage on any machine. */
 const UNFINISHED = 'unfinished';
 
@@ -28,13 +23,13 @@ async function init(swarm: Swarm): Promise<void> {
   expect((await roost(argv, { cwd: swarm.folder })).code).toBe(0);
 }
 
-/** The example's battery fills in seconds. This one takes half a minute, and hardly drains. */
+/** The example's battery fills in seconds. This one takes a minute, and hardly drains. */
 function slowDownBattery(folder: string, percent: number): void {
   const file = join(folder, 'motors.py');
   const changes = [
     ['import time', 'import os\nimport time'],
     ['50.0, time', `${percent}.0, time`],
-    ['20 if at == 1.0 else -2', '2 if at == 1.0 else -0.01'],
+    ['20 if at == 1.0 else -2', '1 if at == 1.0 else -0.01'],
     ['min(100.0,', `min(85.0 if os.path.exists("${UNFINISHED}") else 100.0,`],
   ] as const;
   let text = readFileSync(file, 'utf8');
@@ -54,8 +49,7 @@ test.concurrent('one of three robots docks, stays through an outage of the broke
   await withSwarm({ name: 'first-charge', robots: 3, timeoutMs: 585_000 }, async (swarm) => {
     await init(swarm);
     slowDownBattery(swarm.folder, 30);
-    for (const id of ['p1', 'r1'])
-      swarm.start(id, { set: [`timing.dockedLeaseMs=${DOCKED_LEASE_MS}`] });
+    swarm.startAll(['p1', 'r1']);
     // The pad's disk is empty, and two robots cannot confirm that they hold no lease.
     const isStarting = (line: TraceLine) => is('waiting')(line) && line.reason === 'pad-starting';
     await swarm.line('r1 reports why it waits', isStarting, 0);
