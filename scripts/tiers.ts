@@ -61,8 +61,8 @@ export const GROUPS: readonly Group[] = [
     options: {
       include: ['test/integration/**/*.test.ts'],
       exclude: PROCESSES,
-      env: FROM_SOURCES,
       testTimeout: 120_000,
+      isolate: false,
       maxWorkers: 5,
     },
   },
@@ -101,7 +101,7 @@ export const GROUPS: readonly Group[] = [
     tier: 'system',
     order: 5,
     inBackground: true,
-    options: { include: CAMPAIGNS, testTimeout: 1_800_000, maxWorkers: 1 },
+    options: { include: CAMPAIGNS, testTimeout: 1_800_000, isolate: false, maxWorkers: 2 },
   },
   {
     name: 'nightly',

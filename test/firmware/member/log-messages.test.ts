@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { linkConnectedText, stopOverdueText } from '../../../firmware/member/member.ts';
 import { fullText } from '../../../firmware/member/slots/acquire-slot.ts';
 import { checkStoredMembers, withListedMembers } from '../../../firmware/member/stored-members.ts';
-import { freshDurable } from '../../../src/protocol/durable.ts';
+import { freshDurable } from '../../../src/protocol/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../../tools/link-swarm.ts';
 

@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readPadLine, readRobotLine } from '../../../hardware/program/read-report.ts';
+import { anyCharacter } from '../../support/any-character.ts';
 
 const read = (line: string) => {
   const reading = readRobotLine(line);
@@ -116,7 +117,7 @@ test('text stays untouched when the rest of the line needs repair', () => {
     ':1,5}',
   );
   const text = fc
-    .array(fc.oneof(pieces, fc.string({ unit: 'binary' })))
+    .array(fc.oneof(pieces, fc.string({ unit: anyCharacter })))
     .map((all) => `x${all.join('')}`);
   fc.assert(
     fc.property(text, (fault) => {

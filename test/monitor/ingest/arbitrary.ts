@@ -1,5 +1,6 @@
 /** States that are right in most fields and anything at all in some. */
 import fc from 'fast-check';
+import { anyCharacter } from '../../support/any-character.ts';
 
 const id = fc.constantFrom('r1', 'r2', 'p1', 'p2');
 const wild = fc.oneof(fc.jsonValue(), fc.constantFrom('__proto__', '\u202e<b>', 1e308, -0, [], {}));
@@ -30,8 +31,8 @@ export const arbitraryState: fc.Arbitrary<object> = fc.record(
     mono: mostly(fc.nat()),
     phase: mostly(fc.constantFrom('working', 'waiting', 'charging')),
     battery: mostly(fc.option(fc.integer({ min: -5, max: 105 }))),
-    fault: mostly(fc.option(fc.string({ unit: 'binary' }))),
-    alarm: mostly(fc.option(fc.string({ unit: 'binary' }))),
+    fault: mostly(fc.option(fc.string({ unit: anyCharacter }))),
+    alarm: mostly(fc.option(fc.string({ unit: anyCharacter }))),
     held: mostly(fc.boolean()),
     waking: mostly(fc.boolean()),
     waiting: mostly(

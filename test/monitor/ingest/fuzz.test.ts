@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import type { Telemetry } from '../../../monitor/view/telemetry.ts';
+import { anyCharacter } from '../../support/any-character.ts';
 import { arbitraryState } from './arbitrary.ts';
 
 const RUNS = 500;
@@ -15,7 +16,7 @@ const anyTopic = fc.oneof(
       fc.constantFrom('robots', 'pads', 'hub'),
       fc.oneof(
         fc.constantFrom('r1', '__proto__', '..', '+', '#', ''),
-        fc.string({ unit: 'binary' }),
+        fc.string({ unit: anyCharacter }),
       ),
       fc.constantFrom('state', 'event', 'availability', 'cmd/charge'),
     )

@@ -9,6 +9,7 @@ import { commandTarget } from '../../../monitor/notify/command-hook.ts';
 import { createNotification } from '../../../monitor/notify/notification.ts';
 import { webhookTarget } from '../../../monitor/notify/webhook.ts';
 import type { AlarmGroup } from '../../../monitor/view/alarm-groups.ts';
+import { anyCharacter } from '../../support/any-character.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { SEED } from '../../support/seed.ts';
@@ -47,7 +48,7 @@ describe('a notification', () => {
 
   it('stays within the limits of ntfy and Discord, whatever the alarms say', () => {
     const text = fc
-      .tuple(fc.string({ unit: 'binary' }), fc.constantFrom(1, 300))
+      .tuple(fc.string({ unit: anyCharacter }), fc.constantFrom(1, 300))
       .map(([unit, times]) => unit.repeat(times));
     const count = fc.integer({ min: 1, max: 40 });
     const property = fc.property(text, count, (text, length) => {

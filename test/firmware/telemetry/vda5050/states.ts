@@ -1,6 +1,7 @@
 /** States as a robot shows them (docs/reference/mqtt.md), and such as nobody should show. */
 
 import fc from 'fast-check';
+import { anyCharacter } from '../../../support/any-character.ts';
 
 export const PHASES = [
   'working',
@@ -37,12 +38,12 @@ export function robotState(changes: object = {}): object {
 const odd = fc.oneof(
   fc.constant(undefined),
   fc.anything({ maxDepth: 2 }),
-  fc.string({ unit: 'binary', maxLength: 700 }),
+  fc.string({ unit: anyCharacter, maxLength: 700 }),
   fc.constant('\ud800<script>'),
   fc.double(),
 );
-const text = fc.option(fc.string({ unit: 'binary', maxLength: 700 }));
-const name = fc.oneof(fc.constantFrom('r1', 'r2', 'r3'), fc.string({ unit: 'binary' }));
+const text = fc.option(fc.string({ unit: anyCharacter, maxLength: 700 }));
+const name = fc.oneof(fc.constantFrom('r1', 'r2', 'r3'), fc.string({ unit: anyCharacter }));
 const pad = fc.record({
   pad: name,
   fence: fc.tuple(fc.nat(), fc.nat()),

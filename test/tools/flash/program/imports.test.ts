@@ -6,6 +6,7 @@ import {
   pythonImports,
   requirementPaths,
 } from '../../../../tools/flash/program/imports.ts';
+import { anyCharacter } from '../../../support/any-character.ts';
 
 const name = fc.stringMatching(/^m_[a-zä0-9_]{1,6}$/);
 const dotted = fc.array(name, { minLength: 1, maxLength: 3 });
@@ -97,7 +98,7 @@ test('a requirements file names local paths, and no package from an index or URL
 test('no text makes a parser throw', () => {
   const word = fc.constantFrom('import ', 'from ', '.', '(', ')', '\\', '\n', "'", '-r', '#', '/');
   fc.assert(
-    fc.property(fc.array(fc.oneof(word, fc.string({ unit: 'binary' }))), (parts) => {
+    fc.property(fc.array(fc.oneof(word, fc.string({ unit: anyCharacter }))), (parts) => {
       pythonImports(parts.join(''), 'a.py', '.');
       javaScriptImports(parts.join(''), 'a.js');
       requirementPaths(parts.join(''), 'a.txt');
