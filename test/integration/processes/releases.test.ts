@@ -141,7 +141,8 @@ test.concurrent.each(CASES)(
       swarm.start('r1');
       await lead(swarm, 'r2');
 
-      expect(swarm.judge()).toEqual([]);
+      // A thawed robot first works through the frames that it missed, and may leave late.
+      expect(swarm.judge({ expectedAlarms: ['blocking-pad'] })).toEqual([]);
       const files = readdirSync(join(swarm.folder, 'state'));
       expect(files.filter((name) => name.includes('damaged'))).toEqual([]);
     });
