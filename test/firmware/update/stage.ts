@@ -3,6 +3,7 @@
 import { createHash, createPrivateKey, type KeyObject } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { onTestFinished } from 'vitest';
 import { archOf } from '../../../firmware/update/arch.ts';
 import { BoardInstallation } from '../../../firmware/update/installation.ts';
 import type { Order, SignedText } from '../../../firmware/update/order.ts';
@@ -121,6 +122,8 @@ export function makeMember({ root, version = '0.1.0', ...given }: MemberOf) {
     download: { bytesPerSecond: 1e9 },
     tickMs: 5,
   });
+  // Its timer would otherwise run during the worker's later files.
+  onTestFinished(() => updates.close());
   return {
     ...{ updates, folder, warnings, told: reports, retained },
     last: () => reports.at(-1),
