@@ -35,7 +35,7 @@ test.each([
     ['unit', 'integration', 'system', 'nightly'],
   ],
   [['test/mutants'], ['system']],
-  [['firmware/radio'], ['unit', 'integration']],
+  [['firmware/store'], ['unit', 'integration']],
   [['--unit', 'firmware/radio'], ['unit']],
   [['no-such-file'], []],
 ])('the arguments %j select the tiers %j', async (args, tiers) => {
