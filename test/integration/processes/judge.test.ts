@@ -189,6 +189,14 @@ describe('the judge', () => {
     expect(alarms([body(1, 'working'), line(2, 'r1', 'boot'), unavailable])).toEqual([]);
   });
 
+  test('accepts a late departure only directly after a lease has expired', () => {
+    const late = alarm(4, 'blocking-pad');
+    const expired = exit(1, 'r1', 1, 'lease-over');
+    expect(alarms([expired, body(2, 'leaving'), late])).toEqual([]);
+    expect(alarms([expired, body(2, 'working'), late])).toHaveLength(1);
+    expect(alarms([exit(1, 'r1', 1), late])).toHaveLength(1);
+  });
+
   test('accepts a missing majority only if a leader is elected later', () => {
     const leader = line(2, 'r2', 'leader', { leader: 'r2', epoch: 3 });
     expect(alarms([alarm(1, 'no-majority'), leader])).toEqual([]);

@@ -203,13 +203,17 @@ type ExpectedAlarm = AlarmCode | RegExp;
 interface MemberState {
   phase?: string | undefined;
   hasBodyReported?: boolean;
+  /** The member was frozen on a pad until its lease expired, and has not left yet. */
+  isThawing?: boolean;
 }
 
 /**
  * Correct on any busy machine: bodies that run thousands of times too fast need more than a pad
  * can give, and a member may want the pad before the other processes or its program have started.
  */
-function isCausedByLoad(code: string, { phase, hasBodyReported }: MemberState): boolean {
+function isCausedByLoad(code: string, { phase, hasBodyReported, isThawing }: MemberState): boolean {
+  // A process that has just thawed may need over half a second to move its simulated body.
+  if (code === 'blocking-pad') return isThawing === true;
   if (code === 'battery-critical') return phase === 'requesting' || phase === 'waiting';
   return code === 'join-incomplete' || (code === 'program-unavailable' && !hasBodyReported);
 }
@@ -228,6 +232,8 @@ export function alarms(
     if (event === 'boot' || !states.has(from)) states.set(from, {});
     const state = states.get(from)!;
     if (event === 'body') state.phase = line.phase;
+    if (event === 'exit') state.isThawing = reason === 'lease-over';
+    if (state.phase === 'working') state.isThawing = false;
     if (event === 'admit' || typeof line.battery === 'number') state.hasBodyReported = true;
     if (event !== 'alarm') continue;
     const { code } = withReleasedCode({ code: line.code, reason }, 'other-alarm');

@@ -141,8 +141,7 @@ test.concurrent.each(CASES)(
       swarm.start('r1');
       await lead(swarm, 'r2');
 
-      // A thawed robot first works through the frames that it missed, and may leave late.
-      expect(swarm.judge({ expectedAlarms: ['blocking-pad'] })).toEqual([]);
+      expect(swarm.judge()).toEqual([]);
       const files = readdirSync(join(swarm.folder, 'state'));
       expect(files.filter((name) => name.includes('damaged'))).toEqual([]);
     });
