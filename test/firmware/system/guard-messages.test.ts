@@ -103,6 +103,11 @@ describe('receive', () => {
     expect(kept.filter((name) => !name.startsWith('.'))).toEqual([]);
   });
 
+  test('distinguishes a full disk from an incomplete transfer', () => {
+    const commands = [1000, 9000].map((kib) => `free_kib() { echo ${kib}; }; explain_half`);
+    expect(outputs(boardWith(), commands)).toMatchSnapshot();
+  });
+
   test('reports a release that is new, already installed or already running', () => {
     const adopt = `run_adopt ${release.folder}`;
     expect(outputs(boardWith(), [adopt, `run_receive ${release.id}`])).toMatchSnapshot();

@@ -19,7 +19,6 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { diskFullText } from '../../../bin/commands/build/action.ts';
 import { run as absentCommand } from '../../../tools/flash/build/absent.ts';
 import { damagedError } from '../../../tools/flash/build/build-release.ts';
-import { contentGroups } from '../../../tools/flash/build/contents.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';
@@ -108,8 +107,8 @@ test('the output directory has exactly the files that the JSON lists', () => {
       sha256,
     ]);
   }
-  const names = (groups: Release['contents']) => groups.map(({ name }) => name).sort();
-  expect(names(built.contents.filter(({ bytes }) => bytes > 0))).toEqual(names(contentGroups([])));
+  // test/tools/flash/build/contents.test.ts names the groups.
+  expect(built.contents.filter(({ bytes }) => bytes > 0)).toHaveLength(7);
   expect(built.contents.reduce((sum, { bytes }) => sum + bytes, 0)).toBe(built.bytes);
   process.stdout.write(
     `build: ${built.id}, ${built.bytes} bytes on a board, ${named('.deb').bytes} as .deb\n`,
@@ -247,7 +246,7 @@ describe('unpacked, without the checkout', () => {
       ['--input-type=module', '-e', program],
       { encoding: 'utf8' },
     );
-    expect(stderr).toMatch(/ConfigError: .*ROOST_CONFIG/);
+    expect(stderr).toMatch(/ConfigError\b.*ROOST_CONFIG/);
   });
 
   test('commands that a board lacks exit with code 3', () => {

@@ -2,6 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { FlashCommand } from '../../../bin/commands/flash/command.ts';
 import { boardStatus } from '../../../bin/commands/flash/one-board.ts';
@@ -38,8 +39,10 @@ function boardWith(facts: string, given: Answers = {}) {
   const shell: BoardShell = {
     shown: 'pi@r1',
     manualCommand: (command) => command,
-    async run(script, { args = [], onLine } = {}) {
+    async run(script, { args = [], input, onLine } = {}) {
       if (script.includes('flock')) onLine?.('held');
+      // An unread archive would still open its files after the test has removed them.
+      if (input instanceof Readable) await input.toArray();
       commands.push(args.join(' '));
       // The only script without arguments whose output matters asks whether a guard is installed.
       const answer = args.length === 0 ? 'yes' : (answers[args[0]!] ?? '');

@@ -3,13 +3,8 @@
 import { expect, test } from 'vitest';
 import { run } from '../../../../tools/flash/build/absent.ts';
 import { damagedError } from '../../../../tools/flash/build/build-release.ts';
-import { contentGroups } from '../../../../tools/flash/build/contents.ts';
 import { downloadError } from '../../../../tools/flash/build/npm-package.ts';
 import { RUNTIMES } from '../../../../tools/flash/build/pins.ts';
-
-test('the contents of a release are listed in named groups', () => {
-  expect(contentGroups([]).map(({ name }) => name)).toMatchInlineSnapshot(`[]`);
-});
 
 test('a command that boards lack says where to run it', () => {
   expect(run).toThrowErrorMatchingInlineSnapshot(
