@@ -36,7 +36,8 @@ const CAMPAIGNS = [
   'test/sim/{campaign/campaign,imperfect-robots,replay/replay}.test.ts',
 ];
 const PROCESSES = ['test/integration/{processes,peers,hardware/program}/**/*.test.ts'];
-const BOARDS = ['test/system/boards/**/*.test.ts'];
+/** Emulated boards that must keep up with real time. */
+const BOARDS = ['test/system/boards/**/*.test.ts', 'test/system/bin/bench.test.ts'];
 const MACHINES = ['test/system/machines/**/*.test.ts'];
 
 export const GROUPS: readonly Group[] = [
