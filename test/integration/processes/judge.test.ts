@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { alarms, judge, stays, type TraceLine } from './judge.ts';
+import { alarms, judge, judgeProcesses, stays, type TraceLine } from './judge.ts';
 
 let seq = 0;
 function line(mono: number, from: string, event: string, more: Partial<TraceLine> = {}): TraceLine {
@@ -189,12 +189,12 @@ describe('the judge', () => {
     expect(alarms([body(1, 'working'), line(2, 'r1', 'boot'), unavailable])).toEqual([]);
   });
 
-  test('accepts a late departure only directly after a lease has expired', () => {
-    const late = alarm(4, 'blocking-pad');
-    const expired = exit(1, 'r1', 1, 'lease-over');
-    expect(alarms([expired, body(2, 'leaving'), late])).toEqual([]);
-    expect(alarms([expired, body(2, 'working'), late])).toHaveLength(1);
-    expect(alarms([exit(1, 'r1', 1), late])).toHaveLength(1);
+  test('accepts a late departure only from a real process that then leaves', () => {
+    const blocking = [body(2, 'leaving'), alarm(4, 'blocking-pad')];
+    const late = [...blocking, body(5, 'working')];
+    expect(judgeProcesses(late, { robots: [] })).toEqual([]);
+    expect(judgeProcesses(blocking, { robots: [] })).toHaveLength(1);
+    expect(alarms(late)).toHaveLength(1);
   });
 
   test('accepts a missing majority only if a leader is elected later', () => {

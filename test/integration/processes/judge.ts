@@ -203,17 +203,13 @@ type ExpectedAlarm = AlarmCode | RegExp;
 interface MemberState {
   phase?: string | undefined;
   hasBodyReported?: boolean;
-  /** The member was frozen on a pad until its lease expired, and has not left yet. */
-  isThawing?: boolean;
 }
 
 /**
  * Correct on any busy machine: bodies that run thousands of times too fast need more than a pad
  * can give, and a member may want the pad before the other processes or its program have started.
  */
-function isCausedByLoad(code: string, { phase, hasBodyReported, isThawing }: MemberState): boolean {
-  // A process that has just thawed may need over half a second to move its simulated body.
-  if (code === 'blocking-pad') return isThawing === true;
+function isCausedByLoad(code: string, { phase, hasBodyReported }: MemberState): boolean {
   if (code === 'battery-critical') return phase === 'requesting' || phase === 'waiting';
   return code === 'join-incomplete' || (code === 'program-unavailable' && !hasBodyReported);
 }
@@ -232,8 +228,6 @@ export function alarms(
     if (event === 'boot' || !states.has(from)) states.set(from, {});
     const state = states.get(from)!;
     if (event === 'body') state.phase = line.phase;
-    if (event === 'exit') state.isThawing = reason === 'lease-over';
-    if (state.phase === 'working') state.isThawing = false;
     if (event === 'admit' || typeof line.battery === 'number') state.hasBodyReported = true;
     if (event !== 'alarm') continue;
     const { code } = withReleasedCode({ code: line.code, reason }, 'other-alarm');
@@ -304,12 +298,25 @@ export function judge(lines: readonly TraceLine[], options: JudgeOptions): strin
 }
 
 /**
- * `judge` for real processes. A stall of half a second is hours of work for a fast simulated body,
- * so its gauge then seems frozen. Tests in virtual time still treat that alarm as a failure.
+ * `judge` for real processes. To a fast simulated body, a stall of half a second is hours, so its
+ * gauge seems frozen or its departure overdue. Tests in virtual time treat both alarms as failures.
  */
 export function judgeProcesses(lines: readonly TraceLine[], options: JudgeOptions): string[] {
   const expectedAlarms = [...(options.expectedAlarms ?? []), 'gauge-frozen' as const];
-  return judge(lines, { ...options, expectedAlarms });
+  const rest = lines.filter((line) => !isLateDeparture(line, lines));
+  return judge(rest, { ...options, expectedAlarms });
+}
+
+/** A `blocking-pad` alarm of a robot that then moved on, or was restarted. */
+function isLateDeparture(alarm: TraceLine, lines: readonly TraceLine[]): boolean {
+  if (alarm.event !== 'alarm') return false;
+  const { code } = withReleasedCode({ code: alarm.code, reason: alarm.reason! }, 'other-alarm');
+  const endsIt = ({ event, phase }: TraceLine) =>
+    event === 'boot' || (event === 'body' && phase !== 'leaving');
+  return (
+    code === 'blocking-pad' &&
+    lines.some((line) => line.from === alarm.from && line.mono >= alarm.mono && endsIt(line))
+  );
 }
 
 export function compare(a: readonly [number, number], b: readonly [number, number]): number {
