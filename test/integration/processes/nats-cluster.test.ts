@@ -106,7 +106,12 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     expect(holds).toBeLessThanOrEqual(rounds + unansweredHolds);
 
     expect(JSON.parse(await command('shutdown', '--json'))).toMatchObject({ absent: [], left: {} });
-    expect(await command('clean', '--all')).toContain('roost/processes/robots/r1/state');
+    // An attempt that times out may have cleared some topics, so the listings decide.
+    const isRetained = async () =>
+      (await command('clean', '--all', '--dry-run')).includes('roost/processes/robots/r1/state');
+    await swarm.until('clean lists the state of r1', isRetained);
+    await command('clean', '--all');
+    expect(await isRetained()).toBe(false);
     expect(swarm.lines().filter(({ reason }) => reason === 'lease-over')).toEqual([]);
     expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
   });
