@@ -120,7 +120,8 @@ async function goesOn(swarm: Swarm, robots = swarm.busy): Promise<void> {
   );
 }
 
-describe.concurrent('three robots and a pad on virtual Arduinos', () => {
+// One swarm at a time: its four emulated boards need up to a whole core to keep up with real time.
+describe('three robots and a pad on virtual Arduinos', () => {
   test(
     'the dead-man switch opens the relay when the pad is killed or frozen during a charge',
     () =>
