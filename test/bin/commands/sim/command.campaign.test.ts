@@ -18,7 +18,8 @@ writeSwarm(cwd, 'zones.yaml', {
 
 function summaryOf({ code, stdout, stderr }: Outcome): object {
   expect(code, stderr).toBe(0);
-  return { ...JSON.parse(stdout), cpuSeconds: 0 };
+  // Only a checkout knows its commit.
+  return { ...JSON.parse(stdout), cpuSeconds: 0, commit: null };
 }
 
 const argsOf = (line: string): string[] => ['sim', '--json', ...line.split(' ')];
