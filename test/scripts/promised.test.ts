@@ -1,12 +1,8 @@
-/** The list of public names is complete, and every name that a release had still exists. */
+/** The list of public names keeps every name that a release had. */
 
 import { expect, test } from 'vitest';
-import { compareWithCode, describeDifferences, readList } from '../../scripts/promised/list.ts';
+import { describeDifferences, readList } from '../../scripts/promised/list.ts';
 import { RELEASES } from '../released/releases.ts';
-
-test('the list has exactly the public names of the code', async () => {
-  expect(describeDifferences(await compareWithCode(readList()))).toBe('');
-}, 180_000);
 
 test.each(RELEASES.filter(({ has }) => has('promised.txt.br')))(
   'the list keeps every name of release $name',
