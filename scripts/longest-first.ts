@@ -24,6 +24,10 @@ const LONGEST = [
   'machines/gpio-arm64',
   'machines/sd-card',
   'machines/deploy-program',
+  'campaign/campaign',
+  'mutants/mutants',
+  'mutants/named-tests',
+  'sim/bodies.campaign',
   'yard/outage',
   'system/guard',
 ].map((name) => `/${name}.test.ts`);

@@ -9,24 +9,24 @@ import { expect, test } from 'vitest';
 import { shownCommands } from '../../scripts/shown-commands.ts';
 import { EXPERIMENTS } from '../../sim/compare/experiments/experiments.ts';
 import { roostHere } from '../bin/roost-here.ts';
+import { sample } from '../support/campaign.ts';
 import { WHOLE } from '../support/whole.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../docs/algorithms/tour.md'), 'utf8');
 const shown = shownCommands(page);
 
-test('the tour shows what it speaks of', () => {
+test('the tour shows the command of every experiment', () => {
   expect(shown.length).toBeGreaterThan(8);
   expect(shown.map(({ line }) => line)).toEqual(expect.arrayContaining(experiments));
 });
 
 const experiments = EXPERIMENTS.map(({ name }) => `compare ${name}`);
 
-test.each(WHOLE ? shown : shown.filter(({ line }) => experiments.includes(line)))(
+test.each(WHOLE ? shown : sample(shown.filter(({ line }) => experiments.includes(line))))(
   'roost $line',
   async ({ line, output }) => {
     const { code, stdout, stderr } = await roostHere(line.split(' '));
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toBe(output);
   },
-  180_000,
 );

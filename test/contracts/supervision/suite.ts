@@ -4,6 +4,7 @@
  */
 
 import { describe, test } from 'vitest';
+import { sample } from '../../support/campaign.ts';
 import { DEADLINES } from './rules/deadlines.ts';
 import { DESIRED_STATE } from './rules/desired-state.ts';
 import { JOBS } from './rules/jobs.ts';
@@ -28,11 +29,12 @@ const RULES: Readonly<Record<string, readonly Scenario[]>> = {
 
 const LOG_LINES = 30;
 
+/** The unit tier runs every scenario with the virtual body, and one for each rule with the others. */
 export function supervisionContract(kind: BodyKind, openWorld: OpenWorld): void {
   const canExpress = ({ needs = [] }: Scenario): boolean =>
     needs.every((situation) => !(situation in CANNOT_EXPRESS[kind]));
   for (const [rule, all] of Object.entries(RULES)) {
-    const scenarios = all.filter(canExpress);
+    const scenarios = sample(all.filter(canExpress), kind === 'virtual' ? all.length : 1);
     if (scenarios.length === 0) continue;
     describe(`supervision of the ${kind} body: ${rule}`, () => {
       for (const scenario of scenarios) test(scenario.title, () => play(scenario, openWorld));

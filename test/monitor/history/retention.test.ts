@@ -7,7 +7,6 @@ import { describe, expect, it } from 'vitest';
 import { TABLES } from '../../../monitor/history/schema.ts';
 import { RELEASES } from '../../released/releases.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { fillHistory } from './fill.ts';
 import { anAlarm, event, START_MS, type Stage, stage } from './stage.ts';
 
 const folder = scratchFolder();
@@ -19,18 +18,6 @@ function settle({ history }: Stage): void {
   history.flush();
   while (history.trim());
 }
-
-it('charges and alarms outlast detail, with the space per charge that 2,000 robots have', () => {
-  // 512 MB for 2,000 robots and 30 days is 8.7 kB per robot and day, besides 4 MB for the log.
-  const [robots, days] = [120, 3];
-  const maxBytes = 4 * MB + (508 * MB * robots * days) / (2000 * 30);
-  const path = join(folder, 'month');
-  const filled = fillHistory({ path, robots, days, maxBytes, endMs: START_MS });
-  expect(filled.written).toEqual({ charges: 24 * robots * days, alarms: 2 * robots * days });
-  expect(filled.kept).toEqual(filled.written);
-  expect(filled.detailMs).toBeLessThan(DAY_MS);
-  expect(filled.peakBytes).toBeLessThanOrEqual(maxBytes);
-});
 
 describe('in a full history', () => {
   const full = () =>

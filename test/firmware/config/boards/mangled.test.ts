@@ -7,10 +7,11 @@ import { parseBoard } from '../../../../firmware/config/board-file.ts';
 import { ConfigError } from '../../../../firmware/config/config-error.ts';
 import type { PadBoard, RobotBoard } from '../../../../hardware/board/board.ts';
 import { MODELS } from '../../../../hardware/board/pins.ts';
+import { isCampaign, sample } from '../../../support/campaign.ts';
 import { SHIPPED, shippedText } from './complaints.ts';
 
 const file = fc.constantFrom(...SHIPPED);
-const RUNS = { numRuns: 400 };
+const RUNS = { numRuns: isCampaign() ? 400 : 100 };
 
 /** Signs of a value that was formatted by mistake, each with the input that would explain it. */
 const LEAKS: readonly (readonly [string, RegExp])[] = [
@@ -62,7 +63,7 @@ function pinsOf(value: unknown): string[] {
   );
 }
 
-test('characters that are lost, doubled or strange', () => {
+test('a file with lost, doubled or strange characters gives a board or a clear error', () => {
   const odd = fc.constantFrom('\t', '\0', '"', "'", '{', '}', '[', ']', ':', ',', '&a ', '*a', '!');
   const edit = fc.record({
     at: fc.nat(2000),
@@ -83,7 +84,7 @@ test('characters that are lost, doubled or strange', () => {
   );
 });
 
-test('lines that are lost, doubled or swapped', () => {
+test('a file with lost, doubled or swapped lines gives a board or a clear error', () => {
   fc.assert(
     fc.property(
       file,
@@ -102,7 +103,7 @@ test('lines that are lost, doubled or swapped', () => {
   );
 });
 
-test('values of any kind in place of good ones', () => {
+test('a file with values of the wrong kind gives a board or a clear error', () => {
   const pin = fc.constantFrom(
     'D0',
     'D2',
@@ -156,21 +157,24 @@ test('values of any kind in place of good ones', () => {
   expect(Math.min(seen.board, seen.problems)).toBeGreaterThan(10);
 });
 
-test.each(SHIPPED)('%s: no setting takes NaN or an infinity, and -0 counts as 0', (name) => {
-  const board = parse(shippedText(name));
-  for (const [holder, key] of pathsIn(board)) {
-    const original = holder[key];
-    const verdictWith = (value: number) => {
-      holder[key] = value;
-      return judge(stringify(board));
-    };
-    for (const value of [Number.NaN, Infinity, -Infinity]) {
-      expect(verdictWith(value), `${key}: ${value}`).toBe('problems');
+test.each(sample(SHIPPED))(
+  '%s: no setting takes NaN or an infinity, and -0 counts as 0',
+  (name) => {
+    const board = parse(shippedText(name));
+    for (const [holder, key] of pathsIn(board)) {
+      const original = holder[key];
+      const verdictWith = (value: number) => {
+        holder[key] = value;
+        return judge(stringify(board));
+      };
+      for (const value of [Number.NaN, Infinity, -Infinity]) {
+        expect(verdictWith(value), `${key}: ${value}`).toBe('problems');
+      }
+      expect(verdictWith(-0), key).toBe(verdictWith(0));
+      holder[key] = original;
     }
-    expect(verdictWith(-0), key).toBe(verdictWith(0));
-    holder[key] = original;
-  }
-});
+  },
+);
 
 function changeOf(changed: unknown, before: unknown): unknown {
   const isNear = typeof changed === 'object' && changed !== null && 'timesAsMuch' in changed;

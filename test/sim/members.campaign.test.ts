@@ -1,11 +1,11 @@
 /** Members come and go in the middle of all faults, and every promise is kept (docs/protocol.md). */
 import { describe, expect, test } from 'vitest';
-import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { ALL_FAULTS } from '../../../sim/faults/faults.ts';
-import { run } from '../../../sim/run/run.ts';
-import { scenarioWith } from '../../../sim/scenario/defaults.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { Swarm } from '../../../sim/world/swarm.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { ALL_FAULTS } from '../../sim/faults/faults.ts';
+import { run } from '../../sim/run/run.ts';
+import { scenarioWith } from '../../sim/scenario/defaults.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Swarm } from '../../sim/world/swarm.ts';
 
 /** In these many members come and go. */
 const FIRST = 30;
@@ -27,11 +27,11 @@ function maxVersions(parts: Partial<Scenario>): number {
 }
 
 describe.each(['controller', 'robots'] as const)('guard: %s', (guard) => {
-  test('with every fault there is', { timeout: 120_000 }, () => {
+  test('with every fault there is', () => {
     expect(maxVersions({ guard, faults: [...ALL_FAULTS, 'change-members'] })).toBeGreaterThan(5);
   });
 
-  test('while members cannot hear each other', { timeout: 120_000 }, () => {
+  test('while members cannot hear each other', () => {
     const faults = ['crash', 'partition', 'one-way', 'change-members'] as const;
     expect(maxVersions({ guard, faults })).toBeGreaterThan(5);
   });
