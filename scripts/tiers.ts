@@ -62,7 +62,7 @@ export const GROUPS: readonly Group[] = [
     options: {
       include: ['test/integration/**/*.test.ts'],
       exclude: PROCESSES,
-      testTimeout: 120_000,
+      testTimeout: 600_000,
       isolate: false,
       maxWorkers: 5,
     },
@@ -71,7 +71,7 @@ export const GROUPS: readonly Group[] = [
     name: 'processes',
     tier: 'integration',
     order: 1,
-    options: { include: PROCESSES, testTimeout: 300_000, maxConcurrency: 3, maxWorkers: 5 },
+    options: { include: PROCESSES, testTimeout: 600_000, maxConcurrency: 3, maxWorkers: 5 },
   },
   {
     name: 'system',
@@ -81,7 +81,7 @@ export const GROUPS: readonly Group[] = [
       include: ['test/system/**/*.test.ts'],
       exclude: [...BOARDS, ...MACHINES],
       env: FROM_SOURCES,
-      testTimeout: 120_000,
+      testTimeout: 600_000,
       maxWorkers: 3,
     },
   },

@@ -50,4 +50,4 @@ test('the types of every release are compatible with the current ones', () => {
   const tsc = [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', folder];
   const { status, stdout } = spawnSync(process.execPath, tsc, { encoding: 'utf8' });
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
-}, 120_000);
+});

@@ -19,22 +19,18 @@ test.each(
     ['level', 'controller'],
     [undefined, 'robots'],
   ]),
-)(
-  'policy %s, guarded by %s, violates no guarantee under all faults',
-  (policy, guard) => {
-    const failures = SEEDS.flatMap((seed) => {
-      const scenario = scenarioWith({
-        ...{ seed, guard, robots: 7, pads: 3, speed: 300, forMs: FOR_MS, faults: ALL_FAULTS },
-        charging: { ...LEVELS, policy },
-      });
-      const { failure, entries } = run(scenario, { crypto: nodeCrypto });
-      expect(entries).toBeGreaterThan(FOR_MS / 6000);
-      return failure ? [{ seed, ...failure }] : [];
+)('policy %s, guarded by %s, violates no guarantee under all faults', (policy, guard) => {
+  const failures = SEEDS.flatMap((seed) => {
+    const scenario = scenarioWith({
+      ...{ seed, guard, robots: 7, pads: 3, speed: 300, forMs: FOR_MS, faults: ALL_FAULTS },
+      charging: { ...LEVELS, policy },
     });
-    expect(failures).toEqual([]);
-  },
-  120_000,
-);
+    const { failure, entries } = run(scenario, { crypto: nodeCrypto });
+    expect(entries).toBeGreaterThan(FOR_MS / 6000);
+    return failure ? [{ seed, ...failure }] : [];
+  });
+  expect(failures).toEqual([]);
+});
 
 if (isCampaign())
   test('the liveness checks allow for charges that take hours', () => {
@@ -49,4 +45,4 @@ if (isCampaign())
       },
     });
     expect(run(scenario, { crypto: nodeCrypto }).failure).toBeNull();
-  }, 120_000);
+  });

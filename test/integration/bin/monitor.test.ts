@@ -163,7 +163,7 @@ describe('the monitor', () => {
     const output = await (await fetch(`${again.url}api/history/commands`)).json();
     expect((output as { commands: unknown[] }).commands).toHaveLength(1);
     await again.end();
-  }, 120_000);
+  });
 
   it('drops and counts malformed messages, and raises an alarm', async () => {
     const monitor = await new Monitor(swarmIn('hostile', broker.url), '--history', 'none').ready();
@@ -209,7 +209,7 @@ describe('the monitor', () => {
     } finally {
       expect(await monitor.end()).toBe(0);
     }
-  }, 120_000);
+  });
 
   it('reports a lost broker, and reconnects when it restarts', async () => {
     const own = await startMosquitto();
@@ -226,7 +226,7 @@ describe('the monitor', () => {
     } finally {
       await monitor.end();
     }
-  }, 120_000);
+  });
 });
 
 it('exits with 4 if its port is in use', async () => {

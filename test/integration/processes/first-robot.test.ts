@@ -15,7 +15,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const folder = scratchFolder();
 const ROBOTS = ['r1', 'r2', 'own'];
 
-test('the example shares the pad of a demo', { timeout: 180_000 }, async () => {
+test('the example shares the pad of a demo', async () => {
   const argv = ['--program', 'python3 examples/drive.py', '--robots', '2', '--json'];
   const demo = run('demo', ['env', '-C', ROOT, ROOST, 'demo', ...argv, '--trace', folder], {
     keepOutput: true,

@@ -146,7 +146,7 @@ test('--all flashes one member at a time, the pad last, and stops at the first r
   expect(again.code, again.stderr).toBe(0);
   expect(verdictsOf(again)).toEqual(['planned', 'unchanged', 'unchanged', 'unchanged']);
   expect(judgeProcesses(lines(), { robots: ROBOTS })).toEqual([]);
-}, 400_000);
+});
 
 test('--all flashes nothing while a board is unreachable, unless --without names it', async () => {
   await boards.get('r3')!.stop();

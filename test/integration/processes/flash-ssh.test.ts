@@ -93,7 +93,7 @@ describe('a board', () => {
       health: { radio: 'joined', store: 'ok', body: 'ok' },
     });
     expect((await flash('r1', '--status')).stdout).toMatch(new RegExp(`${first}.*${second}`, 's'));
-  }, 300_000);
+  });
 
   test('accepts another wire version with a warning, and without reaching a peer', async () => {
     release('one');

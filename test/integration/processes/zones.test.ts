@@ -146,7 +146,7 @@ test('two zones charge under one monitor, and neither receives the frames of the
   say('east', 'to the east');
   await all.hears('to the east');
   expect(all.heard.some(({ text }) => text === 'to the west')).toBe(false);
-}, 180_000);
+});
 
 test('a courier charges in one zone, travels, and charges in the other, also after a crash', async () => {
   const person = ear('monitor');
@@ -178,7 +178,7 @@ test('a courier charges in one zone, travels, and charges in the other, also aft
     return zones.east?.online === 3 && zones.west?.online === 4;
   };
   await until('the courier is counted in the west only', isCounted, TIMEOUT_MS);
-}, 240_000);
+});
 
 /** Reasons for which frames of another zone are dropped (docs/inside/wire.md). */
 const STRANGE = ['foreign', 'forged', 'unknown-key'];

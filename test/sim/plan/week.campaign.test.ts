@@ -25,7 +25,7 @@ test('at a busy pad, robots run empty under fifo, and none does under urgency', 
   expect(urgency.ranEmpty).toBe(0);
   expect(urgency.longestWaitMs).toBeLessThan(fifo.longestWaitMs);
   expect(urgency.leastWorkShare).toBeGreaterThan(fifo.leastWorkShare);
-}, 120_000);
+});
 
 test('the settings of roost init come close to a central dispatcher', () => {
   const week = weekWith(RECOMMENDED_CHARGING, FLEET);
@@ -34,7 +34,7 @@ test('the settings of roost init come close to a central dispatcher', () => {
   expect(after.workShare).toBeGreaterThan(before.workShare + 0.04);
   expect(after.workShare).toBeGreaterThan(dispatcherRow(week, after.visits).workShare - 0.01);
   expect(after.visits).toBeLessThanOrEqual(1.7 * before.visits);
-}, 120_000);
+});
 
 const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;
 
@@ -52,28 +52,24 @@ test('with reported activity and a window, jobs finish and the shift starts full
   expect(after.shiftStartLevels).toHaveLength(15);
   expect(mean(before.shiftStartLevels)).toBeLessThan(70);
   expect(mean(after.shiftStartLevels)).toBeGreaterThan(90);
-}, 120_000);
+});
 
 test.each([
   [3, '00:00'],
   [5, '04:00'],
-])(
-  'the plan for %i robots with top-ups and a window from %s agrees with a run',
-  (robots, from) => {
-    const profile = {
-      ...{ batteryMs: 8 * 3_600_000, chargeMs: 90 * 60_000, wayMs: 60_000 },
-      ...{ requestBelow: 35, topUpBelow: 60, chargeTo: 90 },
-      schedule: [{ from, to: '06:00', topUpBelow: 90, chargeTo: 100 }],
-    };
-    const week = calmWeekOf(profile, { seed: 1, robots, pads: 1, days: 7 });
-    // Robots that never pause and report nothing. Their shifts only take the samples.
-    const shift = { from: '06:00', to: '05:59' };
-    const jobs = { jobMs: week.forMs, idleMs: 0, shift, reports: false };
-    const { ledger } = ledgerOf(nodeCrypto, { ...week, jobs });
-    const plan = planOf(robots, 1, profile);
-    expect(plan.workShare).toBeCloseTo(mean(ledger.workedMs()) / week.forMs, 1.6);
-    const endPercent = mean(ledger.jobFigures()!.shiftStartLevels);
-    expect(Math.abs(plan.windows![0]!.endPercent - endPercent)).toBeLessThan(5);
-  },
-  120_000,
-);
+])('the plan for %i robots with top-ups and a window from %s agrees with a run', (robots, from) => {
+  const profile = {
+    ...{ batteryMs: 8 * 3_600_000, chargeMs: 90 * 60_000, wayMs: 60_000 },
+    ...{ requestBelow: 35, topUpBelow: 60, chargeTo: 90 },
+    schedule: [{ from, to: '06:00', topUpBelow: 90, chargeTo: 100 }],
+  };
+  const week = calmWeekOf(profile, { seed: 1, robots, pads: 1, days: 7 });
+  // Robots that never pause and report nothing. Their shifts only take the samples.
+  const shift = { from: '06:00', to: '05:59' };
+  const jobs = { jobMs: week.forMs, idleMs: 0, shift, reports: false };
+  const { ledger } = ledgerOf(nodeCrypto, { ...week, jobs });
+  const plan = planOf(robots, 1, profile);
+  expect(plan.workShare).toBeCloseTo(mean(ledger.workedMs()) / week.forMs, 1.6);
+  const endPercent = mean(ledger.jobFigures()!.shiftStartLevels);
+  expect(Math.abs(plan.windows![0]!.endPercent - endPercent)).toBeLessThan(5);
+});

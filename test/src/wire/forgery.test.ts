@@ -241,7 +241,7 @@ const WAYS: Readonly<Record<string, (random: RandomState) => Uint8Array>> = {
   },
 };
 
-describe(`${FORGERIES} forgeries`, { timeout: 120_000 }, () => {
+describe(`${FORGERIES} forgeries`, () => {
   const names = Object.keys(WAYS);
   const each = Math.ceil(FORGERIES / names.length);
 

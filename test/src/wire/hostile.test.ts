@@ -75,7 +75,7 @@ function repeatWithoutLeak(times: number, once: (round: number) => void): void {
 }
 
 describe('the decoder', () => {
-  it('drops random and mutated frames without leaking memory', { timeout: 120_000 }, () => {
+  it('drops random and mutated frames without leaking memory', () => {
     const random = { word: SEED };
     const reasons = new Map<string, number>();
     let accepted = 0;
@@ -94,9 +94,7 @@ describe('the decoder', () => {
     );
   });
 
-  it('handles malformed authenticated bodies without throwing or leaking memory', {
-    timeout: 120_000,
-  }, () => {
+  it('handles malformed authenticated bodies without throwing or leaking memory', () => {
     const random = { word: SEED + 1 };
     let messages = 0;
 

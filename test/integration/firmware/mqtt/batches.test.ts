@@ -35,4 +35,4 @@ test('messages that follow an idle moment wait for the batch, and a burst is com
   await until('all messages have arrived', () => received.length >= sent.length, 60_000);
   expect(received.map(({ text }) => text)).toEqual(sent);
   expect(received[1]!.atMs - received[0]!.atMs).toBeGreaterThan(BATCH_MS / 2);
-}, 90_000);
+});

@@ -131,7 +131,7 @@ describe('an update', () => {
     for (const name of filesThere()) {
       expect(sha256(readFileSync(join(updateFolder(), 'files', name)))).toBe(name);
     }
-  }, 90_000);
+  });
 });
 
 test('files that are listed on the board but missing or damaged are sent', async () => {

@@ -16,7 +16,7 @@ if (isCampaign())
     const outcomes = outcomesOf(roost, SETUP);
     expect(strikesWhere({ outcomes }, ({ safe }) => safe)).toEqual(Object.keys(STRIKES));
     expect(strikesWhere({ outcomes }, ({ live }) => live)).toEqual(Object.keys(STRIKES));
-  }, 60_000);
+  });
 
 describe('the textbook algorithms', () => {
   const outcomes = new Map(TEXTBOOKS.map((one) => [one.name, outcomesOf(one, SETUP)]));

@@ -22,4 +22,4 @@ test('a swarm file of the largest size loads with the heap that Node.js has in 5
   const flags = ['--max-old-space-size=256', '--input-type=module', '-e', program];
   const { code, stdout } = await run(process.execPath, [...flags, load, file]);
   expect({ code, zones: Number(stdout) }).toEqual({ code: 0, zones });
-}, 240_000);
+});

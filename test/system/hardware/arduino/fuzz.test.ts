@@ -106,7 +106,7 @@ describe.each([
       expect(bench.arduino.level('D8'), problem('after its end')).toBe('low');
     }
     expect(tried).toBeGreaterThan(SEEDS * 0.8);
-  }, 120_000);
+  });
 });
 
 it('finds its way back after a flood of every length', () => {

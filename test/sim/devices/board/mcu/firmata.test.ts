@@ -41,7 +41,7 @@ describe.each(sample(CASES))('$name', ({ firmware, name, version, readyMs, analo
   beforeAll(async () => {
     firmata = await stage.firmata();
     startMs = stage.arduino.nowMs;
-  }, 60_000);
+  });
 
   it('completes the handshake', () => {
     expect(firmata.firmware.name).toBe(name);

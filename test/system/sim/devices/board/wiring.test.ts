@@ -79,7 +79,7 @@ describe('a robot with StandardFirmata', () => {
     await s.until('it leaves', () => !dock.closed(), 300);
     await s.until('it is clear', () => s.of('stand').at(-1)?.at === 'outside', 300);
     expect(s.of('charging').map(({ on }) => on)).toEqual([true, false]);
-  }, 60_000);
+  });
 
   test('a broken dock contact and a broken battery sensor are seen at its pins', async () => {
     const s = scene();
@@ -109,7 +109,7 @@ describe('a robot with StandardFirmata', () => {
       await s.pass(100);
       expect(battery()).toBe(held);
     }
-  }, 60_000);
+  });
 
   test('without power its motors stand still and its LED is dark', async () => {
     const s = scene();
@@ -128,7 +128,7 @@ describe('a robot with StandardFirmata', () => {
     s.board('r1').powerOn();
     await s.pass(3000);
     expect(s.of('led').some(({ lit, atMs }) => lit && atMs > s.nowMs - 3000)).toBe(true);
-  }, 60_000);
+  });
 });
 
 describe('a robot with an INA219', () => {
@@ -167,7 +167,7 @@ describe('a robot with an INA219', () => {
     expect(await read(2)).toEqual([]);
     applyWorldCommand({ do: 'ina219', id: 'r1', isThere: true }, s.roster);
     expect(await read(2)).toHaveLength(2);
-  }, 60_000);
+  });
 
   test('the current of its motors shows a start, and a stop that holds them', async () => {
     const s = scene();
@@ -182,7 +182,7 @@ describe('a robot with an INA219', () => {
     await s.until('it runs freely', () => amps() < 0.4, 500);
     await s.until('the stop holds it', () => amps() > 2, 5000);
     expect(s.robot('r1').track.touches).toBe('p1');
-  }, 60_000);
+  });
 });
 
 describe('a pad with RoostFirmata', () => {
@@ -221,7 +221,7 @@ describe('a pad with RoostFirmata', () => {
     expect(relay!.atMs - coil!.atMs).toBeCloseTo(8, 3);
     s.pad('p1').feedback.break('open', s.nowMs);
     await s.until('the feedback is lost', () => !feedback.closed(), 50);
-  }, 60_000);
+  });
 
   test('loses its power by the dead-man, without power, by a reset; and not while it hangs', async () => {
     const s = scene();
@@ -253,7 +253,7 @@ describe('a pad with RoostFirmata', () => {
     s.board('p1').reset();
     await s.pass(500);
     await powered(s);
-  }, 60_000);
+  });
 
   test('a new firmware can be flashed, and invalid HEX text changes nothing', async () => {
     const s = scene();
@@ -266,7 +266,7 @@ describe('a pad with RoostFirmata', () => {
     await s.until('its relay opens', () => !s.pad('p1').relay.isClosed, 20);
     const firmata = await s.firmata('p1');
     expect(firmata.firmware.name).toBe('StandardFirmata.ino');
-  }, 60_000);
+  });
 });
 
 test('two boards in one world: one closes its relay, the other charges', async () => {
@@ -289,7 +289,7 @@ test('two boards in one world: one closes its relay, the other charges', async (
   const [on, off] = s.of('charging');
   expect(off!.atMs - on!.atMs).toBeGreaterThan(280);
   expect(off!.atMs - on!.atMs).toBeLessThan(310);
-}, 60_000);
+});
 
 describe('pins', () => {
   test.each([

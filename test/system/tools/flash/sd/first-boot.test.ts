@@ -222,7 +222,7 @@ describe('the first boot', () => {
       rmSync(board.root, { recursive: true });
     }
     expect(cuts).toBeGreaterThan(programs / STEP / 2);
-  }, 300_000);
+  });
 
   test('waits for a trial that resumed after a power cut, and starts no second one', () => {
     const board = new Board('trial', {

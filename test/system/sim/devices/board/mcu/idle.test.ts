@@ -126,5 +126,4 @@ it.each(FIRMWARES)(
       expect(board.skippedMs - before).toBeGreaterThan(0.75 * 500);
     }
   },
-  60_000,
 );
