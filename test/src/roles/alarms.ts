@@ -28,3 +28,4 @@ export const NO_MAJORITY: string = firstAlarm(new RobotActor().wait(60_000));
 export const NO_CHARGE: string = robotAlarm((alarms) => alarms.chargeStalled(0, 'no-charge'));
 export const NO_GAIN: string = robotAlarm((alarms) => alarms.chargeStalled(0, 'no-gain'));
 export const CANNOT_DOCK: string = robotAlarm((alarms) => alarms.cannotDock(0));
+export const BLOCKING: string = robotAlarm((alarms) => alarms.doesNotLeave(0));

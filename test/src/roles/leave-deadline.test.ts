@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { SETTLE_MS } from '../../../src/roles/charging/levels.ts';
+import { ALARM, BLOCKING } from './alarms.ts';
 import { RobotActor, UNDOCK_MS } from './stage.ts';
 
 /** A robot that was told to leave its pad just now, and has started to move. */
@@ -21,12 +22,12 @@ test.each([0, 1, 10, 499])('leaving %i ms later than leaveMs raises no alarm', (
 
 test('a robot that is still leaving after the margin raises an alarm', () => {
   const robot = leavingRobot().wait(UNDOCK_MS + 500);
-  expect(robot.take(/^\* alarm/)).toEqual([expect.stringContaining('still blocking p1')]);
+  expect(robot.take(/^\* alarm/)).toEqual([ALARM + BLOCKING]);
 });
 
 test('a flickering away postpones the alarm only once', () => {
   const robot = leavingRobot();
   for (let flickers = 0; flickers < 3; flickers += 1)
     robot.body({ place: 'away' }).wait(400).body({ place: 'leaving' });
-  expect(robot.take(/^\* alarm/)).toEqual([expect.stringContaining('still blocking p1')]);
+  expect(robot.take(/^\* alarm/)).toEqual([ALARM + BLOCKING]);
 });
