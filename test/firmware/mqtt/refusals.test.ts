@@ -72,7 +72,11 @@ describe('a broker that closes the connection', () => {
 
   test('gets the large message once it has been restarted with a higher limit', async () => {
     const broker = await QuirkyBroker.start({ maxPacketBytes: 4000 });
-    await expectStable(broker, member(broker.url));
+    const robot = member(broker.url);
+    await expectStable(broker, robot);
+    // A close during the trial of `end` would be blamed on it. A repeat follows that trial.
+    robot.publish('end', 'y');
+    await until('the trial is over', () => String(broker.retained.get('end')) === 'y');
     broker.quirks = {};
     broker.dropClients();
     await until('the announcement arrives', () => broker.retained.has('announcement'));
