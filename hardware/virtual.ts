@@ -31,8 +31,10 @@ export function runVirtualBody(
   // Use `beganMs`: an instant later, the rounded level would already be one percent lower.
   let lastReport = model.report(beganMs);
   const update = (): void => {
-    const reports = model.reportsSince(lastReport, clock.nowMs());
-    const nextMs = model.nextChangeMs(clock.nowMs());
+    // One reading: a change during a stall between two readings would never be reported.
+    const nowMs = clock.nowMs();
+    const reports = model.reportsSince(lastReport, nowMs);
+    const nextMs = model.nextChangeMs(nowMs);
     timer.set(Number.isFinite(nextMs) ? nextMs : null);
     for (const report of reports) {
       const changed =

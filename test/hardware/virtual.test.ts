@@ -5,7 +5,7 @@ import { HandTime } from './hand-time.ts';
 
 const BODY_OPTIONS = { speed: 1, batteryPercent: 60, requestBelow: 35, chargeTo: 90 };
 
-it('tells that it set out, though it is told to turn round at once', async () => {
+it('reports an approach that is canceled at once', async () => {
   const time = new HandTime();
   const heard: BodyReport[] = [];
   const body = openVirtualBody(BODY_OPTIONS, time, time.makeTimer, (report) => heard.push(report));
@@ -16,4 +16,36 @@ it('tells that it set out, though it is told to turn round at once', async () =>
   await time.pass(0);
   expect(heard.map(({ place }) => place)).toEqual(['approaching', 'away']);
   await body.close();
+});
+
+it.each([
+  ['the battery runs empty', null, { place: 'away', batteryPercent: 0 }],
+  ['the robot docks and fills up', 'approach', { place: 'docked', batteryPercent: 100 }],
+] as const)('reports that %s during a stall of its process', (_, order, expected) => {
+  const STALL_MS = 24 * 3_600_000;
+  let nowMs = 0;
+  let stallMs = 0;
+  let dueMs: number | null = null;
+  let fire = () => {};
+  const clock = {
+    nowMs() {
+      // The stall begins right after a reading of the clock.
+      const readMs = nowMs;
+      [nowMs, stallMs] = [nowMs + stallMs, 0];
+      return readMs;
+    },
+  };
+  const makeTimer = (onDue: () => void) => {
+    fire = onDue;
+    return {
+      set(atMs: number | null) {
+        dueMs = atMs;
+      },
+    };
+  };
+  const body = openVirtualBody(BODY_OPTIONS, clock, makeTimer, () => {});
+  if (order) body.command({ do: order, pad: 0 });
+  stallMs = STALL_MS;
+  while (dueMs !== null && dueMs <= nowMs) fire();
+  expect(body.report()).toMatchObject(expected);
 });
