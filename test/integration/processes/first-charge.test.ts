@@ -81,7 +81,9 @@ test.concurrent('with all members started, a robot is admitted without a quarant
     await init(swarm);
     slowDownBattery(swarm.folder, 60);
     // No robot asks by itself: the pad would be right to refuse one before all have answered.
-    const set = ['r2', 'r3'].map((robot) => `robots.${robot}.board=virtual`);
+    const set = ['r2', 'r3'].map(
+      (robot) => `robots.${robot}.board={ virtual: { speed: 1, battery: 100 } }`,
+    );
     for (const member of swarm.members) swarm.start(member, { set });
     const state = swarm.stateFile('p1');
     const peers = () => JSON.parse(readFileSync(state, 'utf8').split('\n')[1]!).peers;
