@@ -199,6 +199,11 @@ function bootsThatFall(lines: readonly TraceLine[], lostDisks: readonly string[]
 /** An alarm's code. A pattern matches its text, and is only for causes that share a code. */
 type ExpectedAlarm = AlarmCode | RegExp;
 
+/** Members of the first releases send an alarm's text without its code. */
+function codeOf({ code, reason = '' }: TraceLine): string {
+  return withReleasedCode({ code, reason }, 'other-alarm').code;
+}
+
 /** What a member's trace has shown since it booted. */
 interface MemberState {
   phase?: string | undefined;
@@ -230,7 +235,7 @@ export function alarms(
     if (event === 'body') state.phase = line.phase;
     if (event === 'admit' || typeof line.battery === 'number') state.hasBodyReported = true;
     if (event !== 'alarm') continue;
-    const { code } = withReleasedCode({ code: line.code, reason }, 'other-alarm');
+    const code = codeOf(line);
     if (expected.some((one) => (one instanceof RegExp ? one.test(reason) : one === code))) continue;
     // A missing majority is correct until the next election succeeds.
     if (isCausedByLoad(code, state) || (code === 'no-majority' && mono < ledMs)) continue;
@@ -310,11 +315,10 @@ export function judgeProcesses(lines: readonly TraceLine[], options: JudgeOption
 /** A `blocking-pad` alarm of a robot that then moved on, or was restarted. */
 function isLateDeparture(alarm: TraceLine, lines: readonly TraceLine[]): boolean {
   if (alarm.event !== 'alarm') return false;
-  const { code } = withReleasedCode({ code: alarm.code, reason: alarm.reason! }, 'other-alarm');
   const endsIt = ({ event, phase }: TraceLine) =>
     event === 'boot' || (event === 'body' && phase !== 'leaving');
   return (
-    code === 'blocking-pad' &&
+    codeOf(alarm) === 'blocking-pad' &&
     lines.some((line) => line.from === alarm.from && line.mono >= alarm.mono && endsIt(line))
   );
 }

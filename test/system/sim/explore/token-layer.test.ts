@@ -60,7 +60,6 @@ const counted = GOLDEN.filter(([, { transitions }]) => WHOLE || transitions < SM
 describe('the bare token layer', () => {
   it.each(counted)(
     'has the states that SPIN finds: %s',
-
     async (_name, { states, transitions, ...bounds }) => {
       const found = search(new TokenLayer(bounds));
       expect(found).toMatchObject({ states, transitions, violations: [], complete: true });
