@@ -70,8 +70,9 @@ test.concurrent('one of three robots docks, stays through an outage of the broke
     expect(lines.filter(is('enter'))).toHaveLength(1);
     expect(lines.filter(is('release'))).toMatchObject([{ reason: 'released' }]);
     expect(lines.slice(back).filter(is('exit'))).toMatchObject([{ reason: 'done' }]);
-    const leaving = lines.filter(({ event, phase }) => event === 'body' && phase === 'leaving');
-    expect(leaving[0]!.battery).toBeGreaterThanOrEqual(90);
+    // A program that starts slowly is also told to leave before its first turn.
+    const turn = lines.slice(lines.findIndex(is('enter'))).filter(is('body'));
+    expect(turn.find(({ phase }) => phase === 'leaving')!.battery).toBeGreaterThanOrEqual(90);
     expect(swarm.judge({ robots: ['r1'] })).toEqual([]);
   });
 });
