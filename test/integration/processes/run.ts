@@ -1,6 +1,7 @@
 /** Processes of a test: none outlives the process that started it. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import { setPriority } from 'node:os';
 import { createInterface } from 'node:readline';
 
 interface Ended {
@@ -65,6 +66,18 @@ export function run(
       child.stdin!.write(`${line}\n`);
     },
   };
+}
+
+/**
+ * For a process on an emulated radio channel, where a late time slot is a collision. Without this,
+ * other tests' processes would jam the channel. Only root may raise a priority.
+ */
+export function prioritize({ pid }: RunningProcess): void {
+  try {
+    setPriority(pid, -15);
+  } catch {
+    // The test still runs at the normal priority.
+  }
 }
 
 /** Kills these processes, and resolves when they are gone. */

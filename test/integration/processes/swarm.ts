@@ -17,7 +17,7 @@ import { until } from '../../support/until.ts';
 import { type Boards, type BoardsOptions, startBoards } from './boards.ts';
 import { type Ether, startEther } from './ether.ts';
 import { compare, type JudgeOptions, judgeProcesses, stays, type TraceLine } from './judge.ts';
-import { killAll, type RunningProcess, run } from './run.ts';
+import { killAll, prioritize, type RunningProcess, run } from './run.ts';
 import { Traces } from './traces.ts';
 
 export interface SwarmOptions {
@@ -121,6 +121,7 @@ export class Swarm {
     const { boards } = this.options;
     if (boards !== null) this.bench = await startBoards(this.file, boards);
     if (this.options.serial !== null) this.channel = await startEther(this.file);
+    if (this.channel) prioritize(this.channel.process);
   }
 
   get broker(): Mosquitto {
@@ -210,6 +211,7 @@ export class Swarm {
       ...(this.options.traceFrames ? ['--trace-frames'] : []),
       ...set.flatMap((one) => ['--set', one]),
     ]);
+    if (this.channel) prioritize(child);
     this.processes.set(id, child);
     this.all.push(child);
     return child;
