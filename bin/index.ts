@@ -32,7 +32,7 @@ export type { SwarmView } from '../monitor/view/view.ts';
 /** Printed by `roost sim --json`. */
 export type { Summary as SimulationSummary } from '../sim/campaign/index.ts';
 /** The VERB of a command. */
-export type { OrderName as CommandVerb } from '../src/roles/orders.ts';
+export type { OrderName as CommandVerb } from '../src/roles/index.ts';
 /** Published at `roost/SWARM/robots/ID/event`, and likewise for pads. Also a line of a trace. */
 export type { TraceRecord as MemberEvent } from '../src/runtime/trace.ts';
 

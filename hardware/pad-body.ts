@@ -4,7 +4,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { PadCommand, PadReport } from '../src/roles/body.ts';
+import type { PadCommand, PadReport } from '../src/roles/index.ts';
 import { errorMessage } from '../src/runtime/format.ts';
 import type { PadBody, Timer } from '../src/runtime/ports.ts';
 import type { PadBoard } from './board/board.ts';

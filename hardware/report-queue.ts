@@ -8,7 +8,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { BodyReport } from '../src/roles/body.ts';
+import type { BodyReport } from '../src/roles/index.ts';
 
 export class ReportQueue {
   private readonly pending: BodyReport[] = [];

@@ -6,8 +6,8 @@
  * robot at work must not move it unless `place` is `away`.
  */
 
-import type { BodyCommand, BodyReport } from '../src/roles/body.ts';
-import { problemFields, withCode } from '../src/roles/body.ts';
+import type { BodyCommand, BodyReport } from '../src/roles/index.ts';
+import { problemFields, withCode } from '../src/roles/index.ts';
 import { errorMessage } from '../src/runtime/format.ts';
 import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';

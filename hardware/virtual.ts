@@ -3,8 +3,8 @@
  * up only when its state changes.
  */
 
-import type { BodyReport, PadReport } from '../src/roles/body.ts';
-import { VirtualBody, type VirtualBodyOptions } from '../src/roles/virtual-body.ts';
+import type { BodyReport, PadReport } from '../src/roles/index.ts';
+import { VirtualBody, type VirtualBodyOptions } from '../src/roles/index.ts';
 import type { Body, Clock, PadBody, Timer } from '../src/runtime/ports.ts';
 
 /**

@@ -56,6 +56,12 @@ describe('the checker finds', () => {
       /src\/roles\/robot\.ts:3: src\/roles may not import src\/runtime/,
     ],
     [
+      "a role that assigns another object's field",
+      'src/roles/robot.ts',
+      'this.machine.nowMs = nowMs;',
+      /'nowMs' belongs to another object/,
+    ],
+    [
       'a bypassed entry point',
       'src/wire/a.ts',
       "import { x } from '../protocol/a.ts'",
@@ -124,7 +130,11 @@ describe('the checker finds', () => {
   test.each<[what: string, path: string, text: string]>([
     ['permitted imports', 'src/wire/a.ts', "import '../protocol/index.ts';\nimport 'cbor-x';"],
     ['a test of an internal file', 'test/src/protocol/a.ts', "import '../../src/protocol/a.ts'"],
-    ['runtime -> all of src', 'src/runtime/a.ts', "import '../wire/a.ts'; import '../roles/a.ts'"],
+    [
+      'runtime -> all of src',
+      'src/runtime/a.ts',
+      "import '../wire/a.ts'; import '../roles/index.ts'",
+    ],
     ['firmware -> hardware', 'firmware/a/b.ts', "import '../../hardware/a.ts'; import 'mqtt'"],
     ['drivers -> boards', 'hardware/a/b.ts', "import '../board/a.ts'; import 'johnny-five'"],
     ['firmware -> boards', 'firmware/a/b.ts', "import '../../hardware/board/a.ts'"],

@@ -5,7 +5,7 @@ import type { ProgramLinkPorts } from '../../hardware/program/link.ts';
 import type { Spot } from '../../hardware/program/messages.ts';
 import type { PadMemory } from '../../hardware/program/own-robot.ts';
 import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
-import type { BodyReport } from '../../src/roles/body.ts';
+import type { BodyReport } from '../../src/roles/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
 import { clockTimer, type Timers } from '../platform/timer.ts';

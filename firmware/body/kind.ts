@@ -8,7 +8,7 @@
 
 import type * as z from 'zod';
 import type { PadBoard, RobotBoard } from '../../hardware/board/board.ts';
-import type { BodyReport, PadReport } from '../../src/roles/body.ts';
+import type { BodyReport, PadReport } from '../../src/roles/index.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
 import type { BoardLink, BoardRole } from '../config/default-boards.ts';
 import type { Finding } from '../config/finding.ts';

@@ -4,8 +4,7 @@
  */
 
 import { isRobot } from '../../src/protocol/index.ts';
-import type { BodyReport, PadReport } from '../../src/roles/body.ts';
-import type { RoleInput } from '../../src/roles/role.ts';
+import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
 import type { MonotonicClock } from '../platform/clock.ts';
 import { bodyOf } from './bodies.ts';

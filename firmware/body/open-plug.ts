@@ -2,7 +2,7 @@
 
 import { openPlugPad, type PlugPorts } from '../../hardware/plug/plug-pad.ts';
 import { dockedLeaseOf, memberId } from '../../src/protocol/index.ts';
-import type { PadReport } from '../../src/roles/body.ts';
+import type { PadReport } from '../../src/roles/index.ts';
 import type { PadBody } from '../../src/runtime/ports.ts';
 import type { PlugBoardConfig } from '../config/swarm-config.ts';
 import { brokerCredentials, NO_CREDENTIALS } from '../mqtt/broker-access.ts';

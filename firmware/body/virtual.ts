@@ -1,7 +1,7 @@
 /** The body `board: virtual`: a simulated robot or pad. */
 
 import { memberId } from '../../src/protocol/index.ts';
-import type { VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
+import type { VirtualBodyOptions } from '../../src/roles/index.ts';
 import type { BoardRole } from '../config/default-boards.ts';
 import { MAX_BODY_SPEED, robotCharging } from '../config/defaults.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';

@@ -1,7 +1,6 @@
 /** The resolved charging settings of a swarm. */
 
-import type { PolicyName } from '../../src/roles/charging/policy.ts';
-import type { ScheduleWindow } from '../../src/roles/charging/schedule.ts';
+import type { PolicyName, ScheduleWindow } from '../../src/roles/charging/index.ts';
 
 export interface ChargingConfig {
   /** All in percent of the battery; criticalBelow < requestBelow < chargeTo. */

@@ -1,8 +1,7 @@
 /** The keys `charging` and `robots[].charging` of the swarm file. */
 
 import * as z from 'zod';
-import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
-import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
+import { POLICY_NAMES, SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { daysSchema, timeOfDay } from './schedule-entry.ts';
 import { timeZoneSchema } from './time-zone-entry.ts';
 

@@ -8,8 +8,8 @@ import {
   timingOf,
   withDockedLease,
 } from '../../src/radio/timing.ts';
-import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/levels.ts';
-import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
+import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
+import { virtualUndockMs } from '../../src/roles/index.ts';
 import type { ChargingConfig } from './charging-config.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 

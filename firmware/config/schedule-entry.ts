@@ -6,7 +6,7 @@ import {
   minuteOfDay,
   WEEKDAYS,
   type Weekday,
-} from '../../src/roles/charging/schedule.ts';
+} from '../../src/roles/charging/index.ts';
 
 export function timeOfDay(description: string, example: string) {
   return z

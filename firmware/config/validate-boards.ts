@@ -1,7 +1,7 @@
 /** Validates the boards of a swarm against the rest of its file. */
 
 import { resolve } from 'node:path';
-import { virtualUndockMs } from '../../src/roles/virtual-body.ts';
+import { virtualUndockMs } from '../../src/roles/index.ts';
 import { BODIES, boardMapping } from '../body/bodies.ts';
 import type { BodyKind } from '../body/kind.ts';
 import { linksIn } from '../radio/transports.ts';

@@ -3,7 +3,7 @@
  * of the schedule's active windows. Values of the wrong type are skipped; the schema reports them.
  */
 
-import type { LevelOverrides } from '../../src/roles/charging/levels.ts';
+import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import {
   MINUTES_PER_DAY,
   MINUTES_PER_WEEK,
@@ -11,7 +11,7 @@ import {
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
-} from '../../src/roles/charging/schedule.ts';
+} from '../../src/roles/charging/index.ts';
 import { scheduleSchema } from './charging-entry.ts';
 import { chargingOf } from './defaults.ts';
 import type { Finding } from './finding.ts';

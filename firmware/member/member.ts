@@ -5,9 +5,8 @@
 
 import type { Alarm } from '../../src/protocol/index.ts';
 import { type MemberIndex, memberCount, memberId } from '../../src/protocol/index.ts';
-import { withCode } from '../../src/roles/body.ts';
-import type { MemberStatus } from '../../src/roles/describe.ts';
-import type { Role, RoleInput } from '../../src/roles/role.ts';
+import type { MemberStatus, Role, RoleInput } from '../../src/roles/index.ts';
+import { withCode } from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { stateStore } from '../../src/runtime/durable-file.ts';
 import { Health } from '../../src/runtime/health.ts';
@@ -32,7 +31,7 @@ import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
-import { reportEvents } from './report-events.ts';
+import { assertionLogger, reportEvents } from './report-events.ts';
 import {
   type MemberResources,
   openResources,
@@ -233,6 +232,7 @@ class MemberProcess implements RunningMember, ResourceListener {
           service.heard();
         },
         onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
+        onAssertionFailed: assertionLogger(log),
       },
       { self, roster, traceFrames: options.traceFrames, life: incarnation, health: this.health },
     );

@@ -76,6 +76,18 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
   }
 }
 
+/** Logs each failed assertion once, because the member continues and may repeat it at every step. */
+export function assertionLogger(log: Log): (assumption: string) => void {
+  const logged = new Set<string>();
+  return (assumption) => {
+    if (logged.has(assumption)) return;
+    logged.add(assumption);
+    log.error(
+      `internal error: Roost assumed that ${assumption}. The member continues; please report this as a bug [assertion-failed]`,
+    );
+  };
+}
+
 function logWait(log: Log, record: TraceRecord): void {
   const wait = readWait(record);
   if (wait) log[waitText(wait).needsAction ? 'warn' : 'info'](waitSentence(wait));

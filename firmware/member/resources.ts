@@ -7,8 +7,7 @@ import {
   type MemberIndex,
   memberId,
 } from '../../src/protocol/index.ts';
-import type { BodyReport, PadReport } from '../../src/roles/body.ts';
-import type { RoleInput } from '../../src/roles/role.ts';
+import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
 import type { Body, PadBody, Store } from '../../src/runtime/ports.ts';
 import { type MakeBody, openBody } from '../body/open-body.ts';
 import { openPadMemory } from '../body/pad-memory.ts';

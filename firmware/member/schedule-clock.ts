@@ -4,13 +4,13 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { LevelOverrides } from '../../src/roles/charging/levels.ts';
+import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import {
   MINUTES_PER_DAY,
   overridesAt,
   WEEKDAYS,
   type Weekday,
-} from '../../src/roles/charging/schedule.ts';
+} from '../../src/roles/charging/index.ts';
 import type { ChargingConfig } from '../config/charging-config.ts';
 import type { Log } from '../platform/log.ts';
 import type { Timers } from '../platform/timer.ts';

@@ -3,7 +3,7 @@
  * every field is validated before anything is done.
  */
 
-import { ORDER_NAMES, ORDERS, type OrderName, PAD_ORDERS } from '../../src/roles/orders.ts';
+import { ORDER_NAMES, ORDERS, type OrderName, PAD_ORDERS } from '../../src/roles/index.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
 import { cleanText } from '../config/text/clean-text.ts';
 import { MEMBER_FORM } from './member-order.ts';

@@ -1,8 +1,8 @@
 /** Dispatches commands from any source to a member's role. Each is answered exactly once. */
 
 import type { PadIndex, Roster } from '../../src/protocol/index.ts';
-import { ORDER_NAMES, ORDERS, PAD_ORDERS } from '../../src/roles/orders.ts';
-import type { RoleInput } from '../../src/roles/role.ts';
+import type { RoleInput } from '../../src/roles/index.ts';
+import { ORDER_NAMES, ORDERS, PAD_ORDERS } from '../../src/roles/index.ts';
 import type { Command } from './command.ts';
 import { MEMBER_FORM, memberOrderOf } from './member-order.ts';
 

@@ -3,7 +3,7 @@
  * `replace r3`, `rank r3 9`.
  */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
-import type { MemberOrder } from '../../src/roles/orders.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
 
 /** The syntax, for error messages. A change is one string because all command fields are. */
 export const MEMBER_FORM = 'add ID PLACE RANK, remove ID, replace ID or rank ID RANK';

@@ -3,7 +3,7 @@
  * off by default to save a board's resources, and no error here stops the member.
  */
 import type { Server } from 'node:http';
-import type { MemberStatus } from '../../src/roles/describe.ts';
+import type { MemberStatus } from '../../src/roles/index.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { LinkStatus } from '../radio/link-status.ts';
 import type { MemberHealth } from './health.ts';

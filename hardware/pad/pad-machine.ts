@@ -7,8 +7,8 @@
  * role. No grant outlasts the command, so power ends on time even if this process freezes.
  */
 
-import type { PadCommand, PadReport } from '../../src/roles/body.ts';
-import { problemFields, withCode } from '../../src/roles/body.ts';
+import type { PadCommand, PadReport } from '../../src/roles/index.ts';
+import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { LedPattern } from '../drivers/led-patterns.ts';
 import type { RelayFault } from '../drivers/relay-watch.ts';
 import { GRANT_EVERY_MS } from '../link/grants.ts';

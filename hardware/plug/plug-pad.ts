@@ -9,8 +9,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Alarm } from '../../src/protocol/index.ts';
-import type { PadCommand, PadReport } from '../../src/roles/body.ts';
-import { problemFields, withCode } from '../../src/roles/body.ts';
+import type { PadCommand, PadReport } from '../../src/roles/index.ts';
+import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
 import type { PlugBoard } from './board.ts';
 import { Breaker } from './breaker.ts';

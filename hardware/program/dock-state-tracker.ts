@@ -6,7 +6,7 @@
  * `away` only if the program reports it after a `leave`.
  */
 
-import type { DockState } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/index.ts';
 
 /** Longer than a line's transit time plus the program's time to handle the previous one. */
 export const CROSSING_MS = 300;

@@ -3,7 +3,7 @@
  * (docs/start/own-robot.md).
  */
 
-import type { DockState } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/index.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
 /** A command to a robot. */

@@ -7,8 +7,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import type { PadCommand, PadReport } from '../../src/roles/body.ts';
-import { problemFields, withCode } from '../../src/roles/body.ts';
+import type { PadCommand, PadReport } from '../../src/roles/index.ts';
+import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Clock, PadBody, Timer } from '../../src/runtime/ports.ts';
 import type { BadField, PadFields, PadOrder } from './messages.ts';
 import { joinProblems, Reported } from './reported.ts';

@@ -8,8 +8,8 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { Alarm } from '../../src/protocol/index.ts';
-import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
-import { problemFields, withCode } from '../../src/roles/body.ts';
+import type { BodyCommand, BodyReport, DockState } from '../../src/roles/index.ts';
+import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';

@@ -4,7 +4,7 @@
  */
 
 import { inspect } from 'node:util';
-import type { DockState } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/index.ts';
 import { parseLooseJson } from './loose-json.ts';
 import {
   type BadField,

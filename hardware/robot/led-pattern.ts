@@ -2,7 +2,7 @@
  * Selects a robot's LED pattern. The body knows only its commands and dock state, not the phase.
  */
 
-import type { BodyCommand, DockState } from '../../src/roles/body.ts';
+import type { BodyCommand, DockState } from '../../src/roles/index.ts';
 import { LED_OF_PHASE, type LedPattern } from '../drivers/led-patterns.ts';
 
 interface LedInput {

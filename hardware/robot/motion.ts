@@ -9,7 +9,7 @@
  */
 
 import type { Alarm, AlarmCode } from '../../src/protocol/index.ts';
-import type { BodyCommand, DockState } from '../../src/roles/body.ts';
+import type { BodyCommand, DockState } from '../../src/roles/index.ts';
 import type { DriveBoard } from '../board/board.ts';
 
 export type Drive = 'off' | 'forward' | 'backward';

@@ -3,7 +3,7 @@
  * other.
  */
 
-import type { BodyReport } from '../../src/roles/body.ts';
+import type { BodyReport } from '../../src/roles/index.ts';
 
 export type BatteryReading = Pick<BodyReport, 'batteryPercent' | 'charging' | 'paused'>;
 

@@ -4,7 +4,7 @@
  * rosbridge does not report that a publisher has gone, so each value expires unless it is repeated.
  */
 
-import type { BodyReport } from '../../src/roles/body.ts';
+import type { BodyReport } from '../../src/roles/index.ts';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import type { RobotFields } from '../program/messages.ts';
 import { parseRobotReport } from '../program/read-report.ts';

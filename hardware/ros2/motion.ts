@@ -10,7 +10,7 @@
  */
 
 import type { AlarmCode } from '../../src/protocol/index.ts';
-import type { BodyCommand, DockState } from '../../src/roles/body.ts';
+import type { BodyCommand, DockState } from '../../src/roles/index.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
 import {
   type DockingStage,

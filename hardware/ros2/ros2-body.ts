@@ -5,8 +5,8 @@
  * release the robot from `approach`, `leave` or `stop` until the next `work` or `wait`.
  */
 
-import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
-import { problemFields, withCode } from '../../src/roles/body.ts';
+import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
+import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
 import type { RobotOrder, Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';

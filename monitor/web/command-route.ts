@@ -3,7 +3,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { PAD_ORDERS } from '../../src/roles/orders.ts';
+import { PAD_ORDERS } from '../../src/roles/index.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { WebHub } from './hub-port.ts';

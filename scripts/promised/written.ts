@@ -10,7 +10,7 @@ import { commandTopic, discoveryOf, vdaTopics } from '../../firmware/telemetry/i
 import { UPDATE_TOPICS, updateTopic } from '../../firmware/update/index.ts';
 import { acknowledgementTopic } from '../../monitor/ingest/topic.ts';
 import { scenarioSchemaJson } from '../../sim/file/index.ts';
-import { ORDER_NAMES } from '../../src/roles/orders.ts';
+import { ORDER_NAMES } from '../../src/roles/index.ts';
 
 export function writtenPromises(): string[] {
   const program = buildProgram();

@@ -1,10 +1,10 @@
 /** Varies the charging rules and the robots' jobs by seed, for the fault `charging-rules`. */
-import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
 import {
   MINUTES_PER_WEEK,
+  POLICY_NAMES,
   type ScheduleWindow,
   WEEKDAYS,
-} from '../../src/roles/charging/schedule.ts';
+} from '../../src/roles/charging/index.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
 import type { RobotOverrides } from '../world/fleet.ts';

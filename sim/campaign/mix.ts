@@ -3,8 +3,8 @@
  * Settings that the user has given stay fixed.
  */
 import { LAN_TIMING, WIFI_TIMING } from '../../src/radio/timing.ts';
-import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
-import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import { USUAL_PACE } from '../../src/roles/index.ts';
 import { FAULTS } from '../faults/faults.ts';
 import { isSharedRadio, type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';

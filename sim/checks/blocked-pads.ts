@@ -3,7 +3,7 @@
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
 import { isCorridor, memberId } from '../../src/protocol/index.ts';
-import type { BodyCommand } from '../../src/roles/body.ts';
+import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

@@ -3,7 +3,7 @@
  * Robots whose process was not in control of the body are excused.
  */
 import { corridorsTo } from '../../src/protocol/index.ts';
-import type { DockState } from '../../src/roles/body.ts';
+import type { DockState } from '../../src/roles/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';

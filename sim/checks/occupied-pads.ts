@@ -4,7 +4,7 @@
  * A pad is known to be occupied when a robot is really on it, the body has reported this to its
  * running process, and a frame about it has had time to arrive. S1 covers contact sensors.
  */
-import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
+import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { isImperfection } from '../faults/faults.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

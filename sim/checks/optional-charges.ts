@@ -2,8 +2,8 @@
  * When the charging rules let a robot do without a pad. The liveness checks excuse only these
  * cases, and judge them by the true battery and program rather than by what the role says.
  */
-import type { BodyReport } from '../../src/roles/body.ts';
-import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
+import type { BodyReport } from '../../src/roles/index.ts';
+import { USUAL_PACE } from '../../src/roles/index.ts';
 import { robotBodyOf } from '../world/body.ts';
 import { profileOf } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';

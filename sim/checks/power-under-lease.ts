@@ -5,9 +5,8 @@
  *
  * The check watches the commands, because the relay obeys them even after the process has died.
  */
-import type { PadCommand, PadReport } from '../../src/roles/body.ts';
-import type { Verb } from '../../src/roles/orders.ts';
-import { WAKE_MS } from '../../src/roles/pad.ts';
+import type { PadCommand, PadReport, Verb } from '../../src/roles/index.ts';
+import { WAKE_MS } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';

@@ -4,7 +4,7 @@
  * pad.
  */
 import { isCorridor } from '../../src/protocol/index.ts';
-import { midpointOf } from '../../src/roles/charging/levels.ts';
+import { midpointOf } from '../../src/roles/charging/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

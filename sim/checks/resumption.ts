@@ -11,7 +11,7 @@ import {
   RECONNECT_BEATS,
   type Timing,
 } from '../../src/protocol/index.ts';
-import type { BodyReport } from '../../src/roles/body.ts';
+import type { BodyReport } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { needsControllers } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';

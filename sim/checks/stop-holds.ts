@@ -2,7 +2,7 @@
  * S9: a robot that must not move gets `stop`, and no other command until the cause is gone. The
  * causes are a drive fault, an unknown battery level, and a critical level outside a queue.
  */
-import type { BodyCommand, BodyReport } from '../../src/roles/body.ts';
+import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';

@@ -16,7 +16,7 @@ import {
   type Message,
   NO_FENCE,
 } from '../../src/protocol/index.ts';
-import { whyNotTakePad } from '../../src/roles/orders.ts';
+import { whyNotTakePad } from '../../src/roles/index.ts';
 import { ACTION } from './actions.ts';
 import { hashHigh, hashLow } from './fingerprints.ts';
 import { type Fact, factOf } from './history.ts';
@@ -260,6 +260,7 @@ class Incarnation {
       const inputs: MemberInput[] = first ? [first] : [];
       for (let next = inputs.shift(); next; next = inputs.shift())
         for (const output of this.member.step(next, nowMs)) {
+          if (output.do === 'assertion-failed') throw new Error(output.assumption);
           const fact = factOf(self, output);
           if (fact) facts.push(fact);
           if (output.do === 'persist') this.disk = output.durable;

@@ -1,6 +1,6 @@
 /** Imperfect robots: they get stuck, ignore commands, move on their own and misreport. */
 
-import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
+import { SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { choice, count, flag, lasting, pad, points, robot, span } from '../scenario/fields.ts';
 import type { RobotBody } from '../world/body.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';

@@ -1,7 +1,7 @@
 /** Membership faults: roster changes, and robots that travel to another zone. */
 
 import { majority } from '../../src/protocol/index.ts';
-import type { MemberOrder } from '../../src/roles/orders.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
 import { choice, lasting, rank, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';

@@ -2,7 +2,7 @@
 
 import * as z from 'zod';
 import { robotChargingSchema, swarmSchema } from '../../firmware/config/index.ts';
-import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../src/roles/charging/schedule.ts';
+import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import * as fields from '../scenario/fields.ts';
 import type { MemberCounts } from '../scenario/scenario.ts';

@@ -3,8 +3,8 @@
  * memory does not grow with the length of the run.
  */
 import { isCorridor } from '../../src/protocol/index.ts';
-import type { BodyCommand } from '../../src/roles/body.ts';
-import { overridesAt } from '../../src/roles/charging/schedule.ts';
+import { overridesAt } from '../../src/roles/charging/index.ts';
+import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';

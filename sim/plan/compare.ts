@@ -2,8 +2,12 @@
  * Compares charging settings over the same week: empty batteries, work time and waits. A central
  * dispatcher and the no-waiting limit show how much better any rule could be.
  */
-import { midpointOf, RECOMMENDED_CHARGING } from '../../src/roles/charging/levels.ts';
-import { POLICY_NAMES, type PolicyName } from '../../src/roles/charging/policy.ts';
+import {
+  midpointOf,
+  POLICY_NAMES,
+  type PolicyName,
+  RECOMMENDED_CHARGING,
+} from '../../src/roles/charging/index.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import { FleetLedger } from '../campaign/ledger.ts';
 import { columns } from '../compare/columns.ts';

@@ -5,9 +5,9 @@
  * until it calls them. It calls the robot that would run empty first, early enough to arrive as
  * the pad becomes free.
  */
-import type { BodyReport } from '../../src/roles/body.ts';
-import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
-import type { BodyPace } from '../../src/roles/virtual-body.ts';
+
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import type { BodyPace, BodyReport } from '../../src/roles/index.ts';
 import { memberIds, type Scenario } from '../scenario/scenario.ts';
 import { type BodyOwner, RobotBody } from '../world/body.ts';
 import { bodyModelOf } from '../world/pace.ts';

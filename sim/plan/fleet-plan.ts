@@ -1,6 +1,6 @@
 /** Capacity planning for a mixed fleet, whose robots have their own levels and fit only some pads. */
 import { MAX_PADS, MAX_ROBOTS, type PadIndex } from '../../src/protocol/index.ts';
-import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import { type Choice, type DutyProfile, type Plan, planOf, reserveMs } from './plan.ts';
 
 export interface PlannedRobot extends ChargingSettings {

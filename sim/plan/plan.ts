@@ -1,15 +1,16 @@
 /** Capacity planning: whether the pads are enough for the robots, and the limits of both. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
-import { type LevelOverrides, targetsOf } from '../../src/roles/charging/levels.ts';
 import {
+  type LevelOverrides,
   MINUTES_PER_DAY,
   MINUTES_PER_WEEK,
   minuteOfDay,
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
-} from '../../src/roles/charging/schedule.ts';
-import { USUAL_PACE } from '../../src/roles/virtual-body.ts';
+  targetsOf,
+} from '../../src/roles/charging/index.ts';
+import { USUAL_PACE } from '../../src/roles/index.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { type Outlook, outlookOf } from './queue.ts';
 

@@ -65,6 +65,8 @@ export class IncarnationReplay {
         onReply: () => this.replayOwnerActions(),
         onFinished: () => this.replayOwnerActions(),
         onServiceFrame: () => {},
+        // The recorded member continued, so its replay does too.
+        onAssertionFailed: () => {},
         onDuplicateIdentity: () => this.replayOwnerActions(),
       },
       { self, roster, traceFrames: true },

@@ -4,7 +4,7 @@
  */
 
 import { MAX_ROBOTS, type Message, memberCount, type Roster } from '../../src/protocol/index.ts';
-import type { RoleInput } from '../../src/roles/role.ts';
+import type { RoleInput } from '../../src/roles/index.ts';
 import { parseFrameName } from '../../src/runtime/frame-name.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { decodeBody, encodeBody } from '../../src/wire/codec.ts';

@@ -8,9 +8,9 @@ import {
   memberCount,
   type Roster,
 } from '../../src/protocol/index.ts';
-import { POLICY_NAMES } from '../../src/roles/charging/policy.ts';
-import { VERBS } from '../../src/roles/orders.ts';
-import type { RoleInput } from '../../src/roles/role.ts';
+import { POLICY_NAMES } from '../../src/roles/charging/index.ts';
+import type { RoleInput } from '../../src/roles/index.ts';
+import { VERBS } from '../../src/roles/index.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
 import type { Incarnation } from '../../src/runtime/incarnation.ts';
 

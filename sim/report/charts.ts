@@ -2,7 +2,7 @@
  * The SVG charts of a zone's history. Shapes stretch to the width of the page, and text is placed
  * by percentages so that it keeps its size on a phone.
  */
-import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/schedule.ts';
+import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import type { PadHistory, Point, RobotHistory, Spans, ZoneHistory } from '../history/history.ts';
 import { formatExactDuration } from '../scenario/duration.ts';
 import { escapeHtml } from './html.ts';

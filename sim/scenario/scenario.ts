@@ -13,7 +13,7 @@ import {
 import type { StallPattern } from '../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { type TimingProfile, timingOf } from '../../src/radio/timing.ts';
-import type { ChargingSettings } from '../../src/roles/robot.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type { FaultName, ScenarioEvent } from '../faults/faults.ts';
 import type { FleetOptions } from '../world/fleet.ts';
 import type { Bodies } from '../world/swarm-options.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { StallPattern } from '../../src/radio/profile.ts';
-import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/schedule.ts';
+import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
 import { eventText, faultNames } from '../faults/faults.ts';
 import type { Failure } from '../world/failure.ts';
 import type { RobotOverrides } from '../world/fleet.ts';

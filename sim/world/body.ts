@@ -2,8 +2,8 @@
  * A simulated robot's body. It outlives the member's process, stays in place while the process is
  * down or frozen, may have defects, and stops when its battery is empty.
  */
-import type { BodyCommand, BodyReport, DockState } from '../../src/roles/body.ts';
-import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/virtual-body.ts';
+import type { BodyCommand, BodyReport, DockState } from '../../src/roles/index.ts';
+import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/index.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { JobProgram } from './jobs.ts';
 import type { Schedule } from './schedule.ts';

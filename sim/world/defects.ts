@@ -1,5 +1,5 @@
 /** Defects of a simulated robot, and how they distort its sensor reports. */
-import type { BodyReport, DockState } from '../../src/roles/body.ts';
+import type { BodyReport, DockState } from '../../src/roles/index.ts';
 
 /** How a paused charge is reported: with `paused`, with an alarm only, or not at all. */
 export const PAUSE_SIGNALS = ['paused', 'alarm', 'silent'] as const;

@@ -1,7 +1,10 @@
 /** Resolves what each robot of a swarm is like: its charging settings, leave time and jobs. */
 import type { PadIndex } from '../../src/protocol/index.ts';
-import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/levels.ts';
-import type { ScheduleWindow } from '../../src/roles/charging/schedule.ts';
+import type {
+  ChargingSettings,
+  LevelOverrides,
+  ScheduleWindow,
+} from '../../src/roles/charging/index.ts';
 import type { Jobs } from './jobs.ts';
 
 /** The optional settings that a scenario and a swarm share. */

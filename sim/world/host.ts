@@ -14,10 +14,16 @@ import {
   padOf,
 } from '../../src/protocol/index.ts';
 import type { TransmitQueue } from '../../src/radio/transmit.ts';
-import type { BodyReport, DockState, PadCommand, PadReport } from '../../src/roles/body.ts';
-import type { MemberOrder, Verb } from '../../src/roles/orders.ts';
-import type { ChargingSettings } from '../../src/roles/robot.ts';
-import type { Role } from '../../src/roles/role.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import type {
+  BodyReport,
+  DockState,
+  MemberOrder,
+  PadCommand,
+  PadReport,
+  Role,
+  Verb,
+} from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -88,6 +94,7 @@ export interface HostEnvironment {
   onEmpty(host: Host): void;
   onContacts(host: Host): void;
   onCommand(host: Host, verb: Verb): void;
+  onTransition(transition: string): void;
   fail(promise: string, what: string): void;
 }
 
@@ -266,6 +273,9 @@ export class Host implements BodyOwner, SlotHost {
         onReply: () => {},
         onFinished: () => this.end(),
         onServiceFrame: () => {},
+        onTransition: (transition) => environment.onTransition(transition),
+        onAssertionFailed: (assumption) =>
+          environment.fail('crash', `${this.name} broke the assumption that ${assumption}`),
         onDuplicateIdentity: (reason) =>
           environment.fail('crash', `${this.name} wrongly detected a duplicate ID: ${reason}`),
       },

@@ -2,12 +2,13 @@
  * The program of a simulated robot that alternates jobs and idle time. A job advances only while the
  * body works, so a trip to a pad pauses it.
  */
-import type { BodyReport } from '../../src/roles/body.ts';
+
 import {
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
-} from '../../src/roles/charging/schedule.ts';
+} from '../../src/roles/charging/index.ts';
+import type { BodyReport } from '../../src/roles/index.ts';
 import type { Chance } from './chance.ts';
 import type { WallClock } from './wall-clock.ts';
 

@@ -6,8 +6,8 @@ import type {
   DockState,
   PadCommand,
   PadReport,
-} from '../../src/roles/body.ts';
-import type { Verb } from '../../src/roles/orders.ts';
+  Verb,
+} from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
 import type { Host } from './host.ts';

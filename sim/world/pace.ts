@@ -1,6 +1,6 @@
 /** The pace of the simulated bodies, and the timing values that depend on it. */
-import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/levels.ts';
-import { type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/virtual-body.ts';
+import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
+import { type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/index.ts';
 import { Chance } from './chance.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 

@@ -2,7 +2,7 @@
  * A pad's electrical relay. The hardware keeps it closed until the last commanded deadline on the
  * pad's clock, even if the process dies. It is open while the pad is broken.
  */
-import type { PadCommand } from '../../src/roles/body.ts';
+import type { PadCommand } from '../../src/roles/index.ts';
 import type { DriftingClock } from './clock.ts';
 import type { Schedule } from './schedule.ts';
 

@@ -3,7 +3,7 @@ import {
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
-} from '../../src/roles/charging/schedule.ts';
+} from '../../src/roles/charging/index.ts';
 import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
 import type { WallClock } from './wall-clock.ts';

@@ -2,8 +2,8 @@
 
 import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { RadioProfile } from '../../src/radio/profile.ts';
-import type { ChargingSettings } from '../../src/roles/robot.ts';
-import type { BodyPace } from '../../src/roles/virtual-body.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import type { BodyPace } from '../../src/roles/index.ts';
 import type { SimulatedBody } from './body.ts';
 import type { FleetOptions } from './fleet.ts';
 import type { Host } from './host.ts';

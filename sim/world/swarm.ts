@@ -13,9 +13,8 @@ import {
   type Roster,
 } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
-import type { DockState, PadCommand, PadReport } from '../../src/roles/body.ts';
-import type { ChargingSettings } from '../../src/roles/charging/levels.ts';
-import type { Verb } from '../../src/roles/orders.ts';
+import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import type { DockState, PadCommand, PadReport, Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
@@ -72,6 +71,8 @@ export class Swarm implements HostEnvironment {
   deliveries = 0;
   /** The first violation or crash; null if there is none. */
   failure: Failure | null = null;
+  /** How often robots took each transition between their states. */
+  readonly transitions: Record<string, number> = {};
   /** Controllers whose pads have no contact sensor at present. */
   readonly sensorless = new Set<MemberIndex>();
   private readonly frames: FrameCache;
@@ -371,6 +372,10 @@ export class Swarm implements HostEnvironment {
 
   onChargeEnd(host: Host, cause: Interruption | null): void {
     for (const observer of this.observerIndex.of('onChargeEnd')) observer.onChargeEnd(host, cause);
+  }
+
+  onTransition(transition: string): void {
+    this.transitions[transition] = (this.transitions[transition] ?? 0) + 1;
   }
 
   onCommand(host: Host, verb: Verb): void {

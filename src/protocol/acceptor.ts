@@ -219,6 +219,7 @@ export class Acceptor {
    * one disk issues at most one token per epoch (S2).
    */
   reserve(fence: Fence): void {
+    this.context.assert(isNewer(fence, this.highest), 'a new token is above every admitted fence');
     this.setFloor(fence.epoch);
     this.highest = fence;
     this.commit(fence);
@@ -243,6 +244,8 @@ export class Acceptor {
       return;
     }
     const before = this.lease;
+    const isSameEntry = before?.robot === from && isSame(before.fence, fence);
+    context.assert(!before || isSameEntry, 'a pad has one lease at a time');
     const docked = attempt >= DOCKED_ATTEMPTS || (before?.docked ?? false);
     const leaseMs = attempt >= DOCKED_ATTEMPTS ? dockedLeaseOf(timing) : timing.leaseMs;
     // Never shorten a lease: an earlier attempt may arrive after a docked one.

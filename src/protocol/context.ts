@@ -236,6 +236,10 @@ export class Context {
     this.outputs.push(output);
   }
 
+  assert(holds: boolean, assumption: string): void {
+    if (!holds) this.output({ do: 'assertion-failed', assumption });
+  }
+
   drain(): readonly Output[] {
     const drained = this.outputs;
     if (!drained) return NO_OUTPUTS;
@@ -306,13 +310,19 @@ export class Context {
   }
 
   persist(change: Partial<Durable>): void {
+    const { boot, epoch, votedFor } = this.durable;
     this.durable = { ...this.durable, ...change };
+    const { durable } = this;
+    this.assert(durable.boot >= boot && durable.epoch >= epoch, 'stored counters never decrease');
+    const keepsVote = durable.epoch > epoch || votedFor === null || durable.votedFor === votedFor;
+    this.assert(keepsVote, 'a vote never changes within its epoch');
     this.output({ do: 'persist', durable: this.durable });
   }
 
   setTimer(name: ZoneTimer, atMs: number): void;
   setTimer(name: PadTimer, atMs: number, pad: PadIndex): void;
   setTimer(name: ZoneTimer | PadTimer, atMs: number, pad?: PadIndex): void {
+    this.assert(!Number.isNaN(atMs), 'a timer has a time');
     this.timers.set(timerKey(name, pad), atMs);
   }
 

@@ -363,6 +363,7 @@ export class Election {
   win(disk: number): void {
     const { context } = this;
     const { epoch } = context.durable;
+    context.assert(this.hasMajority, 'a leader has the votes of a majority');
     this.phase = 'leading';
     this.forgetFailures();
     this.follower.lead(epoch);

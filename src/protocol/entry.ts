@@ -110,6 +110,7 @@ export class Entry {
    */
   dock(use: PadUse = 'charge'): void {
     const { timing } = this.context;
+    this.context.assert(this.untilMs !== null, 'a robot docks only after its admission');
     if (this.untilMs === null) return;
     let isNews = use !== this.use;
     this.use = use;

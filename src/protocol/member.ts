@@ -376,7 +376,7 @@ export class Member {
       if (needs === 'no-answer') this.checkReception();
       else if (needs) leader.replaceToken(pad, needs);
     }
-    throw new Error(`a timer of member ${context.self} keeps rescheduling itself`);
+    context.assert(false, 'no timer keeps rescheduling itself');
   }
 
   /**

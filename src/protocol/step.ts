@@ -228,4 +228,6 @@ export type Output =
   | { readonly do: 'reboot'; readonly boot: number }
   /** Another process uses this member's identity, so this process must stop. */
   | { readonly do: 'twin'; readonly reason: string }
+  /** An assumption of this code does not hold. That fails a test, but never stops a member. */
+  | { readonly do: 'assertion-failed'; readonly assumption: string }
   | Notice;

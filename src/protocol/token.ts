@@ -110,6 +110,7 @@ export class PadToken {
 
   /** Creates a new token. Only the leader may call this (leader.ts). */
   mint(fence: Fence): void {
+    this.context.assert(isNewer(fence, this.taken), 'a new token is above every token held before');
     this.held = {
       fence,
       lastServed: paddedTo(this.view.lastServed, this.context.self),
@@ -179,6 +180,7 @@ export class PadToken {
     const { context, pad, held } = this;
     const head = held?.queue[0];
     if (!held || !head) return;
+    context.assert(head.robot !== context.self, 'a robot never passes the token to itself');
     const pass: TokenPass = {
       kind: 'token',
       pad,

@@ -102,6 +102,7 @@ export class Turn {
   /** Withdraws the request. The body must not be on the pad. */
   cancel(): void {
     if (!this.want) return;
+    this.context.assert(!this.entry?.untilMs, 'a lease ends with `leave`, never with `cancel`');
     // An acceptor may already have admitted an attempt, so the entry must be released.
     if (this.entry) this.endEntry(this.entry, 'done');
     else this.serveSelf();
@@ -215,6 +216,7 @@ export class Turn {
   /** Starts an entry. Every entry takes a new fence. */
   private enter(): void {
     const { context, pad, token, view } = this;
+    context.assert(this.want !== null, 'a robot enters only a pad that it has requested');
     context.clearTimer('request', pad);
     this.requests.noteAnswer();
     const fence = token.advance();
@@ -313,6 +315,7 @@ export class Turn {
     // The acceptor has missed the PRESENT, or runs an older release.
     if (entry.untilMs === null && this.presence.isOccupied(pad)) return;
     if (!entry.noteAdmit(from, admit)) return;
+    context.assert(entry.untilMs! > context.now, 'a new lease ends in the future');
     this.view.endSilence();
     context.output({ do: 'entered', pad, untilMs: entry.untilMs! });
   }

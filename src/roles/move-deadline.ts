@@ -19,10 +19,10 @@ export class MoveDeadline {
   dueMs: number | null = null;
   /** The time allowed for the current move. */
   limitMs = 0;
-  /** Consecutive approaches that timed out. */
-  timeouts = 0;
   /** How often the current `leave` has been repeated. */
   repeats = 0;
+  /** Consecutive approaches that timed out. */
+  private timeouts = 0;
   /** The approach time that remained when the body docked. */
   private restMs = 0;
   /** The current `leave` has already been extended by `awaitClear`. */
@@ -41,9 +41,8 @@ export class MoveDeadline {
 
   arrived(nowMs: number): void {
     this.restMs = this.dueMs === null ? this.limitMs : this.dueMs - nowMs;
-    this.dueMs = null;
     this.timeouts = 0;
-    this.repeats = 0;
+    this.cleared();
   }
 
   /** The docking did not last. A flickering dock signal must not give a stuck body more time. */
@@ -65,6 +64,28 @@ export class MoveDeadline {
     if (this.dueMs === null || this.isExtended || acceptedAtMs <= this.dueMs) return;
     this.dueMs = acceptedAtMs;
     this.isExtended = true;
+  }
+
+  restart(nowMs: number): void {
+    this.dueMs = nowMs + this.limitMs;
+  }
+
+  cancel(): void {
+    this.dueMs = null;
+  }
+
+  noteTimeout(): void {
+    this.timeouts += 1;
+  }
+
+  noteRepeat(): void {
+    this.repeats += 1;
+  }
+
+  /** The body is clear of the pads. */
+  cleared(): void {
+    this.dueMs = null;
+    this.repeats = 0;
   }
 
   isOver(nowMs: number): boolean {

@@ -43,14 +43,20 @@ interface RoleOrder extends Order {
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
 }
 
-/** An input for the protocol, the reason for a refusal, or null if the command is complete. */
-type Answer = MemberInput | string | null;
+/** An input for the protocol, the reason for a refusal, or nothing if the command is complete. */
+type Answer = MemberInput | string | null | undefined;
 
 export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>> = {
-  charge: { robot: charge, pad: () => BARE_CONTACTS },
+  charge: { robot: ({ machine }) => machine.commandCharge(), pad: () => BARE_CONTACTS },
   release: { robot: leavePad, pad: takePad },
-  hold: { robot: hold, pad: (member, pad) => setService('held', member, pad) },
-  resume: { robot: resume, pad: (member, pad) => setService('open', member, pad) },
+  hold: {
+    robot: ({ machine }) => machine.hold(),
+    pad: (member, pad) => setService('held', member, pad),
+  },
+  resume: {
+    robot: ({ machine }) => machine.resume(),
+    pad: (member, pad) => setService('open', member, pad),
+  },
   drain: { robot: () => 'drain applies only to pads; use hold for a robot', pad: drain },
   lead: { robot: lead },
   stop: {},
@@ -91,43 +97,22 @@ export type MemberOrder =
   | { readonly how: 'remove' | 'replace'; readonly id: string }
   | { readonly how: 'rank'; readonly id: string; readonly rank: number };
 
-/** Requests that stay in effect until they are fulfilled or overridden. */
-export class StandingOrders {
-  /** An operator has sent the robot to a pad, regardless of its battery level. */
-  commanded = false;
-  /** A charge was interrupted, so the robot returns to a pad regardless of its battery level. */
-  resumes = false;
-  /** The robot does not request a pad automatically. */
-  held = false;
-  /** The reason for shutting down; null while running. */
-  stopping: string | null = null;
-
-  /** Whether the robot must neither request nor wait for a pad. */
-  get keepOff(): boolean {
-    return this.stopping !== null || (this.held && !this.commanded);
-  }
-}
-
 interface OrderedPad {
   readonly member: Member;
   /** Passes an input to the protocol. */
   readonly submit: (input: MemberInput) => void;
 }
 
-/** The parts of a robot that commands read and change. */
+/** The parts of a robot that commands use. */
 export interface OrderedRobot extends OrderedPad {
-  readonly orders: StandingOrders;
-  readonly motion: {
-    readonly phase: string;
-    readonly report: { readonly fault: string | null };
+  readonly machine: {
     readonly isAtPad: boolean;
-    acknowledgeFault(): void;
+    commandCharge(): string | null;
+    withdrawCharge(): boolean;
+    leave(reason: 'released'): undefined;
+    hold(): undefined;
+    resume(): undefined;
   };
-  readonly battery: { readonly whyNotCharge: string | null; insist(): void };
-  /** Leaves the pad, or aborts the approach. */
-  readonly leave: () => void;
-  /** Withdraws a `charge` command. Returns false if the robot needs its turn anyway. */
-  readonly withdraw: () => boolean;
 }
 
 /** Executes a command on a robot. Returns the reason for a refusal, or null. */
@@ -145,42 +130,18 @@ export function executePadCommand(asked: OrderedPad, verb: Verb, pad: PadIndex):
 }
 
 function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
-  if (answer === null || typeof answer === 'string') return answer;
+  if (!answer || typeof answer === 'string') return answer ?? null;
   submit(answer);
   return null;
 }
 
-function charge({ orders, motion, battery }: OrderedRobot): Answer {
-  if (orders.stopping !== null) return 'the robot is stopping';
-  if (motion.phase === 'fault') return `the robot has a fault: ${motion.report.fault}`;
-  const reason = battery.whyNotCharge;
-  if (reason !== null) return reason;
-  orders.commanded = !motion.isAtPad;
-  if (motion.isAtPad) battery.insist();
-  return null;
+function cancel({ machine }: OrderedRobot): Answer {
+  if (machine.withdrawCharge()) return null;
+  return 'the battery needs this charge, so the request cannot be canceled';
 }
 
-function cancel({ withdraw }: OrderedRobot): Answer {
-  return withdraw() ? null : 'the battery needs this charge, so the request cannot be canceled';
-}
-
-function leavePad({ motion, leave }: OrderedRobot): Answer {
-  if (!motion.isAtPad) return 'the robot is not on a pad';
-  leave();
-  return null;
-}
-
-function hold({ orders }: OrderedRobot): Answer {
-  orders.held = true;
-  orders.resumes = false;
-  orders.commanded = false;
-  return null;
-}
-
-function resume({ orders, motion }: OrderedRobot): Answer {
-  orders.held = false;
-  if (motion.phase === 'fault') motion.acknowledgeFault();
-  return null;
+function leavePad({ machine }: OrderedRobot): Answer {
+  return machine.isAtPad ? machine.leave('released') : 'the robot is not on a pad';
 }
 
 function lead({ member: { facts } }: OrderedRobot): Answer {

@@ -6,10 +6,10 @@ import {
   type PadIndex,
   type PadUse,
 } from '../protocol/index.ts';
-import type { BodyReport } from './body.ts';
 import type { ChargePlanner } from './charging/charge-planner.ts';
 import type { ChargingSettings } from './charging/levels.ts';
 import { choosePad, type PadOffer, weightOf } from './charging/pad-selection.ts';
+import type { Sensors } from './sensors.ts';
 
 /** A second request is worth its frames only if it gains this many queue positions. */
 const MIN_POSITIONS_GAINED = 2;
@@ -20,18 +20,13 @@ export class PadChoice {
   private readonly member: Member;
   private readonly planner: ChargePlanner;
   private readonly levels: ChargingSettings;
-  private readonly report: () => BodyReport;
+  private readonly sensors: Sensors;
 
-  constructor(
-    member: Member,
-    planner: ChargePlanner,
-    levels: ChargingSettings,
-    report: () => BodyReport,
-  ) {
+  constructor(member: Member, planner: ChargePlanner, levels: ChargingSettings, sensors: Sensors) {
     this.member = member;
     this.planner = planner;
     this.levels = levels;
-    this.report = report;
+    this.sensors = sensors;
   }
 
   fits(pad: PadIndex): boolean {
@@ -88,7 +83,7 @@ export class PadChoice {
     return {
       pad,
       ahead: ahead + GIVING_WAY[this.member.pads[pad]!.view.use ?? 'charge'],
-      wayMs: this.planner.wayMs(pad, ahead, this.report().reachMs?.[pad]),
+      wayMs: this.planner.wayMs(pad, ahead, this.sensors.filtered.reachMs?.[pad]),
       weight: weightOf(memberId(roster, self), roster.pads[pad]!.id),
     };
   }

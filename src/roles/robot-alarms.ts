@@ -127,7 +127,6 @@ export class RobotAlarms {
     this.set('blocks', about(pad, 'blocking-pad', reason));
   }
 
-  /** The robot has left the pad, or has been granted the turn. */
   blocksNothing(): void {
     this.set('blocks', null);
   }
@@ -146,6 +145,7 @@ export class RobotAlarms {
   }
 
   docked(): void {
+    this.set('blocks', null);
     this.set('dock', null);
   }
 

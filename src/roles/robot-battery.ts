@@ -1,14 +1,13 @@
 /**
  * The robot role's view of its battery. Combines the latest report, the planner's estimates and the
- * pads' queues into charging decisions and battery alarms.
+ * pads' queues into answers for the state machine.
  */
-import type { LeaveReason, Member, PadIndex, Urgency } from '../protocol/index.ts';
+import type { Member, PadIndex, Urgency } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
-import type { QueueDemand } from './charging/charge-verdict.ts';
-import { targetPercent } from './charging/charge-verdict.ts';
+import { type ChargeVerdict, type QueueDemand, targetPercent } from './charging/charge-verdict.ts';
 import type { Activity } from './charging/consumption.ts';
-import type { Gauge } from './charging/gauge.ts';
+import type { GaugeProblem } from './charging/gauge.ts';
 import {
   type ChargingSettings,
   isCritical,
@@ -23,8 +22,8 @@ import {
 import { MAX_URGENCY, type Need, POLICIES, type Policy } from './charging/policy.ts';
 import { lacksCharge, type RequestReason, requestReason } from './charging/request-timing.ts';
 import { TurnRecord } from './charging/turn-record.ts';
-import type { RobotAlarms } from './robot-alarms.ts';
-import type { Phase } from './role.ts';
+import type { Demand, Phase } from './robot-state.ts';
+import type { Sensors } from './sensors.ts';
 
 /** The robot charges this far beyond a stated need, because undocking uses some. */
 const NEED_MARGIN = 2;
@@ -39,6 +38,7 @@ const FROZEN_SETTLES = { min: 200, max: 4800 } as const;
 
 export class RobotBattery implements Need {
   readonly levels: ChargingSettings;
+  readonly settleMs: number;
   readonly planner: ChargePlanner;
   readonly turn = new TurnRecord();
   /** The level is so low that the robot must park. */
@@ -48,20 +48,21 @@ export class RobotBattery implements Need {
   private workingSinceMs: number | null = null;
   private askedAtPercent = 0;
   private withdrawals = 0;
-  private readonly gauge: Gauge;
+  private readonly sensors: Sensors;
   private targets: Targets;
-  private readonly alarms: RobotAlarms;
   private readonly policy: Policy;
-  private report: BodyReport;
 
-  constructor(levels: ChargingSettings, alarms: RobotAlarms, gauge: Gauge, report: BodyReport) {
-    this.gauge = gauge;
+  constructor(levels: ChargingSettings, sensors: Sensors) {
+    this.sensors = sensors;
     this.levels = levels;
+    this.settleMs = levels.settleMs ?? SETTLE_MS;
     this.targets = targetsOf(levels, null);
     this.policy = POLICIES[levels.policy ?? 'level'];
-    this.alarms = alarms;
     this.planner = new ChargePlanner(levels);
-    this.report = report;
+  }
+
+  private get report(): BodyReport {
+    return this.sensors.filtered;
   }
 
   get percent(): number | null {
@@ -82,7 +83,7 @@ export class RobotBattery implements Need {
 
   get isFull(): boolean {
     const goal = Math.max(this.targets.chargeTo, this.needGoal);
-    return (this.percent ?? 0) >= goal && !this.gauge.bias.isAboutToFall;
+    return (this.percent ?? 0) >= goal && !this.sensors.gauge.bias.isAboutToFall;
   }
 
   private get needGoal(): number {
@@ -95,9 +96,9 @@ export class RobotBattery implements Need {
   }
 
   /** The program needs the robot, which is only on its way to a top-up. */
-  get isCalledOff(): boolean {
+  isCalledOff({ reason }: Demand): boolean {
     const { turn, percent, needGoal } = this;
-    return turn.isTopUp && turn.isCalled && this.isAboveRequestLevel && percent! >= needGoal;
+    return reason === 'top-up' && turn.isCalled && this.isAboveRequestLevel && percent! >= needGoal;
   }
 
   /** The stated need once it is met; otherwise undefined. */
@@ -112,14 +113,7 @@ export class RobotBattery implements Need {
     const { targets: before, turn } = this;
     this.targets = targetsOf(this.levels, overrides);
     const { topUpBelow, chargeTo } = this.targets;
-    if (turn.lastVisit && (topUpBelow > before.topUpBelow || chargeTo > before.chargeTo))
-      turn.lastVisit = { ...turn.lastVisit, isOutdated: true };
-  }
-
-  /** An operator wants a full charge from the visit in progress. */
-  insist(): void {
-    this.turn.purpose = 'ordered';
-    this.turn.observe(this.report);
+    if (topUpBelow > before.topUpBelow || chargeTo > before.chargeTo) turn.outdateLastVisit();
   }
 
   /** The level is above `requestBelow`, so the robot need not save energy. */
@@ -154,30 +148,23 @@ export class RobotBattery implements Need {
     return urgency > announced && (announcesAll || urgency === MAX_URGENCY);
   }
 
-  /** Learns the duration of other robots' turns from the member's view of the pads. */
-  overhear({ pads }: Member, nowMs: number): void {
-    this.planner.overheardTurns.observe(pads, nowMs);
-  }
-
-  /** Processes a body report. `pad` is the robot's current pad, if any. */
-  observe(report: BodyReport, activity: Activity, pad: PadIndex | null, nowMs: number): void {
-    this.report = report;
-    const isLifted = activity !== 'resting' && this.gauge.bias.isMoving(nowMs);
+  /** Learns from the latest report. Returns whether it proves that `pad` charges the battery. */
+  observe(activity: Activity, pad: PadIndex | null, nowMs: number): boolean {
+    const { report } = this;
+    const isLifted = activity !== 'resting' && this.sensors.gauge.bias.isMoving(nowMs);
     // The trickle on standby says nothing about the charge rate.
     this.planner.observe(report, isLifted || this.turn.isOnStandby ? null : activity, nowMs);
     this.turn.observe(report);
     this.isCritical = isCritical(report.batteryPercent, this.levels, this.isCritical);
-    if (!this.isCritical) this.alarms.recovered();
-    this.alarms.noteBody(report);
-    if (pad === null || !this.planner.noteProof(pad)) return;
-    this.alarms.charges();
+    if (pad === null || !this.planner.noteProof(pad)) return false;
     this.withdrawals = 0;
+    return true;
   }
 
-  /** Raises or clears the alarm about the gauge. */
-  watchGauge(isWorking: boolean, nowMs: number): void {
-    const { gauge, planner, percent } = this;
-    const { settleMs = SETTLE_MS } = this.levels;
+  /** What is wrong with the gauge, if anything. Updates `frozenAtMs`. */
+  gaugeProblem(isWorking: boolean, nowMs: number): GaugeProblem | 'frozen' | null {
+    const { planner, percent, settleMs } = this;
+    const { gauge } = this.sensors;
     const isWatched =
       isWorking && this.report.activity !== 'idle' && percent !== null && settleMs > 0;
     this.workingSinceMs = isWatched ? (this.workingSinceMs ?? nowMs) : null;
@@ -188,7 +175,7 @@ export class RobotBattery implements Need {
     const sinceMs = Math.max(this.workingSinceMs ?? Number.POSITIVE_INFINITY, gauge.changedAtMs);
     const atMs = sinceMs + Math.min(usualMs, FROZEN_SETTLES.max * settleMs);
     this.frozenAtMs = nowMs < atMs ? atMs : Number.POSITIVE_INFINITY;
-    this.alarms.noteGauge(nowMs >= atMs ? 'frozen' : gauge.problem);
+    return nowMs >= atMs ? 'frozen' : gauge.problem;
   }
 
   /** Remembers the level at the time of a request, for `shouldWithdraw`. */
@@ -233,37 +220,28 @@ export class RobotBattery implements Need {
     return this.planner.shouldComeNear(pad, this.report.reachMs?.[pad], nowMs);
   }
 
-  /**
-   * Whether a decision may change with time alone: a pad is being avoided, or the robot is next at
-   * `pad`.
-   */
-  dependsOnTime(member: Member, pad: PadIndex | null, nowMs: number): boolean {
-    if (this.planner.nextTryMs(nowMs) !== null) return true;
-    if (pad !== null && this.isAboveRequestLevel && member.lines.before(pad) === 1) return true;
-    return member.pads.some(
-      ({ index }) => member.isTurnedAway(index) || member.isOutOfOrder(index),
+  /** The longest expected trip to `pad`; null if unknown. */
+  tripMs(pad: PadIndex): number | null {
+    return this.planner.tripMs(this.report.reachMs?.[pad]);
+  }
+
+  /** Whether the docked robot should stay, and why not. */
+  verdict(member: Member, pad: PadIndex, demand: Demand, nowMs: number): ChargeVerdict {
+    const { planner, percent, turn, needGoal: needPercent } = this;
+    const { isSaturated } = this.sensors.gauge;
+    const isTopUp = demand.reason === 'top-up';
+    const isCalled = turn.isCalled && demand.command === null;
+    planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
+    const own = { percent, isSaturated, isTopUp, isCalled, needPercent };
+    return planner.verdict(
+      { ...own, reachedPercent: turn.reachedPercent, ...this.queueDemand(member, pad) },
+      nowMs,
     );
   }
 
-  /** Why the docked robot should leave; null while it should stay. */
-  reasonToLeave(member: Member, pad: PadIndex, isHeld: boolean, nowMs: number): LeaveReason | null {
-    const { planner, percent, gauge, turn, needGoal: needPercent } = this;
-    const { isTopUp, isCalled, reachedPercent } = turn;
-    planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
-    const own = { percent, isSaturated: gauge.isSaturated, isTopUp, isCalled, needPercent };
-    const verdict = planner.verdict(
-      { ...own, reachedPercent, ...this.queueDemand(member, pad) },
-      nowMs,
-    );
-    const isIdle = this.report.activity === 'idle';
-    turn.noteVerdict(verdict, percent, isIdle && !isHeld && !isPadNeeded(member, pad));
-    if (turn.isOnStandby) planner.chargeEnds(nowMs);
-    if (verdict === 'stay' || turn.isOnStandby) return null;
-    if (verdict !== 'paused' && verdict !== 'no-charge' && verdict !== 'no-gain') return 'done';
-    planner.noteStall(pad, verdict, nowMs);
-    if (verdict === 'paused') return 'paused';
-    this.alarms.chargeStalled(pad, verdict);
-    return 'no-charge';
+  /** Whether neither the robot nor its pad is needed. */
+  mayStandBy(member: Member, pad: PadIndex): boolean {
+    return this.report.activity === 'idle' && !isPadNeeded(member, pad);
   }
 
   private queueDemand(member: Member, pad: PadIndex): QueueDemand {
@@ -276,11 +254,6 @@ export class RobotBattery implements Need {
     const goal = isWanted ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
     return { urgentWaits, isWanted, goal: Math.max(goal, needGoal) };
   }
-
-  /** Raises the parked alarm if the battery is critical. `what` says what the robot does next. */
-  alarmIfCritical(what: string): void {
-    if (this.isCritical) this.alarms.parked(this.percent, what);
-  }
 }
 
 /** Whether another robot or an operator needs the pad that this robot is docked at. */
@@ -292,14 +265,14 @@ function isPadNeeded(member: Member, pad: PadIndex): boolean {
   return isEntering || isClosing || member.lines.waitingAt(pad).length > 0;
 }
 
-/** Classifies the battery's load. `driven` is the last command sent to the body. */
+/** Classifies the battery's load. `lastCommand` is the last command sent to the body. */
 export function activityOf(
   { place, charging, activity }: BodyReport,
   phase: Phase,
-  driven: BodyCommand['do'],
+  lastCommand: BodyCommand['do'],
 ): Activity {
   if (place === 'docked') return phase === 'charging' && charging !== false ? 'charging' : null;
   if (place !== 'away') return null;
-  if (driven === 'work') return activity === 'idle' ? null : 'working';
-  return driven === 'wait' || phase === 'parked' ? 'resting' : null;
+  if (lastCommand === 'work') return activity === 'idle' ? null : 'working';
+  return lastCommand === 'wait' || phase === 'parked' ? 'resting' : null;
 }

@@ -1,435 +1,655 @@
 /**
- * The robot's phases: request a pad, wait, approach, charge and leave. The robot never approaches a
- * pad without a lease, and announces its departure only once it is clear. It does not assume that
- * the body obeys its commands.
+ * What a robot does in each state (robot-state.ts). A normal charge runs from top to bottom through
+ * `requestPad`, `wait`, `onLeaseGranted`, `approach`, `arrive`, `charge`, `leave` and `release`.
+ *
+ * The robot never approaches a pad without a lease, and announces its departure only once it is
+ * clear. It does not assume that the body obeys its commands.
  */
-import type { LeaveReason, PadIndex, PadUse } from '../protocol/index.ts';
-import { PadRequest, type RequestParts } from './pad-request.ts';
+import type { LeaveReason, Member, MemberInput, PadIndex } from '../protocol/index.ts';
+import type { BodyReport } from './body.ts';
+import type { Occupancy } from './occupancy.ts';
+import { RequestAdvisor } from './request-advisor.ts';
 import type { RobotAlarms } from './robot-alarms.ts';
+import type { RobotBattery } from './robot-battery.ts';
+import type { RobotMotion } from './robot-motion.ts';
+import {
+  type AtPad,
+  type Demand,
+  type Departing,
+  type Free,
+  isAtPad,
+  isFree,
+  isQueued,
+  leasedTurnOf,
+  type Phase,
+  type Queued,
+  type RobotState,
+  shownOf,
+  TRANSITIONS,
+  type Turn,
+} from './robot-state.ts';
 import type { RoleOutput } from './role.ts';
+import type { Sensors } from './sensors.ts';
 
 /** The most phase changes that one input can cause, which is the number of phases. */
 const MAX_ROUNDS = 8;
+/** Missed approaches after which the robot gives up its turn. */
+const MAX_APPROACHES = 3;
+/** Consecutive turns given up in that way after which the robot raises an alarm. */
+const MAX_MISSED_TURNS = 3;
 
 /** After leaving for these reasons, the robot returns regardless of its battery level. */
-const RESUMED: ReadonlySet<LeaveReason> = new Set([
-  'not-renewed',
-  'pad-occupied',
-  'paused',
-  'fault',
-]);
-const PLANNED: ReadonlySet<LeaveReason> = new Set(['done', 'released', 'shutdown']);
+const RESUMED: readonly LeaveReason[] = ['not-renewed', 'pad-occupied', 'paused', 'fault'];
+const PLANNED: readonly LeaveReason[] = ['done', 'released', 'shutdown'];
 
-interface Parts extends RequestParts {
+interface Parts {
+  readonly member: Member;
+  readonly sensors: Sensors;
+  readonly battery: RobotBattery;
+  readonly motion: RobotMotion;
+  readonly occupancy: Occupancy;
   readonly alarms: RobotAlarms;
-  /**
-   * How long a body may move or dock uncommanded. The robot can claim the turn during this time.
-   */
+  /** How long a body may move or dock uncommanded. The robot can claim the turn meanwhile. */
   readonly graceMs: number;
+  readonly nowMs: () => number;
+  /** Passes an input to the protocol, which may call the `on` methods before it returns. */
+  readonly submit: (input: MemberInput) => void;
   readonly emit: (output: RoleOutput) => void;
 }
 
 export class RobotStateMachine {
-  /** The time of the current or most recent step. */
-  nowMs = Number.NEGATIVE_INFINITY;
+  /** An operator keeps the robot from requesting a pad automatically. */
+  isHeld = false;
+  /** The reason for shutting down; null while running. */
+  private stopping: string | null = null;
+  private state: RobotState = { name: 'working' };
+  private demand: Demand = { reason: 'low', command: null, isUnfinished: false };
+  private missedTurns = 0;
+  private isFinished = false;
   private readonly parts: Parts;
-  private readonly request: PadRequest;
-  private finished = false;
-  /** The protocol allows this robot on the pad. */
-  private inside = false;
-  /** The lease is no longer being renewed. */
-  private mustLeave = false;
-  /** The reason for the departure in progress. */
-  private reason: LeaveReason = 'done';
-  private announcedUse: PadUse = 'charge';
-  /** The body is moving or docked without a command, and will be told to leave at `untilMs`. */
-  private stray: { readonly isDocked: boolean; readonly untilMs: number } | null = null;
+  private readonly advisor: RequestAdvisor;
 
   constructor(parts: Parts) {
     this.parts = parts;
-    this.request = new PadRequest(parts);
+    this.advisor = new RequestAdvisor(parts);
   }
 
-  /** The pad that the robot has requested or has been granted. */
-  get pad(): PadIndex | null {
-    return this.request.pad;
+  /** The only way to change the state. `isRetry` reports a phase that begins again. */
+  private change(next: RobotState, isRetry = false): void {
+    const { state, phase, parts } = this;
+    this.state = next;
+    if (next.name !== state.name) {
+      const transition = `${state.name}>${next.name}`;
+      this.assert(
+        TRANSITIONS[state.name].includes(next.name),
+        `no robot goes from ${state.name} to ${next.name}`,
+      );
+      parts.emit({ do: 'transition', transition });
+    }
+    if (this.phase === phase && !isRetry) return;
+    const event = { event: 'body', phase: this.phase, battery: parts.battery.percent } as const;
+    parts.emit({ do: 'role-event', event });
   }
 
-  /** The pad that the robot is waiting for, or null. */
-  get awaitedPad(): PadIndex | null {
-    return this.isWaiting ? this.pad : null;
+  /** Like `change`, but a stray body stays stray. */
+  private continueAs(next: Free | Queued, isRetry = false): void {
+    const { state } = this;
+    this.change(state.name === 'stray' ? { ...state, during: next } : next, isRetry);
   }
 
-  get isLeaseEnding(): boolean {
-    return this.inside && this.mustLeave;
+  /** The only way to change why the robot wants a pad. */
+  private want(change: Partial<Demand>): void {
+    this.demand = { ...this.demand, ...change };
   }
 
-  private get isWaiting(): boolean {
-    const { phase } = this.parts.motion;
-    return phase === 'requesting' || phase === 'waiting';
+  private assert(holds: boolean, assumption: string): void {
+    if (!holds) this.parts.emit({ do: 'assertion-failed', assumption });
   }
 
-  /** The protocol reports that other members have heard the request. */
-  named(): void {
-    const { motion } = this.parts;
-    if (motion.phase === 'requesting') motion.enterPhase('waiting');
+  get phase(): Phase {
+    return shownOf(this.state).name;
   }
 
-  /** The protocol has granted the turn. */
-  entered(pad: PadIndex): void {
-    const { motion, battery, occupancy } = this.parts;
-    const isDocked = motion.report.place === 'docked';
-    this.request.granted(pad);
-    this.inside = true;
-    this.mustLeave = false;
-    this.reason = 'done';
-    motion.turnBegins();
-    battery.turn.begin(this.request.purpose, motion.report);
-    battery.planner.turnBegins(this.nowMs, motion.driven.do === 'work', isDocked);
-    if (!this.isWaiting) return;
-    if (!isDocked) motion.approach(this.pad!);
-    else if (occupancy.pad === pad) this.arrive();
-    else this.sendOff();
+  /** The open request, if any. */
+  get request(): Queued | null {
+    const shown = shownOf(this.state);
+    return isQueued(shown) ? shown : null;
   }
 
-  /** The lease will not be renewed. */
-  leaseEnds(reason: LeaveReason): void {
-    this.mustLeave = true;
-    this.leave(reason);
+  get turn(): Turn | null {
+    return 'turn' in this.state ? this.state.turn : null;
   }
 
-  /** The turn is over, whether or not the body is off the pad. */
-  exited(): void {
-    const { motion, battery } = this.parts;
-    this.inside = false;
-    battery.planner.turnEnds(this.nowMs);
-    battery.turn.end(motion.report);
-    this.leave('not-renewed');
+  get isAtPad(): boolean {
+    return isAtPad(this.state);
+  }
+
+  private get report(): BodyReport {
+    return this.parts.sensors.filtered;
+  }
+
+  private get nowMs(): number {
+    return this.parts.nowMs();
+  }
+
+  private get isTopUp(): boolean {
+    return this.demand.reason === 'top-up';
+  }
+
+  /** The robot must neither request nor wait for a pad. */
+  private get mustKeepOff(): boolean {
+    const isHeld = this.isHeld && this.demand.command !== 'standing';
+    return isHeld || this.stopping !== null || this.parts.battery.isUnknown;
   }
 
   /** When `decide` must run again without new input; null for never. */
   get dueMs(): number | null {
+    const { state, nowMs } = this;
     const { motion, battery } = this.parts;
-    if (this.stray) return this.stray.untilMs;
-    if (motion.phase === 'charging') return battery.planner.verdictDueMs;
-    if (motion.isFree) return this.request.dueMs(this.nowMs);
-    const moveMs = this.isWaiting ? null : motion.deadline.dueMs;
-    return motion.clearAtMs(this.nowMs) ?? moveMs;
+    if (state.name === 'stray') return state.untilMs;
+    if (state.name === 'charging') return battery.planner.verdictDueMs;
+    if (isFree(state)) return this.advisor.dueMs(nowMs);
+    return motion.clearAtMs(nowMs) ?? (isQueued(state) ? null : motion.deadline.dueMs);
   }
 
   /** Whether a decision may change with time alone. */
   get dependsOnTime(): boolean {
-    const { motion, orders, battery, member } = this.parts;
-    const isIdle = (motion.isFree || this.isWaiting) && orders.stopping === null;
-    if (!isIdle || this.dueMs !== null || this.request.watchesPads) return true;
-    return battery.dependsOnTime(member, this.pad, this.nowMs);
+    const { state } = this;
+    const isIdle = (isFree(state) || isQueued(state)) && this.stopping === null;
+    if (!isIdle || this.dueMs !== null) return true;
+    return this.advisor.dependsOnTime(this.request?.pad ?? null, this.nowMs);
   }
 
-  /** Runs the current phase, and any that follow from it, until the phase is stable. */
+  /** Runs the current state, and any that follow from it, until the phase is stable. */
   decide(): void {
-    const { member, motion, battery } = this.parts;
-    battery.overhear(member, this.nowMs);
     // Announce a cleared pad before the next request.
-    this.announce();
-    for (let rounds = 0; rounds < MAX_ROUNDS && !this.finished; rounds += 1) {
-      const before = motion.phase;
+    this.announcePresence();
+    for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
+      this.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
+      if (rounds === MAX_ROUNDS) break;
+      before = this.phase;
       this.act();
-      if (motion.phase === before) break;
     }
-    if (!this.finished) motion.holdStop();
-    this.announce();
+    if (!this.isFinished) this.parts.motion.holdStop();
+    this.announcePresence();
   }
 
-  private announce(): void {
-    const { occupancy, submit } = this.parts;
-    const pads = this.finished ? null : occupancy.takeAnnouncement(this.inside ? this.pad : null);
-    if (pads) submit({ type: 'present', pads });
+  private announcePresence(): void {
+    if (this.isFinished) return;
+    const pads = this.parts.occupancy.takeAnnouncement(leasedTurnOf(this.state)?.pad ?? null);
+    if (pads) this.parts.submit({ type: 'present', pads });
   }
 
   private act(): void {
-    const { motion, orders, alarms } = this.parts;
-    if (!this.isWaiting) this.request.dropOther();
-    if (!this.handleStray()) this.actInPhase();
-    // The phase may just have become `leaving`, with a body that is clear already.
+    const { motion, alarms } = this.parts;
+    if (!this.handleStray()) this.actInState(this.state);
+    // The state may just have become `leaving`, with a body that is clear already.
     if (!motion.isClear(this.nowMs)) return;
     alarms.blocksNothing();
-    if (motion.phase === 'leaving') this.left();
-    if (motion.phase === 'fault') this.release();
-    if (orders.stopping !== null && !this.inside) this.finish();
-  }
-
-  private actInPhase(): void {
-    const { motion, orders } = this.parts;
-    switch (motion.phase) {
-      case 'working':
-      case 'parked':
-        if (orders.stopping === null && !this.request.begin(this.nowMs)) this.continueWithoutPad();
-        break;
-      case 'requesting':
-      case 'waiting':
-        if (!this.request.wait(this.nowMs)) this.giveUp();
-        break;
-      case 'approaching':
-      case 'charging':
-        this.takeTurn();
-        break;
-      case 'leaving':
-        if (motion.deadline.isOver(this.nowMs)) this.handleOverdueLeave();
-        break;
-      case 'fault':
-        if (!this.inside) this.request.cancel();
-        break;
+    const { state } = this;
+    if (state.name === 'leaving') this.resumeWork(state);
+    if (state.name === 'fault') {
+      this.change({ name: 'fault', turn: null, reason: 'done' });
+      this.release(state);
     }
+    if (this.stopping !== null && !leasedTurnOf(this.state)) this.finish();
   }
 
-  private takeTurn(): void {
-    const { motion, battery, orders, member, occupancy } = this.parts;
-    const { place } = motion.report;
-    const pad = this.pad!;
-    if (orders.stopping !== null) this.leave('shutdown');
+  private actInState(state: RobotState): void {
+    if (isQueued(state)) this.wait(state);
+    else if (isAtPad(state)) this.takeTurn(state);
+    else if (state.name === 'leaving') this.superviseLeaving(state);
+    else if (isFree(state) && this.stopping === null && !this.requestPad(null)) this.carryOn();
+  }
+
+  /**
+   * Requests a pad if the battery, the program or an operator calls for it, and returns whether it
+   * did. `kept` is a pad at which the robot still has its turn.
+   */
+  private requestPad(kept: PadIndex | null): boolean {
+    const { advisor, mustKeepOff } = this;
+    if (!mustKeepOff && this.demand.isUnfinished && this.parts.battery.isFull)
+      this.want({ isUnfinished: false });
+    const next = advisor.nextRequest(mustKeepOff ? null : this.demand, kept, this.nowMs);
+    if (next === null) return false;
+    this.want({ reason: next.reason });
+    this.change({ name: 'requesting', pad: next.pad, second: null, urgency: this.urgency });
+    this.prepare(next.pad);
+    this.sendRequests({});
+    return true;
+  }
+
+  private get urgency(): Queued['urgency'] {
+    return this.isTopUp ? 0 : this.parts.battery.urgency;
+  }
+
+  private sendRequests(update: Partial<Queued>): void {
+    const request = { ...this.request!, ...update };
+    this.continueAs(request);
+    for (const pad of [request.pad, request.second])
+      if (pad !== null) this.parts.submit({ type: 'want', pad, urgency: request.urgency });
+  }
+
+  private cancel(...pads: (PadIndex | null | undefined)[]): void {
+    for (const pad of pads) if (pad != null) this.parts.submit({ type: 'cancel', pad });
+  }
+
+  /** Tells the body to wait, or lets it keep working. */
+  private prepare(pad: PadIndex): void {
+    const { battery, member, motion } = this.parts;
+    // Between two visits, the queue position is briefly unknown.
+    if (motion.waitsFor(pad) && !member.pads[pad]!.view.inside) return;
+    if (this.advisor.mustWait(this.demand, pad, this.nowMs))
+      motion.wait(pad, member.lines.before(pad));
+    else if (motion.lastCommand.do === 'work') motion.work(battery.ready);
+  }
+
+  /** Other members have heard the request. */
+  onQueued(): void {
+    const { request } = this;
+    if (request) this.continueAs({ ...request, name: 'waiting' });
+  }
+
+  private wait(request: Queued): void {
+    const { advisor, nowMs, demand } = this;
+    const { battery, member } = this.parts;
+    const { pad, second } = request;
+    const reason = this.mustKeepOff ? null : advisor.reasonToWait(demand, pad, nowMs);
+    if (reason !== null && reason !== demand.reason) this.want({ reason });
+    if (reason === null || advisor.choice.shouldMove(pad, nowMs)) {
+      if (reason === null || second === null) this.giveUp(request);
+      else {
+        this.change({ ...request, pad: second, second: null });
+        this.cancel(pad);
+      }
+      return;
+    }
+    this.prepare(pad);
+    this.alarmIfCritical(`is waiting for ${member.padId(pad)}`);
+    if (this.isTopUp) return;
+    if (battery.isMoreUrgentThan(request.urgency)) this.sendRequests({ urgency: this.urgency });
+    const better = second === null ? advisor.choice.better(pad, nowMs) : null;
+    if (better !== null) this.sendRequests({ second: better });
+  }
+
+  onLeaseGranted(pad: PadIndex): void {
+    const { request } = this;
+    const { motion, battery, occupancy, submit } = this.parts;
+    const isRequested = request !== null && (pad === request.pad || pad === request.second);
+    this.assert(isRequested, 'a lease is granted only for a requested pad');
+    if (!isRequested) {
+      submit({ type: 'leave', pad });
+      return;
+    }
+    const turn: Turn = { pad, lease: 'live', approaches: 0 };
+    const isDocked = this.report.place === 'docked';
+    this.advisor.noteTurn();
+    battery.turn.begin(this.isTopUp, this.report);
+    battery.planner.turnBegins(this.nowMs, motion.lastCommand.do === 'work', isDocked);
+    if (!isDocked) this.approach(turn);
+    else if (occupancy.pad === pad) this.arrive(turn);
+    else this.sendOff(turn);
+    this.cancel(pad === request.pad ? request.second : request.pad);
+  }
+
+  private approach(turn: Turn): void {
+    this.assert(turn.lease === 'live', 'a robot approaches a pad only under a lease');
+    this.change({ name: 'approaching', turn: { ...turn, approaches: turn.approaches + 1 } }, true);
+    this.parts.motion.approach(turn.pad);
+  }
+
+  private takeTurn(state: AtPad): void {
+    const { battery, occupancy } = this.parts;
+    if (this.stopping !== null) this.leave('shutdown');
     else if (battery.isUnknown) this.leave('gauge-lost');
-    else if (place !== 'docked') this.approach();
-    else if (occupancy.pad !== pad) this.giveUpDocking(true);
-    else if (motion.phase === 'approaching') this.arrive();
-    else {
-      const reason = battery.reasonToLeave(member, pad, orders.held, this.nowMs);
-      if (reason !== null) this.leave(reason);
-      else if (battery.turn.use !== this.announcedUse) this.announceUse();
+    else if (this.report.place !== 'docked') this.superviseApproach(state);
+    else if (occupancy.pad !== state.turn.pad) this.giveUpDocking(state.turn.pad, true);
+    else if (state.name === 'approaching') this.arrive(state.turn);
+    else this.charge(state);
+  }
+
+  private arrive(turn: Turn): void {
+    const { motion, battery, alarms } = this.parts;
+    this.assert(turn.lease === 'live', 'a robot charges only under a lease');
+    alarms.docked();
+    battery.planner.docked(this.report, turn.pad, this.nowMs);
+    motion.deadline.arrived(this.nowMs);
+    this.missedTurns = 0;
+    this.want({ isUnfinished: false });
+    this.announceUse(turn);
+  }
+
+  private announceUse(turn: Turn): void {
+    const use = this.parts.battery.turn.useOf(this.isTopUp);
+    this.change({ name: 'charging', turn, use });
+    this.parts.submit({ type: 'docked', pad: turn.pad, use });
+  }
+
+  private charge({ turn, use }: AtPad & { name: 'charging' }): void {
+    const { battery, member, alarms } = this.parts;
+    const { pad } = turn;
+    const verdict = battery.verdict(member, pad, this.demand, this.nowMs);
+    const mayStandBy = !this.isHeld && battery.mayStandBy(member, pad);
+    battery.turn.noteVerdict(verdict, battery.percent, mayStandBy);
+    if (battery.turn.isOnStandby) {
+      battery.planner.chargeEnds(this.nowMs);
+      this.want({ reason: 'top-up', command: null });
     }
+    if (verdict === 'stay' || battery.turn.isOnStandby) {
+      if (battery.turn.useOf(this.isTopUp) !== use) this.announceUse(turn);
+    } else if (verdict === 'paused' || verdict === 'no-charge' || verdict === 'no-gain') {
+      battery.planner.noteStall(pad, verdict, this.nowMs);
+      if (verdict !== 'paused') alarms.chargeStalled(pad, verdict);
+      this.leave(verdict === 'paused' ? 'paused' : 'no-charge');
+    } else this.leave('done');
+  }
+
+  /** Leaves the pad, or aborts the approach. Does nothing in other states. */
+  leave(reason: LeaveReason): undefined {
+    const { state } = this;
+    if (!isAtPad(state)) return;
+    this.endVisit(reason);
+    this.want({ command: null });
+    this.change({ name: 'leaving', turn: state.turn, reason });
+    this.parts.motion.leave(this.nowMs);
+  }
+
+  /** A needed visit resumes if an external or transient cause ended it, or if it had begun. */
+  private endVisit(reason: LeaveReason): void {
+    const { planner } = this.parts.battery;
+    const hadBegun = this.demand.isUnfinished || planner.hasGained;
+    const isCutShort = RESUMED.includes(reason) || (!PLANNED.includes(reason) && hadBegun);
+    this.want({ isUnfinished: isCutShort && !this.isTopUp });
+    planner.undocked();
+  }
+
+  /** The body is clear of the pad. */
+  private resumeWork(from: Departing): void {
+    // The command to work says whether this visit has met the program's need.
+    this.parts.battery.turn.end(this.report, this.isTopUp);
+    this.workOrPark();
+    this.requestPad(this.release(from));
+  }
+
+  /** Releases the lease, if any. Returns the pad if the robot keeps its turn to resume a charge. */
+  private release(from: Departing): PadIndex | null {
+    const { battery, motion, submit } = this.parts;
+    const { reason } = from;
+    const pad = leasedTurnOf(from)?.pad;
+    this.assert(motion.isClear(this.nowMs), 'a robot releases a pad only once it is clear');
+    motion.cleared();
+    if (this.demand.command === 'this-turn') this.want({ command: null });
+    if (pad === undefined) return null;
+    const mayAsk = isFree(this.state) && !this.mustKeepOff && !battery.isFull;
+    const isInterrupted = reason === 'not-renewed' || reason === 'pad-occupied';
+    const resumes = mayAsk && isInterrupted && !this.isTopUp && !battery.isBusy;
+    submit({ type: 'leave', pad, reason, resumes });
+    return resumes ? pad : null;
+  }
+
+  private workOrPark(): void {
+    const { motion, battery } = this.parts;
+    const name = battery.isCritical || battery.isUnknown ? 'parked' : 'working';
+    if (this.phase !== name) this.continueAs({ name });
+    if (name === 'parked') motion.park();
+    else motion.work(battery.ready);
+  }
+
+  // The methods below handle what can go wrong, and then the operator's commands.
+
+  /** Continues without a request for a pad. */
+  private carryOn(): void {
+    const retries = !this.isHeld && this.parts.battery.planner.nextTryMs(this.nowMs) !== null;
+    this.workOrPark();
+    this.alarmIfCritical(retries ? 'will retry charging after a pause' : 'needs help');
+  }
+
+  private alarmIfCritical(what: string): void {
+    const { battery, alarms } = this.parts;
+    if (battery.isCritical) alarms.parked(battery.percent, what);
+  }
+
+  private giveUp({ pad, second }: Queued): void {
+    this.workOrPark();
+    this.cancel(pad, second);
+  }
+
+  /** The lease will not be renewed. */
+  onLeaseEnding(reason: LeaveReason): void {
+    this.assert(leasedTurnOf(this.state) !== null, 'only a lease that the robot holds can end');
+    this.setLease('ending');
+    this.leave(reason);
+  }
+
+  /** The turn is over, whether or not the body is off the pad. */
+  onLeaseEnded(): void {
+    const { battery } = this.parts;
+    this.setLease('over');
+    battery.planner.turnEnds(this.nowMs);
+    battery.turn.end(this.report, this.isTopUp);
+    this.leave('not-renewed');
+  }
+
+  private setLease(lease: Turn['lease']): void {
+    const { state } = this;
+    if ('turn' in state && state.turn) this.change({ ...state, turn: { ...state.turn, lease } });
   }
 
   /** Supervises a robot that has its turn but is not docked. */
-  private approach(): void {
+  private superviseApproach({ name, turn }: AtPad): void {
     const { motion, member, alarms, battery } = this.parts;
-    const pad = this.pad!;
-    if (member.isOccupied(pad)) this.leave('pad-occupied');
-    else if (battery.isCalledOff) this.leave('done');
-    else if (motion.phase === 'charging') this.slip();
-    else if (motion.hasMissed) this.missed();
+    if (member.isOccupied(turn.pad)) this.leave('pad-occupied');
+    else if (battery.isCalledOff(this.demand)) this.leave('done');
+    else if (name === 'charging') this.slip(turn);
+    else if (motion.hasMissed) this.retry(turn);
     else if (motion.deadline.isOver(this.nowMs)) {
-      alarms.timedOut(pad, motion.deadline.limitMs);
-      motion.deadline.timeouts += 1;
-      battery.planner.noteFailedApproach(pad, this.nowMs);
+      alarms.timedOut(turn.pad, motion.deadline.limitMs);
+      motion.deadline.noteTimeout();
+      battery.planner.noteFailedApproach(turn.pad, this.nowMs);
       this.leave('timed-out');
     }
   }
 
-  private slip(): void {
-    const { motion, battery, orders } = this.parts;
+  /** The body has lost the contacts during a charge. */
+  private slip(turn: Turn): void {
+    const { motion, battery } = this.parts;
     // A robot that claimed the pad was admitted on its own report, so the pad may be occupied.
     if (motion.boundFor === null) {
       this.leave('missed-dock');
       return;
     }
-    orders.resumes = battery.planner.hasGained;
+    const { hasGained } = battery.planner;
+    this.want({ isUnfinished: hasGained });
     battery.planner.undocked();
-    if (motion.report.place === 'away' || motion.driven.do !== 'approach') this.missed();
+    if (this.report.place === 'away' || motion.lastCommand.do !== 'approach') this.retry(turn);
     else {
+      this.change({ name: 'approaching', turn });
       motion.slipped(this.nowMs);
-      if (orders.resumes) this.beginApproach();
+      if (hasGained) motion.deadline.beginApproach(battery.tripMs(turn.pad), this.nowMs);
     }
   }
 
-  /** Starts the approach timeout. Called when the body receives the command. */
-  beginApproach(): void {
-    const { motion, battery } = this.parts;
-    const tripMs = battery.planner.tripMs(motion.report.reachMs?.[this.pad!]);
-    motion.deadline.beginApproach(tripMs, this.nowMs);
+  private retry(turn: Turn): void {
+    if (turn.approaches < MAX_APPROACHES) this.approach(turn);
+    else this.giveUpDocking(turn.pad, ++this.missedTurns >= MAX_MISSED_TURNS);
   }
 
-  private missed(): void {
-    const { motion } = this.parts;
-    const next = motion.missed();
-    if (next === 'again') motion.approach(this.pad!);
-    else this.giveUpDocking(next === 'give-up-and-tell');
-  }
-
-  private giveUpDocking(isAlarming: boolean): void {
+  private giveUpDocking(pad: PadIndex, isAlarming: boolean): void {
     const { alarms, battery } = this.parts;
-    if (isAlarming) alarms.cannotDock(this.pad!);
-    battery.planner.noteFailedApproach(this.pad!, this.nowMs);
+    if (isAlarming) alarms.cannotDock(pad);
+    battery.planner.noteFailedApproach(pad, this.nowMs);
     this.leave('missed-dock');
   }
 
-  /**
-   * Handles a body that docks or leaves its work without a turn. Returns whether that is the case.
-   */
+  /** Repeats an overdue `leave`. A body that stays docked without a lease may as well charge. */
+  private superviseLeaving(state: Departing): void {
+    const { motion, alarms, occupancy } = this.parts;
+    const { deadline } = motion;
+    if (!deadline.isOver(this.nowMs)) return;
+    // The body is not yet known to be clear, and may still turn up on a pad.
+    if (this.report.place === 'away') {
+      deadline.restart(this.nowMs);
+      return;
+    }
+    alarms.doesNotLeave(occupancy.pad ?? motion.boundFor);
+    const hasRefused = deadline.repeats % 2 === 1 && state.reason !== 'released';
+    const pad = hasRefused && !leasedTurnOf(state) ? this.claimablePad : null;
+    deadline.noteRepeat();
+    if (pad === null) motion.vacate();
+    else this.claim(pad);
+  }
+
+  /** Handles a body that docks or leaves its work without a turn. Returns whether it does. */
   private handleStray(): boolean {
     const { motion, battery, occupancy, graceMs } = this.parts;
-    const { place } = motion.report;
-    const isDocked = place === 'docked';
-    const before = this.stray;
+    const { state, report } = this;
+    const during = shownOf(state);
+    if (!isFree(during) && !isQueued(during)) return false;
+    const isDocked = report.place === 'docked';
     // A waiting robot is allowed to move toward the pad.
-    const blocks = isDocked || (place === 'leaving' && occupancy.isOnPad);
-    const strays = blocks
-      ? motion.isFree || this.isWaiting
-      : motion.phase === 'working' && place !== 'away';
-    if (!strays) {
-      this.stray = null;
-      if (before?.isDocked && this.isWaiting) this.giveUp();
+    const blocks = isDocked || (report.place === 'leaving' && occupancy.isOnPad);
+    if (!blocks && (during.name !== 'working' || report.place === 'away')) {
+      if (state.name !== 'stray') return false;
+      this.change(during);
+      if (state.isDocked && isQueued(during)) this.giveUp(during);
       return false;
     }
-    if (before?.isDocked !== isDocked) this.stray = { isDocked, untilMs: this.nowMs + graceMs };
-    const pad = this.request.claimablePad(this.nowMs);
+    const isKnown = state.name === 'stray' && state.isDocked === isDocked;
+    const untilMs = isKnown ? state.untilMs : this.nowMs + graceMs;
+    this.change({ name: 'stray', during, isDocked, untilMs });
+    const pad = this.claimablePad;
     if (isDocked) motion.stop();
     const mustPark = !isDocked && (battery.isUnknown || battery.isCritical);
-    if (mustPark || this.nowMs >= this.stray!.untilMs) this.sendOff();
-    else if (pad !== null) this.request.claim(pad);
+    if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
+    else if (pad !== null) this.claim(pad);
     return true;
   }
 
-  private sendOff(): void {
-    const { motion, alarms, orders } = this.parts;
-    this.stray = null;
-    if (motion.report.place === 'docked') alarms.hasNoTurn(this.blockedPad);
-    if (this.inside) this.reason = 'pad-occupied';
-    else this.request.cancel();
-    // Docking shows that the robot, or the operator who put it there, wants a charge.
-    orders.resumes = !orders.held && motion.report.place !== 'leaving';
-    motion.vacate();
+  private get claimablePad(): PadIndex | null {
+    const { pad } = this.parts.occupancy;
+    const mayClaim = pad !== null && this.stopping === null;
+    return mayClaim && this.advisor.mayChargeWhereItIs(pad, this.nowMs) ? pad : null;
   }
 
-  /** Handles an overdue `leave`. A body that stays docked without a lease may as well charge. */
-  private handleOverdueLeave(): void {
-    const { motion, alarms } = this.parts;
-    // The body is not yet known to be clear, and may still turn up on a pad.
-    if (motion.report.place === 'away') {
-      motion.deadline.dueMs = this.nowMs + motion.deadline.limitMs;
-      return;
-    }
-    alarms.doesNotLeave(this.blockedPad);
-    const hasRefused = motion.deadline.repeats % 2 === 1 && this.reason !== 'released';
-    const pad = hasRefused && !this.inside ? this.request.claimablePad(this.nowMs) : null;
-    if (pad === null) motion.repeatLeave();
+  /** Requests only the pad that the body is already on. */
+  private claim(pad: PadIndex): void {
+    const { request, demand } = this;
+    if (demand.reason !== 'command' || demand.command === null) this.want({ reason: 'low' });
+    this.cancel(request?.second);
+    if (request?.pad === pad) this.continueAs({ ...this.request!, second: null });
     else {
-      motion.deadline.repeats += 1;
-      this.request.cancel();
-      this.request.claim(pad);
+      this.cancel(request?.pad);
+      this.continueAs({ name: 'requesting', pad, second: null, urgency: this.urgency }, true);
+      this.sendRequests({});
     }
   }
 
-  private get blockedPad(): PadIndex | null {
-    const { occupancy, motion } = this.parts;
-    return occupancy.pad ?? motion.boundFor;
+  /** Leaves a pad that the robot has no right to be on. `turn` is for another pad. */
+  private sendOff(turn: Turn | null): void {
+    const { motion, alarms, occupancy } = this.parts;
+    const { request, report } = this;
+    if (report.place === 'docked') alarms.hasNoTurn(occupancy.pad ?? motion.boundFor);
+    if (turn === null) this.cancel(request?.pad);
+    // Docking shows that the robot, or the operator who put it there, wants a charge.
+    this.want({ isUnfinished: !this.isHeld && report.place !== 'leaving' });
+    this.change({ name: 'leaving', turn, reason: 'pad-occupied' });
+    motion.vacate();
+    if (turn === null) this.cancel(request?.second);
   }
 
-  private giveUp(): void {
-    this.workOrPark();
-    this.request.cancel();
+  /** A body that is on a pad after a restart has no lease, so it must leave first. */
+  onStart(): void {
+    const { place, fault } = this.report;
+    if (fault) this.onFault();
+    else if (place !== 'away') {
+      this.want({ isUnfinished: place === 'docked' });
+      this.change({ name: 'leaving', turn: null, reason: 'done' });
+      this.parts.motion.vacate();
+    }
   }
 
-  private arrive(): void {
-    const { motion, battery, alarms, orders } = this.parts;
-    alarms.docked();
-    alarms.blocksNothing();
-    battery.planner.docked(motion.report, this.pad!, this.nowMs);
-    motion.docked(this.nowMs);
-    orders.resumes = false;
-    this.announceUse();
+  /** The robot needs another charge, although nothing interrupted the last one. */
+  chargeAgain(): void {
+    this.want({ isUnfinished: true });
   }
 
-  private announceUse(): void {
-    const { use } = this.parts.battery.turn;
-    this.announcedUse = use;
-    this.parts.submit({ type: 'docked', pad: this.pad!, use });
+  onFault(): void {
+    const { state, request } = this;
+    const { motion, battery } = this.parts;
+    if (state.name === 'approaching')
+      battery.planner.noteFailedApproach(state.turn.pad, this.nowMs);
+    if (isAtPad(state)) this.endVisit('fault');
+    const reason = state.name === 'leaving' ? state.reason : 'fault';
+    this.change({ name: 'fault', turn: this.turn, reason });
+    motion.fail(this.nowMs);
+    this.cancel(request?.second, request?.pad);
   }
 
-  /** Leaves the pad, or aborts the approach. */
-  leave(reason: LeaveReason): void {
-    const { motion, orders } = this.parts;
-    if (!motion.isAtPad) return;
-    this.endVisit(reason);
-    orders.commanded = false;
-    motion.leave(this.nowMs);
+  /** The fault has cleared. A charge that it interrupted continues without undocking. */
+  onRecovery(): void {
+    const { state } = this;
+    const { motion, occupancy } = this.parts;
+    if (state.name !== 'fault') return;
+    const { turn, reason } = state;
+    const isOnItsPad = this.report.place === 'docked' && occupancy.pad === turn?.pad;
+    const mayCharge = turn?.lease === 'live' && reason === 'fault' && this.stopping === null;
+    if (isOnItsPad && mayCharge) this.arrive(turn);
+    else if (motion.isClear(this.nowMs)) this.resumeWork(state);
+    else {
+      this.change({ ...state, name: 'leaving' });
+      motion.vacate();
+    }
+  }
+
+  /** Returns the reason for a refusal, or null. */
+  commandCharge(): string | null {
+    if (this.stopping !== null) return 'the robot is stopping';
+    if (this.phase === 'fault') return `the robot has a fault: ${this.report.fault}`;
+    const { whyNotCharge } = this.parts.battery;
+    if (whyNotCharge !== null) return whyNotCharge;
+    const isUnderWay = this.isAtPad || this.request !== null;
+    if (isUnderWay && this.isTopUp) this.want({ reason: 'command' });
+    this.want({ command: this.isAtPad ? 'this-turn' : 'standing' });
+    return null;
   }
 
   /** Withdraws a `charge` command. Returns false if the robot needs its turn anyway. */
-  withdraw(): boolean {
-    const { motion, orders, battery } = this.parts;
-    orders.commanded = false;
+  withdrawCharge(): boolean {
+    const { request, demand, state } = this;
+    this.want({ command: null });
     // A robot on hold waits only because of the command.
-    const mayContinue = motion.isAtPad || (this.isWaiting && !orders.held);
-    if (mayContinue && this.request.isNeeded) {
-      battery.turn.purpose = 'needed';
+    const pad = isAtPad(state) ? state.turn.pad : this.isHeld ? undefined : request?.pad;
+    if (pad !== undefined && this.advisor.isNeeded(demand, pad)) {
+      if (demand.reason === 'command' || this.isTopUp) this.want({ reason: 'low' });
       return false;
     }
-    if (this.isWaiting) this.giveUp();
+    if (request) this.giveUp(request);
     else this.leave('released');
     return true;
   }
 
-  /** A needed visit resumes if an external or transient cause ended it, or if it had begun. */
-  private endVisit(reason: LeaveReason): void {
-    const { orders, battery } = this.parts;
-    const hadBegun = orders.resumes || battery.planner.hasGained;
-    this.reason = reason;
-    const isCutShort = RESUMED.has(reason) || (!PLANNED.has(reason) && hadBegun);
-    orders.resumes = isCutShort && !battery.turn.isTopUp;
-    battery.planner.undocked();
+  /** A turn that has begun continues on hold. */
+  hold(): undefined {
+    this.isHeld = true;
+    const command = this.isAtPad && this.demand.command ? 'this-turn' : null;
+    this.want({ command, isUnfinished: false });
   }
 
-  private left(): void {
-    // The command to work says whether this visit has met the program's need.
-    this.parts.battery.turn.end(this.parts.motion.report);
-    this.workOrPark();
-    this.release();
+  resume(): undefined {
+    this.isHeld = false;
+    if (this.phase === 'fault') this.parts.motion.acknowledgeFault();
   }
 
-  private release(): void {
-    const { orders, battery, motion, submit } = this.parts;
-    const { pad, inside, reason, request } = this;
-    request.pad = null;
-    this.inside = false;
-    this.reason = 'done';
-    motion.cleared();
-    const mayAsk = motion.isFree && !orders.keepOff && !battery.isUnknown && !battery.isFull;
-    const isInterrupted = reason === 'not-renewed' || reason === 'pad-occupied';
-    const resumes = inside && mayAsk && isInterrupted && !battery.turn.isTopUp && !battery.isBusy;
-    if (inside && pad !== null) submit({ type: 'leave', pad, reason, resumes });
-    if (motion.isFree) request.begin(this.nowMs, resumes ? pad : null);
+  /** Stops the role once the body is clear. With `now`, a pad under the body is not released. */
+  stop(reason: string, now: boolean): void {
+    this.stopping = reason;
+    if (now) this.finish();
   }
 
-  /** Works, or parks if the battery is critical or its level is unknown. */
-  private workOrPark(): void {
-    const { motion, battery } = this.parts;
-    const phase = battery.isCritical || battery.isUnknown ? 'parked' : 'working';
-    if (motion.phase !== phase) motion.enterPhase(phase);
-    if (phase === 'parked') motion.park();
-    else motion.work(battery.ready);
-  }
-
-  /** Continues without a request for a pad. */
-  private continueWithoutPad(): void {
-    const { battery, orders } = this.parts;
-    const retries = !orders.held && battery.planner.nextTryMs(this.nowMs) !== null;
-    this.workOrPark();
-    battery.alarmIfCritical(retries ? 'will retry charging after a pause' : 'needs help');
-  }
-
-  /** The body has reported a fault. */
-  fail(): void {
-    const { motion, battery } = this.parts;
-    if (motion.phase === 'approaching') battery.planner.noteFailedApproach(this.pad!, this.nowMs);
-    if (motion.isAtPad) this.endVisit('fault');
-    motion.fail(this.nowMs);
-  }
-
-  /** The fault has cleared. A charge that it interrupted continues without undocking. */
-  recover(): void {
-    const { motion, occupancy, orders } = this.parts;
-    const isDocked = motion.report.place === 'docked';
-    const hasTurn = this.inside && !this.mustLeave && occupancy.pad === this.pad;
-    if (isDocked && hasTurn && this.reason === 'fault' && orders.stopping === null) this.arrive();
-    else if (!motion.isClear(this.nowMs)) motion.vacate();
-    else this.left();
-  }
-
-  /** Stops the role. A pad that the body is still on is not released. */
-  finish(): void {
-    const { submit, emit, orders } = this.parts;
-    if (this.finished) return;
-    this.finished = true;
-    submit({ type: 'stop', reason: orders.stopping ?? 'stopped' });
-    emit({ do: 'finished' });
+  private finish(): void {
+    if (this.isFinished) return;
+    this.isFinished = true;
+    this.parts.submit({ type: 'stop', reason: this.stopping! });
+    this.parts.emit({ do: 'finished' });
   }
 }

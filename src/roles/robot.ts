@@ -17,8 +17,9 @@ import { type BodyCommand, type BodyReport, faultOf, problemFields } from './bod
 import { type ChargingSettings, SETTLE_MS } from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
+import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
-import { executeRobotCommand, type OrderedRobot, StandingOrders } from './orders.ts';
+import { executeRobotCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
 import { RobotAlarms } from './robot-alarms.ts';
 import { activityOf, RobotBattery } from './robot-battery.ts';
@@ -27,8 +28,6 @@ import { RobotStateMachine } from './robot-state-machine.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
 import { Sensors } from './sensors.ts';
 import { WaitStatus } from './wait-status.ts';
-
-export type { ChargingSettings } from './charging/levels.ts';
 
 const NOTHING: readonly RoleOutput[] = [];
 /** Time for the token to reach a robot that is already on a free pad. */
@@ -41,13 +40,12 @@ export class Robot implements Role {
   private readonly occupancy: Occupancy;
   private readonly battery: RobotBattery;
   private readonly motion: RobotMotion;
-  private readonly orders = new StandingOrders();
   private readonly machine: RobotStateMachine;
   private readonly route: CorridorRoute;
   private readonly queues: OverheardQueues;
   private readonly waitStatus: WaitStatus;
-  /** The parts that operator commands read and change. */
-  private readonly ordered: OrderedRobot;
+  /** The time of the current or most recent step. */
+  private nowMs = Number.NEGATIVE_INFINITY;
   /** Nothing has changed since the last decision, and time alone cannot change it. */
   private isSettled = false;
   /** The member's change counter at the last decision. */
@@ -67,7 +65,7 @@ export class Robot implements Role {
       ...config,
       // A getter, read whenever a departure is planned, because the body may update its estimate.
       get undockMs() {
-        return motion.report.leaveMs ?? config.undockMs;
+        return sensors.filtered.leaveMs ?? config.undockMs;
       },
     };
     this.member = new Member(leaving, durable, seed);
@@ -77,23 +75,21 @@ export class Robot implements Role {
     const { settleMs = SETTLE_MS, approachMs } = charging;
     this.sensors = new Sensors(report, settleMs);
     this.occupancy = new Occupancy(config.roster);
-    this.battery = new RobotBattery(charging, this.alarms, this.sensors.gauge, report);
-    const emit = (output: RoleOutput): number => this.outputs.push(output);
-    this.motion = new RobotMotion(report, config.timing.leaseMs, approachMs, (output) =>
-      output.do === 'body' ? this.route.command(output.command) : emit(output),
+    this.battery = new RobotBattery(charging, this.sensors);
+    const { member, sensors, battery, alarms, occupancy } = this;
+    const deadline = new MoveDeadline(approachMs);
+    this.motion = new RobotMotion(sensors, deadline, config.timing.leaseMs, (command) =>
+      this.route.command(command),
     );
-    const { member, battery, motion, orders, alarms, occupancy } = this;
+    const emit = (output: RoleOutput): number => this.outputs.push(output);
     const submit = (input: MemberInput): void => this.submit(input);
     const graceMs = Math.max(settleMs, CLAIM_BEATS * config.timing.beatMs);
-    const parts = { member, battery, motion, orders, alarms, occupancy, graceMs, submit, emit };
-    this.machine = new RobotStateMachine(parts);
-    this.ordered = {
-      ...{ member, submit, orders, motion, battery, leave: () => this.machine.leave('released') },
-      withdraw: () => this.machine.withdraw(),
-    };
+    const parts = { member, sensors, battery, motion: this.motion, alarms, occupancy };
+    const nowMs = (): number => this.nowMs;
+    this.machine = new RobotStateMachine({ ...parts, graceMs, nowMs, submit, emit });
     this.route = new CorridorRoute({
       roster: config.roster,
-      dockState: () => motion.report.place,
+      dockState: () => sensors.filtered.place,
       submit,
       drive: (command) => this.drive(command, leaving.undockMs),
       turnRound: () => this.machine.leave('not-renewed'),
@@ -116,18 +112,18 @@ export class Robot implements Role {
     return Math.min(this.sensors.dueMs, this.battery.frozenAtMs);
   }
 
-  describe(nowMs = this.machine.nowMs): MemberStatus {
-    const { phase, report } = this.motion;
+  describe(nowMs = this.nowMs): MemberStatus {
+    const { phase, isHeld: held, request } = this.machine;
+    const report = this.sensors.filtered;
     const { batteryPercent: battery, place, charging } = report;
     const alarm = this.alarms.shown;
     const problems = problemFields(faultOf(report), alarm);
     const about = alarm?.pad !== undefined && { alarmPad: this.member.padId(alarm.pad) };
-    const own = { phase, battery, place, charging, ...problems, ...about, held: this.orders.held };
+    const own = { phase, battery, place, charging, ...problems, ...about, held };
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
     const standby = phase === 'charging' && this.battery.turn.isOnStandby && { standby: true };
-    const isQueued = phase === 'requesting' || phase === 'waiting';
-    const working = isQueued && this.motion.driven.do === 'work' && { working: true };
+    const working = request && this.motion.lastCommand.do === 'work' && { working: true };
     const common = describeMember(this.member, (pad) =>
       this.queues.at(pad, pad === wait?.pad, nowMs),
     );
@@ -135,24 +131,23 @@ export class Robot implements Role {
   }
 
   step(input: RoleInput, nowMs: number): readonly RoleOutput[] {
-    this.machine.nowMs = nowMs;
+    const { member, machine } = this;
+    this.nowMs = nowMs;
     switch (input.type) {
       case 'body':
         this.submit({ type: 'tick' });
         this.noteBody(input.report);
         break;
-      case 'command':
+      case 'command': {
         this.submit({ type: 'tick' });
-        this.outputs.push({
-          do: 'reply',
-          ticket: input.ticket,
-          error: executeRobotCommand(this.ordered, input),
-        });
+        const submit = (next: MemberInput): void => this.submit(next);
+        const error = executeRobotCommand({ member, submit, machine }, input);
+        this.outputs.push({ do: 'reply', ticket: input.ticket, error });
         break;
+      }
       case 'stop':
         this.submit({ type: 'tick' });
-        this.orders.stopping = input.reason;
-        if (input.now) this.machine.finish();
+        machine.stop(input.reason, input.now);
         break;
       case 'levels':
         this.submit({ type: 'tick' });
@@ -167,8 +162,8 @@ export class Robot implements Role {
         if (input.type === 'message') this.waitStatus.observe(input.from, input.message, nowMs);
     }
     if (nowMs >= this.recheckAtMs) this.noteBody(this.sensors.raw);
-    if (!this.isSettled || this.member.news !== this.seenChanges) this.decide();
-    this.waitStatus.update(this.route.asked ?? this.machine.awaitedPad, nowMs);
+    if (!this.isSettled || member.news !== this.seenChanges) this.decide();
+    this.waitStatus.update(this.route.asked ?? machine.request?.pad ?? null, nowMs);
     if (this.outputs.length === 0) return NOTHING;
     const outputs = this.outputs;
     this.outputs = [];
@@ -179,17 +174,20 @@ export class Robot implements Role {
     // Read before deciding: the robot's own inputs to the protocol count as changes too.
     this.seenChanges = this.member.news;
     this.isSettled = true;
+    this.battery.planner.overheardTurns.observe(this.member.pads, this.nowMs);
     this.machine.decide();
     this.route.settle();
-    this.battery.watchGauge(this.motion.driven.do === 'work', this.machine.nowMs);
+    const isWorking = this.motion.lastCommand.do === 'work';
+    this.alarms.noteGauge(this.battery.gaugeProblem(isWorking, this.nowMs));
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
   }
 
   /** A move's timeout starts when the body receives the command, which a corridor may delay. */
   private drive(command: BodyCommand, leaveMs: number): void {
-    const { machine, motion } = this;
-    if (command.do === 'approach') machine.beginApproach();
-    if (command.do === 'leave') motion.deadline.beginLeave(leaveMs, machine.nowMs);
+    const { battery, nowMs } = this;
+    const { deadline } = this.motion;
+    if (command.do === 'approach') deadline.beginApproach(battery.tripMs(command.pad), nowMs);
+    if (command.do === 'leave') deadline.beginLeave(leaveMs, nowMs);
     this.outputs.push({ do: 'body', command });
   }
 
@@ -202,25 +200,25 @@ export class Robot implements Role {
 
   /** Steps the protocol and handles its outputs. */
   private stepMember(input: MemberInput): void {
-    for (const output of this.member.step(input, this.machine.nowMs)) this.handleOutput(output);
+    for (const output of this.member.step(input, this.nowMs)) this.handleOutput(output);
   }
 
   private handleOutput(output: Output): void {
     this.isSettled = false;
-    if (output.do === 'send') this.queues.sent(output.message, this.machine.nowMs);
+    if (output.do === 'send') this.queues.sent(output.message, this.nowMs);
     if (this.route.handleOutput(output)) return;
     switch (output.do) {
       case 'named':
-        this.machine.named();
+        this.machine.onQueued();
         break;
       case 'entered':
-        this.machine.entered(output.pad);
+        this.machine.onLeaseGranted(output.pad);
         break;
       case 'must-leave':
-        this.machine.leaseEnds(output.revoked ? 'released' : 'not-renewed');
+        this.machine.onLeaseEnding(output.revoked ? 'released' : 'not-renewed');
         break;
       case 'exited':
-        this.machine.exited();
+        this.machine.onLeaseEnded();
         break;
       case 'lease':
         break;
@@ -229,26 +227,24 @@ export class Robot implements Role {
     }
   }
 
-  /** A body that is on a pad after a restart has no lease, so it must leave first. */
   private begin(): void {
-    const { report } = this.motion;
-    this.applyReport(report);
-    if (report.fault) this.machine.fail();
-    if (report.place === 'away') return;
-    this.isOnPadSinceStart = true;
-    // The restart interrupted a charge, unless the body has a fault and may not know its position.
-    this.orders.resumes = report.place === 'docked' && !report.fault;
-    if (!report.fault) this.motion.vacate();
+    this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
+    this.machine.onStart();
   }
 
   private noteBody(raw: BodyReport): void {
+    const { machine } = this;
     const { fault, place } = this.applyReport(raw);
-    if (fault && this.motion.phase !== 'fault') this.machine.fail();
-    else if (!fault && this.motion.phase === 'fault') {
+    if (fault && machine.phase !== 'fault') machine.onFault();
+    else if (!fault && machine.phase === 'fault') {
       // A robot that was carried to a pad charges once it can drive.
-      if (place === 'docked' && !this.isOnPadSinceStart && this.machine.pad === null)
-        this.orders.resumes = true;
-      this.machine.recover();
+      if (
+        place === 'docked' &&
+        !this.isOnPadSinceStart &&
+        (machine.turn?.lease ?? 'over') === 'over'
+      )
+        machine.chargeAgain();
+      machine.onRecovery();
     }
     if (place === 'away' && this.isOnPadSinceStart) {
       this.isOnPadSinceStart = false;
@@ -258,20 +254,24 @@ export class Robot implements Role {
 
   /** Filters a raw report, passes it to all parts, and returns the filtered report. */
   private applyReport(raw: BodyReport): BodyReport {
-    const { motion, machine, sensors, occupancy } = this;
+    const { motion, machine, sensors, occupancy, battery, alarms, nowMs } = this;
+    const { phase, turn } = machine;
+    const { filtered: before } = sensors;
     const { problem } = sensors.gauge;
-    sensors.update(raw, motion.driven.do, machine.isLeaseEnding, machine.nowMs);
+    sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending', nowMs);
     // The last charge ended on a false reading.
-    if (problem !== 'biased' && sensors.gauge.problem === 'biased') this.orders.resumes = true;
+    if (problem !== 'biased' && sensors.gauge.problem === 'biased') machine.chargeAgain();
     const report = sensors.filtered;
-    occupancy.update(sensors, motion.expectedPad);
+    // A stuck or faulty robot may be carried to any pad.
+    const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
+    occupancy.update(sensors, isCarried ? null : motion.boundFor);
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
-    motion.update(report);
-    const { clearAtMs } = sensors;
-    if (clearAtMs !== null && motion.driven.do === 'leave') motion.deadline.awaitClear(clearAtMs);
-    const activity = activityOf(report, motion.phase, motion.driven.do);
-    this.battery.observe(report, activity, machine.pad, machine.nowMs);
-    this.alarms.noteDockSignal(sensors.isDockErratic);
+    motion.noteReport(before);
+    const activity = activityOf(report, phase, motion.lastCommand.do);
+    if (battery.observe(activity, turn?.pad ?? null, nowMs)) alarms.charges();
+    if (!battery.isCritical) alarms.recovered();
+    alarms.noteBody(report);
+    alarms.noteDockSignal(sensors.isDockErratic);
     this.isSettled = false;
     return report;
   }

@@ -4,17 +4,7 @@ import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
 import type { LevelOverrides } from './charging/levels.ts';
 import type { MemberStatus } from './describe.ts';
 import type { CommandInput } from './orders.ts';
-
-/** A robot's phase, as reported in the `body` event. */
-export type Phase =
-  | 'working'
-  | 'parked'
-  | 'requesting'
-  | 'waiting'
-  | 'approaching'
-  | 'charging'
-  | 'leaving'
-  | 'fault';
+import type { Phase } from './robot-state.ts';
 
 /** Why a robot that has requested a pad is not yet approaching it. */
 export type WaitReason =
@@ -76,6 +66,8 @@ export type RoleOutput =
   | { readonly do: 'body'; readonly command: BodyCommand }
   | { readonly do: 'pad-body'; readonly command: PadCommand }
   | { readonly do: 'role-event'; readonly event: RoleEvent }
+  /** A robot has changed its state, for example `waiting>approaching`. */
+  | { readonly do: 'transition'; readonly transition: string }
   /** The reply to a command. `error` is the human-readable reason for a refusal, or null. */
   | { readonly do: 'reply'; readonly ticket: number; readonly error: string | null }
   /** The role has stopped, and the process may exit. */

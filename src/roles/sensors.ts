@@ -75,10 +75,10 @@ export class Sensors {
     return this.filtered.place === 'docked' || (this.raw.place === 'docked' && !this.isDockErratic);
   }
 
-  /** `driven` is the last command. With `isLeaseEnding`, a departure is not debounced. */
+  /** With `isLeaseEnding`, a departure is not debounced. */
   update(
     report: BodyReport,
-    driven: BodyCommand['do'],
+    lastCommand: BodyCommand['do'],
     isLeaseEnding: boolean,
     nowMs: number,
   ): void {
@@ -88,11 +88,11 @@ export class Sensors {
     if (this.raw.place === 'away' && report.place === 'approaching') this.wasDocked = false;
     this.raw = report;
     // A body that skips `leaving` has still left the contacts.
-    if (driven === 'leave' && place.value === 'docked' && report.place === 'away')
+    if (lastCommand === 'leave' && place.value === 'docked' && report.place === 'away')
       place.update('leaving', 0, nowMs);
     place.update(
       report.place,
-      this.shareFor(report.place, driven, isLeaseEnding) * settleMs,
+      this.shareFor(report.place, lastCommand, isLeaseEnding) * settleMs,
       nowMs,
     );
     const isDocked = place.value === 'docked';
@@ -116,10 +116,14 @@ export class Sensors {
     };
   }
 
-  private shareFor(reported: DockState, driven: BodyCommand['do'], isLeaseEnding: boolean): number {
-    if (driven !== 'leave' && this.place.value === 'docked') return SIGNAL_SHARE;
+  private shareFor(
+    reported: DockState,
+    lastCommand: BodyCommand['do'],
+    isLeaseEnding: boolean,
+  ): number {
+    if (lastCommand !== 'leave' && this.place.value === 'docked') return SIGNAL_SHARE;
     if (reported === 'away' && this.wasDocked) return isLeaseEnding ? 0 : CLEAR_SHARE;
-    if (driven === 'leave') return 0;
-    return reported === 'docked' && driven !== 'approach' ? SIGNAL_SHARE : 0;
+    if (lastCommand === 'leave') return 0;
+    return reported === 'docked' && lastCommand !== 'approach' ? SIGNAL_SHARE : 0;
   }
 }

@@ -5,7 +5,6 @@
  * needed charges and displace each other.
  */
 import { type Member, memberId, type PadIndex } from '../protocol/index.ts';
-import { SETTLE_MS } from './charging/levels.ts';
 import { weightOf } from './charging/pad-selection.ts';
 import type { PadChoice } from './pad-choice.ts';
 import type { RobotBattery } from './robot-battery.ts';
@@ -41,7 +40,7 @@ export class TopUpTimer {
   /** The pad to request for a top-up now, if any. */
   pad(nowMs: number): PadIndex | null {
     const { member, battery, choice, spareSinceMs } = this;
-    const { settleMs = SETTLE_MS } = battery.levels;
+    const { settleMs } = battery;
     this.wantedSinceMs ??= nowMs;
     for (const { index: pad } of member.pads)
       if (!choice.isSpare(pad, nowMs)) spareSinceMs.delete(pad);
@@ -69,10 +68,10 @@ export class TopUpTimer {
 
   private get delayMs(): number {
     const { roster, self, timing } = this.member.facts;
-    const { percent, levels } = this.battery;
+    const { percent, levels, settleMs } = this.battery;
     // Separates robots whose gauges agree.
     const fraction = weightOf(memberId(roster, self), `${percent}`) / 2 ** 32;
-    const stepMs = Math.max(timing.slotMs, MIN_STEP_SHARE * (levels.settleMs ?? SETTLE_MS));
+    const stepMs = Math.max(timing.slotMs, MIN_STEP_SHARE * settleMs);
     return (Math.max(0, (percent ?? 0) - levels.requestBelow) + fraction) * stepMs;
   }
 }

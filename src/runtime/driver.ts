@@ -9,7 +9,7 @@
  * have been processed. A member's behaviour therefore depends only on its inputs and their order.
  */
 import type { Durable, MemberIndex, Message, Roster } from '../protocol/index.ts';
-import type { Role, RoleInput, RoleOutput } from '../roles/role.ts';
+import type { Role, RoleInput, RoleOutput } from '../roles/index.ts';
 import type { Frame } from '../wire/frame.ts';
 import type { Link, Received } from '../wire/link.ts';
 import type { ServiceFrame, ServiceFrameKind } from '../wire/service-frames.ts';
@@ -45,6 +45,10 @@ interface DriverListener {
   onHeard?(from: MemberIndex): void;
   /** Another process uses this member's identity, so this one must stop. */
   onDuplicateIdentity(reason: string): void;
+  /** A bug has broken an assumption of the role or the protocol. The driver continues. */
+  onAssertionFailed(assumption: string): void;
+  /** A robot has changed its state (src/roles/robot-state.ts). */
+  onTransition?(transition: string): void;
 }
 
 interface DriverOptions {
@@ -326,6 +330,12 @@ export class Driver {
         break;
       case 'twin':
         this.listener.onDuplicateIdentity(output.reason);
+        break;
+      case 'assertion-failed':
+        this.listener.onAssertionFailed(output.assumption);
+        break;
+      case 'transition':
+        this.listener.onTransition?.(output.transition);
         break;
       case 'body':
         (this.ports.body as Body).command(output.command);

@@ -3,10 +3,9 @@
  * state and the inputs reproduce the same outputs on any machine. Traces record it as `incarnation`.
  */
 import type { Durable, MemberConfig } from '../protocol/index.ts';
-import type { BodyReport, PadReport } from '../roles/body.ts';
-import { PadController } from '../roles/pad.ts';
-import { type ChargingSettings, Robot } from '../roles/robot.ts';
-import type { Role } from '../roles/role.ts';
+import type { ChargingSettings } from '../roles/charging/index.ts';
+import type { BodyReport, PadReport, Role } from '../roles/index.ts';
+import { PadController, Robot } from '../roles/index.ts';
 
 interface Start {
   /** The version of Roost that runs the member. */

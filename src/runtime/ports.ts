@@ -5,7 +5,7 @@
  * virtual ones. Code in src/ performs no other I/O.
  */
 
-import type { BodyCommand, BodyReport, PadCommand, PadReport } from '../roles/body.ts';
+import type { BodyCommand, BodyReport, PadCommand, PadReport } from '../roles/index.ts';
 
 /** A broadcast medium. The protocol tolerates lost, late, duplicated and reordered frames. */
 export interface Radio {

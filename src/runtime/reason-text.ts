@@ -4,7 +4,7 @@
  * through.
  */
 import type { MemberEvent } from '../protocol/index.ts';
-import type { WaitReason } from '../roles/role.ts';
+import type { WaitReason } from '../roles/index.ts';
 
 /** `waiting` as the state and event topics carry it. */
 export interface WaitReport {

@@ -5,8 +5,7 @@
  * step depends on. Outputs that are already trace events are not repeated.
  */
 import type { Durable, MemberIndex, Roster } from '../protocol/index.ts';
-import type { BodyCommand, PadCommand } from '../roles/body.ts';
-import type { RoleInput, RoleOutput } from '../roles/role.ts';
+import type { BodyCommand, PadCommand, RoleInput, RoleOutput } from '../roles/index.ts';
 import type { Content } from '../wire/codec.ts';
 import { type Frame, type FrameHeader, WIRE_VERSION } from '../wire/frame.ts';
 import type { Received } from '../wire/link.ts';
@@ -160,6 +159,8 @@ export class Recorder {
       case 'send':
       case 'persist':
       case 'role-event':
+      case 'transition':
+      case 'assertion-failed':
         break;
     }
   }

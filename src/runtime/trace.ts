@@ -1,6 +1,6 @@
 /** Events in the form that traces and the event topics carry. */
 import { type MemberEvent, type MemberIndex, memberId, type Roster } from '../protocol/index.ts';
-import type { RoleEvent } from '../roles/role.ts';
+import type { RoleEvent } from '../roles/index.ts';
 import type { RecordEvent } from './recorder.ts';
 
 /**

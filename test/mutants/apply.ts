@@ -16,8 +16,12 @@ export function register(mutant: Mutant): void {
   registerHooks({
     load(url, context, nextLoad) {
       const loaded = nextLoad(url, context);
-      if (!url.startsWith('file:') || fileURLToPath(url) !== ROOT + mutant.file) return loaded;
-      return { ...loaded, source: mutated(mutant, String(loaded.source)) };
+      const file = url.startsWith('file:') ? fileURLToPath(url) : '';
+      const isMutated = file === ROOT + mutant.file;
+      if (!isMutated && !file.startsWith(`${ROOT}src/`)) return loaded;
+      const source = isMutated ? mutated(mutant, String(loaded.source)) : String(loaded.source);
+      // An assertion would stop the run early, and hide whether the checks notice the mutant.
+      return { ...loaded, source: source.replace('if (!holds)', 'if (false)') };
     },
   });
 }

@@ -48,7 +48,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     openTo: ['test/src/protocol'],
   },
   'src/radio': { ...pure, imports: ['src/protocol'] },
-  'src/roles': { ...pure, imports: ['src/protocol'] },
+  'src/roles': { ...pure, ...withEntryPoints, imports: ['src/protocol'] },
   'src/wire': { ...pure, imports: ['src/protocol'], packages: ['cbor-x'] },
   'src/runtime': { ...pure, imports: SRC },
   // Board descriptions, shared by the drivers, the emulator and the wiring pictures.
@@ -126,7 +126,21 @@ export function violationsOf(path: string, text: string): string[] {
     if (problem !== null) found.push(`${path}:${line}: ${problem}`);
   }
   if (layer.pure) found.push(...impurities(path, text));
+  if (name === 'src/roles') found.push(...foreignWrites(path, text));
   return found;
+}
+
+/** Each field has one owner: a class assigns only its own, and those of its file's private records. */
+function foreignWrites(path: string, text: string): string[] {
+  const code = blankNonCode(text);
+  const records = code.match(/^interface \w+ \{$[^}]*/gm)?.join('') ?? '';
+  const assignments = /(?<!\bthis)\.(\w+)(?= (?:[-+*/]|\?\?|\|\||&&)?= )/g;
+  return [...code.matchAll(assignments)]
+    .filter(([, field]) => !records.includes(`\n  ${field}:`))
+    .map(
+      ({ 1: field, index }) =>
+        `${path}:${lineOf(code, index)}: '${field}' belongs to another object; call a method of its owner`,
+    );
 }
 
 /** A style sheet may not load external resources or bypass the bundler. */

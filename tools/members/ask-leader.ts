@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
-import type { MemberOrder } from '../../src/roles/orders.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
 
 export interface ZoneClient {
   /** The latest published state of each robot in the zone, by id. */

@@ -11,7 +11,7 @@ import {
   selectorOf,
 } from '../../../firmware/config/choices.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
-import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/levels.ts';
+import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { ownProgramOf } from './own-program.ts';
 

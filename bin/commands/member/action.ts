@@ -11,7 +11,7 @@ import {
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { memberOf, padOf, robotAt } from '../../../src/protocol/index.ts';
-import type { MemberOrder } from '../../../src/roles/orders.ts';
+import type { MemberOrder } from '../../../src/roles/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { addToFile } from '../../../tools/members/add-to-file.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';

@@ -8,7 +8,7 @@ import type { CommandResult } from '../../../monitor/hub/commander.ts';
 import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
-import type { Verb } from '../../../src/roles/orders.ts';
+import type { Verb } from '../../../src/roles/index.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import {
   type CommandConnection,

@@ -1,7 +1,7 @@
 /** The options that describe real robots: their battery, their jobs and the time of day. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../../src/roles/charging/schedule.ts';
+import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../../src/roles/charging/index.ts';
 import { duration } from '../../arguments.ts';
 
 /** Durations are in milliseconds. */

@@ -3,7 +3,7 @@
  * so add keys but never rename them.
  */
 
-import type { Phase } from '../../../src/roles/role.ts';
+import type { Phase } from '../../../src/roles/index.ts';
 import type { Entity } from './entity.ts';
 import {
   ALARM,

@@ -3,7 +3,7 @@
  * (home-assistant.io, MQTT integration: "Device discovery payload", sensor, binary_sensor, button).
  */
 
-import type { OrderName } from '../../../src/roles/orders.ts';
+import type { OrderName } from '../../../src/roles/index.ts';
 import { availabilityTopic, commandTopic, stateTopic } from '../topics.ts';
 
 export interface AnnouncedMember {

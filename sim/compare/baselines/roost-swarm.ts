@@ -3,7 +3,7 @@
  * battery level makes it request or leave the pad.
  */
 
-import type { BodyReport } from '../../../src/roles/body.ts';
+import type { BodyReport } from '../../../src/roles/index.ts';
 import { frameNameOf } from '../../../src/runtime/frame-name.ts';
 import type { Crypto } from '../../../src/wire/crypto.ts';
 import type { Frame } from '../../../src/wire/frame.ts';

@@ -1,20 +1,16 @@
 /**
- * What a robot remembers of its current turn and of the last one: why it came, whether its program
- * has called it back, and how the visit ended.
+ * What a robot remembers of its current turn and of the last one: whether its program has called it
+ * back, and how the visit ended.
  */
 import type { PadUse } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import { type ChargeVerdict, FULL_WITHIN_PERCENT, WORTHWHILE_PERCENT } from './charge-verdict.ts';
 import type { LastVisit } from './request-timing.ts';
 
-/** `ordered`: an operator has sent the robot, so its program cannot call it back. */
-export type Purpose = 'needed' | 'top-up' | 'ordered';
-
 /** Limits the delay of the next top-up to about 50 minutes by default (top-up-timer.ts). */
 const MAX_SHORT_TOP_UPS = 5;
 
 export class TurnRecord {
-  purpose: Purpose = 'needed';
   /** The robot is charged, and stays on the pad only because it is idle. */
   isOnStandby = false;
   /** The program has stopped being idle, or has become busy, during this turn. */
@@ -31,14 +27,10 @@ export class TurnRecord {
   private metPercent = 0;
   private isOpen = false;
 
-  get isTopUp(): boolean {
-    return this.purpose === 'top-up';
-  }
-
   /** What the robot announces to the others while it is docked. */
-  get use(): PadUse {
+  useOf(isTopUp: boolean): PadUse {
     if (this.isOnStandby) return 'standby';
-    return this.isTopUp ? 'top-up' : 'charge';
+    return isTopUp ? 'top-up' : 'charge';
   }
 
   /** The visit has reached its target, or the battery takes no more. */
@@ -46,12 +38,11 @@ export class TurnRecord {
     return this.verdict === 'full' || this.verdict === 'flat' || this.verdict === 'refused';
   }
 
-  begin(purpose: Purpose, report: BodyReport): void {
-    this.purpose = purpose;
+  begin(isTopUp: boolean, report: BodyReport): void {
     this.isOnStandby = false;
     this.verdict = 'stay';
     this.wasIdle = false;
-    this.wasAvailable = purpose === 'top-up';
+    this.wasAvailable = isTopUp;
     this.firstPercent = report.batteryPercent ?? 0;
     this.metPercent = 0;
     this.isOpen = true;
@@ -61,8 +52,7 @@ export class TurnRecord {
   observe({ activity, batteryPercent, needPercent = 0 }: BodyReport): void {
     this.wasIdle ||= activity === 'idle';
     this.wasAvailable ||= activity !== 'busy';
-    const hasJob = activity === 'busy' ? this.wasAvailable : activity !== 'idle' && this.wasIdle;
-    this.isCalled = hasJob && this.purpose !== 'ordered';
+    this.isCalled = activity === 'busy' ? this.wasAvailable : activity !== 'idle' && this.wasIdle;
     if ((batteryPercent ?? 0) >= needPercent)
       this.metPercent = Math.max(this.metPercent, needPercent);
   }
@@ -73,11 +63,10 @@ export class TurnRecord {
       this.reachedPercent = Math.max(this.reachedPercent, percent!);
     this.verdict = verdict;
     this.isOnStandby = mayStandBy && this.isComplete;
-    if (this.isOnStandby) this.purpose = 'top-up';
   }
 
   /** The robot has left the pad, or has lost its turn. */
-  end({ batteryPercent: percent, needPercent = 0 }: BodyReport): void {
+  end({ batteryPercent: percent, needPercent = 0 }: BodyReport, isTopUp: boolean): void {
     if (!this.isOpen) return;
     const { verdict, isComplete } = this;
     const met = Math.max(this.metPercent, verdict === 'full' ? needPercent : 0);
@@ -92,7 +81,12 @@ export class TurnRecord {
     this.isOnStandby = false;
     if (isComplete || (percent ?? 0) - this.firstPercent >= WORTHWHILE_PERCENT)
       this.shortTopUps = Math.max(0, this.shortTopUps - 1);
-    else if (this.isTopUp) this.noteShortTopUp();
+    else if (isTopUp) this.noteShortTopUp();
+  }
+
+  /** The schedule has raised the targets. */
+  outdateLastVisit(): void {
+    this.lastVisit &&= { ...this.lastVisit, isOutdated: true };
   }
 
   noteShortTopUp(): void {

@@ -7,9 +7,10 @@ import { chargingOf, timingWith } from '../../../firmware/config/defaults.ts';
 import { freshDurable, memberId, type PadIndex, type Roster } from '../../../src/protocol/index.ts';
 import { sharersOf, withDockedLease } from '../../../src/radio/timing.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
+import type { ChargingSettings } from '../../../src/roles/charging/levels.ts';
 import type { Verb } from '../../../src/roles/orders.ts';
 import { PadController } from '../../../src/roles/pad.ts';
-import { type ChargingSettings, Robot } from '../../../src/roles/robot.ts';
+import { Robot } from '../../../src/roles/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
 import { rosterOf } from '../../src/protocol/stage.ts';
@@ -268,6 +269,8 @@ export class Swarm {
     const member = this.members[self]!;
     const id = memberId(this.roster, self);
     switch (output.do) {
+      case 'assertion-failed':
+        throw new Error(`assertion: ${output.assumption}`);
       case 'send':
         this.send(self, output);
         break;

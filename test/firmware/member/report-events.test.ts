@@ -1,6 +1,6 @@
 /** What a member's log says about waiting, leaving, and what a controller does by itself. */
 import { expect, test } from 'vitest';
-import { reportEvents } from '../../../firmware/member/report-events.ts';
+import { assertionLogger, reportEvents } from '../../../firmware/member/report-events.ts';
 import { createLog } from '../../../firmware/platform/log.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
 import { record } from '../telemetry/reports/stage.ts';
@@ -88,4 +88,12 @@ test('a lease that outlives a restart, and a flat robot that is woken', () => {
   expect(logged('wake', { seconds: 0 })).toMatchInlineSnapshot(
     `"info stopped waking the robot on pad p1"`,
   );
+});
+
+test('a failed assertion is logged once, however often it repeats', () => {
+  const lines: string[] = [];
+  const fail = assertionLogger(createLog({ pretty: false, write: (line) => lines.push(line) }));
+  for (const assumption of ['a timer has a time', 'a timer has a time', 'b']) fail(assumption);
+  expect(lines).toHaveLength(2);
+  expect(JSON.parse(lines[0]!).msg).toMatchInlineSnapshot(`"internal error: Roost assumed that a timer has a time. The member continues; please report this as a bug [assertion-failed]"`);
 });

@@ -135,7 +135,10 @@ export class VirtualSwarm implements World {
       set.length === 0
         ? this.config
         : loadSwarm(this.config.file, { set: [...(options.set ?? []), ...set], env: {} });
-    const record = (message: string) => void this.log.push({ from: id, message });
+    const record = (message: string) => {
+      if (message.endsWith('[assertion-failed]')) throw new Error(`${id}: ${message}`);
+      this.log.push({ from: id, message });
+    };
     const member = await startMember({
       config,
       self: findMember(config, memberId),

@@ -399,6 +399,10 @@ export class Swarm {
     return judgeProcesses(this.lines(), { robots: this.busy, ...options });
   }
 
+  failedAssertions(): string[] {
+    return this.all.flatMap((child) => child.log().match(/^.*\[assertion-failed\].*$/gm) ?? []);
+  }
+
   /** Ends all members, so that nothing of their folder changes any more. */
   async end(): Promise<void> {
     this.hasEnded = true;
@@ -469,6 +473,8 @@ export async function withSwarm(
   try {
     await swarm.open();
     await Promise.race([scenario(swarm), overdue.promise]);
+    const [failed] = swarm.failedAssertions();
+    if (failed) throw new Error(failed);
   } catch (error) {
     await swarm.end();
     console.error(`the run is kept in ${swarm.keep()}`);

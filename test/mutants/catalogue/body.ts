@@ -10,7 +10,7 @@ export const BODY: readonly Mutant[] = [
     file: 'src/roles/robot-state-machine.ts',
     find: '    if (!motion.isClear(this.nowMs)) return;\n    alarms.blocksNothing();',
     // PRESENT would still keep others off.
-    replace: '    this.announce = () => {};',
+    replace: '    this.announcePresence = () => {};',
     hunt: within(5, { ...PASSIVE, ...SLOW_BODIES, ...only(), forMs: 100_000 }),
   },
   {
@@ -18,7 +18,7 @@ export const BODY: readonly Mutant[] = [
     rule: '5: the time to drive off is part of the lease',
     endangers: 'S1',
     file: 'src/roles/robot.ts',
-    find: "      case 'must-leave':\n        this.machine.leaseEnds(output.revoked ? 'released' : 'not-renewed');\n        break;",
+    find: "      case 'must-leave':\n        this.machine.onLeaseEnding(output.revoked ? 'released' : 'not-renewed');\n        break;",
     replace: "      case 'must-leave':\n        break;",
     hunt: within(20, {
       ...PASSIVE,

@@ -19,8 +19,8 @@ export const DOCKED: readonly Mutant[] = [
     rule: 'a robot whose lease was not renewed asks again',
     endangers: 'L4',
     file: 'src/roles/robot-state-machine.ts',
-    find: '    if (motion.isFree) request.begin(this.nowMs, resumes ? pad : null);',
-    replace: "    if (resumes) submit({ type: 'cancel', pad: pad! });\n    orders.resumes = false;",
+    find: '    this.requestPad(this.release(from));',
+    replace: '    this.cancel(this.release(from));\n    this.want({ isUnfinished: false });',
     hunt: within(20, { ...SLOW, ...only('router-restart') }),
   },
   {

@@ -75,6 +75,7 @@ class Bench {
         onReply: () => {},
         onFinished: () => {},
         onServiceFrame: () => {},
+        onAssertionFailed: (assumption) => expect.fail(assumption),
         onDuplicateIdentity: () => this.driver.close(),
       },
       { self, roster: ROSTER, traceFrames: true, life: incarnation },

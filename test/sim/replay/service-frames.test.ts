@@ -71,6 +71,7 @@ class Bench {
           this.heard.push(serviceFrame);
           this.maySpeak();
         },
+        onAssertionFailed: (assumption) => expect.fail(assumption),
         onDuplicateIdentity: () => this.driver.close(),
       },
       { self: 0, roster: ROSTER, traceFrames: true, life: INCARNATION },

@@ -152,6 +152,7 @@ export class Actor {
     const inputs = [input];
     for (let next = inputs.shift(); next; next = inputs.shift())
       for (const output of this.member.step(next, this.now)) {
+        if (output.do === 'assertion-failed') throw new Error(`assertion: ${output.assumption}`);
         this.outputs.push(output);
         if (output.do === 'persist') this.durable = output.durable;
         if (output.do === 'send' && output.self)

@@ -3,7 +3,7 @@ import { MoveDeadline } from '../../../src/roles/move-deadline.ts';
 
 function approachS(tripS: number | null, timeouts = 0, approachMs?: number): number {
   const deadline = new MoveDeadline(approachMs);
-  deadline.timeouts = timeouts;
+  for (let count = 0; count < timeouts; count += 1) deadline.noteTimeout();
   deadline.beginApproach(tripS === null ? null : tripS * 1000, 0);
   return deadline.dueMs! / 1000;
 }
@@ -23,7 +23,7 @@ test('timeouts double a derived limit up to half an hour, and never a configured
 test('leave is repeated at growing gaps of up to a minute', () => {
   const deadline = new MoveDeadline(undefined);
   const gaps = [0, 1, 2, 3, 4, 2000].map((repeats) => {
-    deadline.repeats = repeats;
+    while (deadline.repeats < repeats) deadline.noteRepeat();
     deadline.beginLeave(9500, 0);
     return deadline.dueMs! / 1000;
   });

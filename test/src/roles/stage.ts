@@ -1,5 +1,5 @@
 /** A role on a stage: its body is a script, its peers are what the test says they are. */
-import type { Enter, Message, Output } from '../../../src/protocol/index.ts';
+import type { Enter, Fence, Message, Output } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
 import { PadController } from '../../../src/roles/pad.ts';
@@ -38,6 +38,8 @@ function show(output: RoleOutput): string {
       return `reply ${output.ticket} ${output.error ?? 'ok'}`;
     case 'finished':
       return 'finished';
+    case 'transition':
+      return '';
     default:
       // alarms.test.ts checks the codes.
       if (output.do === 'event' && output.event.event === 'alarm')
@@ -57,7 +59,10 @@ export class RoleActor<R extends Role> {
   }
 
   step(input: RoleInput): this {
-    this.outputs.push(...this.role.step(input, this.now));
+    for (const output of this.role.step(input, this.now)) {
+      if (output.do === 'assertion-failed') throw new Error(`assertion: ${output.assumption}`);
+      this.outputs.push(output);
+    }
     return this;
   }
 
@@ -120,17 +125,24 @@ export class RobotActor extends RoleActor<Robot> {
 
   /** Gives it the token and the lease that it asks for. */
   admit(): this {
-    this.hear(1, {
+    return this.offerToken(fence(5, 10)).renew();
+  }
+
+  offerToken(at: Fence): this {
+    return this.hear(1, {
       kind: 'token',
       pad: 0,
       to: 0,
       toBoot: 1,
-      fence: fence(5, 10),
+      fence: at,
       released: null,
       lastServed: [0, 0, 0],
       queue: [],
     });
-    return this.renew();
+  }
+
+  renewIfAsked(): this {
+    return this.lastEnter ? this.renew() : this;
   }
 
   /** Answers the last ENTER that it sent. */

@@ -51,6 +51,7 @@ function createDriver() {
       onFinished() {},
       onServiceFrame() {},
       onHeard() {},
+      onAssertionFailed: (assumption) => expect.fail(assumption),
       onDuplicateIdentity() {},
     },
     { self: 0, roster: ROSTER, traceFrames: false },

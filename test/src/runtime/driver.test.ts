@@ -93,6 +93,7 @@ class Bench {
       onFinished: (again: boolean) => void this.log.push(`finished ${again}`),
       onServiceFrame: () => {},
       onHeard: (from: number) => void this.heardFrom.push(from),
+      onAssertionFailed: (assumption: string) => expect.fail(assumption),
       onDuplicateIdentity: () => void this.log.push('twin'),
     };
     const options = { self: 0, roster: ROSTER, traceFrames: false };

@@ -57,6 +57,7 @@ class Bench implements Role {
       onReply: () => {},
       onFinished: deed,
       onServiceFrame: () => {},
+      onAssertionFailed: (assumption: string) => expect.fail(assumption),
       onDuplicateIdentity: deed,
     };
     const options = { self: 0, roster: ROSTER, traceFrames, life: INCARNATION };

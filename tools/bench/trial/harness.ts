@@ -9,7 +9,7 @@ import type { BadField, RobotFields, RobotOrder } from '../../../hardware/progra
 import { Program } from '../../../hardware/program/program.ts';
 import { readRobotLine } from '../../../hardware/program/read-report.ts';
 import { Reported } from '../../../hardware/program/reported.ts';
-import type { DockState } from '../../../src/roles/body.ts';
+import type { DockState } from '../../../src/roles/index.ts';
 import { LIBRARY_WORDING, LINE_WORDING, type Wording } from './wording.ts';
 
 /** Starts a program that connects to the harness's socket. Returns a function that stops it. */

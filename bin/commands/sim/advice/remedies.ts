@@ -4,7 +4,7 @@ import type { Scenario } from '../../../../sim/index.ts';
 import { formatRoughDuration, timingNumbers } from '../../../../sim/scenario/index.ts';
 import { allRobots, MAX_PADS } from '../../../../src/protocol/index.ts';
 import { WIFI_TIMING, withDockedLease } from '../../../../src/radio/timing.ts';
-import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/levels.ts';
+import { RECOMMENDED_CHARGING } from '../../../../src/roles/charging/index.ts';
 import { measure, type Problem } from './problems.ts';
 
 export interface Change {

@@ -1,0 +1,139 @@
+/** Answers a robot's questions about a request: whether to make one, where, and whether to keep it. */
+import type { Member, PadIndex } from '../protocol/index.ts';
+import { PadChoice } from './pad-choice.ts';
+import type { RobotBattery } from './robot-battery.ts';
+import type { Demand } from './robot-state.ts';
+import type { Sensors } from './sensors.ts';
+import { TopUpTimer } from './top-up-timer.ts';
+
+interface Parts {
+  readonly member: Member;
+  readonly battery: RobotBattery;
+  readonly sensors: Sensors;
+}
+
+interface Advice {
+  readonly pad: PadIndex;
+  readonly reason: Demand['reason'];
+}
+
+/** A program may change its mind about a needed charge this often before its requests are paced. */
+const FREE_WITHDRAWALS = 3;
+/** The pause after each further withdrawal, in multiples of `settleMs`. */
+const PAUSE_SETTLES = 10;
+
+export class RequestAdvisor {
+  readonly choice: PadChoice;
+  /** Requests that the program's reports have withdrawn since the last turn. */
+  private withdrawals = 0;
+  private pausedUntilMs = Number.NEGATIVE_INFINITY;
+  private readonly parts: Parts;
+  private readonly topUp: TopUpTimer;
+
+  constructor(parts: Parts) {
+    const { member, battery, sensors } = parts;
+    this.parts = parts;
+    this.choice = new PadChoice(member, battery.planner, battery.levels, sensors);
+    this.topUp = new TopUpTimer(member, battery, this.choice);
+  }
+
+  /** When `nextRequest` may find a pad without new input; null for never. */
+  dueMs(nowMs: number): number | null {
+    const { planner } = this.parts.battery;
+    const times = [planner.nextTryMs(nowMs), this.topUp.dueMs, this.pausedUntilMs];
+    const later = times.filter((atMs): atMs is number => atMs !== null && atMs > nowMs);
+    return later.length === 0 ? null : Math.min(...later);
+  }
+
+  /**
+   * Whether an answer may change with time alone: the robot looks for a spare pad, avoids a pad, or
+   * is next at `pad`.
+   */
+  dependsOnTime(pad: PadIndex | null, nowMs: number): boolean {
+    const { battery, member } = this.parts;
+    if (this.topUp.isRunning || battery.planner.nextTryMs(nowMs) !== null) return true;
+    if (pad !== null && battery.isAboveRequestLevel && member.lines.before(pad) === 1) return true;
+    return member.pads.some(
+      ({ index }) => member.isTurnedAway(index) || member.isOutOfOrder(index),
+    );
+  }
+
+  /** The request to make now, if any. `demand` is null while the robot must keep off the pads. */
+  nextRequest(demand: Demand | null, kept: PadIndex | null, nowMs: number): Advice | null {
+    const advice = demand && this.advise(demand, kept, nowMs);
+    if (advice || !demand) this.topUp.reset();
+    if (advice) this.parts.battery.noteRequest();
+    return advice;
+  }
+
+  private advise(demand: Demand, kept: PadIndex | null, nowMs: number): Advice | null {
+    const { battery, member } = this.parts;
+    const { choice } = this;
+    if (demand.command !== null) return adviceOf(kept ?? choice.best(() => false), 'command');
+    if (kept !== null) return adviceOf(kept, 'low');
+    if (nowMs < this.pausedUntilMs && !battery.isCritical) return null;
+    if (demand.isUnfinished && !battery.isBusy) return adviceOf(choice.bestNow(nowMs), 'low');
+    // If there is time even for the longest queue, skip the search for the shortest.
+    let reason = battery.reasonToRequest(member.lines.maxAhead);
+    const pad = reason === null || reason === 'top-up' ? null : choice.bestNow(nowMs);
+    if (pad !== null) reason = battery.reasonToRequest(choice.ahead(pad));
+    if (reason === 'top-up') return adviceOf(this.topUp.pad(nowMs), reason);
+    this.topUp.reset();
+    return reason && adviceOf(pad, reason);
+  }
+
+  /** Why to keep waiting for `pad`, or null. An early request stays if the forecast improves. */
+  reasonToWait(demand: Demand, pad: PadIndex, nowMs: number): Demand['reason'] | null {
+    const { battery, member } = this.parts;
+    const { reason: before } = demand;
+    if (demand.command !== null) return before;
+    const now = battery.reasonToRequest(this.choice.ahead(pad), true);
+    const isNeeded = now === 'low' || now === 'job' || (now === 'early' && before !== 'job');
+    if (before === 'top-up' && !isNeeded) {
+      if (now === null) battery.turn.noteShortTopUp();
+      return this.choice.holdsUpOthers(pad) ? null : now;
+    }
+    if (!isNeeded && (battery.isBusy || before === 'job')) {
+      this.withdrawals += 1;
+      if (this.withdrawals > FREE_WITHDRAWALS)
+        this.pausedUntilMs = nowMs + PAUSE_SETTLES * battery.settleMs;
+      return null;
+    }
+    if (!demand.isUnfinished && battery.shouldWithdraw(member)) return null;
+    return isNeeded ? now : before;
+  }
+
+  noteTurn(): void {
+    this.withdrawals = 0;
+  }
+
+  /** A robot that requested early keeps working until its battery is low or it must move closer. */
+  mustWait({ reason, command }: Demand, pad: PadIndex, nowMs: number): boolean {
+    const { battery, member } = this.parts;
+    if (command !== null || reason === 'job') return true;
+    if (reason === 'top-up') return false;
+    if (battery.isBusy) return reason === 'low';
+    return !battery.isAboveRequestLevel || battery.shouldComeNear(member, pad, nowMs);
+  }
+
+  /** Whether the battery or the next job needs `pad`, with or without a command. */
+  isNeeded({ reason, isUnfinished }: Demand, pad: PadIndex): boolean {
+    if (isUnfinished || (reason !== 'command' && reason !== 'top-up')) return true;
+    const now = this.parts.battery.reasonToRequest(this.choice.ahead(pad), true);
+    return now !== null && now !== 'top-up';
+  }
+
+  /** Whether a robot that is on `pad` without a turn could charge there. */
+  mayChargeWhereItIs(pad: PadIndex, nowMs: number): boolean {
+    const { battery, member, sensors } = this.parts;
+    const { place, activity } = sensors.filtered;
+    // Many robots return to their dock when they are idle, and may then stand by there.
+    const wantsPad = place === 'docked' && (!battery.isFull || activity === 'idle');
+    if (battery.isUnknown || !wantsPad || member.isTurnedAway(pad)) return false;
+    return this.choice.fits(pad) && !battery.planner.isBackingOff(pad, nowMs);
+  }
+}
+
+function adviceOf(pad: PadIndex | null, reason: Demand['reason']): Advice | null {
+  return pad === null ? null : { pad, reason };
+}

@@ -1,0 +1,108 @@
+/** The states of a robot, the legal transitions between them, and why the robot wants a pad. */
+import type { LeaveReason, PadIndex, PadUse, Urgency } from '../protocol/index.ts';
+import type { RequestReason } from './charging/request-timing.ts';
+
+/** The robot is not involved with any pad. It parks if its level is critical or unknown. */
+export interface Free {
+  readonly name: 'working' | 'parked';
+}
+
+/** The robot has requested a pad. It is `waiting` once other members have heard the request. */
+export interface Queued {
+  readonly name: 'requesting' | 'waiting';
+  readonly pad: PadIndex;
+  /** A second requested pad. The robot stays in both queues until either grants its turn. */
+  readonly second: PadIndex | null;
+  readonly urgency: Urgency;
+}
+
+export interface Turn {
+  readonly pad: PadIndex;
+  /** A lease that is `ending` is no longer renewed. */
+  readonly lease: 'live' | 'ending' | 'over';
+  /** How often the body has been sent to the pad. */
+  readonly approaches: number;
+}
+
+export type AtPad =
+  | { readonly name: 'approaching'; readonly turn: Turn }
+  /** `use` is what the robot has announced to the others. */
+  | { readonly name: 'charging'; readonly turn: Turn; readonly use: PadUse };
+
+/** The robot keeps its turn, if it has one, until the body is clear of the pad. */
+export interface Departing {
+  readonly name: 'leaving' | 'fault';
+  readonly turn: Turn | null;
+  readonly reason: LeaveReason;
+}
+
+/** The body moves or is docked without a turn. It is told to leave unless it gets one in time. */
+interface Stray {
+  readonly name: 'stray';
+  readonly during: Free | Queued;
+  readonly isDocked: boolean;
+  readonly untilMs: number;
+}
+
+export type RobotState = Free | Queued | AtPad | Departing | Stray;
+export type StateName = RobotState['name'];
+
+/** A robot's public phase. A stray robot keeps the phase that it had. */
+export type Phase = Exclude<StateName, 'stray'>;
+
+/** The states that may follow each state. A change of a state's data is not a transition. */
+export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
+  working: ['requesting', 'parked', 'stray', 'leaving', 'fault'],
+  parked: ['requesting', 'working', 'stray', 'fault'],
+  requesting: ['waiting', 'approaching', 'working', 'parked', 'stray', 'fault'],
+  waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
+  approaching: ['charging', 'leaving', 'fault'],
+  charging: ['leaving', 'approaching', 'fault'],
+  leaving: ['working', 'parked', 'requesting', 'fault'],
+  stray: [
+    'charging',
+    'leaving',
+    'approaching',
+    'working',
+    'parked',
+    'requesting',
+    'waiting',
+    'fault',
+  ],
+  fault: ['working', 'parked', 'leaving', 'charging'],
+};
+
+/** The state that gives the robot its public phase. */
+export function shownOf(state: RobotState): Exclude<RobotState, Stray> {
+  return state.name === 'stray' ? state.during : state;
+}
+
+export function isFree(state: RobotState): state is Free {
+  return state.name === 'working' || state.name === 'parked';
+}
+
+export function isQueued(state: RobotState): state is Queued {
+  return state.name === 'requesting' || state.name === 'waiting';
+}
+
+export function isAtPad(state: RobotState): state is AtPad {
+  return state.name === 'approaching' || state.name === 'charging';
+}
+
+/** The turn for which the protocol allows the robot on a pad, if any. */
+export function leasedTurnOf(state: RobotState): Turn | null {
+  return 'turn' in state && state.turn?.lease !== 'over' ? state.turn : null;
+}
+
+/** Why the robot wants a pad. */
+export interface Demand {
+  /** The reason for the current request or turn. `command` means that there is no other. */
+  readonly reason: RequestReason | 'command';
+  /**
+   * An operator's `charge` command, during which the program cannot call the robot back. A
+   * `standing` one also makes the robot request a pad.
+   */
+  readonly command: 'standing' | 'this-turn' | null;
+  /** A charge was interrupted, so the robot returns to a pad regardless of its battery level. */
+  readonly isUnfinished: boolean;
+}

@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { Chance } from '../../../sim/world/chance.ts';
+import type { BodyReport } from '../../../src/roles/body.ts';
+import { TRANSITIONS } from '../../../src/roles/robot-state.ts';
+import { fence, LAN } from '../protocol/stage.ts';
+import { RobotActor } from './stage.ts';
+
+const REPORTS: readonly Partial<BodyReport>[] = [
+  ...(['away', 'away', 'approaching', 'docked', 'docked', 'leaving'] as const).map((place) => ({
+    place,
+  })),
+  ...[null, 5, 30, 30, 60, 95].map((batteryPercent) => ({ batteryPercent })),
+  ...['jammed', null, null, null].map((fault) => ({ fault })),
+  ...(['idle', 'busy', undefined] as const).map((activity) => ({ activity })),
+  { pad: 0 },
+  { pad: 1 },
+];
+
+function transitionsOf({ outputs }: RobotActor): string[] {
+  return outputs.flatMap((output) => (output.do === 'transition' ? output.transition : []));
+}
+
+/** Random reports, commands and grants. The actor throws if an assertion fails. */
+function randomLife(seed: number): string[] {
+  const random = new Chance(seed, 'life');
+  const robot = new RobotActor(random.pick(REPORTS), 1 + (seed % 2));
+  for (let step = 1; step <= 150; step += 1) {
+    const held = { pad: 0, fence: fence(5, 10 * step) };
+    random.pick<() => unknown>([
+      ...Array(4).fill(() => robot.body(random.pick(REPORTS))),
+      () => robot.command(random.pick(['charge', 'cancel', 'release', 'hold', 'resume', 'resume'])),
+      () => robot.hear(1, { kind: 'hold', ...held, asking: [0] }),
+      () => robot.offerToken(held.fence).renewIfAsked(),
+      () => robot.wait(random.pick([100, 800, 2 * LAN.leaseMs])),
+    ])();
+  }
+  return transitionsOf(robot);
+}
+
+test('arbitrary reports and commands break no assertion, and take every transition', () => {
+  const taken = new Set(Array.from({ length: 300 }, (_, seed) => randomLife(seed)).flat());
+  const legal = Object.entries(TRANSITIONS).flatMap(([from, next]) =>
+    next.map((to) => `${from}>${to}`),
+  );
+  expect([...taken].sort()).toEqual(legal.sort());
+});
+
+test('a normal charge passes through five states', () => {
+  const robot = new RobotActor({ batteryPercent: 30 }).admit();
+  robot.body({ place: 'docked' }).body({ batteryPercent: 90 }).body({ place: 'away' });
+  expect(transitionsOf(robot)).toEqual([
+    'working>requesting',
+    'requesting>approaching',
+    'approaching>charging',
+    'charging>leaving',
+    'leaving>working',
+  ]);
+});
+
+test('an illegal transition is reported, and the robot continues', () => {
+  const next = TRANSITIONS.working as string[];
+  next.shift();
+  try {
+    const { role, now, report } = new RobotActor();
+    const outputs = role.step({ type: 'body', report: { ...report, batteryPercent: 30 } }, now);
+    expect(outputs.filter((output) => output.do === 'assertion-failed')).toHaveLength(1);
+    expect(role.describe().phase).toBe('requesting');
+  } finally {
+    next.unshift('requesting');
+  }
+});
+
+test('a robot that is put on a pad keeps its public phase while it is stray', () => {
+  const robot = new RobotActor({ batteryPercent: 95 }).body({ place: 'docked' });
+  expect([transitionsOf(robot), robot.role.describe().phase]).toEqual([
+    ['working>stray'],
+    'working',
+  ]);
+});
+
+test('cancel makes a robot on standby leave, because its charge is complete', () => {
+  const robot = RobotActor.charging({ activity: 'idle' }).body({ batteryPercent: 90 });
+  expect(robot.role.describe().standby).toBe(true);
+  expect(robot.command('cancel').take(/reply|phase/)).toEqual(['phase leaving 90', 'reply 1 ok']);
+});
