@@ -22,6 +22,7 @@ export {
   emptySummary,
   mergeSummaries,
   missedStates,
+  missedTransitions,
   type SeedFailure,
   type Summary,
   summaryOf,

@@ -2,8 +2,9 @@
  * The summary of a campaign. Summaries from several threads, processes or machines can be merged in
  * any order.
  */
+import { TRANSITIONS } from '../../src/roles/index.ts';
 import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
-import { type RunResult, sumCounts } from '../run/run.ts';
+import { type RunResult, sumByKey, sumCounts } from '../run/run.ts';
 import { type FleetFigures, fleetWorkShare, mergeFleets, NO_FLEET } from './fleet.ts';
 import { mergeOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
 import { mergeUnchecked, type UncheckedGuarantee } from './unchecked.ts';
@@ -38,6 +39,8 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   readonly cpuSeconds: number;
   readonly simulatedSeconds: number;
   readonly sometimes: SometimesCounts;
+  /** How often robots changed their state, for example by `waiting>approaching`. */
+  readonly transitions: Readonly<Record<string, number>>;
   readonly worstResumptionMs: number;
   readonly worstOvertaking: number;
   /** Null unless there is exactly one run. */
@@ -63,6 +66,7 @@ export function emptySummary(commit: string | null): Summary {
     cpuSeconds: 0,
     simulatedSeconds: 0,
     sometimes: sumCounts([]),
+    transitions: {},
     worstResumptionMs: 0,
     worstOvertaking: 0,
     traceHash: null,
@@ -103,6 +107,7 @@ export function summaryOf(
     cpuSeconds,
     simulatedSeconds: simulatedMs / 1000,
     sometimes,
+    transitions: figures.transitions,
     worstResumptionMs,
     worstOvertaking,
     traceHash,
@@ -118,9 +123,6 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
   const entries = one.entries + other.entries;
   const entryFrames = one.entryFrames + other.entryFrames;
   const fleet = mergeFleets(one, other);
-  const frames: Record<string, number> = { ...one.frames };
-  for (const [kind, sent] of Object.entries(other.frames))
-    frames[kind] = (frames[kind] ?? 0) + sent;
   return {
     schemaVersion: 1,
     commit: one.commit,
@@ -129,19 +131,27 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     workShare: fleetWorkShare(fleet),
     failures: [...one.failures, ...other.failures].sort((a, b) => a.seed - b.seed),
     entries,
-    frames,
+    frames: sumByKey([one.frames, other.frames]),
     entryFrames,
     framesPerEntry: entries === 0 ? null : entryFrames / entries,
     deliveries: one.deliveries + other.deliveries,
     cpuSeconds: one.cpuSeconds + other.cpuSeconds,
     simulatedSeconds: one.simulatedSeconds + other.simulatedSeconds,
     sometimes: sumCounts([one.sometimes, other.sometimes]),
+    transitions: sumByKey([one.transitions, other.transitions]),
     worstResumptionMs: Math.max(one.worstResumptionMs, other.worstResumptionMs),
     worstOvertaking: Math.max(one.worstOvertaking, other.worstOvertaking),
     traceHash: null,
     ...fleet,
     notChecked: mergeUnchecked(one.notChecked, other.notChecked),
   };
+}
+
+/** The legal transitions between a robot's states that no run has taken. */
+export function missedTransitions({ transitions }: Summary): string[] {
+  return Object.entries(TRANSITIONS)
+    .flatMap(([from, next]) => next.map((to) => `${from}>${to}`))
+    .filter((transition) => !transitions[transition]);
 }
 
 /** The rare states that no run has visited. */

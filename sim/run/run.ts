@@ -24,6 +24,7 @@ export interface RunResult {
   /** Scheduled events that have run. */
   readonly eventCount: number;
   readonly sometimes: SometimesCounts;
+  readonly transitions: Readonly<Record<string, number>>;
   /** Longest time from a heal to the next admission (L3), milliseconds. */
   readonly worstResumptionMs: number;
   /** Most overtakings of one request (L2). */
@@ -87,6 +88,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
     deliveries: swarm.deliveries,
     eventCount: swarm.schedule.eventCount,
     sometimes: sometimes.total(),
+    transitions: sumByKey([swarm.transitions]),
     worstResumptionMs: checks.resumption.worstMs,
     worstOvertaking: checks.overtaking.worst,
     traceHash: digest.text,
@@ -98,20 +100,17 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
   const sum = (of: (zone: RunResult) => number): number =>
     zones.reduce((total, zone) => total + of(zone), 0);
   const max = (of: (zone: RunResult) => number): number => Math.max(...zones.map(of));
-  const frames: Record<string, number> = {};
-  for (const zone of zones)
-    for (const [kind, sent] of Object.entries(zone.frames))
-      frames[kind] = (frames[kind] ?? 0) + sent;
   return {
     failure: firstOf(zones),
     outcomes: sumOutcomes(zones.map(({ outcomes }) => outcomes)),
     simulatedMs: Math.min(...zones.map(({ simulatedMs }) => simulatedMs)),
     entries: sum(({ entries }) => entries),
-    frames,
+    frames: sumByKey(zones.map(({ frames }) => frames)),
     entryFrames: sum(({ entryFrames }) => entryFrames),
     deliveries: sum(({ deliveries }) => deliveries),
     eventCount: sum(({ eventCount }) => eventCount),
     sometimes: sumCounts(zones.map(({ sometimes }) => sometimes)),
+    transitions: sumByKey(zones.map(({ transitions }) => transitions)),
     worstResumptionMs: max(({ worstResumptionMs }) => worstResumptionMs),
     worstOvertaking: max(({ worstOvertaking }) => worstOvertaking),
     traceHash: zones.map(({ traceHash }) => traceHash).reduce(joined),
@@ -150,6 +149,13 @@ export function run(scenario: Scenario, options: RunOptions): RunResult {
   const made = new Run(scenario, options);
   made.advance();
   return made.result();
+}
+
+export function sumByKey(all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
+  const sums: Record<string, number> = {};
+  for (const counts of all)
+    for (const [key, count] of Object.entries(counts)) sums[key] = (sums[key] ?? 0) + count;
+  return sums;
 }
 
 export function sumCounts(counts: readonly SometimesCounts[]): SometimesCounts {

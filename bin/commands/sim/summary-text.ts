@@ -5,6 +5,7 @@ import {
   describeCauses,
   formatShare,
   missedStates,
+  missedTransitions,
   outcomeWarning,
   type SeedFailure,
   type Summary,
@@ -70,7 +71,8 @@ export function summaryText(
   if (traceHash !== null) lines.push(`trace hash ${traceHash}`);
   if (seeds < CAMPAIGN_RUNS) lines.push(...fleetLines(summary, speed, overview?.zones));
   lines.push(...summary.notChecked.map(notCheckedLine(seeds)));
-  if (allFaults && seeds >= CAMPAIGN_RUNS) lines.push(...rareStates(summary));
+  if (allFaults && seeds >= CAMPAIGN_RUNS)
+    lines.push(...rareStates(summary), transitionsLine(summary));
   if (overview && seeds > 1)
     lines.push('to see waiting times and advice, run a single seed with --seed');
   if (overview) lines.push(...assumptionLines(overview));
@@ -131,6 +133,12 @@ function rareStates(summary: Summary): string[] {
     `${missed.length} of ${all} rare states were never reached, so these runs did not test them:`,
     ...missed.map((name) => `  ${name}: ${SOMETIMES[name]}`),
   ];
+}
+
+function transitionsLine(summary: Summary): string {
+  const missed = missedTransitions(summary);
+  if (missed.length === 0) return "every transition between a robot's states was taken";
+  return `no robot took these transitions between its states: ${missed.join(', ')}`;
 }
 
 /** Like `plural`, with thousands separators. */

@@ -83,6 +83,7 @@ describe('a run', () => {
       sometimes: Object.fromEntries(
         Object.keys(SOMETIMES).map((name) => [name, expect.any(Number)]),
       ),
+      transitions: expect.any(Object),
       worstResumptionMs: expect.any(Number),
       worstOvertaking: expect.any(Number),
       traceHash: expect.stringMatching(/^[0-9a-f]{16}$/),
