@@ -281,12 +281,12 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   describe(): MemberStatus {
-    const status = this.versions.withAlarm(
-      this.role.describe(this.resources.platform.clock.nowMs()),
-    );
+    const status = this.role.describe(this.resources.platform.clock.nowMs());
     // Lost redundancy stops no charge, so every other alarm comes first.
-    const alarm = status.alarm === null ? this.linkAlarm() : null;
-    return alarm ? { ...status, alarm: alarm.reason, alarmCode: alarm.code } : status;
+    const more = [withCode('wire-version-mismatch', this.versions.alarm), this.linkAlarm()];
+    const alarms = [...(status.alarms ?? []), ...more.filter((alarm) => alarm !== null)];
+    const [first] = alarms;
+    return first ? { ...status, alarm: first.reason, alarmCode: first.code, alarms } : status;
   }
 
   private linkAlarm(): Alarm | null {

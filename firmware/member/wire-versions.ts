@@ -7,7 +7,6 @@
  * are at the same offset in every version (docs/inside/wire.md). Noise can look the same, so one
  * frame is not enough, and the alarm names no member.
  */
-import type { AlarmCode } from '../../src/protocol/index.ts';
 import { HEADER_BYTES, TAG_BYTES, WIRE_VERSION } from '../../src/wire/frame.ts';
 
 interface WireVersionsOptions {
@@ -26,8 +25,6 @@ const MIN_FRAMES = 3;
 const FORGET_MS = 600_000;
 /** A lasting alarm is reported again at this interval. */
 const REPORT_EVERY_MS = 3_600_000;
-
-const CODE: AlarmCode = 'wire-version-mismatch';
 
 interface Heard {
   frames: number;
@@ -68,12 +65,6 @@ export class WireVersions {
       .filter((version) => (this.recent(version, nowMs)?.reportedMs ?? null) !== null)
       .sort((a, b) => b - a);
     return reported.length === 0 ? null : this.reason(reported[0]!);
-  }
-
-  /** Adds the alarm to a state that has no other alarm. */
-  withAlarm<State extends Readonly<Record<string, unknown>>>(state: State): State {
-    const alarm = state.alarm == null ? this.alarm : null;
-    return alarm === null ? state : { ...state, alarm, alarmCode: CODE };
   }
 
   private isOurs(bytes: Uint8Array): boolean {

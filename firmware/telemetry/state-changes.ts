@@ -19,6 +19,7 @@ const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
   'alarm',
   'alarmCode',
   'alarmPad',
+  'alarms',
   'fault',
   'faultCode',
   'charging',

@@ -16,6 +16,9 @@ const MAX_KINDS = 64;
 /** More than a swarm file may list. */
 const MAX_LINKS = 16;
 
+/** More than a member can have at once. */
+const MAX_ALARMS = 32;
+
 const counts = read.table(read.word, read.count, MAX_KINDS);
 const byPad = read.table(read.id, read.number, MAX_PADS);
 
@@ -35,6 +38,11 @@ const pad = read.fields<PadReport>(
 const waiting = read.fields<WaitReport>(
   { pad: read.id, reason: read.word, position: read.count, secondsLeft: read.orNull(read.count) },
   ['pad', 'reason', 'position'],
+);
+
+const alarm = read.fields<NonNullable<MemberState['alarms']>[number]>(
+  { code: read.word, reason: read.text, pad: read.id },
+  ['code'],
 );
 
 const link = read.fields<LinkReport>(
@@ -59,6 +67,7 @@ export const readState = read.fields<MemberState>({
   alarm: read.orNull(read.text),
   alarmCode: read.word,
   alarmPad: read.id,
+  alarms: read.list(alarm, MAX_ALARMS),
   held: read.flag,
   standby: read.flag,
   working: read.flag,

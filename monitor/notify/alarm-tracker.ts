@@ -32,8 +32,6 @@ interface Entry {
   group: AlarmGroup;
   /** What the owner was last told, or null. */
   reported: AlarmGroup | null;
-  /** The codes that have been reported since the alarm was raised. */
-  readonly reportedCodes: Set<string>;
   /** How much longer the alarm must be present before it is reported. */
   waitMs: number;
   seenMs: number;
@@ -65,6 +63,8 @@ const LONG_PAUSE_MS = 60_000;
 const CATCH_UP_MS = 60_000;
 /** A consequence that stays is reported after its cause is cleared, not before. */
 const AFTER_CAUSE_MS = GROUP_WAIT_MS + MAX_STEP_MS;
+/** An alarm is cleared before the next one with its ID is reported, or that would seem cleared. */
+const BEFORE_NEXT_MS = GROUP_WAIT_MS - MAX_STEP_MS;
 const MAX_ENTRIES = 20_000;
 
 export class AlarmTracker {
@@ -80,10 +80,12 @@ export class AlarmTracker {
   constructor(log: Log, reported: readonly AlarmGroup[] = []) {
     this.log = log;
     for (const group of reported)
-      this.entries.set(group.cause.id, {
-        ...{ group, reported: group, reportedCodes: new Set([group.cause.code]) },
+      this.entries.set(keyOf(group.cause), {
+        group,
+        reported: group,
         waitMs: GROUP_WAIT_MS,
-        ...{ seenMs: Number.NEGATIVE_INFINITY, overSinceMs: null },
+        seenMs: Number.NEGATIVE_INFINITY,
+        overSinceMs: null,
       });
   }
 
@@ -121,7 +123,7 @@ export class AlarmTracker {
       const { cause, consequences } = group;
       const isEnding = view.broker.up && isRecovering(cause, view);
       // An alarm that the rate limit holds back must not be reported as "r1 is back online".
-      const known = this.entries.get(cause.id);
+      const known = this.entries.get(keyOf(cause));
       const entry = this.see(isEnding && known && known.waitMs <= 0 ? known.group : group, nowMs);
       if (entry === null) continue;
       // Other alarms are frozen during an outage, and a stopping broker causes false ones.
@@ -145,7 +147,8 @@ export class AlarmTracker {
 
   private see(group: AlarmGroup, nowMs: number): Entry | null {
     const { id, code, severity, text, causedBy } = group.cause;
-    let entry = this.entries.get(id);
+    const key = keyOf(group.cause);
+    let entry = this.entries.get(key);
     if (entry === undefined && this.entries.size >= MAX_ENTRIES) return null;
     const isNew = !Number.isFinite(entry?.seenMs) || entry?.overSinceMs !== null;
     const previous = entry?.group.cause;
@@ -159,11 +162,8 @@ export class AlarmTracker {
       ];
       this.log.warn(plainLine(`alarm raised: ${text} (${details.join(', ')})`));
     }
-    entry ??= {
-      ...{ group, reported: null, reportedCodes: new Set() },
-      ...{ waitMs: GROUP_WAIT_MS, seenMs: nowMs, overSinceMs: null },
-    };
-    this.entries.set(id, Object.assign(entry, { group, seenMs: nowMs, overSinceMs: null }));
+    entry ??= { group, reported: null, waitMs: GROUP_WAIT_MS, seenMs: nowMs, overSinceMs: null };
+    this.entries.set(key, Object.assign(entry, { group, seenMs: nowMs, overSinceMs: null }));
     return entry;
   }
 
@@ -177,7 +177,7 @@ export class AlarmTracker {
         const isSettled = entry.seenMs > connectedMs || nowMs - connectedMs >= redetectMs;
         if (!isKnownOver(cause, view, isSettled)) continue;
         entry.overSinceMs = nowMs;
-        this.log.info(plainLine(`alarm cleared: ${cause.text} (${id})`));
+        this.log.info(plainLine(`alarm cleared: ${cause.text} (${cause.id})`));
       }
       const isOld = entry.overSinceMs !== null && nowMs - entry.overSinceMs >= FORGET_MS;
       if (isOld && entry.reported === null && entry.waitMs > 0) this.entries.delete(id);
@@ -195,21 +195,27 @@ export class AlarmTracker {
     if (!batch.some(({ waitMs }) => waitMs <= 0)) return [];
     for (const entry of batch) {
       entry.reported = entry.group;
-      entry.reportedCodes.add(entry.group.cause.code);
       entry.waitMs = GROUP_WAIT_MS;
     }
     return batch.map(({ group }) => group);
   }
 
   private takeCleared(nowMs: number): AlarmGroup[] {
+    // The entry that had each ID last.
+    const entries = [...this.entries.values()].sort((one, other) => one.seenMs - other.seenMs);
+    const byId = new Map(entries.map((entry) => [entry.group.cause.id, entry]));
     const batch = [...this.entries].flatMap(([id, { group, reported, overSinceMs }]) => {
       if (reported === null || overSinceMs === null) return [];
       // An alarm that was reported before its cause appeared is cleared together with that cause.
-      const cause = this.entries.get(group.cause.causedBy ?? '');
+      const cause = byId.get(group.cause.causedBy ?? '');
       if (cause?.reported && cause.overSinceMs === null) return [];
+      const isReplaced = byId.get(group.cause.id)!.group !== group;
       const count = this.recentClears.get(id)?.count ?? 0;
+      const waitMs = isReplaced
+        ? BEFORE_NEXT_MS
+        : (CLEAR_WAITS_MS[count] ?? CLEAR_WAITS_MS.at(-1)!);
       const sinceMs = Math.max(overSinceMs, cause?.overSinceMs ?? overSinceMs);
-      const leftMs = (CLEAR_WAITS_MS[count] ?? CLEAR_WAITS_MS.at(-1)!) - (nowMs - sinceMs);
+      const leftMs = waitMs - (nowMs - sinceMs);
       return leftMs <= GROUP_WAIT_MS ? [{ id, reported, count, leftMs }] : [];
     });
     if (!batch.some(({ leftMs }) => leftMs <= 0)) return [];
@@ -221,12 +227,15 @@ export class AlarmTracker {
   }
 }
 
-/**
- * A warning that becomes critical is reported again, once. So is each further code of a member's
- * alarm, because all problems that a member reports share one alarm ID.
- */
-function isNews({ group, reported, reportedCodes }: Entry): boolean {
+/** A member's alarms take turns with one ID, and may have other IDs after the monitor restarts. */
+function keyOf({ id, kind, member, code }: AlarmView): string {
+  return kind === 'member-alarm' && id.startsWith(`member-alarm:${member}`)
+    ? `${member} ${code}`
+    : id;
+}
+
+/** A warning that becomes critical is reported again, once. */
+function isNews({ group, reported }: Entry): boolean {
   if (reported === null) return true;
-  if (group.cause.kind === 'member-alarm' && !reportedCodes.has(group.cause.code)) return true;
   return reported.cause.severity === 'warning' && group.cause.severity === 'critical';
 }

@@ -1,9 +1,10 @@
 /**
- * Members of releases 0.1.0 and 0.2.0 report alarms and faults as text without a code. These
- * patterns give their texts the codes of today. The texts are frozen, so never add a new one here.
+ * Converts the alarms of earlier releases. Up to 0.3.0, a state has only the most severe alarm, and
+ * up to 0.2.0 it has no code. The texts of those releases are frozen, so never add a pattern here.
  */
-import type { AlarmCode } from '../../src/protocol/index.ts';
-import type { ReportedAlarm } from './member-alarms.ts';
+import { type AlarmCode, alarmText } from '../../src/protocol/index.ts';
+import type { MemberState } from './telemetry.ts';
+import type { ReportedAlarm } from './view.ts';
 
 /** The first match wins. A capture group is the pad that the alarm is about. */
 const PATTERNS: readonly (readonly [pattern: RegExp, code: AlarmCode])[] = [
@@ -62,6 +63,30 @@ const PATTERNS: readonly (readonly [pattern: RegExp, code: AlarmCode])[] = [
     'program-unavailable',
   ],
 ];
+
+/** The alarms of a state of any release. `before` are the member's alarms so far. */
+export function alarmsOf(
+  id: string,
+  state: MemberState,
+  before: readonly ReportedAlarm[],
+): ReportedAlarm[] {
+  const { alarms, alarm: reason = null, alarmCode: code, alarmPad: pad, phase } = state;
+  if (reason === null) return [];
+  if (alarms?.length)
+    return alarms.map((each, at) => ({
+      reason: at === 0 ? reason : alarmText(each.code, id, each.pad),
+      ...each,
+    }));
+  const only = withReleasedCode({ code, reason, pad }, 'other-alarm');
+  if (only.code !== 'battery-critical') return [only];
+  // A critical battery hides the failed turn that led to it.
+  const hidden = [
+    'no-charge',
+    ...(phase === 'charging' ? [] : ['dock-missed', 'approach-timeout']),
+  ];
+  const kept = before.filter((alarm) => hidden.includes(alarm.code));
+  return [only, ...kept.map(({ code, reason, pad }) => ({ code, reason, pad }))];
+}
 
 /** Completes an alarm that may lack a code. `otherwise` is the code of an unrecognized text. */
 export function withReleasedCode(

@@ -65,6 +65,15 @@ export interface MemberState {
   readonly alarmCode?: string;
   /** The pad that a robot's alarm is about, if any. */
   readonly alarmPad?: string;
+  /**
+   * Every active alarm, the most severe first. Absent without one, and before 0.4.0. A gateway of an
+   * earlier release forwards most of them without `reason`.
+   */
+  readonly alarms?: readonly {
+    readonly code: string;
+    readonly reason?: string;
+    readonly pad?: string;
+  }[];
   readonly held?: boolean;
   readonly standby?: boolean;
   /** The robot is in a queue, but keeps working. */

@@ -78,6 +78,8 @@ export interface MemberView {
   readonly alarmCode?: string;
   /** The pad that a robot's alarm is about, if any. */
   readonly alarmPad?: string;
+  /** Every alarm of the member, the most severe first. Present only while there is one. */
+  readonly alarms?: readonly ReportedAlarm[];
   /** The id of the gateway that forwards the member's telemetry. */
   readonly via: string | null;
   readonly health: HealthView;
@@ -226,6 +228,15 @@ export const MONITOR_CODES = [
   'broker-down',
 ] as const;
 export type MonitorCode = (typeof MONITOR_CODES)[number];
+
+/** An alarm as a member reports it. */
+export interface ReportedAlarm {
+  /** Any keyword, since it comes from the network. */
+  readonly code: string;
+  readonly reason: string;
+  /** The pad that the alarm is about. */
+  readonly pad?: string | undefined;
+}
 
 export interface AlarmView {
   /** Stable for the alarm's duration, such as `member-silent:r3`. */

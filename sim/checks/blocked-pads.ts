@@ -2,7 +2,7 @@
  * L5: a running robot that blocks a pad raises an alarm that names it. A robot blocks a pad when it
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
-import { isCorridor, memberId } from '../../src/protocol/index.ts';
+import { type AlarmCode, isCorridor } from '../../src/protocol/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
@@ -13,6 +13,13 @@ import { waitsForCorridor } from './corridors.ts';
 import { isResponsive } from './mutual-exclusion.ts';
 
 type Blockage = 'failed to arrive' | 'docked out of turn' | 'failed to leave';
+
+const BLOCKAGE_CODES: readonly AlarmCode[] = [
+  'approach-timeout',
+  'dock-missed',
+  'docked-out-of-turn',
+  'blocking-pad',
+];
 
 /** State for one incarnation of a robot. */
 interface Watch {
@@ -78,7 +85,7 @@ export class BlockedPads implements Check {
     const watch = this.watches.get(host);
     if (!watch || ('pad' in event && isCorridor(this.swarm.roster, event.pad))) return;
     const { nowMs } = this.swarm.schedule;
-    if (event.event === 'alarm') watch.isNamed ||= namesBlockage(host, event.reason);
+    if (event.event === 'alarm') watch.isNamed ||= BLOCKAGE_CODES.includes(event.code);
     if (event.event === 'exit' && event.pad === watch.turn?.pad) watch.turn = null;
     if (event.event === 'enter') {
       watch.turn = { pad: event.pad, sinceMs: nowMs };
@@ -107,8 +114,8 @@ export class BlockedPads implements Check {
     if (!watch.blockage || watch.isNamed) return;
     const boundMs = this.boundMs(body, watch, watch.blockage.kind);
     if (nowMs <= Math.max(watch.blockage.sinceMs, host.awakeSinceMs) + boundMs) return;
-    const { fault, alarm } = host.role!.describe();
-    if (fault || (typeof alarm === 'string' && namesBlockage(host, alarm))) return;
+    const { fault, alarms = [] } = host.role!.describe();
+    if (fault || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code))) return;
     const { id } = this.swarm.roster.pads[body.pad]!;
     this.swarm.fail(
       'L5',
@@ -134,10 +141,4 @@ function blockageOf({ dockState, onPad }: RobotBody, { command, turn }: Watch): 
   if (command === 'leave') return 'failed to leave';
   if (onPad !== null) return turn === null ? 'docked out of turn' : null;
   return turn === null ? null : 'failed to arrive';
-}
-
-/** A battery alarm also names the robot, but no pad. An identical robot goes by its slot's id. */
-function namesBlockage({ config }: Host, reason: string): boolean {
-  const id = memberId(config.roster, config.self);
-  return new RegExp(`\\b${id}\\b`).test(reason) && /\b(pad|p\d+)\b/.test(reason);
 }

@@ -4,6 +4,7 @@
  */
 import type { Message } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import type { DownReason } from '../world/failure.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -157,7 +158,7 @@ export class Sometimes implements Observer {
     if (host.startedTorn) this.count('torn-state');
   }
 
-  onDown(_host: Host, reason: string): void {
+  onDown(_host: Host, reason: DownReason): void {
     if (reason === 'battery empty') this.count('robot-empty');
     if (reason === 'died') this.count('died-on-pad');
   }

@@ -7,6 +7,7 @@ import { overridesAt } from '../../src/roles/charging/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
+import type { DownReason } from '../world/failure.ts';
 import type { Host } from '../world/host.ts';
 import type { Interruption, Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -76,7 +77,7 @@ export class HistoryRecorder implements Observer {
     this.update(host);
   }
 
-  onDown(host: Host, reason: string): void {
+  onDown(host: Host, reason: DownReason): void {
     if (reason === 'battery empty') {
       const { totals, emptyAtMs } = this.tracks.get(host)!;
       totals.ranEmpty += 1;

@@ -71,6 +71,7 @@ export function distort(truth: BodyReport, defects: Defects, flows: boolean): Bo
     ...(pause === 'paused' && { paused: true }),
     fault: driveFault ? 'a wheel is blocked' : null,
     alarm: isLost ? 'the battery sensor is not responding' : pauseAlarm,
+    ...(isLost && { alarmCode: 'battery-sensor-failed' }),
   };
 }
 

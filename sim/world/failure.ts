@@ -7,3 +7,14 @@ export interface Failure {
   /** A description for people. */
   readonly what: string;
 }
+
+/** Why a member's process has ended. Traces carry these words. */
+export type DownReason =
+  | 'battery empty'
+  | 'compared'
+  | 'died'
+  | 'fault'
+  | 'lost disk'
+  | 'restored'
+  | 'stopped'
+  | 'switched off';

@@ -34,6 +34,7 @@ import type { BodyOwner, SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import { DriftingClock } from './clock.ts';
 import { Disk, SavedState } from './disk.ts';
+import type { DownReason } from './failure.ts';
 import { LocalTimer } from './local-timer.ts';
 import type { Schedule } from './schedule.ts';
 import { HostSlots, type SlotHost } from './slots.ts';
@@ -88,7 +89,7 @@ export interface HostEnvironment {
   onEvent(host: Host, event: TraceEvent): void;
   onTake(host: Host, frame: Frame): void;
   onStart(host: Host): void;
-  onDown(host: Host, reason: string): void;
+  onDown(host: Host, reason: DownReason): void;
   onFreeze(host: Host): void;
   onThaw(host: Host): void;
   onEmpty(host: Host): void;
@@ -419,7 +420,7 @@ export class Host implements BodyOwner, SlotHost {
   }
 
   /** Kills the process. With `torn`, the power failed in the middle of a write. */
-  crash(reason: string, torn: boolean): void {
+  crash(reason: DownReason, torn: boolean): void {
     if (!this.alive) return;
     this.alive = false;
     if (this.driver) addCounts(this.droppedBefore, this.driver.counts.dropped);

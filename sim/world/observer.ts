@@ -10,6 +10,7 @@ import type {
 } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Frame } from '../../src/wire/frame.ts';
+import type { DownReason } from './failure.ts';
 import type { Host } from './host.ts';
 
 /** Why a robot left a pad too early, or `robot-down` if its process exited there. */
@@ -39,7 +40,7 @@ export interface Observer {
   /** An operator's command has reached a member. */
   onCommand?(host: Host, verb: Verb): void;
   onStart?(host: Host): void;
-  onDown?(host: Host, reason: string): void;
+  onDown?(host: Host, reason: DownReason): void;
   onFreeze?(host: Host): void;
   onThaw?(host: Host): void;
   /** A frame was lost. `to` is null if it never left its sender. */

@@ -3,6 +3,7 @@
 import { isCorridor, type Roster } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { RobotBody } from './body.ts';
+import type { DownReason } from './failure.ts';
 import type { Host } from './host.ts';
 import type { Interruption, Observer } from './observer.ts';
 
@@ -69,7 +70,7 @@ export class OutcomeCounter implements Observer {
     this.end(host, event.reason === 'done' ? null : event.reason);
   }
 
-  onDown(host: Host, reason: string): void {
+  onDown(host: Host, reason: DownReason): void {
     if (reason === 'battery empty') this.ranEmpty += 1;
     this.end(host, 'robot-down');
   }

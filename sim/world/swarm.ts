@@ -24,7 +24,7 @@ import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
 import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
-import type { Failure } from './failure.ts';
+import type { DownReason, Failure } from './failure.ts';
 import { profileOf, type RobotProfile } from './fleet.ts';
 import { FrameCache } from './frames.ts';
 import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
@@ -390,7 +390,7 @@ export class Swarm implements HostEnvironment {
     for (const observer of this.observerIndex.of('onStart')) observer.onStart(host);
   }
 
-  onDown(host: Host, reason: string): void {
+  onDown(host: Host, reason: DownReason): void {
     this.network.stationDown(host.station);
     for (const observer of this.observerIndex.of('onDown')) observer.onDown(host, reason);
   }

@@ -1,78 +1,367 @@
 /**
- * The stable codes of the alarms and faults that members report. Automations rely on them, so a
- * code is never renamed or reused, while the text that goes with it may change. docs/run/alarms.md
- * describes every code.
+ * One record for each alarm and fault that members report. Messages, the monitor and the tables of
+ * docs/run/alarms.md are derived from these records.
+ *
+ * Automations rely on the codes, so a code is never renamed or reused. The texts may change. In
+ * them, `{id}` is the member, and `{pad}` is the pad that the alarm is about.
  */
 
-export const ALARM_CODES = [
-  // Any member.
-  'no-majority',
-  'two-leaders',
-  'state-lost',
-  'state-restored',
-  'state-unverified',
-  'join-incomplete',
-  'boot-limit',
-  'wire-version-mismatch',
-  'link-down',
-  'all-links-down',
-  // Any robot.
-  'battery-critical',
-  'no-charge',
-  'gauge-not-rising',
-  'dock-missed',
-  'approach-timeout',
-  'blocking-pad',
-  'docked-out-of-turn',
-  'gauge-silent',
-  'gauge-biased',
-  'gauge-erratic',
-  'gauge-frozen',
-  'dock-signal-erratic',
-  // Any pad.
-  'pad-blocked',
-  'robot-not-docked',
-  // Boards.
-  'board-unavailable',
-  'dead-man-tripped',
-  'current-sensor-failed',
-  'battery-sensor-failed',
-  'motor-overcurrent',
-  'stuck-on-pad',
-  'lifted-off-pad',
-  'no-dead-man',
-  'input-unreported',
-  'relay-welded',
-  'relay-not-closing',
-  'leakage-current',
-  'overcurrent',
-  'contact-flapping',
-  'low-current',
-  // Smart plugs.
-  'plug-unavailable',
-  'plug-tripped',
-  'plug-error',
-  'plug-stuck-on',
-  // Programs and the library.
-  'program-unavailable',
-  'program-report-invalid',
-  'leave-time-too-long',
-  'program-fault',
-  'program-alarm',
-  // ROS 2.
-  'rosbridge-unavailable',
-  'docking-failed',
-  'undocking-failed',
-  // A problem that was reported without a code.
-  'other-fault',
-  'other-alarm',
-] as const;
+export interface AlarmRecord {
+  /** A `fault` is critical, and takes its member out of service. */
+  readonly severity: 'warning' | 'critical' | 'fault';
+  readonly text: string;
+  /** The member's own text has numbers or details, so it is shown instead of `text`. */
+  readonly isSummary?: true;
+  /** When exactly the alarm is raised or cleared. Only the manual shows this. */
+  readonly details?: string;
+  readonly fix: string;
+  /** A section of the manual, relative to docs/. */
+  readonly see?: string;
+}
 
-export type AlarmCode = (typeof ALARM_CODES)[number];
+const WARNING = { severity: 'warning' } as const;
+const DETAILED_WARNING = { severity: 'warning', isSummary: true } as const;
+const FAULT = { severity: 'fault', isSummary: true } as const;
+
+const LOST_STATE = {
+  fix: 'A pad recovers automatically. A robot can still charge, and votes again after `roost member replace`.',
+  see: 'run/troubleshooting.md#a-lost-disk',
+} as const;
+const LOST_LINK = {
+  fix: 'Run `roost doctor` on an affected member to test each link.',
+  see: 'run/redundancy.md#when-a-link-is-lost',
+} as const;
+const CHECK_LOG = 'Check {id} and its log.';
+
+const SWARM = {
+  'no-majority': {
+    ...WARNING,
+    text: '{id} cannot reach a majority of the robots',
+    details: 'There is no leader, but pads with a controller keep working.',
+    fix: 'Check that more than half of the robots are running and can hear each other.',
+  },
+  'two-leaders': {
+    ...DETAILED_WARNING,
+    text: 'Two leaders were elected in one epoch',
+    fix: 'Stop the swarm, check for cloned members and restored state files, then start a new swarm.',
+    see: 'run/operating.md#a-new-swarm',
+  },
+  'state-lost': {
+    ...WARNING,
+    text: '{id} has no valid stored state, so it cannot vote',
+    ...LOST_STATE,
+  },
+  'state-restored': {
+    ...WARNING,
+    text: '{id} started from an old copy of its state, such as a restored backup',
+    ...LOST_STATE,
+    fix: `Do not restore state files. ${LOST_STATE.fix}`,
+  },
+  'state-unverified': {
+    ...WARNING,
+    text: '{id} cannot vote, because too few original members remain to verify that it is new',
+    ...LOST_STATE,
+  },
+  'join-incomplete': {
+    ...WARNING,
+    text: '{id} is new, and too few members have answered it',
+    fix: '{id} must reach most other members once. Move it closer to them, and start any that are off.',
+  },
+  'boot-limit': {
+    ...WARNING,
+    text: '{id} has started over 60,000 times, and the limit is 65,535',
+    fix: 'Remove it, and add it again with a new ID.',
+  },
+  'wire-version-mismatch': {
+    ...DETAILED_WARNING,
+    text: '{id} is receiving frames from an incompatible release',
+    fix: 'Install the same release on all members with `roost flash`.',
+    see: 'inside/wire.md#versions',
+  },
+  'link-down': {
+    ...DETAILED_WARNING,
+    text: 'A redundant link is down, and charging continues over the others',
+    ...LOST_LINK,
+  },
+  'all-links-down': {
+    severity: 'critical',
+    isSummary: true,
+    text: '{id} has no working link and cannot take part in charging',
+    ...LOST_LINK,
+  },
+} as const satisfies Record<string, AlarmRecord>;
+
+const ROBOT = {
+  'battery-critical': {
+    severity: 'critical',
+    text: '{id} has a critically low battery',
+    details:
+      'It parks below `criticalBelow`. If it is waiting, `roost release` frees a pad. After a failed turn, `roost charge` retries immediately. After a hold, run `roost resume`.',
+    fix: 'Charge {id} by hand if it does not get a pad soon.',
+  },
+  'no-charge': {
+    ...WARNING,
+    text: '{id} got no charge on {pad}',
+    details:
+      'The level did not rise in the time that 2 % usually takes (5 % without a current sensor). The robot avoids that pad for up to half an hour, and `roost charge` retries immediately.',
+    fix: 'Check the contacts, fuse and charger of {pad}, and the contacts of {id}.',
+  },
+  'gauge-not-rising': {
+    ...WARNING,
+    text: 'The battery level of {id} did not rise on {pad}, although current flowed',
+    fix: 'Check the battery gauge of {id}.',
+  },
+  'dock-missed': {
+    ...WARNING,
+    text: '{id} cannot dock at {pad}: it misses the contacts',
+    details: 'It missed in three turns of three attempts each, or docked at another pad.',
+    fix: 'Check the docking aid and the dock contact of {id}. It retries automatically.',
+  },
+  'approach-timeout': {
+    ...DETAILED_WARNING,
+    text: '{id} did not reach {pad} in time',
+    fix: 'Clear its path. If the trip really takes that long, increase `charging.approachMs`.',
+    see: 'run/supervision.md#approach-deadlines',
+  },
+  'blocking-pad': {
+    severity: 'critical',
+    text: '{id} is stuck and is blocking {pad}',
+    details: 'No other robot gets the pad until it reports `away`.',
+    fix: '{id} was told to leave, but has not. Free it, or move it away from the pad.',
+  },
+  'docked-out-of-turn': {
+    ...WARNING,
+    text: '{id} docked at {pad} out of turn, and was told to leave',
+    fix: "If this happens again, disable the robot's own return-to-dock function.",
+  },
+  'gauge-silent': {
+    ...DETAILED_WARNING,
+    text: 'The battery gauge of {id} has stopped reporting',
+    fix: '{id} stays parked and cannot charge until its battery level is known. Check the sensor, or the program that reads it.',
+  },
+  'gauge-biased': {
+    ...WARNING,
+    text: 'The battery gauge of {id} reads too high on the charger, so charging time is estimated',
+    fix: 'Report the level from a battery monitor instead of the voltage.',
+    see: 'run/supervision.md#sensor-filtering',
+  },
+  'gauge-erratic': {
+    ...WARNING,
+    text: 'The battery gauge of {id} is giving erratic readings',
+    details: 'Roost ignored five jumps of 10 points in ten minutes.',
+    fix: "Check the sensor's wiring, or filter the reading.",
+  },
+  'gauge-frozen': {
+    ...WARNING,
+    text: 'The battery gauge of {id} has not changed during a long period of work',
+    details: 'That is the time in which it normally drops 30 %, from ten minutes to four hours.',
+    fix: 'Check the gauge, or the battery may run out unnoticed.',
+  },
+  'dock-signal-erratic': {
+    ...WARNING,
+    text: 'The dock sensor of {id} triggers while the robot is away from the pad',
+    fix: 'Check the dock sensor and its wiring.',
+  },
+} as const satisfies Record<string, AlarmRecord>;
+
+const PAD = {
+  'pad-blocked': {
+    ...WARNING,
+    text: 'Pad {id} is blocked: something is on its contacts without a lease',
+    details: 'It supplies no power and admits no robot, which is critical while robots wait.',
+    fix: 'Clear the pad. If it is a robot with an empty battery, wake it with `roost charge {id}`. If the pad is empty, check its contact sensor and wiring.',
+  },
+  'robot-not-docked': {
+    ...WARNING,
+    text: 'The robot that was admitted to pad {id} has not docked',
+    details: 'It has had two minutes.',
+    fix: 'Check whether the robot is stuck. If it is on the pad, check the contact sensor of {id}.',
+  },
+  'low-current': {
+    ...DETAILED_WARNING,
+    text: 'The power is on, but almost no current is flowing',
+    details: 'The threshold is `minAmps`, or `minWatts` for a smart plug.',
+    fix: "Unless the robot's battery is full, clean the contacts and check the charger.",
+  },
+} as const satisfies Record<string, AlarmRecord>;
+
+const BOARD = {
+  'relay-welded': {
+    ...FAULT,
+    text: 'The relay does not open',
+    details: 'The fault clears after the relay has been open for 10 s.',
+    fix: '**Unplug the charger immediately**, because the contacts may be live. Replace the relay and find the cause, such as a short circuit or a missing fuse.',
+  },
+  'leakage-current': {
+    ...FAULT,
+    text: 'More than 0.3 A flowed for 2 s with the relay open',
+    fix: '**Unplug the charger**, because the relay may be welded. If the reading remains, calibrate the sensor.',
+    see: 'start/bench.md#acs712',
+  },
+  'relay-not-closing': {
+    ...FAULT,
+    text: "The relay's feedback shows it open although it was switched on",
+    fix: "If the relay clicks, check the feedback wire and contact. Otherwise, check the relay's supply, input and coil.",
+  },
+  overcurrent: {
+    ...FAULT,
+    text: "The pad's current exceeded `maxAmps`",
+    fix: "Check the contacts and the robot for a short circuit, and check the charger's limit. Set `maxAmps` to 1.5 times the charger's current.",
+  },
+  'current-sensor-failed': {
+    ...FAULT,
+    text: 'The current sensor reads 0 V or full scale, or has stopped reporting',
+    details: 'On a robot, this is only a warning.',
+    fix: "At full scale, check for a short circuit first. Check the sensor's wire and supply, and the firmware. To run without it, remove `current` from the board file.",
+  },
+  'contact-flapping': {
+    ...FAULT,
+    text: "The pad's contact opened more than 5 times in 10 s",
+    details: 'The fault clears after 10 s without a change.',
+    fix: "Clean the contact, and check the robot's position.",
+  },
+  'board-unavailable': {
+    ...FAULT,
+    text: 'The board is not responding, or has the wrong firmware',
+    fix: 'Check the cable, USB hub and power supply, and compare the port in the swarm file with `ls -l /dev/serial/by-id`. {id} resumes automatically when the board is back.',
+    see: 'start/hardware.md#flash-an-arduino',
+  },
+  'input-unreported': {
+    ...FAULT,
+    text: 'The board has not reported the level of an input pin',
+    fix: 'Flash RoostFirmata again.',
+  },
+  'dead-man-tripped': {
+    ...FAULT,
+    text: 'The dead-man switch cut the power or stopped the motors, because Roost sent no heartbeat in time',
+    fix: 'If this repeats, check whether the computer is overloaded or swapping, and check its SD card and USB hub.',
+  },
+  'no-dead-man': {
+    ...FAULT,
+    text: 'Nothing would switch the pad off if Roost stopped',
+    fix: 'Configure a dead-man switch.',
+    see: 'start/safety.md#dead-man-switch-on-an-arduino',
+  },
+  'motor-overcurrent': {
+    ...FAULT,
+    text: "The robot's motors draw too much current",
+    fix: 'Check whether the motors are blocked.',
+  },
+  'stuck-on-pad': {
+    ...FAULT,
+    text: 'The dock contact stayed closed while the robot drove backward',
+    fix: 'Free the robot.',
+  },
+  'lifted-off-pad': {
+    severity: 'fault',
+    text: '{id} was lifted or pushed off its pad',
+    fix: 'Put {id} back on a pad, or run `roost resume {id}`.',
+  },
+  'battery-sensor-failed': {
+    ...DETAILED_WARNING,
+    text: 'The battery sensor is not responding, is out of range, jumps or is stuck',
+    fix: "Check the sensor's wiring. {id} parks while its battery level is unknown.",
+  },
+} as const satisfies Record<string, AlarmRecord>;
+
+const DRIVER = {
+  'plug-unavailable': {
+    ...FAULT,
+    text: 'The smart plug is not responding',
+    details: 'While the plug is on, this is only a warning.',
+    fix: "Check the plug's power, network and address.",
+    see: 'start/smart-plugs.md',
+  },
+  'plug-tripped': {
+    ...FAULT,
+    text: 'The plug switched itself off, did not switch on, or ran without its timer',
+    fix: "Check the charger and the plug's limits. Roost retries after a pause.",
+    see: 'start/smart-plugs.md#when-the-plug-switches-itself-off',
+  },
+  'plug-error': {
+    ...FAULT,
+    text: 'The plug reports an error such as overheating, or lacks a feature that Roost needs',
+    fix: 'Check the plug.',
+  },
+  'plug-stuck-on': { ...DETAILED_WARNING, text: 'The plug does not switch off', fix: 'Unplug it.' },
+  'program-unavailable': {
+    ...FAULT,
+    text: 'Your program has not started, has exited or is not responding',
+    fix: CHECK_LOG,
+  },
+  'program-report-invalid': {
+    ...DETAILED_WARNING,
+    text: "A value in your program's reports is invalid or missing",
+    details: 'On a pad, this is a fault.',
+    fix: 'Correct the program.',
+    see: 'start/own-robot.md#reports',
+  },
+  'leave-time-too-long': {
+    ...FAULT,
+    text: 'Your program reports a longer `leaveMs` than the swarm file allows',
+    fix: 'Raise `leaveMs` in the swarm file, or lower it in the program.',
+  },
+  'program-fault': { ...FAULT, text: 'Your program reported its own `fault`', fix: CHECK_LOG },
+  'program-alarm': {
+    ...DETAILED_WARNING,
+    text: 'Your program reported its own `alarm`, or its `getClear` handler failed',
+    fix: CHECK_LOG,
+  },
+  'rosbridge-unavailable': {
+    ...FAULT,
+    text: 'There is no connection to rosbridge',
+    fix: 'Check that rosbridge is running at the configured address.',
+    see: 'start/ros2.md',
+  },
+  'docking-failed': { ...DETAILED_WARNING, text: 'Nav2 could not dock the robot', fix: CHECK_LOG },
+  'undocking-failed': {
+    ...DETAILED_WARNING,
+    text: 'Nav2 could not leave the pad or reach the `waitingPose`',
+    fix: CHECK_LOG,
+  },
+  'other-fault': { ...FAULT, text: 'A fault was reported without a code', fix: CHECK_LOG },
+  'other-alarm': {
+    ...DETAILED_WARNING,
+    text: 'An alarm was reported without a code',
+    fix: CHECK_LOG,
+  },
+} as const satisfies Record<string, AlarmRecord>;
+
+/** By section of the manual. */
+export const ALARM_GROUPS = { swarm: SWARM, robot: ROBOT, pad: PAD, board: BOARD, driver: DRIVER };
+
+const ALARMS = { ...SWARM, ...ROBOT, ...PAD, ...BOARD, ...DRIVER };
+
+export type AlarmCode = keyof typeof ALARMS;
+
+export const ALARM_CODES = Object.keys(ALARMS) as readonly AlarmCode[];
 
 /** An alarm or a fault. */
 export interface Alarm {
   readonly code: AlarmCode;
   /** For people. A report over a serial radio carries only the first 120 characters. */
   readonly reason: string;
+}
+
+/** A code that this release does not know gets the record of `other-alarm`. */
+export function alarmRecord(code: string): AlarmRecord {
+  return ALARMS[Object.hasOwn(ALARMS, code) ? (code as AlarmCode) : 'other-alarm'];
+}
+
+export function alarmText(code: string, id: string, pad?: string): string {
+  return plainText(alarmRecord(code).text, id, pad);
+}
+
+export function alarmFix(code: string, id: string, pad?: string): string {
+  const { fix, see } = alarmRecord(code);
+  return plainText(see ? `${fix} See docs/${see}.` : fix, id, pad);
+}
+
+/** Removes a record's Markdown, and fills in the names. A command keeps quotation marks. */
+function plainText(template: string, id: string, pad: string | undefined): string {
+  const padName = pad === undefined ? 'a pad' : `pad ${pad}`;
+  return template
+    .replaceAll('**', '')
+    .replace(/`([^`]*)`/g, (_, code: string) => (code.includes(' ') ? `"${code}"` : code))
+    .replace(/\{id\}|\{pad\}/g, (name) => (name === '{id}' ? id : padName));
 }

@@ -14,7 +14,16 @@
  * - passive pad: a pad without a controller, guarded by a majority of the robots.
  * - role, body: the code that drives a member (src/roles), and the hardware that it controls.
  */
-export { ALARM_CODES, type Alarm, type AlarmCode } from './alarm.ts';
+export {
+  ALARM_CODES,
+  ALARM_GROUPS,
+  type Alarm,
+  type AlarmCode,
+  type AlarmRecord,
+  alarmFix,
+  alarmRecord,
+  alarmText,
+} from './alarm.ts';
 export { applyChange, type CommittedChange, type RosterChange, rosterAfter } from './changes.ts';
 export type { MemberConfig } from './context.ts';
 export { noteSign, startWatch, suspectAtMs } from './detector.ts';

@@ -15,7 +15,7 @@ interface ProblemCodes {
   readonly alarmCode?: AlarmCode | undefined;
 }
 
-type Problems = Pick<BodyReport, 'fault' | 'alarm' | keyof ProblemCodes>;
+export type Problems = Pick<BodyReport, 'fault' | 'alarm' | keyof ProblemCodes>;
 
 /** Null if there is no `reason`. */
 export function withCode(code: AlarmCode, reason: string | null | undefined): Alarm | null {

@@ -1,5 +1,6 @@
 /** Converts a member's state to its telemetry form, with ids in place of indices. */
 import {
+  type Alarm,
   isMember,
   type Member,
   type MemberIndex,
@@ -29,6 +30,7 @@ interface PadStatus {
 
 export interface MemberStatus extends Record<string, unknown> {
   readonly pads: readonly PadStatus[];
+  readonly alarms?: readonly (Alarm & { readonly pad?: string })[];
 }
 
 export function describeMember(

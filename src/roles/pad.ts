@@ -11,24 +11,27 @@ import {
   isCorridor,
   Member,
   type MemberConfig,
+  type MemberIndex,
   type MemberInput,
   memberId,
   type Output,
   type PadIndex,
   padOf,
 } from '../protocol/index.ts';
+import { ActiveAlarms } from './active-alarms.ts';
 import type { PadCommand, PadReport } from './body.ts';
-import { faultOf, problemFields } from './body.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { type CommandInput, executePadCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
-import { PadAlarms } from './pad-alarms.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
 
 type Lease = (Output & { readonly do: 'lease' })['lease'];
 
 /** Long enough for a flat battery to take some charge, and for the robot's computer to boot. */
 export const WAKE_MS = 10 * 60_000;
+
+/** Without contact this long after admission, either the robot is lost or the sensor has failed. */
+const NO_CONTACT_MS = 120_000;
 
 /** Like a lease, a power command is refreshed after this fraction of its duration. */
 const REFRESH_AFTER = 1 / 3;
@@ -80,7 +83,9 @@ export class PadController implements Role {
   private readonly power: PadPower;
   /** The time of the current or most recent step. */
   private nowMs = 0;
-  private readonly alarms = new PadAlarms();
+  private readonly alarms: ActiveAlarms;
+  /** The leaseholder that has not made contact, and when that becomes an alarm. */
+  private missing: { readonly robot: MemberIndex; readonly alarmAtMs: number } | null = null;
   private expectsLoad = true;
   private stopped = false;
   private outputs: RoleOutput[] = [];
@@ -93,24 +98,24 @@ export class PadController implements Role {
     this.pad = pad;
     this.report = report;
     this.power = new PadPower(config.timing.leaseMs);
+    this.alarms = new ActiveAlarms(config, (output) => this.outputs.push(output));
   }
 
   nextDeadlineMs(): number | null {
-    const { member, alarms, power, wakeUntilMs } = this;
-    const ownMs = earlier(alarms.nextDeadlineMs, earlier(power.refreshAtMs, wakeUntilMs));
+    const { member, missing, power, wakeUntilMs } = this;
+    const alarmAtMs = missing && missing.alarmAtMs > this.nowMs ? missing.alarmAtMs : null;
+    const ownMs = earlier(alarmAtMs, earlier(power.refreshAtMs, wakeUntilMs));
     return earlier(member.nextDeadlineMs(), ownMs);
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
     const { contact } = this.report;
-    const fault = faultOf(this.report);
-    const alarm = this.alarms.current;
     return {
       phase: this.phase,
       power: this.power.isOn,
       ...(this.wakeUntilMs !== null && { waking: true }),
       contact,
-      ...problemFields(fault, alarm?.reason === fault?.reason ? null : alarm),
+      ...this.alarms.describe(this.report),
       ...describeMember(this.member, (pad) => this.queues.at(pad, false, nowMs)),
     };
   }
@@ -243,16 +248,19 @@ export class PadController implements Role {
   }
 
   private updateAlarms(): void {
-    let { report } = this;
-    // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
-    if (this.wakeUntilMs !== null) report = { ...report, contact: null };
+    const { report, lease, alarms, nowMs } = this;
     // A robot that tops up or stands by may be too full to draw current.
     // The body's alarm may outlast the lease by a moment, so the last use still counts then.
     const { use } = this.member.pads[this.pad]!.view;
     if (use !== null) this.expectsLoad = use === 'charge';
-    if (report.isNoLoad && !this.expectsLoad) report = { ...report, alarm: null };
-    const alarm = this.alarms.update(report, this.lease?.robot ?? null, this.nowMs);
-    if (alarm) this.outputs.push({ do: 'event', event: { event: 'alarm', ...alarm } });
+    alarms.noteBody(report.isNoLoad && !this.expectsLoad ? { ...report, alarm: null } : report);
+    // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
+    const contact = this.wakeUntilMs === null ? report.contact : null;
+    if (lease === null || contact !== false) this.missing = null;
+    else if (this.missing?.robot !== lease.robot)
+      this.missing = { robot: lease.robot, alarmAtMs: nowMs + NO_CONTACT_MS };
+    const isMissed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
+    alarms.set('pad', contact && !lease ? 'pad-blocked' : isMissed ? 'robot-not-docked' : null);
   }
 }
 

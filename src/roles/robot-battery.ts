@@ -2,16 +2,14 @@
  * The robot role's view of its battery. Combines the latest report, the planner's estimates and the
  * pads' queues into answers for the state machine.
  */
-import type { Member, PadIndex, Urgency } from '../protocol/index.ts';
+import type { AlarmCode, Member, PadIndex, Urgency } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
 import { type ChargeVerdict, type QueueDemand, targetPercent } from './charging/charge-verdict.ts';
 import type { Activity } from './charging/consumption.ts';
-import type { GaugeProblem } from './charging/gauge.ts';
 import {
   type ChargingSettings,
   isCritical,
-  isGaugeLost,
   type LevelOverrides,
   SETTLE_MS,
   type Targets,
@@ -35,6 +33,8 @@ const MAX_WITHDRAWALS = 3;
 const FROZEN_PERCENT = 30;
 /** Bounds on that time, in multiples of `settleMs`: ten minutes and four hours by default. */
 const FROZEN_SETTLES = { min: 200, max: 4800 } as const;
+/** With these alarms, the body itself says why its gauge is silent. */
+const GAUGE_FAILURES: readonly unknown[] = ['gauge-silent', 'battery-sensor-failed'];
 
 export class RobotBattery implements Need {
   readonly levels: ChargingSettings;
@@ -69,15 +69,17 @@ export class RobotBattery implements Need {
     return this.report.batteryPercent;
   }
 
-  /** The gauge is broken, so the level is unknown. */
+  /** The gauge is broken. The robot parks, because it cannot tell how close to critical it is. */
   get isUnknown(): boolean {
-    return isGaugeLost(this.report);
+    // Without an alarm, the first reading may just be pending.
+    const hasFailed = this.report.alarm !== null || this.sensors.gauge.problem === 'gauge-silent';
+    return this.percent === null && hasFailed;
   }
 
   /** Why a `charge` command must be refused; null if it is allowed. */
   get whyNotCharge(): string | null {
     if (this.isUnknown)
-      return `the robot cannot charge without a battery level: ${this.report.alarm}`;
+      return `the robot cannot charge without a battery level: ${this.report.alarm ?? 'its gauge is silent'}`;
     return this.isFull ? 'the battery is full' : null;
   }
 
@@ -162,9 +164,9 @@ export class RobotBattery implements Need {
   }
 
   /** What is wrong with the gauge, if anything. Updates `frozenAtMs`. */
-  gaugeProblem(isWorking: boolean, nowMs: number): GaugeProblem | 'frozen' | null {
+  gaugeAlarm(isWorking: boolean, nowMs: number): AlarmCode | null {
     const { planner, percent, settleMs } = this;
-    const { gauge } = this.sensors;
+    const { gauge, raw } = this.sensors;
     const isWatched =
       isWorking && this.report.activity !== 'idle' && percent !== null && settleMs > 0;
     this.workingSinceMs = isWatched ? (this.workingSinceMs ?? nowMs) : null;
@@ -175,7 +177,9 @@ export class RobotBattery implements Need {
     const sinceMs = Math.max(this.workingSinceMs ?? Number.POSITIVE_INFINITY, gauge.changedAtMs);
     const atMs = sinceMs + Math.min(usualMs, FROZEN_SETTLES.max * settleMs);
     this.frozenAtMs = nowMs < atMs ? atMs : Number.POSITIVE_INFINITY;
-    return nowMs >= atMs ? 'frozen' : gauge.problem;
+    if (nowMs >= atMs) return 'gauge-frozen';
+    const isExplained = gauge.problem === 'gauge-silent' && GAUGE_FAILURES.includes(raw.alarmCode);
+    return isExplained ? null : gauge.problem;
   }
 
   /** Remembers the level at the time of a request, for `shouldWithdraw`. */

@@ -6,10 +6,10 @@
  * clear. It does not assume that the body obeys its commands.
  */
 import type { LeaveReason, Member, MemberInput, PadIndex } from '../protocol/index.ts';
+import type { ActiveAlarms } from './active-alarms.ts';
 import type { BodyReport } from './body.ts';
 import type { Occupancy } from './occupancy.ts';
 import { RequestAdvisor } from './request-advisor.ts';
-import type { RobotAlarms } from './robot-alarms.ts';
 import type { RobotBattery } from './robot-battery.ts';
 import type { RobotMotion } from './robot-motion.ts';
 import {
@@ -48,7 +48,7 @@ interface Parts {
   readonly battery: RobotBattery;
   readonly motion: RobotMotion;
   readonly occupancy: Occupancy;
-  readonly alarms: RobotAlarms;
+  readonly alarms: ActiveAlarms;
   /** How long a body may move or dock uncommanded. The robot can claim the turn meanwhile. */
   readonly graceMs: number;
   readonly nowMs: () => number;
@@ -185,7 +185,7 @@ export class RobotStateMachine {
     if (!this.handleStray()) this.actInState(this.state);
     // The state may just have become `leaving`, with a body that is clear already.
     if (!motion.isClear(this.nowMs)) return;
-    alarms.blocksNothing();
+    alarms.set('pad', null);
     const { state } = this;
     if (state.name === 'leaving') this.resumeWork(state);
     if (state.name === 'fault') {
@@ -311,7 +311,8 @@ export class RobotStateMachine {
   private arrive(turn: Turn): void {
     const { motion, battery, alarms } = this.parts;
     this.assert(turn.lease === 'live', 'a robot charges only under a lease');
-    alarms.docked();
+    alarms.set('pad', null);
+    alarms.set('dock', null);
     battery.planner.docked(this.report, turn.pad, this.nowMs);
     motion.deadline.arrived(this.nowMs);
     this.missedTurns = 0;
@@ -339,7 +340,8 @@ export class RobotStateMachine {
       if (battery.turn.useOf(this.isTopUp) !== use) this.announceUse(turn);
     } else if (verdict === 'paused' || verdict === 'no-charge' || verdict === 'no-gain') {
       battery.planner.noteStall(pad, verdict, this.nowMs);
-      if (verdict !== 'paused') alarms.chargeStalled(pad, verdict);
+      if (verdict !== 'paused')
+        alarms.set('charge', verdict === 'no-gain' ? 'gauge-not-rising' : verdict, pad);
       this.leave(verdict === 'paused' ? 'paused' : 'no-charge');
     } else this.leave('done');
   }
@@ -406,7 +408,10 @@ export class RobotStateMachine {
 
   private alarmIfCritical(what: string): void {
     const { battery, alarms } = this.parts;
-    if (battery.isCritical) alarms.parked(battery.percent, what);
+    if (!battery.isCritical || alarms.has('battery')) return;
+    const level = battery.percent === null ? 'is critical' : `at ${Math.floor(battery.percent)} %`;
+    const reason = `battery ${level}: ${alarms.id} has parked and ${what}`;
+    alarms.set('battery', 'battery-critical', null, reason);
   }
 
   private giveUp({ pad, second }: Queued): void {
@@ -443,7 +448,9 @@ export class RobotStateMachine {
     else if (name === 'charging') this.slip(turn);
     else if (motion.hasMissed) this.retry(turn);
     else if (motion.deadline.isOver(this.nowMs)) {
-      alarms.timedOut(turn.pad, motion.deadline.limitMs);
+      const within = `${member.padId(turn.pad)} within ${Math.round(motion.deadline.limitMs / 1000)} s`;
+      const reason = `${alarms.id} did not reach ${within}, so its turn was canceled`;
+      alarms.set('dock', 'approach-timeout', turn.pad, reason);
       motion.deadline.noteTimeout();
       battery.planner.noteFailedApproach(turn.pad, this.nowMs);
       this.leave('timed-out');
@@ -476,7 +483,7 @@ export class RobotStateMachine {
 
   private giveUpDocking(pad: PadIndex, isAlarming: boolean): void {
     const { alarms, battery } = this.parts;
-    if (isAlarming) alarms.cannotDock(pad);
+    if (isAlarming) alarms.set('dock', 'dock-missed', pad);
     battery.planner.noteFailedApproach(pad, this.nowMs);
     this.leave('missed-dock');
   }
@@ -491,7 +498,7 @@ export class RobotStateMachine {
       deadline.restart(this.nowMs);
       return;
     }
-    alarms.doesNotLeave(occupancy.pad ?? motion.boundFor);
+    alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);
     const hasRefused = deadline.repeats % 2 === 1 && state.reason !== 'released';
     const pad = hasRefused && !leasedTurnOf(state) ? this.claimablePad : null;
     deadline.noteRepeat();
@@ -548,7 +555,8 @@ export class RobotStateMachine {
   private sendOff(turn: Turn | null): void {
     const { motion, alarms, occupancy } = this.parts;
     const { request, report } = this;
-    if (report.place === 'docked') alarms.hasNoTurn(occupancy.pad ?? motion.boundFor);
+    if (report.place === 'docked' && !alarms.has('pad'))
+      alarms.set('pad', 'docked-out-of-turn', occupancy.pad ?? motion.boundFor);
     if (turn === null) this.cancel(request?.pad);
     // Docking shows that the robot, or the operator who put it there, wants a charge.
     this.want({ isUnfinished: !this.isHeld && report.place !== 'leaving' });

@@ -13,7 +13,8 @@ import {
   type MemberInput,
   type Output,
 } from '../protocol/index.ts';
-import { type BodyCommand, type BodyReport, faultOf, problemFields } from './body.ts';
+import { ActiveAlarms } from './active-alarms.ts';
+import type { BodyCommand, BodyReport } from './body.ts';
 import { type ChargingSettings, SETTLE_MS } from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
@@ -21,7 +22,6 @@ import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
 import { executeRobotCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
-import { RobotAlarms } from './robot-alarms.ts';
 import { activityOf, RobotBattery } from './robot-battery.ts';
 import { RobotMotion } from './robot-motion.ts';
 import { RobotStateMachine } from './robot-state-machine.ts';
@@ -35,7 +35,7 @@ const CLAIM_BEATS = 8;
 
 export class Robot implements Role {
   private readonly member: Member;
-  private readonly alarms: RobotAlarms;
+  private readonly alarms: ActiveAlarms;
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
   private readonly battery: RobotBattery;
@@ -69,9 +69,8 @@ export class Robot implements Role {
       },
     };
     this.member = new Member(leaving, durable, seed);
-    this.alarms = new RobotAlarms(config.roster, config.self, (alarm) =>
-      this.outputs.push({ do: 'event', event: { event: 'alarm', ...alarm } }),
-    );
+    const emit = (output: RoleOutput): number => this.outputs.push(output);
+    this.alarms = new ActiveAlarms(config, emit);
     const { settleMs = SETTLE_MS, approachMs } = charging;
     this.sensors = new Sensors(report, settleMs);
     this.occupancy = new Occupancy(config.roster);
@@ -81,7 +80,6 @@ export class Robot implements Role {
     this.motion = new RobotMotion(sensors, deadline, config.timing.leaseMs, (command) =>
       this.route.command(command),
     );
-    const emit = (output: RoleOutput): number => this.outputs.push(output);
     const submit = (input: MemberInput): void => this.submit(input);
     const graceMs = Math.max(settleMs, CLAIM_BEATS * config.timing.beatMs);
     const parts = { member, sensors, battery, motion: this.motion, alarms, occupancy };
@@ -116,10 +114,7 @@ export class Robot implements Role {
     const { phase, isHeld: held, request } = this.machine;
     const report = this.sensors.filtered;
     const { batteryPercent: battery, place, charging } = report;
-    const alarm = this.alarms.shown;
-    const problems = problemFields(faultOf(report), alarm);
-    const about = alarm?.pad !== undefined && { alarmPad: this.member.padId(alarm.pad) };
-    const own = { phase, battery, place, charging, ...problems, ...about, held };
+    const own = { phase, battery, place, charging, ...this.alarms.describe(report), held };
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
     const standby = phase === 'charging' && this.battery.turn.isOnStandby && { standby: true };
@@ -178,7 +173,7 @@ export class Robot implements Role {
     this.machine.decide();
     this.route.settle();
     const isWorking = this.motion.lastCommand.do === 'work';
-    this.alarms.noteGauge(this.battery.gaugeProblem(isWorking, this.nowMs));
+    this.alarms.set('gauge', this.battery.gaugeAlarm(isWorking, this.nowMs));
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
   }
 
@@ -260,7 +255,8 @@ export class Robot implements Role {
     const { problem } = sensors.gauge;
     sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending', nowMs);
     // The last charge ended on a false reading.
-    if (problem !== 'biased' && sensors.gauge.problem === 'biased') machine.chargeAgain();
+    if (problem !== 'gauge-biased' && sensors.gauge.problem === 'gauge-biased')
+      machine.chargeAgain();
     const report = sensors.filtered;
     // A stuck or faulty robot may be carried to any pad.
     const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
@@ -268,10 +264,10 @@ export class Robot implements Role {
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
     motion.noteReport(before);
     const activity = activityOf(report, phase, motion.lastCommand.do);
-    if (battery.observe(activity, turn?.pad ?? null, nowMs)) alarms.charges();
-    if (!battery.isCritical) alarms.recovered();
-    alarms.noteBody(report);
-    alarms.noteDockSignal(sensors.isDockErratic);
+    if (battery.observe(activity, turn?.pad ?? null, nowMs)) alarms.set('charge', null);
+    if (!battery.isCritical) alarms.set('battery', null);
+    alarms.noteBody(raw);
+    alarms.set('signal', sensors.isDockErratic ? 'dock-signal-erratic' : null);
     this.isSettled = false;
     return report;
   }

@@ -12,11 +12,6 @@ const CLEAR_SHARE = 1 / 6;
 /** After this many consecutive false `docked` readings, a single one no longer blocks the pads. */
 const FALSE_DOCKINGS = 3;
 
-const GAUGE_SILENT = {
-  alarm: 'the battery gauge has stopped reporting',
-  alarmCode: 'gauge-silent',
-} as const;
-
 /** A value whose changes take effect after a delay. */
 class Debounced<Value> {
   value: Value;
@@ -112,7 +107,6 @@ export class Sensors {
       place: place.value,
       charging: charging.value,
       batteryPercent: gauge.percent,
-      ...(report.alarm === null && gauge.problem === 'silent' ? GAUGE_SILENT : null),
     };
   }
 

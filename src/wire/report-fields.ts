@@ -3,7 +3,15 @@
  * default values, ids that follow from the roster, the epoch that is already in the fence, and
  * timestamps of the sender's own clock.
  */
-import { isRobot, type MemberIndex, type PadIndex, type Roster } from '../protocol/index.ts';
+import {
+  alarmRecord,
+  alarmText,
+  isRobot,
+  type MemberIndex,
+  memberId,
+  type PadIndex,
+  type Roster,
+} from '../protocol/index.ts';
 import { type Plain, type PlainFields, plainFields, plainOf } from './report.ts';
 
 const MEMBER_DEFAULTS = { boot: 0, standing: 'member', leader: null, epoch: 0 } as const;
@@ -43,9 +51,23 @@ export function packState(
   described: Readonly<Record<string, unknown>>,
 ): PlainFields {
   const { pads, ...own } = plainFields(described);
-  const packed = without(defaultsOf(roster, member), own);
+  const packed = without(defaultsOf(roster, member), withAlarms(own, packAlarm));
   if (!Array.isArray(pads) || pads.length !== roster.pads.length) return packed;
   return { ...packed, pads: pads.map((pad, index) => packPad(roster, index, pad)) };
+}
+
+function withAlarms(
+  state: PlainFields,
+  convert: (alarm: PlainFields, index: number) => PlainFields,
+): PlainFields {
+  const { alarms } = state;
+  return Array.isArray(alarms) ? { ...state, alarms: alarms.filter(isFields).map(convert) } : state;
+}
+
+/** The first alarm's text is in `alarm`, and most others follow from the code. */
+function packAlarm(alarm: PlainFields, index: number): PlainFields {
+  const { reason: _, ...rest } = alarm;
+  return index > 0 && alarmRecord(String(alarm.code)).isSummary ? alarm : rest;
 }
 
 function packPad(roster: Roster, index: PadIndex, pad: Plain): Plain {
@@ -71,7 +93,13 @@ export function unpackState(
     if (!fits(usualOne, pad)) return null;
     whole.push({ ...usualOne, ...pad });
   }
-  return { ...defaults, ...own, pads: whole };
+  const restored = withAlarms(own, (alarm, index) => {
+    const pad = typeof alarm.pad === 'string' ? alarm.pad : undefined;
+    const code = typeof alarm.code === 'string' ? alarm.code : 'other-alarm';
+    const text = (index === 0 && own.alarm) || alarmText(code, memberId(roster, member), pad);
+    return { code, reason: text, ...alarm };
+  });
+  return { ...defaults, ...restored, pads: whole };
 }
 
 /** An event received over the radio. */

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ALARM_GROUPS, type AlarmRecord } from '../../src/protocol/index.ts';
 import { TRANSITIONS } from '../../src/roles/index.ts';
 
 /** Replaces what stands between `<!-- generated: NAME -->` and `<!-- end -->`. */
@@ -39,4 +40,19 @@ test('the state diagram shows the transition table', async () => {
       ...['| Other state | Can follow | Can lead to |', '| --- | --- | --- |', ...rows],
     ],
   });
+});
+
+test('the tables of alarms show the record of each code', async () => {
+  const tables = Object.entries(ALARM_GROUPS).map(([group, records]) => {
+    const rows = Object.entries<AlarmRecord>(records).map(([code, record]) => {
+      const { severity, text, details, fix, see } = record;
+      const words = [`${text}.`, details, fix, see && `[More](../${see})`]
+        .filter(Boolean)
+        .join(' ');
+      const id = group === 'pad' ? 'p1' : 'r3';
+      return `| \`${code}\` | ${severity} | ${words.replaceAll('{id}', id).replaceAll('{pad}', 'p1')} |`;
+    });
+    return [group, ['| Code | Severity | Meaning and fix |', '| --- | --- | --- |', ...rows]];
+  });
+  await expectGenerated('run/alarms.md', Object.fromEntries(tables));
 });

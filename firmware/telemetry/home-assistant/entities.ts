@@ -8,6 +8,7 @@ import type { Entity } from './entity.ts';
 import {
   ALARM,
   ALARM_CODE,
+  ALARM_LIST,
   CHARGING,
   field,
   onOff,
@@ -167,6 +168,7 @@ function commonEntities(): readonly Entity[] {
       icon: 'mdi:alert',
       isDiagnostic: true,
       template: ALARM,
+      attributes: ALARM_LIST,
     },
     {
       platform: 'sensor',

@@ -29,6 +29,8 @@ interface SensorEntity extends EntityBase {
   /** The possible values of an enum. */
   readonly options?: readonly string[];
   readonly unit?: string;
+  /** A template that makes the entity's attributes from the state. */
+  readonly attributes?: string;
   /** A numeric measurement, for which Home Assistant keeps statistics. */
   readonly isMeasured?: boolean;
 }
@@ -79,7 +81,15 @@ export function componentOf(member: AnnouncedMember, entity: Entity, expiryMs: n
   const source = { state_topic: stateTopic(member), expire_after: Math.ceil(expiryMs / 1000) };
   switch (entity.platform) {
     case 'sensor':
-      return { ...common, ...sensorPart(entity), ...source };
+      return {
+        ...common,
+        ...sensorPart(entity),
+        ...source,
+        ...(entity.attributes && {
+          json_attributes_topic: source.state_topic,
+          json_attributes_template: entity.attributes,
+        }),
+      };
     case 'binary_sensor':
       return {
         ...common,

@@ -27,6 +27,8 @@ export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('al
 /** The fault or alarm text. Null means that there is none, not that it is unknown. */
 export const ALARM = `{{ value_json.get('fault') or value_json.get('alarm') or 'none' }}`;
 
+export const ALARM_LIST = `{{ {'alarms': value_json.get('alarms', [])} | tojson }}`;
+
 /** The code of `ALARM`. Behind a gateway, a member of an earlier release sends no code. */
 export const ALARM_CODE =
   "{{ (value_json.get('faultCode') or 'other-fault') if value_json.get('fault')" +

@@ -14,10 +14,9 @@ export interface RobotFacts {
   readonly battery: number | null;
   readonly charging: boolean;
   readonly fault: string | null;
-  readonly alarm: string | null;
-  /** Null if a member of an earlier release reports the fault or the alarm. */
+  /** Null if a member of an earlier release reports the fault. */
   readonly faultCode: string | null;
-  readonly alarmCode: string | null;
+  readonly alarms: readonly { readonly code: string; readonly reason: string }[];
   readonly held: boolean;
   readonly standing: string | null;
   readonly leader: string | null;
@@ -34,6 +33,7 @@ export interface RobotFacts {
 
 const MAX_TEXT_CHARACTERS = 500;
 const MAX_PADS = 256;
+const MAX_ALARMS = 32;
 
 /** Never throws. */
 export function robotFacts(id: string, state: object): RobotFacts {
@@ -47,9 +47,8 @@ export function robotFacts(id: string, state: object): RobotFacts {
     // Without a charge sensor, the charging phase counts as charging.
     charging: typeof fields.charging === 'boolean' ? fields.charging : phase === 'charging',
     fault: text(fields.fault),
-    alarm: text(fields.alarm),
     faultCode: text(fields.faultCode),
-    alarmCode: text(fields.alarmCode),
+    alarms: alarmsOf(fields),
     held: fields.held === true,
     standing: text(fields.standing),
     leader: text(fields.leader),
@@ -65,6 +64,15 @@ export function robotFacts(id: string, state: object): RobotFacts {
 function text(value: unknown): string | null {
   if (typeof value !== 'string' || value === '') return null;
   return value.slice(0, MAX_TEXT_CHARACTERS).toWellFormed();
+}
+
+/** A member of an earlier release reports one alarm, and no list. */
+function alarmsOf({ alarms, alarm, alarmCode }: Readonly<Record<string, unknown>>) {
+  const given: unknown[] = Array.isArray(alarms) ? alarms : [{ code: alarmCode, reason: alarm }];
+  return given.slice(0, MAX_ALARMS).flatMap((each) => {
+    const reason = isRecord(each) && text(each.reason);
+    return reason ? { code: text(each.code) ?? 'other-alarm', reason } : [];
+  });
 }
 
 function percent(value: unknown): number | null {

@@ -73,7 +73,7 @@ function safetyState({ version }: Dialect): object {
 
 function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaError[] {
   const { errors, urgent } = dialect;
-  const { fault, alarm, battery, phase, standing } = facts;
+  const { fault, alarms, battery, phase, standing } = facts;
   const found: VdaError[] = [];
   const add = (errorType: string, errorLevel: string, errorDescription: string, hint?: string) =>
     found.push({ errorType, errorLevel, errorDescription, ...(hint ? { errorHint: hint } : {}) });
@@ -90,7 +90,7 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
   if (fault !== null) addCoded(errors.fault, 'FATAL', fault, facts.faultCode ?? 'other-fault');
   else if (phase === 'fault')
     addCoded(errors.fault, 'FATAL', 'the robot cannot drive', 'other-fault');
-  if (alarm !== null) addCoded(errors.alarm, urgent, alarm, facts.alarmCode ?? 'other-alarm');
+  for (const { code, reason } of alarms) addCoded(errors.alarm, urgent, reason, code);
   if (battery === null) {
     const hint = 'Check the battery gauge. The level of 0 in this state is a placeholder.';
     add(errors.batteryUnknown, urgent, 'the battery level is unknown', hint);

@@ -1,7 +1,7 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
 import { phaseLabel } from '../../view/format.ts';
-import { memberAlarmText } from '../../view/member-alarms.ts';
+import { memberAlarmTexts } from '../../view/member-alarms.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
@@ -12,8 +12,7 @@ interface Props {
 }
 
 export function MemberMarks({ member, store }: Props) {
-  const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, alarm, standing } =
-    member;
+  const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, standing } = member;
   const isPad = 'queue' in member;
   const isRemoved = !isPad && !member.member;
   // A pad without a controller never reports.
@@ -40,9 +39,9 @@ export function MemberMarks({ member, store }: Props) {
       {!isAway && stale && <span class="mark warn">Stale data</span>}
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
-      {alarm !== null && alarm !== fault && (
-        <span class="mark warn reported">{`${prefix}${memberAlarmText(member)}`}</span>
-      )}
+      {memberAlarmTexts(member).map((text) => (
+        <span key={text} class="mark warn reported">{`${prefix}${text}`}</span>
+      ))}
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
       {!isPad && member.held && <span class="mark">On hold</span>}

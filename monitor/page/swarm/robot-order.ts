@@ -54,8 +54,9 @@ export function orderRobots(
 }
 
 function searchTermsOf(robot: RobotView): string[] {
-  const { id, pad, wait, fault, alarm, via } = robot;
-  return [id, pad, wait?.pad, fault, alarm, via].filter((word) => typeof word === 'string');
+  const { id, pad, wait, fault, alarms = [], via } = robot;
+  const reasons = alarms.map(({ reason }) => reason);
+  return [id, pad, wait?.pad, fault, ...reasons, via].filter((word) => typeof word === 'string');
 }
 
 function sortKey(robot: RobotView, by: RobotColumn): number | string | null {

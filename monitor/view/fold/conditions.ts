@@ -6,7 +6,7 @@
 import type { Condition } from './alarm-board.ts';
 import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
-import { clockDrift, ownAlarm } from './member-conditions.ts';
+import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
 import { longStay, noCharge, outOfService, overlap, stalledQueue } from './pad-conditions.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
@@ -15,7 +15,7 @@ import { zoneConditions } from './zone-conditions.ts';
 
 type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
 
-const MEMBER_CHECKS = [offlineCondition, ownAlarm, clockDrift];
+const MEMBER_CHECKS = [offlineCondition, clockDrift];
 const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [...MEMBER_CHECKS, criticalBattery, refusedWait];
 const PAD_CHECKS: readonly Check<PadFacts>[] = [
   ...MEMBER_CHECKS,
@@ -47,6 +47,7 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   ) => {
     for (const member of members) {
       const analysis = analyses.get(member.zone) ?? noZone;
+      if (member.alarms.length > 0) found.push(...ownAlarms(member, analysis));
       for (const check of checks) {
         const condition = check(member, analysis);
         if (condition) found.push(condition);

@@ -3,12 +3,20 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { MemberAlarm, ReportedAlarm } from '../member-alarms.ts';
+import type { MemberAlarm } from '../member-alarms.ts';
 import type { FrameCounts, LinkReport, MemberKind, PadReport, Position } from '../telemetry.ts';
 import type { HealthView, OccupantView, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];
+
+export interface ListedAlarm extends MemberAlarm {
+  /** Null if another condition reports this alarm. */
+  readonly id: string | null;
+  readonly from: 'fault' | 'state' | 'event';
+  /** When an event is no longer shown. */
+  readonly untilMs?: number;
+}
 
 export interface MemberFacts {
   readonly kind: MemberKind;
@@ -49,13 +57,8 @@ export interface MemberFacts {
   /** Since when the member has claimed leadership in this epoch. */
   leadsSinceMs: number | null;
   fault: string | null;
-  /** Null without a fault. */
-  faultCode: string | null;
-  alarm: string | null;
-  /** What `alarm` means. */
-  report: MemberAlarm | null;
-  /** An alarm that arrived as an event and has not appeared in the member's state. */
-  cried: (ReportedAlarm & { readonly atMs: number }) | null;
+  /** The fault and the alarms of its state, and recent alarm events (take-alarms.ts). */
+  alarms: readonly ListedAlarm[];
   /** The reason for a graceful stop, until the member is back online. */
   stopped: string | null;
   via: string | null;
@@ -84,8 +87,6 @@ export interface RobotFacts extends MemberFacts {
   standby: boolean;
   /** It keeps working while it is in a queue. */
   working: boolean;
-  /** Its alarm about a turn without a charge. Its state hides that behind a critical battery. */
-  failedTurn: MemberAlarm | null;
   member: boolean;
   stay: Stay | null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
@@ -226,10 +227,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     epoch: null,
     leadsSinceMs: null,
     fault: null,
-    faultCode: null,
-    alarm: null,
-    report: null,
-    cried: null,
+    alarms: [],
     stopped: null,
     via: null,
     health: NO_HEALTH,
@@ -254,7 +252,6 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     held: false,
     standby: false,
     working: false,
-    failedTurn: null,
     member: true,
     stay: null,
     lastPad: null,

@@ -1,21 +1,21 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
+import { alarmRecord } from '../../../src/protocol/index.ts';
 import { formatList } from '../format.ts';
-import { isLinkAlarm, type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
 import {
   isAcknowledged,
   isDown,
   isUnconfirmed,
+  type ListedAlarm,
   type MemberFacts,
   nameOf,
   type PadFacts,
   type RobotFacts,
 } from './facts.ts';
+import { FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
-/** How long an alarm that was only sent as an event is shown. */
-const EVENT_ALARM_SHOWN_MS = 60_000;
 /** How long a clock step is shown. */
 const JUMP_SHOWN_MS = 600_000;
 /** The robot on a pad gets this long to leave, to report that it is stuck, or to go offline. */
@@ -23,76 +23,66 @@ const OCCUPANT_GRACE_MS = 20_000;
 
 type Wording = Pick<Condition, 'text' | 'mend'> & Partial<Condition>;
 
-export function ownAlarm(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Condition | null {
-  const { id, fault } = member;
-  const alarm = fault === null ? currentAlarm(member, zone) : null;
-  if (fault === null && alarm === null) return null;
-  const common = {
-    ...subjectOf(member),
-    id: `member-alarm:${id}`,
-    kind: 'member-alarm',
-    code: alarm?.code ?? member.faultCode!,
-    severity: fault === null ? 'warning' : 'critical',
-    graceMs: 0,
-    holdMs: 2000,
-    mode: isUnconfirmed(member) ? 'unconfirmed' : undefined,
-  } as const;
-  if (isDown(member)) {
-    // The problem has not been fixed just because its member went offline.
-    if (member.stopped !== null || isAcknowledged(member)) return null;
+export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Condition[] {
+  // A problem has not been fixed just because its member went offline.
+  if (isDown(member) && (member.stopped !== null || isAcknowledged(member))) return [];
+  return member.alarms.flatMap((alarm): Condition | [] => {
+    const { id, code, from, untilMs = Number.POSITIVE_INFINITY } = alarm;
+    const hasLeader = code === 'no-majority' && from === 'event' && member.leader !== null;
+    if (id === null || hasLeader || zone.context.nowMs >= untilMs) return [];
+    const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';
     return {
-      ...common,
-      text: `Last report: ${alarm?.text ?? `${id} has a fault: ${fault}`}`,
-      mend: alarm?.fix ?? `Check ${id} and its log.`,
+      ...subjectOf(member),
+      id,
+      kind: 'member-alarm',
+      code,
+      severity: isCritical ? 'critical' : 'warning',
+      graceMs: 0,
+      holdMs: 2000,
+      mode: isUnconfirmed(member) ? 'unconfirmed' : undefined,
+      ...wordingOf(member, alarm, zone),
+    };
+  });
+}
+
+function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Wording {
+  const { id } = member;
+  const isFault = alarm.from === 'fault';
+  if (isDown(member))
+    return {
+      text: `Last report: ${isFault ? `${id} has a fault: ${alarm.reason}` : alarm.text}`,
+      mend: alarm.fix,
       causes: [`member-silent:${id}`],
     };
-  }
-  if (member.kind === 'pads')
-    return { ...common, ...(alarm ? padAlarm(member, alarm, zone) : padFault(member, zone)) };
-  return { ...common, ...(alarm ? robotAlarm(member, alarm, zone) : robotFault(member, zone)) };
-}
-
-function currentAlarm(
-  member: RobotFacts | PadFacts,
-  { context }: ZoneAnalysis,
-): MemberAlarm | null {
-  const { report, cried, leader } = member;
-  if (report && isOwnAlarm(report)) return report;
-  if (member.kind === 'robots' && member.failedTurn) return member.failedTurn;
-  if (cried === null || context.nowMs - cried.atMs >= EVENT_ALARM_SHOWN_MS) return null;
-  const recent = readMemberAlarm(member.id, cried);
-  const isOver = recent.code === 'no-majority' && leader !== null;
-  return isOwnAlarm(recent) && !isOver ? recent : null;
-}
-
-/** A lost link is reported for the whole zone, and a low battery together with its reason. */
-function isOwnAlarm(alarm: MemberAlarm): boolean {
-  return !isLinkAlarm(alarm) && alarm.code !== 'battery-critical';
-}
-
-function padFault(pad: PadFacts, zone: ZoneAnalysis): Wording {
+  if (member.kind === 'robots')
+    return isFault ? robotFault(member, alarm, zone) : robotAlarm(member, alarm, zone);
+  if (!isFault) return padAlarm(member, alarm, zone);
   return {
-    text: `Pad ${pad.id} has a fault: ${pad.fault}`,
-    mend: `Check ${pad.id}. docs/run/alarms.md lists the faults of a pad and their fixes.`,
-    effects: zone.effectsOf([pad], 'until the fault clears'),
+    text: `Pad ${id} has a fault: ${alarm.reason}`,
+    mend: alarm.fix,
+    effects: zone.effectsOf([member], 'until the fault clears'),
   };
 }
 
-function robotFault(robot: RobotFacts, zone: ZoneAnalysis): Wording {
-  const { id, fault } = robot;
+function robotFault(robot: RobotFacts, { reason, fix }: ListedAlarm, zone: ZoneAnalysis): Wording {
+  const { id } = robot;
   const blocked = zone.blockedBy(robot);
-  const mend = `Check ${id} and its log. If the fault remains after you fix the cause, run "roost resume ${id}".`;
-  if (blocked.length === 0) return { text: `${id} has a fault: ${fault}`, mend };
+  const mend = `${fix} If the fault remains after you fix the cause, run "roost resume ${id}".`;
+  if (blocked.length === 0) return { text: `${id} has a fault: ${reason}`, mend };
   return {
     pad: blocked[0]!.id,
-    text: `${id} has a fault and is blocking ${formatList(blocked.map(nameOf))}: ${fault}`,
+    text: `${id} has a fault and is blocking ${formatList(blocked.map(nameOf))}: ${reason}`,
     mend,
     effects: zone.effectsOf(blocked, `while ${id} is in the way`, robot),
   };
 }
 
-function padAlarm(pad: PadFacts, { text, fix, code }: MemberAlarm, zone: ZoneAnalysis): Wording {
-  const causes = zone.obstacleAt(pad)?.causes.filter((id) => id !== `member-alarm:${pad.id}`) ?? [];
+function padAlarm(
+  pad: PadFacts,
+  { id, text, fix, code }: ListedAlarm,
+  zone: ZoneAnalysis,
+): Wording {
+  const causes = zone.obstacleAt(pad)?.causes.filter((cause) => cause !== id) ?? [];
   if (code === 'pad-blocked' && causes.length > 0)
     return {
       text: `Pad ${pad.id} admits no robot while something is on its contacts`,
@@ -107,17 +97,17 @@ function padAlarm(pad: PadFacts, { text, fix, code }: MemberAlarm, zone: ZoneAna
       effects: zone.effectsOf([pad], 'until it is clear'),
       graceMs: pad.lastOn.size > 0 && !zone.context.isSnapshot ? OCCUPANT_GRACE_MS : 0,
     };
-  const robot = pad.occupant?.robot;
+  const robot = zone.context.registry.robots.get(pad.occupant?.robot ?? '');
   if (code !== 'robot-not-docked' || robot === undefined) return { text, mend: fix };
   return {
-    text: `${robot} was admitted to pad ${pad.id}, but has not docked`,
-    mend: `Check whether ${robot} is stuck. If it is on the pad, check the contact sensor of ${pad.id}.`,
+    text: `${robot.id} was admitted to pad ${pad.id}, but has not docked`,
+    mend: `Check whether ${robot.id} is stuck. If it is on the pad, check the contact sensor of ${pad.id}.`,
     effects: causes.length > 0 ? [] : zone.waitsAt(pad),
-    causes: [...causes, `member-alarm:${robot}`],
+    causes: [...causes, ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES, 'docking-failed')],
   };
 }
 
-function robotAlarm(robot: RobotFacts, alarm: MemberAlarm, zone: ZoneAnalysis): Wording {
+function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Wording {
   const { id, waiting } = robot;
   const plain = { text: alarm.text, mend: alarm.fix, pad: alarm.pad ?? null };
   const { pads } = zone.context.registry;
@@ -128,9 +118,11 @@ function robotAlarm(robot: RobotFacts, alarm: MemberAlarm, zone: ZoneAnalysis): 
       const corridor = waiting && pads.get(waiting.pad);
       return {
         ...plain,
-        severity: alarm.code === 'blocking-pad' ? 'critical' : 'warning',
         effects: zone.effectsOf(zone.blockedBy(robot), `while ${id} is in the way`, robot),
-        causes: (corridor?.corridor && zone.obstacleAt(corridor)?.causes) || [],
+        causes: [
+          ...faultOrAlarmIds(robot),
+          ...((corridor?.corridor && zone.obstacleAt(corridor)?.causes) || []),
+        ],
       };
     }
     case 'no-charge':

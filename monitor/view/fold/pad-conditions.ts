@@ -4,6 +4,7 @@ import { formatDuration, formatList, waitText } from '../format.ts';
 import type { MonitorCode } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
+import { alarmOf } from './take-alarms.ts';
 import {
   causesOfSilence,
   isBeingServed,
@@ -126,7 +127,7 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
 
 /** One robot that gets no charge may be at fault itself. Several point to the pad. */
 export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
-  const robots = zone.uncharged.filter(({ failedTurn }) => failedTurn?.pad === pad.id);
+  const robots = zone.uncharged.filter((robot) => alarmOf(robot, 'no-charge')!.pad === pad.id);
   if (robots.length < 2) return null;
   return {
     ...about(pad, 'member-alarm', 'pad-not-charging'),

@@ -16,6 +16,7 @@ import {
   type Stay,
 } from './facts.ts';
 import type { Registry } from './registry.ts';
+import { alarmOf } from './take-alarms.ts';
 import { mayPrecede } from './timestamp.ts';
 
 /** A renewal may be late on its way to the hub. */
@@ -149,7 +150,7 @@ export function placeByRetainedState(registry: Registry, robot: RobotFacts): voi
   robot.corridors.clear();
   for (const id of held) if (registry.pads.get(id)?.corridor) robot.corridors.add(id);
   // A robot that is stuck on a pad has lost its turn there.
-  const stuckAt = robot.report?.code === 'blocking-pad' ? robot.report.pad : undefined;
+  const stuckAt = alarmOf(robot, 'blocking-pad')?.pad;
   const id = held[0] ?? stuckAt ?? null;
   if (id !== robot.lastPad) setLastPad(registry, robot, id);
 }

@@ -4,7 +4,6 @@
  */
 
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
-import { readMemberAlarm } from '../member-alarms.ts';
 import { withReleasedCode } from '../released-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
@@ -17,7 +16,8 @@ import {
   notePassage,
   setLastPad,
 } from './stays.ts';
-import { markPadsDirty, noteFailedTurn, setLeader, setPhase } from './take-state.ts';
+import { takeAlarmEvent } from './take-alarms.ts';
+import { markPadsDirty, setLeader, setPhase } from './take-state.ts';
 import { applyTokenReport, setGrant } from './token.ts';
 import { beginRequest, endRequest, endRequestByPhase } from './waits.ts';
 
@@ -49,9 +49,8 @@ export function takeEvent(
     case 'alarm': {
       const reason = String(event.reason ?? 'unspecified alarm');
       const code = typeof event.code === 'string' ? event.code : undefined;
-      member.cried = { ...withReleasedCode({ code, reason, pad: pad?.id }, 'other-alarm'), atMs };
-      if (member.kind === 'robots' && member.report?.code === 'battery-critical')
-        noteFailedTurn(member, readMemberAlarm(member.id, member.cried));
+      const alarm = withReleasedCode({ code, reason, pad: pad?.id }, 'other-alarm');
+      takeAlarmEvent(member, alarm, atMs);
       break;
     }
     case 'leader':
@@ -117,7 +116,7 @@ function takeRobotEvent(
 function restart(registry: Registry, member: RobotFacts | PadFacts, event: TraceRecord): void {
   member.stopped = event.event === 'stop' ? String(event.reason ?? 'no reason given') : null;
   member.boot = event.boot;
-  member.cried = null;
+  member.alarms = member.alarms.filter(({ from }) => from !== 'event');
   setLeader(registry, member, null, 0, null);
   registry.touch(member);
   if (member.kind === 'pads') return;

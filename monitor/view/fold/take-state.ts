@@ -1,11 +1,10 @@
 /** Applies a member's availability and state messages to its record. */
-import { isDockingAlarm, type MemberAlarm, readMemberAlarm } from '../member-alarms.ts';
-import { withReleasedCode } from '../released-alarms.ts';
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import type { Registry } from './registry.ts';
 import { placeByRetainedState, stayByState } from './stays.ts';
+import { takeAlarms } from './take-alarms.ts';
 import { mayPrecede } from './timestamp.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
 import { takeWaitReport } from './waiting.ts';
@@ -68,6 +67,7 @@ export function takeState(
   if (member.kind === 'robots' && state.boot !== undefined && state.boot !== member.boot)
     forgetClock(member);
   takeCommon(registry, member, state, retained ? null : atMs);
+  takeAlarms(member, state, atMs);
   const growth = takeFrames(member, state, retained, atMs);
   const before = member.pads;
   member.pads = state.pads ?? [];
@@ -101,22 +101,9 @@ function takeCommon(
   state: MemberState,
   atMs: number | null,
 ) {
-  const { boot = null, standing = null, fault = null, alarm = null, via = null } = state;
+  const { boot = null, standing = null, fault = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
-  const reported =
-    alarm === null
-      ? null
-      : withReleasedCode(
-          { code: state.alarmCode, reason: alarm, pad: state.alarmPad },
-          'other-alarm',
-        );
-  member.report = reported && readMemberAlarm(member.id, reported);
-  member.faultCode =
-    fault === null
-      ? null
-      : withReleasedCode({ code: state.faultCode, reason: fault }, 'other-fault').code;
-  Object.assign(member, { boot, standing, fault, alarm, via, at, links });
-  if (fault === member.cried?.reason || alarm === member.cried?.reason) member.cried = null;
+  Object.assign(member, { boot, standing, fault, via, at, links });
   member.health = {
     ...member.health,
     retries: health?.retries ?? null,
@@ -179,20 +166,12 @@ function takeRobot(
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
   Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
   robot.working = state.working ?? false;
-  noteFailedTurn(robot, robot.report);
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
   takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);
   if (!retained && isOlder(robot, mono, atMs)) return;
   robot.battery = battery;
   setPhase(robot, phase, atMs, !retained && robot.phase !== null);
-}
-
-/** `alarm` is the robot's current or newest alarm. */
-export function noteFailedTurn(robot: RobotFacts, alarm: MemberAlarm | null): void {
-  const hasDocked = isDockingAlarm(robot.failedTurn) && robot.phase === 'charging';
-  if (isDockingAlarm(alarm) || alarm?.code === 'no-charge') robot.failedTurn = alarm;
-  else if (alarm?.code !== 'battery-critical' || hasDocked) robot.failedTurn = null;
 }
 
 /** Whether the state may predate the event that reported the robot's phase. */

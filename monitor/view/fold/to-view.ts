@@ -15,7 +15,12 @@ import { isAsking } from './waits.ts';
 
 function toMemberView(member: MemberFacts): MemberView {
   const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
-  const { at, leader, epoch, fault, faultCode, alarm, report, via, health, links, clock } = member;
+  const { at, leader, epoch, fault, via, health, links, clock } = member;
+  const faultCode = member.alarms.find(({ from }) => from === 'fault')?.code;
+  const alarms = member.alarms
+    .filter(({ from }) => from === 'state')
+    .map(({ code, reason, pad }) => ({ code, reason, ...(pad !== undefined && { pad }) }));
+  const [first] = alarms;
   const hasNoData = online !== false && wasHeard(member) && isUnconfirmed(member);
   const unknown = member.isBehindGateway ? 'gateway' : hasNoData && 'no-data';
   const recentAtMs = isUp(member) ? member.recentAtMs : null;
@@ -34,10 +39,10 @@ function toMemberView(member: MemberFacts): MemberView {
     leader,
     epoch,
     fault,
-    ...(faultCode !== null && { faultCode }),
-    alarm,
-    ...(report && { alarmCode: report.code }),
-    ...(report?.pad !== undefined && { alarmPad: report.pad }),
+    ...(faultCode !== undefined && { faultCode }),
+    alarm: first?.reason ?? null,
+    ...(first && { alarmCode: first.code, alarms }),
+    ...(first?.pad !== undefined && { alarmPad: first.pad }),
     via,
     health,
     ...(links && { links }),

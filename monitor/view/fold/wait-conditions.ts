@@ -4,6 +4,7 @@ import type { WaitingView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
 import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
+import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 
@@ -19,14 +20,16 @@ export function isBeingServed({ phase, waiting }: RobotFacts): boolean {
   return AT_PAD.has(phase) && waiting === null;
 }
 
+const failedTurnOf = (robot: RobotFacts) => alarmOf(robot, ...FAILED_TURN_CODES);
+
 export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
   const { id, battery, phase } = robot;
   const isLow = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
-  if (!isLow && robot.report?.code !== 'battery-critical') return null;
+  if (!isLow && !alarmOf(robot, 'battery-critical')) return null;
   if (isDown(robot) || !robot.member || robot.fault !== null) return null;
   const isServed = isBeingServed(robot);
   // Turns that keep failing must not clear and raise the alarm each time.
-  if (isServed && robot.failedTurn === null) return null;
+  if (isServed && !failedTurnOf(robot)) return null;
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   const isWaiting = pad !== undefined || isAsking(robot);
   const left =
@@ -58,7 +61,7 @@ function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis
   const byHand = `Charge ${id} by hand if it does not get a charge soon.`;
   const obstacles = zone.obstaclesFor(robot).map(({ text }) => text);
   if (obstacles.length > 0) return `${id} has no pad to use: ${formatList(obstacles)}. ${byHand}`;
-  if (robot.failedTurn) return `Its last turn failed, and it retries automatically. ${byHand}`;
+  if (failedTurnOf(robot)) return `Its last turn failed, and it retries automatically. ${byHand}`;
   if (!isWaiting) return `Run "roost charge ${id}" to send it to a pad now. ${byHand}`;
   const hint = waiting && waitAdvice(waiting, zone);
   if (hint) return `${hint} ${byHand}`;
@@ -106,11 +109,11 @@ function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   const obstacles = [pad && zone.obstacleAt(pad), ...zone.obstaclesFor(robot)];
   return [
-    ...(robot.failedTurn ? [`member-alarm:${robot.id}`] : []),
+    ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES),
     ...obstacles.flatMap((obstacle) => obstacle?.causes ?? []),
     ...causesOfSilence(robot.waiting?.reason, zone),
     ...(pad ? [`token-old:${pad.id}`, `long-wait:${pad.id}`] : []),
-    ...(pad?.report?.code === 'robot-not-docked' ? [`member-alarm:${pad.id}`] : []),
+    ...(pad ? faultOrAlarmIds(pad, 'robot-not-docked') : []),
   ];
 }
 

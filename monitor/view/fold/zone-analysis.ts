@@ -15,6 +15,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { downSinceMs } from './presence.ts';
+import { alarmOf, BLOCKING_CODES, faultOrAlarmIds } from './take-alarms.ts';
 
 export interface Obstacle {
   /** The alarms that may report it. */
@@ -72,7 +73,7 @@ export class ZoneAnalysis {
     if (this.unchargedRobots) return this.unchargedRobots;
     const found: RobotFacts[] = [];
     for (const one of this.zone?.members ?? [])
-      if (one.kind === 'robots' && one.failedTurn?.code === 'no-charge') found.push(one);
+      if (one.kind === 'robots' && alarmOf(one, 'no-charge')) found.push(one);
     this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
     return found;
   }
@@ -150,7 +151,8 @@ export class ZoneAnalysis {
 
   /** The pads and corridors that the robot blocks, or may block. */
   blockedBy(robot: RobotFacts): PadFacts[] {
-    if (robot.lastPad === null && robot.corridors.size === 0 && !robot.report?.pad) return [];
+    if (robot.lastPad === null && robot.corridors.size === 0 && robot.alarms.length === 0)
+      return [];
     const blocked = this.pads.filter((pad) => blocks(robot, pad));
     // A robot in a corridor holds its pad, but has not reached it or has left it.
     const corridors = blocked.filter(({ corridor }) => corridor);
@@ -219,13 +221,13 @@ export class ZoneAnalysis {
   private ownObstacle(pad: PadFacts): Obstacle | null {
     const { id, service } = pad;
     if (isDown(pad)) return { causes: [`member-silent:${id}`], text: `${id} is offline` };
-    if (pad.fault !== null) return { causes: [`member-alarm:${id}`], text: `${id} has a fault` };
-    if (pad.report?.code === 'all-links-down')
+    if (pad.fault !== null) return { causes: faultOrAlarmIds(pad), text: `${id} has a fault` };
+    if (alarmOf(pad, 'all-links-down'))
       return { causes: this.radioCauses, text: `${id} has no working link` };
     const robot = this.robots.find((one) => blocks(one, pad));
     if (robot) {
       const verb = isDown(robot) ? 'may be' : 'is';
-      const causes = [`member-silent:${robot.id}`, `member-alarm:${robot.id}`];
+      const causes = [`member-silent:${robot.id}`, ...faultOrAlarmIds(robot, ...BLOCKING_CODES)];
       return { causes, text: `${robot.id} ${verb} blocking ${nameOf(pad)}`, robot };
     }
     const missing = pad.guard === 'robots' ? this.missingVoters : [];
@@ -238,9 +240,9 @@ export class ZoneAnalysis {
     return { causes: [`pad-out-of-service:${id}`], text: `${id} is out of service`, closed: pad };
   }
 
-  private contactObstacle({ id, report, waking }: PadFacts): Obstacle | null {
-    if (report?.code !== 'pad-blocked' || waking) return null;
-    return { causes: [`member-alarm:${id}`], text: `${id} is blocked` };
+  private contactObstacle(pad: PadFacts): Obstacle | null {
+    if (!alarmOf(pad, 'pad-blocked') || pad.waking) return null;
+    return { causes: faultOrAlarmIds(pad, 'pad-blocked'), text: `${pad.id} is blocked` };
   }
 
   private corridorsTo({ id }: PadFacts): PadFacts[] {
@@ -268,10 +270,9 @@ function blocks(robot: RobotFacts, pad: PadFacts): boolean {
   const isThere = pad.corridor ? robot.corridors.has(pad.id) : robot.lastPad === pad.id;
   if (isDown(robot))
     return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
-  const { report, fault, place } = robot;
-  if (report?.code === 'blocking-pad' || report?.code === 'docked-out-of-turn')
-    return isThere || report.pad === pad.id;
-  return isThere && fault !== null && place !== 'away';
+  const alarm = alarmOf(robot, ...BLOCKING_CODES);
+  if (alarm) return isThere || alarm.pad === pad.id;
+  return isThere && robot.fault !== null && robot.place !== 'away';
 }
 
 /** `r1 is ...` or `r1 and r2 are ...`. No sentence for an empty list. */

@@ -1,7 +1,6 @@
 /** Alarm conditions of a whole zone: no leader, two leaders, lost links and mismatched keys. */
 
 import { formatList } from '../format.ts';
-import { isLinkAlarm } from '../member-alarms.ts';
 import { compareIds } from '../order.ts';
 import type { Condition } from './alarm-board.ts';
 import { NO_SUBJECT } from './alarm-context.ts';
@@ -15,6 +14,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
+import { alarmOf, LINK_CODES } from './take-alarms.ts';
 import { ALL_LINKS_DOWN, type ZoneAnalysis } from './zone-analysis.ts';
 
 const LEADER_GRACE_MS = 10_000;
@@ -112,17 +112,18 @@ function noLeader(
 
 /** A link usually fails for many members at once, so members with the same alarm share one. */
 function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): Condition[] {
-  const affected = members.filter((one) => isLinkAlarm(one.report) && !isDown(one));
+  const linkAlarm = (member: MemberFacts) => alarmOf(member, ...LINK_CODES);
+  const affected = members.filter((one) => linkAlarm(one) && !isDown(one));
   if (affected.length === 0) return [];
   // The link may be the broker, whose outage has had its own alarm.
   const { nowMs, broker, brokerLostAtMs, startedAtMs } = context;
   const isRecovering =
     brokerLostAtMs > startedAtMs && nowMs - broker.sinceMs < BROKER_RETURNS_MS + LINK_RECOVERS_MS;
-  const textOf = ({ alarm, report }: MemberFacts) =>
-    report!.code === 'all-links-down' ? ALL_LINKS_DOWN : alarm!;
+  const textOf = (member: MemberFacts) =>
+    alarmOf(member, 'all-links-down') ? ALL_LINKS_DOWN : linkAlarm(member)!.reason;
   return [...Map.groupBy(affected, textOf)].map(([alarm, group]) => {
     const ids = group.map(({ id }) => id).sort(compareIds);
-    const { zone, report } = group[0]!;
+    const { zone } = group[0]!;
     const isCutOff = alarm === ALL_LINKS_DOWN;
     const names = formatList(ids);
     return {
@@ -134,7 +135,7 @@ function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): 
       code: isCutOff ? 'all-links-down' : 'link-down',
       severity: isCutOff ? 'critical' : 'warning',
       text: `${names}: ${alarm}`,
-      mend: report!.fix,
+      mend: linkAlarm(group[0]!)!.fix,
       effects: [
         isCutOff
           ? `${names} cannot take part in charging without a link`

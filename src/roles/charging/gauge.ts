@@ -4,7 +4,7 @@
  */
 import { ChargerBias, JUMP } from './charger-bias.ts';
 
-export type GaugeProblem = 'silent' | 'biased' | 'erratic';
+export type GaugeProblem = 'gauge-silent' | 'gauge-biased' | 'gauge-erratic';
 
 /** No battery moves this many points between two readings, so such a step must persist to count. */
 const STEP = 5;
@@ -49,9 +49,9 @@ export class Gauge {
   }
 
   get problem(): GaugeProblem | null {
-    if (this.isSilent) return 'silent';
-    if (this.bias.points > 0) return 'biased';
-    return this.jumpsAtMs.length >= ERRATIC_JUMPS ? 'erratic' : null;
+    if (this.isSilent) return 'gauge-silent';
+    if (this.bias.points > 0) return 'gauge-biased';
+    return this.jumpsAtMs.length >= ERRATIC_JUMPS ? 'gauge-erratic' : null;
   }
 
   /** When `update` must be called again with the same reading; infinite for never. */

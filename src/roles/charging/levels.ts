@@ -1,6 +1,5 @@
 /** The battery thresholds of a swarm, and what they mean for a robot's urgency and parking. */
 import type { PadIndex, Urgency } from '../../protocol/index.ts';
-import type { BodyReport } from '../body.ts';
 import { MAX_URGENCY, type PolicyName } from './policy.ts';
 
 /** A swarm's charging settings (`charging` in swarm.yaml). Levels are in percent. */
@@ -95,14 +94,6 @@ export function urgencyOf(percent: number | null, levels: ChargingSettings): Urg
 
 /** Hysteresis: a parked robot's battery recovers slightly, which does not make it fit to work. */
 const RECOVERED_PERCENT = 2;
-
-/**
- * Whether the body reports a broken battery sensor. The robot then parks, because it cannot tell
- * how close to critical it is. Without an alarm, the first reading may just be pending.
- */
-export function isGaugeLost({ batteryPercent, alarm }: BodyReport): boolean {
-  return batteryPercent === null && alarm !== null;
-}
 
 /** Whether the robot must park. `was` is the previous result, which a missing reading keeps. */
 export function isCritical(

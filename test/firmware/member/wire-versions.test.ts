@@ -104,20 +104,6 @@ it.each([
   expect([stage.reported, stage.versions.alarm]).toEqual([[], null]);
 });
 
-it('stands in the state, behind an alarm of the member itself', () => {
-  const stage = new Stage();
-  const state = { phase: 'working', alarm: null as string | null };
-  expect(stage.versions.withAlarm(state)).toEqual(state);
-  stage.hear(frameOf(2), 3);
-  expect(stage.versions.alarm).not.toBeNull();
-  expect(stage.versions.withAlarm(state)).toEqual({
-    ...state,
-    alarm: stage.versions.alarm,
-    alarmCode: 'wire-version-mismatch',
-  });
-  expect(stage.versions.withAlarm({ ...state, alarm: 'cannot dock' }).alarm).toBe('cannot dock');
-});
-
 describe('what is told before a swarm is flashed', () => {
   it('is nothing when the release understands those that run', () => {
     expect(wireNotice({ version: '0.2.0', wire: WIRE_VERSION })).toBeNull();

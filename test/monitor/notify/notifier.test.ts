@@ -68,16 +68,35 @@ describe('one cause', () => {
     expect(stage.target.received.map(({ priority }) => priority)).toEqual([3, 5]);
   });
 
-  it('is reported once for each code of a member, and cleared once', async () => {
+  it('is reported and cleared for each code of a member', async () => {
     const stage = new NotifierStage();
-    for (const code of ['gauge-biased', 'no-charge', 'gauge-biased', 'no-charge'] as const)
-      await stage.hold(MINUTE, alarm('member-alarm:r1', { code, severity: 'warning' }));
-    await stage.hold(HOUR);
-    expect(stage.target.received.map(({ event, alarms }) => [event, alarms[0]!.code])).toEqual([
-      ['raised', 'gauge-biased'],
-      ['raised', 'no-charge'],
-      ['cleared', 'no-charge'],
+    const bin = alarm('member-alarm:r1', { member: 'r1', code: 'program-alarm' });
+    await stage.hold(MINUTE, bin);
+    await stage.hold(MINUTE, bin, { ...bin, id: 'member-alarm:r1:no-charge', code: 'no-charge' });
+    await stage.hold(HOUR, bin);
+    expect(stage.target.lines).toEqual([
+      'raised member-alarm:r1',
+      'raised member-alarm:r1:no-charge',
+      'cleared member-alarm:r1:no-charge',
     ]);
+  });
+
+  it('is not repeated when a restarted monitor gives it another ID', async () => {
+    const stage = new NotifierStage();
+    const dry = alarm('member-alarm:r1:no-charge', { member: 'r1', code: 'no-charge' });
+    await stage.hold(MINUTE, dry);
+    await stage.hold(HOUR, { ...dry, id: 'member-alarm:r1' });
+    expect(stage.target.lines).toEqual(['raised member-alarm:r1:no-charge']);
+  });
+
+  it('is cleared before the next alarm with its ID is reported, however often it returns', async () => {
+    const stage = new NotifierStage();
+    const codes = Array.from({ length: 8 }, (_, n) => (n % 2 ? 'no-charge' : 'gauge-biased'));
+    for (const code of codes)
+      await stage.hold(3 * MINUTE, alarm('member-alarm:r1', { member: 'r1', code }));
+    expect(stage.target.received.map(({ event, alarms }) => `${event} ${alarms[0]!.code}`)).toEqual(
+      codes.flatMap((code) => [`raised ${code}`, `cleared ${code}`]).slice(0, -1),
+    );
   });
 
   it('is not news when its robot is back with a low battery', async () => {

@@ -32,10 +32,10 @@ describe('a code from a member', () => {
     ]);
   });
 
-  test('is that of the fault if there is also an alarm', () => {
+  test('of a fault and of an alarm gives two alarms', () => {
     const fault = { fault: 'a', faultCode: 'relay-welded', alarm: 'b', alarmCode: 'low-current' };
     const stage = calm().state('p1', { ...LED, ...fault });
-    expect(codes(stage.at(21))).toEqual(['relay-welded']);
+    expect(codes(stage.at(21))).toEqual(['relay-welded', 'low-current']);
     expect(stage.view.pads.p1).toMatchObject(fault);
   });
 
@@ -74,6 +74,73 @@ describe('a code from a member', () => {
     });
     expect(codes(stage.at(21))).toEqual([]);
     expect(stage.view.robots.r1).not.toHaveProperty('faultCode');
+  });
+});
+
+describe('several alarms of one member', () => {
+  const BIN = { code: 'program-alarm', reason: 'the bin is full' };
+  const DRY = { code: 'no-charge', reason: 'dry', pad: 'p1' };
+  const LOW = { code: 'battery-critical', reason: 'low' };
+  const only = ({ code, reason, pad }: typeof BIN & { pad?: string }) => ({
+    ...LED,
+    alarm: reason,
+    alarmCode: code,
+    ...(pad && { alarmPad: pad }),
+  });
+  const listing = (...alarms: (typeof BIN)[]) => ({ ...only(alarms[0]!), alarms });
+
+  test('each keeps its ID until it clears', () => {
+    const stage = calm().state('r1', listing(BIN)).at(21).state('r1', listing(BIN, DRY)).at(22);
+    expect(stage.alarmIds).toEqual(['member-alarm:r1', 'member-alarm:r1:no-charge']);
+    expect(stage.view.robots.r1).toMatchObject({ alarmCode: BIN.code, alarms: [BIN, DRY] });
+    expect(stage.state('r1', listing(DRY)).at(30).alarmIds).toEqual(['member-alarm:r1:no-charge']);
+    stage.state('r1', LED).at(40).state('r1', listing(DRY));
+    expect(stage.at(41).alarmIds).toEqual(['member-alarm:r1']);
+  });
+
+  test('a robot with its own alarm counts toward a pad that does not charge', () => {
+    const stage = calm().state('r1', listing(BIN, DRY)).state('r2', listing(DRY)).at(21);
+    expect(codes(stage)).toContain('pad-not-charging');
+  });
+
+  test('a harmless alarm is not the cause of a critical battery', () => {
+    const parked = { phase: 'parked', battery: 5 };
+    const { view } = calm()
+      .state('r1', { ...listing(BIN, LOW, DRY), ...parked })
+      .at(30);
+    expect(view.alarms.map(({ code, severity, causedBy }) => [code, severity, causedBy])).toEqual([
+      ['no-charge', 'critical', undefined],
+      ['battery-critical', 'critical', 'member-alarm:r1:no-charge'],
+      ['program-alarm', 'warning', undefined],
+    ]);
+  });
+
+  test('an alarm that is only an event is shown beside them for a minute', () => {
+    const stage = calm().state('r1', listing(BIN));
+    stage.event('r1', 'alarm', { code: 'state-lost', reason: 'lost' });
+    expect(codes(stage.at(79))).toEqual(['program-alarm', 'state-lost']);
+    expect(codes(stage.at(83))).toEqual(['program-alarm']);
+  });
+
+  test('the codes that an earlier gateway forwards without texts are enough', () => {
+    const alarms = [{ code: BIN.code }, { code: DRY.code, pad: 'p1' }];
+    const { view } = calm()
+      .state('r1', { ...only(BIN), alarms })
+      .at(21);
+    expect(view.robots.r1!.alarms).toEqual([BIN, { ...DRY, reason: view.alarms[1]!.text }]);
+  });
+
+  test("a critical battery clears a failed turn only if the robot's list says so", () => {
+    const after = (state: ReturnType<typeof only>) =>
+      codes(calm().state('r1', only(DRY)).at(21).state('r1', state).at(100));
+    expect(after(only(LOW))).toContain('no-charge');
+    expect(after(listing(LOW))).not.toContain('no-charge');
+  });
+
+  test('invented codes cannot fill the memory', () => {
+    const stage = calm();
+    for (let n = 0; n < 100; n += 1) stage.event('r1', 'alarm', { code: `x-${n}`, reason: `${n}` });
+    expect(codes(stage.at(21))).toHaveLength(32);
   });
 });
 

@@ -71,7 +71,7 @@ test('a pad has a fault, in a swarm with a pad in another zone', () => {
       - r2 is waiting for p1
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
-      fix: Check p1. docs/run/alarms.md lists the faults of a pad and their fixes."
+      fix: Unplug the charger immediately, because the contacts may be live. Replace the relay and find the cause, such as a short circuit or a missing fuse."
   `);
 });
 

@@ -8,7 +8,7 @@ export const BODY: readonly Mutant[] = [
     rule: '5: EXIT says that the body is off the pad',
     endangers: 'S1',
     file: 'src/roles/robot-state-machine.ts',
-    find: '    if (!motion.isClear(this.nowMs)) return;\n    alarms.blocksNothing();',
+    find: "    if (!motion.isClear(this.nowMs)) return;\n    alarms.set('pad', null);",
     // PRESENT would still keep others off.
     replace: '    this.announcePresence = () => {};',
     hunt: within(5, { ...PASSIVE, ...SLOW_BODIES, ...only(), forMs: 100_000 }),

@@ -81,7 +81,7 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that does not leave is named in an alarm',
     endangers: 'L5',
     file: MACHINE,
-    find: 'alarms.doesNotLeave(occupancy.pad ?? motion.boundFor);',
+    find: "alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);",
     replace: '',
     hunt: within(10, BODIES),
   },

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { RobotAlarms } from '../../../src/roles/robot-alarms.ts';
+import { ALARM_CODES, alarmFix, alarmText } from '../../../src/protocol/index.ts';
 import type { Role, RoleOutput } from '../../../src/roles/role.ts';
-import { rosterOf } from '../protocol/stage.ts';
-import { NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
+import { BLOCKING, NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor, RobotActor } from './stage.ts';
 
 function codesOf({ outputs }: { readonly outputs: readonly RoleOutput[]; readonly role: Role }) {
@@ -11,42 +10,52 @@ function codesOf({ outputs }: { readonly outputs: readonly RoleOutput[]; readonl
   );
 }
 
-test("the code, pad and text of each of a robot's own alarms", () => {
-  const raised: string[] = [];
-  const alarms = new RobotAlarms(rosterOf({ pads: 2 }), 0, ({ code, pad, reason }) =>
-    raised.push(`${code} ${pad ?? '-'} ${reason}`),
-  );
-  alarms.parked(8.5, 'needs help');
-  alarms.chargeStalled(0, 'no-charge');
-  alarms.chargeStalled(1, 'no-gain');
-  alarms.cannotDock(0);
-  alarms.timedOut(1, 310_000);
-  alarms.hasNoTurn(null);
-  alarms.doesNotLeave(0);
-  for (const problem of ['biased', 'erratic', 'frozen'] as const) alarms.noteGauge(problem);
-  alarms.noteDockSignal(true);
-  expect(raised).toMatchInlineSnapshot(`
-    [
-      "battery-critical - battery at 8 %: r1 has parked and needs help",
-      "no-charge 0 no charge flows on p1; check the contacts, fuse and charger",
-      "gauge-not-rising 1 current is flowing on p2, but the battery gauge does not rise",
-      "dock-missed 0 r1 cannot dock at p1: it misses the contacts",
-      "approach-timeout 1 r1 did not reach p2 within 310 s, so its turn was canceled",
-      "docked-out-of-turn - r1 docked at a pad out of turn and was told to leave",
-      "blocking-pad 0 r1 was told to leave, but is still blocking p1",
-      "gauge-biased - the battery gauge of r1 reads too high on the charger, so charging time is estimated",
-      "gauge-erratic - the battery gauge of r1 is giving erratic readings",
-      "gauge-frozen - the battery gauge of r1 has not changed during a long period of work",
-      "dock-signal-erratic - the dock sensor of r1 keeps triggering while the robot is not docked",
-    ]
-  `);
+test('messages have the names of the member and the pad, and no Markdown', () => {
+  const texts = ALARM_CODES.flatMap((code) => [alarmText(code, 'r1'), alarmFix(code, 'r1', 'p1')]);
+  expect(texts.filter((text) => /[`*{}]/.test(text))).toEqual([]);
+  expect(alarmText('no-charge', '$&', 'p1')).toContain('$&');
+  expect(alarmFix('pad-blocked', 'p1')).toContain('"roost charge p1"');
+});
+
+test("a robot's state lists every alarm, and `alarm` is the most severe", () => {
+  const robot = RobotActor.charging({ alarm: 'the bin is full', alarmCode: 'program-alarm' });
+  robot.body({ batteryPercent: 5 }).command('release').stay(1000);
+  const { alarmCode, alarmPad, alarms } = robot.role.describe();
+  expect([alarmCode, alarmPad]).toEqual(['blocking-pad', 'p1']);
+  expect(alarms).toEqual([
+    { code: 'blocking-pad', reason: BLOCKING, pad: 'p1' },
+    { code: 'program-alarm', reason: 'the bin is full' },
+  ]);
+  const later = robot.body({ place: 'away' }).role.describe();
+  expect(later.alarms!.map(({ code }) => code)).toEqual(['program-alarm', 'battery-critical']);
+  expect(new RobotActor().role.describe()).not.toHaveProperty('alarms');
+});
+
+test.each([
+  ['program-alarm', ['program-alarm', 'gauge-silent']],
+  ['battery-sensor-failed', ['battery-sensor-failed']],
+] as const)('a silent gauge and the alarm %s give %j', (alarmCode, codes) => {
+  const robot = new RobotActor({ alarm: 'a', alarmCode }).body({ batteryPercent: null });
+  expect(robot.role.describe().alarms!.map(({ code }) => code)).toEqual(codes);
+});
+
+test("a pad's state lists its alarms beside a fault, and reports each once", () => {
+  const pad = padActor();
+  const report = { contact: true, fault: 'a', alarm: 'b', alarmCode: 'program-alarm' } as const;
+  pad.step({ type: 'pad-body', report }).step({ type: 'pad-body', report });
+  expect(codesOf(pad)).toEqual(['other-fault', 'program-alarm', 'pad-blocked']);
+  expect(pad.role.describe()).toMatchObject({
+    fault: 'a',
+    alarmCode: 'pad-blocked',
+    alarms: [{ code: 'pad-blocked' }, { code: 'program-alarm' }],
+  });
 });
 
 test('the wording of the other alarms that tests wait for', () => {
   expect([NO_MAJORITY, OCCUPIED_WITHOUT_LEASE]).toMatchInlineSnapshot(`
     [
       "cannot reach a majority of the robots; there is no leader, but each pad still serves the robots that can reach it",
-      "the pad is blocked: something is on its contacts without a lease",
+      "Pad p1 is blocked: something is on its contacts without a lease",
     ]
   `);
 });
@@ -82,4 +91,10 @@ test('the codes of a blocked pad and of a missing majority', () => {
   const pad = padActor(true);
   expect([codesOf(pad), pad.role.describe().alarmCode]).toEqual([['pad-blocked'], 'pad-blocked']);
   expect(codesOf(new RobotActor().wait(60_000))).toEqual(['no-majority']);
+});
+
+test('a robot without a first reading parks only if its body reports an alarm', () => {
+  const phaseOf = (alarm: string | null) =>
+    new RobotActor({ batteryPercent: null, alarm }).role.describe().phase;
+  expect([phaseOf(null), phaseOf('no sensor')]).toEqual(['working', 'parked']);
 });

@@ -3,8 +3,7 @@
  * pinned in alarms.test.ts only.
  */
 
-import { RobotAlarms } from '../../../src/roles/robot-alarms.ts';
-import { rosterOf } from '../protocol/stage.ts';
+import { alarmText } from '../../../src/protocol/index.ts';
 import { padActor, RobotActor } from './stage.ts';
 
 /** How `take` shows an alarm. */
@@ -16,16 +15,10 @@ function firstAlarm(actor: { take(pattern: RegExp): string[] }): string {
   return line.slice(ALARM.length);
 }
 
-function robotAlarm(raise: (alarms: RobotAlarms) => void): string {
-  const alarms = new RobotAlarms(rosterOf({}), 0, () => {});
-  raise(alarms);
-  return alarms.shown!.reason;
-}
-
 export const OCCUPIED_WITHOUT_LEASE: string = firstAlarm(padActor(true));
 /** In a swarm whose pads have controllers. */
 export const NO_MAJORITY: string = firstAlarm(new RobotActor().wait(60_000));
-export const NO_CHARGE: string = robotAlarm((alarms) => alarms.chargeStalled(0, 'no-charge'));
-export const NO_GAIN: string = robotAlarm((alarms) => alarms.chargeStalled(0, 'no-gain'));
-export const CANNOT_DOCK: string = robotAlarm((alarms) => alarms.cannotDock(0));
-export const BLOCKING: string = robotAlarm((alarms) => alarms.doesNotLeave(0));
+export const NO_CHARGE: string = alarmText('no-charge', 'r1', 'p1');
+export const NO_GAIN: string = alarmText('gauge-not-rising', 'r1', 'p1');
+export const CANNOT_DOCK: string = alarmText('dock-missed', 'r1', 'p1');
+export const BLOCKING: string = alarmText('blocking-pad', 'r1', 'p1');

@@ -207,7 +207,7 @@ describe('a lease without contact', () => {
     expect(alarms).toEqual([ALARM + pad.role.describe().alarm]);
     expect(alarms).toMatchInlineSnapshot(`
       [
-        "* alarm reason=the admitted robot has not docked; check whether it is stuck",
+        "* alarm reason=The robot that was admitted to pad p1 has not docked",
       ]
     `);
     renew(pad, 10_000, 500);
@@ -231,13 +231,16 @@ describe('a lease without contact', () => {
     expect(pad.wait(1000).take(/alarm/)).toEqual([]);
   });
 
-  it('stands back behind a fault, without waking anybody for it again and again', () => {
+  it('is reported once beside a fault', () => {
     const pad = ready(false).hear(0, enter(10));
     renew(pad, CONTACT_TIMEOUT_MS - 1);
     pad.step(contact(false, 'the relay is welded'));
-    expect(pad.wait(5).take(/alarm/)).toEqual(['* alarm reason=the relay is welded']);
+    expect(pad.wait(5).take(/alarm/)).toEqual([
+      '* alarm reason=the relay is welded',
+      missedAlarm(),
+    ]);
     expect(pad.role.nextDeadlineMs()).toBeGreaterThan(pad.now);
-    expect(pad.step(contact(false)).take(/alarm/)).toEqual([missedAlarm()]);
+    expect(pad.step(contact(false)).take(/alarm/)).toEqual([]);
   });
 
   it('is nothing to a pad without a sensor', () => {

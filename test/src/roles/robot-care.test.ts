@@ -10,6 +10,7 @@ const SHOWN = /^(phase|body|\* alarm)/;
 const LOST: Partial<BodyReport> = {
   batteryPercent: null,
   alarm: 'the battery sensor does not answer',
+  alarmCode: 'battery-sensor-failed',
 };
 const LOST_ALARM = '* alarm reason=the battery sensor does not answer';
 

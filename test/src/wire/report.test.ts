@@ -2,7 +2,7 @@
 import { Encoder } from 'cbor-x';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Roster } from '../../../src/protocol/index.ts';
+import { alarmText, type Roster } from '../../../src/protocol/index.ts';
 import {
   MAX_EVENTS,
   MAX_REPORT_BYTES,
@@ -424,4 +424,32 @@ it('alarm codes reach the gateway in states and events', () => {
     packEvent({ event: 'alarm', boot: 1, seq: 2, mono: 3, ...fields }, 0),
   );
   expect(unpackEvent(event)?.fields).toEqual(fields);
+});
+
+describe('the alarms of a state', () => {
+  const carried = (alarms: readonly PlainFields[]) => {
+    const state = { ...ROBOT_STATE, alarm: alarms[0]!.reason, alarms };
+    const { fields } = codec.decode(encoded('state', packState(ROSTER, ROBOT, state)))!;
+    return unpackState(ROSTER, ROBOT, fields[0]!)!.alarms;
+  };
+
+  it('arrive with their texts', () => {
+    const alarms = [
+      { code: 'battery-critical', reason: 'battery at 8 %' },
+      { code: 'program-alarm', reason: 'the bin is full' },
+      { code: 'no-charge', reason: alarmText('no-charge', 'r3', 'p1'), pad: 'p1' },
+    ];
+    expect(carried(alarms)).toEqual(alarms);
+  });
+
+  it('fit one report when a robot has one of every topic', () => {
+    const codes = ['blocking-pad', 'program-alarm', 'battery-critical', 'gauge-not-rising'];
+    codes.push('approach-timeout', 'gauge-biased', 'dock-signal-erratic', 'wire-version-mismatch');
+    expect(carried(codes.map((code) => ({ code, reason: 'x'.repeat(200) })))).toHaveLength(8);
+  });
+
+  it('are dropped if they are not maps', () => {
+    const packed = { ...packState(ROSTER, ROBOT, ROBOT_STATE), alarms: [7, null, { code: 7 }] };
+    expect(unpackState(ROSTER, ROBOT, packed)!.alarms).toHaveLength(1);
+  });
 });

@@ -267,3 +267,15 @@ test('messages are numbered, and timed in UTC with milliseconds', () => {
     { headerId: 1, timestamp: '2026-11-21T04:01:21.306Z' },
   ]);
 });
+
+test('each alarm is an error, and invalid entries are left out', () => {
+  const alarms = [
+    { code: 'program-alarm', reason: 'the bin is full' },
+    null,
+    { code: 'no-charge', reason: 'dry' },
+  ];
+  expect(messageOf('3.0', robotState({ alarm: 'the bin is full', alarms })).errors).toMatchObject([
+    { errorDescription: 'the bin is full', errorReferences: [{ referenceValue: 'program-alarm' }] },
+    { errorDescription: 'dry', errorReferences: [{ referenceValue: 'no-charge' }] },
+  ]);
+});

@@ -44,7 +44,7 @@ test.each([33, 53, 63, 100, 0, null])(
 test('readings that are wrong in alternating directions never count', () => {
   const bench = new Bench(50);
   for (const odd of [0, 100, 0, 100, null, 0]) expect(bench.read(odd, SETTLE_MS - 1)).toBe(50);
-  expect(bench.gauge.problem).toBe('erratic');
+  expect(bench.gauge.problem).toBe('gauge-erratic');
   bench.read(50, 11 * 60_000);
   bench.read(49, 0);
   expect(bench.gauge.problem).toBeNull();
@@ -60,7 +60,7 @@ test('a gauge is silent only if it once worked and no fault explains it', () => 
   expect(bench.gauge.problem).toBeNull();
   bench.hasFault = false;
   bench.read(null, SETTLE_MS);
-  expect(bench.gauge.problem).toBe('silent');
+  expect(bench.gauge.problem).toBe('gauge-silent');
   expect(bench.read(48, 0)).toBe(48);
   expect(bench.gauge.problem).toBeNull();
 });
@@ -85,7 +85,7 @@ describe('on the charger', () => {
   test.each([jump, ramp])('a lift that comes as a %o is measured, then subtracted', (move) => {
     const bench = new Bench(30);
     expect(visit(bench, move)).toBe(85);
-    expect(bench.gauge.problem).toBe('biased');
+    expect(bench.gauge.problem).toBe('gauge-biased');
     expect(Math.abs(visit(bench, move)! - 60)).toBeLessThanOrEqual(1);
   });
 

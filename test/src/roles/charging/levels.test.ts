@@ -1,7 +1,6 @@
 /** When a robot may not go on, and how urgent it is. */
 import { describe, expect, it } from 'vitest';
-import { isCritical, isGaugeLost, urgencyOf } from '../../../../src/roles/charging/levels.ts';
-import { AWAY } from '../stage.ts';
+import { isCritical, urgencyOf } from '../../../../src/roles/charging/levels.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 
@@ -30,13 +29,6 @@ describe('critical', () => {
       false,
     ]);
   });
-});
-
-it('a gauge is lost when it says nothing and the body says why', () => {
-  const alarm = 'the battery sensor does not answer';
-  expect(isGaugeLost({ ...AWAY, batteryPercent: null, alarm })).toBe(true);
-  expect(isGaugeLost({ ...AWAY, batteryPercent: null })).toBe(false);
-  expect(isGaugeLost({ ...AWAY, alarm })).toBe(false);
 });
 
 it('urgency has four classes, and none for who does not know', () => {

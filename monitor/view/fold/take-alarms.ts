@@ -1,0 +1,76 @@
+/** Keeps the list of a member's alarms, and gives each an ID that lasts until it clears. */
+import type { AlarmCode } from '../../../src/protocol/index.ts';
+import { readMemberAlarm } from '../member-alarms.ts';
+import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
+import type { MemberState } from '../telemetry.ts';
+import type { ReportedAlarm } from '../view.ts';
+import type { ListedAlarm, MemberFacts } from './facts.ts';
+
+/** How long an alarm is shown that was sent as an event, and that no state has listed. */
+const EVENT_SHOWN_MS = 60_000;
+/** More than a member has codes for. Anyone who may publish can invent codes. */
+const MAX_ALARMS = 32;
+
+/** A lost link is reported for the whole zone, and a low battery together with its reason. */
+export const LINK_CODES = ['link-down', 'all-links-down'] as const;
+const SHOWN_ELSEWHERE: readonly string[] = [...LINK_CODES, 'battery-critical'];
+/** The robot's last turn ended without a charge. */
+export const FAILED_TURN_CODES = ['no-charge', 'dock-missed', 'approach-timeout'] as const;
+export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn'] as const;
+
+/** The member's alarm with one of these codes, according to its state. */
+export function alarmOf(member: MemberFacts, ...codes: AlarmCode[]): ListedAlarm | undefined {
+  return member.alarms.find(({ code, from }) => from === 'state' && codes.includes(code as never));
+}
+
+/** The IDs of the member's fault and of its alarms with these codes. */
+export function faultOrAlarmIds(member: MemberFacts, ...codes: AlarmCode[]): string[] {
+  return member.alarms
+    .filter(({ code, from }) => from === 'fault' || codes.includes(code as never))
+    .flatMap(({ id }) => id ?? []);
+}
+
+export function takeAlarms(member: MemberFacts, state: MemberState, atMs: number): void {
+  const { alarms: before } = member;
+  const { fault = null, faultCode: code } = state;
+  if (before.length === 0 && fault === null && state.alarm == null) return;
+  const faults = fault === null ? [] : [withReleasedCode({ code, reason: fault }, 'other-fault')];
+  list(member, atMs, [
+    ...faults.map((alarm) => ({ ...alarm, from: 'fault' as const })),
+    ...alarmsOf(member.id, state, before).map((alarm) => ({ ...alarm, from: 'state' as const })),
+    ...before.filter(({ from }) => from === 'event'),
+  ]);
+}
+
+export function takeAlarmEvent(member: MemberFacts, alarm: ReportedAlarm, atMs: number): void {
+  const others = member.alarms.filter(({ from, code }) => from !== 'event' || code !== alarm.code);
+  list(member, atMs, [...others, { ...alarm, from: 'event', untilMs: atMs + EVENT_SHOWN_MS }]);
+}
+
+/** Keeps one alarm for each code. The first to be raised has the member's plain ID. */
+function list(
+  member: MemberFacts,
+  atMs: number,
+  given: readonly (ReportedAlarm & Pick<ListedAlarm, 'from' | 'untilMs'>)[],
+): void {
+  const isLive = ({ untilMs = atMs }: (typeof given)[number]) => untilMs >= atMs;
+  const known = new Map(member.alarms.filter(isLive).map(({ code, id }) => [code, id]));
+  const alarms = given
+    .filter(isLive)
+    .filter((alarm, at, all) => all.findIndex((other) => isSame(alarm, other)) === at)
+    .slice(0, MAX_ALARMS);
+  const plainId = `member-alarm:${member.id}`;
+  const owner =
+    alarms.find(({ code }) => known.get(code) === plainId) ??
+    alarms.find(({ code }) => !known.has(code) && !SHOWN_ELSEWHERE.includes(code));
+  member.alarms = alarms.map((alarm) => {
+    const isOwn = alarm.from === 'fault' || !SHOWN_ELSEWHERE.includes(alarm.code);
+    const id = alarm === owner ? plainId : isOwn ? `${plainId}:${alarm.code}` : null;
+    return { ...alarm, ...readMemberAlarm(member.id, alarm), id };
+  });
+}
+
+/** Earlier releases repeat a fault's text as an alarm, without a code. */
+function isSame(one: ReportedAlarm, other: ReportedAlarm): boolean {
+  return one.code === other.code || (one.code === 'other-alarm' && one.reason === other.reason);
+}

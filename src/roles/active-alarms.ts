@@ -1,0 +1,68 @@
+/** A member's active alarms. Each is reported when it is raised, and listed in the member's state. */
+import {
+  type Alarm,
+  type AlarmCode,
+  alarmText,
+  type MemberConfig,
+  memberId,
+  type PadIndex,
+} from '../protocol/index.ts';
+import { alarmOf, faultOf, type Problems, problemFields } from './body.ts';
+import type { RoleOutput } from './role.ts';
+
+/** What an alarm can be about, most severe first. Each topic has at most one alarm. */
+const TOPICS = ['fault', 'pad', 'body', 'battery', 'charge', 'dock', 'gauge', 'signal'] as const;
+
+type Topic = (typeof TOPICS)[number];
+
+export class ActiveAlarms {
+  private readonly active = new Map<Topic, Alarm & { readonly pad?: PadIndex }>();
+  private readonly config: MemberConfig;
+  private readonly emit: (output: RoleOutput) => void;
+
+  constructor(config: MemberConfig, emit: (output: RoleOutput) => void) {
+    this.config = config;
+    this.emit = emit;
+  }
+
+  get id(): string {
+    return memberId(this.config.roster, this.config.self);
+  }
+
+  has(topic: Topic): boolean {
+    return this.active.has(topic);
+  }
+
+  /** Replaces the topic's alarm, or clears it for null. `reason` defaults to the code's text. */
+  set(topic: Topic, code: AlarmCode | null, pad: PadIndex | null = null, reason?: string): void {
+    const before = this.active.get(topic);
+    if (code === null) {
+      this.active.delete(topic);
+      return;
+    }
+    const text = reason ?? alarmText(code, this.id, this.padId(pad));
+    const alarm = { code, reason: text, ...(pad !== null && { pad }) };
+    this.active.set(topic, alarm);
+    if (text !== before?.reason) this.emit({ do: 'event', event: { event: 'alarm', ...alarm } });
+  }
+
+  noteBody(report: Problems): void {
+    const [fault, alarm] = [faultOf(report), alarmOf(report)];
+    this.set('fault', fault?.code ?? null, null, fault?.reason);
+    this.set('body', alarm?.code ?? null, null, alarm?.reason);
+  }
+
+  /** The fields of the state topic. */
+  describe(report: Problems) {
+    const alarms = TOPICS.slice(1)
+      .flatMap((topic) => this.active.get(topic) ?? [])
+      .map(({ pad, ...alarm }) => ({ ...alarm, ...(pad != null && { pad: this.padId(pad)! }) }));
+    const [first = null] = alarms;
+    const about = first?.pad !== undefined && { alarmPad: first.pad };
+    return { ...problemFields(faultOf(report), first), ...about, ...(first && { alarms }) };
+  }
+
+  private padId(pad: PadIndex | null): string | undefined {
+    return pad === null ? undefined : this.config.roster.pads[pad]!.id;
+  }
+}
