@@ -106,6 +106,13 @@ const ROBOT = {
       'The level did not rise in the time that 2 % usually takes (5 % without a current sensor). The robot avoids that pad for up to half an hour, and `roost charge` retries immediately.',
     fix: 'Check the contacts, fuse and charger of {pad}, and the contacts of {id}.',
   },
+  'charge-paused': {
+    ...WARNING,
+    text: '{id} is not charging on {pad} while it reports an alarm',
+    details: 'Roost cannot tell whether that alarm is the reason, so it does not blame the pad.',
+    fix: 'Unless the alarm of {id} explains this, check the contacts, fuse and charger of {pad}.',
+    see: 'run/supervision.md#paused-charging',
+  },
   'gauge-not-rising': {
     ...WARNING,
     text: 'The battery level of {id} did not rise on {pad}, although current flowed',

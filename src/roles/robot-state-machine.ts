@@ -336,6 +336,8 @@ export class RobotStateMachine {
       battery.planner.chargeEnds(this.nowMs);
       this.want({ reason: 'top-up', command: null });
     }
+    const isInDoubt = !this.isTopUp && battery.planner.isPauseInDoubt(this.nowMs);
+    if (isInDoubt && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
     if (verdict === 'stay' || battery.turn.isOnStandby) {
       if (battery.turn.useOf(this.isTopUp) !== use) this.announceUse(turn);
     } else if (verdict === 'paused' || verdict === 'no-charge' || verdict === 'no-gain') {

@@ -21,6 +21,7 @@ import {
   type ChargeVerdict,
   chargeVerdict,
   givesUpAtMs,
+  stallsAtMs,
   stallTimeoutsMs,
 } from './charge-verdict.ts';
 import {
@@ -45,6 +46,7 @@ import type { ChargingSettings } from './levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
 import { expectedWaitMs, type Forecast, visitMs } from './request-timing.ts';
 import {
+  alarmWithGain,
   beginVisit,
   excludeInterval,
   gainOf,
@@ -85,6 +87,8 @@ export class ChargePlanner {
   readonly overheardTurns = new OverheardTurns();
   private backOff: BackOff = NO_BACK_OFF;
   private visit: Visit | null = null;
+  /** The body's current alarm, if the battery has gained during it. It explains no pause. */
+  private harmlessAlarm: string | null = null;
   private tripStartMs: number | null = null;
   private cameFromWork = false;
   private turnSinceMs: number | null = null;
@@ -103,7 +107,21 @@ export class ChargePlanner {
     const tookMs = nowMs - (this.observedAtMs ?? nowMs);
     this.idleness = addIdleSample(this.idleness, tookMs, activity === 'resting');
     this.observedAtMs = nowMs;
-    if (this.visit) this.visit = updateVisit(this.visit, nowMs, report);
+    if (report.alarm !== this.harmlessAlarm) this.harmlessAlarm = null;
+    if (!this.visit) return;
+    this.visit = updateVisit(this.visit, nowMs, this.withoutHarmlessAlarm(report));
+    this.harmlessAlarm = alarmWithGain(this.visit) ?? this.harmlessAlarm;
+  }
+
+  private withoutHarmlessAlarm(report: BodyReport): BodyReport {
+    return report.alarm === this.harmlessAlarm ? { ...report, alarm: null } : report;
+  }
+
+  /** Charging has stalled, and only an alarm, which may be about anything, counts as a pause. */
+  isPauseInDoubt(nowMs: number): boolean {
+    const { visit, consumption } = this;
+    if (!visit?.isPaused || visit.pausedAtPercent !== null) return false;
+    return nowMs >= stallsAtMs(visit, gainPerMs(consumption));
   }
 
   /** The turn was granted. No trip is measured if the robot is already docked (`isDocked`). */
@@ -122,7 +140,7 @@ export class ChargePlanner {
       this.travelByPad.set(pad, addDuration(this.travelByPad.get(pad) ?? UNKNOWN_DURATION, tookMs));
     }
     this.tripStartMs = null;
-    this.visit = beginVisit(nowMs, report);
+    this.visit = beginVisit(nowMs, this.withoutHarmlessAlarm(report));
   }
 
   /** The robot is off the contacts, or about to leave them. */

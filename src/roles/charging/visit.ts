@@ -86,6 +86,11 @@ export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Vis
   };
 }
 
+/** The body's alarm, if the battery has gained since it was raised. */
+export function alarmWithGain({ alarm, maxPercent }: Visit): string | null {
+  return alarm && (maxPercent ?? 0) - alarm.percent >= PROOF_PERCENT ? alarm.text : null;
+}
+
 /** The charge gained during the visit, in percent. */
 export function gainOf({ firstPercent, maxPercent }: Visit): number {
   return (maxPercent ?? 0) - (firstPercent ?? 0);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ALARM_CODES, alarmFix, alarmText } from '../../../src/protocol/index.ts';
 import type { Role, RoleOutput } from '../../../src/roles/role.ts';
+import { fence } from '../protocol/stage.ts';
 import { BLOCKING, NO_MAJORITY, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor, RobotActor } from './stage.ts';
 
@@ -97,4 +98,28 @@ test('a robot without a first reading parks only if its body reports an alarm', 
   const phaseOf = (alarm: string | null) =>
     new RobotActor({ batteryPercent: null, alarm }).role.describe().phase;
   expect([phaseOf(null), phaseOf('no sensor')]).toEqual(['working', 'parked']);
+});
+
+const BIN = { alarm: 'the bin is full', alarmCode: 'program-alarm' } as const;
+
+test.each([
+  ['an alarm', BIN, ['charge-paused']],
+  ['`paused`', { paused: true }, []],
+] as const)('a robot that reports %s and gets no charge stays on the pad', (_, why, codes) => {
+  const robot = RobotActor.charging({ ...why, charging: false }).stay(120_000);
+  expect(codesOf(robot).filter((code) => code !== 'no-majority')).toEqual(codes);
+  expect(robot.role.describe().phase).toBe('charging');
+  expect(robot.body({ batteryPercent: 33 }).role.describe().alarms ?? []).not.toContainEqual(
+    expect.objectContaining({ code: 'charge-paused' }),
+  );
+});
+
+test.each([
+  ['has lasted through a charge is no reason for a pause', BIN.alarm, 'no-charge'],
+  ['has returned since the last charge may be the reason for a pause', null, 'charge-paused'],
+])('an alarm that %s', (_, between, code) => {
+  const robot = RobotActor.charging(BIN).body({ batteryPercent: 90 });
+  robot.body({ place: 'away', alarm: between }).body({ ...BIN, batteryPercent: 30 });
+  robot.offerToken(fence(5, 50)).renew().body({ place: 'docked', charging: false }).take();
+  expect(codesOf(robot.stay(70_000)).filter((each) => each.includes('charge'))).toEqual([code]);
 });
