@@ -31,6 +31,8 @@ interface Entry {
   taken: boolean;
   /** The robot was seen heading for a pad, so turning away means that it has given up. */
   sought: boolean;
+  /** The robot's turn when the action began. */
+  readonly turn: string | null;
 }
 
 /** Beyond this number the oldest ended action is dropped. */
@@ -48,6 +50,7 @@ export class InstantActionTracker {
   /** An ended action was dropped before it was cleared. */
   private overflowed = false;
   private wasHeld = false;
+  private turn: string | null = null;
   /** The state at the last `stopCharging`. It says nothing about a `startCharging` that follows. */
   private outdated: RobotFacts | null = null;
 
@@ -75,7 +78,7 @@ export class InstantActionTracker {
 
   /** Records an action that ends immediately. */
   note(action: InstantAction, status: 'FINISHED' | 'FAILED', result: string | null): void {
-    this.push({ action, verb: null, status, result, taken: true, sought: false });
+    this.push({ action, verb: null, status, result, taken: true, sought: false, turn: null });
   }
 
   /** Records an action that becomes a command. Returns false if too many are running. */
@@ -89,6 +92,7 @@ export class InstantActionTracker {
       result: null,
       taken: false,
       sought: false,
+      turn: this.turn,
     });
     return true;
   }
@@ -116,6 +120,7 @@ export class InstantActionTracker {
   follow(facts: RobotFacts): void {
     const isHeldNow = facts.held && !this.wasHeld;
     this.wasHeld = facts.held;
+    this.turn = facts.turn;
     for (const entry of this.entries) {
       if (entry.status !== 'RUNNING' || !entry.taken) continue;
       if (entry.verb === 'release') this.followRelease(entry, facts);
@@ -143,10 +148,13 @@ export class InstantActionTracker {
     if (SEEKING.includes(phase)) entry.sought = true;
   }
 
-  private followRelease(entry: Entry, { phase, charging, fault }: RobotFacts): void {
+  private followRelease(entry: Entry, { phase, charging, fault, turn }: RobotFacts): void {
+    const isAtPad = phase === 'charging' || phase === 'approaching';
+    // A robot with a low battery may be back before any state has shown that it left.
+    const isBack = isAtPad && turn !== null && turn !== entry.turn;
     if (phase === 'fault') {
       this.end(entry, 'FAILED', `the robot has a fault: ${fault ?? 'no details'}`);
-    } else if (!charging && phase !== 'charging' && phase !== 'approaching') {
+    } else if (isBack || (!charging && !isAtPad)) {
       this.end(entry, 'FINISHED', null);
     }
   }

@@ -23,6 +23,8 @@ export interface RobotFacts {
   readonly epoch: number | null;
   /** The pad that the robot holds according to the newest token that it knows. */
   readonly pad: string | null;
+  /** Identifies the robot's current turn by its fence; null without one. */
+  readonly turn: string | null;
   /** The robot's position in a queue. 1 is next. */
   readonly queued: { readonly pad: string; readonly place: number; readonly length: number } | null;
   /** Why the robot waits. The countdown is left out, since it would cost a message a second. */
@@ -54,6 +56,7 @@ export function robotFacts(id: string, state: object): RobotFacts {
     leader: text(fields.leader),
     epoch: typeof fields.epoch === 'number' && Number.isFinite(fields.epoch) ? fields.epoch : null,
     pad: holds(id, pads),
+    turn: turnOf(id, pads),
     queued: waits(id, pads),
     waiting: waitingOf(fields.waiting),
     via: text(fields.via),
@@ -89,6 +92,12 @@ function waitingOf(value: unknown): WaitReport | null {
 function holds(id: string, pads: readonly unknown[]): string | null {
   const held = pads.find((pad) => isRecord(pad) && pad.holder === id);
   return isRecord(held) ? text(held.pad) : null;
+}
+
+function turnOf(id: string, pads: readonly unknown[]): string | null {
+  const held = pads.find((pad) => isRecord(pad) && pad.holder === id && pad.occupied === true);
+  if (!isRecord(held) || !Array.isArray(held.fence)) return null;
+  return [text(held.pad), ...held.fence.slice(0, 2).filter(Number.isFinite)].join();
 }
 
 function waits(id: string, pads: readonly unknown[]): RobotFacts['queued'] {

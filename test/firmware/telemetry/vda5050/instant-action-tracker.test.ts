@@ -121,6 +121,21 @@ test('stopCharging ends when no charge flows any more', () => {
   expect(through('charging', 'leaving')).toEqual(['RUNNING', 'FINISHED']);
 });
 
+test.each(['approaching', 'charging'])(
+  'stopCharging ends when the next state shows the robot %s in a new turn',
+  (phase) => {
+    const { made, facts } = book();
+    const turn = (counter: number) =>
+      facts(phase, { pads: [{ pad: 'p1', fence: [2, counter], holder: 'r1', occupied: true }] });
+    made.follow(turn(3));
+    made.begin(stop, 'release');
+    made.answered('e', ok, turn(3));
+    expect(made.states[0]?.status).toBe('RUNNING');
+    made.follow(turn(4));
+    expect(made.states[0]?.status).toBe('FINISHED');
+  },
+);
+
 test('stopCharging calls off a startCharging that is under way', () => {
   const { made, failures, facts } = book();
   made.begin(start, 'charge');

@@ -99,6 +99,8 @@ describe.each(
           { reason: 'released' },
         ]);
         expect(tool.statuses()).toEqual({ stop: 'FINISHED' });
+        // The action ends with the turn that it stopped, not with the next one.
+        expect(swarm.lines({ from: 'r2', phase: 'leaving' }, since)).toHaveLength(1);
         await swarm.line({ from: 'r2', phase: 'charging' }, since);
       });
     });
