@@ -4,6 +4,7 @@
  * The WebSocket (/api/live) carries a snapshot and then deltas, at most ten a second. The hub sends
  * something at least once a second, so silence means that the page is not live.
  */
+import type { OperatorVerb } from '../../src/roles/index.ts';
 import type {
   AlarmView,
   BrokerView,
@@ -163,7 +164,7 @@ export interface HistoryCommand extends CommandRequest {
  */
 export interface CommandRequest {
   /** `looked` acknowledges an offline member. It goes to all hubs, not to the member. */
-  readonly verb: 'charge' | 'release' | 'hold' | 'resume' | 'drain' | 'lead' | 'stop' | 'looked';
+  readonly verb: OperatorVerb | 'stop' | 'looked';
   /** A robot; or a pad, with `release`, `hold`, `drain`, `resume`, `stop` and `looked`. */
   readonly member: string;
   /** Needed to release a pad on behalf of a robot; otherwise null. */

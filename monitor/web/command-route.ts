@@ -3,7 +3,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { PAD_ORDERS } from '../../src/roles/index.ts';
+import { OPERATOR_VERBS, PAD_ORDERS } from '../../src/roles/index.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { WebHub } from './hub-port.ts';
@@ -15,7 +15,7 @@ const MAX_BODY_BYTES = 4096;
 const MAX_MEMBER_CHARACTERS = 64;
 const REASON_CHARACTERS = { min: 3, max: 200 } as const;
 /** `stop` is excluded, because the page could not start the member again. */
-const VERBS = ['charge', 'release', 'hold', 'resume', 'drain', 'lead', 'looked'] as const;
+const VERBS = [...OPERATOR_VERBS, 'looked'] as const;
 const OF_PADS: ReadonlySet<string> = new Set([...PAD_ORDERS, 'looked']);
 
 export interface CommandRoute {

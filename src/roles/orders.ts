@@ -18,52 +18,81 @@ import {
   type Service,
 } from '../protocol/index.ts';
 
-/** The commands that a role executes. */
-export type Verb =
-  | 'charge'
-  | 'cancel'
-  | 'release'
-  | 'hold'
-  | 'resume'
-  | 'drain'
-  | 'lead'
-  | 'member';
-/** Includes the commands that stop the member, which firmware/telemetry/commands.ts executes. */
-export type OrderName = Verb | 'stop' | 'travel';
-
 interface Order {
   /** The key of the command's required argument. */
   readonly needs?: 'change' | 'zone';
-}
-
-interface RoleOrder extends Order {
-  /** Executes the command for a robot. */
-  readonly robot: (robot: OrderedRobot, given: CommandInput) => Answer;
-  /** Executes the command for a pad. */
+  /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
+  readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
+  /** The command line and the HTTP API offer a command that has this description. */
+  readonly help?: string;
+  /** What the accepted command means for each kind of member that it applies to. */
+  readonly result?: { readonly robot?: string; readonly pad?: string };
 }
 
 /** An input for the protocol, the reason for a refusal, or nothing if the command is complete. */
 type Answer = MemberInput | string | null | undefined;
 
-export const ORDERS: Readonly<Record<Verb, RoleOrder> & Record<OrderName, Order>> = {
-  charge: { robot: ({ machine }) => machine.commandCharge(), pad: () => BARE_CONTACTS },
-  release: { robot: leavePad, pad: takePad },
+const TABLE = {
+  charge: {
+    robot: ({ machine }) => machine.commandCharge(),
+    pad: () => BARE_CONTACTS,
+    help: 'send a robot to charge, or power a pad to wake a robot with an empty battery',
+    result: {
+      robot: 'will charge at its next turn',
+      pad: 'is powering on to wake a robot with an empty battery',
+    },
+  },
+  release: {
+    robot: leavePad,
+    pad: takePad,
+    help: 'end the current charging session of a robot or pad',
+    result: { robot: 'is leaving its pad', pad: 'is being released' },
+  },
   hold: {
     robot: ({ machine }) => machine.hold(),
     pad: (member, pad) => setService('held', member, pad),
+    help: 'stop a robot from requesting pads, or take a pad out of service',
+    result: {
+      robot: 'is on hold and will not request a pad until you resume it',
+      pad: 'is on hold and will not admit robots until you resume it',
+    },
   },
   resume: {
     robot: ({ machine }) => machine.resume(),
     pad: (member, pad) => setService('open', member, pad),
+    help: "cancel a hold, or acknowledge a robot's fault",
+    result: {
+      robot: 'has resumed and will request a pad when it needs one',
+      pad: 'is back in service',
+    },
   },
-  drain: { robot: () => 'drain applies only to pads; use hold for a robot', pad: drain },
-  lead: { robot: lead },
+  drain: {
+    robot: () => 'drain applies only to pads; use hold for a robot',
+    pad: drain,
+    help: 'serve the robots waiting for a pad, then put the pad on hold',
+    result: { pad: 'is draining: it will serve the waiting robots, then go on hold' },
+  },
+  lead: {
+    robot: lead,
+    help: 'make a robot the leader of its zone',
+    result: { robot: 'is taking over as leader' },
+  },
   stop: {},
   member: { robot: changeMembers, needs: 'change' },
   travel: { needs: 'zone' },
   cancel: { robot: cancel },
-};
+} as const satisfies Record<string, Order>;
+
+export type OrderName = keyof typeof TABLE;
+type NameWith<Key extends string> = {
+  [Name in OrderName]: Key extends keyof (typeof TABLE)[Name] ? Name : never;
+}[OrderName];
+/** The commands that a role executes. */
+export type Verb = NameWith<'robot'>;
+export type OperatorVerb = NameWith<'help'>;
+
+export const ORDERS: Readonly<Record<OrderName, Order>> = TABLE;
 
 const NOT_OF_PADS =
   'a pad accepts only charge, release, hold, drain and resume; send this command to a robot';
@@ -72,6 +101,7 @@ const BARE_CONTACTS = 'only a pad controller can switch a pad on; send charge to
 
 export const ORDER_NAMES = Object.keys(ORDERS) as OrderName[];
 export const VERBS = ORDER_NAMES.filter((name): name is Verb => 'robot' in ORDERS[name]);
+export const OPERATOR_VERBS = VERBS.filter((name): name is OperatorVerb => 'help' in ORDERS[name]);
 /** The commands that can target a pad. */
 export const PAD_ORDERS = ORDER_NAMES.filter((name) => 'pad' in ORDERS[name]);
 
@@ -119,7 +149,7 @@ export interface OrderedRobot extends OrderedPad {
 export function executeRobotCommand(robot: OrderedRobot, given: CommandInput): string | null {
   const { verb, pad } = given;
   return pad === undefined
-    ? applyAnswer(robot, ORDERS[verb].robot(robot, given))
+    ? applyAnswer(robot, ORDERS[verb].robot!(robot, given.member))
     : executePadCommand(robot, verb, pad);
 }
 
@@ -177,7 +207,7 @@ function drain(member: Member, pad: PadIndex): Answer {
 }
 
 /** The leader adds the robot's current disk id, which only it knows, and then runs the change. */
-function changeMembers({ member }: OrderedRobot, { member: order }: CommandInput): Answer {
+function changeMembers({ member }: OrderedRobot, order: MemberOrder | undefined): Answer {
   if (order === undefined) return 'a membership change and a robot ID are required';
   const elsewhere = whyNotLeading(member);
   if (elsewhere !== null) return elsewhere;

@@ -8,16 +8,13 @@ import type { CommandResult } from '../../../monitor/hub/commander.ts';
 import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
-import type { Verb } from '../../../src/roles/index.ts';
+import { type OperatorVerb, ORDERS } from '../../../src/roles/index.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import {
   type CommandConnection,
   defaultReplyTimeout,
   openCommandConnection,
 } from './connection.ts';
-
-/** Membership changes have their own command, `roost member`. */
-export type OperatorVerb = Exclude<Verb, 'cancel' | 'member'>;
 
 interface OperatorCommand {
   readonly verb: OperatorVerb;
@@ -47,32 +44,13 @@ const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
   'no-answer': EXIT.timeout,
 };
 
-/** What each accepted command means. A verb without a text does not apply to that role. */
-const ACCEPTED: Readonly<Record<OperatorVerb, { robot?: string; pad?: string }>> = {
-  hold: {
-    robot: 'is on hold and will not request a pad until you resume it',
-    pad: 'is on hold and will not admit robots until you resume it',
-  },
-  resume: {
-    robot: 'has resumed and will request a pad when it needs one',
-    pad: 'is back in service',
-  },
-  charge: {
-    robot: 'will charge at its next turn',
-    pad: 'is powering on to wake a robot with an empty battery',
-  },
-  release: { robot: 'is leaving its pad', pad: 'is being released' },
-  drain: { pad: 'is draining: it will serve the waiting robots, then go on hold' },
-  lead: { robot: 'is taking over as leader' },
-};
-
 const POLL_MS = 100;
 
 export async function run(command: OperatorCommand): Promise<void> {
   const { verb, id, json } = command;
   const zones = loadZones(command.config, { set: command.set });
   const kind = kindOf(zones, command);
-  const accepted = ACCEPTED[verb][kind === 'robot' ? 'robot' : 'pad'];
+  const accepted = ORDERS[verb].result![kind === 'robot' ? 'robot' : 'pad'];
   if (accepted === undefined || (kind === 'bare pad' && verb === 'charge'))
     throw new ExitError(mismatchMessage(kind, command), EXIT.usage);
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
@@ -116,7 +94,7 @@ function mismatchMessage(kind: MemberKind, { verb, id, config }: OperatorCommand
     return `${id} has no controller to switch its power (guard: robots); specify the robot that should charge instead`;
   return kind === 'robot'
     ? `${id} is a robot, and only a pad can be drained; to keep it off the pads, run: ${commandFor('hold', id, onFile(config))}`
-    : `${id} is a pad, and only a robot can be the leader`;
+    : `${id} is a pad, and ${verb} applies only to robots`;
 }
 
 async function deliver(

@@ -1,21 +1,10 @@
 /** Arguments, options and help of the operator commands, such as `roost hold`. */
 
 import { type Command, InvalidArgumentError } from 'commander';
+import { OPERATOR_VERBS, ORDERS } from '../../../src/roles/orders.ts';
 import { isPrintable } from '../../../src/runtime/plain-text.ts';
 import { duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
-import type { OperatorVerb } from './action.ts';
-
-const EITHER = 'ID of a robot or pad';
-
-const VERBS: Readonly<Record<OperatorVerb, readonly [description: string, id: string]>> = {
-  hold: ['stop a robot from requesting pads, or take a pad out of service', EITHER],
-  resume: ["cancel a hold, or acknowledge a robot's fault", EITHER],
-  charge: ['send a robot to charge, or power a pad to wake a robot with an empty battery', EITHER],
-  release: ['end the current charging session of a robot or pad', EITHER],
-  drain: ['serve the robots waiting for a pad, then put the pad on hold', 'ID of a pad'],
-  lead: ['make a robot the leader of its zone', 'ID of a robot'],
-};
 
 /** Members refuse a longer reason. */
 const MAX_REASON_CHARACTERS = 200;
@@ -30,10 +19,11 @@ Exit codes:
   5  the member did not reply in time`;
 
 export function addOperatorCommands(program: Command): void {
-  for (const [verb, [description, member]] of Object.entries(VERBS)) {
+  for (const verb of OPERATOR_VERBS) {
+    const { help, result } = ORDERS[verb];
     addSwarmOptions(program.command(verb))
-      .description(description)
-      .argument('<id>', member)
+      .description(help!)
+      .argument('<id>', `ID of a ${Object.keys(result!).join(' or ')}`)
       .option('--reason <text>', "reason to record in the member's log", reasonText)
       .option(
         '--patience <time>',
