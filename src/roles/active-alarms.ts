@@ -7,7 +7,7 @@ import {
   memberId,
   type PadIndex,
 } from '../protocol/index.ts';
-import { alarmOf, faultOf, type Problems, problemFields } from './body.ts';
+import { type Problems, problemFields, withCode } from './body.ts';
 import type { RoleOutput } from './role.ts';
 
 /** What an alarm can be about, most severe first. Each topic has at most one alarm. */
@@ -34,7 +34,12 @@ export class ActiveAlarms {
   }
 
   /** Replaces the topic's alarm, or clears it for null. `reason` defaults to the code's text. */
-  set(topic: Topic, code: AlarmCode | null, pad: PadIndex | null = null, reason?: string): void {
+  set(
+    topic: Topic,
+    code: AlarmCode | null,
+    pad: PadIndex | null = null,
+    reason?: string | null,
+  ): void {
     const before = this.active.get(topic);
     if (code === null) {
       this.active.delete(topic);
@@ -46,20 +51,23 @@ export class ActiveAlarms {
     if (text !== before?.reason) this.emit({ do: 'event', event: { event: 'alarm', ...alarm } });
   }
 
-  noteBody(report: Problems): void {
-    const [fault, alarm] = [faultOf(report), alarmOf(report)];
-    this.set('fault', fault?.code ?? null, null, fault?.reason);
-    this.set('body', alarm?.code ?? null, null, alarm?.reason);
+  noteBody({ fault, faultCode = 'other-fault', alarm, alarmCode = 'other-alarm' }: Problems): void {
+    this.set('fault', fault == null ? null : faultCode, null, fault);
+    this.set('body', alarm == null ? null : alarmCode, null, alarm);
   }
 
   /** The fields of the state topic. */
-  describe(report: Problems) {
+  describe({ fault, faultCode = 'other-fault' }: Problems) {
     const alarms = TOPICS.slice(1)
       .flatMap((topic) => this.active.get(topic) ?? [])
       .map(({ pad, ...alarm }) => ({ ...alarm, ...(pad != null && { pad: this.padId(pad)! }) }));
     const [first = null] = alarms;
     const about = first?.pad !== undefined && { alarmPad: first.pad };
-    return { ...problemFields(faultOf(report), first), ...about, ...(first && { alarms }) };
+    return {
+      ...problemFields(withCode(faultCode, fault), first),
+      ...about,
+      ...(first && { alarms }),
+    };
   }
 
   private padId(pad: PadIndex | null): string | undefined {

@@ -32,14 +32,6 @@ export function problemFields(fault: Alarm | null, alarm: Alarm | null): Problem
   };
 }
 
-export function faultOf({ fault, faultCode }: Problems): Alarm | null {
-  return withCode(faultCode ?? 'other-fault', fault);
-}
-
-export function alarmOf({ alarm, alarmCode }: Problems): Alarm | null {
-  return withCode(alarmCode ?? 'other-alarm', alarm);
-}
-
 /** The complete state of a robot's body, sent on every change. */
 export interface BodyReport extends ProblemCodes {
   readonly place: DockState;

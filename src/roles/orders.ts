@@ -44,7 +44,7 @@ const TABLE = {
     },
   },
   release: {
-    robot: leavePad,
+    robot: ({ machine }) => (machine.isAtPad ? machine.leave('released') : NOT_ON_A_PAD),
     pad: takePad,
     help: 'end the current charging session of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
@@ -94,6 +94,7 @@ export type OperatorVerb = NameWith<'help'>;
 
 export const ORDERS: Readonly<Record<OrderName, Order>> = TABLE;
 
+const NOT_ON_A_PAD = 'the robot is not on a pad';
 const NOT_OF_PADS =
   'a pad accepts only charge, release, hold, drain and resume; send this command to a robot';
 /** A controller executes `charge` itself (pad.ts), so only robots give this answer. */
@@ -168,10 +169,6 @@ function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
 function cancel({ machine }: OrderedRobot): Answer {
   if (machine.withdrawCharge()) return null;
   return 'the battery needs this charge, so the request cannot be canceled';
-}
-
-function leavePad({ machine }: OrderedRobot): Answer {
-  return machine.isAtPad ? machine.leave('released') : 'the robot is not on a pad';
 }
 
 function lead({ member: { facts } }: OrderedRobot): Answer {

@@ -9,6 +9,7 @@ import {
 import type { ChargePlanner } from './charging/charge-planner.ts';
 import type { ChargingSettings } from './charging/levels.ts';
 import { choosePad, type PadOffer, weightOf } from './charging/pad-selection.ts';
+import type { RobotBattery } from './robot-battery.ts';
 import type { Sensors } from './sensors.ts';
 
 /** A second request is worth its frames only if it gains this many queue positions. */
@@ -22,7 +23,7 @@ export class PadChoice {
   private readonly levels: ChargingSettings;
   private readonly sensors: Sensors;
 
-  constructor(member: Member, planner: ChargePlanner, levels: ChargingSettings, sensors: Sensors) {
+  constructor(member: Member, { planner, levels }: RobotBattery, sensors: Sensors) {
     this.member = member;
     this.planner = planner;
     this.levels = levels;

@@ -103,9 +103,11 @@ export class PadController implements Role {
 
   nextDeadlineMs(): number | null {
     const { member, missing, power, wakeUntilMs } = this;
-    const alarmAtMs = missing && missing.alarmAtMs > this.nowMs ? missing.alarmAtMs : null;
-    const ownMs = earlier(alarmAtMs, earlier(power.refreshAtMs, wakeUntilMs));
-    return earlier(member.nextDeadlineMs(), ownMs);
+    const never = Number.POSITIVE_INFINITY;
+    const alarmAtMs = missing && missing.alarmAtMs > this.nowMs ? missing.alarmAtMs : never;
+    const ownMs = Math.min(alarmAtMs, power.refreshAtMs ?? never, wakeUntilMs ?? never);
+    const atMs = Math.min(member.nextDeadlineMs() ?? never, ownMs);
+    return atMs === never ? null : atMs;
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
@@ -262,8 +264,4 @@ export class PadController implements Role {
     const isMissed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
     alarms.set('pad', contact && !lease ? 'pad-blocked' : isMissed ? 'robot-not-docked' : null);
   }
-}
-
-function earlier(oneMs: number | null, otherMs: number | null): number | null {
-  return oneMs === null || otherMs === null ? (oneMs ?? otherMs) : Math.min(oneMs, otherMs);
 }

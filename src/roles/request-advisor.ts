@@ -6,7 +6,7 @@ import type { Demand } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 import { TopUpTimer } from './top-up-timer.ts';
 
-interface Parts {
+export interface AdvisorParts {
   readonly member: Member;
   readonly battery: RobotBattery;
   readonly sensors: Sensors;
@@ -27,13 +27,13 @@ export class RequestAdvisor {
   /** Requests that the program's reports have withdrawn since the last turn. */
   private withdrawals = 0;
   private pausedUntilMs = Number.NEGATIVE_INFINITY;
-  private readonly parts: Parts;
+  private readonly parts: AdvisorParts;
   private readonly topUp: TopUpTimer;
 
-  constructor(parts: Parts) {
+  constructor(parts: AdvisorParts) {
     const { member, battery, sensors } = parts;
     this.parts = parts;
-    this.choice = new PadChoice(member, battery.planner, battery.levels, sensors);
+    this.choice = new PadChoice(member, battery, sensors);
     this.topUp = new TopUpTimer(member, battery, this.choice);
   }
 

@@ -17,7 +17,7 @@ import {
   topsUp,
   urgencyOf,
 } from './charging/levels.ts';
-import { MAX_URGENCY, type Need, POLICIES, type Policy } from './charging/policy.ts';
+import { MAX_URGENCY, POLICIES, type Policy } from './charging/policy.ts';
 import { lacksCharge, type RequestReason, requestReason } from './charging/request-timing.ts';
 import { TurnRecord } from './charging/turn-record.ts';
 import type { Demand, Phase } from './robot-state.ts';
@@ -36,7 +36,7 @@ const FROZEN_SETTLES = { min: 200, max: 4800 } as const;
 /** With these alarms, the body itself says why its gauge is silent. */
 const GAUGE_FAILURES: readonly unknown[] = ['gauge-silent', 'battery-sensor-failed'];
 
-export class RobotBattery implements Need {
+export class RobotBattery {
   readonly levels: ChargingSettings;
   readonly settleMs: number;
   readonly planner: ChargePlanner;
@@ -74,13 +74,6 @@ export class RobotBattery implements Need {
     // Without an alarm, the first reading may just be pending.
     const hasFailed = this.report.alarm !== null || this.sensors.gauge.problem === 'gauge-silent';
     return this.percent === null && hasFailed;
-  }
-
-  /** Why a `charge` command must be refused; null if it is allowed. */
-  get whyNotCharge(): string | null {
-    if (this.isUnknown)
-      return `the robot cannot charge without a battery level: ${this.report.alarm ?? 'its gauge is silent'}`;
-    return this.isFull ? 'the battery is full' : null;
   }
 
   get isFull(): boolean {
@@ -124,23 +117,15 @@ export class RobotBattery implements Need {
   }
 
   get urgency(): Urgency {
-    return this.policy.urgencyOf(this);
-  }
-
-  get byLevel(): Urgency {
-    return urgencyOf(this.percent, this.levels);
-  }
-
-  get emptyMs(): number | null {
-    return this.planner.emptyMs(this.percent);
-  }
-
-  get visitMs(): number | null {
-    return this.planner.visitMs;
-  }
-
-  get idleShare(): number {
-    return this.planner.idleShare;
+    const { percent, planner } = this;
+    const { visitMs, idleShare } = planner;
+    const byLevel = urgencyOf(percent, this.levels);
+    return this.policy.urgencyOf({
+      byLevel,
+      emptyMs: planner.emptyMs(percent),
+      visitMs,
+      idleShare,
+    });
   }
 
   /** Whether a waiting robot should repeat its request, whose last urgency was `announced`. */
@@ -245,7 +230,13 @@ export class RobotBattery implements Need {
 
   /** Whether neither the robot nor its pad is needed. */
   mayStandBy(member: Member, pad: PadIndex): boolean {
-    return this.report.activity === 'idle' && !isPadNeeded(member, pad);
+    if (this.report.activity !== 'idle') return false;
+    const { view, service } = member.pads[pad]!;
+    // The holder of a newer token sends no REQUEST.
+    const isEntering = view.inside !== null && view.holder !== member.facts.self;
+    const isClosing = service !== 'open' || member.isTurnedAway(pad);
+    const isPadNeeded = isEntering || isClosing || member.lines.waitingAt(pad).length > 0;
+    return !isPadNeeded;
   }
 
   private queueDemand(member: Member, pad: PadIndex): QueueDemand {
@@ -258,15 +249,6 @@ export class RobotBattery implements Need {
     const goal = isWanted ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
     return { urgentWaits, isWanted, goal: Math.max(goal, needGoal) };
   }
-}
-
-/** Whether another robot or an operator needs the pad that this robot is docked at. */
-function isPadNeeded(member: Member, pad: PadIndex): boolean {
-  const { view, service } = member.pads[pad]!;
-  // The holder of a newer token sends no REQUEST.
-  const isEntering = view.inside !== null && view.holder !== member.facts.self;
-  const isClosing = service !== 'open' || member.isTurnedAway(pad);
-  return isEntering || isClosing || member.lines.waitingAt(pad).length > 0;
 }
 
 /** Classifies the battery's load. `lastCommand` is the last command sent to the body. */

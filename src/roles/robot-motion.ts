@@ -84,10 +84,6 @@ export class RobotMotion {
       this.drive({ do: 'wait', pad, ahead });
   }
 
-  waitsFor(pad: PadIndex): boolean {
-    return this.lastCommand.do === 'wait' && this.lastCommand.pad === pad;
-  }
-
   /** Stops the body to save the remaining charge. */
   park(): void {
     this.clearAfterStart();

@@ -5,12 +5,11 @@
  * The robot never approaches a pad without a lease, and announces its departure only once it is
  * clear. It does not assume that the body obeys its commands.
  */
-import type { LeaveReason, Member, MemberInput, PadIndex } from '../protocol/index.ts';
+import type { LeaveReason, MemberInput, PadIndex } from '../protocol/index.ts';
 import type { ActiveAlarms } from './active-alarms.ts';
 import type { BodyReport } from './body.ts';
 import type { Occupancy } from './occupancy.ts';
-import { RequestAdvisor } from './request-advisor.ts';
-import type { RobotBattery } from './robot-battery.ts';
+import { type AdvisorParts, RequestAdvisor } from './request-advisor.ts';
 import type { RobotMotion } from './robot-motion.ts';
 import {
   type AtPad,
@@ -29,7 +28,6 @@ import {
   type Turn,
 } from './robot-state.ts';
 import type { RoleOutput } from './role.ts';
-import type { Sensors } from './sensors.ts';
 
 /** The most phase changes that one input can cause, which is the number of phases. */
 const MAX_ROUNDS = 8;
@@ -42,10 +40,7 @@ const MAX_MISSED_TURNS = 3;
 const RESUMED: readonly LeaveReason[] = ['not-renewed', 'pad-occupied', 'paused', 'fault'];
 const PLANNED: readonly LeaveReason[] = ['done', 'released', 'shutdown'];
 
-interface Parts {
-  readonly member: Member;
-  readonly sensors: Sensors;
-  readonly battery: RobotBattery;
+interface Parts extends AdvisorParts {
   readonly motion: RobotMotion;
   readonly occupancy: Occupancy;
   readonly alarms: ActiveAlarms;
@@ -237,11 +232,13 @@ export class RobotStateMachine {
   /** Tells the body to wait, or lets it keep working. */
   private prepare(pad: PadIndex): void {
     const { battery, member, motion } = this.parts;
+    const { lastCommand } = motion;
     // Between two visits, the queue position is briefly unknown.
-    if (motion.waitsFor(pad) && !member.pads[pad]!.view.inside) return;
+    if (lastCommand.do === 'wait' && lastCommand.pad === pad && !member.pads[pad]!.view.inside)
+      return;
     if (this.advisor.mustWait(this.demand, pad, this.nowMs))
       motion.wait(pad, member.lines.before(pad));
-    else if (motion.lastCommand.do === 'work') motion.work(battery.ready);
+    else if (lastCommand.do === 'work') motion.work(battery.ready);
   }
 
   /** Other members have heard the request. */
@@ -613,10 +610,12 @@ export class RobotStateMachine {
 
   /** Returns the reason for a refusal, or null. */
   commandCharge(): string | null {
+    const { battery } = this.parts;
     if (this.stopping !== null) return 'the robot is stopping';
     if (this.phase === 'fault') return `the robot has a fault: ${this.report.fault}`;
-    const { whyNotCharge } = this.parts.battery;
-    if (whyNotCharge !== null) return whyNotCharge;
+    const cause = this.report.alarm ?? 'its gauge is silent';
+    if (battery.isUnknown) return `the robot cannot charge without a battery level: ${cause}`;
+    if (battery.isFull) return 'the battery is full';
     const isUnderWay = this.isAtPad || this.request !== null;
     if (isUnderWay && this.isTopUp) this.want({ reason: 'command' });
     this.want({ command: this.isAtPad ? 'this-turn' : 'standing' });

@@ -71,17 +71,16 @@ export class Robot implements Role {
     this.member = new Member(leaving, durable, seed);
     const emit = (output: RoleOutput): number => this.outputs.push(output);
     this.alarms = new ActiveAlarms(config, emit);
-    const { settleMs = SETTLE_MS, approachMs } = charging;
-    this.sensors = new Sensors(report, settleMs);
+    this.sensors = new Sensors(report, charging.settleMs ?? SETTLE_MS);
     this.occupancy = new Occupancy(config.roster);
     this.battery = new RobotBattery(charging, this.sensors);
     const { member, sensors, battery, alarms, occupancy } = this;
-    const deadline = new MoveDeadline(approachMs);
+    const deadline = new MoveDeadline(charging.approachMs);
     this.motion = new RobotMotion(sensors, deadline, config.timing.leaseMs, (command) =>
       this.route.command(command),
     );
     const submit = (input: MemberInput): void => this.submit(input);
-    const graceMs = Math.max(settleMs, CLAIM_BEATS * config.timing.beatMs);
+    const graceMs = Math.max(battery.settleMs, CLAIM_BEATS * config.timing.beatMs);
     const parts = { member, sensors, battery, motion: this.motion, alarms, occupancy };
     const nowMs = (): number => this.nowMs;
     this.machine = new RobotStateMachine({ ...parts, graceMs, nowMs, submit, emit });

@@ -35,23 +35,10 @@ export type RoleEvent =
   | { readonly event: 'wake'; readonly pad: PadIndex; readonly seconds: number };
 
 export type RoleInput =
-  | Exclude<
+  // The role itself makes the protocol's other inputs.
+  | Extract<
       MemberInput,
-      {
-        type:
-          | 'want'
-          | 'cancel'
-          | 'docked'
-          | 'leave'
-          | 'stop'
-          | 'off-pad'
-          | 'present'
-          | 'contact'
-          | 'release'
-          | 'change'
-          | 'service'
-          | 'lead';
-      }
+      { type: 'start' | 'message' | 'stranger' | `own-${string}` | 'rest' | 'tick' }
     >
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport }

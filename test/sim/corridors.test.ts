@@ -75,7 +75,7 @@ describe('a robot that restarts on its pad', () => {
   const stage = begin();
   const robot = until(stage, 'docked');
   stage.run(100);
-  robot.crash('crash', false);
+  robot.crash('fault', false);
   stage.run(100);
   stage.logged.length = 0;
   robot.start();
@@ -107,7 +107,7 @@ describe('a robot that is frozen on its way, and thaws on the pad without a leas
 describe('a robot that dies in the corridor', () => {
   const stage = begin();
   const robot = until(stage, 'approaching');
-  robot.crash('crash', false);
+  robot.crash('fault', false);
   robot.dead = true;
   const diedAtMs = stage.schedule.nowMs;
   stage.logged.length = 0;

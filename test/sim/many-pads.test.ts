@@ -21,7 +21,7 @@ test.each(
   run(30_000);
   // Their disks as they are after so many elections.
   for (const robot of swarm.robots) {
-    robot.crash('update', false);
+    robot.crash('fault', false);
     const durable = robot.disk.stored(swarm.crypto)!;
     robot.disk.bytes = encodeDurable(swarm.crypto, { ...durable, epoch, votedFor: null });
     robot.start();

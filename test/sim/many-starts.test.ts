@@ -17,7 +17,7 @@ test.each([
     },
   });
   run(10_000);
-  r1.crash('crashes again and again', false);
+  r1.crash('fault', false);
   const durable = r1.disk.stored(swarm.crypto)!;
   r1.disk.bytes = encodeDurable(swarm.crypto, { ...durable, boot });
   r1.start();

@@ -132,7 +132,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       const stage = settled(seed);
       const { first, second } = robots(stage);
       giveToken(stage, first);
-      first.crash('killed', false);
+      first.crash('fault', false);
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
@@ -146,7 +146,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       const stage = settled(seed);
       const { first, leader } = robots(stage);
       giveToken(stage, leader);
-      leader.crash('killed', false);
+      leader.crash('fault', false);
       body(first).become({ batteryPercent: 20 });
       return waitOf(stage, first, scaled(10_000));
     });
@@ -159,7 +159,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       const stage = settled(seed);
       const { first, second, leader } = robots(stage);
       giveToken(stage, first);
-      leader.crash('killed', false);
+      leader.crash('fault', false);
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
@@ -175,8 +175,8 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       const stage = settled(seed);
       const { first, second, leader } = robots(stage);
       giveToken(stage, first);
-      first.crash('killed', false);
-      leader.crash('killed', false);
+      first.crash('fault', false);
+      leader.crash('fault', false);
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
@@ -194,7 +194,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       stage.run(scaled(seed * 130));
       body(second).become({ batteryPercent: 20 });
       stage.run(scaled(400));
-      first.crash('killed', false);
+      first.crash('fault', false);
       return waitOf(stage, second, scaled(10_000));
     });
     report('robot on the pad', ms, bound);
@@ -211,7 +211,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       waitOf(stage, first, scaled(5000));
       body(second).become({ batteryPercent: 20 });
       stage.run(10_000 + seed * 100);
-      first.crash('killed', false);
+      first.crash('fault', false);
       return waitOf(stage, second, 300_000);
     });
     report('docked robot', ms, bound);
@@ -226,7 +226,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       const stage = settled(seed);
       const { first, second } = robots(stage);
       giveToken(stage, first);
-      for (const robot of stage.swarm.robots) if (robot !== second) robot.crash('off', false);
+      for (const robot of stage.swarm.robots) if (robot !== second) robot.crash('fault', false);
       body(second).become({ batteryPercent: 20 });
       return waitOf(stage, second, scaled(10_000));
     });
@@ -243,7 +243,7 @@ describe.each(['lan', 'hc12'] as const)('on %s, admissions resume within the bou
       waitOf(stage, first, scaled(5000));
       body(second).become({ batteryPercent: 20 });
       stage.run(scaled(400));
-      first.crash('killed', false);
+      first.crash('fault', false);
       first.start();
       return waitOf(stage, second, scaled(10_000));
     });

@@ -26,7 +26,7 @@ test.each(
   run(MINUTE_MS);
   const loop = (times: number) => {
     for (let time = 0; time < times; time += 1) {
-      highest!.crash('out of memory', false);
+      highest!.crash('fault', false);
       run(2000);
       highest!.start();
       run(7000);

@@ -31,7 +31,7 @@ test('a robot that was on its way to a pad gets out of the way first', () => {
   while (!find()) run(1000);
   const robot = find()!;
   run(20_000);
-  robot.crash('update', false);
+  robot.crash('fault', false);
   run(3000);
   robot.start();
   run(10_000);

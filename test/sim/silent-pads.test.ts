@@ -20,7 +20,7 @@ function flatOnes({ swarm }: Stage): string[] {
 }
 
 function die(host: Host): void {
-  host.crash('for good', false);
+  host.crash('fault', false);
   host.dead = true;
 }
 

@@ -61,7 +61,7 @@ test('a robot with a slow disk becomes the leader and remains it', () => {
       if (event.event === 'leader' && event.leader === host.index) elections += 1;
     },
   });
-  r5.crash('update', false);
+  r5.crash('fault', false);
   run(2000);
   r5.start();
   run(3 * MINUTE_MS);

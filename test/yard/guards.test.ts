@@ -35,7 +35,7 @@ test.each([{ seed: 19, robots: 3 }] as const)(
     const { swarm, run, host } = stage;
     expectToCharge(stage, host('r1'));
     const seen = watchPads(stage);
-    host('r1').crash('dead', false);
+    host('r1').crash('fault', false);
     bodyOf(host('r2')).carryAway(30);
     run(5 * MINUTE_MS);
     expect([swarm.givesCharge(0), seen.docked]).toEqual([false, []]);
@@ -71,7 +71,7 @@ test.each([
           );
       for (const robot of swarm.robots) robot.command(random.happens(0.6) ? 'charge' : 'release');
       const member = swarm.hosts[random.below(swarm.hosts.length)]!;
-      if (random.happens(0.1)) member.crash('restart', false);
+      if (random.happens(0.1)) member.crash('fault', false);
       member.start();
       run(random.between(2, 100) * swarm.options.timing.beatMs);
     }

@@ -15,7 +15,7 @@ import {
 function switchOff(yard: Yard, names: readonly string[], orderly = false): void {
   for (const robot of names.map(yard.host)) {
     if (orderly) robot.stop('weekend');
-    else robot.crash('main switch', false);
+    else robot.crash('fault', false);
     yard.run(20_000);
     robot.dead = true;
   }
@@ -86,7 +86,7 @@ test.each([
     const yard = open(options);
     const { swarm, run, host } = yard;
     visit(yard, host('r1'));
-    for (const member of swarm.hosts) member.crash('power cut', false);
+    for (const member of swarm.hosts) member.crash('fault', false);
     run(MINUTE_MS);
     for (const member of swarm.hosts)
       if (!member.isRobot || on.some((name) => name === member.name)) member.start();
@@ -130,7 +130,7 @@ test('a pad with a new card serves a minority', () => {
 test('most robots ran flat while the pad had no mains: the others charge when it is back', () => {
   const yard = open({ seed: 6, robots: 5 });
   const { run, host } = yard;
-  host('p1').crash('fuse', false);
+  host('p1').crash('fault', false);
   for (const robot of ['r2', 'r5', 'r4'].map(host)) {
     bodyOf(robot).carryAway(2);
     run(2 * MINUTE_MS);

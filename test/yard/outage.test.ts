@@ -174,7 +174,7 @@ test('all guards of a pad restart during a charge, and the robot stays', () => {
   const yard = open({ seed: 16, robots: 3, guard: 'robots' });
   expectToCharge(yard, yard.host('r1'));
   const seen = watchPads(yard);
-  for (const name of ['r2', 'r3']) yard.host(name).crash('power cut', false);
+  for (const name of ['r2', 'r3']) yard.host(name).crash('fault', false);
   yard.run(MINUTE_MS);
   for (const name of ['r2', 'r3']) yard.host(name).start();
   yard.run(60 * MINUTE_MS);
@@ -218,7 +218,7 @@ test.each(['crash', 'freeze'] as const)(
     const yard = open({ seed: 19, robots: 3 });
     expectToCharge(yard, yard.host('r1'));
     expect(yard.swarm.givesCharge(0)).toBe(true);
-    if (how === 'crash') yard.host('p1').crash('dead', false);
+    if (how === 'crash') yard.host('p1').crash('fault', false);
     else yard.host('p1').freeze();
     yard.run(yard.swarm.options.timing.leaseMs);
     expect(yard.swarm.givesCharge(0)).toBe(false);

@@ -11,7 +11,7 @@ function restoreAfter(yard: Yard, name: string, starts: number, between = () => 
     yard.run(2 * MINUTE_MS);
   }
   between();
-  member.crash('worn card', false);
+  member.crash('fault', false);
   member.disk.restore();
   member.lostDisks += 1;
   member.start();
@@ -41,7 +41,7 @@ test('it is noticed by peers that have restarted since', () => {
   const yard = open({ seed: 22, robots: 3 });
   restoreAfter(yard, 'r1', 1, () => {
     for (const name of ['r2', 'r3', 'p1']) restart(yard, yard.host(name), 0);
-    yard.host('r1').crash('off', false);
+    yard.host('r1').crash('fault', false);
     yard.run(MINUTE_MS);
   });
   expectToCharge(yard, yard.host('r1'));
@@ -63,7 +63,7 @@ test('ordinary restarts are not taken for a backup', () => {
 test('a new card is not taken for a backup by a robot that missed its first HELLO', () => {
   const yard = open({ seed: 25, robots: 4 });
   const { swarm, host, run } = yard;
-  host('r4').crash('off', false);
+  host('r4').crash('fault', false);
   host('p1').loseDisk();
   host('p1').start();
   run(4 * MINUTE_MS);

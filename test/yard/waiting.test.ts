@@ -84,7 +84,7 @@ test('the quarantine ends when the last robot is switched on', () => {
 test('an idle pad restarts with the short quarantine, although a robot is off', () => {
   const yard = open({ seed: 6, robots: 3 });
   visit(yard, yard.host('r1'));
-  yard.host('r2').crash('off', false);
+  yard.host('r2').crash('fault', false);
   restart(yard, yard.host('p1'), 1000);
   bodyOf(yard.host('r3')).carryAway(30);
   yard.run(4000);
@@ -93,7 +93,7 @@ test('an idle pad restarts with the short quarantine, although a robot is off', 
 
 const OBSTACLES: Readonly<Record<string, (yard: Yard) => () => void>> = {
   'pad-unreachable': ({ host }) => {
-    host('p1').crash('fuse', false);
+    host('p1').crash('fault', false);
     return () => host('p1').start();
   },
   'pad-out-of-service': ({ host }) => {
@@ -106,7 +106,7 @@ const OBSTACLES: Readonly<Record<string, (yard: Yard) => () => void>> = {
   },
   'pad-blocked': (yard) => {
     expectToCharge(yard, yard.host('r4'));
-    yard.host('r4').crash('dead', false);
+    yard.host('r4').crash('fault', false);
     yard.run(3 * MINUTE_MS);
     return () => bodyOf(yard.host('r4')).carryAway(80);
   },
@@ -119,7 +119,7 @@ test.each(
 )('%j', ({ reason, hasMajority }) => {
   const yard = open({ seed: 7, robots: 5 });
   const remove = OBSTACLES[reason]!(yard);
-  if (!hasMajority) for (const name of ['r3', 'r4', 'r5']) yard.host(name).crash('off', false);
+  if (!hasMajority) for (const name of ['r3', 'r4', 'r5']) yard.host(name).crash('fault', false);
   lineUp(yard, ['r1', 'r2']);
   expect(['r1', 'r2'].map((name) => waitOf(yard.host(name))?.reason)).toEqual([reason, reason]);
   remove();
@@ -158,7 +158,7 @@ test.each([
   ({ guard, off }) => {
     const yard = open({ seed: 10, robots: 5, guard });
     lineUp(yard, ['r1', 'r2']);
-    for (const name of off) yard.host(name).crash('dead', false);
+    for (const name of off) yard.host(name).crash('fault', false);
     bodyOf(yard.host('r1')).carryAway(80);
     yard.run(MINUTE_MS);
     expect(Math.abs(Number(waitOf(yard.host('r2'))!.secondsLeft) - 115)).toBeLessThanOrEqual(8);
@@ -172,7 +172,7 @@ test.each([
 
 test('a robot that waits for a corridor says so', () => {
   const yard = open({ seed: 9, robots: 3, corridors: 1, programs: true });
-  yard.host('w1').crash('fuse', false);
+  yard.host('w1').crash('fault', false);
   lineUp(yard, ['r1']);
   expect(waitOf(yard.host('r1'))).toMatchObject({ pad: 'w1', reason: 'pad-unreachable' });
 });

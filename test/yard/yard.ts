@@ -161,7 +161,7 @@ export function lineUp({ run, host }: Yard, names: readonly string[]): void {
 }
 
 export function restart({ run }: Stage, member: Host, afterMs: number): void {
-  member.crash('restart', false);
+  member.crash('fault', false);
   run(afterMs);
   member.start();
 }

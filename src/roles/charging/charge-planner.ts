@@ -32,7 +32,6 @@ import {
   learnConsumption,
   UNKNOWN_CONSUMPTION,
   untilCriticalMs,
-  untilEmptyMs,
 } from './consumption.ts';
 import {
   addDuration,
@@ -166,7 +165,8 @@ export class ChargePlanner {
 
   /** Time until the battery is empty if the robot has to wait; null if unknown. */
   emptyMs(percent: number | null): number | null {
-    return percent === null ? null : untilEmptyMs(this.consumption, percent, this.levels);
+    const levels = { requestBelow: this.levels.requestBelow, criticalBelow: 0 };
+    return percent === null ? null : untilCriticalMs(this.consumption, percent, levels);
   }
 
   get idleShare(): number {

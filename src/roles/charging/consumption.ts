@@ -48,15 +48,6 @@ export function drawPerMs({ working }: Consumption): number | null {
   return perMsOf(working);
 }
 
-/** How long until the battery is empty, under the same conditions as `untilCriticalMs`. */
-export function untilEmptyMs(
-  known: Consumption,
-  percent: number,
-  { requestBelow }: { readonly requestBelow: number },
-): number | null {
-  return untilCriticalMs(known, percent, { requestBelow, criticalBelow: 0 });
-}
-
 /**
  * Time until the battery is critical if the robot works down to `requestBelow` and then rests. Null
  * while the rate at work is unknown.

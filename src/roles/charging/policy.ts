@@ -7,7 +7,7 @@ import type { Urgency } from '../../protocol/index.ts';
 /** The urgency of a robot that is about to run empty. */
 export const MAX_URGENCY: Urgency = 3;
 
-/** The inputs of a policy. Each policy reads only the fields that it needs. */
+/** The inputs of a policy. */
 export interface Need {
   /** The urgency from the battery level alone. */
   readonly byLevel: Urgency;

@@ -128,7 +128,7 @@ class Growth {
     const isCrash = this.random.happens(CRASH_SHARE);
     const replace = (): void => {
       this.interruptDeadlines();
-      host.crash('flashed', false);
+      host.crash('fault', false);
       if (this.files.indexOf(file) < this.files.indexOf(host.config.roster) && !host.dead)
         this.rollbacks += 1;
       host.config = { ...host.config, roster: file };

@@ -58,7 +58,7 @@ describe('an idle robot', () => {
 
   it('leaves when only the controller hears the robot that needs the pad', () => {
     const { swarm, run, a, b, c } = standingBy();
-    c.host.crash('off', false);
+    c.host.crash('fault', false);
     swarm.air.setLink(b.host.station, a.host.station, false);
     b.setLevel(30);
     run(60);
@@ -84,7 +84,7 @@ describe('an idle robot', () => {
     stopped.a.host.stop('signal');
     stopped.run(2);
     const { run, a, alarms } = standingBy();
-    a.host.crash('restart', false);
+    a.host.crash('fault', false);
     a.host.start();
     run(30);
     expect([stopped.a.pad, a.pad, a.dockings, alarms]).toEqual([null, null, 1, []]);

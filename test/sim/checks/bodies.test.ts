@@ -21,7 +21,7 @@ describe('S1, one body at a time', () => {
 
   test.each<[string, number, (host: Host) => void]>([
     ['has just started', UNDOCK_MS + 50, () => {}],
-    ['is dead', 1000, (host) => host.crash('killed', false)],
+    ['is dead', 1000, (host) => host.crash('fault', false)],
     ['is frozen', 1000, (host) => host.freeze()],
     [
       'has just thawed',

@@ -84,7 +84,7 @@ describe('S6 is kept by a pad that', () => {
       'dies with the power on: its relay keeps the lease, and its next life knows nothing',
       () => {
         const scene = leased().grant();
-        scene.pad.crash('killed', false);
+        scene.pad.crash('fault', false);
         return scene;
       },
     ],

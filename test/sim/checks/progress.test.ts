@@ -153,7 +153,7 @@ describe('L2', () => {
       'a new life',
       50,
       (scene) => {
-        scene.robot(2).crash('killed', false);
+        scene.robot(2).crash('fault', false);
         scene.robot(2).start();
       },
     ],

@@ -30,7 +30,7 @@ describe('S1, one belief at a time', () => {
   test.each<[string, (scene: Scene) => void]>([
     ['the first has left', (scene) => scene.exit(1, at(1))],
     ['its lease is over', (scene) => scene.stage.run(1001)],
-    ['its process is gone', (scene) => scene.robot(1).crash('killed', false)],
+    ['its process is gone', (scene) => scene.robot(1).crash('fault', false)],
     [
       'its clock has jumped past the end',
       (scene) => scene.robot(1).changeClock((clock) => clock.step(1001)),
@@ -123,7 +123,7 @@ describe('S3', () => {
     const scene = new Scene();
     scene.admit(at(2));
     scene.emitAdmitted(scene.pad, at(2));
-    scene.pad.crash('killed', false);
+    scene.pad.crash('fault', false);
     scene.pad.start();
     scene.admit(at(2));
     expect(scene.broken).toBe('S3');
@@ -134,7 +134,7 @@ describe('S3', () => {
     scene.admit(at(1));
     scene.admit(at(9));
     scene.admit(at(1, 51));
-    scene.pad.crash('killed', false);
+    scene.pad.crash('fault', false);
     scene.pad.start();
     scene.admit(at(1, 51));
     expect(scene.broken).toBeNull();
@@ -201,7 +201,7 @@ describe('S4', () => {
     const scene = new Scene();
     hold(scene, 51);
     scene.say(scene.robot(2), { kind: 'hold', pad: 0, fence: at(9), asking: [] });
-    scene.robot(1).crash('killed', false);
+    scene.robot(1).crash('fault', false);
     scene.robot(1).start();
     enter(scene, 50);
     expect(scene.broken).toBeNull();
@@ -262,7 +262,7 @@ describe('S5', () => {
     const restarted = (): Scene => {
       const scene = new Scene();
       scene.say(scene.robot(1), { kind: 'welcome', answers: [] }, 4);
-      scene.robot(1).crash('killed', false);
+      scene.robot(1).crash('fault', false);
       scene.robot(1).start();
       return scene;
     };
