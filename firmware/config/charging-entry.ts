@@ -1,46 +1,30 @@
 /** The keys `charging` and `robots[].charging` of the swarm file. */
 
 import * as z from 'zod';
-import { POLICY_NAMES, SETTLE_MS } from '../../src/roles/charging/index.ts';
+import {
+  CHARGING_NUMBERS,
+  type NameIn,
+  POLICY_NAMES,
+  type Scope,
+} from '../../src/roles/charging/index.ts';
 import { daysSchema, timeOfDay } from './schedule-entry.ts';
 import { timeZoneSchema } from './time-zone-entry.ts';
 
-const MAX_APPROACH_MS = 24 * 3_600_000;
-/** A robot ignores a sudden drop of its battery for this long. */
-const MAX_SETTLE_MS = 600_000;
 /** Enough for several shifts on each day of the week. */
 const MAX_WINDOWS = 50;
 
-function percent(description: string, example: number) {
-  return z
-    .number()
-    .min(0)
-    .max(100)
-    .meta({ description, examples: [example] });
+function numbersIn<S extends Scope>(scope: S) {
+  const schemas = Object.entries(CHARGING_NUMBERS)
+    .filter(([, setting]) => setting.scope === scope)
+    .map(([name, { min, max, text, example }]) => {
+      const meta = { description: text, examples: [example] };
+      return [name, z.number().min(min).max(max).meta(meta).optional()];
+    });
+  return Object.fromEntries(schemas) as Record<NameIn<S>, z.ZodOptional<z.ZodNumber>>;
 }
 
-const windowLevels = {
-  requestBelow: percent(
-    'The battery level, in percent, at or below which a robot requests a pad.',
-    35,
-  ).optional(),
-  topUpBelow: percent(
-    'The battery level, in percent, at or below which a robot may top up on a pad that no other robot needs. 0 disables top-ups.',
-    60,
-  ).optional(),
-  chargeTo: percent(
-    'The battery level, in percent, at which a robot stops charging and leaves the pad.',
-    90,
-  ).optional(),
-};
-
-const levels = {
-  ...windowLevels,
-  criticalBelow: percent(
-    'The battery level, in percent, at or below which a robot parks until its turn and raises an alarm.',
-    10,
-  ).optional(),
-};
+const windowLevels = numbersIn('window');
+const levels = { ...windowLevels, ...numbersIn('robot') };
 
 export const robotChargingSchema = z
   .strictObject(levels)
@@ -88,25 +72,7 @@ export const chargingSchema = z
           'the least runtime left (urgency), or the most working time lost to waiting (fair). Defaults to level.',
         examples: ['urgency'],
       }),
-    approachMs: z
-      .number()
-      .min(1)
-      .max(MAX_APPROACH_MS)
-      .optional()
-      .meta({
-        description:
-          'The time limit for a robot to reach its pad, in milliseconds. The default is derived from its travel time.',
-        examples: [120_000],
-      }),
-    settleMs: z
-      .number()
-      .min(0)
-      .max(MAX_SETTLE_MS)
-      .optional()
-      .meta({
-        description: `How long a sudden change in a sensor reading must last before it is accepted, in milliseconds. Defaults to ${SETTLE_MS}.`,
-        examples: [SETTLE_MS],
-      }),
+    ...numbersIn('swarm'),
     schedule: scheduleSchema.optional(),
     timeZone: timeZoneSchema.optional(),
   })

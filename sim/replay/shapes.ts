@@ -8,7 +8,7 @@ import {
   memberCount,
   type Roster,
 } from '../../src/protocol/index.ts';
-import { POLICY_NAMES } from '../../src/roles/charging/index.ts';
+import { CHARGING_NUMBERS, POLICY_NAMES } from '../../src/roles/charging/index.ts';
 import type { RoleInput } from '../../src/roles/index.ts';
 import { VERBS } from '../../src/roles/index.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
@@ -79,11 +79,10 @@ const bodyReport = z.object({
   needPercent: z.number().optional(),
 });
 
-const levelOverrides = z.object({
-  requestBelow: percent.optional(),
-  topUpBelow: percent.optional(),
-  chargeTo: percent.optional(),
-});
+const chargingNumbers = Object.fromEntries(
+  Object.keys(CHARGING_NUMBERS).map((name) => [name, duration.optional()]),
+);
+const levelOverrides = z.object(chargingNumbers);
 
 const padReport = z.object({
   contact: z.boolean().nullable(),
@@ -113,14 +112,12 @@ const incarnation = z
       ...start,
       role: z.literal('robot'),
       charging: z.object({
+        ...chargingNumbers,
         requestBelow: percent,
         chargeTo: percent,
         criticalBelow: percent,
-        topUpBelow: percent.optional(),
         pads: z.array(count).optional(),
         policy: z.enum(POLICY_NAMES).optional(),
-        approachMs: duration.optional(),
-        settleMs: duration.optional(),
       }),
       report: bodyReport,
     }),

@@ -2,31 +2,69 @@
 import type { PadIndex, Urgency } from '../../protocol/index.ts';
 import { MAX_URGENCY, type PolicyName } from './policy.ts';
 
-/** A swarm's charging settings (`charging` in swarm.yaml). Levels are in percent. */
-export interface ChargingSettings {
-  /** At or below this level a robot requests a pad. */
+/** Longer than contact bounce, and than the voltage sag when motors start. */
+export const SETTLE_MS = 3000;
+
+const LEVEL = { min: 0, max: 100, scope: 'window' } as const;
+const AT_OR_BELOW = 'The battery level, in percent, at or below which a robot';
+
+/**
+ * The numeric settings under `charging` in swarm.yaml. The schemas and types are derived from these.
+ * `scope` is the smallest unit that may have its own value: a schedule's window, a robot or the swarm.
+ */
+export const CHARGING_NUMBERS = {
+  requestBelow: { ...LEVEL, example: 35, text: `${AT_OR_BELOW} requests a pad.` },
+  topUpBelow: {
+    ...LEVEL,
+    example: 60,
+    text: `${AT_OR_BELOW} may top up on a pad that no other robot needs. 0 disables top-ups.`,
+  },
+  chargeTo: {
+    ...LEVEL,
+    example: 90,
+    text: 'The battery level, in percent, at which a robot stops charging and leaves the pad.',
+  },
+  criticalBelow: {
+    ...LEVEL,
+    scope: 'robot',
+    example: 10,
+    text: `${AT_OR_BELOW} parks until its turn and raises an alarm.`,
+  },
+  approachMs: {
+    min: 1,
+    max: 24 * 3_600_000,
+    scope: 'swarm',
+    example: 120_000,
+    text: 'The time limit for a robot to reach its pad, in milliseconds. The default is derived from its travel time.',
+  },
+  settleMs: {
+    min: 0,
+    max: 600_000,
+    scope: 'swarm',
+    example: SETTLE_MS,
+    text: `How long a sudden change in a sensor reading must last before it is accepted, in milliseconds. Defaults to ${SETTLE_MS}.`,
+  },
+} as const;
+
+type Table = typeof CHARGING_NUMBERS;
+export type Scope = Table[keyof Table]['scope'];
+export type NameIn<S> = {
+  [K in keyof Table]: Table[K]['scope'] extends S ? K : never;
+}[keyof Table];
+export type NumbersIn<S> = { readonly [K in NameIn<S>]?: number | undefined };
+
+/** The levels that a schedule window replaces. */
+export type LevelOverrides = NumbersIn<'window'>;
+
+/** One robot's charging settings. criticalBelow < requestBelow < chargeTo. */
+export interface ChargingSettings extends NumbersIn<Scope> {
   readonly requestBelow: number;
-  /** At this level a robot leaves the pad. */
   readonly chargeTo: number;
-  /** At or below this level a robot may use a pad that no other robot needs. Off by default. */
-  readonly topUpBelow?: number | undefined;
+  readonly criticalBelow: number;
   /** The pads that the robot fits. Defaults to all. */
   readonly pads?: readonly PadIndex[] | undefined;
   /** The queueing policy. Defaults to `level`. */
   readonly policy?: PolicyName | undefined;
-  /** At or below this level a robot parks where it is and raises an alarm. */
-  readonly criticalBelow: number;
-  /** The approach timeout. By default it is derived from the reported or learned travel time. */
-  readonly approachMs?: number | undefined;
-  /** How long an unexpected reading must persist to be accepted. Defaults to `SETTLE_MS`. */
-  readonly settleMs?: number | undefined;
-}
-
-/** The levels that a schedule window replaces. */
-export interface LevelOverrides {
-  readonly requestBelow?: number | undefined;
-  readonly topUpBelow?: number | undefined;
-  readonly chargeTo?: number | undefined;
 }
 
 /**
@@ -39,9 +77,6 @@ export const RECOMMENDED_CHARGING = {
   chargeTo: 90,
   criticalBelow: 10,
 } as const satisfies ChargingSettings;
-
-/** Longer than contact bounce, and than the voltage sag when motors start. */
-export const SETTLE_MS = 3000;
 
 /** The level after half a normal charge: not full, but enough to work for a while. */
 export function midpointOf({ requestBelow, chargeTo }: ChargingSettings): number {

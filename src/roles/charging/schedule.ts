@@ -42,13 +42,9 @@ export function overridesAt(
       ({ start, minutes }) => modulo(minuteOfWeek - start, MINUTES_PER_WEEK) < minutes,
     );
     if (!isActive) continue;
-    const { requestBelow, topUpBelow, chargeTo } = window;
-    overrides = {
-      ...(overrides as LevelOverrides | null),
-      ...(requestBelow !== undefined && { requestBelow }),
-      ...(topUpBelow !== undefined && { topUpBelow }),
-      ...(chargeTo !== undefined && { chargeTo }),
-    };
+    const { from: _from, to: _to, days: _days, ...levels } = window;
+    const given = Object.entries(levels).filter(([, level]) => level !== undefined);
+    overrides = { ...(overrides as LevelOverrides | null), ...Object.fromEntries(given) };
   }
   return overrides;
 }
