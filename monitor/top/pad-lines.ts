@@ -1,7 +1,6 @@
 /** Formats one line per pad, with its occupant and its queue. */
 
 import { formatDuration, phaseLabel } from '../view/format.ts';
-import { memberAlarmTexts } from '../view/member-alarms.ts';
 import type { PadView } from '../view/view.ts';
 import { lineOf, type Paint, type Part } from './fit.ts';
 
@@ -10,7 +9,7 @@ const STATUS_CELLS = 18;
 export function padLine(pad: PadView, nowMs: number, width: number, paint: Paint): string {
   const { id, fault, online } = pad;
   const [tone, status] = statusOf(pad, nowMs);
-  const problem = online === false ? null : (fault ?? memberAlarmTexts(pad)[0] ?? null);
+  const problem = online === false ? null : (fault ?? pad.alarms?.[0]?.text ?? null);
   return lineOf(
     [
       ['plain', ` ${id.padEnd(6)} `],

@@ -1,7 +1,6 @@
 /** Formats the robot table: a header and one line per robot. */
 
 import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
-import { memberAlarmTexts } from '../view/member-alarms.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
 import { lineOf, type Paint, type Part, type Tone, truncate } from './fit.ts';
@@ -59,7 +58,7 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
   const { battery, wait, waiting } = robot;
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
-  const problem = robot.fault ?? memberAlarmTexts(robot)[0] ?? null;
+  const problem = robot.fault ?? robot.alarms?.[0]?.text ?? null;
   // The problem replaces the queue columns, since the robot is unlikely to get a turn.
   if (problem !== null && waiting === null) return [gauge, ['bad', problem]];
   const cells = [

@@ -78,8 +78,8 @@ export interface MemberView {
   readonly alarmCode?: string;
   /** The pad that a robot's alarm is about, if any. */
   readonly alarmPad?: string;
-  /** Every alarm of the member, the most severe first. Present only while there is one. */
-  readonly alarms?: readonly ReportedAlarm[];
+  /** Its alarms, the most severe first, if it has any. `text` is a sentence that names the member. */
+  readonly alarms?: readonly (ReportedAlarm & { readonly text: string })[];
   /** The id of the gateway that forwards the member's telemetry. */
   readonly via: string | null;
   readonly health: HealthView;

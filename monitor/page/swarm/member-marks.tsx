@@ -1,7 +1,6 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
 import { phaseLabel } from '../../view/format.ts';
-import { memberAlarmTexts } from '../../view/member-alarms.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
@@ -39,8 +38,8 @@ export function MemberMarks({ member, store }: Props) {
       {!isAway && stale && <span class="mark warn">Stale data</span>}
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
-      {memberAlarmTexts(member).map((text) => (
-        <span key={text} class="mark warn reported">{`${prefix}${text}`}</span>
+      {member.alarms?.map(({ code, text }) => (
+        <span key={code} class="mark warn reported">{`${prefix}${text}`}</span>
       ))}
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}

@@ -3,14 +3,15 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { MemberAlarm } from '../member-alarms.ts';
 import type { FrameCounts, LinkReport, MemberKind, PadReport, Position } from '../telemetry.ts';
-import type { HealthView, OccupantView, WaitingView, WaitView } from '../view.ts';
+import type { HealthView, OccupantView, ReportedAlarm, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];
 
-export interface ListedAlarm extends MemberAlarm {
+export interface ListedAlarm extends ReportedAlarm {
+  readonly text: string;
+  readonly fix: string;
   /** Null if another condition reports this alarm. */
   readonly id: string | null;
   readonly from: 'fault' | 'state' | 'event';

@@ -1,6 +1,5 @@
 /** Keeps the list of a member's alarms, and gives each an ID that lasts until it clears. */
-import type { AlarmCode } from '../../../src/protocol/index.ts';
-import { readMemberAlarm } from '../member-alarms.ts';
+import { type AlarmCode, alarmFix, alarmRecord, alarmText } from '../../../src/protocol/index.ts';
 import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { ReportedAlarm } from '../view.ts';
@@ -66,8 +65,15 @@ function list(
   member.alarms = alarms.map((alarm) => {
     const isOwn = alarm.from === 'fault' || !SHOWN_ELSEWHERE.includes(alarm.code);
     const id = alarm === owner ? plainId : isOwn ? `${plainId}:${alarm.code}` : null;
-    return { ...alarm, ...readMemberAlarm(member.id, alarm), id };
+    return { ...alarm, ...wordingOf(member.id, alarm), id };
   });
+}
+
+/** An alarm of a later release is shown with the member's own text. */
+function wordingOf(id: string, { code, reason, pad }: ReportedAlarm) {
+  const own = reason.split(' ').includes(id) ? reason : `${id}: ${reason}`;
+  const text = alarmRecord(code).isSummary ? own : alarmText(code, id, pad);
+  return { text, fix: alarmFix(code, id, pad) };
 }
 
 /** Earlier releases repeat a fault's text as an alarm, without a code. */

@@ -19,7 +19,12 @@ function toMemberView(member: MemberFacts): MemberView {
   const faultCode = member.alarms.find(({ from }) => from === 'fault')?.code;
   const alarms = member.alarms
     .filter(({ from }) => from === 'state')
-    .map(({ code, reason, pad }) => ({ code, reason, ...(pad !== undefined && { pad }) }));
+    .map(({ code, reason, text, pad }) => ({
+      code,
+      reason,
+      text,
+      ...(pad !== undefined && { pad }),
+    }));
   const [first] = alarms;
   const hasNoData = online !== false && wasHeard(member) && isUnconfirmed(member);
   const unknown = member.isBehindGateway ? 'gateway' : hasNoData && 'no-data';

@@ -71,7 +71,9 @@ describe('the screen', () => {
         waits('r1', 'pad-starting', 172),
         waits('r2', 'pad-unreachable'),
         waits('r3', 'queue', null, { wait: wait('r3', 2, 100_000) }),
-        waits('r4', 'no-majority', null, { alarms: [{ code: 'other-alarm', reason: 'parked' }] }),
+        waits('r4', 'no-majority', null, {
+          alarms: [{ code: 'other-alarm', reason: 'parked', text: 'r4: parked' }],
+        }),
         waits('r5', 'constructor'),
       ],
       pads: [pad('p1', { waking: true })],

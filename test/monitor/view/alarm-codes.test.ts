@@ -127,7 +127,7 @@ describe('several alarms of one member', () => {
     const { view } = calm()
       .state('r1', { ...only(BIN), alarms })
       .at(21);
-    expect(view.robots.r1!.alarms).toEqual([BIN, { ...DRY, reason: view.alarms[1]!.text }]);
+    expect(view.robots.r1!.alarms).toMatchObject([BIN, { ...DRY, reason: view.alarms[1]!.text }]);
   });
 
   test("a critical battery clears a failed turn only if the robot's list says so", () => {

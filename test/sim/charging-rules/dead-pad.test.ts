@@ -1,5 +1,6 @@
 /** A pad that silently stops charging must not be mistaken for a full battery. */
 import { describe, expect, it } from 'vitest';
+import { alarmText } from '../../../src/protocol/index.ts';
 import { openSite } from './site.ts';
 
 const IDLE = { activity: 'idle' } as const;
@@ -41,7 +42,7 @@ describe('a pad that stops charging', () => {
     kill(0);
     a.setLevel(70).report(IDLE);
     run(20);
-    expect(alarms).toContain('r1: no charge flows on p1; check the contacts, fuse and charger');
+    expect(alarms).toContain(`r1: ${alarmText('no-charge', 'r1', 'p1')}`);
   });
 
   it('is left by a robot that loses 10 points on standby', () => {
