@@ -24,7 +24,7 @@ setInterval(() => {
   else if (goal === 'approach' && drive === 'misses') [place, goal] = ['away', null];
   else if (goal === 'approach' && drive !== 'lost') place = 'docked';
   if (level) battery = level;
-  if (charges && place === 'docked') battery = Math.min(battery + 1, 100);
+  if (charges && place === 'docked' && ticks % 2) battery = Math.min(battery + 1, 100);
   const usual = { place, battery, charging: null, fault: null, alarm: 'dust bin is full' };
   console.log(JSON.stringify({ ...usual, ...report, ...(++ticks % 2 && flicker) }));
 }, 100);
@@ -66,7 +66,7 @@ const OPTIONS = {
   robots: 1,
   telemetry: true,
   timing: PATIENT.replace(' }', ', dockedLeaseMs: 8000 }'),
-  charging: '{ approachMs: 5000 }',
+  charging: '{ approachMs: 5000, settleMs: 1000 }',
   waitTimeoutMs: 180_000,
   timeoutMs: 585_000,
 };
