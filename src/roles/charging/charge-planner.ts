@@ -45,10 +45,10 @@ import type { ChargingSettings } from './levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
 import { expectedWaitMs, type Forecast, visitMs } from './request-timing.ts';
 import {
-  alarmWithGain,
   beginVisit,
   excludeInterval,
   gainOf,
+  hasGainedDuringAlarm,
   PROOF_PERCENT,
   updateVisit,
   type Visit,
@@ -86,8 +86,8 @@ export class ChargePlanner {
   readonly overheardTurns = new OverheardTurns();
   private backOff: BackOff = NO_BACK_OFF;
   private visit: Visit | null = null;
-  /** The body's current alarm, if the battery has gained during it. It explains no pause. */
-  private harmlessAlarm: string | null = null;
+  /** The body's alarm is `harmless` after a gain, and may mean a `pause` if it began on a pad. */
+  private alarm: { text: string | null; is: 'harmless' | 'pause' | 'unclear' } | null = null;
   private tripStartMs: number | null = null;
   private cameFromWork = false;
   private turnSinceMs: number | null = null;
@@ -106,21 +106,22 @@ export class ChargePlanner {
     const tookMs = nowMs - (this.observedAtMs ?? nowMs);
     this.idleness = addIdleSample(this.idleness, tookMs, activity === 'resting');
     this.observedAtMs = nowMs;
-    if (report.alarm !== this.harmlessAlarm) this.harmlessAlarm = null;
+    const text = report.alarm;
+    if (text !== this.alarm?.text) this.alarm = { text, is: this.visit ? 'pause' : 'unclear' };
     if (!this.visit) return;
     this.visit = updateVisit(this.visit, nowMs, this.withoutHarmlessAlarm(report));
-    this.harmlessAlarm = alarmWithGain(this.visit) ?? this.harmlessAlarm;
+    if (hasGainedDuringAlarm(this.visit)) this.alarm = { text, is: 'harmless' };
   }
 
   private withoutHarmlessAlarm(report: BodyReport): BodyReport {
-    return report.alarm === this.harmlessAlarm ? { ...report, alarm: null } : report;
+    return this.alarm?.is === 'harmless' ? { ...report, alarm: null } : report;
   }
 
   /** Charging has stalled, and only an alarm, which may be about anything, counts as a pause. */
   isPauseInDoubt(nowMs: number): boolean {
-    const { visit, consumption } = this;
-    if (!visit?.isPaused || visit.pausedAtPercent !== null) return false;
-    return nowMs >= stallsAtMs(visit, gainPerMs(consumption));
+    const { visit, consumption, alarm } = this;
+    const isUnclear = visit?.isPaused && visit.pausedAtPercent === null && alarm?.is === 'unclear';
+    return isUnclear === true && nowMs >= stallsAtMs(visit, gainPerMs(consumption));
   }
 
   /** The turn was granted. No trip is measured if the robot is already docked (`isDocked`). */

@@ -86,9 +86,8 @@ export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Vis
   };
 }
 
-/** The body's alarm, if the battery has gained since it was raised. */
-export function alarmWithGain({ alarm, maxPercent }: Visit): string | null {
-  return alarm && (maxPercent ?? 0) - alarm.percent >= PROOF_PERCENT ? alarm.text : null;
+export function hasGainedDuringAlarm({ alarm, maxPercent }: Visit): boolean {
+  return alarm !== null && (maxPercent ?? 0) - alarm.percent >= PROOF_PERCENT;
 }
 
 /** The charge gained during the visit, in percent. */

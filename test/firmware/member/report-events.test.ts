@@ -95,5 +95,7 @@ test('a failed assertion is logged once, however often it repeats', () => {
   const fail = assertionLogger(createLog({ pretty: false, write: (line) => lines.push(line) }));
   for (const assumption of ['a timer has a time', 'a timer has a time', 'b']) fail(assumption);
   expect(lines).toHaveLength(2);
-  expect(JSON.parse(lines[0]!).msg).toMatchInlineSnapshot(`"internal error: Roost assumed that a timer has a time. The member continues; please report this as a bug [assertion-failed]"`);
+  expect(JSON.parse(lines[0]!).msg).toMatchInlineSnapshot(
+    `"internal error: Roost assumed that a timer has a time. The member continues; please report this as a bug [assertion-failed]"`,
+  );
 });

@@ -123,3 +123,8 @@ test.each([
   robot.offerToken(fence(5, 50)).renew().body({ place: 'docked', charging: false }).take();
   expect(codesOf(robot.stay(70_000)).filter((each) => each.includes('charge'))).toEqual([code]);
 });
+
+test('an alarm that begins on the pad explains a pause', () => {
+  const robot = RobotActor.charging().body({ alarm: 'too hot', charging: false }).stay(120_000);
+  expect(codesOf(robot).filter((code) => code.includes('charge'))).toEqual([]);
+});
