@@ -102,7 +102,8 @@ export const GROUPS: readonly Group[] = [
     tier: 'system',
     order: 5,
     inBackground: true,
-    options: { include: CAMPAIGNS, testTimeout: 1_800_000, isolate: false, maxWorkers: 2 },
+    // A background test gets almost no processor time until the other groups have finished.
+    options: { include: CAMPAIGNS, testTimeout: 5_400_000, isolate: false, maxWorkers: 2 },
   },
   {
     name: 'nightly',
