@@ -152,7 +152,10 @@ export class Robot implements Role {
       default:
         if (input.type === 'message') this.queues.heard(input, nowMs);
         this.stepMember(input);
-        if (input.type === 'start') this.begin();
+        if (input.type === 'start') {
+          this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
+          machine.onStart();
+        }
         if (input.type === 'message') this.waitStatus.observe(input.from, input.message, nowMs);
     }
     if (nowMs >= this.recheckAtMs) this.noteBody(this.sensors.raw);
@@ -219,11 +222,6 @@ export class Robot implements Role {
       default:
         this.outputs.push(output);
     }
-  }
-
-  private begin(): void {
-    this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
-    this.machine.onStart();
   }
 
   private noteBody(raw: BodyReport): void {

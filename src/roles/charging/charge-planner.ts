@@ -102,6 +102,7 @@ export class ChargePlanner {
 
   /** Learns from a body report. `activity` is what the battery was being used for. */
   observe(report: BodyReport, activity: Activity, nowMs: number): void {
+    const { samples } = this.consumption.charging;
     this.consumption = learnConsumption(this.consumption, nowMs, report.batteryPercent, activity);
     const tookMs = nowMs - (this.observedAtMs ?? nowMs);
     this.idleness = addIdleSample(this.idleness, tookMs, activity === 'resting');
@@ -110,7 +111,9 @@ export class ChargePlanner {
     if (text !== this.alarm?.text) this.alarm = { text, is: this.visit ? 'pause' : 'unclear' };
     if (!this.visit) return;
     this.visit = updateVisit(this.visit, nowMs, this.withoutHarmlessAlarm(report));
-    if (hasGainedDuringAlarm(this.visit)) this.alarm = { text, is: 'harmless' };
+    // A jump of the gauge adds no sample.
+    const isRising = this.consumption.charging.samples > samples;
+    if (isRising && hasGainedDuringAlarm(this.visit)) this.alarm = { text, is: 'harmless' };
   }
 
   private withoutHarmlessAlarm(report: BodyReport): BodyReport {

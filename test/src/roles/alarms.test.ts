@@ -115,10 +115,12 @@ test.each([
 });
 
 test.each([
-  ['has lasted through a charge is no reason for a pause', BIN.alarm, 'no-charge'],
-  ['has returned since the last charge may be the reason for a pause', null, 'charge-paused'],
-])('an alarm that %s', (_, between, code) => {
-  const robot = RobotActor.charging(BIN).body({ batteryPercent: 90 });
+  ['has lasted through a charge is no reason for a pause', 1, BIN.alarm, 'no-charge'],
+  ['has returned since the last charge may explain a pause', 1, null, 'charge-paused'],
+  ['has lasted through a jump of the gauge may explain a pause', 60, BIN.alarm, 'charge-paused'],
+])('an alarm that %s', (_, step, between, code) => {
+  const robot = RobotActor.charging(BIN);
+  for (let level = 30; level <= 90; level += step) robot.stay(500).body({ batteryPercent: level });
   robot.body({ place: 'away', alarm: between }).body({ ...BIN, batteryPercent: 30 });
   robot.offerToken(fence(5, 50)).renew().body({ place: 'docked', charging: false }).take();
   expect(codesOf(robot.stay(70_000)).filter((each) => each.includes('charge'))).toEqual([code]);
