@@ -60,8 +60,9 @@ async function flash(port: string, ...argv: string[]): Promise<Answer> {
 const ROOST_FIRMATA = { name: 'RoostFirmata', version: '1.1', firmata: '2.6' };
 const STANDARD_FIRMATA = { name: 'StandardFirmata.ino', version: '2.3', firmata: '2.3' };
 
+// One at a time: with less than a core, an emulated StandardFirmata boots too slowly for the probe.
 describe('a new board', () => {
-  test.concurrent(
+  test(
     'with an old boot loader gets StandardFirmata, then RoostFirmata over it',
     async () => {
       await using board = await boardWith('none', OLD_BOOT_LOADER);
@@ -88,7 +89,7 @@ describe('a new board', () => {
     TEST_MS,
   );
 
-  test.concurrent(
+  test(
     'is written so that avrdude reads it back, and firmware from avrdude is recognized',
     async () => {
       await using board = await boardWith('none');
