@@ -80,7 +80,10 @@ const bodyReport = z.object({
 });
 
 const chargingNumbers = Object.fromEntries(
-  Object.keys(CHARGING_NUMBERS).map((name) => [name, duration.optional()]),
+  Object.keys(CHARGING_NUMBERS).map((name) => [
+    name,
+    (name.endsWith('Ms') ? duration : percent).optional(),
+  ]),
 );
 const levelOverrides = z.object(chargingNumbers);
 
