@@ -51,7 +51,10 @@ export class FleetLedger implements Observer {
   onEvent(host: Host, event: TraceEvent): void {
     switch (event.event) {
       case 'body':
-        this.noteBattery(host, event.battery);
+        this.noteBattery(
+          host,
+          robotBodyOf(host)?.battery ? robotBodyOf(host)!.batteryPercent : event.battery,
+        );
         break;
       case 'request':
         if (!this.isPad(event.pad) || this.askedMs.has(host)) break;
@@ -75,8 +78,9 @@ export class FleetLedger implements Observer {
 
   onDown(host: Host): void {
     this.endTurn(host);
-    if (!(host.body instanceof RobotBody) || host.body.batteryPercent !== 0) return;
-    this.noteBattery(host, 0);
+    const body = robotBodyOf(host);
+    if (!body || !(body.isEmpty ?? body.batteryPercent === 0)) return;
+    this.noteBattery(host, body.batteryPercent);
     this.ranEmpty += 1;
     this.endWait(host);
   }

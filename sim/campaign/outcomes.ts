@@ -14,7 +14,14 @@ export interface OutcomeFigures {
 }
 
 export const NO_OUTCOMES: OutcomeFigures = {
-  outcomes: { dockings: 0, chargesCompleted: 0, chargesInterrupted: 0, ranEmpty: 0 },
+  outcomes: {
+    dockings: 0,
+    chargesCompleted: 0,
+    chargesInterrupted: 0,
+    ranEmpty: 0,
+    falseReady: 0,
+    falseAlarms: 0,
+  },
   interruptions: {},
   runsWithOutcomes: 0,
   runsWithoutCharge: 0,
@@ -52,6 +59,7 @@ const CAUSES: Readonly<Record<Interruption, string>> = {
   shutdown: 'the robot left to shut down',
   stopped: 'the robot was stopped on the pad',
   'robot-down': 'the robot crashed or lost power on the pad',
+  misjudged: 'the robot took its battery for full',
 };
 
 /** Descriptions of why charges were interrupted, the most frequent cause first. */

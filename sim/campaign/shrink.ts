@@ -10,6 +10,7 @@ import type { Crypto } from '../../src/wire/crypto.ts';
 import { CALM } from '../air/weather.ts';
 import { isFrameFault, type ScenarioEvent, type TimedEvent } from '../faults/faults.ts';
 import { Run, run } from '../run/run.ts';
+import { withRandomBatteries } from '../scenario/random-batteries.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Failure } from '../world/failure.ts';
 import { ddmin } from './ddmin.ts';
@@ -103,5 +104,5 @@ function settled(decisions: readonly ScenarioEvent[]): ScenarioEvent[] {
 }
 
 function scripted(scenario: Scenario, script: readonly ScenarioEvent[], forMs: number): Scenario {
-  return { ...scenario, forMs, faults: [], script };
+  return { ...withRandomBatteries(scenario), forMs, faults: [], script };
 }

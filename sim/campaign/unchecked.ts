@@ -45,7 +45,8 @@ export function uncheckedIn(
       why: 'clocks may drift more than the timing allows, so two robots could share a pad',
       runs: 1,
     });
-  const isCalm = scenario.faults.length === 0 && scenario.script.length === 0;
+  const isCalm =
+    scenario.faults.every((fault) => fault === 'batteries') && scenario.script.length === 0;
   const whys = zones.map((zone, number) => whyNotServed(zone, isCalm ? null : recoveries[number]!));
   const why = whys.find((each) => each !== null);
   if (why) found.push({ promise: 'L1', why, runs: 1 });

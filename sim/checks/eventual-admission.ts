@@ -6,6 +6,7 @@
 import { dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
+import { slowestChargeMs } from '../world/fleet.ts';
 import type { Host } from '../world/host.ts';
 import { MIN_SPEED_FACTOR } from '../world/pace.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -161,7 +162,8 @@ export function servedWithinMs({ options }: Swarm, handOverMs = 0): number {
   const { speed, timing, robots, maxOvertakes, bodies } = options;
   const bodyMs = bodies ? FROM_EMPTY * (bodies.chargeMs + bodies.driveMs) : VISIT_MS;
   const visitMs =
-    (bodyMs * longestChargeShare(options)) / (MIN_SPEED_FACTOR * speed) +
+    Math.max(bodyMs * longestChargeShare(options), slowestChargeMs(options, bodyMs)) /
+      (MIN_SPEED_FACTOR * speed) +
     timing.leaseMs +
     handOverMs;
   const visits = robots + maxOvertakes;

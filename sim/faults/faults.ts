@@ -20,6 +20,7 @@ import {
 import type { FaultNote } from '../world/observer.ts';
 import type { SwarmOptions } from '../world/swarm-options.ts';
 import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
+import { BATTERY_EVENTS, BATTERY_FAULTS } from './batteries.ts';
 import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
 import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
 import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
@@ -48,6 +49,7 @@ const ALL = {
   ...IMPERFECT_FAULTS,
   ...LINK_FAULTS,
   ...CHARGING_RULE_FAULTS,
+  ...BATTERY_FAULTS,
 };
 
 export type FaultName = keyof typeof ALL;
@@ -87,6 +89,7 @@ const EVENTS = {
   ...LASTING_EVENTS,
   ...LINK_EVENTS,
   ...CHARGING_RULE_EVENTS,
+  ...BATTERY_EVENTS,
 };
 
 /**

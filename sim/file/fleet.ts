@@ -9,6 +9,7 @@ import type { MemberCounts } from '../scenario/scenario.ts';
 import { type ValidationIssue, validateMention } from '../scenario/validation.ts';
 import type { FleetOptions, RobotOverrides } from '../world/fleet.ts';
 import type { Jobs } from '../world/jobs.ts';
+import { batteryIn, batterySchema, chargerSettings } from './battery.ts';
 import { schemaOf } from './event-schemas.ts';
 
 const text = (field: fields.AnyField) => schemaOf(field) as z.ZodType<string>;
@@ -78,6 +79,7 @@ const robotEntry = z
       }),
     leave,
     jobs,
+    battery: batterySchema,
   })
   .meta({ examples: [EXAMPLE_ROBOT] });
 
@@ -95,6 +97,8 @@ export const fleetSettings = {
     }),
   leave,
   jobs,
+  battery: batterySchema,
+  ...chargerSettings,
   fleet: z
     .array(robotEntry)
     .optional()
@@ -104,21 +108,25 @@ export const fleetSettings = {
 type FleetFile = z.output<z.ZodObject<typeof fleetSettings>>;
 type RobotEntry = z.output<typeof robotEntry>;
 
-export function fleetIn({ starts, leave, jobs, fleet }: FleetFile): FleetOptions {
+export function fleetIn(file: FleetFile): FleetOptions {
+  const { starts, leave, jobs, battery, padRates, rescue, fleet } = file;
   const overrides = fleet?.map((entry) => [entry.robot, overridesIn(entry)]);
   return {
     ...(starts !== undefined && { startMinute: minuteIn(starts) }),
     ...(leave !== undefined && { leaveMs: parseTime(leave)! }),
     ...(jobs && { jobs: jobsIn(jobs) }),
+    ...(battery && { battery: batteryIn(battery) }),
+    ...(padRates && { padRates }),
+    ...(rescue !== undefined && { rescueMs: parseTime(rescue)! }),
     ...(overrides && { fleet: Object.fromEntries(overrides) }),
   };
 }
 
-function overridesIn({ charging, pads, leave, jobs }: RobotEntry): RobotOverrides {
+function overridesIn({ charging, pads, leave, jobs, battery }: RobotEntry): RobotOverrides {
   return {
     ...(charging && { charging }),
     ...(pads && { pads: pads.map((id) => Number(id.slice(1)) - 1) }),
-    ...fleetIn({ leave, jobs }),
+    ...fleetIn({ leave, jobs, battery }),
   };
 }
 

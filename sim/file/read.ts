@@ -102,7 +102,7 @@ function applyOption(file: Record<string, unknown>, { path, value }: OptionSetti
 }
 
 function complete(file: ScenarioFile, script: readonly ScenarioEvent[]): Scenario {
-  const { starts, leave, jobs, fleet, ...others } = file;
+  const { starts, leave, jobs, battery, padRates, rescue, fleet, ...others } = file;
   const { timing, charging, queue, faults, bodies, stalls, for: forText, ...plain } = others;
   // The simulated wall clock shows local time, whatever the time zone.
   const { schedule, timeZone: _, ...levels } = chargingOf(charging);
@@ -120,7 +120,7 @@ function complete(file: ScenarioFile, script: readonly ScenarioEvent[]): Scenari
     ...(bodies === undefined ? {} : { bodies: bodiesOf(bodies) }),
     charging: levels,
     ...(schedule && { schedule }),
-    ...fleetIn({ starts, leave, jobs, fleet }),
+    ...fleetIn({ starts, leave, jobs, battery, padRates, rescue, fleet }),
     ...(queue?.maxOvertakes === undefined ? {} : { maxOvertakes: queue.maxOvertakes }),
     faults: faultsOf(names),
     script,

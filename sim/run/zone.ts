@@ -20,6 +20,7 @@ import { FRAME_FAULTS, type FrameFaultEvent } from '../faults/frames.ts';
 import { FaultInjector } from '../faults/injector.ts';
 import { DecisionLedger } from '../faults/ledger.ts';
 import { Storms } from '../faults/storm.ts';
+import { withRandomBatteries } from '../scenario/random-batteries.ts';
 import {
   idsByRosterIndex,
   type RadioName,
@@ -52,11 +53,12 @@ const SWITCHING_ON_BEATS = 30;
 
 export function makeZone(
   schedule: Schedule,
-  scenario: Scenario,
+  given: Scenario,
   number: number,
   options: RunOptions,
 ): Zone {
-  const seed = number === 0 ? scenario.seed : finalizeHash(mixHash(scenario.seed, number));
+  const seed = number === 0 ? given.seed : finalizeHash(mixHash(given.seed, number));
+  const scenario = withRandomBatteries(given, seed);
   const log = options.onDecision ?? null;
   const frameFaults = scenario.script.filter(isFrameFault);
   const ledger = new DecisionLedger({
@@ -88,6 +90,9 @@ export function makeZone(
     startMinute: scenario.startMinute,
     leaveMs: scenario.leaveMs,
     jobs: scenario.jobs,
+    battery: scenario.battery,
+    padRates: scenario.padRates,
+    rescueMs: scenario.rescueMs,
     fleet: scenario.fleet,
     maxOvertakes: scenario.maxOvertakes,
     diskMs: DISK_MS,

@@ -74,9 +74,10 @@ function settings(scenario: Scenario): string[] {
   ];
 }
 
-function fleetLines({ startMinute, fleet, ...common }: Scenario): string[] {
+function fleetLines({ startMinute, fleet, padRates, rescueMs, ...common }: Scenario): string[] {
   const starts = startMinute === undefined ? undefined : timeOfWeekText(startMinute);
-  const shared = Object.entries({ starts, ...bodySettings(common) });
+  const rescue = optionalDuration(rescueMs);
+  const shared = Object.entries({ starts, ...bodySettings(common), padRates, rescue });
   const robots = Object.entries(fleet ?? {}).map(([robot, own]) => {
     const pads = own.pads?.map((pad) => `p${pad + 1}`);
     return flowText({ robot, charging: own.charging, pads, ...bodySettings(own) });
@@ -87,9 +88,23 @@ function fleetLines({ startMinute, fleet, ...common }: Scenario): string[] {
   ];
 }
 
-function bodySettings({ leaveMs, jobs }: Pick<RobotOverrides, 'leaveMs' | 'jobs'>): object {
+function optionalDuration(ms: number | undefined): string | undefined {
+  return ms === undefined ? undefined : formatExactDuration(ms);
+}
+
+function bodySettings({
+  leaveMs,
+  jobs,
+  battery,
+}: Omit<RobotOverrides, 'charging' | 'pads'>): object {
+  const { workMs, chargeMs, ...kind } = battery ?? {};
   return {
-    leave: leaveMs === undefined ? undefined : formatExactDuration(leaveMs),
+    leave: optionalDuration(leaveMs),
+    battery: battery && {
+      ...kind,
+      work: optionalDuration(workMs),
+      charge: optionalDuration(chargeMs),
+    },
     jobs: jobs && {
       work: formatExactDuration(jobs.jobMs),
       idle: formatExactDuration(jobs.idleMs),

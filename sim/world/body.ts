@@ -4,6 +4,7 @@
  */
 import type { BodyCommand, BodyReport, DockState } from '../../src/roles/index.ts';
 import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/index.ts';
+import { type SimulatedBattery, type Supply, WEAK_SHARE } from './battery.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { JobProgram } from './jobs.ts';
 import type { Schedule } from './schedule.ts';
@@ -21,6 +22,8 @@ export interface BodyOwner {
   onPlace(place: DockState, pad: number): void;
   /** Whether the contacts of a pad give charge. */
   givesCharge(pad: number): boolean;
+  /** The condition of a pad's charger. Default: it delivers the usual current. */
+  supplyOf?(pad: number): Supply;
   /** Whether another body is on the contacts of a pad. */
   isTaken(pad: number): boolean;
 }
@@ -30,6 +33,8 @@ export interface SimulatedBody {
   readonly undockMs: number;
   /** The pad whose contacts the body touches, or null. */
   readonly onPad: number | null;
+  /** The robot has switched itself off. Default: when it reports 0 %. */
+  readonly isEmpty?: boolean | undefined;
   report(): BodyReport;
   command(command: BodyCommand): void;
   /** Stops all motion, because the process has exited. */
@@ -51,6 +56,8 @@ interface RobotBodyOptions extends VirtualBodyOptions {
   readonly imperfect?: boolean;
   /** Default: the body works whenever it may. */
   readonly jobs?: JobProgram | undefined;
+  /** Default: a constant charge rate and an exact gauge. */
+  readonly battery?: SimulatedBattery | undefined;
 }
 
 /** Added to each wake-up time so that rounding never wakes the body early. */
@@ -68,6 +75,9 @@ export class RobotBody implements SimulatedBody {
   /** The pad that the body is heading for or visited last. */
   pad = 0;
   readonly jobs: JobProgram | null;
+  readonly battery: SimulatedBattery | null;
+  /** Since it last docked, a defect or the pad has kept the body from charging. */
+  wasDeniedCharge = false;
   private readonly owner: BodyOwner;
   private readonly options: RobotBodyOptions;
   private readonly listener: BodyListener | null;
@@ -82,20 +92,25 @@ export class RobotBody implements SimulatedBody {
   /** The current command, which a defect may be holding back. */
   private goal = WORK;
   private isHeld = false;
+  private hadPower = false;
   /** The process has exited, and no new process has sent a command yet. */
   private isHalted = false;
   private isSelfDocking = false;
   private namesPad = false;
   private hasPower = true;
+  private current = 1;
 
   constructor(owner: BodyOwner, options: RobotBodyOptions, listener: BodyListener | null = null) {
     this.owner = owner;
     this.options = options;
     this.listener = listener;
-    this.model = new VirtualBody(options, owner.nowMs);
+    const batteryPercent = Math.min(options.batteryPercent, options.battery?.kind.fullAt ?? 100);
+    this.model = new VirtualBody({ ...options, batteryPercent }, owner.nowMs);
     this.truth = this.model.report(owner.nowMs);
     this.jobs = options.jobs ?? null;
+    this.battery = options.battery ?? null;
     this.updateJobs();
+    this.updateBattery();
     this.reported = this.toReport(this.truth);
     this.scheduleUpdate();
   }
@@ -104,21 +119,57 @@ export class RobotBody implements SimulatedBody {
     return this.model.undockMs;
   }
 
+  get fullAt(): number {
+    return this.battery?.kind.fullAt ?? 100;
+  }
+
+  get isEmpty(): boolean | undefined {
+    const { battery } = this;
+    if (!battery) return undefined;
+    return this.truth.batteryPercent! <= (battery.kind.emptyAt ?? 0) && battery.current <= 0;
+  }
+
   report(): BodyReport {
+    this.updateBattery();
     return this.toReport(this.model.report(this.owner.nowMs));
   }
 
   /** Applies the sensor defects, and adds what the program reports. */
   private toReport(truth: BodyReport): BodyReport {
     const isDocked = truth.place === 'docked';
-    const sensed = distort(truth, this.defects, isDocked && this.takesCharge);
+    const shown = this.battery ? { ...truth, batteryPercent: this.battery.reading } : truth;
+    const sensed = distort(shown, this.defects, isDocked && this.takesCharge);
     const report = this.jobs?.extend(sensed) ?? sensed;
     const namesPad = this.namesPad && isDocked && report.place === 'docked';
     return namesPad ? { ...report, pad: this.pad } : report;
   }
 
   private get takesCharge(): boolean {
-    return this.hasPower && this.defects.pause === null;
+    return this.hasPower && this.defects.pause === null && this.supply !== 'dead';
+  }
+
+  private get supply(): Supply {
+    return this.owner.supplyOf?.(this.pad) ?? 1;
+  }
+
+  /** Applies the current that the pad delivers and the battery takes. */
+  private updateBattery(): void {
+    const { model, battery, supply } = this;
+    const { nowMs } = this.owner;
+    if (battery) {
+      const { place, batteryPercent } = model.report(nowMs);
+      const isDocked = place === 'docked';
+      const motors = {
+        isDriving: !isDocked && place !== 'away',
+        isWorking: model.isWorking(nowMs),
+      };
+      const powered = isDocked && this.takesCharge ? supply : null;
+      battery.update({ percent: batteryPercent!, supply: powered, ...motors }, nowMs);
+    }
+    const current = battery?.current ?? (typeof supply === 'number' ? supply : WEAK_SHARE);
+    // Advancing the model more often would change its rounding, and so the runs of existing seeds.
+    if (current !== this.current) model.setCurrent(current, nowMs);
+    this.current = current;
   }
 
   setDefects(change: Partial<Defects>): void {
@@ -130,8 +181,8 @@ export class RobotBody implements SimulatedBody {
     this.update();
   }
 
-  /** Switches the power of the contacts under the body. */
-  setPower(on: boolean): void {
+  /** Switches the power of the contacts under the body. By default, only its charger has changed. */
+  setPower(on = this.hasPower): void {
     this.hasPower = on;
     this.model.setPower(this.takesCharge, this.owner.nowMs);
     this.owner.schedule.after(0, () => this.update());
@@ -252,13 +303,14 @@ export class RobotBody implements SimulatedBody {
 
   /** A person carries the body off the pad and swaps its battery. A resting body keeps resting. */
   carryAway(batteryPercent: number): void {
-    this.replaceModel(batteryPercent);
+    this.replaceModel(Math.min(batteryPercent, this.fullAt));
     this.update();
   }
 
   private replaceModel(batteryPercent: number): void {
     this.workedBeforeMs = this.workedMs;
     this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
+    this.current = 1;
     if (this.defects.pause !== null) this.model.setPower(false, this.owner.nowMs);
     if (this.jobs) this.model.setIdle(this.jobs.activity === 'idle', this.owner.nowMs);
     if (this.goal.do === 'approach' || this.goal.do === 'leave') this.goal = WORK;
@@ -273,12 +325,14 @@ export class RobotBody implements SimulatedBody {
     const { place, batteryPercent } = model.report(nowMs);
     const isCalled = goal.do !== 'work' && goal.do !== 'leave';
     const acceptsJobs = place === 'docked' || !isCalled;
-    jobs.update({ nowMs, workedMs: this.workedMs, percent: batteryPercent!, acceptsJobs });
+    const ready = goal.do === 'work' ? goal.ready : undefined;
+    jobs.update({ nowMs, workedMs: this.workedMs, percent: batteryPercent!, acceptsJobs, ready });
     model.setIdle(jobs.activity === 'idle', nowMs);
   }
 
   private update(): void {
     this.updateJobs();
+    this.updateBattery();
     for (const report of this.model.reportsSince(this.truth, this.owner.nowMs))
       this.publish(report);
     this.scheduleUpdate();
@@ -297,9 +351,16 @@ export class RobotBody implements SimulatedBody {
     if (moved || this.options.corridors) this.updateContact();
     if (moved && this.options.corridors) this.owner.onPlace(truth.place, this.pad);
     if (moved && truth.place === 'away') this.isOutOfControl = this.isSelfDocking = false;
+    if (moved) this.updateBattery();
     this.truth = truth;
+    if (truth.place === 'docked') {
+      const isDenied = !this.takesCharge || this.supply === 'weak';
+      // The relay closes a moment after the body has docked.
+      this.wasDeniedCharge = isDenied || (this.wasDeniedCharge && !moved && this.hadPower);
+      this.hadPower = this.hasPower || (this.hadPower && !moved);
+    }
     const report = this.toReport(truth);
-    if (isSame(report, this.reported)) return;
+    if (isSame(report, this.reported) && !this.isEmpty) return;
     this.reported = report;
     this.listener?.onReport(report);
     this.owner.onBody(report);
@@ -327,7 +388,12 @@ export class RobotBody implements SimulatedBody {
     const { model, jobs } = this;
     const { nowMs } = this.owner;
     const jobMs = jobs?.nextChangeMs(nowMs, this.workedMs, model.isWorking(nowMs));
-    const changeMs = Math.min(model.nextChangeMs(nowMs), jobMs ?? Number.POSITIVE_INFINITY);
+    const never = Number.POSITIVE_INFINITY;
+    const changeMs = Math.min(
+      model.nextChangeMs(nowMs),
+      jobMs ?? never,
+      this.battery?.dueMs ?? never,
+    );
     if (!Number.isFinite(changeMs)) return;
     this.generation += 1;
     const generation = this.generation;
@@ -352,7 +418,8 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
     charging === other.charging &&
     fault === other.fault &&
     alarm === other.alarm &&
-    activity === other.activity
+    activity === other.activity &&
+    one.needPercent === other.needPercent
   );
 }
 

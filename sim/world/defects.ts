@@ -60,7 +60,7 @@ export function distort(truth: BodyReport, defects: Defects, flows: boolean): Bo
   if (defects === NO_DEFECTS) return truth;
   const { pause, gaugeLost, dockInverted, chargingInverted, driveFault } = defects;
   const { place, charging } = truth;
-  const batteryPercent = gaugeReading(truth.batteryPercent!, defects, flows);
+  const batteryPercent = gaugeReading(truth.batteryPercent, defects, flows);
   const pauseAlarm = pause === 'alarm' ? 'the battery is too hot to charge' : null;
   const isLost = gaugeLost && batteryPercent === null;
   return {
@@ -76,9 +76,13 @@ export function distort(truth: BodyReport, defects: Defects, flows: boolean): Bo
 }
 
 /** Only an empty battery reads 0, because that reading switches the simulated computer off. */
-function gaugeReading(percent: number, defects: SensorDefects, flows: boolean): number | null {
+function gaugeReading(
+  percent: number | null,
+  defects: SensorDefects,
+  flows: boolean,
+): number | null {
   if (percent === 0) return 0;
-  if (defects.gaugeLost || defects.gaugeBlank) return null;
+  if (percent === null || defects.gaugeLost || defects.gaugeBlank) return null;
   const offset = defects.gaugeOffset + (flows ? defects.chargerOffset : 0);
   return Math.min(100, Math.max(1, defects.gaugeFrozenAt ?? percent + offset));
 }

@@ -2,9 +2,10 @@
 import type { PadIndex } from '../../src/protocol/index.ts';
 import type {
   ChargingSettings,
-  LevelOverrides,
+  NumbersIn,
   ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
+import type { Battery } from './battery-kinds.ts';
 import type { Jobs } from './jobs.ts';
 
 /** The optional settings that a scenario and a swarm share. */
@@ -17,22 +18,28 @@ export interface FleetOptions {
   readonly leaveMs?: number | undefined;
   /** Default: robots work whenever they may, and report no activity. */
   readonly jobs?: Jobs | undefined;
+  /** Default: a constant charge rate and an exact gauge. */
+  readonly battery?: Battery | undefined;
+  /** By pad: its current, as a fraction of the usual one. Default: 1. */
+  readonly padRates?: readonly number[] | undefined;
+  /** Body time until a person finds a robot with an empty battery. Default: `RESCUE_MS`. */
+  readonly rescueMs?: number | undefined;
   /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */
   readonly fleet?: Readonly<Record<string, RobotOverrides>> | undefined;
 }
 
 export interface RobotOverrides {
   /** These levels do not change the body, whose pace always refers to the swarm's levels. */
-  readonly charging?:
-    | (LevelOverrides & { readonly criticalBelow?: number | undefined })
-    | undefined;
+  readonly charging?: NumbersIn<'window' | 'robot'> | undefined;
   /** The pads that the robot fits. */
   readonly pads?: readonly PadIndex[] | undefined;
   readonly leaveMs?: number | undefined;
   readonly jobs?: Jobs | undefined;
+  readonly battery?: Battery | undefined;
 }
 
 export interface RobotProfile {
+  readonly battery: Battery | undefined;
   readonly charging: ChargingSettings;
   readonly leaveMs: number | undefined;
   readonly jobs: Jobs | undefined;
@@ -45,7 +52,10 @@ export function profileOf(
 ): RobotProfile {
   const own = options.fleet?.[`r${position + 1}`] ?? {};
   const levels = Object.entries(own.charging ?? {}).filter(([, level]) => level !== undefined);
+  const emptyAt = own.charging?.emptyAt ?? options.charging.emptyAt;
+  const isSimple = !emptyAt && !options.battery && !own.battery;
   return {
+    battery: isSimple ? undefined : { emptyAt, ...options.battery, ...own.battery },
     charging: {
       ...options.charging,
       ...Object.fromEntries(levels),
@@ -54,4 +64,19 @@ export function profileOf(
     leaveMs: own.leaveMs ?? options.leaveMs,
     jobs: own.jobs ?? options.jobs,
   };
+}
+
+/** A taper, a disturbed charger and a gauge that hides the end prolong a charge by this factor. */
+const REALISTIC_FACTOR = 4;
+
+/** The longest charge of a realistic battery or on a slow pad; 0 if there is neither. */
+export function slowestChargeMs(
+  { battery, fleet, padRates }: FleetOptions,
+  usualMs: number,
+): number {
+  const batteries = [battery, ...Object.values(fleet ?? {}).map((own) => own.battery)];
+  const times = batteries.flatMap((one) =>
+    one ? REALISTIC_FACTOR * (one.chargeMs ?? usualMs) : [],
+  );
+  return Math.max(padRates ? usualMs : 0, ...times) / Math.min(1, ...(padRates ?? []));
 }

@@ -30,6 +30,7 @@ import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
+import type { Supply } from './battery.ts';
 import type { BodyOwner, SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import { DriftingClock } from './clock.ts';
@@ -83,6 +84,7 @@ export interface HostEnvironment {
   onClock(host: Host): void;
   onPlace(host: Host, dockState: DockState, pad: number): void;
   givesCharge(pad: number): boolean;
+  supplyOf(pad: number): Supply;
   /** Whether the body of a host other than `host` is on the contacts of a pad. */
   isTaken(pad: number, host: Host): boolean;
   transmit(host: Host, bytes: Uint8Array): void;
@@ -190,7 +192,7 @@ export class Host implements BodyOwner, SlotHost {
 
   /** Starts the process from the state on disk, unless it is running or has no power. */
   start(): void {
-    if (this.alive || this.dead || this.body?.report().batteryPercent === 0) return;
+    if (this.alive || this.dead || (this.body && this.isEmpty(this.body.report()))) return;
     this.incarnation += 1;
     this.alive = true;
     this.awakeSinceMs = this.nowMs;
@@ -322,8 +324,12 @@ export class Host implements BodyOwner, SlotHost {
     this.act(this.incarnation, () => this.driver?.drop(reason, bytes));
   }
 
+  private isEmpty({ batteryPercent }: BodyReport): boolean {
+    return this.body?.isEmpty ?? batteryPercent === 0;
+  }
+
   onBody(report: BodyReport): void {
-    if (report.batteryPercent === 0) this.environment.onEmpty(this);
+    if (this.isEmpty(report)) this.environment.onEmpty(this);
     this.act(this.incarnation, () => this.driver?.feed({ type: 'body', report }));
   }
 
@@ -337,6 +343,10 @@ export class Host implements BodyOwner, SlotHost {
 
   givesCharge(pad: number): boolean {
     return this.environment.givesCharge(pad);
+  }
+
+  supplyOf(pad: number): Supply {
+    return this.environment.supplyOf(pad);
   }
 
   isTaken(pad: number): boolean {

@@ -33,6 +33,8 @@ interface BodyState {
   readonly percent: number;
   /** The robot is at work or docked: it is not waiting, parked or approaching a pad. */
   readonly acceptsJobs: boolean;
+  /** The need that the current command confirms. */
+  readonly ready?: number | undefined;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -51,8 +53,14 @@ export class JobProgram {
   private job: { readonly fromMs: number; readonly toMs: number; isCounted: boolean } | null = null;
   private dueAtMs: number;
   private isInShift: boolean;
+  /** A job is due, and waits for `ready`. */
+  private isWaiting = false;
+  private readonly awaitsReady: boolean;
 
-  constructor(jobs: Jobs, clock: WallClock, random: Chance, nowMs: number) {
+  /** With `awaitsReady`, the program cannot see the true level, and states a need for each job. */
+  constructor(jobs: Jobs, clock: WallClock, random: Chance, nowMs: number, awaitsReady = false) {
+    this.awaitsReady =
+      awaitsReady && jobs.reports && jobs.needPercent !== undefined && jobs.idleMs > 0;
     this.jobs = jobs;
     this.clock = clock;
     this.random = random;
@@ -66,10 +74,18 @@ export class JobProgram {
     return this.job === null ? 'idle' : 'busy';
   }
 
+  /** Whether the program has reported a job that it can start at this level. */
+  couldWorkWith(percent: number): boolean {
+    const { reports, needPercent = 0 } = this.jobs;
+    return reports && (this.job !== null || (this.isWaiting && percent >= needPercent));
+  }
+
   /** Adds the program's fields to a body report. */
   extend(report: BodyReport): BodyReport {
     const { reports, needPercent } = this.jobs;
     if (!reports) return report;
+    if (this.awaitsReady)
+      return this.isWaiting ? { ...report, needPercent } : { ...report, activity: this.activity };
     return {
       ...report,
       activity: this.activity,
@@ -78,7 +94,7 @@ export class JobProgram {
   }
 
   /** Ends the current job if it is complete, and accepts the next one if it is due. */
-  update({ nowMs, workedMs, percent, acceptsJobs }: BodyState): void {
+  update({ nowMs, workedMs, percent, acceptsJobs, ready }: BodyState): void {
     const { jobMs, idleMs, needPercent = 0 } = this.jobs;
     const wasInShift = this.isInShift;
     this.isInShift = this.isShiftAt(nowMs);
@@ -89,7 +105,11 @@ export class JobProgram {
       this.dueAtMs = nowMs + this.vary(idleMs);
     }
     if (this.job !== null || !this.isInShift || nowMs < this.dueAtMs) return;
-    if (idleMs > 0 && (!acceptsJobs || percent < needPercent)) return;
+    const isCharged = this.awaitsReady
+      ? this.isWaiting && ready === needPercent
+      : percent >= needPercent;
+    this.isWaiting = this.awaitsReady && !isCharged;
+    if (idleMs > 0 && (!acceptsJobs || !isCharged)) return;
     this.job = { fromMs: workedMs, toMs: workedMs + this.vary(jobMs), isCounted: false };
   }
 

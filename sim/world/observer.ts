@@ -13,8 +13,11 @@ import type { Frame } from '../../src/wire/frame.ts';
 import type { DownReason } from './failure.ts';
 import type { Host } from './host.ts';
 
-/** Why a robot left a pad too early, or `robot-down` if its process exited there. */
-export type Interruption = Exclude<ExitReason, 'done'> | 'robot-down';
+/**
+ * Why a robot left a pad too early. `robot-down`: its process exited there. `misjudged`: it took
+ * its battery for full.
+ */
+export type Interruption = Exclude<ExitReason, 'done'> | 'robot-down' | 'misjudged';
 
 export interface Observer {
   /** A member has emitted a trace event. */

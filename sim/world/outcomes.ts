@@ -2,8 +2,9 @@
 
 import { isCorridor, type Roster } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { RobotBody } from './body.ts';
+import { robotBodyOf } from './body.ts';
 import type { DownReason } from './failure.ts';
+import type { FalseSignals } from './false-signals.ts';
 import type { Host } from './host.ts';
 import type { Interruption, Observer } from './observer.ts';
 
@@ -13,8 +14,12 @@ export interface Outcomes {
   /** The robot left when it was full, or as planned to make room for another. */
   readonly chargesCompleted: number;
   readonly chargesInterrupted: number;
-  /** How often a battery reached zero. */
+  /** How often a battery reached its cut-off. */
   readonly ranEmpty: number;
+  /** A program received `ready` although its battery lacked the charge and could take it. */
+  readonly falseReady: number;
+  /** Alarms about a battery, a gauge or a charger that had no such problem. */
+  readonly falseAlarms: number;
   /** The interrupted charges by cause. */
   readonly interruptions: Readonly<Partial<Record<Interruption, number>>>;
 }
@@ -28,6 +33,8 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
     chargesCompleted: sum((one) => one.chargesCompleted),
     chargesInterrupted: sum((one) => one.chargesInterrupted),
     ranEmpty: sum((one) => one.ranEmpty),
+    falseReady: sum((one) => one.falseReady),
+    falseAlarms: sum((one) => one.falseAlarms),
     interruptions: Object.fromEntries(
       [...causes].sort().map((cause) => [cause, sum((one) => one.interruptions[cause] ?? 0)]),
     ),
@@ -37,8 +44,13 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
 /** The parts of a swarm that `OutcomeCounter` uses. */
 interface CountedSwarm {
   readonly roster: Roster;
+  readonly robots: readonly Host[];
+  readonly signals: FalseSignals;
   onChargeEnd(host: Host, cause: Interruption | null): void;
 }
+
+/** A charge with a realistic battery is complete within this many points of its goal. */
+const COMPLETE_WITHIN = 10;
 
 export class OutcomeCounter implements Observer {
   private dockings = 0;
@@ -57,7 +69,8 @@ export class OutcomeCounter implements Observer {
     const { dockings, chargesCompleted, ranEmpty, interruptions } = this;
     const chargesInterrupted = Object.values(interruptions).reduce((sum, one) => sum + one, 0);
     const counts = { dockings, chargesCompleted, chargesInterrupted, ranEmpty };
-    return { ...counts, interruptions: { ...interruptions } };
+    const { falseReady, falseAlarms } = this.swarm.signals;
+    return { ...counts, falseReady, falseAlarms, interruptions: { ...interruptions } };
   }
 
   onDock(host: Host): void {
@@ -78,10 +91,23 @@ export class OutcomeCounter implements Observer {
   /** A full battery counts as a completed charge, whatever the exit reason. */
   private end(host: Host, given: Interruption | null): void {
     if (!this.charging.delete(host)) return;
-    const percent = host.body instanceof RobotBody ? host.body.batteryPercent : null;
-    const cause = (percent ?? 0) >= host.charging.chargeTo ? null : given;
+    const body = robotBodyOf(host);
+    const missing =
+      Math.min(host.charging.chargeTo, body?.fullAt ?? 100) - (body?.batteryPercent ?? 0);
+    const isMisjudged =
+      missing > COMPLETE_WITHIN && !!body?.battery && !this.hasReasonToLeave(host);
+    const cause = missing <= 0 ? null : (given ?? (isMisjudged ? 'misjudged' : null));
     if (cause === null) this.chargesCompleted += 1;
     else this.interruptions[cause] = (this.interruptions[cause] ?? 0) + 1;
     this.swarm.onChargeEnd(host, cause);
+  }
+
+  /** Another robot wants a pad, or the program has a job for which the battery is charged. */
+  private hasReasonToLeave(host: Host): boolean {
+    const { jobs, batteryPercent } = robotBodyOf(host)!;
+    const isQueued = (other: Host): boolean =>
+      other !== host &&
+      ['requesting', 'waiting', 'approaching'].includes(other.role?.describe().phase as string);
+    return !!jobs?.couldWorkWith(batteryPercent!) || this.swarm.robots.some(isQueued);
   }
 }

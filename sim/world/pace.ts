@@ -1,6 +1,7 @@
 /** The pace of the simulated bodies, and the timing values that depend on it. */
 import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
-import { type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/index.ts';
+import { USUAL_PACE, type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/index.ts';
+import type { Battery } from './battery-kinds.ts';
 import { Chance } from './chance.ts';
 import type { SwarmOptions } from './swarm-options.ts';
 
@@ -40,4 +41,14 @@ export function bodyModelOf(
   // Stagger the fleet: each robot starts at a random point between two charges.
   const batteryPercent = random.between(requestBelow, chargeTo);
   return { speed, batteryPercent, requestBelow, chargeTo, pace: { ...pace, workMs } };
+}
+
+/** Applies the pace and the current sensor of a realistic battery. */
+export function withBattery(model: VirtualBodyOptions, battery: Battery): VirtualBodyOptions {
+  const { pace = USUAL_PACE, requestBelow, chargeTo } = model;
+  const used = (chargeTo - requestBelow) / 100;
+  const { workMs = pace.workMs / used, chargeMs = pace.chargeMs / used } = battery;
+  const times = { workMs: used * workMs, chargeMs: used * chargeMs };
+  const restShare = battery.rest ?? pace.restShare;
+  return { ...model, measures: battery.sensor ?? false, pace: { ...pace, ...times, restShare } };
 }

@@ -22,9 +22,11 @@ import { isServiceFrame } from '../../src/wire/service-frames.ts';
 import type { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
+import { SimulatedBattery, type Supply } from './battery.ts';
 import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import type { DownReason, Failure } from './failure.ts';
+import { FalseSignals } from './false-signals.ts';
 import { profileOf, type RobotProfile } from './fleet.ts';
 import { FrameCache } from './frames.ts';
 import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
@@ -33,7 +35,7 @@ import { Membership } from './membership.ts';
 import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
-import { bodyModelOf, undockMsOf, withSettleTime } from './pace.ts';
+import { bodyModelOf, undockMsOf, withBattery, withSettleTime } from './pace.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
@@ -63,6 +65,7 @@ export class Swarm implements HostEnvironment {
   readonly members: Membership;
   readonly wallClock: WallClock;
   readonly scheduleFeed: ScheduleFeed;
+  readonly signals = new FalseSignals();
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
   /** Whether to notify observers of each accepted frame, which is expensive. */
@@ -86,6 +89,8 @@ export class Swarm implements HostEnvironment {
   private readonly profiles: ReadonlyMap<number, RobotProfile>;
   /** Why a pad is not safe to use, by pad. */
   private readonly padFaults: (string | null)[];
+  /** By pad. */
+  private readonly chargerDefects: ('dead' | 'weak' | null)[] = [];
 
   constructor(schedule: Schedule, crypto: Crypto, decisions: DecisionSource, given: SwarmOptions) {
     const timed = { ...given, timing: withDockedLease(given.timing, given.speed) };
@@ -128,7 +133,7 @@ export class Swarm implements HostEnvironment {
     this.members = new Membership(first, this.hosts, crypto);
     this.wallClock = new WallClock(options.startMinute ?? 0, speed);
     this.scheduleFeed = new ScheduleFeed(options.schedule ?? [], this.wallClock);
-    this.observers.push(this.members, this.outcomes, this.scheduleFeed);
+    this.observers.push(this.members, this.outcomes, this.signals, this.scheduleFeed);
     this.padFaults = this.roster.pads.map(() => null);
     this.relays = controllers.map(
       (host, pad) =>
@@ -263,13 +268,21 @@ export class Swarm implements HostEnvironment {
   makeBody(host: Host): SimulatedBody {
     const { options, wallClock } = this;
     if (options.makeBody) return options.makeBody(host);
-    const { leaveMs, jobs } = this.profiles.get(host.station)!;
+    const { leaveMs, jobs, battery } = this.profiles.get(host.station)!;
     const random = new Chance(options.seed, `jobs ${host.name}`);
+    const simple = bodyModelOf(options, host.name);
     const model = {
-      ...bodyModelOf(options, host.name),
+      ...(battery ? withBattery(simple, battery) : simple),
+      battery:
+        battery &&
+        new SimulatedBattery(
+          battery,
+          options.speed,
+          new Chance(options.seed, `gauge ${host.name}`),
+        ),
       ...(leaveMs !== undefined && { undockMs: host.config.undockMs }),
       imperfect: options.imperfectBodies ?? false,
-      jobs: jobs && new JobProgram(jobs, wallClock, random, host.nowMs),
+      jobs: jobs && new JobProgram(jobs, wallClock, random, host.nowMs, !!battery),
     };
     return new RobotBody(host, model, {
       onDrive: (command) => {
@@ -302,6 +315,16 @@ export class Swarm implements HostEnvironment {
     return this.relays[pad]?.closed ?? true;
   }
 
+  supplyOf(pad: number): Supply {
+    return this.chargerDefects[pad] ?? this.options.padRates?.[pad] ?? 1;
+  }
+
+  /** Null repairs the charger. */
+  setChargerDefect(pad: number, defect: 'dead' | 'weak' | null): void {
+    this.chargerDefects[pad] = defect;
+    this.onPower(pad);
+  }
+
   isTaken(pad: number, host: Host): boolean {
     return this.robots.some((robot) => robot !== host && robot.body?.onPad === pad);
   }
@@ -310,7 +333,7 @@ export class Swarm implements HostEnvironment {
     for (const observer of this.observerIndex.of('onPlace')) observer.onPlace(host, dockState, pad);
   }
 
-  private onPower(pad: number, closed: boolean): void {
+  private onPower(pad: number, closed?: boolean): void {
     for (const { body } of this.robots)
       if (body instanceof RobotBody && body.onPad === pad) body.setPower(closed);
   }
@@ -353,7 +376,7 @@ export class Swarm implements HostEnvironment {
   /** A battery is empty: the robot stays where it is until a person finds it. */
   onEmpty(host: Host): void {
     host.crash('battery empty', false);
-    this.rescue(host, RESCUE_MS / this.options.speed);
+    this.rescue(host, (this.options.rescueMs ?? RESCUE_MS) / this.options.speed);
   }
 
   /** A person carries the robot away, gives it a fresh battery and switches it on. */

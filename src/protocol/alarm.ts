@@ -113,6 +113,17 @@ const ROBOT = {
     fix: 'Unless the alarm of {id} explains this, check the contacts, fuse and charger of {pad}.',
     see: 'run/supervision.md#paused-charging',
   },
+  'charger-weak': {
+    ...WARNING,
+    text: 'The battery level of {id} fell on {pad}, although current flowed',
+    fix: 'The charger of {pad} delivers less than {id} uses. Fit a stronger one, or switch consumers off while {id} is docked.',
+  },
+  'battery-worn': {
+    ...DETAILED_WARNING,
+    text: 'The battery of {id} is full below the level that its job needs',
+    details: 'Two charges stopped at the same level. The program still receives `ready`.',
+    fix: 'Replace the battery of {id}, recalibrate its gauge, or lower the `need` that its program reports.',
+  },
   'gauge-not-rising': {
     ...WARNING,
     text: 'The battery level of {id} did not rise on {pad}, although current flowed',

@@ -74,6 +74,7 @@ export class VirtualBody {
   private task: 'work' | 'wait' | 'stop' = 'work';
   /** The pad under the body supplies power. */
   private powered = true;
+  private currentShare = 1;
   private isIdle = false;
   private percent: number;
   private sinceMs: number;
@@ -106,7 +107,7 @@ export class VirtualBody {
     return {
       place: this.dockState,
       batteryPercent: Math.floor(this.percent + ROUNDING),
-      charging: this.measures ? this.isCharging : null,
+      charging: this.measures ? this.isCharging && this.currentShare !== 0 : null,
       fault: null,
       alarm: null,
     };
@@ -133,6 +134,12 @@ export class VirtualBody {
   setPower(on: boolean, nowMs: number): void {
     this.advance(nowMs);
     this.powered = on;
+  }
+
+  /** Scales the charging current. A negative share is a share of the resting consumption. */
+  setCurrent(share: number, nowMs: number): void {
+    this.advance(nowMs);
+    this.currentShare = share;
   }
 
   /** An idle body has no job: told to work, it stays where it is and draws its resting power. */
@@ -220,7 +227,9 @@ export class VirtualBody {
   }
 
   private ratePerMs(): number {
-    if (this.isCharging) return this.chargePerMs;
+    const { currentShare: share } = this;
+    if (this.isCharging)
+      return share * (share < 0 ? this.restShare * this.drainPerMs : this.chargePerMs);
     return -this.drainPerMs * (this.resting || this.dockState === 'docked' ? this.restShare : 1);
   }
 

@@ -63,6 +63,8 @@ function parseSummary(text: string, path: string): Summary {
   // Summaries from older releases lack some fields.
   const none = emptySummary(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
+  if (isMapping(whole.outcomes))
+    whole.outcomes = Object.assign({ falseReady: 0, falseAlarms: 0 }, whole.outcomes);
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');
   if (!Array.isArray(whole.robots)) return bad('robots is not a list');
   if (!hasValidOutcomes(whole)) return bad('the outcome counts are not numbers');

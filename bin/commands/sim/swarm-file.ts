@@ -173,7 +173,10 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
   const fleet = allRobots(roster).flatMap(({ id }, position) => {
     const own = robots.find((robot) => robot.id === id);
     if (!own) return [];
-    const { requestBelow, topUpBelow, chargeTo, criticalBelow } = robotCharging(config, id);
+    const { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt } = robotCharging(
+      config,
+      id,
+    );
     const pads = roster.pads.flatMap((pad, index) =>
       own.pads?.includes(pad.id) || isNew(pad) ? [index] : [],
     );
@@ -181,7 +184,7 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
       refuse(
         `${id} fits none of the remaining pads, because it needs ${own.pads.join(' or ')}; increase --pads`,
       );
-    const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow };
+    const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt };
     return [[`r${position + 1}`, { charging: levels, ...(own.pads && { pads }) }] as const];
   });
   return {

@@ -30,6 +30,13 @@ export const CHARGING_NUMBERS = {
     example: 10,
     text: `${AT_OR_BELOW} parks until its turn and raises an alarm.`,
   },
+  emptyAt: {
+    min: 0,
+    max: 40,
+    scope: 'robot',
+    example: 12,
+    text: 'The battery level, in percent, at which a robot switches itself off. criticalBelow and requestBelow are raised to keep a reserve above it. Defaults to 0.',
+  },
   approachMs: {
     min: 1,
     max: 24 * 3_600_000,
@@ -77,6 +84,18 @@ export const RECOMMENDED_CHARGING = {
   chargeTo: 90,
   criticalBelow: 10,
 } as const satisfies ChargingSettings;
+
+/** A robot parks at least this far above `emptyAt`, and requests a pad that far above the result. */
+const RESERVE = { critical: 5, request: 8 } as const;
+
+/** Raises levels that are too close to `emptyAt`. */
+export function withReserve(levels: ChargingSettings): ChargingSettings {
+  const { emptyAt = 0, criticalBelow, requestBelow, chargeTo } = levels;
+  const critical = emptyAt + RESERVE.critical;
+  if (emptyAt === 0 || criticalBelow >= critical) return levels;
+  const request = Math.max(requestBelow, Math.min(critical + RESERVE.request, chargeTo - 1));
+  return { ...levels, requestBelow: request, criticalBelow: Math.min(critical, request - 1) };
+}
 
 /** The level after half a normal charge: not full, but enough to work for a while. */
 export function midpointOf({ requestBelow, chargeTo }: ChargingSettings): number {

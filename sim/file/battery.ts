@@ -1,0 +1,104 @@
+/** The settings of a scenario file that describe batteries and chargers. */
+
+import * as z from 'zod';
+import { parseTime } from '../../src/runtime/duration.ts';
+import * as fields from '../scenario/fields.ts';
+import {
+  BATTERY_PRESETS,
+  type Battery,
+  CHARGERS,
+  CHEMISTRY_NAMES,
+  DEFAULT_STEP,
+  GAUGES,
+} from '../world/battery-kinds.ts';
+import { schemaOf } from './event-schemas.ts';
+
+const span = (help: string, example: string) =>
+  (schemaOf(fields.span(help, example)) as z.ZodType<string>).optional();
+
+function described<Schema extends z.ZodType>(
+  schema: Schema,
+  description: string,
+  example: unknown,
+) {
+  return schema.optional().meta({ description, examples: [example] });
+}
+
+export const batterySchema = described(
+  z.strictObject({
+    preset: described(
+      z.enum(Object.keys(BATTERY_PRESETS)),
+      'A known robot. The other keys override its values.',
+      'turtlebot4',
+    ),
+    chemistry: described(
+      z.enum(CHEMISTRY_NAMES),
+      'Determines the taper and the voltage curve. Default: ideal, which has no taper.',
+      'li-ion',
+    ),
+    work: span('The working time on a full battery. It overrides bodies.work.', '3h'),
+    charge: span(
+      'The time from empty to full, without the taper. It overrides bodies.charge.',
+      '90m',
+    ),
+    rest: described(
+      z.number().min(0).max(1),
+      'The power that an idle robot draws, as a fraction of its working power. It overrides bodies.rest.',
+      0.6,
+    ),
+    fullAt: described(
+      z.number().min(50).max(100),
+      'The level, in percent, at which a worn battery takes no more charge. Default: 100.',
+      80,
+    ),
+    emptyAt: described(
+      z.number().min(0).max(40),
+      'The level, in percent, at which the robot switches itself off. Default: charging.emptyAt.',
+      12,
+    ),
+    gauge: described(
+      z.enum(GAUGES),
+      'How the robot measures its level. Default: smooth.',
+      'voltage',
+    ),
+    step: described(
+      z.int().min(1).max(34),
+      `The step of a stepped gauge, in percent. Default: ${DEFAULT_STEP}.`,
+      25,
+    ),
+    sensor: described(
+      z.boolean(),
+      'Whether the robot reports that current flows. Default: false.',
+      true,
+    ),
+    charger: described(
+      z.enum(CHARGERS),
+      'Whether the current slows down or pauses once in each charge. Default: steady.',
+      'slowing',
+    ),
+  }),
+  'A realistic battery. By default, batteries charge at a constant rate and have an exact gauge.',
+  { chemistry: 'li-ion', gauge: 'voltage' },
+);
+
+export const chargerSettings = {
+  padRates: described(
+    z.array(z.number().min(0.01).max(1)),
+    'The current of each pad, as a fraction of the usual one. Default: 1.',
+    [1, 0.5],
+  ),
+  rescue: span(
+    'The time until an operator replaces an empty battery, before speed is applied. Default: 30m.',
+    '8h',
+  ),
+};
+
+export function batteryIn(file: NonNullable<z.output<typeof batterySchema>>): Battery {
+  const { preset, work, charge, ...others } = file;
+  return {
+    ...(preset !== undefined && BATTERY_PRESETS[preset]),
+    ...others,
+    ...(work !== undefined && { workMs: parseTime(work)! }),
+    ...(charge !== undefined && { chargeMs: parseTime(charge)! }),
+  };
+}

@@ -1,0 +1,92 @@
+/** The batteries, gauges and chargers that can be simulated (docs/inside/simulator.md). */
+
+const MINUTE_MS = 60_000;
+
+export interface Chemistry {
+  /** Above this level, the current falls linearly toward full. */
+  readonly tapersFrom: number;
+  /** The resting voltage of a cell, by level. */
+  readonly millivolts: readonly (readonly [percent: number, millivolts: number])[];
+  /** How far the full charging current raises the voltage of a new cell. */
+  readonly liftMillivolts: number;
+}
+
+/** All figures are assumptions that follow the usual shape of each curve. */
+// biome-ignore format: one curve per line is easier to compare.
+export const CHEMISTRIES = {
+  ideal: { tapersFrom: 100, liftMillivolts: 60, millivolts: [[0, 3300], [100, 4200]] },
+  'li-ion': { tapersFrom: 75, liftMillivolts: 70, millivolts: [[0, 3300], [5, 3550], [15, 3690], [40, 3790], [60, 3890], [80, 4030], [100, 4200]] },
+  lifepo4: { tapersFrom: 92, liftMillivolts: 30, millivolts: [[0, 2800], [8, 3150], [20, 3240], [40, 3285], [70, 3315], [90, 3340], [100, 3400]] },
+  'lead-acid': { tapersFrom: 65, liftMillivolts: 55, millivolts: [[0, 1930], [100, 2130]] },
+} as const satisfies Record<string, Chemistry>;
+
+export const CHEMISTRY_NAMES = Object.keys(CHEMISTRIES) as (keyof typeof CHEMISTRIES)[];
+export const GAUGES = ['smooth', 'stepped', 'voltage', 'noisy', 'intermittent'] as const;
+export const CHARGERS = ['steady', 'slowing', 'pausing'] as const;
+
+/** Absent values are those of the simple battery. Durations are in body time. */
+export interface Battery {
+  readonly chemistry?: keyof typeof CHEMISTRIES | undefined;
+  /** The working time on a full battery. */
+  readonly workMs?: number | undefined;
+  /** From empty to full at the full current, that is without the taper. */
+  readonly chargeMs?: number | undefined;
+  /** Consumption at rest, as a fraction of consumption at work. */
+  readonly rest?: number | undefined;
+  /** The level at which a worn battery takes no more charge. */
+  readonly fullAt?: number | undefined;
+  /** The level at which the robot switches itself off. Default: `charging.emptyAt`. */
+  readonly emptyAt?: number | undefined;
+  readonly gauge?: (typeof GAUGES)[number] | undefined;
+  /** The step of a stepped gauge. */
+  readonly step?: number | undefined;
+  /** The robot reports whether current flows. */
+  readonly sensor?: boolean | undefined;
+  readonly charger?: (typeof CHARGERS)[number] | undefined;
+}
+
+export const DEFAULT_STEP = 10;
+
+export const BATTERY_PRESETS: Readonly<Record<string, Battery>> = {
+  // The rates are those of iRobot's Create 3 simulator (create3_sim, robot_state.hpp), and the
+  // cut-off is that of turtlebot4_node. The taper is assumed.
+  turtlebot4: {
+    chemistry: 'li-ion',
+    workMs: 188 * MINUTE_MS,
+    chargeMs: 132 * MINUTE_MS,
+    rest: 0.63,
+    emptyAt: 12,
+    sensor: true,
+  },
+  // An assumed hobby robot that measures only the voltage of its pack.
+  rover: {
+    chemistry: 'li-ion',
+    workMs: 100 * MINUTE_MS,
+    chargeMs: 45 * MINUTE_MS,
+    rest: 0.35,
+    gauge: 'voltage',
+  },
+};
+
+/** A charger tapers no further than this share of its current. */
+const MIN_TAPER = 0.15;
+
+/** The share of the full charging current that flows at a level. */
+export function currentShareAt(
+  { chemistry = 'ideal', fullAt = 100 }: Battery,
+  percent: number,
+): number {
+  if (percent >= fullAt) return 0;
+  const span = 100 - CHEMISTRIES[chemistry].tapersFrom;
+  return Math.min(1, Math.max(MIN_TAPER, (fullAt - percent) / span));
+}
+
+/** How many times longer the taper makes a charge between two levels. */
+export function taperFactor(battery: Battery, from: number, to: number): number {
+  const end = Math.min(to, battery.fullAt ?? 100);
+  let sum = 0;
+  let count = 0;
+  for (let percent = from; percent < end; percent += 1, count += 1)
+    sum += 1 / currentShareAt(battery, percent);
+  return count === 0 ? 1 : sum / count;
+}
