@@ -37,8 +37,8 @@ bodyContract(
     const stage = await RobotOnGpio.open(batteryPercent);
     return stage.underTest;
   },
-  // An emulated ARM takes its time.
-  { gainPercent: 5, lossPercent: 2, timeoutMs: 120_000 },
+  // Time is virtual, so this limit only ends a hang. A busy emulated ARM needs over two minutes.
+  { gainPercent: 5, lossPercent: 2, timeoutMs: 480_000 },
 );
 
 /** A robot stands there, and power flows for so long. */
