@@ -2,7 +2,8 @@
  * L5: a running robot that blocks a pad raises an alarm that names it. A robot blocks a pad when it
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
-import { type AlarmCode, isCorridor } from '../../src/protocol/index.ts';
+import { type AlarmCode, dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
+import { withReserve } from '../../src/roles/charging/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
@@ -32,6 +33,8 @@ interface Watch {
   blockage: { readonly kind: Blockage; readonly sinceMs: number } | null;
   /** An alarm has named the robot since it last charged or was clear of the pads. */
   isNamed: boolean;
+  /** The robot has started on a pad with a critical battery, and has not been clear since. */
+  mayKeepPad: boolean;
 }
 
 /** The approach deadline of docs/run/charging.md, duplicated to catch changes in the role. */
@@ -58,8 +61,17 @@ export class BlockedPads implements Check {
 
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
+    const { place, battery } = host.role!.describe();
+    const isCritical =
+      typeof battery === 'number' && battery <= withReserve(host.charging).criticalBelow;
     const turns = { turn: null, trips: 0, slowestTripMs: 0, turnsWithoutDocking: 0 };
-    this.watches.set(host, { ...turns, command: null, blockage: null, isNamed: false });
+    this.watches.set(host, {
+      ...turns,
+      command: null,
+      blockage: null,
+      isNamed: false,
+      mayKeepPad: place === 'docked' && isCritical,
+    });
   }
 
   onDown(host: Host): void {
@@ -79,6 +91,7 @@ export class BlockedPads implements Check {
     if (!watch || robotBodyOf(host)!.dockState !== 'away') return;
     watch.blockage = null;
     watch.isNamed = false;
+    watch.mayKeepPad = false;
   }
 
   onEvent(host: Host, event: TraceEvent): void {
@@ -127,7 +140,9 @@ export class BlockedPads implements Check {
     const { charging, timing } = this.swarm.options;
     const { settleMs = 0, approachMs } = charging;
     if (kind === 'failed to leave') return MARGIN * (settleMs + body.undockMs + REACTION_MS);
-    if (kind === 'docked out of turn') return MARGIN * (settleMs + CLAIM_BEATS * timing.beatMs);
+    const keptMs = watch.mayKeepPad ? 2 * dockedLeaseOf(timing) : 0;
+    if (kind === 'docked out of turn')
+      return MARGIN * (settleMs + CLAIM_BEATS * timing.beatMs + keptMs);
     const { trips, slowestTripMs, turnsWithoutDocking } = watch;
     const tripMs = Math.max(slowestTripMs, trips < FIRST_TRIPS ? FIRST_TRIPS_MS : 0);
     const tripsMs = trips === 0 ? UNKNOWN_TRIP_MS : TRIP_FACTOR * tripMs;

@@ -1,6 +1,7 @@
 /**
  * S9: a robot that must not move gets `stop`, and no other command until the cause is gone. The
- * causes are a drive fault, an unknown battery level, and a critical level outside a queue.
+ * causes are a drive fault, an unknown battery level outside a turn, and a critical level outside a
+ * queue.
  */
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
@@ -23,11 +24,15 @@ interface Knowledge {
 
 /** A reading counts after the settle time by the robot's clock, which may be slow. */
 const SETTLE_MARGIN = 2;
+/** In settle times: how long a robot may work on if its gauge has come back from a gap before. */
+const MAX_GAP_SETTLES = 200;
 
 export class StopHolds implements Check {
   readonly promise = 'S9';
   private readonly swarm: Swarm;
   private readonly known = new Map<Host, Knowledge>();
+  /** A robot remembers such a gap across restarts. */
+  private readonly hadGap = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -56,6 +61,7 @@ export class StopHolds implements Check {
     const percent = robotBodyOf(host)!.batteryPercent!;
     const isCritical = percent <= host.charging.criticalBelow && batteryPercent === percent;
     const isUnknown = batteryPercent === null && (known.hasSeenLevel || alarm !== null);
+    if (known.unknownSinceMs !== null && batteryPercent !== null) this.hadGap.add(host);
     known.hasSeenLevel ||= batteryPercent !== null;
     known.faultSinceMs = since(fault !== null, known.faultSinceMs);
     known.unknownSinceMs = since(isUnknown && fault === null, known.unknownSinceMs);
@@ -90,7 +96,9 @@ export class StopHolds implements Check {
     // The robot has to clear the pad before it parks.
     if (known.command === 'leave' || waitsForCorridor(this.swarm, host, known.command)) return null;
     const settledMs = SETTLE_MARGIN * options.charging.settleMs!;
-    if (hasLasted(known.unknownSinceMs, settledMs)) return 'its battery level was unknown';
+    const mayBridge = this.hadGap.has(host) && !body.defects.gaugeLost;
+    const isLost = hasLasted(known.unknownSinceMs, (mayBridge ? MAX_GAP_SETTLES : 1) * settledMs);
+    if (isLost && known.command !== 'approach') return 'its battery level was unknown';
     const works = (known.command ?? 'work') === 'work';
     if (works && hasLasted(known.criticalSinceMs, settledMs))
       return `its battery was at ${body.batteryPercent} %`;

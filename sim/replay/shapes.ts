@@ -9,8 +9,9 @@ import {
   type Roster,
 } from '../../src/protocol/index.ts';
 import { CHARGING_NUMBERS, POLICY_NAMES } from '../../src/roles/charging/index.ts';
-import type { RoleInput } from '../../src/roles/index.ts';
+import type { Learned, RoleInput } from '../../src/roles/index.ts';
 import { VERBS } from '../../src/roles/index.ts';
+import { LEARNED } from '../../src/runtime/battery-file.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
 import type { Incarnation } from '../../src/runtime/incarnation.ts';
 
@@ -121,10 +122,19 @@ const incarnation = z
         criticalBelow: percent,
         pads: z.array(count).optional(),
         policy: z.enum(POLICY_NAMES).optional(),
+        standbyPower: z.boolean().optional(),
       }),
       report: bodyReport,
+      learned: z
+        .custom<Learned>((value) => LEARNED(value) === null, 'not a valid battery record')
+        .optional(),
     }),
-    z.object({ ...start, role: z.literal('pad'), report: padReport }),
+    z.object({
+      ...start,
+      role: z.literal('pad'),
+      report: padReport,
+      standbyPower: z.boolean().optional(),
+    }),
   ])
   .refine(({ role, config }) => (role === 'robot') === isRobot(config.roster, config.self), {
     error: 'does not match the role of the member in config.self',

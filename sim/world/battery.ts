@@ -37,6 +37,8 @@ const WORN_POINTS = 50;
 /** The longest time constant of a voltage gauge's filter, and how often that gauge reports. */
 const MAX_LAG_MS = 6000;
 const LAG_TICK_MS = 500;
+/** An intermittent gauge fails this long after the motors start. */
+const SPIN_UP_MS = 300;
 const NOISE_POINTS = 3;
 const NOISE_TICK_MS = 20_000;
 
@@ -51,6 +53,7 @@ export class SimulatedBattery {
   /** The difference from the resting voltage: after the gauge's filter, and before it. */
   private shift = { shown: 0, actual: 0, atMs: 0 };
   private noise = { points: 0, untilMs: 0 };
+  private failsAtMs = NEVER;
   private readonly lagMs: number;
   /** An intermittent gauge fails either whenever the motors run, or only near the pads. */
   private readonly failsAtWork: boolean;
@@ -108,8 +111,16 @@ export class SimulatedBattery {
       case 'noisy':
         return percent + this.noiseAt(nowMs);
       case 'intermittent':
-        return isDriving || (isWorking && this.failsAtWork) ? null : percent;
+        return this.isDisturbed(isDriving || (isWorking && this.failsAtWork), nowMs)
+          ? null
+          : percent;
     }
+  }
+
+  private isDisturbed(motorsRun: boolean, nowMs: number): boolean {
+    this.failsAtMs = motorsRun ? Math.min(this.failsAtMs, nowMs + SPIN_UP_MS / this.speed) : NEVER;
+    if (nowMs < this.failsAtMs) this.dueMs = Math.min(this.dueMs, this.failsAtMs);
+    return nowMs >= this.failsAtMs;
   }
 
   private noiseAt(nowMs: number): number {

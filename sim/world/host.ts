@@ -18,6 +18,7 @@ import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import type {
   BodyReport,
   DockState,
+  Learned,
   MemberOrder,
   PadCommand,
   PadReport,
@@ -143,6 +144,8 @@ export class Host implements BodyOwner, SlotHost {
   /** Inputs not yet handled; null if there are none. */
   private inbox: (() => void)[] | null = null;
   private saves = 0;
+  /** The content of the robot's battery file. */
+  private learned: Learned | undefined;
   /** The host was stopped by a swarm shutdown and has not restarted since. */
   isShutDown = false;
   private readonly timer: LocalTimer;
@@ -241,8 +244,13 @@ export class Host implements BodyOwner, SlotHost {
     const report = this.body?.report() ?? AWAY;
     const start = { roost: environment.options.version, config, durable, seed };
     const startRecord: Incarnation = this.isRobot
-      ? { ...start, role: 'robot', charging: this.charging, report }
-      : { ...start, role: 'pad', report: environment.padReport(index) };
+      ? { ...start, role: 'robot', charging: this.charging, report, learned: this.learned }
+      : {
+          ...start,
+          role: 'pad',
+          report: environment.padReport(index),
+          standbyPower: this.charging.standbyPower,
+        };
     this.role = createRole(startRecord);
     this.link = new Link(environment.codec, index);
     this.driver = this.drive(this.role, this.link, startRecord);
@@ -276,6 +284,9 @@ export class Host implements BodyOwner, SlotHost {
         onReply: () => {},
         onFinished: () => this.end(),
         onServiceFrame: () => {},
+        onLearned: (learned) => {
+          this.learned = learned;
+        },
         onTransition: (transition) => environment.onTransition(transition),
         onAssertionFailed: (assumption) =>
           environment.fail('crash', `${this.name} broke the assumption that ${assumption}`),
@@ -425,6 +436,7 @@ export class Host implements BodyOwner, SlotHost {
   loseDisk(): void {
     this.crash('lost disk', false);
     this.disk.wipe();
+    this.learned = undefined;
     this.slots?.file.wipe();
     this.lostDisks += 1;
   }

@@ -51,6 +51,8 @@ interface CountedSwarm {
 
 /** A charge with a realistic battery is complete within this many points of its goal. */
 const COMPLETE_WITHIN = 10;
+/** Such a battery is full within this many points, because the robot may have used one since. */
+const FULL_WITHIN = 1;
 
 export class OutcomeCounter implements Observer {
   private dockings = 0;
@@ -96,7 +98,10 @@ export class OutcomeCounter implements Observer {
       Math.min(host.charging.chargeTo, body?.fullAt ?? 100) - (body?.batteryPercent ?? 0);
     const isMisjudged =
       missing > COMPLETE_WITHIN && !!body?.battery && !this.hasReasonToLeave(host);
-    const cause = missing <= 0 ? null : (given ?? (isMisjudged ? 'misjudged' : null));
+    const cause =
+      missing <= (body?.battery ? FULL_WITHIN : 0)
+        ? null
+        : (given ?? (isMisjudged ? 'misjudged' : null));
     if (cause === null) this.chargesCompleted += 1;
     else this.interruptions[cause] = (this.interruptions[cause] ?? 0) + 1;
     this.swarm.onChargeEnd(host, cause);

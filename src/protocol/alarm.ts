@@ -103,15 +103,16 @@ const ROBOT = {
     ...WARNING,
     text: '{id} got no charge on {pad}',
     details:
-      'The level did not rise in the time that 2 % usually takes (5 % without a current sensor). The robot avoids that pad for up to half an hour, and `roost charge` retries immediately.',
+      'The robot saw neither current nor a gain. It avoids that pad for up to half an hour, and `roost charge` retries immediately.',
     fix: 'Check the contacts, fuse and charger of {pad}, and the contacts of {id}.',
+    see: 'run/batteries.md#when-charging-stops',
   },
   'charge-paused': {
     ...WARNING,
     text: '{id} is not charging on {pad} while it reports an alarm',
     details: 'Roost cannot tell whether that alarm is the reason, so it does not blame the pad.',
     fix: 'Unless the alarm of {id} explains this, check the contacts, fuse and charger of {pad}.',
-    see: 'run/supervision.md#paused-charging',
+    see: 'run/batteries.md#when-charging-stops',
   },
   'charger-weak': {
     ...WARNING,
@@ -155,13 +156,15 @@ const ROBOT = {
   'gauge-silent': {
     ...DETAILED_WARNING,
     text: 'The battery gauge of {id} has stopped reporting',
-    fix: '{id} stays parked and cannot charge until its battery level is known. Check the sensor, or the program that reads it.',
+    fix: '{id} stays parked and requests no pad until its battery level is known. Check the sensor, or the program that reads it.',
   },
   'gauge-biased': {
     ...WARNING,
     text: 'The battery gauge of {id} reads too high on the charger, so charging time is estimated',
+    details:
+      'The reading drops by 40 points or more after a charge. Smaller offsets raise no alarm.',
     fix: 'Report the level from a battery monitor instead of the voltage.',
-    see: 'run/supervision.md#sensor-filtering',
+    see: 'run/batteries.md#gauges',
   },
   'gauge-erratic': {
     ...WARNING,

@@ -80,7 +80,7 @@ export type LeaveReason =
   | 'timed-out' // it did not arrive in time
   | 'pad-occupied' // another robot has docked there without a turn
   | 'fault' // it cannot drive
-  | 'gauge-lost' // its battery sensor failed
+  | 'gauge-lost' // its battery level was unknown, so the charge was timed
   | 'shutdown'; // its member is stopping
 
 /** Why a robot no longer believes that it may occupy the pad. */

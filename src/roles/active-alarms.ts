@@ -11,7 +11,17 @@ import { type Problems, problemFields, withCode } from './body.ts';
 import type { RoleOutput } from './role.ts';
 
 /** What an alarm can be about, most severe first. Each topic has at most one alarm. */
-const TOPICS = ['fault', 'pad', 'body', 'battery', 'charge', 'dock', 'gauge', 'signal'] as const;
+const TOPICS = [
+  'fault',
+  'pad',
+  'body',
+  'battery',
+  'charge',
+  'dock',
+  'gauge',
+  'signal',
+  'wear',
+] as const;
 
 type Topic = (typeof TOPICS)[number];
 

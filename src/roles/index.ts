@@ -3,6 +3,7 @@
  * pad.ts. The settings have a lighter entry point, charging/index.ts.
  */
 export * from './body.ts';
+export type { Learned } from './charging/estimator.ts';
 export type { MemberStatus } from './describe.ts';
 export * from './orders.ts';
 export { PadController, WAKE_MS } from './pad.ts';

@@ -59,6 +59,18 @@ export class PadChoice {
     return (use === null || use === 'standby') && !planner.isBackingOff(pad, nowMs);
   }
 
+  /** Whether a pad other than `pad` may charge the robot. */
+  hasOther(pad: PadIndex, nowMs: number): boolean {
+    const { member, planner } = this;
+    return member.pads.some(
+      ({ index }) =>
+        index !== pad &&
+        this.fits(index) &&
+        !member.isOutOfOrder(index) &&
+        !planner.isBackingOff(index, nowMs),
+    );
+  }
+
   /** The best pad that the robot is not avoiding after a failed turn. */
   bestNow(nowMs: number): PadIndex | null {
     return this.best((pad) => this.planner.isBackingOff(pad, nowMs));

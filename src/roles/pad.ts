@@ -87,10 +87,19 @@ export class PadController implements Role {
   /** The leaseholder that has not made contact, and when that becomes an alarm. */
   private missing: { readonly robot: MemberIndex; readonly alarmAtMs: number } | null = null;
   private expectsLoad = true;
+  private readonly standbyPower: boolean;
   private stopped = false;
   private outputs: RoleOutput[] = [];
 
-  constructor(config: MemberConfig, durable: Durable, seed: number, report: PadReport) {
+  /** Without `standbyPower`, the pad is off under a robot on standby. */
+  constructor(
+    config: MemberConfig,
+    durable: Durable,
+    seed: number,
+    report: PadReport,
+    standbyPower = true,
+  ) {
+    this.standbyPower = standbyPower;
     const pad = padOf(config.roster, config.self);
     if (pad === null) throw new Error('a pad controller requires the roster index of a pad');
     this.member = new Member(config, durable, seed);
@@ -241,7 +250,8 @@ export class PadController implements Role {
 
   private switchPower(): void {
     const { contact, fault } = this.report;
-    const lease = this.lease?.revoked || this.lease?.unconfirmed ? null : this.lease;
+    const isResting = !this.standbyPower && this.member.pads[this.pad]!.view.use === 'standby';
+    const lease = this.lease?.revoked || this.lease?.unconfirmed || isResting ? null : this.lease;
     const endMs = contact !== false && fault === null ? (lease?.untilMs ?? this.wakeUntilMs) : null;
     const command = this.power.update(endMs, this.nowMs);
     if (!command) return;

@@ -74,9 +74,9 @@ export class RequestAdvisor {
     if (nowMs < this.pausedUntilMs && !battery.isCritical) return null;
     if (demand.isUnfinished && !battery.isBusy) return adviceOf(choice.bestNow(nowMs), 'low');
     // If there is time even for the longest queue, skip the search for the shortest.
-    let reason = battery.reasonToRequest(member.lines.maxAhead);
+    let reason = battery.reasonToRequest(member.lines.maxAhead, null);
     const pad = reason === null || reason === 'top-up' ? null : choice.bestNow(nowMs);
-    if (pad !== null) reason = battery.reasonToRequest(choice.ahead(pad));
+    if (pad !== null) reason = battery.reasonToRequest(choice.ahead(pad), pad);
     if (reason === 'top-up') return adviceOf(this.topUp.pad(nowMs), reason);
     this.topUp.reset();
     return reason && adviceOf(pad, reason);
@@ -86,8 +86,9 @@ export class RequestAdvisor {
   reasonToWait(demand: Demand, pad: PadIndex, nowMs: number): Demand['reason'] | null {
     const { battery, member } = this.parts;
     const { reason: before } = demand;
-    if (demand.command !== null) return before;
-    const now = battery.reasonToRequest(this.choice.ahead(pad), true);
+    // An unreadable gauge cancels no request, unless the charge is optional.
+    if (demand.command !== null || (battery.percent === null && before !== 'top-up')) return before;
+    const now = battery.reasonToRequest(this.choice.ahead(pad), pad, true);
     const isNeeded = now === 'low' || now === 'job' || (now === 'early' && before !== 'job');
     if (before === 'top-up' && !isNeeded) {
       if (now === null) battery.turn.noteShortTopUp();
@@ -119,7 +120,7 @@ export class RequestAdvisor {
   /** Whether the battery or the next job needs `pad`, with or without a command. */
   isNeeded({ reason, isUnfinished }: Demand, pad: PadIndex): boolean {
     if (isUnfinished || (reason !== 'command' && reason !== 'top-up')) return true;
-    const now = this.parts.battery.reasonToRequest(this.choice.ahead(pad), true);
+    const now = this.parts.battery.reasonToRequest(this.choice.ahead(pad), pad, true);
     return now !== null && now !== 'top-up';
   }
 

@@ -2,15 +2,22 @@
  * The robot role's view of its battery. Combines the latest report, the planner's estimates and the
  * pads' queues into answers for the state machine.
  */
-import type { AlarmCode, Member, PadIndex, Urgency } from '../protocol/index.ts';
+import type { Member, PadIndex, Urgency } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
 import { type ChargeVerdict, type QueueDemand, targetPercent } from './charging/charge-verdict.ts';
-import type { Activity } from './charging/consumption.ts';
+import {
+  type Activity,
+  type Estimator,
+  type Learned,
+  meanChargePointMs,
+  SAME_LEVEL,
+} from './charging/estimator.ts';
 import {
   type ChargingSettings,
   isCritical,
   type LevelOverrides,
+  midpointOf,
   SETTLE_MS,
   type Targets,
   targetsOf,
@@ -18,7 +25,12 @@ import {
   urgencyOf,
 } from './charging/levels.ts';
 import { MAX_URGENCY, POLICIES, type Policy } from './charging/policy.ts';
-import { lacksCharge, type RequestReason, requestReason } from './charging/request-timing.ts';
+import {
+  type LastVisit,
+  lacksCharge,
+  type RequestReason,
+  requestReason,
+} from './charging/request-timing.ts';
 import { TurnRecord } from './charging/turn-record.ts';
 import type { Demand, Phase } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
@@ -29,12 +41,8 @@ const NEED_MARGIN = 2;
 const RECOVERED_PERCENT = 5;
 /** A gauge that sags under every load would otherwise keep the robot from ever charging. */
 const MAX_WITHDRAWALS = 3;
-/** A gauge is frozen when work that usually takes this much has not moved it. */
-const FROZEN_PERCENT = 30;
-/** Bounds on that time, in multiples of `settleMs`: ten minutes and four hours by default. */
-const FROZEN_SETTLES = { min: 200, max: 4800 } as const;
-/** With these alarms, the body itself says why its gauge is silent. */
-const GAUGE_FAILURES: readonly unknown[] = ['gauge-silent', 'battery-sensor-failed'];
+/** A pad that is off during standby charges again after this many points. */
+const STANDBY_PERCENT = 5;
 
 export class RobotBattery {
   readonly levels: ChargingSettings;
@@ -43,22 +51,53 @@ export class RobotBattery {
   readonly turn = new TurnRecord();
   /** The level is so low that the robot must park. */
   isCritical = false;
-  /** When the gauge will count as frozen unless it moves; infinite for never. */
-  frozenAtMs = Number.POSITIVE_INFINITY;
-  private workingSinceMs: number | null = null;
+  /** What was last saved, or loaded at the start. */
+  private saved: Learned | undefined;
+  /** A visit has ended, and the gauge has yet to show its result. */
+  private review: { readonly wasBlind: boolean } | null = null;
+  /** The goal at which standby began. */
+  private standbyGoal = 0;
+  private nowMs = 0;
+  private readonly estimator: Estimator;
   private askedAtPercent = 0;
   private withdrawals = 0;
   private readonly sensors: Sensors;
   private targets: Targets;
   private readonly policy: Policy;
 
-  constructor(levels: ChargingSettings, sensors: Sensors) {
+  constructor(levels: ChargingSettings, sensors: Sensors, estimator: Estimator, saved?: Learned) {
+    this.estimator = estimator;
+    this.saved = saved;
     this.sensors = sensors;
     this.levels = levels;
     this.settleMs = levels.settleMs ?? SETTLE_MS;
     this.targets = targetsOf(levels, null);
     this.policy = POLICIES[levels.policy ?? 'level'];
-    this.planner = new ChargePlanner(levels);
+    this.planner = new ChargePlanner(levels, estimator);
+  }
+
+  /** When `observe` must be called again with the same report; infinite for never. */
+  get dueMs(): number {
+    return this.estimator.nextPointMs(this.nowMs);
+  }
+
+  /** The learned times for a whole battery, as of the last charge. */
+  describe(): { readonly runSeconds?: number; readonly chargeSeconds?: number } {
+    const { pointMs = {}, limit = null } = this.saved ?? {};
+    const span = (limit ?? 100) - (this.levels.emptyAt ?? 0);
+    const seconds = (ms: number): number => Math.ceil((span * ms) / 1000);
+    const chargeMs = meanChargePointMs(pointMs);
+    return {
+      ...(pointMs.working && { runSeconds: seconds(pointMs.working) }),
+      ...(chargeMs && { chargeSeconds: seconds(chargeMs) }),
+    };
+  }
+
+  private get lastVisit(): LastVisit | null {
+    const { lastVisit } = this.turn;
+    return (
+      lastVisit && { ...lastVisit, usedPercent: this.estimator.usedSince(lastVisit, this.nowMs) }
+    );
   }
 
   private get report(): BodyReport {
@@ -72,13 +111,17 @@ export class RobotBattery {
   /** The gauge is broken. The robot parks, because it cannot tell how close to critical it is. */
   get isUnknown(): boolean {
     // Without an alarm, the first reading may just be pending.
-    const hasFailed = this.report.alarm !== null || this.sensors.gauge.problem === 'gauge-silent';
+    const hasFailed = this.report.alarm !== null || this.estimator.gauge.isLost;
     return this.percent === null && hasFailed;
   }
 
   get isFull(): boolean {
     const goal = Math.max(this.targets.chargeTo, this.needGoal);
-    return (this.percent ?? 0) >= goal && !this.sensors.gauge.bias.isAboutToFall;
+    return (this.percent ?? 0) >= goal && !this.estimator.offset.isSettling;
+  }
+
+  get hasEnough(): boolean {
+    return (this.percent ?? 0) > midpointOf(this.levels);
   }
 
   private get needGoal(): number {
@@ -98,9 +141,12 @@ export class RobotBattery {
 
   /** The stated need once it is met; otherwise undefined. */
   get ready(): number | undefined {
-    const { percent, report, turn } = this;
-    const isMet = percent !== null && !lacksCharge(percent, report.needPercent, turn.lastVisit);
-    return isMet ? report.needPercent : undefined;
+    const { percent, report } = this;
+    if (report.needPercent === undefined || percent === null) return undefined;
+    const isUnsure = this.estimator.offset.isSettling;
+    return isUnsure || lacksCharge(percent, report.needPercent, this.lastVisit)
+      ? undefined
+      : report.needPercent;
   }
 
   /** Applies the schedule's current overrides. */
@@ -138,33 +184,42 @@ export class RobotBattery {
   /** Learns from the latest report. Returns whether it proves that `pad` charges the battery. */
   observe(activity: Activity, pad: PadIndex | null, nowMs: number): boolean {
     const { report } = this;
-    const isLifted = activity !== 'resting' && this.sensors.gauge.bias.isMoving(nowMs);
+    this.nowMs = nowMs;
     // The trickle on standby says nothing about the charge rate.
-    this.planner.observe(report, isLifted || this.turn.isOnStandby ? null : activity, nowMs);
+    this.planner.observe(report, this.turn.isOnStandby ? null : activity, nowMs);
     this.turn.observe(report);
-    this.isCritical = isCritical(report.batteryPercent, this.levels, this.isCritical);
+    // The noise filter must not delay parking.
+    const lowest = this.percent && Math.min(this.percent, this.estimator.gauge.reading!);
+    this.isCritical = isCritical(lowest, this.levels, this.isCritical);
     if (pad === null || !this.planner.noteProof(pad)) return false;
     this.withdrawals = 0;
     return true;
   }
 
-  /** What is wrong with the gauge, if anything. Updates `frozenAtMs`. */
-  gaugeAlarm(isWorking: boolean, nowMs: number): AlarmCode | null {
-    const { planner, percent, settleMs } = this;
-    const { gauge, raw } = this.sensors;
-    const isWatched =
-      isWorking && this.report.activity !== 'idle' && percent !== null && settleMs > 0;
-    this.workingSinceMs = isWatched ? (this.workingSinceMs ?? nowMs) : null;
-    const usualMs = Math.max(
-      FROZEN_PERCENT / (planner.drawPerMs ?? 0),
-      FROZEN_SETTLES.min * settleMs,
-    );
-    const sinceMs = Math.max(this.workingSinceMs ?? Number.POSITIVE_INFINITY, gauge.changedAtMs);
-    const atMs = sinceMs + Math.min(usualMs, FROZEN_SETTLES.max * settleMs);
-    this.frozenAtMs = nowMs < atMs ? atMs : Number.POSITIVE_INFINITY;
-    if (nowMs >= atMs) return 'gauge-frozen';
-    const isExplained = gauge.problem === 'gauge-silent' && GAUGE_FAILURES.includes(raw.alarmCode);
-    return isExplained ? null : gauge.problem;
+  /** The robot is off the contacts, or about to leave them. */
+  undocked(nowMs: number): void {
+    const { planner } = this;
+    const { hasGained } = planner;
+    const wasBlind = planner.undocked(nowMs);
+    if (hasGained || wasBlind) this.review = { wasBlind };
+  }
+
+  /**
+   * Reviews the last visit once the robot is away and its gauge has settled. Returns what to save,
+   * and whether a wrong or missing reading has ended the charge far too early.
+   */
+  reviewVisit(): { readonly learned: Learned; readonly isShort: boolean } | null {
+    const { review, percent, estimator, turn, nowMs } = this;
+    const isOver = review && turn.isOver && !estimator.offset.isSettling;
+    if (!isOver || percent === null) return null;
+    this.review = null;
+    this.saved = estimator.learned;
+    const wasGuessed = review.wasBlind || !!estimator.offset.points;
+    const isAtLimit = percent >= (estimator.limit ?? 100) - SAME_LEVEL;
+    if (wasGuessed)
+      turn.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
+    const wasMeantFull = turn.verdict === 'full' || turn.verdict === 'timed';
+    return { learned: this.saved, isShort: wasGuessed && wasMeantFull && !this.hasEnough };
   }
 
   /** Remembers the level at the time of a request, for `shouldWithdraw`. */
@@ -177,21 +232,23 @@ export class RobotBattery {
     const { percent, askedAtPercent, withdrawals } = this;
     if ((percent ?? 0) < askedAtPercent + RECOVERED_PERCENT || withdrawals >= MAX_WITHDRAWALS)
       return false;
-    const reason = this.reasonToRequest(lines.maxAhead, true);
+    const reason = this.reasonToRequest(lines.maxAhead, null, true);
     if (reason !== null && reason !== 'top-up') return false;
     this.withdrawals += 1;
     return true;
   }
 
-  /** Why to request a pad at which `ahead` robots come first; null for no reason. */
-  reasonToRequest(ahead: number, isQueued = false): RequestReason | null {
-    const { percent, levels, targets, planner, turn } = this;
+  /** Why to request `pad`, at which `ahead` robots come first; null for no reason. */
+  reasonToRequest(ahead: number, pad: PadIndex | null, isQueued = false): RequestReason | null {
+    const { percent, levels, targets, planner, lastVisit } = this;
     if (percent === null) return null;
-    const { activity, needPercent } = this.report;
-    const forecast = planner.forecast(percent, ahead);
-    const { lastVisit } = turn;
+    const { activity, needPercent, reachMs } = this.report;
+    // Before a pad is chosen, the farthest one counts.
+    const wayMs = reachMs && (pad === null ? Math.max(0, ...Object.values(reachMs)) : reachMs[pad]);
+    const forecast = planner.forecast(percent, ahead, wayMs);
     return requestReason({
       percent,
+      step: this.estimator.gauge.step,
       levels,
       targets,
       activity,
@@ -211,19 +268,32 @@ export class RobotBattery {
 
   /** The longest expected trip to `pad`; null if unknown. */
   tripMs(pad: PadIndex): number | null {
-    return this.planner.tripMs(this.report.reachMs?.[pad]);
+    return this.estimator.trips.limitMs(this.report.reachMs?.[pad]);
   }
 
   /** Whether the docked robot should stay, and why not. */
-  verdict(member: Member, pad: PadIndex, demand: Demand, nowMs: number): ChargeVerdict {
-    const { planner, percent, turn, needGoal: needPercent } = this;
-    const { isSaturated } = this.sensors.gauge;
+  verdict(
+    member: Member,
+    pad: PadIndex,
+    demand: Demand,
+    hasOtherPad: boolean,
+    nowMs: number,
+  ): ChargeVerdict {
+    const { planner, turn, needGoal: needPercent } = this;
     const isTopUp = demand.reason === 'top-up';
     const isCalled = turn.isCalled && demand.command === null;
+    const queue = this.queueDemand(member, pad);
     planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
-    const own = { percent, isSaturated, isTopUp, isCalled, needPercent };
+    if (turn.isOnStandby && this.levels.standbyPower === false) {
+      const isCharged =
+        queue.goal <= this.standbyGoal && planner.lostPercent(nowMs) < STANDBY_PERCENT;
+      if (isCharged) return turn.verdict;
+      planner.docked(this.report, pad, nowMs);
+    }
+    this.standbyGoal = queue.goal;
+    const isIdle = this.report.activity === 'idle';
     return planner.verdict(
-      { ...own, reachedPercent: turn.reachedPercent, ...this.queueDemand(member, pad) },
+      { ...queue, isTopUp, isCalled, isIdle, needPercent, hasOtherPad },
       nowMs,
     );
   }

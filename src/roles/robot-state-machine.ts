@@ -5,7 +5,12 @@
  * The robot never approaches a pad without a lease, and announces its departure only once it is
  * clear. It does not assume that the body obeys its commands.
  */
-import type { LeaveReason, MemberInput, PadIndex } from '../protocol/index.ts';
+import {
+  dockedLeaseOf,
+  type LeaveReason,
+  type MemberInput,
+  type PadIndex,
+} from '../protocol/index.ts';
 import type { ActiveAlarms } from './active-alarms.ts';
 import type { BodyReport } from './body.ts';
 import type { Occupancy } from './occupancy.ts';
@@ -38,7 +43,8 @@ const MAX_MISSED_TURNS = 3;
 
 /** After leaving for these reasons, the robot returns regardless of its battery level. */
 const RESUMED: readonly LeaveReason[] = ['not-renewed', 'pad-occupied', 'paused', 'fault'];
-const PLANNED: readonly LeaveReason[] = ['done', 'released', 'shutdown'];
+/** After `gauge-lost`, the next reading decides whether the robot returns. */
+const PLANNED: readonly LeaveReason[] = ['done', 'released', 'shutdown', 'gauge-lost'];
 
 interface Parts extends AdvisorParts {
   readonly motion: RobotMotion;
@@ -133,8 +139,7 @@ export class RobotStateMachine {
 
   /** The robot must neither request nor wait for a pad. */
   private get mustKeepOff(): boolean {
-    const isHeld = this.isHeld && this.demand.command !== 'standing';
-    return isHeld || this.stopping !== null || this.parts.battery.isUnknown;
+    return (this.isHeld && this.demand.command !== 'standing') || this.stopping !== null;
   }
 
   /** When `decide` must run again without new input; null for never. */
@@ -202,7 +207,8 @@ export class RobotStateMachine {
    * did. `kept` is a pad at which the robot still has its turn.
    */
   private requestPad(kept: PadIndex | null): boolean {
-    const { advisor, mustKeepOff } = this;
+    const { advisor } = this;
+    const mustKeepOff = this.mustKeepOff || this.parts.battery.isUnknown;
     if (!mustKeepOff && this.demand.isUnfinished && this.parts.battery.isFull)
       this.want({ isUnfinished: false });
     const next = advisor.nextRequest(mustKeepOff ? null : this.demand, kept, this.nowMs);
@@ -234,11 +240,16 @@ export class RobotStateMachine {
     const { battery, member, motion } = this.parts;
     const { lastCommand } = motion;
     // Between two visits, the queue position is briefly unknown.
-    if (lastCommand.do === 'wait' && lastCommand.pad === pad && !member.pads[pad]!.view.inside)
-      return;
-    if (this.advisor.mustWait(this.demand, pad, this.nowMs))
+    const isWaiting = lastCommand.do === 'wait' && lastCommand.pad === pad;
+    if (battery.isUnknown) motion.park();
+    else if (isWaiting && !member.pads[pad]!.view.inside) return;
+    else if (this.advisor.mustWait(this.demand, pad, this.nowMs))
       motion.wait(pad, member.lines.before(pad));
-    else if (lastCommand.do === 'work') motion.work(battery.ready);
+    else if (
+      lastCommand.do === 'work' ||
+      (lastCommand.do === 'stop' && this.state.name !== 'stray')
+    )
+      motion.work(battery.ready);
   }
 
   /** Other members have heard the request. */
@@ -296,9 +307,8 @@ export class RobotStateMachine {
   }
 
   private takeTurn(state: AtPad): void {
-    const { battery, occupancy } = this.parts;
+    const { occupancy } = this.parts;
     if (this.stopping !== null) this.leave('shutdown');
-    else if (battery.isUnknown) this.leave('gauge-lost');
     else if (this.report.place !== 'docked') this.superviseApproach(state);
     else if (occupancy.pad !== state.turn.pad) this.giveUpDocking(state.turn.pad, true);
     else if (state.name === 'approaching') this.arrive(state.turn);
@@ -326,9 +336,15 @@ export class RobotStateMachine {
   private charge({ turn, use }: AtPad & { name: 'charging' }): void {
     const { battery, member, alarms } = this.parts;
     const { pad } = turn;
-    const verdict = battery.verdict(member, pad, this.demand, this.nowMs);
+    const verdict = battery.verdict(
+      member,
+      pad,
+      this.demand,
+      this.advisor.choice.hasOther(pad, this.nowMs),
+      this.nowMs,
+    );
     const mayStandBy = !this.isHeld && battery.mayStandBy(member, pad);
-    battery.turn.noteVerdict(verdict, battery.percent, mayStandBy);
+    battery.turn.noteVerdict(verdict, mayStandBy);
     if (battery.turn.isOnStandby) {
       battery.planner.chargeEnds(this.nowMs);
       this.want({ reason: 'top-up', command: null });
@@ -337,12 +353,20 @@ export class RobotStateMachine {
     if (isInDoubt && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
     if (verdict === 'stay' || battery.turn.isOnStandby) {
       if (battery.turn.useOf(this.isTopUp) !== use) this.announceUse(turn);
-    } else if (verdict === 'paused' || verdict === 'no-charge' || verdict === 'no-gain') {
-      battery.planner.noteStall(pad, verdict, this.nowMs);
-      if (verdict !== 'paused')
-        alarms.set('charge', verdict === 'no-gain' ? 'gauge-not-rising' : verdict, pad);
-      this.leave(verdict === 'paused' ? 'paused' : 'no-charge');
-    } else this.leave('done');
+    } else if (verdict === 'paused' || verdict === 'stalled') {
+      battery.planner.noteStall(verdict, this.nowMs);
+      this.leave('paused');
+      // The battery may be full. If it has enough, the next regular charge will show that.
+      if (verdict === 'stalled' && battery.hasEnough) this.want({ isUnfinished: false });
+    } else if (
+      verdict === 'no-charge' ||
+      verdict === 'gauge-not-rising' ||
+      verdict === 'charger-weak'
+    ) {
+      battery.planner.noteStall(verdict, this.nowMs);
+      alarms.set('charge', verdict, pad);
+      this.leave('no-charge');
+    } else this.leave(verdict === 'timed' ? 'gauge-lost' : 'done');
   }
 
   /** Leaves the pad, or aborts the approach. Does nothing in other states. */
@@ -357,17 +381,17 @@ export class RobotStateMachine {
 
   /** A needed visit resumes if an external or transient cause ended it, or if it had begun. */
   private endVisit(reason: LeaveReason): void {
-    const { planner } = this.parts.battery;
-    const hadBegun = this.demand.isUnfinished || planner.hasGained;
+    const { battery } = this.parts;
+    const hadBegun = this.demand.isUnfinished || battery.planner.hasGained;
     const isCutShort = RESUMED.includes(reason) || (!PLANNED.includes(reason) && hadBegun);
     this.want({ isUnfinished: isCutShort && !this.isTopUp });
-    planner.undocked();
+    battery.undocked(this.nowMs);
   }
 
   /** The body is clear of the pad. */
   private resumeWork(from: Departing): void {
     // The command to work says whether this visit has met the program's need.
-    this.parts.battery.turn.end(this.report, this.isTopUp);
+    this.parts.battery.turn.end(this.report, this.isTopUp, this.nowMs);
     this.workOrPark();
     this.requestPad(this.release(from));
   }
@@ -381,7 +405,7 @@ export class RobotStateMachine {
     motion.cleared();
     if (this.demand.command === 'this-turn') this.want({ command: null });
     if (pad === undefined) return null;
-    const mayAsk = isFree(this.state) && !this.mustKeepOff && !battery.isFull;
+    const mayAsk = isFree(this.state) && !this.mustKeepOff && !battery.isUnknown && !battery.isFull;
     const isInterrupted = reason === 'not-renewed' || reason === 'pad-occupied';
     const resumes = mayAsk && isInterrupted && !this.isTopUp && !battery.isBusy;
     submit({ type: 'leave', pad, reason, resumes });
@@ -430,7 +454,7 @@ export class RobotStateMachine {
     const { battery } = this.parts;
     this.setLease('over');
     battery.planner.turnEnds(this.nowMs);
-    battery.turn.end(this.report, this.isTopUp);
+    battery.turn.end(this.report, this.isTopUp, this.nowMs);
     this.leave('not-renewed');
   }
 
@@ -466,7 +490,7 @@ export class RobotStateMachine {
     }
     const { hasGained } = battery.planner;
     this.want({ isUnfinished: hasGained });
-    battery.planner.undocked();
+    battery.undocked(this.nowMs);
     if (this.report.place === 'away' || motion.lastCommand.do !== 'approach') this.retry(turn);
     else {
       this.change({ name: 'approaching', turn });
@@ -564,11 +588,16 @@ export class RobotStateMachine {
     if (turn === null) this.cancel(request?.second);
   }
 
-  /** A body that is on a pad after a restart has no lease, so it must leave first. */
+  /** A body that is on a pad after a restart has no lease. It leaves, unless it would run empty. */
   onStart(): void {
     const { place, fault } = this.report;
+    const { battery, member, graceMs } = this.parts;
     if (fault) this.onFault();
-    else if (place !== 'away') {
+    else if (battery.isCritical && this.claimablePad !== null) {
+      // The lease of the previous incarnation has to expire first.
+      const untilMs = this.nowMs + graceMs + 2 * dockedLeaseOf(member.facts.timing);
+      this.change({ name: 'stray', during: { name: 'working' }, isDocked: true, untilMs });
+    } else if (place !== 'away') {
       this.want({ isUnfinished: place === 'docked' });
       this.change({ name: 'leaving', turn: null, reason: 'done' });
       this.parts.motion.vacate();

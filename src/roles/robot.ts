@@ -14,8 +14,10 @@ import {
   type Output,
 } from '../protocol/index.ts';
 import { ActiveAlarms } from './active-alarms.ts';
+import { BatteryAlarms } from './battery-alarms.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
-import { type ChargingSettings, SETTLE_MS } from './charging/levels.ts';
+import { Estimator, type Learned } from './charging/estimator.ts';
+import { type ChargingSettings, SETTLE_MS, withReserve } from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { MoveDeadline } from './move-deadline.ts';
@@ -39,6 +41,7 @@ export class Robot implements Role {
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
   private readonly battery: RobotBattery;
+  private readonly batteryAlarms: BatteryAlarms;
   private readonly motion: RobotMotion;
   private readonly machine: RobotStateMachine;
   private readonly route: CorridorRoute;
@@ -60,6 +63,7 @@ export class Robot implements Role {
     seed: number,
     charging: ChargingSettings,
     report: BodyReport,
+    learned?: Learned,
   ) {
     const leaving = {
       ...config,
@@ -71,9 +75,12 @@ export class Robot implements Role {
     this.member = new Member(leaving, durable, seed);
     const emit = (output: RoleOutput): number => this.outputs.push(output);
     this.alarms = new ActiveAlarms(config, emit);
-    this.sensors = new Sensors(report, charging.settleMs ?? SETTLE_MS);
+    const { settleMs = SETTLE_MS } = charging;
+    const estimator = new Estimator(report.batteryPercent, settleMs, learned);
+    this.sensors = new Sensors(report, settleMs, estimator);
+    this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
     this.occupancy = new Occupancy(config.roster);
-    this.battery = new RobotBattery(charging, this.sensors);
+    this.battery = new RobotBattery(withReserve(charging), this.sensors, estimator, learned);
     const { member, sensors, battery, alarms, occupancy } = this;
     const deadline = new MoveDeadline(charging.approachMs);
     this.motion = new RobotMotion(sensors, deadline, config.timing.leaseMs, (command) =>
@@ -106,7 +113,7 @@ export class Robot implements Role {
 
   /** When the last report must be evaluated again. */
   private get recheckAtMs(): number {
-    return Math.min(this.sensors.dueMs, this.battery.frozenAtMs);
+    return Math.min(this.sensors.dueMs, this.battery.dueMs, this.batteryAlarms.dueMs);
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
@@ -121,7 +128,14 @@ export class Robot implements Role {
     const common = describeMember(this.member, (pad) =>
       this.queues.at(pad, pad === wait?.pad, nowMs),
     );
-    return { ...own, ...standby, ...working, ...(waiting && { waiting }), ...common };
+    return {
+      ...own,
+      ...this.battery.describe(),
+      ...standby,
+      ...working,
+      ...(waiting && { waiting }),
+      ...common,
+    };
   }
 
   step(input: RoleInput, nowMs: number): readonly RoleOutput[] {
@@ -173,10 +187,20 @@ export class Robot implements Role {
     this.isSettled = true;
     this.battery.planner.overheardTurns.observe(this.member.pads, this.nowMs);
     this.machine.decide();
+    this.reviewVisit();
     this.route.settle();
     const isWorking = this.motion.lastCommand.do === 'work';
-    this.alarms.set('gauge', this.battery.gaugeAlarm(isWorking, this.nowMs));
+    this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
+  }
+
+  private reviewVisit(): void {
+    const { battery, alarms } = this;
+    const review = battery.reviewVisit();
+    if (review) this.outputs.push({ do: 'remember', learned: review.learned });
+    if (review?.isShort) this.machine.chargeAgain();
+    const { pad = null, hasWorked = null } = (review && battery.planner.measured) ?? {};
+    if (hasWorked !== null) alarms.set('charge', hasWorked ? null : 'no-charge', pad);
   }
 
   /** A move's timeout starts when the body receives the command, which a corridor may delay. */
@@ -249,11 +273,7 @@ export class Robot implements Role {
     const { motion, machine, sensors, occupancy, battery, alarms, nowMs } = this;
     const { phase, turn } = machine;
     const { filtered: before } = sensors;
-    const { problem } = sensors.gauge;
     sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending', nowMs);
-    // The last charge ended on a false reading.
-    if (problem !== 'gauge-biased' && sensors.gauge.problem === 'gauge-biased')
-      machine.chargeAgain();
     const report = sensors.filtered;
     // A stuck or faulty robot may be carried to any pad.
     const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
@@ -263,6 +283,7 @@ export class Robot implements Role {
     const activity = activityOf(report, phase, motion.lastCommand.do);
     if (battery.observe(activity, turn?.pad ?? null, nowMs)) alarms.set('charge', null);
     if (!battery.isCritical) alarms.set('battery', null);
+    this.reviewVisit();
     alarms.noteBody(raw);
     alarms.set('signal', sensors.isDockErratic ? 'dock-signal-erratic' : null);
     this.isSettled = false;

@@ -1,6 +1,7 @@
 /** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
+import type { Learned } from './charging/estimator.ts';
 import type { LevelOverrides } from './charging/levels.ts';
 import type { MemberStatus } from './describe.ts';
 import type { CommandInput } from './orders.ts';
@@ -53,6 +54,8 @@ export type RoleOutput =
   | { readonly do: 'body'; readonly command: BodyCommand }
   | { readonly do: 'pad-body'; readonly command: PadCommand }
   | { readonly do: 'role-event'; readonly event: RoleEvent }
+  /** A charge is over. The robot's next incarnation should start with this knowledge. */
+  | { readonly do: 'remember'; readonly learned: Learned }
   /** A robot has changed its state, for example `waiting>approaching`. */
   | { readonly do: 'transition'; readonly transition: string }
   /** The reply to a command. `error` is the human-readable reason for a refusal, or null. */

@@ -3,7 +3,7 @@
  * last command does not explain must persist before it is accepted.
  */
 import type { BodyCommand, BodyReport, DockState } from './body.ts';
-import { Gauge } from './charging/gauge.ts';
+import type { Estimator } from './charging/estimator.ts';
 
 /** Fractions of `settleMs`. Contact bounce is shorter than battery sag. */
 const SIGNAL_SHARE = 1 / 3;
@@ -33,7 +33,7 @@ export class Sensors {
   /** The latest unfiltered report. */
   raw: BodyReport;
   filtered: BodyReport;
-  readonly gauge: Gauge;
+  private readonly estimator: Estimator;
   /** When `update` must be called again with the same report; infinite for never. */
   dueMs = Number.POSITIVE_INFINITY;
   /** The body is on a pad or still leaving it. One that approaches again may dock anywhere. */
@@ -45,10 +45,10 @@ export class Sensors {
   private mayBounceUntilMs = Number.NEGATIVE_INFINITY;
   private readonly settleMs: number;
 
-  constructor(report: BodyReport, settleMs: number) {
+  constructor(report: BodyReport, settleMs: number, estimator: Estimator) {
     this.raw = report;
     this.filtered = report;
-    this.gauge = new Gauge(report.batteryPercent, settleMs);
+    this.estimator = estimator;
     this.place = new Debounced(report.place);
     this.charging = new Debounced(report.charging);
     this.wasDocked = report.place === 'docked';
@@ -77,7 +77,7 @@ export class Sensors {
     isLeaseEnding: boolean,
     nowMs: number,
   ): void {
-    const { gauge, place, charging, settleMs } = this;
+    const { estimator, place, charging, settleMs } = this;
     const wasInDoubt = this.raw.place === 'docked' && place.value !== 'docked';
     // A body that starts a new approach has been away, however briefly.
     if (this.raw.place === 'away' && report.place === 'approaching') this.wasDocked = false;
@@ -100,13 +100,13 @@ export class Sensors {
     this.wasDocked = isDocked || isOnContacts || (this.wasDocked && place.value === 'leaving');
     const isMeasured = isDocked && report.charging !== null && charging.value !== null;
     charging.update(report.charging, isMeasured ? SIGNAL_SHARE * settleMs : 0, nowMs);
-    gauge.update(report.batteryPercent, isDocked, report.fault !== null, nowMs);
-    this.dueMs = Math.min(gauge.dueMs, place.dueMs, charging.dueMs);
+    estimator.read({ ...report, place: place.value }, lastCommand, nowMs);
+    this.dueMs = Math.min(estimator.dueMs, place.dueMs, charging.dueMs);
     this.filtered = {
       ...report,
       place: place.value,
       charging: charging.value,
-      batteryPercent: gauge.percent,
+      batteryPercent: estimator.percent,
     };
   }
 

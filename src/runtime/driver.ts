@@ -9,7 +9,7 @@
  * have been processed. A member's behaviour therefore depends only on its inputs and their order.
  */
 import type { Durable, MemberIndex, Message, Roster } from '../protocol/index.ts';
-import type { Role, RoleInput, RoleOutput } from '../roles/index.ts';
+import type { Learned, Role, RoleInput, RoleOutput } from '../roles/index.ts';
 import type { Frame } from '../wire/frame.ts';
 import type { Link, Received } from '../wire/link.ts';
 import type { ServiceFrame, ServiceFrameKind } from '../wire/service-frames.ts';
@@ -49,6 +49,8 @@ interface DriverListener {
   onAssertionFailed(assumption: string): void;
   /** A robot has changed its state (src/roles/robot-state.ts). */
   onTransition?(transition: string): void;
+  /** A robot's next incarnation should start with this. Nothing waits for it to be saved. */
+  onLearned?(learned: Learned): void;
 }
 
 interface DriverOptions {
@@ -336,6 +338,9 @@ export class Driver {
         break;
       case 'transition':
         this.listener.onTransition?.(output.transition);
+        break;
+      case 'remember':
+        this.listener.onLearned?.(output.learned);
         break;
       case 'body':
         (this.ports.body as Body).command(output.command);

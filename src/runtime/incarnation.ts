@@ -4,7 +4,7 @@
  */
 import type { Durable, MemberConfig } from '../protocol/index.ts';
 import type { ChargingSettings } from '../roles/charging/index.ts';
-import type { BodyReport, PadReport, Role } from '../roles/index.ts';
+import type { BodyReport, Learned, PadReport, Role } from '../roles/index.ts';
 import { PadController, Robot } from '../roles/index.ts';
 
 interface Start {
@@ -22,11 +22,15 @@ interface RobotIncarnation extends Start {
   readonly charging: ChargingSettings;
   /** The body's report when the role was created. */
   readonly report: BodyReport;
+  /** What an earlier incarnation has learned about the battery. */
+  readonly learned?: Learned | undefined;
 }
 
 interface PadIncarnation extends Start {
   readonly role: 'pad';
   readonly report: PadReport;
+  /** The setting `charging.standbyPower`. */
+  readonly standbyPower?: boolean | undefined;
 }
 
 /** Contains no keys, so that a trace can be shared. */
@@ -37,8 +41,15 @@ export function createRole(incarnation: Incarnation): Role {
   const { config, durable, seed } = incarnation;
   switch (incarnation.role) {
     case 'robot':
-      return new Robot(config, durable, seed, incarnation.charging, incarnation.report);
+      return new Robot(
+        config,
+        durable,
+        seed,
+        incarnation.charging,
+        incarnation.report,
+        incarnation.learned,
+      );
     case 'pad':
-      return new PadController(config, durable, seed, incarnation.report);
+      return new PadController(config, durable, seed, incarnation.report, incarnation.standbyPower);
   }
 }

@@ -102,7 +102,7 @@ const EXITS: Readonly<Record<ExitReason, string>> = {
   'timed-out': 'it did not arrive in time',
   'pad-occupied': 'another robot docked out of turn',
   fault: 'it had a fault',
-  'gauge-lost': 'its battery sensor failed',
+  'gauge-lost': 'its battery level was unknown',
   shutdown: 'it is shutting down',
   'lease-over': 'its lease expired',
   stopped: 'it was stopped before it could leave',

@@ -32,6 +32,10 @@ export function oneOf(...values: readonly unknown[]): Shape {
   return one(`not one of ${values.join(', ')}`, (value) => values.includes(value));
 }
 
+export function between(min: number, max: number): Shape {
+  return one('out of range', (value) => typeof value === 'number' && value >= min && value <= max);
+}
+
 export function orNull(shape: Shape): Shape {
   return (value) => (value === null ? null : shape(value));
 }
@@ -62,11 +66,15 @@ export function list(shape: Shape): Shape {
 
 /** A record keyed by member index or pad index. */
 export function byIndex(shape: Shape): Shape {
+  return byName(shape, INDEX);
+}
+
+export function byName(shape: Shape, key: Shape = TEXT): Shape {
   return (value) =>
     OBJECT(value) ??
     firstIssue(Object.entries(value as Fields), ([name, entry]) => [
       name,
-      INDEX(name) ?? shape(entry),
+      key(name) ?? shape(entry),
     ]);
 }
 

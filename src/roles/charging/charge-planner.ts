@@ -1,9 +1,6 @@
 /**
- * Holds what one robot has learned about its battery, its travel times and the pads, and derives
- * when to request a pad and how far to charge.
- *
- * The planner only advises: robot-state-machine.ts acts. The individual rules are in the other
- * files of this folder.
+ * Follows one robot's turns, and derives from the estimator when to request a pad and when to leave
+ * it. The planner only advises: robot-state-machine.ts acts.
  */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
@@ -17,39 +14,28 @@ import {
   recordPadSuccess,
 } from './back-off.ts';
 import {
-  type ChargeState,
   type ChargeVerdict,
-  chargeVerdict,
-  givesUpAtMs,
-  stallsAtMs,
-  stallTimeoutsMs,
+  endOfCharge,
+  type Outlook,
+  type Purpose,
+  stallTimes,
 } from './charge-verdict.ts';
 import {
-  type Activity,
-  type Consumption,
-  drawPerMs,
-  gainPerMs,
-  learnConsumption,
-  UNKNOWN_CONSUMPTION,
-  untilCriticalMs,
-} from './consumption.ts';
-import {
   addDuration,
-  type DurationEstimate,
   longestMs,
   OverheardTurns,
   typicalMs,
   UNKNOWN_DURATION,
 } from './duration-estimate.ts';
-import type { ChargingSettings } from './levels.ts';
+import { type Activity, type BlindCharge, type Estimator, LOAD_SETTLES } from './estimator.ts';
+import { type ChargingSettings, SETTLE_MS } from './levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
-import { expectedWaitMs, type Forecast, visitMs } from './request-timing.ts';
+import { expectedWaitMs, type Forecast } from './request-timing.ts';
 import {
   beginVisit,
   excludeInterval,
-  gainOf,
   hasGainedDuringAlarm,
-  PROOF_PERCENT,
+  rebaseVisit,
   updateVisit,
   type Visit,
 } from './visit.ts';
@@ -59,14 +45,10 @@ import {
  * work cost this robot.
  */
 const MARGIN = 1.5;
-/** Decay factor applied to the slowest trip on every later trip. */
-const SLOWEST_TRIP_DECAY = 0.9;
-/**
- * The first trips may all have started next to the pad, so until this many are known, the estimate
- * is at least `FIRST_TRIPS_MS`.
- */
-const FIRST_TRIPS = 3;
-const FIRST_TRIPS_MS = 12_000;
+/** A resting robot draws at least this share of its working power. */
+const MIN_REST_SHARE = 0.1;
+/** After this many visits without progress, the next one allows for a much larger battery. */
+const DOUBTED_AFTER = 3;
 /** The first backoff after a failed turn equals the length of that turn, up to this limit. */
 const MAX_FIRST_BACK_OFF_MS = 120_000;
 
@@ -74,18 +56,20 @@ export class ChargePlanner {
   /** When the verdict may change without new input; null while not docked. */
   verdictDueMs: number | null = null;
   private readonly levels: ChargingSettings;
-  private consumption: Consumption = UNKNOWN_CONSUMPTION;
-  private travel = UNKNOWN_DURATION;
-  /** Like `travel`, but only for trips that started at work rather than near the pad. */
-  private travelFromWork = UNKNOWN_DURATION;
-  private slowestTripMs = 0;
-  /** Travel time by pad. */
-  private readonly travelByPad = new Map<PadIndex, DurationEstimate>();
+  private readonly estimator: Estimator;
   private turns = UNKNOWN_DURATION;
   /** Turn durations overheard on the radio. */
   readonly overheardTurns = new OverheardTurns();
   private backOff: BackOff = NO_BACK_OFF;
-  private visit: Visit | null = null;
+  private visit: (Visit & { readonly pad: PadIndex }) | null = null;
+  private lastPercent: number | null = null;
+  /** The last verdict's goal, and whether the reading was falling back at the last report. */
+  private goal = 0;
+  private wasSettling = false;
+  /** A blind charge whose result has not been measured yet. */
+  private unmeasured: BlindCharge | null = null;
+  /** Whether the last visit has charged the battery, if that showed only afterwards. */
+  measured: { readonly pad: PadIndex; readonly hasWorked: boolean | null } | null = null;
   /** The body's alarm is `harmless` after a gain, and may mean a `pause` if it began on a pad. */
   private alarm: { text: string | null; is: 'harmless' | 'pause' | 'unclear' } | null = null;
   private tripStartMs: number | null = null;
@@ -96,24 +80,44 @@ export class ChargePlanner {
   private unreachableAtMs: number | null = null;
   private observedAtMs: number | null = null;
 
-  constructor(levels: ChargingSettings) {
+  constructor(levels: ChargingSettings, estimator: Estimator) {
     this.levels = levels;
+    this.estimator = estimator;
   }
 
   /** Learns from a body report. `activity` is what the battery was being used for. */
   observe(report: BodyReport, activity: Activity, nowMs: number): void {
-    const { samples } = this.consumption.charging;
-    this.consumption = learnConsumption(this.consumption, nowMs, report.batteryPercent, activity);
+    const { estimator } = this;
+    const { chargeSamples, percent, offset } = estimator;
+    estimator.learn(activity, this.visit?.pad ?? null, nowMs);
     const tookMs = nowMs - (this.observedAtMs ?? nowMs);
     this.idleness = addIdleSample(this.idleness, tookMs, activity === 'resting');
     this.observedAtMs = nowMs;
+    this.lastPercent = percent ?? this.lastPercent;
+    const hasSettled = this.wasSettling && !offset.isSettling && !!offset.points;
+    this.wasSettling = offset.isSettling;
+    if (this.unmeasured && percent !== null && report.place !== 'docked' && !offset.isSettling) {
+      const { pad, tookMs } = this.unmeasured;
+      const hasWorked = estimator.noteBlindCharge(this.unmeasured, { percent, atMs: nowMs });
+      this.measured = { pad, hasWorked };
+      if (hasWorked === false) this.backOff = recordPadFailure(this.backOff, pad, tookMs, nowMs);
+      if (hasWorked) this.backOff = recordPadSuccess(this.backOff, pad);
+      this.unmeasured = null;
+    }
     const text = report.alarm;
     if (text !== this.alarm?.text) this.alarm = { text, is: this.visit ? 'pause' : 'unclear' };
     if (!this.visit) return;
-    this.visit = updateVisit(this.visit, nowMs, this.withoutHarmlessAlarm(report));
-    // A jump of the gauge adds no sample.
-    const isRising = this.consumption.charging.samples > samples;
-    if (isRising && hasGainedDuringAlarm(this.visit)) this.alarm = { text, is: 'harmless' };
+    const recoveredAtMs = this.visit.sinceMs + LOAD_SETTLES * (this.levels.settleMs ?? SETTLE_MS);
+    const gauge = {
+      isLifted: offset.isLifted,
+      isSettling: nowMs < recoveredAtMs,
+      noise: estimator.gauge.noise,
+    };
+    let visit = updateVisit(this.visit, nowMs, { ...this.withoutHarmlessAlarm(report), ...gauge });
+    if (hasSettled && percent !== null) visit = rebaseVisit(visit, { percent, atMs: nowMs });
+    this.visit = { ...this.visit, ...visit };
+    const isRising = estimator.chargeSamples > chargeSamples;
+    if (isRising && hasGainedDuringAlarm(visit)) this.alarm = { text, is: 'harmless' };
   }
 
   private withoutHarmlessAlarm(report: BodyReport): BodyReport {
@@ -122,9 +126,9 @@ export class ChargePlanner {
 
   /** Charging has stalled, and only an alarm, which may be about anything, counts as a pause. */
   isPauseInDoubt(nowMs: number): boolean {
-    const { visit, consumption, alarm } = this;
+    const { visit, alarm } = this;
     const isUnclear = visit?.isPaused && visit.pausedAtPercent === null && alarm?.is === 'unclear';
-    return isUnclear === true && nowMs >= stallsAtMs(visit, gainPerMs(consumption));
+    return isUnclear === true && nowMs >= stallTimes({ visit, ...this.outlook(nowMs) }).doubtMs;
   }
 
   /** The turn was granted. No trip is measured if the robot is already docked (`isDocked`). */
@@ -135,22 +139,32 @@ export class ChargePlanner {
   }
 
   docked(report: BodyReport, pad: PadIndex, nowMs: number): void {
-    if (this.tripStartMs !== null) {
-      const tookMs = nowMs - this.tripStartMs;
-      this.travel = addDuration(this.travel, tookMs);
-      this.slowestTripMs = Math.max(tookMs, SLOWEST_TRIP_DECAY * this.slowestTripMs);
-      if (this.cameFromWork) this.travelFromWork = addDuration(this.travelFromWork, tookMs);
-      this.travelByPad.set(pad, addDuration(this.travelByPad.get(pad) ?? UNKNOWN_DURATION, tookMs));
-    }
+    if (this.tripStartMs !== null)
+      this.estimator.trips.add(pad, nowMs - this.tripStartMs, this.cameFromWork);
     this.tripStartMs = null;
-    this.visit = beginVisit(nowMs, this.withoutHarmlessAlarm(report));
+    this.unmeasured = null;
+    this.measured = null;
+    const visit = beginVisit(nowMs, this.withoutHarmlessAlarm(report), this.lastPercent);
+    this.visit = { ...visit, pad };
   }
 
-  /** The robot is off the contacts, or about to leave them. */
-  undocked(): void {
+  /** The robot is off the contacts, or about to leave them. Returns whether it charged blindly. */
+  undocked(nowMs: number): boolean {
+    const { visit, goal } = this;
+    if (visit?.blind) {
+      const tookMs = (visit.dryAtMs ?? nowMs) - visit.blind.atMs;
+      this.unmeasured = {
+        pad: visit.pad,
+        firstPercent: visit.firstPercent!,
+        fromPercent: visit.blind.percent,
+        tookMs,
+        goal,
+      };
+    }
     this.visit = null;
     this.verdictDueMs = null;
     this.unreachableAtMs = null;
+    return !!visit?.blind;
   }
 
   /** The robot no longer needs the pad. Time on standby does not count as part of the visit. */
@@ -169,8 +183,8 @@ export class ChargePlanner {
 
   /** Time until the battery is empty if the robot has to wait; null if unknown. */
   emptyMs(percent: number | null): number | null {
-    const levels = { requestBelow: this.levels.requestBelow, criticalBelow: 0 };
-    return percent === null ? null : untilCriticalMs(this.consumption, percent, levels);
+    const { requestBelow, emptyAt = 0 } = this.levels;
+    return percent === null ? null : this.estimator.timeLeftMs(percent, requestBelow, emptyAt);
   }
 
   get idleShare(): number {
@@ -179,19 +193,23 @@ export class ChargePlanner {
 
   /** Typical time for which one robot occupies a pad; null if unknown. */
   get visitMs(): number | null {
-    const { consumption, levels } = this;
+    const { estimator, levels } = this;
     const learnedMs = typicalMs(this.turns) ?? typicalMs(this.overheardTurns.estimate);
-    return visitMs(learnedMs, gainPerMs(consumption), longestMs(this.travel), levels);
+    if (learnedMs !== null) return learnedMs;
+    const pointMs = estimator.meanChargePointMs;
+    const span = levels.chargeTo - levels.requestBelow;
+    return pointMs && span * pointMs + (longestMs(estimator.trips.all) ?? 0);
   }
 
   /** What to expect if the robot requests a pad now, with `ahead` robots before it. */
-  forecast(percent: number, ahead: number): Forecast {
-    const draw = this.drawPerMs;
+  forecast(percent: number, ahead: number, reachMs?: number): Forecast {
+    const { estimator, levels } = this;
+    const learnedMs = longestMs(estimator.trips.all);
     return {
-      criticalMs: untilCriticalMs(this.consumption, percent, this.levels),
+      criticalMs: estimator.timeLeftMs(percent, levels.requestBelow, levels.criticalBelow),
       waitMs: expectedWaitMs(ahead, this.visitMs),
-      travelMs: longestMs(this.travel),
-      percentMs: draw === null || draw <= 0 ? null : 1 / draw,
+      travelMs: reachMs === undefined ? learnedMs : Math.max(reachMs, learnedMs ?? 0),
+      percentMs: estimator.workPointMs,
     };
   }
 
@@ -201,7 +219,7 @@ export class ChargePlanner {
    * charge.
    */
   wayMs(pad: PadIndex, ahead: number, reachMs: number | undefined): number | null {
-    if (reachMs === undefined) return typicalMs(this.travelByPad.get(pad) ?? UNKNOWN_DURATION);
+    if (reachMs === undefined) return typicalMs(this.estimator.trips.to(pad));
     return Math.max(0, reachMs - (expectedWaitMs(ahead, this.visitMs) ?? 0));
   }
 
@@ -212,22 +230,9 @@ export class ChargePlanner {
   shouldComeNear(pad: PadIndex, reachMs: number | undefined, nowMs: number): boolean {
     const sinceMs = this.overheardTurns.sinceMs(pad);
     const { visitMs } = this;
-    const wayMs = reachMs ?? longestMs(this.travelFromWork);
+    const wayMs = reachMs ?? longestMs(this.estimator.trips.fromWork);
     if (sinceMs === null || visitMs === null || wayMs === null) return false;
     return nowMs + MARGIN * wayMs >= sinceMs + visitMs;
-  }
-
-  /** The longest expected trip, from the body's estimate and past trips; null without either. */
-  tripMs(reachMs: number | undefined): number | null {
-    const { slowestTripMs, travel } = this;
-    if (reachMs !== undefined) return Math.max(reachMs, slowestTripMs);
-    if (travel.samples === 0) return null;
-    return Math.max(slowestTripMs, travel.samples < FIRST_TRIPS ? FIRST_TRIPS_MS : 0);
-  }
-
-  /** Discharge rate at work, in percent per millisecond; null if unknown. */
-  get drawPerMs(): number | null {
-    return drawPerMs(this.consumption);
   }
 
   /** Whether the robot is avoiding this pad after a failed turn. */
@@ -241,7 +246,7 @@ export class ChargePlanner {
 
   /** Whether the current visit has charged the battery. */
   get hasGained(): boolean {
-    return this.visit !== null && gainOf(this.visit) >= PROOF_PERCENT;
+    return this.visit?.hasGained ?? false;
   }
 
   /**
@@ -249,22 +254,45 @@ export class ChargePlanner {
    */
   noteReachability(isReachable: boolean, nowMs: number): void {
     if (this.visit && this.unreachableAtMs !== null)
-      this.visit = excludeInterval(this.visit, this.unreachableAtMs, nowMs);
+      this.visit = { ...this.visit, ...excludeInterval(this.visit, this.unreachableAtMs, nowMs) };
     this.unreachableAtMs = isReachable ? null : nowMs;
   }
 
+  /** The points that the battery has lost on the pad. */
+  lostPercent(nowMs: number): number {
+    const { maxPercent = null, peakAtMs: atMs = nowMs } = this.visit ?? {};
+    return maxPercent === null ? 0 : this.estimator.usedSince({ percent: maxPercent, atMs }, nowMs);
+  }
+
+  private outlook(nowMs: number): Outlook {
+    const { estimator } = this;
+    const { percent, uncertainty, highest, limit, stop } = estimator;
+    const { pad, maxPercent } = this.visit!;
+    const levels = { percent, uncertainty, noise: estimator.gauge.noise, highest, limit, stop };
+    return {
+      ...levels,
+      lostPercent: this.lostPercent(nowMs),
+      pointMs: estimator.chargePointMs(pad, maxPercent ?? 0),
+      blindPointMs: estimator.blindPointMs(pad),
+      restPointMs: (estimator.workPointMs ?? 0) / MIN_REST_SHARE,
+      isPadKnown: this.backOff.has(pad) || estimator.hasChargedOn(pad),
+    };
+  }
+
   /** Decides whether to stay on the pad, and updates `verdictDueMs`. */
-  verdict(
-    state: Omit<ChargeState, 'visit' | 'levels' | 'gainPerMs'>,
-    nowMs: number,
-  ): ChargeVerdict {
-    const { visit, levels } = this;
-    if (!visit) return 'stay';
-    const gain = gainPerMs(this.consumption);
-    const onPad = { ...state, visit, levels, gainPerMs: gain };
-    const dueMs = givesUpAtMs(onPad);
-    this.verdictDueMs = Number.isFinite(dueMs) && dueMs > nowMs ? dueMs : null;
-    return chargeVerdict(onPad, nowMs);
+  verdict(purpose: Purpose, nowMs: number): ChargeVerdict {
+    const { visit, levels, estimator } = this;
+    this.verdictDueMs = null;
+    if (!visit || estimator.offset.isSettling) return 'stay';
+    this.goal = purpose.goal;
+    const [verdict, atMs] = endOfCharge({ ...purpose, ...this.outlook(nowMs), visit, levels });
+    if (nowMs < atMs) {
+      if (Number.isFinite(atMs)) this.verdictDueMs = atMs;
+      return 'stay';
+    }
+    const top = visit.maxPercent ?? 0;
+    if (verdict === 'limit' && estimator.isAtStop(top)) estimator.confirmLimit(top);
+    return verdict;
   }
 
   /** Clears the pad's backoff if this visit has charged the battery. Returns whether it has. */
@@ -278,10 +306,22 @@ export class ChargePlanner {
    * Backs off after charging stalled. A paused battery would pause anywhere, so it affects all
    * pads.
    */
-  noteStall(pad: PadIndex, verdict: 'no-charge' | 'no-gain' | 'paused', nowMs: number): void {
-    const { dry, flat } = stallTimeoutsMs(gainPerMs(this.consumption));
-    const where = verdict === 'paused' && this.visit?.isPaused ? EVERY_PAD : pad;
-    this.backOff = recordPadFailure(this.backOff, where, verdict === 'no-gain' ? flat : dry, nowMs);
+  noteStall(verdict: ChargeVerdict, nowMs: number): void {
+    const { estimator } = this;
+    const visit = this.visit!;
+    const { dryMs, flatMs } = stallTimes({ visit, ...this.outlook(nowMs) });
+    const where = verdict === 'paused' && visit.isPaused ? EVERY_PAD : visit.pad;
+    const delayMs = verdict === 'gauge-not-rising' ? flatMs : dryMs;
+    this.backOff = recordPadFailure(this.backOff, where, delayMs, nowMs);
+    const isAlive = visit.hasGained || visit.flowedMs > 0;
+    if (!visit.isPaused && isAlive && (verdict === 'stalled' || verdict === 'paused'))
+      estimator.noteStop({ percent: visit.maxPercent!, atMs: nowMs });
+    if (
+      verdict === 'no-charge' &&
+      visit.dryAtMs === null &&
+      this.backOff.get(where)!.times === DOUBTED_AFTER
+    )
+      estimator.doubtChargeRate();
   }
 
   /** Backs off because the robot did not reach the pad in this turn. */

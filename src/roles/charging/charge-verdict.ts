@@ -1,96 +1,119 @@
 /**
- * Decides when a docked robot stops charging. The target is `chargeTo`. The robot leaves earlier if
- * the battery is full below that reading, if other robots need the pad and it has enough, or if
- * charging has stalled, so that it neither stays on a dead pad nor blocks a working one.
+ * Decides when a docked robot stops charging, and why (docs/run/batteries.md). The target is
+ * `chargeTo`. The robot leaves earlier if it has enough and is needed, or if charging has stalled.
+ * It leaves on a guess only if that helps, and blames a part only on evidence against it.
  */
+import { type Mark, SAME_LEVEL } from './estimator.ts';
 import { type ChargingSettings, midpointOf } from './levels.ts';
-import { gainOf, PROOF_PERCENT, type Visit } from './visit.ts';
+import { gainOf, type Visit } from './visit.ts';
 
 export type ChargeVerdict =
   | 'stay'
-  /** The target level is reached. */
+  /** The target level is reached, or charging has ended just below it. */
   | 'full'
-  /** The level is sufficient and has stopped rising. */
-  | 'flat'
+  /** The battery takes no more, as an earlier charge has also shown. */
+  | 'limit'
   /** The level is sufficient, and another robot needs the pad more. */
   | 'give-way'
   /** The level is sufficient, and the robot's program has a job for it. */
   | 'called'
-  /** A top-up has not started, which is normal for a battery that is almost full. */
+  /** An optional charge makes no progress, which is normal for a battery that is almost full. */
   | 'refused'
-  /** Charging stopped early, through no fault of the pad. */
+  /** The gauge is unreadable, and the charge should be complete by now. */
+  | 'timed'
+  /** Charging has paused, and the robot will return. */
   | 'paused'
-  /** The pad delivers no charge. */
+  /** Charging has stopped, because of either the battery or the pad. */
+  | 'stalled'
   | 'no-charge'
-  /** A sensor reports charging current, but the gauge does not rise. */
-  | 'no-gain';
-
-export interface ChargeState extends QueueDemand {
-  readonly percent: number | null;
-  readonly visit: Visit;
-  readonly levels: ChargingSettings;
-  /** The learned charge rate in percent per millisecond; null if unknown. */
-  readonly gainPerMs: number | null;
-  /** The gauge is at its maximum and shows no further charge. */
-  readonly isSaturated?: boolean;
-  /** The level to which pads are known to charge this battery. */
-  readonly reachedPercent?: number;
-  /** The robot did not need this visit. */
-  readonly isTopUp?: boolean;
-  /** The program has stopped being idle, or has become busy, during this turn. */
-  readonly isCalled?: boolean;
-  /** The robot leaves below this level only for a robot that is about to run empty. */
-  readonly needPercent?: number;
-}
+  /** Current has flowed, but the level has stayed the same or has fallen. */
+  | 'gauge-not-rising'
+  | 'charger-weak';
 
 /** Demand from the robots that are waiting for this pad. */
 export interface QueueDemand {
   /** A waiting robot is about to run empty. */
   readonly urgentWaits: boolean;
   /** At least one robot is waiting. */
-  readonly isWanted?: boolean;
-  /** The level in percent at which this robot leaves. Defaults to `chargeTo`. */
-  readonly goal?: number;
+  readonly isWanted: boolean;
+  /** The level in percent at which this robot leaves. */
+  readonly goal: number;
 }
+
+/** Why this robot is on the pad, and who else needs it. */
+export interface Purpose extends QueueDemand {
+  /** The robot did not need this visit. */
+  readonly isTopUp: boolean;
+  /** The program has stopped being idle, or has become busy, during this turn. */
+  readonly isCalled: boolean;
+  readonly isIdle: boolean;
+  /** The robot leaves below this level only for a robot that is about to run empty. */
+  readonly needPercent: number;
+  /** The robot could try another pad. */
+  readonly hasOtherPad: boolean;
+}
+
+/** What the estimator knows about this visit. */
+export interface Outlook {
+  readonly percent: number | null;
+  /** The points lost since the visit's highest level. */
+  readonly lostPercent: number;
+  /** How far the level can move without the gauge showing it, and the part that is noise. */
+  readonly uncertainty: number;
+  readonly noise: number;
+  readonly pointMs: number | null;
+  readonly blindPointMs: number;
+  /** The time in which even a resting robot would lose a point; 0 if unknown. */
+  readonly restPointMs: number;
+  /** This pad has charged the robot before, or has failed to in the last turn. */
+  readonly isPadKnown: boolean;
+  readonly highest: number;
+  readonly limit: number | null;
+  readonly stop: Mark | null;
+}
+
+export interface ChargeState extends Purpose, Outlook {
+  readonly visit: Visit;
+  readonly levels: ChargingSettings;
+}
+
+/** The verdict that applies from `atMs` on, unless something changes. */
+export type Ending = readonly [verdict: ChargeVerdict, atMs: number];
 
 /** A docking is worth its wear once it has gained this many percent. */
 export const WORTHWHILE_PERCENT = 5;
-
+/** A level within this many points of a target or a limit is as good as reaching it. */
+const NEAR = 5;
 /** A battery that is more than this far below a level that it has reached on a pad is not full. */
-export const FULL_WITHIN_PERCENT = 10;
+const FAR = 10;
+/** A hot battery has cooled down after this time. */
+const MAX_PAUSE_MS = 30 * 60_000;
+const NOW = Number.NEGATIVE_INFINITY;
 
-export function chargeVerdict(state: ChargeState, nowMs: number): ChargeVerdict {
-  const { percent, visit, levels, isTopUp, goal = levels.chargeTo } = state;
-  if (percent !== null && percent >= goal) return 'full';
-  const hasEnough = percent !== null && percent > midpointOf(levels);
-  const early = percent === null ? null : earlyVerdict(state, percent, hasEnough);
-  if (early !== null) return early;
-  if (nowMs < givesUpAtMs(state)) return 'stay';
-  const isFarBelow = (level: number | null = null): boolean =>
-    (percent ?? 0) < (level ?? 0) - FULL_WITHIN_PERCENT;
-  // A battery that drains during standby is on a pad that has stopped charging it.
-  const mayBeFull = hasEnough && !(isTopUp && isFarBelow(visit.maxPercent));
-  // Beyond `chargeTo`, a battery that stops charging is full.
-  if (mayBeFull && (visit.maxPercent ?? 0) >= levels.chargeTo) return 'flat';
-  if (visit.isPaused) return 'paused';
-  if (state.isSaturated) return 'full';
-  const hasGained = gainOf(visit) >= PROOF_PERCENT;
-  if (mayBeFull && (hasGained || visit.flowed)) return 'flat';
-  if (mayBeFull && isTopUp && !isFarBelow(state.reachedPercent)) return 'refused';
-  if (visit.flowed && visit.dryAtMs === null) return 'no-gain';
-  return hasGained ? 'paused' : 'no-charge';
+export function endOfCharge(state: ChargeState): Ending {
+  const { percent, visit, goal, isWanted } = state;
+  if (percent !== null && percent >= goal) return ['full', NOW];
+  const early = percent === null ? null : earlyVerdict(state, percent);
+  if (early !== null) return [early, NOW];
+  const { doubtMs } = stallTimes(state);
+  // A robot without a gauge stays until an operator ends the visit.
+  if (visit.maxPercent === null)
+    return ['no-charge', visit.dryAtMs === null ? Number.POSITIVE_INFINITY : doubtMs];
+  // On standby, a charger lets the level sink before it starts again.
+  if (visit.maxPercent >= goal && state.lostPercent <= FAR) return ['full', NOW];
+  if (visit.isPaused) return ['paused', doubtMs + (isWanted ? 0 : MAX_PAUSE_MS)];
+  const isDead = visit.dryAtMs !== null && visit.flowedMs === 0;
+  if (visit.blind && !isDead) return endOfBlindCharge(state, visit.blind);
+  return endOfStall(state, visit.maxPercent);
 }
 
 /** Why the robot leaves before its goal although charging makes progress; null if it stays. */
-function earlyVerdict(
-  state: ChargeState,
-  percent: number,
-  hasEnough: boolean,
-): ChargeVerdict | null {
-  const { visit, levels, urgentWaits, isWanted, isTopUp, isCalled, needPercent = 0 } = state;
+function earlyVerdict(state: ChargeState, percent: number): ChargeVerdict | null {
+  const { visit, levels, urgentWaits, isWanted, isTopUp, isCalled, needPercent } = state;
+  const hasEnough = percent > midpointOf(levels);
   const isWorthwhile = gainOf(visit) >= WORTHWHILE_PERCENT;
   const lacksCharge = percent < needPercent;
-  const isOptional = isTopUp === true && percent > levels.requestBelow && !lacksCharge;
+  const isOptional = isTopUp && percent > levels.requestBelow && !lacksCharge;
   // A robot that lacks charge for its job asks again at once, so each of its visits must gain some.
   if (hasEnough && urgentWaits && (isWorthwhile || !lacksCharge))
     return visit.isPaused ? 'paused' : 'give-way';
@@ -99,27 +122,70 @@ function earlyVerdict(
   return isCalled && (isOptional || (hasEnough && !lacksCharge)) ? 'called' : null;
 }
 
-/**
- * When the robot leaves if charging makes no progress. It waits out a pause if no robot is queued.
- */
-export function givesUpAtMs(state: ChargeState): number {
-  const {
-    percent,
-    visit,
-    levels,
-    gainPerMs,
-    isSaturated,
-    isWanted,
-    goal = levels.chargeTo,
-  } = state;
-  const atMs = stallsAtMs(visit, gainPerMs, isSaturated ? goal - (percent ?? goal) : 0);
-  return visit.isPaused && !isWanted ? atMs + MAX_PAUSE_MS : atMs;
+/** The gauge is unreadable, or follows the charger. The result is measured after the robot has left. */
+function endOfBlindCharge(state: ChargeState, from: Mark): Ending {
+  const { percent, visit, levels, goal, urgentWaits, blindPointMs } = state;
+  const verdict = percent === null ? 'timed' : 'full';
+  if (visit.dryAtMs !== null) return [verdict, stallTimes(state).doubtMs];
+  const target = urgentWaits ? midpointOf(levels) : Math.min(goal + NEAR, 100);
+  const atMs = from.atMs + (target - from.percent) * blindPointMs;
+  return [urgentWaits && percent !== null ? 'give-way' : verdict, atMs];
 }
 
-/** A queue of up to this length does not lower the target level. */
-const SHORT_QUEUE = 1;
-/** With this many more robots waiting, the target level reaches the midpoint. */
-const QUEUE_SPAN = 4;
+/** What it means if the level stops at `top`. */
+function endOfStall(state: ChargeState, top: number): Ending {
+  const { visit, levels, goal, limit, stop, lostPercent, isWanted } = state;
+  const { doubtMs, guessMs, sureMs, fallenMs, dryMs, flatMs } = stallTimes(state);
+  const percent = state.percent ?? top;
+  const hasEnough = percent > midpointOf(levels);
+  const lacksCharge = percent < state.needPercent;
+  const mayBeFull = percent > levels.requestBelow + FAR && lostPercent <= FAR;
+  const flows = visit.flowedMs === Number.POSITIVE_INFINITY;
+  if (flows && !visit.hasGained && hasFallen(state)) return ['charger-weak', fallenMs];
+  if (mayBeFull && limit !== null && top >= limit - NEAR) return ['limit', guessMs];
+  // A charger may test a battery briefly, and then refuse it.
+  const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull ? 0 : dryMs);
+  if (!isAlive) return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);
+  if (mayBeFull && top >= goal - NEAR) return ['full', lacksCharge ? sureMs : guessMs];
+  if (!visit.hasGained && !mayBeFull && visit.flowedMs >= flatMs)
+    return ['gauge-not-rising', flows && !isWanted ? sureMs : guessMs];
+  if (lostPercent > FAR) return ['stalled', doubtMs];
+  if (mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL)
+    return ['limit', sureMs];
+  if (isWanted && !(lacksCharge && hasEnough)) return [hasEnough ? 'give-way' : 'paused', guessMs];
+  // An idle robot gains nothing by leaving.
+  return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureMs];
+}
+
+function hasFallen({ percent, visit, noise }: ChargeState): boolean {
+  return percent !== null && percent <= visit.firstPercent! - SAME_LEVEL - 2 * noise;
+}
+
+/** The visit has shown neither current nor a gain, but the battery may be full. */
+function endNearFull(state: ChargeState, percent: number): Ending {
+  const { highest, stop, isTopUp, isWanted, needPercent } = state;
+  const { doubtMs, sureMs, heldMs } = stallTimes(state);
+  if (percent < highest - FAR) return endOnDeadPad(state);
+  if (isTopUp && percent >= needPercent) return ['refused', doubtMs];
+  if (stop === null || Math.abs(percent - stop.percent) > NEAR) return endOnDeadPad(state);
+  // Only a working charger holds the level of a running robot.
+  const isHeld = percent >= stop.percent && !isWanted;
+  return isHeld ? ['limit', Math.max(sureMs, stop.atMs + heldMs)] : ['stalled', sureMs];
+}
+
+/** The visit has shown neither current nor a gain. */
+function endOnDeadPad(state: ChargeState): Ending {
+  const { visit, isPadKnown, isWanted, hasOtherPad, uncertainty, pointMs } = state;
+  const { doubtMs, fallenMs, flatMs } = stallTimes(state);
+  if (hasFallen(state)) return ['no-charge', Math.min(doubtMs, fallenMs)];
+  const isSharp = isPadKnown && pointMs !== null && uncertainty < NEAR;
+  if (visit.dryAtMs !== null || isSharp) return ['no-charge', doubtMs];
+  const leavingHelps = !isPadKnown && (isWanted || hasOtherPad);
+  return leavingHelps ? ['stalled', doubtMs] : ['no-charge', doubtMs + flatMs];
+}
+
+/** A queue of up to `short` robots keeps the target level, and `span` more lower it to the midpoint. */
+const QUEUE = { short: 1, span: 4 } as const;
 
 /**
  * The target level in percent while `waiting` robots are queued. Partial charges shorten the queue,
@@ -127,54 +193,47 @@ const QUEUE_SPAN = 4;
  */
 export function targetPercent(levels: ChargingSettings, waiting: number): number {
   const { chargeTo } = levels;
-  const share = Math.min(Math.max(waiting - SHORT_QUEUE, 0) / QUEUE_SPAN, 1);
+  const share = Math.min(Math.max(waiting - QUEUE.short, 0) / QUEUE.span, 1);
   return chargeTo - share * (chargeTo - midpointOf(levels));
 }
 
-/** The timeout when a sensor reports no current: the usual time to charge this many percent. */
-const DRY_PERCENT = 2;
-/** The timeout when only the gauge shows progress. Gauges lag, and may dip as a charger starts. */
-const FLAT_PERCENT = 5;
-/** A relay, a charger and a filter settle within this time, however fast the battery charges. */
-const MIN_TIMEOUT_MS = 5000;
-/**
- * Used until the charge rate is known. Chargers that test the battery first take less than this.
- */
-const DRY_UNLEARNED_MS = 60_000;
-/** A third of a typical 30-minute visit, in which a working gauge will have moved. */
-const FLAT_UNLEARNED_MS = 600_000;
+/** Until the rate is known: a slow charge, and longer than a charger takes to test a battery. */
+const UNLEARNED = { pointMs: 120_000, dryMs: 60_000 } as const;
+/** A relay, a charger and a filter settle within `min`, however fast the battery charges. */
+const TIMEOUT_MS = { min: 5000, max: 3 * 3_600_000 } as const;
 
-/** A typical visit, for a saturated gauge that shows no progress. */
-const BLIND_UNLEARNED_MS = 30 * 60_000;
-/** A hot battery has cooled down after this time. */
-const MAX_PAUSE_MS = 30 * 60_000;
-
-/** A longer timeout could only come from a wrongly learned rate. */
-const MAX_TIMEOUT_MS = 3_600_000;
-
-/** How long a sensor may report no current (`dry`), and the gauge may stay unchanged (`flat`). */
-export function stallTimeoutsMs(gainPerMs: number | null): {
-  readonly dry: number;
-  readonly flat: number;
-} {
-  if (gainPerMs === null || gainPerMs <= 0)
-    return { dry: DRY_UNLEARNED_MS, flat: FLAT_UNLEARNED_MS };
-  const wait = (percent: number): number =>
-    Math.min(Math.max(percent / gainPerMs, MIN_TIMEOUT_MS), MAX_TIMEOUT_MS);
-  return { dry: wait(DRY_PERCENT), flat: wait(FLAT_PERCENT) };
-}
-
-/**
- * When charging counts as stalled unless it progresses; infinite if nothing measures progress.
- * `blindPercent` is the remaining charge that a saturated gauge cannot show.
- */
-export function stallsAtMs(visit: Visit, gainPerMs: number | null, blindPercent = 0): number {
-  const { gainedAtMs, dryAtMs, maxPercent } = visit;
-  const { dry, flat: usual } = stallTimeoutsMs(gainPerMs);
-  const blindMs = gainPerMs ? blindPercent / gainPerMs : BLIND_UNLEARNED_MS;
-  const flat = blindPercent > 0 ? Math.max(usual, blindMs) : usual;
-  // A robot without a gauge stays until an operator ends the visit.
-  const flatAtMs = maxPercent === null ? Number.POSITIVE_INFINITY : gainedAtMs + flat;
+/** The timeouts of a visit. Each is the usual time to charge a number of points. */
+export function stallTimes({
+  visit,
+  pointMs,
+  restPointMs,
+  uncertainty,
+}: Pick<ChargeState, 'visit' | 'pointMs' | 'restPointMs' | 'uncertainty'>) {
+  const bounded = (ms: number): number => Math.min(Math.max(ms, TIMEOUT_MS.min), TIMEOUT_MS.max);
+  const timeFor = (points: number): number => bounded(points * (pointMs ?? UNLEARNED.pointMs));
+  const { gainedAtMs, dryAtMs, flowedMs } = visit;
+  const dryMs = pointMs === null ? UNLEARNED.dryMs : timeFor(2);
+  // Gauges lag, and may dip as a charger starts.
+  const flatPoints = 2 * uncertainty + 3;
+  const flatMs = timeFor(flatPoints);
   // A trickle may be below the sensor's threshold, so a rising gauge also counts as progress.
-  return dryAtMs === null ? flatAtMs : Math.min(flatAtMs, Math.max(dryAtMs, gainedAtMs) + dry);
+  const fromMs = Math.max(dryAtMs ?? gainedAtMs, gainedAtMs);
+  const doubtMs = fromMs + (dryAtMs === null ? flatMs : dryMs);
+  const flows = flowedMs === Number.POSITIVE_INFINITY;
+  const surePoints = (flows ? 20 : 4) * flatPoints;
+  return {
+    /** How long a sensor may report no current, and the gauge may stay unchanged. */
+    dryMs,
+    flatMs,
+    /** From when a level below the one at docking is more than a dip. */
+    fallenMs: visit.sinceMs + timeFor(NEAR),
+    /** When charging has probably stopped. */
+    doubtMs,
+    /** Like `doubtMs`, but far later while a sensor reports current. */
+    guessMs: flows ? fromMs + timeFor(4 * flatPoints) : doubtMs,
+    /** When neither a pause nor a slower charger is a likely explanation. */
+    sureMs: fromMs + timeFor(dryAtMs === null ? surePoints : 30),
+    /** How long a level must hold to show that a charger is holding it. */
+    heldMs: Math.max(timeFor(60), bounded(2 * uncertainty * restPointMs)),
+  };
 }

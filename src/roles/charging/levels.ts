@@ -17,7 +17,7 @@ export const CHARGING_NUMBERS = {
   topUpBelow: {
     ...LEVEL,
     example: 60,
-    text: `${AT_OR_BELOW} may top up on a pad that no other robot needs. 0 disables top-ups.`,
+    text: `${AT_OR_BELOW} may top up on a pad that no other robot needs. 0 disables top-ups, also for idle robots.`,
   },
   chargeTo: {
     ...LEVEL,
@@ -72,6 +72,8 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly pads?: readonly PadIndex[] | undefined;
   /** The queueing policy. Defaults to `level`. */
   readonly policy?: PolicyName | undefined;
+  /** Whether a pad stays on under a robot on standby. Defaults to true. */
+  readonly standbyPower?: boolean | undefined;
 }
 
 /**
@@ -112,6 +114,8 @@ export interface Targets {
   /** At or below this level the robot tops up; 0 for never. */
   readonly topUpBelow: number;
   readonly chargeTo: number;
+  /** An idle robot tops up near `chargeTo`, unless the owner has set `topUpBelow` to 0. */
+  readonly idleTopsUp: boolean;
 }
 
 /** A top-up that starts closer than this to `chargeTo` would end as soon as it has begun. */
@@ -122,10 +126,10 @@ const MIN_TOP_UP_PERCENT = 5;
  * `requestBelow` only adds top-ups, and its `chargeTo` still allows half a normal charge.
  */
 export function targetsOf(levels: ChargingSettings, overrides: LevelOverrides | null): Targets {
-  const { requestBelow = 0, topUpBelow = levels.topUpBelow ?? 0 } = overrides ?? {};
+  const { requestBelow = 0, topUpBelow = levels.topUpBelow } = overrides ?? {};
   const chargeTo = Math.max(overrides?.chargeTo ?? levels.chargeTo, midpointOf(levels));
-  const level = Math.max(topUpBelow, requestBelow);
-  return { topUpBelow: Math.max(0, Math.min(level, chargeTo - MIN_TOP_UP_PERCENT)), chargeTo };
+  const level = Math.min(Math.max(topUpBelow ?? 0, requestBelow), chargeTo - MIN_TOP_UP_PERCENT);
+  return { topUpBelow: Math.max(0, level), chargeTo, idleTopsUp: topUpBelow !== 0 };
 }
 
 /** A robot this close to `requestBelow` is about to stop working. */

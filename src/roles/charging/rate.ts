@@ -5,6 +5,7 @@
  * measured between changes of the reading, jumps are ignored, and the effect of one sample is
  * bounded.
  */
+import { SUDDEN } from './gauge.ts';
 
 interface GaugeReading {
   readonly atMs: number;
@@ -31,40 +32,47 @@ export const UNKNOWN_RATE: Rate = {
   maxPerMs: Number.POSITIVE_INFINITY,
 };
 
-/** The minimum span of a sample, so that an error of one percent matters little. */
+/** The span of a sample, so that an error of one percent matters little. A longer one counts more. */
 const SPAN_PERCENT = 2;
-/** A step of this size between two readings means a battery swap or a wrong reading. */
-const JUMP_PERCENT = 5;
-/** Noise may move the gauge against the expected direction by less than this. */
-const REVERSAL_PERCENT = 2;
 /** The number of samples after which the rate counts as known. */
 const ENOUGH_SAMPLES = 3;
-/** The weight of a new sample, once the rate is known. */
+/** The weight of a new sample once the rate is known, and of a long one twice that. */
 const WEIGHT = 0.25;
 /** A sample is clamped to within this factor of the known rate. */
 const FACTOR = 3;
 
-/** Adds a reading. `direction` is 1 if the level should be rising, -1 if it should be falling. */
-export function addReading(rate: Rate, atMs: number, percent: number, direction: 1 | -1): Rate {
+/**
+ * Adds a reading. `direction` is 1 if the level should be rising, -1 if it should be falling. A change
+ * far beyond `gaugeStep` is a battery swap or a wrong reading.
+ */
+export function addReading(
+  rate: Rate,
+  atMs: number,
+  percent: number,
+  direction: 1 | -1,
+  gaugeStep = 1,
+): Rate {
   const { from, lastPercent } = rate;
   if (!from) return { ...rate, from: { atMs, percent, isEdge: false }, lastPercent: percent };
   const step = percent - lastPercent;
   if (step === 0) return rate;
-  const jumped = Math.abs(step) >= JUMP_PERCENT;
+  const jumped = Math.abs(step) >= Math.max(SUDDEN, 1.5 * gaugeStep);
   const moved = (percent - from.percent) * direction;
   const restarted = { ...rate, from: { atMs, percent, isEdge: !jumped }, lastPercent: percent };
-  if (jumped || !from.isEdge || moved <= -REVERSAL_PERCENT) return restarted;
+  if (jumped || !from.isEdge || moved <= -SPAN_PERCENT) return restarted;
   if (moved < SPAN_PERCENT) return { ...rate, lastPercent: percent };
   const tookMs = atMs - from.atMs;
-  return tookMs > 0 ? withSample(restarted, moved / tookMs) : restarted;
+  return tookMs > 0
+    ? withSample(restarted, moved / tookMs, Math.floor(moved / SPAN_PERCENT))
+    : restarted;
 }
 
 /** Ends the current sample, because the battery is now used for another activity. */
-export function endSample(rate: Rate, atMs: number): Rate {
+export function endSample(rate: Rate, atMs: number, gaugeStep = 1): Rate {
   const { from, lastPercent } = rate;
   if (!from) return rate;
-  // Readings are whole percents, so the true change may be up to one percent larger.
-  const moved = Math.abs(lastPercent - from.percent) + 1;
+  // The true change may be up to one step larger.
+  const moved = Math.abs(lastPercent - from.percent) + gaugeStep;
   const tookMs = atMs - from.atMs;
   const maxPerMs = tookMs > 0 ? Math.min(rate.maxPerMs, moved / tookMs) : rate.maxPerMs;
   return { ...rate, from: null, maxPerMs };
@@ -80,10 +88,15 @@ export function maxPerMsOf(rate: Rate): number {
   return perMsOf(rate) ?? rate.maxPerMs;
 }
 
-function withSample(rate: Rate, sample: number): Rate {
+function withSample(rate: Rate, sample: number, count: number): Rate {
   const { perMs, samples } = rate;
-  if (samples < ENOUGH_SAMPLES)
-    return { ...rate, perMs: (perMs * samples + sample) / (samples + 1), samples: samples + 1 };
+  if (samples < ENOUGH_SAMPLES) return blend(rate, sample, count / (samples + count), count);
   const bounded = Math.min(Math.max(sample, perMs / FACTOR), perMs * FACTOR);
-  return { ...rate, perMs: perMs + WEIGHT * (bounded - perMs), samples: samples + 1 };
+  return blend(rate, bounded, WEIGHT * Math.min(count, 2), count);
+}
+
+/** Averages times rather than rates, so that a burst of quick changes weighs little. */
+function blend(rate: Rate, sample: number, weight: number, count: number): Rate {
+  const pointMs = weight / sample + (1 - weight) / (rate.perMs || sample);
+  return { ...rate, perMs: 1 / pointMs, samples: rate.samples + count };
 }

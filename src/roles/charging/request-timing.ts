@@ -28,8 +28,8 @@ export interface Forecast {
 }
 
 export interface LastVisit {
-  /** The level at the end of the visit. */
-  readonly percent: number;
+  /** The points used since the end of the visit. */
+  readonly usedPercent: number;
   /** The visit reached its target, or the battery took no more. */
   readonly isComplete: boolean;
   /** The highest `needPercent` that the visit has met; 100 if the battery took no more. */
@@ -40,6 +40,8 @@ export interface LastVisit {
 
 export interface Situation extends Pick<BodyReport, 'activity' | 'needPercent'> {
   readonly percent: number;
+  /** The step of a coarse gauge; otherwise 1. */
+  readonly step: number;
   readonly levels: ChargingSettings;
   readonly targets: Targets;
   readonly forecast: Forecast;
@@ -64,7 +66,9 @@ const QUEUED_RESERVE = 2;
 
 /** Why the robot should request a pad now; null if it should not. */
 export function requestReason(situation: Situation): RequestReason | null {
-  const { percent, levels, activity, needPercent, forecast, lastVisit } = situation;
+  const { percent, step, levels, activity, needPercent, forecast, lastVisit } = situation;
+  // The next reading of a coarse gauge would already be critical.
+  if (step > 1 && percent - step <= levels.criticalBelow) return 'low';
   if (activity === 'busy') return reasonWhileBusy(situation);
   if (percent <= levels.requestBelow) return 'low';
   if (lacksCharge(percent, needPercent, lastVisit)) return 'job';
@@ -86,7 +90,7 @@ export function lacksCharge(
 ): boolean {
   const need = Math.min(needPercent ?? 0, 100);
   if (percent >= need) return false;
-  return need > (lastVisit?.metPercent ?? 0) || usedSince(lastVisit, percent) >= USED_SINCE_VISIT;
+  return need > (lastVisit?.metPercent ?? 0) || usedSince(lastVisit) >= USED_SINCE_VISIT;
 }
 
 /** A busy robot requests a pad only at the last moment that still keeps it above critical. */
@@ -97,44 +101,29 @@ function reasonWhileBusy(situation: Situation): RequestReason | null {
   const spare = percent - Math.min(criticalBelow + reserve, requestBelow);
   if (spare <= 0) return 'low';
   const { percentMs, waitMs, travelMs } = forecast;
-  // Behind other robots an unknown wait may be too long, so the robot spends only half its margin.
+  // A wait or a drive of unknown cost may be too long, so the robot spends only half its margin.
   if (waitMs === null || percentMs === null)
-    return waitMs !== 0 && spare <= requestBelow - percent ? 'early' : null;
+    return (waitMs !== 0 || !!travelMs) && spare <= requestBelow - percent ? 'early' : null;
   const isLate = spare * percentMs < MARGIN * (waitMs + (travelMs ?? 0));
   return isLate && (percent <= requestBelow || mayAskEarly(situation)) ? 'early' : null;
 }
 
 function mayAskEarly({ percent, levels, lastVisit }: Situation): boolean {
-  return percent <= midpointOf(levels) && usedSince(lastVisit, percent) >= USED_SINCE_VISIT;
+  return percent <= midpointOf(levels) && usedSince(lastVisit) >= USED_SINCE_VISIT;
 }
 
 function couldTopUp({ percent, targets, activity, lastVisit }: Situation): boolean {
-  const { topUpBelow, chargeTo } = targets;
+  const { topUpBelow, chargeTo, idleTopsUp } = targets;
   const isIdle = activity === 'idle';
-  const level = isIdle ? Math.max(topUpBelow, chargeTo - TOP_UP_PERCENT) : topUpBelow;
-  if (percent > level) return false;
+  const level = isIdle && idleTopsUp ? Math.max(topUpBelow, chargeTo - TOP_UP_PERCENT) : topUpBelow;
+  if (percent > level || level === 0) return false;
   // An idle robot uses too little to wait for that before it finishes an interrupted top-up.
   if (lastVisit?.isOutdated || (isIdle && !lastVisit?.isComplete)) return true;
-  return usedSince(lastVisit, percent) >= Math.min(TOP_UP_PERCENT, chargeTo - level);
+  return usedSince(lastVisit) >= Math.min(TOP_UP_PERCENT, chargeTo - level);
 }
 
-function usedSince(lastVisit: LastVisit | null, percent: number): number {
-  return lastVisit === null ? Number.POSITIVE_INFINITY : lastVisit.percent - percent;
-}
-
-/**
- * How long one robot occupies a pad: the learned duration, or else an estimate from the charge rate
- * and the travel time. Null if neither is known.
- */
-export function visitMs(
-  learnedMs: number | null,
-  gainPerMs: number | null,
-  travelMs: number | null,
-  levels: ChargingSettings,
-): number | null {
-  if (learnedMs !== null) return learnedMs;
-  if (gainPerMs === null || gainPerMs <= 0) return null;
-  return (levels.chargeTo - levels.requestBelow) / gainPerMs + (travelMs ?? 0);
+function usedSince(lastVisit: LastVisit | null): number {
+  return lastVisit?.usedPercent ?? Number.POSITIVE_INFINITY;
 }
 
 /** `ahead` counts the waiting robots and the occupant, which may have just arrived. */

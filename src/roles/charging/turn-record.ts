@@ -4,7 +4,8 @@
  */
 import type { PadUse } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
-import { type ChargeVerdict, FULL_WITHIN_PERCENT, WORTHWHILE_PERCENT } from './charge-verdict.ts';
+import { type ChargeVerdict, WORTHWHILE_PERCENT } from './charge-verdict.ts';
+import type { Mark } from './estimator.ts';
 import type { LastVisit } from './request-timing.ts';
 
 /** Limits the delay of the next top-up to about 50 minutes by default (top-up-timer.ts). */
@@ -15,17 +16,17 @@ export class TurnRecord {
   isOnStandby = false;
   /** The program has stopped being idle, or has become busy, during this turn. */
   isCalled = false;
-  lastVisit: LastVisit | null = null;
+  lastVisit: (Omit<LastVisit, 'usedPercent'> & Mark) | null = null;
   /** Recent top-ups that gained too little to be worth a docking, less the visits that were. */
   shortTopUps = 0;
-  /** The highest level that a pad has charged to, since the battery last stopped at a lower one. */
-  reachedPercent = 0;
-  private verdict: ChargeVerdict = 'stay';
+  verdict: ChargeVerdict = 'stay';
   private wasIdle = false;
   private wasAvailable = false;
   private firstPercent = 0;
+  /** The last level of this turn, for a gauge that is unreadable while the robot leaves. */
+  private lastPercent: number | null = null;
   private metPercent = 0;
-  private isOpen = false;
+  isOver = true;
 
   /** What the robot announces to the others while it is docked. */
   useOf(isTopUp: boolean): PadUse {
@@ -35,7 +36,7 @@ export class TurnRecord {
 
   /** The visit has reached its target, or the battery takes no more. */
   private get isComplete(): boolean {
-    return this.verdict === 'full' || this.verdict === 'flat' || this.verdict === 'refused';
+    return this.verdict === 'full' || this.verdict === 'limit' || this.verdict === 'refused';
   }
 
   begin(isTopUp: boolean, report: BodyReport): void {
@@ -45,11 +46,13 @@ export class TurnRecord {
     this.wasAvailable = isTopUp;
     this.firstPercent = report.batteryPercent ?? 0;
     this.metPercent = 0;
-    this.isOpen = true;
+    this.lastPercent = null;
+    this.isOver = false;
     this.observe(report);
   }
 
   observe({ activity, batteryPercent, needPercent = 0 }: BodyReport): void {
+    this.lastPercent = batteryPercent ?? this.lastPercent;
     this.wasIdle ||= activity === 'idle';
     this.wasAvailable ||= activity !== 'busy';
     this.isCalled = activity === 'busy' ? this.wasAvailable : activity !== 'idle' && this.wasIdle;
@@ -58,30 +61,29 @@ export class TurnRecord {
   }
 
   /** `mayStandBy`: neither the robot nor the pad is needed. */
-  noteVerdict(verdict: ChargeVerdict, percent: number | null, mayStandBy: boolean): void {
-    if ((percent ?? 0) > this.firstPercent)
-      this.reachedPercent = Math.max(this.reachedPercent, percent!);
+  noteVerdict(verdict: ChargeVerdict, mayStandBy: boolean): void {
     this.verdict = verdict;
     this.isOnStandby = mayStandBy && this.isComplete;
   }
 
   /** The robot has left the pad, or has lost its turn. */
-  end({ batteryPercent: percent, needPercent = 0 }: BodyReport, isTopUp: boolean): void {
-    if (!this.isOpen) return;
+  end({ batteryPercent, needPercent = 0 }: BodyReport, isTopUp: boolean, atMs: number): void {
+    if (this.isOver) return;
     const { verdict, isComplete } = this;
+    const percent = batteryPercent ?? this.lastPercent;
     const met = Math.max(this.metPercent, verdict === 'full' ? needPercent : 0);
-    // A charge that stalls far below the usual level may be the pad's fault, so it takes a second one
-    // to show that the battery is full.
-    const isFull =
-      verdict === 'flat' && (percent ?? 0) >= this.reachedPercent - FULL_WITHIN_PERCENT;
-    const metPercent = isFull ? 100 : met;
-    if (verdict === 'flat') this.reachedPercent = percent ?? 0;
-    this.lastVisit = percent === null ? null : { percent, isComplete, metPercent };
-    this.isOpen = false;
+    const metPercent = verdict === 'limit' ? 100 : met;
+    this.lastVisit = percent === null ? null : { percent, atMs, isComplete, metPercent };
+    this.isOver = true;
     this.isOnStandby = false;
     if (isComplete || (percent ?? 0) - this.firstPercent >= WORTHWHILE_PERCENT)
       this.shortTopUps = Math.max(0, this.shortTopUps - 1);
     else if (isTopUp) this.noteShortTopUp();
+  }
+
+  /** The gauge shows the result of the last visit only now. */
+  correctLastVisit(mark: Mark, metPercent: number): void {
+    this.lastVisit &&= { ...this.lastVisit, ...mark, metPercent };
   }
 
   /** The schedule has raised the targets. */

@@ -1,4 +1,6 @@
 /** Tracks one visit to a pad: how much charge it has delivered, and when progress last occurred. */
+import type { Mark } from './estimator.ts';
+import { JUMP } from './gauge.ts';
 
 export interface Visit {
   readonly sinceMs: number;
@@ -6,10 +8,19 @@ export interface Visit {
   /** The highest level so far, first seen at `gainedAtMs`. */
   readonly maxPercent: number | null;
   readonly gainedAtMs: number;
+  /** The last known level, and when the level was last at `maxPercent`. */
+  readonly percent: number | null;
+  readonly peakAtMs: number;
+  /** The highest level while the gauge was settling, as a voltage does when the motors stop. */
+  readonly settledPercent: number | null;
+  /** The level has risen beyond `settledPercent`, which proves that the pad works. */
+  readonly hasGained: boolean;
+  /** The last progress that a gauge has shown which is unreadable, or lifted by the charger. */
+  readonly blind: Mark | null;
   /** Since when a sensor has reported no current; null while current flows, or without a sensor. */
   readonly dryAtMs: number | null;
-  /** A sensor has reported charging current at some point in this visit. */
-  readonly flowed: boolean;
+  /** Until when a sensor reported current, relative to `sinceMs`: 0 for never, infinite for now. */
+  readonly flowedMs: number;
   /** The body's alarm, and the highest level at the time it was raised. */
   readonly alarm: { readonly text: string; readonly percent: number } | null;
   /** The highest level at the time that the body began to report a pause; null without a pause. */
@@ -19,24 +30,37 @@ export interface Visit {
 }
 
 /** A gain of this many percent proves that the pad works. */
-export const PROOF_PERCENT = 2;
+const PROOF_PERCENT = 2;
 
 interface ChargeReport {
   readonly batteryPercent: number | null;
   readonly charging: boolean | null;
   readonly paused?: boolean | undefined;
   readonly alarm?: string | null;
+  readonly isLifted?: boolean;
+  readonly isSettling?: boolean;
+  readonly noise?: number;
 }
 
-export function beginVisit(atMs: number, report: ChargeReport): Visit {
-  const { batteryPercent } = report;
+/** `lastPercent` stands in for a gauge that is unreadable. */
+export function beginVisit(
+  atMs: number,
+  report: ChargeReport,
+  lastPercent: number | null = null,
+): Visit {
+  const batteryPercent = report.batteryPercent ?? lastPercent;
   const visit: Visit = {
     sinceMs: atMs,
     firstPercent: batteryPercent,
     maxPercent: batteryPercent,
     gainedAtMs: atMs,
     dryAtMs: null,
-    flowed: false,
+    percent: batteryPercent,
+    peakAtMs: atMs,
+    settledPercent: batteryPercent,
+    hasGained: false,
+    blind: null,
+    flowedMs: 0,
     alarm: null,
     pausedAtPercent: null,
     isPaused: false,
@@ -58,17 +82,33 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
     level !== null && percent - level < PROOF_PERCENT;
   const isPaused =
     (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
-    (charging !== true && hasNoGainSince(alarm?.percent));
+    (charging !== true && batteryPercent !== null && hasNoGainSince(alarm?.percent));
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
+  const firstPercent = visit.firstPercent ?? batteryPercent;
+  const { isLifted = false, isSettling = false, noise = 0 } = report;
+  const settledPercent = isSettling ? maxPercent : (visit.settledPercent ?? batteryPercent);
+  const hasRisen = percent - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
+  const known = batteryPercent ?? visit.percent;
+  const isBlind = known !== null && (batteryPercent === null || isLifted);
   return {
     ...visit,
-    firstPercent: visit.firstPercent ?? batteryPercent,
+    firstPercent,
+    percent: known,
+    peakAtMs: visit.percent === visit.maxPercent || known === maxPercent ? atMs : visit.peakAtMs,
+    settledPercent,
+    hasGained: visit.hasGained || hasRisen || percent - (firstPercent ?? 0) >= 2 * JUMP,
+    blind: isBlind ? ((gained ? null : visit.blind) ?? { percent: known, atMs }) : null,
     maxPercent,
     gainedAtMs: gained || hasResumed ? atMs : visit.gainedAtMs,
     dryAtMs: charging === false ? dryAtMs : null,
-    flowed: visit.flowed || charging === true,
+    flowedMs:
+      charging === true
+        ? Number.POSITIVE_INFINITY
+        : visit.flowedMs === Number.POSITIVE_INFINITY
+          ? Math.max(1, atMs - visit.sinceMs)
+          : visit.flowedMs,
     alarm,
     pausedAtPercent,
     isPaused,
@@ -78,12 +118,18 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
 /** Excludes the interval from `fromMs` to `toMs` from the visit's timeouts. */
 export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Visit {
   const later = (atMs: number): number => Math.min(toMs, atMs + toMs - fromMs);
-  const { gainedAtMs, dryAtMs } = visit;
+  const { gainedAtMs, dryAtMs, blind } = visit;
   return {
     ...visit,
+    blind: blind && { ...blind, atMs: later(blind.atMs) },
     gainedAtMs: later(gainedAtMs),
     dryAtMs: dryAtMs === null ? null : later(dryAtMs),
   };
+}
+
+/** The gauge has turned out to read too high, so progress counts from its corrected level. */
+export function rebaseVisit(visit: Visit, { percent, atMs }: Mark): Visit {
+  return { ...visit, maxPercent: percent, percent, gainedAtMs: atMs };
 }
 
 export function hasGainedDuringAlarm({ alarm, maxPercent }: Visit): boolean {

@@ -207,7 +207,7 @@ test("a member's own alarms", () => {
     warning member-alarm:r2: r2: two leaders in epoch 2"
   `);
   expect(stage.view.alarms[1]?.mend).toMatchInlineSnapshot(
-    `"Check the contacts, fuse and charger of pad p1, and the contacts of r1."`,
+    `"Check the contacts, fuse and charger of pad p1, and the contacts of r1. See docs/run/batteries.md#when-charging-stops."`,
   );
   stage.state('p1', { leader: 'r3', epoch: 2 }).state('r1', { leader: 'r3', epoch: 2 });
   expect(alarms(stage.at(5))).toContain('member-alarm:r2');

@@ -239,11 +239,11 @@ describe('a need', () => {
 
   it('that the battery cannot reach is confirmed when it takes no more', () => {
     const { run, a, alarms } = openSite();
-    a.capacity = 93;
+    a.capacity = 96;
     a.setLevel(80);
     run(1);
     a.report({ needPercent: 100 });
-    run(35);
+    run(45);
     expect([a.dockings, a.lastCommand, alarms]).toEqual([1, { do: 'work', ready: 100 }, []]);
   });
 

@@ -26,7 +26,8 @@ test.each([
   const { failure, outcomes } = runWith(event);
   expect(failure).toBeNull();
   const counts = { dockings: 2, chargesCompleted: 1, chargesInterrupted: 1, ranEmpty: 0 };
-  expect(outcomes).toEqual({ ...counts, interruptions: { [cause]: 1 } });
+  const signals = { falseReady: 0, falseAlarms: 0 };
+  expect(outcomes).toEqual({ ...counts, ...signals, interruptions: { [cause]: 1 } });
 });
 
 test('Wi-Fi without a docked lease fails, although no robot is ever in danger', () => {

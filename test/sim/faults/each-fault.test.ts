@@ -3,7 +3,10 @@ import { expect, test } from 'vitest';
 import { CALM } from '../../../sim/air/weather.ts';
 import { FAULT_NAMES, FAULTS, type FaultName } from '../../../sim/faults/faults.ts';
 import { FaultInjector } from '../../../sim/faults/injector.ts';
+import { scenarioWith } from '../../../sim/scenario/defaults.ts';
+import { withRandomBatteries } from '../../../sim/scenario/random-batteries.ts';
 import type { RadioName } from '../../../sim/scenario/scenario.ts';
+import { GAUGES } from '../../../sim/world/battery-kinds.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { TraceDigest } from '../../../sim/world/digest.ts';
 import type { SwarmOptions } from '../../../sim/world/swarm-options.ts';
@@ -76,10 +79,18 @@ const APART: readonly FaultName[] = [
   'travel',
   'no-contact-sensor',
   'charging-rules',
+  'batteries',
 ];
 
 test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s changes the run', (fault) => {
   expect(hasEffect(fault)).toBe(true);
+});
+
+test('batteries gives each robot its own battery, and keeps the given properties', () => {
+  const scenario = scenarioWith({ robots: 20, faults: ['batteries'], battery: { sensor: true } });
+  const kinds = Object.values(withRandomBatteries(scenario).fleet!).map(({ battery }) => battery!);
+  expect(new Set(kinds.map(({ gauge }) => gauge))).toEqual(new Set(GAUGES));
+  expect(kinds.filter(({ sensor }) => !sensor)).toEqual([]);
 });
 
 test('travel changes a run with visitors', () => {

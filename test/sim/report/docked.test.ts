@@ -15,6 +15,7 @@ const BY_CONTROLLER = 2 ** 30 + 5;
 describe('the outcomes', () => {
   const outcomes = outcomeFigures({
     ...{ dockings: 608, chargesCompleted: 0, chargesInterrupted: 607, ranEmpty: 2 },
+    ...{ falseReady: 0, falseAlarms: 0 },
     interruptions: { 'not-renewed': 607 },
   });
 

@@ -139,6 +139,8 @@ export function brokenInput(parts: Partial<ReportInput> = {}): ReportInput {
       chargesCompleted: 1,
       chargesInterrupted: 0,
       ranEmpty: 0,
+      falseReady: 0,
+      falseAlarms: 0,
       interruptions: {},
     }),
     workShare: 0.5,

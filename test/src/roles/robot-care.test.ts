@@ -117,31 +117,35 @@ describe('a gauge that is lost', () => {
     ]);
   });
 
-  it('while it waits: it gives up its wait', () => {
+  it('while it waits: the robot stops, and keeps its request', () => {
     const robot = new RobotActor({ batteryPercent: 30 });
     robot.take();
     robot.body(LOST);
-    expect(robot.take(/phase|body/)).toEqual(['phase parked null', 'body {"do":"stop"}']);
-    expect(() => robot.admit()).toThrow('no ENTER');
+    expect(robot.take(/phase|body/)).toEqual(['body {"do":"stop"}']);
+    expect(robot.admit().take(/^body/)).toEqual(['body {"do":"approach","pad":0}']);
   });
 
-  it('on its way to the pad: it turns back', () => {
-    const robot = new RobotActor({ batteryPercent: 30 }).admit().body({ place: 'approaching' });
-    robot.take();
-    robot.body(LOST);
-    expect(robot.take(/phase|body/)).toEqual(['phase leaving null', 'body {"do":"leave"}']);
-    robot.body({ place: 'away' });
-    expect(robot.take(/phase|body|> exit/)).toEqual([
-      'phase parked null',
-      'body {"do":"stop"}',
-      '> exit pad=0 fence=(5,11)',
-    ]);
+  it('on its way to the pad: the robot docks, charges for half an hour, and then parks', () => {
+    const robot = new RobotActor({ batteryPercent: 40 }).command('charge').admit();
+    robot.body({ place: 'approaching' }).take();
+    robot
+      .body(LOST)
+      .body({ place: 'docked' })
+      .stay(30 * MINUTE_MS);
+    expect(robot.take(/phase|body/)).toEqual(['phase charging null']);
+    robot.stay(MINUTE_MS);
+    expect(robot.take(/^body/)[0]).toBe('body {"do":"leave"}');
+    robot.body({ place: 'leaving' }).body({ place: 'away' });
+    expect(robot.take(/^body/).at(-1)).toBe('body {"do":"stop"}');
   });
 
-  it('on the pad: it leaves, for it could not tell when it is full', () => {
-    const robot = RobotActor.charging();
-    robot.body(LOST);
-    expect(robot.take()).toEqual([LOST_ALARM, 'phase leaving null', 'body {"do":"leave"}']);
+  it('on the pad: the robot stays until the current stops', () => {
+    const robot = RobotActor.charging({ charging: true })
+      .body(LOST)
+      .stay(10 * MINUTE_MS);
+    expect(robot.take(/^body/)).toEqual([]);
+    robot.body({ charging: false }).stay(MINUTE_MS + 1000);
+    expect(robot.take(/^body/)).toEqual(['body {"do":"leave"}']);
   });
 
   it('that comes back: it goes on, and asks if it has to', () => {
@@ -211,18 +215,19 @@ describe('a pad that gives no charge', () => {
     expect(waits).toEqual([1, 2, 4]);
   });
 
-  it('is left after ten minutes by a robot that has only its gauge', () => {
-    const robot = dock(new RobotActor({ batteryPercent: 30 }));
+  it('is left after 20 minutes by a new robot that has only its gauge', () => {
+    const robot = dock(new RobotActor({ batteryPercent: 31 }));
     robot.take();
-    robot.stay(10 * MINUTE_MS - 10);
+    robot.stay(20 * MINUTE_MS - 10);
     expect(takeOwn(robot, /^(phase|\* alarm)/)).toEqual([]);
     robot.stay(20);
-    expect(takeOwn(robot, /^(phase|\* alarm)/)).toEqual([ALARM + NO_CHARGE, 'phase leaving 30']);
+    expect(takeOwn(robot, /^(phase|\* alarm)/)).toEqual([ALARM + NO_CHARGE, 'phase leaving 31']);
   });
 
-  it('is left with other words where charge flows and the gauge is stuck', () => {
-    const robot = dock(new RobotActor({ batteryPercent: 30 }), { charging: true });
-    robot.stay(10 * MINUTE_MS + 10);
+  it('is not blamed if current flows until the battery is full, and the gauge is stuck', () => {
+    const robot = dock(new RobotActor({ batteryPercent: 31 }), { charging: true });
+    expect(takeOwn(robot.stay(40 * MINUTE_MS), /alarm|leave/).slice(1)).toEqual([]);
+    robot.body({ charging: false }).stay(MINUTE_MS + 1000);
     expect(takeOwn(robot, /alarm/)).toEqual([ALARM + NO_GAIN]);
   });
 

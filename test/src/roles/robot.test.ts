@@ -155,7 +155,7 @@ describe('a word of the body that is older than its way to the pad', () => {
   function misled(): RobotActor {
     const robot = new RobotActor({ batteryPercent: 30 }).admit();
     robot.take();
-    return robot.body({ batteryPercent: null, alarm: 'the battery sensor does not answer' });
+    return robot.command('hold').command('release');
   }
 
   it('does not free the pad that the body is about to reach', () => {
@@ -164,7 +164,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     for (const place of ['approaching', 'docked', 'leaving'] as const) robot.body({ place });
     expect(robot.take(/^body|exit/)).toEqual([]);
     expect(robot.body({ place: 'away' }).take(/^body|\* exit/)).toEqual([
-      'body {"do":"stop"}',
+      'body {"do":"work"}',
       expect.stringContaining('exit'),
     ]);
   });
@@ -173,8 +173,8 @@ describe('a word of the body that is older than its way to the pad', () => {
     const robot = misled();
     robot.take();
     expect(robot.wait(LAN.leaseMs).take(/^(body|phase)/)).toEqual([
-      'phase parked null',
-      'body {"do":"stop"}',
+      'phase working 30',
+      'body {"do":"work"}',
     ]);
   });
 

@@ -68,6 +68,8 @@ describe('a run', () => {
         chargesCompleted: expect.any(Number),
         chargesInterrupted: expect.any(Number),
         ranEmpty: expect.any(Number),
+        falseReady: 0,
+        falseAlarms: 0,
       },
       interruptions: expect.any(Object),
       runsWithOutcomes: 1,

@@ -21,7 +21,13 @@ const BUSY = '--speed 600 --for 20s';
 
 function summaryWith(parts: Partial<Outcomes>): Summary {
   const none = { dockings: 9, chargesCompleted: 9, chargesInterrupted: 0, ranEmpty: 0 };
-  const figures = outcomeFigures({ ...none, interruptions: {}, ...parts });
+  const figures = outcomeFigures({
+    ...none,
+    falseReady: 0,
+    falseAlarms: 0,
+    interruptions: {},
+    ...parts,
+  });
   return { ...emptySummary(null), seeds: 1, simulatedSeconds: 60, ...figures, workShare: 0.7754 };
 }
 

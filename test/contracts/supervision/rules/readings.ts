@@ -146,7 +146,7 @@ export const READINGS: readonly Scenario[] = [
     },
   },
   {
-    title: 'a gauge that reads 25 points high on the charger is named and compensated',
+    title: 'a gauge that reads 25 points high on the charger is compensated without an alarm',
     needs: ['wrong level'],
     percent: 55,
     async run(swarm) {
@@ -154,9 +154,11 @@ export const READINGS: readonly Scenario[] = [
       r1.inject({ chargerOffset: 25 });
       swarm.order(r1, 'charge');
       await charges(swarm, r1);
-      await isNamed(swarm, 30 * MINUTE_MS);
-      if (!r1.isOnPad) swarm.order(r1, 'charge');
-      await swarm.until('r1 has 74 %', 30 * MINUTE_MS, () => r1.truth.percent >= 74);
+      await swarm.until('r1 works', 30 * MINUTE_MS, () => r1.lastCommand === 'work');
+      await swarm.pass(MINUTE_MS);
+      swarm.order(r1, 'charge');
+      await swarm.until('r1 has 80 %', 30 * MINUTE_MS, () => r1.truth.percent >= 80);
+      expect(swarm.alarms).toEqual([]);
     },
   },
   {
@@ -178,7 +180,7 @@ export const READINGS: readonly Scenario[] = [
     },
   },
   {
-    title: 'a robot that loses its gauge on the pad makes room, and stops',
+    title: 'a robot that loses its gauge on the pad finishes its charge by time, and stops',
     needs: ['lost gauge'],
     percent: LOW_PERCENT,
     async run(swarm) {
@@ -186,7 +188,8 @@ export const READINGS: readonly Scenario[] = [
       await charges(swarm, r1);
       swarm.order(r2, 'charge');
       r1.inject({ gaugeShows: null });
-      await charges(swarm, r2);
+      await charges(swarm, r2, 45 * MINUTE_MS);
+      expect(r1.truth.percent).toBeGreaterThan(80);
       expect(r1.lastCommand).toBe('stop');
       expect(swarm.alarmsOf(r1)).not.toEqual([]);
     },

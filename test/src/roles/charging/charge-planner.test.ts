@@ -1,8 +1,9 @@
 /** What a robot has learned of one visit counts in the next: how long turns take, which pads are dead, where it left. */
 import { describe, expect, it } from 'vitest';
 import { ChargePlanner } from '../../../../src/roles/charging/charge-planner.ts';
+import { Estimator } from '../../../../src/roles/charging/estimator.ts';
 import { targetsOf } from '../../../../src/roles/charging/levels.ts';
-import { type LastVisit, requestReason } from '../../../../src/roles/charging/request-timing.ts';
+import { requestReason } from '../../../../src/roles/charging/request-timing.ts';
 import { activityOf } from '../../../../src/roles/robot-battery.ts';
 import { AWAY } from '../stage.ts';
 
@@ -11,9 +12,10 @@ const MINUTE_MS = 60_000;
 
 /** A planner and the time. */
 class Days {
-  readonly planner = new ChargePlanner(LEVELS);
+  private readonly estimator = new Estimator(90, 0);
+  readonly planner = new ChargePlanner({ ...LEVELS, settleMs: 0 }, this.estimator);
   nowMs = 0;
-  private lastVisit: LastVisit | null = null;
+  private leftAt = 100;
 
   work(from: number, to: number): this {
     for (let percent = from; percent >= to; percent -= 1)
@@ -30,16 +32,17 @@ class Days {
       for (let percent = from; percent <= to; percent += 1)
         this.look(percent, 'charging', chargeMinutes * MINUTE_MS, true);
     }
-    this.planner.undocked();
+    this.planner.undocked(this.nowMs);
     this.planner.turnEnds(this.nowMs);
-    this.lastVisit = { percent: to, isComplete: docks, metPercent: 0 };
+    this.leftAt = to;
     return this;
   }
 
   asks(percent: number, ahead: number): boolean {
-    const { planner, lastVisit } = this;
+    const { planner } = this;
+    const lastVisit = { usedPercent: this.leftAt - percent, isComplete: true, metPercent: 0 };
     const forecast = planner.forecast(percent, ahead);
-    const settings = { levels: LEVELS, targets: targetsOf(LEVELS, null) };
+    const settings = { levels: LEVELS, step: 1, targets: targetsOf(LEVELS, null) };
     return requestReason({ ...settings, percent, forecast, lastVisit, isQueued: false }) !== null;
   }
 
@@ -50,7 +53,9 @@ class Days {
     charging: boolean | null,
   ): void {
     this.nowMs += afterMs;
-    this.planner.observe({ ...AWAY, batteryPercent, charging }, activity, this.nowMs);
+    const report = { ...AWAY, batteryPercent, charging };
+    this.estimator.read(report, 'work', this.nowMs);
+    this.planner.observe(report, activity, this.nowMs);
   }
 }
 
@@ -92,28 +97,33 @@ describe('the way to a pad', () => {
 
 describe('a pad that gave nothing', () => {
   const offMs = (days: Days): number => days.planner.nextTryMs(days.nowMs)! - days.nowMs;
+  const docked = (): Days => {
+    const days = new Days().work(32, 31);
+    days.planner.docked({ ...AWAY, place: 'docked', batteryPercent: 31 }, 0, days.nowMs);
+    return days;
+  };
 
   it('is kept off, longer each time, until it gives charge again', () => {
-    const days = new Days();
-    days.planner.noteStall(0, 'no-charge', days.nowMs);
-    expect([days.planner.isBackingOff(0, 1), days.planner.isBackingOff(1, 1)]).toEqual([
-      true,
-      false,
-    ]);
-    days.planner.noteStall(0, 'no-charge', days.nowMs);
+    const days = docked();
+    days.planner.noteStall('no-charge', days.nowMs);
+    expect([
+      days.planner.isBackingOff(0, days.nowMs),
+      days.planner.isBackingOff(1, days.nowMs),
+    ]).toEqual([true, false]);
+    days.planner.noteStall('no-charge', days.nowMs);
     expect(offMs(days)).toBe(2 * MINUTE_MS);
     days.planner.docked({ ...AWAY, place: 'docked', batteryPercent: 30 }, 0, days.nowMs);
     expect(days.planner.noteProof(0)).toBe(false);
     days.look(32, 'charging', 0, true);
     expect(days.planner.noteProof(0)).toBe(true);
     expect(days.planner.nextTryMs(days.nowMs)).toBeNull();
-    days.planner.noteStall(0, 'no-charge', days.nowMs);
+    days.planner.noteStall('no-charge', days.nowMs);
     expect(offMs(days)).toBe(MINUTE_MS);
   });
 
   it('by the gauge alone is kept off for as long as that took to notice', () => {
-    const days = new Days();
-    days.planner.noteStall(0, 'no-gain', days.nowMs);
+    const days = docked();
+    days.planner.noteStall('gauge-not-rising', days.nowMs);
     expect(offMs(days)).toBe(10 * MINUTE_MS);
   });
 });

@@ -1,186 +1,126 @@
-/** How far a robot charges: to its level, or less where more is not to be had or others need it more. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   type ChargeState,
-  chargeVerdict,
-  stallsAtMs,
-  stallTimeoutsMs,
+  endOfCharge,
   targetPercent,
 } from '../../../../src/roles/charging/charge-verdict.ts';
-import { beginVisit, updateVisit, type Visit } from '../../../../src/roles/charging/visit.ts';
+import { beginVisit, updateVisit } from '../../../../src/roles/charging/visit.ts';
 
-const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 const MINUTE_MS = 60_000;
-/** Two percent a minute. */
-const GAIN = 2 / MINUTE_MS;
 
-interface Look {
-  readonly atMs: number;
-  readonly percent: number | null;
-  readonly charging?: boolean | null;
-}
+type Reading = readonly [minute: number, percent: number | null, charging?: boolean];
+type Case = readonly [
+  title: string,
+  readings: Reading[],
+  Partial<ChargeState>,
+  verdict: string,
+  minute: number,
+];
 
-function visitOf(...looks: Look[]): Visit {
-  const shown = looks.map(({ atMs, percent, charging = null }) => ({
-    atMs,
-    shown: { batteryPercent: percent, charging },
+/** The verdict and its minute, for a battery that usually gains a point a minute. */
+function endOf(readings: readonly Reading[], change: Partial<ChargeState>): [string, number] {
+  const [first, ...others] = readings.map(([minute, batteryPercent, charging = null]) => ({
+    atMs: minute * MINUTE_MS,
+    report: { batteryPercent, charging },
   }));
-  const [first, ...others] = shown;
-  return others.reduce(
-    (visit, { atMs, shown }) => updateVisit(visit, atMs, shown),
-    beginVisit(first!.atMs, first!.shown),
+  const visit = others.reduce(
+    (before, { atMs, report }) => updateVisit(before, atMs, report),
+    beginVisit(first!.atMs, first!.report),
   );
+  const percent = readings.at(-1)![1];
+  const [verdict, atMs] = endOfCharge({
+    visit,
+    percent,
+    levels: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
+    goal: 90,
+    urgentWaits: false,
+    isWanted: false,
+    isTopUp: false,
+    isCalled: false,
+    isIdle: false,
+    needPercent: 0,
+    hasOtherPad: false,
+    lostPercent: (visit.maxPercent ?? 0) - (visit.percent ?? 0),
+    uncertainty: 1,
+    noise: 0,
+    pointMs: MINUTE_MS,
+    blindPointMs: MINUTE_MS,
+    restPointMs: 0,
+    isPadKnown: true,
+    highest: 0,
+    limit: null,
+    stop: null,
+    ...change,
+  });
+  return [verdict, Math.max(0, atMs / MINUTE_MS)];
 }
 
-const onPad = (visit: Visit, change: Partial<ChargeState> = {}): ChargeState => ({
-  percent: visit.maxPercent,
-  visit,
-  levels: LEVELS,
-  gainPerMs: GAIN,
-  urgentWaits: false,
-  ...change,
-});
-/** From 30 % to so many. */
-const charged = (percent: number, atMs = 0): Visit =>
-  visitOf({ atMs, percent: 30 }, { atMs, percent });
+const to = (percent: number, charging?: boolean): Reading[] => {
+  const flows = charging === undefined ? [] : ([true] as const);
+  const now = charging === undefined ? [] : ([charging] as const);
+  return [
+    [0, 30, ...flows],
+    [0, percent, ...now],
+  ] as Reading[];
+};
+const WANTED = { isWanted: true };
+const URGENT = { isWanted: true, urgentWaits: true };
+const STOP = { stop: { percent: 75, atMs: 0 }, highest: 75 };
+const NEED = { needPercent: 87 };
 
-describe('a robot stays', () => {
-  it('up to the level of the swarm', () => {
-    expect(chargeVerdict(onPad(charged(89.9)), 0)).toBe('stay');
-    expect(chargeVerdict(onPad(charged(90)), 0)).toBe('full');
-    expect(chargeVerdict(onPad(charged(97)), 0)).toBe('full');
-  });
+// biome-ignore format: one case per line.
+const CASES: Record<string, readonly Case[]> = {
+  'a charge ends': [
+    ['at the goal', to(90), {}, 'full', 0],
+    ['above the midpoint for a robot that is about to run empty', to(63), URGENT, 'give-way', 0],
+    ['just below the goal when the gauge stops', to(86), {}, 'full', 5],
+    ['just below the goal when the current stops', to(86, false), {}, 'full', 2],
+    ['just below a need only once it has surely stopped', to(86), NEED, 'full', 20],
+    ['at a known limit', to(75), { limit: 77 }, 'limit', 5],
+    ['at the level where the last one stopped', to(76), STOP, 'limit', 20],
+    ['at that level, although another robot waits', to(76), { ...STOP, ...WANTED }, 'limit', 20],
+    ['when the pad has held that level for long', [[0, 75]], { ...STOP, ...NEED }, 'limit', 60],
+    ['by time if the gauge is unreadable', [[0, 30], [5, null]], {}, 'timed', 70],
+    ['at the estimated midpoint for an urgent robot', [[0, 30], [5, null]], URGENT, 'timed', 37.5],
+    ['never without a gauge', [[0, null]], {}, 'no-charge', Number.POSITIVE_INFINITY],
+  ],
+  'a charge that stops early': [
+    ['is waited out', to(70), {}, 'stalled', 20],
+    ['is waited out if the current stops', to(70, false), {}, 'stalled', 30],
+    ['is waited out far longer while current flows', to(70, true), {}, 'stalled', 100],
+    ['is waited out longer with a coarse gauge', to(70), { uncertainty: 10 }, 'stalled', 92],
+    ['is not full at another level than the last one', to(70), STOP, 'stalled', 20],
+    ['is not full near requestBelow', to(44), { stop: { percent: 44, atMs: 0 } }, 'stalled', 20],
+    ['is not full if the level sinks on the retry', [[0, 74]], { ...STOP, ...NEED }, 'stalled', 20],
+    ['makes room for a waiting robot', to(70), WANTED, 'give-way', 5],
+    ['makes room below the midpoint, to return later', to(62), URGENT, 'paused', 5],
+    ['makes room late while current flows', to(70, true), WANTED, 'give-way', 20],
+    ['becomes standby for an idle robot', to(70), { isIdle: true }, 'refused', 20],
+    ['ends when the level has fallen far', [...to(70), [1, 59]], {}, 'stalled', 5],
+  ],
+  'a visit without progress': [
+    ['blames the pad if no current flows', [[0, 30, false]], {}, 'no-charge', 2],
+    ['blames it after a minute before the rate is known', [[0, 30, false]], { pointMs: null }, 'no-charge', 1],
+    ['blames it after five seconds at the earliest', [[0, 30, false]], { pointMs: 1 }, 'no-charge', 1 / 12],
+    ['blames it by a fine gauge', [[0, 30]], {}, 'no-charge', 5],
+    ['blames it late by a coarse gauge', [[0, 30]], { uncertainty: 10 }, 'no-charge', 46],
+    ['blames it as soon as a coarse gauge falls', [[0, 30], [1, 20]], { uncertainty: 10 }, 'no-charge', 5],
+    ['blames it if the battery has been much fuller', [[0, 75]], { ...STOP, highest: 90 }, 'no-charge', 5],
+    ['blames no new pad if another may work', [[0, 30]], { isPadKnown: false, hasOtherPad: true }, 'stalled', 5],
+    ['blames no pad for a top-up near full', [[0, 80]], { isTopUp: true, highest: 90 }, 'refused', 5],
+    ['blames the gauge if current flows', [[0, 30, true]], {}, 'gauge-not-rising', 100],
+    ['blames the charger if the level falls under current', [[0, 30, true], [1, 27, true]], {}, 'charger-weak', 5],
+    ['does not take noise for a fall', [[0, 30, true], [1, 25, true]], { noise: 3 }, 'gauge-not-rising', 100],
+  ],
+};
 
-  it('though others wait, while none of them is about to run empty', () => {
-    expect(chargeVerdict(onPad(charged(80)), 0)).toBe('stay');
-  });
-
-  it('without a gauge, until somebody sends it away', () => {
-    const visit = visitOf({ atMs: 0, percent: null });
-    expect(chargeVerdict(onPad(visit), 1e9)).toBe('stay');
-    expect(stallsAtMs(visit, GAIN)).toBe(Number.POSITIVE_INFINITY);
-  });
-});
-
-describe('another robot that is about to run empty', () => {
-  it('is let on the pad when this one has enough', () => {
-    expect(chargeVerdict(onPad(charged(63), { urgentWaits: true }), 0)).toBe('give-way');
-  });
-
-  it('waits until then', () => {
-    expect(chargeVerdict(onPad(charged(62), { urgentWaits: true }), 0)).toBe('stay');
-  });
-});
-
-describe('a battery that takes no more', () => {
-  const visit = charged(86);
-  const { flat } = stallTimeoutsMs(GAIN);
-
-  it('is full, whatever its gauge says', () => {
-    expect(chargeVerdict(onPad(visit), flat - 1)).toBe('stay');
-    expect(chargeVerdict(onPad(visit), flat)).toBe('flat');
-  });
-
-  it('is full sooner where a sensor sees the charger end', () => {
-    const ended = updateVisit(visit, 1000, { batteryPercent: 86, charging: false });
-    const { dry } = stallTimeoutsMs(GAIN);
-    expect(chargeVerdict(onPad(ended), 1000 + dry - 1)).toBe('stay');
-    expect(chargeVerdict(onPad(ended), 1000 + dry)).toBe('flat');
-  });
-
-  it('is full at once where the charger has looked at it, and ended before the gauge moved', () => {
-    const topped = visitOf(
-      { atMs: 0, percent: 80, charging: true },
-      { atMs: 1000, percent: 80, charging: false },
-    );
-    expect(chargeVerdict(onPad(topped), 1000 + stallTimeoutsMs(GAIN).dry)).toBe('flat');
-  });
-
-  it('is not, when it has not got enough to work with: then the charge has paused', () => {
-    expect(chargeVerdict(onPad(charged(60)), flat)).toBe('paused');
-  });
-
-  it('is not, when the pad has never given anything', () => {
-    expect(chargeVerdict(onPad(visitOf({ atMs: 0, percent: 80 })), flat)).toBe('no-charge');
-    const touched = visitOf({ atMs: 0, percent: 80 }, { atMs: 10, percent: 81 });
-    expect(chargeVerdict(onPad(touched), 10 + flat)).toBe('no-charge');
+describe.each(Object.entries(CASES))('%s', (_, cases) => {
+  test.each(cases)('%s', (_title, readings, change, verdict, minute) => {
+    expect(endOf(readings, change)).toEqual([verdict, minute]);
   });
 });
 
-describe('a pad that gives nothing', () => {
-  const { dry, flat } = stallTimeoutsMs(GAIN);
-
-  it('is told by the sensor in the time of two percent, by the gauge in that of five', () => {
-    expect([dry, flat]).toEqual([MINUTE_MS, 2.5 * MINUTE_MS]);
-    const measured = visitOf({ atMs: 0, percent: 30, charging: false });
-    expect(stallsAtMs(measured, GAIN)).toBe(dry);
-    expect(chargeVerdict(onPad(measured), dry)).toBe('no-charge');
-    const blind = visitOf({ atMs: 0, percent: 30 });
-    expect(stallsAtMs(blind, GAIN)).toBe(flat);
-    expect(chargeVerdict(onPad(blind), flat)).toBe('no-charge');
-  });
-
-  it('is told within a minute or ten before the robot knows what pads give', () => {
-    expect(stallTimeoutsMs(null)).toEqual({ dry: MINUTE_MS, flat: 10 * MINUTE_MS });
-    expect(stallTimeoutsMs(0)).toEqual(stallTimeoutsMs(null));
-  });
-
-  it('has five seconds for its relay, however fast batteries fill, and an hour, however slowly', () => {
-    expect(stallTimeoutsMs(1)).toEqual({ dry: 5000, flat: 5000 });
-    expect(stallTimeoutsMs(1e-9)).toEqual({ dry: 3_600_000, flat: 3_600_000 });
-  });
-
-  it('is not blamed when it stops in the middle of a visit', () => {
-    const cut = visitOf(
-      { atMs: 0, percent: 30, charging: true },
-      { atMs: MINUTE_MS, percent: 40, charging: true },
-      { atMs: 2 * MINUTE_MS, percent: 42, charging: false },
-    );
-    expect(chargeVerdict(onPad(cut), 2 * MINUTE_MS + dry)).toBe('paused');
-  });
-
-  it('has not failed while the gauge rises, though the sensor sees too little', () => {
-    const trickle = visitOf(
-      { atMs: 0, percent: 30, charging: false },
-      { atMs: dry - 1, percent: 31, charging: false },
-    );
-    expect(chargeVerdict(onPad(trickle), dry + 1)).toBe('stay');
-    expect(stallsAtMs(trickle, GAIN)).toBe(2 * dry - 1);
-  });
-
-  it('has not failed when the charge comes back', () => {
-    const back = visitOf(
-      { atMs: 0, percent: 30, charging: false },
-      { atMs: dry - 1, percent: 30, charging: true },
-    );
-    expect(chargeVerdict(onPad(back), dry + 1)).toBe('stay');
-  });
-
-  it('is told apart from a gauge that stands still while charge flows', () => {
-    const stuck = visitOf({ atMs: 0, percent: 30, charging: true });
-    expect(chargeVerdict(onPad(stuck), flat - 1)).toBe('stay');
-    expect(chargeVerdict(onPad(stuck), flat)).toBe('no-gain');
-  });
-});
-
-describe('a visit', () => {
-  it('counts from its highest: a gauge that falls back has not gained again', () => {
-    const visit = visitOf(
-      { atMs: 0, percent: 30 },
-      { atMs: 10, percent: 33 },
-      { atMs: 20, percent: 31 },
-      { atMs: 30, percent: 33 },
-    );
-    expect([visit.maxPercent, visit.gainedAtMs]).toEqual([33, 10]);
-  });
-
-  it('counts from where its gauge first spoke', () => {
-    const visit = visitOf({ atMs: 0, percent: null }, { atMs: 10, percent: 50 });
-    expect([visit.firstPercent, visit.maxPercent, visit.gainedAtMs]).toEqual([50, 50, 10]);
-  });
-});
-
-it('the more robots wait, the less each charges, and never less than enough', () => {
+test('a longer queue lowers the target, but not below the midpoint', () => {
   const levels = { requestBelow: 30, chargeTo: 90, criticalBelow: 10 };
   const goals = [0, 1, 2, 3, 4, 5, 50].map((waiting) => targetPercent(levels, waiting));
   expect(goals).toEqual([90, 90, 82.5, 75, 67.5, 60, 60]);

@@ -116,14 +116,14 @@ describe('what is no sample', () => {
   });
 });
 
-it('a single sample moves what is known by half of it at most, however wrong it is', () => {
+it('a single wrong sample changes the time per point by at most a half', () => {
   const learned = watch(UNKNOWN_RATE, { fromPercent: 90, perMs: SLOW, forMs: 20 * MINUTE_MS });
   const before = perMsOf(learned)!;
   const { percent } = learned.from!;
   const hurried = addReading(learned, learned.from!.atMs + 10, percent - 3, -1);
-  expect(perMsOf(hurried)! / before).toBeCloseTo(1.5, 6);
+  expect(perMsOf(hurried)! / before).toBeCloseTo(6 / 5, 6);
   const dawdled = addReading(learned, learned.from!.atMs + 1e9, percent - 2, -1);
-  expect(perMsOf(dawdled)! / before).toBeCloseTo(5 / 6, 6);
+  expect(perMsOf(dawdled)! / before).toBeCloseTo(2 / 3, 6);
 });
 
 describe('at most', () => {

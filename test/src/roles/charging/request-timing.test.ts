@@ -7,7 +7,6 @@ import {
   type Forecast,
   requestReason,
   type Situation,
-  visitMs,
 } from '../../../../src/roles/charging/request-timing.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
@@ -26,17 +25,13 @@ const IN_TIME = forecast(60, 40, 1);
 
 function reasonAt(percent: number, parts: Partial<Situation> = {}) {
   const usual = { levels: LEVELS, targets: targetsOf(LEVELS, null), forecast: UNKNOWN };
-  return requestReason({ ...usual, percent, lastVisit: null, isQueued: false, ...parts });
+  return requestReason({ ...usual, percent, step: 1, lastVisit: null, isQueued: false, ...parts });
 }
 
-const leftAt = (percent: number, isComplete = true, metPercent = 0) => ({
-  percent,
-  isComplete,
-  metPercent,
-});
-
 function asks(percent: number, forecast: Forecast, left: number | null): boolean {
-  return reasonAt(percent, { forecast, lastVisit: left === null ? null : leftAt(left) }) !== null;
+  const lastVisit =
+    left === null ? null : { usedPercent: left - percent, isComplete: true, metPercent: 0 };
+  return reasonAt(percent, { forecast, lastVisit }) !== null;
 }
 
 describe('a robot asks', () => {
@@ -104,15 +99,26 @@ describe('the wait', () => {
     expect(expectedWaitMs(0, null)).toBe(0);
     expect(expectedWaitMs(1, null)).toBeNull();
   });
-
-  it('takes a visit as long as the own ones were', () => {
-    expect(visitMs(1234, 1, 99, LEVELS)).toBe(1234);
-  });
-
-  it('or as long as the pad needs from asking to leaving, and the way there', () => {
-    expect(visitMs(null, 55 / (30 * MINUTE_MS), MINUTE_MS, LEVELS)! / MINUTE_MS).toBeCloseTo(31, 9);
-    expect(visitMs(null, 55 / (30 * MINUTE_MS), null, LEVELS)! / MINUTE_MS).toBeCloseTo(30, 9);
-    expect(visitMs(null, null, MINUTE_MS, LEVELS)).toBeNull();
-    expect(visitMs(null, 0, MINUTE_MS, LEVELS)).toBeNull();
-  });
 });
+
+it('a robot with a coarse gauge asks before the step that would be critical, also while busy', () => {
+  const levels = { ...LEVELS, requestBelow: 18 };
+  const reasons = [50, 25].map((percent) =>
+    reasonAt(percent, { levels, step: 25, activity: 'busy' }),
+  );
+  expect(reasons).toEqual([null, 'low']);
+});
+
+it.each([
+  [undefined, undefined, 'top-up'],
+  [50, undefined, 'top-up'],
+  [0, undefined, null],
+  [50, 0, null],
+  [0, 50, 'top-up'],
+])(
+  'an idle robot at 75 %% with topUpBelow %s, and %s in a window, asks for %s',
+  (own, window, reason) => {
+    const targets = targetsOf({ ...LEVELS, topUpBelow: own }, { topUpBelow: window });
+    expect(reasonAt(75, { targets, activity: 'idle' })).toBe(reason);
+  },
+);

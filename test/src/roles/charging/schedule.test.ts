@@ -48,7 +48,15 @@ it('never changes whether a robot needs a pad, and always leaves room for a real
   const activities = fc.constantFrom(undefined, 'idle' as const, 'busy' as const);
   const property = fc.property(window, level, activities, (overrides, percent, activity) => {
     const [usual, scheduled] = [null, overrides].map((each) => {
-      const robot = { percent, activity, levels, forecast, lastVisit: null, isQueued: false };
+      const robot = {
+        percent,
+        step: 1,
+        activity,
+        levels,
+        forecast,
+        lastVisit: null,
+        isQueued: false,
+      };
       const reason = requestReason({ ...robot, targets: targetsOf(levels, each) });
       return reason === 'top-up' ? null : reason;
     });

@@ -1,23 +1,12 @@
 /** A reported pause explains a stall only while the battery really takes no charge. */
 
 import { expect, test } from 'vitest';
-import { stallsAtMs, stallTimeoutsMs } from '../../../../src/roles/charging/charge-verdict.ts';
 import { beginVisit, updateVisit } from '../../../../src/roles/charging/visit.ts';
 
 const paused = (batteryPercent: number, charging: boolean | null) => ({
   batteryPercent,
   charging,
   paused: true,
-});
-
-test.each([
-  [false, 'dry'],
-  [null, 'flat'],
-  [true, 'flat'],
-] as const)('a pause with charging: %s stalls after the %s timeout', (charging, timeout) => {
-  expect(stallsAtMs(beginVisit(0, paused(30, charging)), null)).toBe(
-    stallTimeoutsMs(null)[timeout],
-  );
 });
 
 test.each([
@@ -37,4 +26,31 @@ test('a new pause counts although the battery gained during the previous one', (
     beginVisit(0, paused(30, null)),
   );
   expect(visit.isPaused).toBe(true);
+});
+
+const shown = (batteryPercent: number | null, isSettling = false) => ({
+  batteryPercent,
+  charging: null,
+  isSettling,
+});
+
+test('a reading that returns to its earlier maximum is no progress', () => {
+  const visit = [33, 31, 33].reduce(
+    (before, percent, index) => updateVisit(before, 10 * (index + 1), shown(percent)),
+    beginVisit(0, shown(30)),
+  );
+  expect([visit.maxPercent, visit.gainedAtMs]).toEqual([33, 10]);
+});
+
+test('a visit without a level counts from its first reading', () => {
+  const visit = updateVisit(beginVisit(0, shown(null)), 10, shown(50));
+  expect([visit.firstPercent, visit.gainedAtMs, visit.hasGained]).toEqual([50, 10, false]);
+});
+
+test('a voltage that recovers after docking does not prove that the pad works', () => {
+  const recovered = updateVisit(beginVisit(0, shown(30, true)), 10, shown(34, true));
+  expect([35, 36].map((percent) => updateVisit(recovered, 20, shown(percent)).hasGained)).toEqual([
+    false,
+    true,
+  ]);
 });

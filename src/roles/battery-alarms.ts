@@ -1,0 +1,70 @@
+/** Raises and clears a robot's alarms about its gauge and about a worn battery. */
+import type { AlarmCode } from '../protocol/index.ts';
+import type { ActiveAlarms } from './active-alarms.ts';
+import type { BodyReport } from './body.ts';
+import { type Estimator, SAME_LEVEL } from './charging/estimator.ts';
+
+/**
+ * A gauge is frozen when work that usually takes `percent` has not moved it. That time is bounded in
+ * multiples of `settleMs`: from ten minutes to four hours by default.
+ */
+const FROZEN = { percent: 30, minSettles: 200, maxSettles: 4800 } as const;
+/** With an offset of this many points, the gauge shows hardly any of a charge. */
+const BIASED_PERCENT = 40;
+/** With these alarms, the body itself says why its gauge is silent. */
+const GAUGE_FAILURES: readonly unknown[] = ['gauge-silent', 'battery-sensor-failed'];
+
+export class BatteryAlarms {
+  /** When the gauge will count as frozen unless it moves; infinite for never. */
+  dueMs = Number.POSITIVE_INFINITY;
+  private workingSinceMs = Number.POSITIVE_INFINITY;
+  private readonly estimator: Estimator;
+  private readonly alarms: ActiveAlarms;
+  private readonly settleMs: number;
+
+  constructor(estimator: Estimator, alarms: ActiveAlarms, settleMs: number) {
+    this.estimator = estimator;
+    this.alarms = alarms;
+    this.settleMs = settleMs;
+  }
+
+  update(report: BodyReport, isWorking: boolean, nowMs: number): void {
+    const isFrozen = this.isFrozen(isWorking && report.activity !== 'idle', nowMs);
+    this.alarms.set('gauge', isFrozen ? 'gauge-frozen' : this.gaugeProblem(report));
+    this.updateWear(report.needPercent);
+  }
+
+  private isFrozen(isWorking: boolean, nowMs: number): boolean {
+    const { settleMs } = this;
+    const { gauge, percent, measuredWorkPointMs } = this.estimator;
+    const never = Number.POSITIVE_INFINITY;
+    const isWatched = isWorking && percent !== null && settleMs > 0;
+    this.workingSinceMs = isWatched ? Math.min(this.workingSinceMs, nowMs) : never;
+    const usualMs = (FROZEN.percent + 2 * (gauge.step - 1)) * (measuredWorkPointMs ?? never);
+    const maxMs = FROZEN.maxSettles * settleMs * Math.max(1, gauge.step / 10);
+    const sinceMs = Math.max(this.workingSinceMs, gauge.changedAtMs);
+    const atMs = sinceMs + Math.min(Math.max(usualMs, FROZEN.minSettles * settleMs), maxMs);
+    this.dueMs = nowMs < atMs ? atMs : never;
+    return nowMs >= atMs;
+  }
+
+  private gaugeProblem({ alarmCode }: BodyReport): AlarmCode | null {
+    const { gauge, offset } = this.estimator;
+    if (gauge.problem === 'gauge-silent' && GAUGE_FAILURES.includes(alarmCode)) return null;
+    return gauge.problem ?? ((offset.points ?? 0) >= BIASED_PERCENT ? 'gauge-biased' : null);
+  }
+
+  /** The alarm stays between jobs, or every job would send a notification. */
+  private updateWear(needPercent: number | undefined): void {
+    const { alarms } = this;
+    const { limit, gauge, offset } = this.estimator;
+    if (limit !== null && needPercent === undefined) return;
+    // A gauge that reads high on the charger also reads low under load.
+    const reach = (limit ?? 100) + gauge.step + SAME_LEVEL + (offset.points ?? 0);
+    if (Math.min(needPercent ?? 0, 100) <= reach) alarms.set('wear', null);
+    else if (!alarms.has('wear')) {
+      const reason = `the battery of ${alarms.id} is full at ${Math.round(limit!)} %, but its job needs ${needPercent} %`;
+      alarms.set('wear', 'battery-worn', null, reason);
+    }
+  }
+}

@@ -1,0 +1,302 @@
+/**
+ * Everything that a robot knows about its battery: the true level behind the gauge's reading, how
+ * fast it changes, and how high it gets. Decisions ask only this class, and `learned` is what
+ * survives a restart.
+ */
+import type { PadIndex } from '../../protocol/index.ts';
+import type { BodyCommand, BodyReport } from '../body.ts';
+import { ChargerOffset } from './charger-offset.ts';
+import { typicalMs } from './duration-estimate.ts';
+import { Gauge, type GaugeTraits, SUDDEN } from './gauge.ts';
+import { addReading, endSample, maxPerMsOf, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
+import { Trips } from './trips.ts';
+
+/** What the battery is used for; null while the load is mixed, as on the way to a pad. */
+export type Activity = 'working' | 'resting' | 'charging' | null;
+
+export interface Learned {
+  readonly gauge: GaugeTraits;
+  /** How many points too high the gauge reads on the charger; null if not measured yet. */
+  readonly offset: number | null;
+  /** The highest level that a charge has reached. */
+  readonly highest: number;
+  /** The level at which the battery takes no more, if two charges have stopped there. */
+  readonly limit: number | null;
+  /**
+   * Milliseconds per point. The keys are an activity, `charging/DECILE`, `charging/DECILE/PAD`, and
+   * `blind` or `blind/PAD` for a charge that the gauge does not show.
+   */
+  readonly pointMs: Readonly<Record<string, number>>;
+  readonly tripMs?: number | undefined;
+}
+
+/** A level at a time. */
+export interface Mark {
+  readonly percent: number;
+  readonly atMs: number;
+}
+
+/** A part of a charge that the gauge did not show. */
+export interface BlindCharge {
+  readonly pad: PadIndex;
+  /** The levels at docking, and when the gauge last showed progress. */
+  readonly firstPercent: number;
+  readonly fromPercent: number;
+  readonly tookMs: number;
+  readonly goal: number;
+}
+
+/** Two charges that stop within this many points of each other have stopped at the same level. */
+export const SAME_LEVEL = 3;
+/** The time per point of a blind charge: a multiple of the usual one, or half an hour in all. */
+const BLIND = { factor: 1.5, pointMs: 33_000, maxChange: 3, afterOvershoot: 0.8 } as const;
+/** Under load, a full battery may read as low as this on a gauge that is based on voltage. */
+const SAGGING_FULL = 75;
+/** The time per point at work, until it is learned. It errs on the short side. */
+const UNLEARNED_WORK_MS = 60_000;
+/** In multiples of `settleMs`: how long a missing reading is bridged at first, and at most. */
+const BRIDGE_SETTLES = { first: 20, max: 200 } as const;
+/** After a change of load, a reading may follow the voltage for this many `settleMs`. */
+export const LOAD_SETTLES = 5;
+
+export class Estimator {
+  readonly gauge: Gauge;
+  readonly offset: ChargerOffset;
+  readonly trips: Trips;
+  highest: number;
+  limit: number | null;
+  /** Where a charge last stopped short of its goal. A second stop there confirms the limit. */
+  stop: Mark | null = null;
+  private rates: Record<NonNullable<Activity>, Rate> = {
+    working: UNKNOWN_RATE,
+    resting: UNKNOWN_RATE,
+    charging: UNKNOWN_RATE,
+  };
+  private readonly pointMs: Record<string, number>;
+  private load: { readonly activity: Activity; readonly sinceMs: number } | null = null;
+  /** The gauge has been unreadable at work. */
+  private hadGap = false;
+  private readonly settleMs: number;
+
+  constructor(reading: number | null, settleMs: number, learned?: Learned) {
+    this.gauge = new Gauge(reading, settleMs, learned?.gauge);
+    this.offset = new ChargerOffset(settleMs, learned?.offset);
+    this.trips = new Trips(learned?.tripMs);
+    this.highest = learned?.highest ?? 0;
+    this.limit = learned?.limit ?? null;
+    this.pointMs = { ...learned?.pointMs };
+    this.settleMs = settleMs;
+  }
+
+  get learned(): Learned {
+    const { gauge, offset, highest, limit } = this;
+    const tripMs = typicalMs(this.trips.all) ?? undefined;
+    const pointMs = { ...this.pointMs };
+    return { gauge: gauge.traits, offset: offset.points, highest, limit, pointMs, tripMs };
+  }
+
+  /** The true level, or a lower bound on it while the charger lifts the reading; null if unknown. */
+  get percent(): number | null {
+    const { level } = this.gauge;
+    return level === null ? null : this.offset.correct(level);
+  }
+
+  /** How far the level can move without the gauge showing it. */
+  get uncertainty(): number {
+    return this.gauge.maxStep + 2 * this.gauge.noise + (this.offset.points ? SUDDEN : 0);
+  }
+
+  /** When `read` must be called again with the same report. */
+  get dueMs(): number {
+    return Math.min(this.gauge.dueMs, this.offset.dueMs);
+  }
+
+  /** Updates the level. `report` has the raw reading and the debounced place. */
+  read(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number): void {
+    const { gauge, settleMs } = this;
+    const { batteryPercent: raw, place, fault, alarm } = report;
+    const before = gauge.level;
+    const isDocked = place === 'docked';
+    const isDriving = !isDocked && place !== 'away';
+    const { first, max } = BRIDGE_SETTLES;
+    const usualMs = SUDDEN * (this.pointMs.working ?? (first * settleMs) / SUDDEN);
+    const bridgeMs = isDocked || alarm !== null ? 0 : Math.min(usualMs, max * settleMs);
+    gauge.update({ reading: raw, hasFault: fault !== null, isDriving, bridgeMs }, nowMs);
+    const { level, step } = gauge;
+    const isCalled = lastCommand !== 'work' && lastCommand !== 'leave';
+    const motion = { isDocked, isDriving, isCalled };
+    if (level === null) this.offset.forget();
+    else
+      this.offset.update(
+        { before: before ?? level, level, raw: raw ?? level, step, ...motion },
+        nowMs,
+      );
+  }
+
+  /** Learns the rates from the current level. `pad` is where the robot has its turn. */
+  learn(given: Activity, pad: PadIndex | null, nowMs: number): void {
+    const { percent, rates, offset, limit } = this;
+    if (percent === null && this.load?.activity === 'working') {
+      this.hadGap = true;
+      return;
+    }
+    // A robot that has stopped only to read its gauge is still at work.
+    const activity = this.hadGap ? 'working' : given;
+    this.hadGap = false;
+    if (this.load?.activity !== activity) this.load = { activity, sinceMs: nowMs };
+    const followsVoltage = activity === 'charging' ? offset.points !== 0 : !!offset.points;
+    const isEarly = followsVoltage && nowMs < this.load.sinceMs + LOAD_SETTLES * this.settleMs;
+    const isUsable = percent !== null && !isEarly && !offset.isSettling;
+    for (const kind of ['working', 'resting', 'charging'] as const) {
+      const before = rates[kind];
+      rates[kind] =
+        kind === activity && isUsable
+          ? addReading(before, nowMs, percent, kind === 'charging' ? 1 : -1, this.gauge.maxStep)
+          : endSample(before, nowMs, this.gauge.step);
+      if (rates[kind].samples > before.samples) this.noteSample(kind, before, pad);
+    }
+    if (limit !== null && !offset.points && (percent ?? 0) > limit + SAME_LEVEL) this.limit = null;
+  }
+
+  private noteSample(activity: NonNullable<Activity>, before: Rate, pad: PadIndex | null): void {
+    const { pointMs } = this;
+    const rate = this.rates[activity];
+    const perMs = perMsOf(rate);
+    if (perMs !== null) pointMs[activity] = 1 / perMs;
+    if (activity !== 'charging') return;
+    const [from, to] = [before.from!, rate.from!];
+    const sampleMs = (to.atMs - from.atMs) / (to.percent - from.percent);
+    this.highest = Math.max(this.highest, to.percent);
+    for (let decile = decileOf(from.percent); decile <= decileOf(to.percent - 1); decile += 1)
+      // The geometric mean forgets a very different battery within a few samples.
+      for (const key of [`charging/${decile}`, `charging/${decile}/${pad}`])
+        pointMs[key] = Math.sqrt(sampleMs * (pointMs[key] ?? sampleMs));
+  }
+
+  /** Grows while the gauge shows a real charge. A jump of the reading does not change it. */
+  get chargeSamples(): number {
+    return this.rates.charging.samples;
+  }
+
+  /** The time in which work uses a point; null if unknown. */
+  get workPointMs(): number | null {
+    return this.pointMs.working ?? null;
+  }
+
+  /** Like `workPointMs`, but measured since the start, so that it is safe to base an alarm on. */
+  get measuredWorkPointMs(): number | null {
+    return perMsOf(this.rates.working) === null ? null : this.workPointMs;
+  }
+
+  /** The time in which a point is charged, averaged over all levels; null if unknown. */
+  get meanChargePointMs(): number | null {
+    return meanChargePointMs(this.pointMs);
+  }
+
+  /**
+   * The longest time that the next point should take on this pad. It is null until the rate has been
+   * measured since the start, because the battery may have been replaced.
+   */
+  chargePointMs(pad: PadIndex, percent: number): number | null {
+    const { pointMs } = this;
+    if (perMsOf(this.rates.charging) === null) return null;
+    const key = `charging/${decileOf(percent)}`;
+    return Math.max(pointMs.charging!, pointMs[`${key}/${pad}`] ?? pointMs[key] ?? 0);
+  }
+
+  hasChargedOn(pad: PadIndex): boolean {
+    return Object.keys(this.pointMs).some((key) => key.split('/')[2] === String(pad));
+  }
+
+  /** A charge has shown no progress, which a much larger battery would also explain. */
+  doubtChargeRate(): void {
+    this.rates = { ...this.rates, charging: UNKNOWN_RATE };
+  }
+
+  blindPointMs(pad: PadIndex): number {
+    const { pointMs } = this;
+    const usualMs = pointMs.charging && BLIND.factor * pointMs.charging;
+    return pointMs[`blind/${pad}`] ?? pointMs.blind ?? usualMs ?? BLIND.pointMs;
+  }
+
+  /** Learns from the level that the gauge shows after a blind charge. Returns whether the pad
+   * has worked, or null if the charge was too short to tell. */
+  noteBlindCharge(charge: BlindCharge, now: Mark): boolean | null {
+    const { pad, firstPercent, fromPercent, tookMs, goal } = charge;
+    const { percent } = now;
+    if (percent > (this.limit ?? 100) + SAME_LEVEL) this.limit = null;
+    if (percent < goal && percent >= SAGGING_FULL) {
+      if (this.isAtStop(percent)) this.confirmLimit(percent);
+      this.stop = now;
+    }
+    const knownMs = this.blindPointMs(pad);
+    const sampleMs = tookMs / Math.max(1, percent - fromPercent);
+    // A battery that became full says nothing about how slow the charger is.
+    const mayBeFull = percent >= Math.min(goal, (this.limit ?? 100) - SAME_LEVEL);
+    const hasGained = percent > firstPercent;
+    if (tookMs < SUDDEN * knownMs) return hasGained || null;
+    if (!hasGained) return percent < SAGGING_FULL ? false : null;
+    const share = percent > goal + SUDDEN ? BLIND.afterOvershoot : mayBeFull ? 1 : BLIND.maxChange;
+    for (const key of ['blind', `blind/${pad}`])
+      this.pointMs[key] = Math.min(sampleMs, share * knownMs);
+    return true;
+  }
+
+  isAtStop(percent: number): boolean {
+    return this.stop !== null && Math.abs(percent - this.stop.percent) <= SAME_LEVEL;
+  }
+
+  noteStop(stop: Mark): void {
+    this.stop = stop;
+  }
+
+  confirmLimit(percent: number): void {
+    this.limit = percent;
+    this.highest = percent;
+  }
+
+  /** The points used since `mark`. A coarse gauge shows a whole step as soon as one point is gone. */
+  usedSince(mark: Mark, nowMs: number): number {
+    const used = mark.percent - (this.percent ?? mark.percent);
+    if (used <= 1 || used > this.gauge.step) return used;
+    return Math.min(used, Math.floor((nowMs - mark.atMs) / this.stepPointMs));
+  }
+
+  /** When `usedSince` may change although the gauge does not. */
+  nextPointMs(nowMs: number): number {
+    return this.gauge.step > 1 ? nowMs + this.stepPointMs : Number.POSITIVE_INFINITY;
+  }
+
+  private get stepPointMs(): number {
+    return this.workPointMs ?? UNLEARNED_WORK_MS;
+  }
+
+  /**
+   * The time from `percent` down to `floor`, if the robot rests from `restsBelow` on; null while the
+   * rate at work is unknown. A robot that has rarely rested may draw as much as at work.
+   */
+  timeLeftMs(percent: number, restsBelow: number, floor: number): number | null {
+    const { workPointMs } = this;
+    if (workPointMs === null) return null;
+    const restPointMs = this.pointMs.resting ?? 1 / maxPerMsOf(this.rates.resting);
+    const toWork = Math.max(0, percent - restsBelow);
+    const toRest = Math.max(0, Math.min(percent, restsBelow) - floor);
+    return toWork * workPointMs + toRest * Math.max(restPointMs, workPointMs);
+  }
+}
+
+function decileOf(percent: number): number {
+  return Math.min(9, Math.floor(percent / 10));
+}
+
+/** Deciles without a sample count as the one below them, or else as the lowest known one. */
+export function meanChargePointMs(pointMs: Learned['pointMs']): number | null {
+  const deciles = Array.from({ length: 10 }, (_, decile) => pointMs[`charging/${decile}`]);
+  let lastMs = deciles.find((ms) => ms !== undefined) ?? pointMs.blind;
+  let sumMs = 0;
+  for (const ms of deciles) {
+    lastMs = ms ?? lastMs;
+    sumMs += lastMs ?? 0;
+  }
+  return sumMs > 0 ? sumMs / deciles.length : null;
+}

@@ -1,0 +1,258 @@
+import { describe, expect, test } from 'vitest';
+import type { BodyCommand, DockState } from '../../../../src/roles/body.ts';
+import {
+  type Activity,
+  Estimator,
+  type Learned,
+} from '../../../../src/roles/charging/estimator.ts';
+import { SETTLE_MS } from '../../../../src/roles/charging/levels.ts';
+import { AWAY } from '../stage.ts';
+
+const MINUTE_MS = 60_000;
+
+class Bench {
+  readonly estimator: Estimator;
+  place: DockState = 'away';
+  activity: Activity = 'working';
+  fault: string | null = null;
+  command: BodyCommand['do'] = 'work';
+  pad = 0;
+  nowMs = 0;
+
+  constructor(percent: number | null, learned?: Learned) {
+    this.estimator = new Estimator(percent, SETTLE_MS, learned);
+  }
+
+  get problem() {
+    return this.estimator.gauge.problem;
+  }
+
+  /** Shows a reading for so long. Returns the estimated level at the end. */
+  read(batteryPercent: number | null, forMs: number): number | null {
+    const { estimator, place, fault } = this;
+    const endMs = this.nowMs + forMs;
+    for (let atMs = this.nowMs; atMs <= endMs; atMs = estimator.dueMs) {
+      estimator.read({ ...AWAY, place, fault, batteryPercent }, this.command, atMs);
+      estimator.learn(place === 'docked' ? 'charging' : this.activity, this.pad, atMs);
+    }
+    this.nowMs = endMs;
+    return estimator.percent;
+  }
+
+  ramp(from: number, to: number, pointMs: number, step = 1): this {
+    for (let percent = from; percent !== to; ) {
+      percent += step * Math.sign(to - from);
+      this.read(percent, step * pointMs);
+    }
+    return this;
+  }
+
+  at(place: DockState): this {
+    this.place = place;
+    return this;
+  }
+}
+
+describe('readings', () => {
+  test.each([33, 53, 63, 100, 0, null])('%s after 58 counts only when it lasts', (odd) => {
+    const bench = new Bench(58);
+    expect(bench.read(odd, SETTLE_MS - 1)).toBe(58);
+    expect(bench.read(57, MINUTE_MS)).toBe(57);
+    expect(bench.problem).toBeNull();
+    expect(bench.read(odd === 53 ? 52 : odd, SETTLE_MS)).toBe(odd === 53 ? 52 : odd);
+  });
+
+  test('readings that are wrong in alternating directions never count', () => {
+    const bench = new Bench(50);
+    for (const odd of [0, 100, 0, 100, null, 0]) expect(bench.read(odd, SETTLE_MS - 1)).toBe(50);
+    expect(bench.problem).toBe('gauge-erratic');
+    bench.read(50, 11 * MINUTE_MS);
+    bench.read(49, 0);
+    expect(bench.problem).toBeNull();
+  });
+
+  test('noise of three points does not move the level', () => {
+    const bench = new Bench(50);
+    const levels = [53, 47, 53, 47, 53, 47, 51, 53, 48].map((reading) =>
+      bench.read(reading, 20_000),
+    );
+    expect(levels.slice(-5)).toEqual([50, 50, 50, 50, 50]);
+  });
+
+  test('a gauge is silent only if it once worked and no fault explains it', () => {
+    const never = new Bench(null);
+    never.read(null, MINUTE_MS);
+    expect(never.problem).toBeNull();
+    const bench = new Bench(50);
+    bench.fault = 'no answer';
+    expect([bench.read(null, MINUTE_MS), bench.problem]).toEqual([null, null]);
+    bench.fault = null;
+    bench.read(null, 4 * SETTLE_MS);
+    expect(bench.problem).toBe('gauge-silent');
+    expect([bench.read(48, 0), bench.problem]).toEqual([48, null]);
+    expect(bench.read(null, SETTLE_MS)).toBeNull();
+  });
+
+  test('a gauge that returns when the robot stops is bridged from then on, for a limited time', () => {
+    const bench = new Bench(50).at('approaching');
+    expect([bench.read(null, 5 * MINUTE_MS), bench.problem]).toEqual([null, null]);
+    bench.at('away').read(48, 1000);
+    expect(bench.read(null, MINUTE_MS - 1)).toBe(48);
+    expect(bench.read(null, 1)).toBeNull();
+  });
+
+  test('the first step of a coarse gauge counts as the points that work can have used', () => {
+    const bench = new Bench(90).ramp(90, 40, MINUTE_MS, 10);
+    const usedAfter = (minutes: number): number =>
+      bench.estimator.usedSince({ percent: 50, atMs: 0 }, minutes * MINUTE_MS);
+    expect([0, 4.5, 30].map(usedAfter)).toEqual([0, 4, 10]);
+    expect(bench.estimator.usedSince({ percent: 60, atMs: 0 }, 0)).toBe(20);
+  });
+});
+
+describe('a gauge that is based on voltage', () => {
+  const jump = (bench: Bench, _: number, to: number) => bench.read(to, SETTLE_MS);
+  const ramp = (bench: Bench, from: number, to: number) => bench.ramp(from, to, 100);
+
+  /** Charges from 30 to 70, which reads 25 higher on the pad. Returns the last estimate there. */
+  function visit(bench: Bench, move: (bench: Bench, from: number, to: number) => void) {
+    bench.at('docked').read(30, 1000);
+    move(bench, 30, 55);
+    bench.read(55, 30_000);
+    const believed = bench.ramp(55, 95, 30_000).estimator.percent;
+    move(bench.at('away'), 95, 70);
+    expect(bench.estimator.offset.isSettling).toBe(true);
+    bench.read(70, MINUTE_MS);
+    bench.ramp(70, 30, 2 * MINUTE_MS);
+    return believed;
+  }
+
+  test.each([jump, ramp])('an offset that comes as a %o is measured, then subtracted', (move) => {
+    const bench = new Bench(30);
+    expect(visit(bench, move)).toBe(95);
+    expect(Math.abs(visit(bench, move)! - 70)).toBeLessThanOrEqual(1);
+    const restarted = new Bench(30, bench.estimator.learned);
+    expect(Math.abs(visit(restarted, move)! - 70)).toBeLessThanOrEqual(1);
+  });
+
+  test('the reading is believed again when the charger pauses', () => {
+    const bench = new Bench(30);
+    visit(bench, jump);
+    expect(bench.at('docked').read(55, MINUTE_MS)).toBe(30);
+    expect(bench.read(34, MINUTE_MS)).toBe(34);
+    expect(bench.read(59, MINUTE_MS)).toBe(34);
+  });
+
+  test('a gauge that has been replaced is believed again', () => {
+    const bench = new Bench(30);
+    visit(bench, jump);
+    expect(bench.at('docked').ramp(30, 100, 30_000).estimator.percent).toBe(100);
+    bench.at('away').ramp(100, 98, 2 * MINUTE_MS);
+    expect(bench.estimator.offset.points).toBe(0);
+  });
+
+  test('a recalibration that lasts is no offset', () => {
+    const bench = new Bench(70);
+    bench.at('docked').read(100, 10_000);
+    bench.at('away').read(100, MINUTE_MS);
+    bench.read(80, MINUTE_MS);
+    expect(bench.estimator.offset.points).toBe(0);
+  });
+
+  test.each([
+    [50, 500],
+    [100, 250],
+    [10, 66],
+    [30, 143],
+    [500, 2000],
+  ])(
+    'a battery that gains a point in %i ms and loses one in %i ms has no offset',
+    (upMs, downMs) => {
+      const bench = new Bench(35);
+      bench.at('docked').ramp(35, 95, upMs).at('away').ramp(95, 35, downMs);
+      bench.command = 'wait';
+      bench.read(35, MINUTE_MS);
+      expect(bench.estimator.offset.points).toBe(0);
+    },
+  );
+
+  test('a fast charge followed by another battery is no offset', () => {
+    const bench = new Bench(30).at('docked').ramp(30, 90, 250);
+    expect(bench.at('away').read(32, MINUTE_MS)).toBe(32);
+    expect(bench.estimator.offset.points).toBe(0);
+  });
+});
+
+describe('rates', () => {
+  const minutesLeft = ({ estimator }: Bench, percent: number) =>
+    Math.round(estimator.timeLeftMs(percent, 35, 10)! / MINUTE_MS);
+  const worker = () => new Bench(90).ramp(90, 80, MINUTE_MS);
+
+  test('the time left is unknown before the robot has worked', () => {
+    expect(new Bench(90).estimator.timeLeftMs(80, 35, 10)).toBeNull();
+  });
+
+  test.each([
+    [10, 15 + 250],
+    [0.5, 40],
+  ])('a robot that rests at %d minutes a point has %i minutes left at 50 %%', (minutes, left) => {
+    const bench = worker();
+    expect(minutesLeft(bench, 50)).toBe(40);
+    bench.activity = 'resting';
+    expect(minutesLeft(bench.ramp(80, 70, minutes * MINUTE_MS), 50)).toBe(left);
+  });
+
+  test('a short rest shows that a robot draws little', () => {
+    const bench = worker();
+    bench.activity = 'resting';
+    bench.read(80, 20 * MINUTE_MS);
+    bench.activity = 'working';
+    bench.read(80, 0);
+    expect(minutesLeft(bench, 30)).toBe(400);
+  });
+
+  test('the charge rate is kept by level and by pad', () => {
+    const bench = new Bench(20).at('docked');
+    const charge = (slowMs: number) => {
+      bench.at('away').read(20, MINUTE_MS);
+      bench.at('docked').ramp(20, 80, MINUTE_MS).ramp(80, 90, slowMs);
+    };
+    charge(4 * MINUTE_MS);
+    bench.pad = 1;
+    charge(MINUTE_MS);
+    const minutes = (pad: number, percent: number) =>
+      Math.round(bench.estimator.chargePointMs(pad, percent)! / MINUTE_MS);
+    expect([minutes(0, 50), minutes(0, 85), minutes(1, 85)]).toEqual([1, 4, 1]);
+  });
+
+  test.each([1, 10])(
+    'a battery of three times the size is relearned in three charges, at step %i',
+    (step) => {
+      const cycle = (bench: Bench, pointMs: number) =>
+        bench
+          .at('away')
+          .ramp(90, 30, 4 * pointMs, step)
+          .at('docked')
+          .ramp(30, 90, pointMs, step);
+      const bench = cycle(new Bench(90), MINUTE_MS);
+      for (let charges = 0; charges < 3; charges += 1) cycle(bench, 3 * MINUTE_MS);
+      const { workPointMs, meanChargePointMs } = bench.estimator;
+      expect(workPointMs! / (12 * MINUTE_MS)).toBeGreaterThan(0.85);
+      expect(meanChargePointMs! / (3 * MINUTE_MS)).toBeGreaterThan(0.85);
+    },
+  );
+
+  test('a remembered rate is used for forecasts, but not for timeouts', () => {
+    const { learned } = worker().at('docked').ramp(80, 95, 10_000).estimator;
+    const { estimator } = new Bench(50, learned);
+    expect(Math.round(estimator.workPointMs!)).toBe(MINUTE_MS);
+    expect([estimator.chargePointMs(0, 50), estimator.measuredWorkPointMs]).toEqual([null, null]);
+  });
+
+  test('a level above the limit shows that the battery was replaced', () => {
+    const bench = new Bench(75);
+    bench.estimator.confirmLimit(75);
+    expect(bench.at('docked').ramp(75, 78, MINUTE_MS).estimator.limit).toBe(75);
+    expect(bench.ramp(78, 79, MINUTE_MS).estimator.limit).toBeNull();
+  });
+});
