@@ -233,6 +233,7 @@ class MemberProcess implements RunningMember, ResourceListener {
         },
         onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
         onAssertionFailed: assertionLogger(log),
+        onLearned: (learned) => resources.battery?.save(learned),
       },
       { self, roster, traceFrames: options.traceFrames, life: incarnation, health: this.health },
     );
@@ -452,8 +453,14 @@ function incarnationOf(
     seed: platform.random.uint32(),
   };
   return input.type === 'body'
-    ? { ...start, role: 'robot', charging, report: input.report }
-    : { ...start, role: 'pad', report: input.report };
+    ? {
+        ...start,
+        role: 'robot',
+        charging,
+        report: input.report,
+        learned: resources.battery?.learned,
+      }
+    : { ...start, role: 'pad', report: input.report, standbyPower: charging.standbyPower };
 }
 
 export function stopOverdueText(leaveMs: number): string {

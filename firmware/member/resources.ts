@@ -17,6 +17,7 @@ import type { Log } from '../platform/log.ts';
 import { MemberService } from '../service/member-service.ts';
 import { openFileStore } from '../store/file-store.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
+import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { loadDurable } from './durable.ts';
 import { type Platform, systemPlatform } from './platform.ts';
 import { followSchedule } from './schedule-clock.ts';
@@ -58,6 +59,8 @@ export interface MemberResources {
   readonly store: Store;
   /** The state loaded at the start. */
   readonly durable: Durable;
+  /** Null for a pad. */
+  readonly battery: BatteryMemory | null;
   readonly trace: Trace | null;
   readonly body: Body | PadBody;
   readonly spot: PositionFilter;
@@ -122,6 +125,9 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const memory = openPadMemory(config, self, log, platform);
     closers.push(() => memory?.store.close());
 
+    const battery = robot ? openBatteryMemory({ folder, id, files: disk, timers }, log) : null;
+    closers.push(() => battery?.close());
+
     const spot = new PositionFilter(() => listener?.moved());
     const body = await openBody(
       {
@@ -137,7 +143,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => body.close());
 
     return {
-      ...{ platform, service, store, trace, body, spot, close },
+      ...{ platform, service, store, battery, trace, body, spot, close },
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       report: () =>
         robot

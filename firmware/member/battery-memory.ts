@@ -1,0 +1,50 @@
+/** The file ID.battery. A robot can relearn all of it, so no problem with it stops the member. */
+
+import { statSync } from 'node:fs';
+import type { Learned } from '../../src/roles/index.ts';
+import { decodeLearned, encodeLearned } from '../../src/runtime/battery-file.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
+import type { Log } from '../platform/log.ts';
+import { type FileStore, type FileStoreOptions, openFileStore } from '../store/file-store.ts';
+
+export interface BatteryMemory {
+  /** Undefined if the file is missing or unusable. */
+  readonly learned: Learned | undefined;
+  save(learned: Learned): void;
+  close(): Promise<void>;
+}
+
+/** A valid file has a few kilobytes. */
+const MAX_BYTES = 100_000;
+
+export function openBatteryMemory(
+  where: Omit<FileStoreOptions, 'kind' | 'onError'>,
+  log: Pick<Log, 'warn'>,
+): BatteryMemory {
+  const onError = (message: string | null) => message !== null && log.warn(message);
+  const store = openFileStore({ ...where, kind: 'battery', onError });
+  const loaded = load(store);
+  if (typeof loaded === 'string')
+    log.warn(`${store.path} is ignored, and the robot will relearn its battery: ${loaded}`);
+  return {
+    learned: typeof loaded === 'string' ? undefined : loaded,
+    // The store reports a failed save itself, and retries it.
+    save: (learned) =>
+      void store.save(encodeLearned(nodeCrypto, learned)).then(undefined, () => {}),
+    close: () => store.close(),
+  };
+}
+
+/** The content, or what is wrong with the file. */
+function load(store: FileStore): Learned | string | undefined {
+  try {
+    const found = statSync(store.path, { throwIfNoEntry: false });
+    // Reading a named pipe would block the member forever.
+    if (found && (!found.isFile() || found.size > MAX_BYTES)) return 'it is not a battery file';
+    const bytes = store.load();
+    return bytes ? decodeLearned(nodeCrypto, bytes) : undefined;
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
