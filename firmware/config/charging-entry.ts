@@ -72,6 +72,14 @@ export const chargingSchema = z
           'the least runtime left (urgency), or the most working time lost to waiting (fair). Defaults to level.',
         examples: ['urgency'],
       }),
+    standbyPower: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'Whether a pad stays on under an idle robot that is charged. With false, the battery does not rise above chargeTo. Defaults to true.',
+        examples: [false],
+      }),
     ...numbersIn('swarm'),
     schedule: scheduleSchema.optional(),
     timeZone: timeZoneSchema.optional(),

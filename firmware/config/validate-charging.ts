@@ -19,7 +19,7 @@ import { nearest } from './nearest.ts';
 import { isMapping, membersAt, type Path, pathText, valueAt } from './path.ts';
 
 const LEVELS = ['criticalBelow', 'requestBelow', 'topUpBelow', 'chargeTo'] as const;
-type Level = (typeof LEVELS)[number];
+type Level = (typeof LEVELS)[number] | 'emptyAt';
 
 const SWARM: Path = ['charging'];
 const SCHEDULE: Path = ['charging', 'schedule'];
@@ -82,6 +82,13 @@ function contradictions(value: unknown, layers: readonly Path[]): Finding[] {
     const hint = 'lower criticalBelow, or a robot would already be critical when it requests a pad';
     report(criticalBelow, 'must be less than', requestBelow, hint);
   }
+  const layer = layers.findLast((path) => levelAt(value, path, 'emptyAt') !== undefined);
+  const emptyAt =
+    layer && ({ key: 'emptyAt', layer, percent: levelAt(value, layer, 'emptyAt')! } as const);
+  if (emptyAt && emptyAt.percent >= requestBelow.percent && !isWindow(requestBelow.layer)) {
+    const hint = 'raise requestBelow, or a robot would switch itself off before it requests a pad';
+    report(emptyAt, 'must be less than', requestBelow, hint);
+  }
   // The role caps a level that was written for other robots or other hours.
   const isOwn = topUpBelow.layer === layers.at(-1) && layers.length <= 2;
   if (findings.length === 0 && isOwn && topUpBelow.percent > chargeTo.percent) {
@@ -125,7 +132,9 @@ export function chargingFractions(
 ): Finding[] {
   return allLayers(value, robots).flatMap((layer) =>
     Object.keys(Object(valueAt(value, layer))).flatMap((key): Finding[] => {
-      const share = LEVELS.includes(key as Level) ? (levelAt(value, layer, key as Level) ?? 0) : 0;
+      const share = [...LEVELS, 'emptyAt'].includes(key)
+        ? (levelAt(value, layer, key as Level) ?? 0)
+        : 0;
       if (share <= 0 || share >= 1) return [];
       const percent = Number((share * 100).toPrecision(6));
       const what = `${key} is ${share} percent, because levels are percentages and not fractions`;
@@ -168,7 +177,7 @@ function ineffectiveLevels(value: unknown): Finding[] {
 function hiddenWindows(value: unknown): Finding[] {
   const periods = periodsOf(value);
   return windowsOf(value).flatMap(({ path, window }): Finding[] => {
-    const keys = LEVELS.filter((key) => window[key as keyof LevelOverrides] !== undefined);
+    const keys: Level[] = LEVELS.filter((key) => window[key as keyof LevelOverrides] !== undefined);
     const winners = periods
       .filter((layers) => layers.some((layer) => layer.at(-1) === path.at(-1)))
       .flatMap((layers) => merged(value, layers).filter(({ key }) => keys.includes(key)))

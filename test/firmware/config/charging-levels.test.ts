@@ -194,3 +194,13 @@ test('any value is accepted or refused with a ConfigError', () => {
   });
   fc.assert(property, { seed: SEED, numRuns: 200 });
 });
+
+test('emptyAt can differ per robot, and must be below requestBelow', () => {
+  const config = load({}, ['charging.emptyAt=5', 'robots.r2.charging.emptyAt=12']);
+  expect(['r1', 'r2'].map((id) => robotCharging(config, id).emptyAt)).toEqual([5, 12]);
+  expect(aboutSet('charging.emptyAt=35')).toMatchInlineSnapshot(`
+    "
+    --set charging.emptyAt=35: emptyAt (35) must be less than requestBelow (35); raise requestBelow, or a robot would switch itself off before it requests a pad
+    "
+  `);
+});
