@@ -70,6 +70,8 @@ export const readState = read.fields<MemberState>({
   alarms: read.list(alarm, MAX_ALARMS),
   held: read.flag,
   standby: read.flag,
+  runSeconds: read.count,
+  chargeSeconds: read.count,
   working: read.flag,
   waiting: read.orNull(waiting),
   waking: read.flag,

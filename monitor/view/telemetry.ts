@@ -76,6 +76,9 @@ export interface MemberState {
   }[];
   readonly held?: boolean;
   readonly standby?: boolean;
+  /** The learned times to use up a full battery at work, and to charge an empty one. */
+  readonly runSeconds?: number;
+  readonly chargeSeconds?: number;
   /** The robot is in a queue, but keeps working. */
   readonly working?: boolean;
   readonly waiting?: WaitReport | null;

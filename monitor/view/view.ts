@@ -98,6 +98,9 @@ export interface RobotView extends MemberView {
   readonly held: boolean;
   /** Present while the robot is charged, and stays docked only because it is idle. */
   readonly standby?: true;
+  /** The learned times to use up a full battery at work, and to charge an empty one. */
+  readonly runSeconds?: number;
+  readonly chargeSeconds?: number;
   /** Present while the robot is in a queue but keeps working. */
   readonly working?: true;
   /** False if the robot was removed from the swarm or has not been added yet. */

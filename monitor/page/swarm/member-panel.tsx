@@ -97,7 +97,7 @@ function NotLive({ store }: { readonly store: Store }) {
 }
 
 function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
-  const { phaseSinceMs, battery, charging, waiting, heardAtMs } = robot;
+  const { phaseSinceMs, battery, charging, waiting, heardAtMs, runSeconds, chargeSeconds } = robot;
   const wait = robot.online === false ? null : robot.wait;
   const reported = waiting && waitText(waiting);
   return (
@@ -115,6 +115,12 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
         <Battery percent={battery} />
         {charging === false && isCurrent(robot) && robot.place === 'docked' && ', not charging'}
       </Fact>
+      {runSeconds !== undefined && (
+        <Fact name="Running time">{formatDuration(1000 * runSeconds)} on a full battery</Fact>
+      )}
+      {chargeSeconds !== undefined && (
+        <Fact name="Charging time">{formatDuration(1000 * chargeSeconds)} from empty to full</Fact>
+      )}
       {(wait ?? waiting) !== null && (
         <Fact name="Queue">
           <QueuePosition robot={robot} />

@@ -86,6 +86,8 @@ export interface RobotFacts extends MemberFacts {
   charging: boolean | null;
   held: boolean;
   standby: boolean;
+  runSeconds?: number | undefined;
+  chargeSeconds?: number | undefined;
   /** It keeps working while it is in a queue. */
   working: boolean;
   member: boolean;

@@ -165,6 +165,8 @@ function takeRobot(
 ): void {
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
   Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
+  robot.runSeconds = state.runSeconds;
+  robot.chargeSeconds = state.chargeSeconds;
   robot.working = state.working ?? false;
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.

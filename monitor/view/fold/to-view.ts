@@ -67,6 +67,8 @@ export function toRobotView(robot: RobotFacts): RobotView {
     charging,
     held,
     ...(robot.standby && phase === 'charging' && { standby: true }),
+    ...(robot.runSeconds !== undefined && { runSeconds: robot.runSeconds }),
+    ...(robot.chargeSeconds !== undefined && { chargeSeconds: robot.chargeSeconds }),
     ...(robot.working && isAsking(robot) && { working: true }),
     member,
     pad: stay?.pad ?? null,

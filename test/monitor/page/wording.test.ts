@@ -275,6 +275,16 @@ describe('the commands of a panel', () => {
   });
 });
 
+test("a robot's panel shows the learned times only once they are known", async () => {
+  const view = swarmOf(2);
+  Object.assign(view.robots.r2!, { runSeconds: 11_280, chargeSeconds: 7920 });
+  const page = await openMonitor(view);
+  await page.goTo('#swarm/r2');
+  expect(page.text('.panel')).toMatch(/Running time 3 h 08 min .* Charging time 2 h 12 min/);
+  await page.goTo('#swarm/r1');
+  expect(page.text('.panel')).not.toContain('Running time');
+});
+
 describe('the history', () => {
   test('of a member lists its charges and battery levels', async () => {
     const view = swarmOf(2, 2);
