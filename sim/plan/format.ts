@@ -1,7 +1,10 @@
 /** Formats a capacity plan and its assumptions. */
+
+import { USUAL_PACE } from '../../src/roles/index.ts';
 import { plural } from '../../src/runtime/format.ts';
 import { columns } from '../compare/columns.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
+import { type Battery, CHEMISTRIES, DEFAULT_STEP } from '../world/battery-kinds.ts';
 import type { FleetPlan } from './fleet-plan.ts';
 import {
   type Choice,
@@ -91,7 +94,7 @@ function choicesText({ onePadMore, ...plan }: Plan): string {
 /** The warning for a plan that is not `isInReach`. */
 export function outOfReachText(profile: DutyProfile): string {
   const { batteryMs, wayMs, requestBelow, chargeTo } = profile;
-  const neededPercent = Math.floor((100 * wayMs) / batteryMs);
+  const neededPercent = Math.floor((100 * wayMs) / batteryMs) + (profile.battery?.emptyAt ?? 0);
   const fix =
     neededPercent + 1 < chargeTo
       ? `set charging.requestBelow above ${neededPercent}, or move the pads closer`
@@ -99,6 +102,31 @@ export function outOfReachText(profile: DutyProfile): string {
   return (
     `robots will run out of battery on the way to a pad: they request one at ${requestBelow} %, with ` +
     `${formatRoughDuration(reserveMs(profile))} of runtime left, but the drive takes ${formatRoughDuration(wayMs)}; ${fix}`
+  );
+}
+
+/** A warning if a realistic battery does not outlast a long wait; otherwise null. */
+export function longWaitText(profile: DutyProfile, longWaitMs: number): string | null {
+  const { battery, wayMs } = profile;
+  const lastsMs = (reserveMs(profile) - wayMs) / (battery?.rest ?? USUAL_PACE.restShare);
+  if (!battery || longWaitMs <= lastsMs) return null;
+  return (
+    `robots will run out of battery in the queue: a waiting robot lasts ${formatRoughDuration(lastsMs)}, but ` +
+    `1 in 100 waits is longer than ${formatRoughDuration(longWaitMs)}; add a pad, or raise charging.requestBelow`
+  );
+}
+
+/** What a battery is assumed to do, as clauses. */
+export function batteryText(battery: Battery, restShare = USUAL_PACE.restShare): string {
+  const { chemistry = 'ideal', fullAt = 100, emptyAt = 0, rest = restShare } = battery;
+  const { gauge = 'smooth', step = DEFAULT_STEP, sensor, charger = 'steady' } = battery;
+  const taper = `slow down over their last ${100 - CHEMISTRIES[chemistry].tapersFrom} points (${chemistry})`;
+  const kind =
+    { stepped: `stepped by ${step}`, voltage: 'based on voltage' }[gauge as string] ?? gauge;
+  return (
+    `charges ${chemistry === 'ideal' ? 'have a constant rate' : taper}, batteries are full at ${fullAt} % and empty at ${emptyAt} %, ` +
+    `an idle robot draws ${Math.round(100 * rest)} % of its working power, gauges are ${kind}, ` +
+    `robots have ${sensor ? 'a' : 'no'} current sensor, and chargers are ${charger} (--battery)`
   );
 }
 
@@ -113,6 +141,9 @@ export function assumptionsText(
   const way = distance === null ? '' : ` (${distance})`;
   const assumptions = [
     `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)} (--charge).`,
+    profile.battery
+      ? `C${batteryText(profile.battery).slice(1)}. Only roost sim models gauges and chargers.`
+      : 'Batteries charge at a constant rate and last until 0 % (--battery).',
     `The drive to a pad${way} takes ${formatRoughDuration(wayMs)} (--drive or --distance).`,
     `Robots request a pad at ${requestBelow} % and charge to ${chargeTo} %${hours}.`,
     ...(topUpBelow > requestBelow

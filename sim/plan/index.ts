@@ -8,5 +8,11 @@ export {
   type PlannedRobot,
   withLowestRequest,
 } from './fleet-plan.ts';
-export { assumptionsText, fleetPlanText, outOfReachText } from './format.ts';
+export {
+  assumptionsText,
+  batteryText,
+  fleetPlanText,
+  longWaitText,
+  outOfReachText,
+} from './format.ts';
 export { bodiesOf, type DutyProfile } from './plan.ts';

@@ -11,6 +11,7 @@ import {
   targetsOf,
 } from '../../src/roles/charging/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
+import { type Battery, taperFactor } from '../world/battery-kinds.ts';
 import type { Bodies } from '../world/swarm-options.ts';
 import { type Outlook, outlookOf } from './queue.ts';
 
@@ -27,6 +28,8 @@ export interface DutyProfile {
   readonly chargeTo: number;
   readonly topUpBelow?: number | undefined;
   readonly schedule?: readonly ScheduleWindow[] | undefined;
+  /** Default: a constant charge rate, and a cut-off at 0 %. */
+  readonly battery?: Battery;
 }
 
 /** What a window of the schedule does to the fleet's mean battery level, while robots work. */
@@ -88,8 +91,8 @@ export function planOf(robots: number, pads: number, profile: DutyProfile): Plan
 }
 
 /** How long the battery still lasts when a robot asks for a pad. */
-export function reserveMs({ batteryMs, requestBelow }: DutyProfile): number {
-  return (batteryMs * requestBelow) / 100;
+export function reserveMs({ batteryMs, requestBelow, battery }: DutyProfile): number {
+  return (batteryMs * Math.max(0, requestBelow - (battery?.emptyAt ?? 0))) / 100;
 }
 
 /** The mean over the week, with each period of the schedule in its steady state. */
@@ -128,7 +131,12 @@ function periodsOf(profile: DutyProfile): { levels: DutyProfile; share: number }
 }
 
 function withOverrides(profile: DutyProfile, overrides: LevelOverrides | null): DutyProfile {
-  return { ...profile, ...targetsOf({ ...profile, criticalBelow: 0 }, overrides) };
+  const { topUpBelow, chargeTo } = targetsOf({ ...profile, criticalBelow: 0 }, overrides);
+  const { battery, requestBelow } = profile;
+  if (!battery) return { ...profile, topUpBelow, chargeTo };
+  const top = Math.max(requestBelow + 1, Math.min(chargeTo, battery.fullAt ?? 100));
+  const chargeMs = profile.chargeMs * taperFactor(battery, requestBelow, top);
+  return { ...profile, topUpBelow: Math.min(topUpBelow, top - 1), chargeTo: top, chargeMs };
 }
 
 /** Bisection steps for the docking level: precise to a tenth of a point. */

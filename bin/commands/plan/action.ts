@@ -22,12 +22,14 @@ import {
   type FleetPlan,
   fleetPlanOf,
   fleetPlanText,
+  longWaitText,
   outOfReachText,
   type PlannedPad,
   type PlannedRobot,
   withLowestRequest,
 } from '../../../sim/plan/index.ts';
 import { allRobots, MAX_PADS } from '../../../src/protocol/index.ts';
+import { withReserve } from '../../../src/roles/charging/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -37,8 +39,9 @@ interface PlanCommand {
   readonly robots?: number;
   readonly pads?: number;
   /** Milliseconds. */
-  readonly work: number;
-  readonly charge: number;
+  readonly work?: number | undefined;
+  readonly charge?: number | undefined;
+  readonly battery?: string;
   readonly drive?: number;
   readonly distance?: Distance;
   readonly config?: string;
@@ -59,16 +62,30 @@ const COMMAND_LINE = 'the command line';
 /** Typical of small robots that work among people. Use --drive for other speeds. */
 const METRES_PER_SECOND = 0.5;
 
-export function run(command: PlanCommand): void {
-  const { work: batteryMs, charge: chargeMs, distance, json } = command;
+export async function run(command: PlanCommand): Promise<void> {
+  const { distance, json } = command;
+  const battery =
+    command.battery === undefined
+      ? undefined
+      : (await import('./battery.ts')).batteryOf(command.battery);
+  const batteryMs = command.work ?? battery?.workMs ?? DUTY_DEFAULTS.batteryMs;
+  const chargeMs = command.charge ?? battery?.chargeMs ?? DUTY_DEFAULTS.chargeMs;
   const wayMs = distance
     ? (1000 * distance.metres) / METRES_PER_SECOND
     : (command.drive ?? DUTY_DEFAULTS.wayMs);
   const made = zonesOf(command).map((zone) => {
-    const { requestBelow, topUpBelow, chargeTo, schedule } = zone.charging;
+    const { requestBelow, topUpBelow, chargeTo, emptyAt } = withReserve(zone.charging);
+    const { schedule } = zone.charging;
     const levels = { requestBelow, chargeTo, topUpBelow, schedule };
-    const profile: DutyProfile = { batteryMs, chargeMs, wayMs, ...levels };
-    return { ...zone, profile, plan: fleetPlanOf(zone, profile) };
+    const profile: DutyProfile = {
+      batteryMs,
+      chargeMs,
+      wayMs,
+      ...levels,
+      ...((battery || emptyAt) && { battery: { emptyAt, ...battery } }),
+    };
+    const robots = zone.robots.map((robot) => ({ ...robot, ...withReserve(robot) }));
+    return { ...zone, robots, profile, plan: fleetPlanOf({ ...zone, robots }, profile) };
   });
   const assumptions = made.map(({ profile, robots }) => {
     const differs = (robot: PlannedRobot): boolean =>
@@ -88,9 +105,10 @@ export function run(command: PlanCommand): void {
         ...new Set(assumptions),
       ].join('\n\n');
   process.stdout.write(`${text}\n`);
-  for (const { zone, profile, robots } of made.filter(({ plan }) => !plan.isInReach)) {
-    const warning = outOfReachText(withLowestRequest(profile, robots));
-    say(`warning: ${zone === null ? '' : `zone ${zone}: `}${warning}`);
+  for (const { zone, profile, robots, plan } of made) {
+    const lowest = withLowestRequest(profile, robots);
+    const warning = plan.isInReach ? longWaitText(lowest, plan.longWaitMs) : outOfReachText(lowest);
+    if (warning !== null) say(`warning: ${zone === null ? '' : `zone ${zone}: `}${warning}`);
   }
 }
 

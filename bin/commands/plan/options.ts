@@ -3,7 +3,7 @@
 import { type Command, Option } from 'commander';
 import { MAX_PADS, MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { collect, distance, duration, wholeNumber } from '../../arguments.ts';
-import { DUTY_DEFAULTS } from './duty-defaults.ts';
+import { BATTERY_HELP, DUTY_DEFAULTS } from './duty-defaults.ts';
 
 const HELP = `
 Specify the number of robots and pads, or read them from a swarm file.
@@ -11,7 +11,7 @@ Specify the number of robots and pads, or read them from a swarm file.
 Examples:
   roost plan --robots 12 --pads 2
   roost plan --robots 12 --pads 2 --work 4h --charge 45min --distance 120m
-  roost plan -c swarm.yaml`;
+  roost plan -c swarm.yaml --battery turtlebot4`;
 
 export function addPlanCommand(program: Command): void {
   program
@@ -38,11 +38,15 @@ export function addPlanCommand(program: Command): void {
         .argParser(distance)
         .conflicts('drive'),
     )
+    .option('--battery <list>', BATTERY_HELP)
     .option('-c, --config <file>', 'path to the swarm file (default: swarm.yaml, if needed)')
     .option('--set <path=value>', 'override a setting (repeatable)', collect)
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (options) => {
-      (await import('./action.ts')).run({ set: [], ...options });
+    .action(async (options, command: Command) => {
+      const given = (name: string) =>
+        command.getOptionValueSource(name) === 'default' ? undefined : options[name];
+      const times = { work: given('work'), charge: given('charge') };
+      await (await import('./action.ts')).run({ set: [], ...options, ...times });
     });
 }

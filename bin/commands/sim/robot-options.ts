@@ -3,12 +3,14 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { MINUTES_PER_DAY, minuteOfDay, WEEKDAYS } from '../../../src/roles/charging/index.ts';
 import { duration } from '../../arguments.ts';
+import { BATTERY_HELP } from '../plan/duty-defaults.ts';
 
 /** Durations are in milliseconds. */
 export interface RobotFlags {
   readonly work?: number;
   readonly charge?: number;
   readonly drive?: number;
+  readonly battery?: string;
   readonly job?: number;
   readonly idle?: number;
   readonly shift?: { readonly from: string; readonly to: string };
@@ -28,6 +30,7 @@ export function addRobotOptions(command: Command): Command {
       duration('45min or 1h30m'),
     )
     .option('--drive <time>', 'time to drive to a pad (default: 1min)', duration('30s or 2min'))
+    .option('--battery <list>', BATTERY_HELP)
     .option('--job <time>', 'give robots jobs of this mean duration', duration('20min'))
     .option('--idle <time>', 'mean idle time between jobs (default: 1min)', duration('10min'))
     .option(

@@ -1,11 +1,11 @@
 /** Applies the options of robot-options.ts to a scenario, and states what they assume. */
 
 import type { Scenario } from '../../../sim/index.ts';
-import { bodiesOf } from '../../../sim/plan/index.ts';
+import { batteryText, bodiesOf } from '../../../sim/plan/index.ts';
 import { formatExactDuration, formatRoughDuration } from '../../../sim/scenario/index.ts';
-import { formatPercent } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
+import { batteryOf } from '../plan/battery.ts';
 import { DUTY_DEFAULTS } from '../plan/duty-defaults.ts';
 import type { RobotFlags } from './robot-options.ts';
 
@@ -14,12 +14,13 @@ const DURATIONS = ['work', 'charge', 'drive', 'job', 'idle'] as const;
 
 /** The robot options that were given, as they are typed. */
 export function robotOptionsOf(flags: RobotFlags): string[] {
-  const { shift, start } = flags;
+  const { battery, shift, start } = flags;
   return [
     ...DURATIONS.flatMap((name) => {
       const ms = flags[name];
       return ms === undefined ? [] : [`--${name} ${formatExactDuration(ms)}`];
     }),
+    ...(battery === undefined ? [] : [`--battery ${quoted(battery)}`]),
     ...(shift ? [`--shift ${shift.from}-${shift.to}`] : []),
     ...(start ? [`--start ${quoted(start.typed)}`] : []),
   ];
@@ -27,7 +28,12 @@ export function robotOptionsOf(flags: RobotFlags): string[] {
 
 /** Options override the scenario's own bodies and jobs. Throws an ExitError (2). */
 export function withRobots(scenario: Scenario, flags: RobotFlags): Scenario {
-  const { work, charge, drive, start } = flags;
+  const kind =
+    flags.battery === undefined
+      ? scenario.battery
+      : { ...scenario.battery, ...batteryOf(flags.battery) };
+  const { workMs, chargeMs, ...battery } = kind ?? {};
+  const { work = workMs, charge = chargeMs, drive, start } = flags;
   const given = bodiesOf({
     ...scenario.charging,
     batteryMs: work ?? DUTY_DEFAULTS.batteryMs,
@@ -43,6 +49,7 @@ export function withRobots(scenario: Scenario, flags: RobotFlags): Scenario {
       ...(charge !== undefined && { chargeMs: given.chargeMs }),
       ...(drive !== undefined && { driveMs: given.driveMs }),
     },
+    ...(kind && { battery }),
     ...(jobs && { jobs }),
     ...(start && { startMinute: start.minuteOfWeek }),
   };
@@ -67,7 +74,7 @@ function jobsOf({ jobs }: Scenario, { job, idle, shift }: RobotFlags): Scenario[
 
 /** `scenario` must come from `withRobots`. */
 export function robotAssumptions(
-  { bodies, charging, jobs, schedule }: Scenario,
+  { bodies, battery, rescueMs, charging, jobs, schedule, faults }: Scenario,
   flags: RobotFlags,
 ): string[] {
   const { workMs, chargeMs, driveMs, restShare, differ } = bodies!;
@@ -77,7 +84,10 @@ export function robotAssumptions(
   return [
     `${differ === 0 ? 'every' : 'an average'} robot works for ${fullMs(workMs)} on a full battery (--work), ` +
       `charges from empty to full in ${fullMs(chargeMs)} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
-    `batteries start at random levels and charge at a constant rate, an idle robot draws ${formatPercent(restShare)} of its working power, and an empty battery is replaced after 30 min`,
+    faults.includes('batteries')
+      ? 'each robot has a random battery, gauge and charger (--faults batteries)'
+      : batteryText({ emptyAt: charging.emptyAt, ...battery }, restShare),
+    `batteries start at random levels, and an empty one is replaced after ${rescueMs ? formatRoughDuration(rescueMs) : '30 min'}`,
     jobs
       ? `on average, jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle)` +
         `${jobs.shift ? `, from ${jobs.shift.from} to ${jobs.shift.to} (--shift)` : ''}, ` +

@@ -24,6 +24,7 @@ test('says whether the pads will do, and what will', async () => {
 
     Assumptions:
       A full battery lasts 8 h (--work), and a full charge takes 90 min (--charge).
+      Batteries charge at a constant rate and last until 0 % (--battery).
       The drive to a pad takes 1 min (--drive or --distance).
       Robots request a pad at 35 % and charge to 90 %.
       There are enough pads if robots spend at most 5 % of their time waiting.
@@ -41,6 +42,7 @@ test('says whether the pads will do, and what will', async () => {
 
     Assumptions:
       A full battery lasts 8 h (--work), and a full charge takes 90 min (--charge).
+      Batteries charge at a constant rate and last until 0 % (--battery).
       The drive to a pad takes 1 min (--drive or --distance).
       Robots request a pad at 35 % and charge to 90 %.
       There are enough pads if robots spend at most 5 % of their time waiting.
@@ -95,4 +97,37 @@ test.each([
   const { code, stderr } = await roostHere(['plan', ...args], { cwd: empty });
   expect(code).toBe(2);
   expect(stderr).toMatchSnapshot();
+});
+
+describe('--battery', () => {
+  const fleet = ['--robots', '4', '--pads', '1'];
+
+  test('plans with a preset, and warns that its robots do not outlast the queue', async () => {
+    const { stdout, stderr, code } = await plan(...fleet, '--battery', 'turtlebot4');
+    expect(code).toBe(0);
+    expect(stderr + stdout.slice(stdout.indexOf('Assumptions'))).toMatchInlineSnapshot(`
+      "roost: warning: robots will run out of battery in the queue: a waiting robot lasts 67 min, but 1 in 100 waits is longer than 4 h 33 min; add a pad, or raise charging.requestBelow
+      Assumptions:
+        A full battery lasts 3 h 8 min (--work), and a full charge takes 2 h 12 min (--charge).
+        Charges slow down over their last 25 points (li-ion), batteries are full at 100 % and empty at 12 %, an idle robot draws 63 % of its working power, gauges are smooth, robots have a current sensor, and chargers are steady (--battery). Only roost sim models gauges and chargers.
+        The drive to a pad takes 1 min (--drive or --distance).
+        Robots request a pad at 35 % and charge to 90 %.
+        There are enough pads if robots spend at most 5 % of their time waiting.
+      "
+    `);
+  });
+
+  test('gives way to --work', async () => {
+    const { stdout } = await plan(...fleet, '--battery', 'turtlebot4', '--work', '8h', '--json');
+    const times = { batteryMs: 480 * 60_000, chargeMs: 132 * 60_000 };
+    expect(JSON.parse(stdout).zones[0].reckonedWith).toMatchObject(times);
+  });
+
+  test.each(['roomba', 'rest=7', 'gague=voltage', 'work=3', '', '__proto__=1'])(
+    'rejects "%s" with a usage error',
+    async (list) => {
+      const { stderr, code } = await plan(...fleet, '--battery', list);
+      expect([code, stderr]).toEqual([2, expect.stringContaining(`--battery ${list}: `)]);
+    },
+  );
 });

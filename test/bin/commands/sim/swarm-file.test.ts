@@ -337,3 +337,14 @@ test.each([
   expect([code, stdout]).toEqual([expected, '']);
   expect(stderr).toMatchSnapshot();
 });
+
+test('--battery gives the robots of a swarm file a preset, whose times --work overrides', () => {
+  const { scenario } = plan({}, { battery: 'turtlebot4,gauge=stepped', work: 2 * HOUR_MS });
+  expect(scenario.battery).toEqual({
+    ...{ chemistry: 'li-ion', gauge: 'stepped' },
+    ...{ rest: 0.63, emptyAt: 12, sensor: true },
+  });
+  const { workMs, chargeMs } = plan({}, { work: 2 * HOUR_MS, charge: 132 * 60_000 }).scenario
+    .bodies!;
+  expect(scenario.bodies).toMatchObject({ workMs, chargeMs });
+});
