@@ -1,0 +1,21 @@
+/** Days with random batteries, gauges and chargers (docs/run/batteries.md). */
+import { expect, test } from 'vitest';
+import { sumOutcomes } from '../../sim/world/outcomes.ts';
+import { batteryDay, HOUR_MS } from './battery-day.ts';
+
+const RESTARTS = ['r1', 'r2', 'r3'].map((member, index) => {
+  const atMs = 12 * HOUR_MS + 1000 * index;
+  return { do: 'crash', atMs, member, forMs: 60_000, torn: false } as const;
+});
+
+test.each([
+  ['without restarts', 1, []],
+  ['with a nightly restart', 41, RESTARTS],
+])('20 days %s charge every robot', (_, first, script) => {
+  const parts = { robots: 3, pads: 2, forMs: 24 * HOUR_MS, faults: ['batteries'], script } as const;
+  const days = Array.from({ length: 20 }, (_, day) => batteryDay({ ...parts, seed: first + day }));
+  const total = sumOutcomes(days.map(({ outcomes }) => outcomes));
+  expect(total).toMatchObject({ ranEmpty: 0, falseReady: 0 });
+  expect(total.dockings / total.chargesCompleted).toBeLessThanOrEqual(1.1);
+  expect(total.falseAlarms / total.chargesCompleted).toBeLessThanOrEqual(0.01);
+});
