@@ -160,7 +160,7 @@ test('the outcomes count a false ready and a false alarm', () => {
       bodyOf(swarm).carryAway(61);
       for (const ready of [60, 85]) swarm.signals.onDrive(host!, { do: 'work', ready });
       for (const code of ['no-charge', 'gauge-frozen', 'blocking-pad'] as const)
-        swarm.signals.onEvent(host!, { event: 'alarm', code });
+        swarm.signals.onEvent(host!, { event: 'alarm', code, reason: code });
     });
   });
   expect(outcomes).toMatchObject({ falseReady: 1, falseAlarms: 2 });
