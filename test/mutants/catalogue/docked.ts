@@ -96,8 +96,8 @@ export const DOCKED: readonly Mutant[] = [
     rule: 'a lease from disk gives no power until it is renewed',
     endangers: 'S6',
     file: 'src/roles/pad.ts',
-    find: 'this.lease?.revoked || this.lease?.unconfirmed ?',
-    replace: 'this.lease?.revoked ?',
+    find: 'this.lease?.revoked || this.lease?.unconfirmed ||',
+    replace: 'this.lease?.revoked ||',
     hunt: within(10, { ...SLOW, ...only('crash') }),
   },
   {

@@ -25,7 +25,7 @@ export const POWER: readonly Mutant[] = [
     rule: '5: power flows only under a live lease',
     endangers: 'S6',
     file: 'src/roles/pad.ts',
-    find: 'const lease = this.lease?.revoked || this.lease?.unconfirmed ? null : this.lease;',
+    find: 'const lease = this.lease?.revoked || this.lease?.unconfirmed || isResting ? null : this.lease;',
     replace:
       'this.lease ??= contact ? { robot: 0, untilMs: 1e9, revoked: false } : null;\n    const { lease } = this;',
     hunt: within(10, only('crash', 'dead-on-pad')),

@@ -90,8 +90,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that has docked without a turn gets it, or is sent off',
     endangers: 'L5',
     file: MACHINE,
-    find: 'this.nowMs + graceMs',
-    replace: 'this.nowMs + 1e9',
+    find: 'state.untilMs : this.nowMs + graceMs',
+    replace: 'state.untilMs : this.nowMs + 1e9',
     hunt: within(10, { ...BODIES, pads: 2 }),
   },
   {
