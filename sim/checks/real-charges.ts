@@ -32,6 +32,8 @@ export class RealCharges implements Check {
   /** Robots that set off during a reported pause, before their charge was complete. */
   private readonly leftPaused = new Set<Host>();
   private readonly charging = new Set<Host>();
+  /** Robots whose last charge ended in a reported pause. They may judge the pad after leaving it. */
+  private readonly endedPaused = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -94,7 +96,8 @@ export class RealCharges implements Check {
   onEvent(host: Host, event: TraceEvent): void {
     if (!robotBodyOf(host)) return;
     if (event.event === 'roster') this.forgetRemoved();
-    if (event.event === 'alarm' && event.code === 'no-charge' && this.isPaused(host))
+    const hadPause = this.charging.has(host) ? this.isPaused(host) : this.endedPaused.has(host);
+    if (event.event === 'alarm' && event.code === 'no-charge' && hadPause)
       this.swarm.fail(
         'L6',
         `${host.name} reported a pad problem while its own charging was paused: ${event.reason}`,
@@ -110,16 +113,19 @@ export class RealCharges implements Check {
   /** A robot also enters `leaving` after a fault or a call-off, which does not count. */
   private notePhase(host: Host, phase: string): void {
     const wasCharging = this.charging.delete(host);
+    if (wasCharging) this.endedPaused[this.isPaused(host) ? 'add' : 'delete'](host);
     if (phase === 'charging') this.charging.add(host);
     else if (phase === 'leaving' && wasCharging) this.noteDeparture(host);
   }
 
   private noteDeparture(host: Host): void {
-    const { batteryPercent } = robotBodyOf(host)!;
-    const { chargeTo, policy = 'level' } = host.charging;
+    const { batteryPercent, jobs } = robotBodyOf(host)!;
+    const { chargeTo, requestBelow, policy = 'level' } = host.charging;
     const hasEnough = batteryPercent! > midpointOf(host.charging);
     const mayGiveWay = hasEnough && this.swarm.robots.some(isWaiting);
-    const isComplete = batteryPercent! >= chargeTo - 1 || mayGiveWay || policy !== 'level';
+    const isCalled = batteryPercent! > requestBelow && !!jobs?.couldWorkWith(batteryPercent!);
+    const isComplete =
+      batteryPercent! >= chargeTo - 1 || mayGiveWay || isCalled || policy !== 'level';
     if (this.isPaused(host) && !isComplete && !this.misled.has(host)) this.leftPaused.add(host);
   }
 

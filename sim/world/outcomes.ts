@@ -61,6 +61,8 @@ export class OutcomeCounter implements Observer {
   private readonly interruptions: Partial<Record<Interruption, number>> = {};
   /** Robots whose charge has begun and not ended. */
   private readonly charging = new Set<Host>();
+  /** By pad: who has asked for it since its last turn. An occupant does not hear of a withdrawal. */
+  private readonly requests = new Map<number, readonly Host[]>();
   private readonly swarm: CountedSwarm;
 
   constructor(swarm: CountedSwarm) {
@@ -81,8 +83,12 @@ export class OutcomeCounter implements Observer {
   }
 
   onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'request')
+      this.requests.set(event.pad, [...(this.requests.get(event.pad) ?? []), host]);
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
-    this.end(host, event.reason === 'done' ? null : event.reason);
+    const wasWanted = this.requests.get(event.pad)?.some((other) => other !== host);
+    this.requests.delete(event.pad);
+    this.end(host, event.reason === 'done' ? null : event.reason, wasWanted);
   }
 
   onDown(host: Host, reason: DownReason): void {
@@ -91,13 +97,13 @@ export class OutcomeCounter implements Observer {
   }
 
   /** A full battery counts as a completed charge, whatever the exit reason. */
-  private end(host: Host, given: Interruption | null): void {
+  private end(host: Host, given: Interruption | null, wasWanted = false): void {
     if (!this.charging.delete(host)) return;
     const body = robotBodyOf(host);
     const missing =
       Math.min(host.charging.chargeTo, body?.fullAt ?? 100) - (body?.batteryPercent ?? 0);
     const isMisjudged =
-      missing > COMPLETE_WITHIN && !!body?.battery && !this.hasReasonToLeave(host);
+      missing > COMPLETE_WITHIN && !!body?.battery && !wasWanted && !this.hasReasonToLeave(host);
     const cause =
       missing <= (body?.battery ? FULL_WITHIN : 0)
         ? null
