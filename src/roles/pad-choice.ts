@@ -102,15 +102,15 @@ export class PadChoice {
   }
 
   /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
-  better(pad: PadIndex, nowMs: number): PadIndex | null {
+  better(pad: PadIndex, isUrgent: boolean, nowMs: number): PadIndex | null {
     const { member, planner } = this;
     const before = member.lines.before(pad) - (this.givesWay(pad) ? 1 : 0);
     // Only the first robot that gains switches. Those behind it re-evaluate after its request.
     const gains = (other: PadIndex): boolean =>
       other !== pad &&
       (this.ahead(other) === before - MIN_POSITIONS_GAINED ||
-        // A robot that needs a pad must not wait while another pad is used for a top-up.
-        (before === 1 && this.ahead(other) === 0 && this.givesWay(other)));
+        // A robot must not wait while another pad is used for a top-up, or run empty while one is free.
+        (before === 1 && this.ahead(other) === 0 && (isUrgent || this.givesWay(other))));
     if (!member.pads.some(({ index }) => gains(index))) return null;
     const other = this.best((each) => each === pad || planner.isBackingOff(each, nowMs));
     return other !== null && !member.isOutOfOrder(other) && gains(other) ? other : null;

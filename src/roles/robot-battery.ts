@@ -94,10 +94,12 @@ export class RobotBattery {
   }
 
   private get lastVisit(): LastVisit | null {
+    const { estimator, nowMs } = this;
     const { lastVisit } = this.turn;
-    return (
-      lastVisit && { ...lastVisit, usedPercent: this.estimator.usedSince(lastVisit, this.nowMs) }
-    );
+    if (!lastVisit) return null;
+    const usedPercent = estimator.usedSince(lastVisit, nowMs);
+    const maxUsedPercent = Math.max(usedPercent, estimator.mayHaveUsedSince(lastVisit, nowMs));
+    return { ...lastVisit, usedPercent, maxUsedPercent, limit: estimator.limit };
   }
 
   private get report(): BodyReport {
@@ -172,6 +174,10 @@ export class RobotBattery {
       visitMs,
       idleShare,
     });
+  }
+
+  get isUrgent(): boolean {
+    return this.urgency === MAX_URGENCY;
   }
 
   /** Whether a waiting robot should repeat its request, whose last urgency was `announced`. */

@@ -151,7 +151,7 @@ export class ChargePlanner {
   /** The robot is off the contacts, or about to leave them. Returns whether it charged blindly. */
   undocked(nowMs: number): boolean {
     const { visit, goal } = this;
-    if (visit?.blind) {
+    if (visit?.blind && !visit.isPaused) {
       const tookMs = (visit.dryAtMs ?? nowMs) - visit.blind.atMs;
       this.unmeasured = {
         pad: visit.pad,

@@ -127,8 +127,9 @@ function endOfBlindCharge(state: ChargeState, from: Mark): Ending {
   const { percent, visit, levels, goal, urgentWaits, blindPointMs } = state;
   const verdict = percent === null ? 'timed' : 'full';
   if (visit.dryAtMs !== null) return [verdict, stallTimes(state).doubtMs];
-  const target = urgentWaits ? midpointOf(levels) : Math.min(goal + NEAR, 100);
-  const atMs = from.atMs + (target - from.percent) * blindPointMs;
+  const full = Math.min(goal, state.limit ?? goal) + NEAR;
+  const target = Math.min(urgentWaits ? midpointOf(levels) : full, 100);
+  const atMs = from.atMs + Math.min((target - from.percent) * blindPointMs, TIMEOUT_MS.max);
   return [urgentWaits && percent !== null ? 'give-way' : verdict, atMs];
 }
 
@@ -142,7 +143,7 @@ function endOfStall(state: ChargeState, top: number): Ending {
   const mayBeFull = percent > levels.requestBelow + FAR && lostPercent <= FAR;
   const flows = visit.flowedMs === Number.POSITIVE_INFINITY;
   if (flows && !visit.hasGained && hasFallen(state)) return ['charger-weak', fallenMs];
-  if (mayBeFull && limit !== null && top >= limit - NEAR) return ['limit', guessMs];
+  if (mayBeFull && limit !== null && top >= limit - SAME_LEVEL) return ['limit', guessMs];
   // A charger may test a battery briefly, and then refuse it.
   const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull ? 0 : dryMs);
   if (!isAlive) return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);

@@ -7,7 +7,7 @@ import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
 import { ChargerOffset } from './charger-offset.ts';
 import { typicalMs } from './duration-estimate.ts';
-import { Gauge, type GaugeTraits, SUDDEN } from './gauge.ts';
+import { Gauge, type GaugeTraits, JUMP, SUDDEN } from './gauge.ts';
 import { addReading, endSample, maxPerMsOf, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
 import { Trips } from './trips.ts';
 
@@ -52,6 +52,8 @@ export const SAME_LEVEL = 3;
 const BLIND = { factor: 1.5, pointMs: 33_000, maxChange: 3, afterOvershoot: 0.8 } as const;
 /** Under load, a full battery may read as low as this on a gauge that is based on voltage. */
 const SAGGING_FULL = 75;
+/** Noise cannot produce this many samples of a charge in a row. */
+const PROVEN_SAMPLES = 6;
 /** The time per point at work, until it is learned. It errs on the short side. */
 const UNLEARNED_WORK_MS = 60_000;
 /** In multiples of `settleMs`: how long a missing reading is bridged at first, and at most. */
@@ -123,6 +125,9 @@ export class Estimator {
     const bridgeMs = isDocked || alarm !== null ? 0 : Math.min(usualMs, max * settleMs);
     gauge.update({ reading: raw, hasFault: fault !== null, isDriving, bridgeMs }, nowMs);
     const { level, step } = gauge;
+    // Noise looks like a very fast charge until the reading falls again.
+    const hasFallen = isDocked && level !== null && level < (before ?? 0) - 1;
+    if (hasFallen && this.chargeSamples < PROVEN_SAMPLES) this.doubtChargeRate();
     const isCalled = lastCommand !== 'work' && lastCommand !== 'leave';
     const motion = { isDocked, isDriving, isCalled };
     if (level === null) this.offset.forget();
@@ -208,7 +213,7 @@ export class Estimator {
     return Object.keys(this.pointMs).some((key) => key.split('/')[2] === String(pad));
   }
 
-  /** A charge has shown no progress, which a much larger battery would also explain. */
+  /** The rate may come from noise, or from a much smaller battery. */
   doubtChargeRate(): void {
     this.rates = { ...this.rates, charging: UNKNOWN_RATE };
   }
@@ -225,11 +230,13 @@ export class Estimator {
     const { pad, firstPercent, fromPercent, tookMs, goal } = charge;
     const { percent } = now;
     if (percent > (this.limit ?? 100) + SAME_LEVEL) this.limit = null;
-    if (percent < goal && percent >= SAGGING_FULL) {
+    const knownMs = this.blindPointMs(pad);
+    // A worn battery may read far lower when it is full, but only a complete charge shows that.
+    const isComplete = tookMs >= (goal - fromPercent) * knownMs && percent >= firstPercent + JUMP;
+    if (percent < goal && (percent >= SAGGING_FULL || isComplete)) {
       if (this.isAtStop(percent)) this.confirmLimit(percent);
       this.stop = now;
     }
-    const knownMs = this.blindPointMs(pad);
     const sampleMs = tookMs / Math.max(1, percent - fromPercent);
     // A battery that became full says nothing about how slow the charger is.
     const mayBeFull = percent >= Math.min(goal, (this.limit ?? 100) - SAME_LEVEL);
@@ -260,6 +267,11 @@ export class Estimator {
     const used = mark.percent - (this.percent ?? mark.percent);
     if (used <= 1 || used > this.gauge.step) return used;
     return Math.min(used, Math.floor((nowMs - mark.atMs) / this.stepPointMs));
+  }
+
+  /** The points that work may have used since `mark` without an imprecise gauge showing them. */
+  mayHaveUsedSince(mark: Mark, nowMs: number): number {
+    return this.uncertainty > 1 ? Math.ceil((nowMs - mark.atMs) / this.stepPointMs) + 1 : 0;
   }
 
   /** When `usedSince` may change although the gauge does not. */

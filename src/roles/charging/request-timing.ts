@@ -30,6 +30,10 @@ export interface Forecast {
 export interface LastVisit {
   /** The points used since the end of the visit. */
   readonly usedPercent: number;
+  /** The most that an imprecise gauge may hide. Default: `usedPercent`. */
+  readonly maxUsedPercent?: number;
+  /** The level at which the battery takes no more, if known. */
+  readonly limit?: number | null;
   /** The visit reached its target, or the battery took no more. */
   readonly isComplete: boolean;
   /** The highest `needPercent` that the visit has met; 100 if the battery took no more. */
@@ -90,7 +94,11 @@ export function lacksCharge(
 ): boolean {
   const need = Math.min(needPercent ?? 0, 100);
   if (percent >= need) return false;
-  return need > (lastVisit?.metPercent ?? 0) || usedSince(lastVisit) >= USED_SINCE_VISIT;
+  if (!lastVisit || need > lastVisit.metPercent) return true;
+  const { usedPercent, maxUsedPercent = usedPercent, limit } = lastVisit;
+  // A visit may have ended a little below the limit, which then counts as used too.
+  const missing = usedPercent > 1 && limit ? Math.min(need, limit) - percent : 0;
+  return Math.max(maxUsedPercent, missing) >= USED_SINCE_VISIT;
 }
 
 /** A busy robot requests a pad only at the last moment that still keeps it above critical. */

@@ -16,7 +16,7 @@ export class TurnRecord {
   isOnStandby = false;
   /** The program has stopped being idle, or has become busy, during this turn. */
   isCalled = false;
-  lastVisit: (Omit<LastVisit, 'usedPercent'> & Mark) | null = null;
+  lastVisit: (Omit<LastVisit, 'usedPercent' | 'maxUsedPercent' | 'limit'> & Mark) | null = null;
   /** Recent top-ups that gained too little to be worth a docking, less the visits that were. */
   shortTopUps = 0;
   verdict: ChargeVerdict = 'stay';

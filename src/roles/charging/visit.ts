@@ -80,9 +80,11 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   // If the battery has gained during an alarm or a pause, that report is not about charging.
   const hasNoGainSince = (level: number | null = null): boolean =>
     level !== null && percent - level < PROOF_PERCENT;
+  // Without a reading, only a sensor shows that there was no gain.
+  const isSeen = batteryPercent !== null || (charging === false && visit.flowedMs === 0);
   const isPaused =
     (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
-    (charging !== true && batteryPercent !== null && hasNoGainSince(alarm?.percent));
+    (charging !== true && isSeen && hasNoGainSince(alarm?.percent));
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
