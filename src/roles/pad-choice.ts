@@ -102,15 +102,17 @@ export class PadChoice {
   }
 
   /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
-  better(pad: PadIndex, isUrgent: boolean, nowMs: number): PadIndex | null {
+  better(pad: PadIndex, hasWaitedTooLong: boolean, nowMs: number): PadIndex | null {
     const { member, planner } = this;
     const before = member.lines.before(pad) - (this.givesWay(pad) ? 1 : 0);
+    // A top-up counts here, because it does not give way until it has the charge for its next job.
+    const isOverdue = hasWaitedTooLong && member.lines.before(pad) === 1;
     // Only the first robot that gains switches. Those behind it re-evaluate after its request.
     const gains = (other: PadIndex): boolean =>
       other !== pad &&
       (this.ahead(other) === before - MIN_POSITIONS_GAINED ||
-        // A robot must not wait while another pad is used for a top-up, or run empty while one is free.
-        (before === 1 && this.ahead(other) === 0 && (isUrgent || this.givesWay(other))));
+        // A robot must not wait while another pad is used for a top-up, or for long while one is free.
+        (this.ahead(other) === 0 && (isOverdue || (before === 1 && this.givesWay(other)))));
     if (!member.pads.some(({ index }) => gains(index))) return null;
     const other = this.best((each) => each === pad || planner.isBackingOff(each, nowMs));
     return other !== null && !member.isOutOfOrder(other) && gains(other) ? other : null;

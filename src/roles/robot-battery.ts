@@ -5,7 +5,12 @@
 import type { Member, PadIndex, Urgency } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
-import { type ChargeVerdict, type QueueDemand, targetPercent } from './charging/charge-verdict.ts';
+import {
+  type ChargeVerdict,
+  type QueueDemand,
+  targetPercent,
+  WORTHWHILE_PERCENT,
+} from './charging/charge-verdict.ts';
 import {
   type Activity,
   type Estimator,
@@ -176,8 +181,10 @@ export class RobotBattery {
     });
   }
 
-  get isUrgent(): boolean {
-    return this.urgency === MAX_URGENCY;
+  /** Waiting has cost more than a drive to another pad would, or the battery is almost empty. */
+  get hasWaitedTooLong(): boolean {
+    const usedPercent = this.askedAtPercent - (this.percent ?? this.askedAtPercent);
+    return usedPercent >= WORTHWHILE_PERCENT || this.urgency === MAX_URGENCY;
   }
 
   /** Whether a waiting robot should repeat its request, whose last urgency was `announced`. */
@@ -194,8 +201,9 @@ export class RobotBattery {
     // The trickle on standby says nothing about the charge rate.
     this.planner.observe(report, this.turn.isOnStandby ? null : activity, nowMs);
     this.turn.observe(report);
-    // The noise filter must not delay parking.
-    const lowest = this.percent && Math.min(this.percent, this.estimator.gauge.reading!);
+    // The noise filter must not delay parking, and noise must not end it.
+    const { reading, noise } = this.estimator.gauge;
+    const lowest = this.percent && Math.min(this.percent, reading!) - (this.isCritical ? noise : 0);
     this.isCritical = isCritical(lowest, this.levels, this.isCritical);
     if (pad === null || !this.planner.noteProof(pad)) return false;
     this.withdrawals = 0;
@@ -206,7 +214,7 @@ export class RobotBattery {
   undocked(nowMs: number): void {
     const { planner } = this;
     const { hasGained } = planner;
-    const wasBlind = planner.undocked(nowMs);
+    const wasBlind = planner.undocked(nowMs, this.turn.wasMeantFull);
     if (hasGained || wasBlind) this.review = { wasBlind };
   }
 
@@ -221,14 +229,14 @@ export class RobotBattery {
     this.review = null;
     this.saved = estimator.learned;
     const wasGuessed = review.wasBlind || !!estimator.offset.points;
-    const isAtLimit = percent >= (estimator.limit ?? 100) - SAME_LEVEL;
+    const isAtLimit = turn.verdict === 'limit' || percent >= (estimator.limit ?? 100) - SAME_LEVEL;
     if (wasGuessed)
       turn.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
-    const wasMeantFull = turn.verdict === 'full' || turn.verdict === 'timed';
-    return { learned: this.saved, isShort: wasGuessed && wasMeantFull && !this.hasEnough };
+    const isShort = wasGuessed && turn.wasMeantFull && !this.hasEnough && !isAtLimit;
+    return { learned: this.saved, isShort };
   }
 
-  /** Remembers the level at the time of a request, for `shouldWithdraw`. */
+  /** Remembers the level at the time of a request. */
   noteRequest(): void {
     this.askedAtPercent = this.percent ?? 0;
   }

@@ -276,7 +276,8 @@ export class RobotStateMachine {
     this.alarmIfCritical(`is waiting for ${member.padId(pad)}`);
     if (this.isTopUp) return;
     if (battery.isMoreUrgentThan(request.urgency)) this.sendRequests({ urgency: this.urgency });
-    const better = second === null ? advisor.choice.better(pad, battery.isUrgent, nowMs) : null;
+    const better =
+      second === null ? advisor.choice.better(pad, battery.hasWaitedTooLong, nowMs) : null;
     if (better !== null) this.sendRequests({ second: better });
   }
 

@@ -1,7 +1,7 @@
 /** Days with random batteries, gauges and chargers (docs/run/batteries.md). */
 import { expect, test } from 'vitest';
 import { sumOutcomes } from '../../sim/world/outcomes.ts';
-import { batteryDay, HOUR_MS } from './battery-day.ts';
+import { batteryDay, HOUR_MS, PACK } from './battery-day.ts';
 
 const DAY = { robots: 3, pads: 2, forMs: 24 * HOUR_MS, faults: ['batteries'] } as const;
 const RESTARTS = ['r1', 'r2', 'r3'].map((member, index) => {
@@ -26,9 +26,44 @@ test.each([
   ['a coarse gauge hides what a job has used', [1042, 1098, 1115, 1133, 1174]],
   ['noise looks like a fast charge', [1078, 1093, 1179]],
   ['a worn battery is charged without a reading', [1092]],
+  ['a charger pauses just below the limit', [2074]],
+  ['a voltage sags before its offset is known', [2084]],
+  ['the first step of a coarse gauge looks like an offset', [2313]],
+  ['a reading meets the need and then falls back on the pad', [2732]],
+  ['a coarse gauge crosses one boundary twice', [3002]],
 ])('a day on which %s', (_, seeds) => {
   for (const seed of seeds) {
     const { outcomes } = batteryDay({ ...DAY, seed });
     expect(outcomes, `seed ${seed}`).toMatchObject({ ranEmpty: 0, falseReady: 0, falseAlarms: 0 });
   }
+});
+
+const WORN = (['li-ion', 'lifepo4', 'lead-acid'] as const).flatMap((chemistry) =>
+  [65, 77].flatMap((fullAt) => [true, false].map((sensor) => ({ chemistry, fullAt, sensor }))),
+);
+
+test.each(WORN)(
+  'a $chemistry battery with a voltage gauge works between charges to $fullAt percent (sensor: $sensor)',
+  (kind) => {
+    const battery = { ...PACK, rest: 0.2, gauge: 'voltage', ...kind } as const;
+    const { outcomes, all } = batteryDay({ battery, forMs: 24 * HOUR_MS });
+    const afterNoon = (what: string) =>
+      all(what).flatMap(({ minute, percent }) => (minute > 12 * 60 ? [percent] : []));
+    expect(afterNoon('dock').length).toBeGreaterThan(1);
+    expect(Math.max(...afterNoon('dock'))).toBeLessThan(kind.fullAt - 5);
+    expect(Math.min(...afterNoon('leave'))).toBeGreaterThan(kind.fullAt - 5);
+    expect([outcomes.ranEmpty, afterNoon('alarm no-charge')]).toEqual([0, []]);
+  },
+);
+
+test('a stalled robot makes room for a critical one, whose noisy gauge raises one alarm', () => {
+  const { outcomes, alarms } = batteryDay({ ...DAY, seed: 2519, battery: { fullAt: 79 } });
+  expect(outcomes.ranEmpty).toBe(0);
+  expect(alarms.filter((code) => code === 'battery-critical').length).toBeLessThanOrEqual(2);
+});
+
+test('a robot does not wait until it is critical while another pad is free', () => {
+  expect(batteryDay({ ...DAY, seed: 2043, guard: 'robots' }).alarms).not.toContain(
+    'battery-critical',
+  );
 });

@@ -149,7 +149,7 @@ export class ChargePlanner {
   }
 
   /** The robot is off the contacts, or about to leave them. Returns whether it charged blindly. */
-  undocked(nowMs: number): boolean {
+  undocked(nowMs: number, isComplete = false): boolean {
     const { visit, goal } = this;
     if (visit?.blind && !visit.isPaused) {
       const tookMs = (visit.dryAtMs ?? nowMs) - visit.blind.atMs;
@@ -159,6 +159,8 @@ export class ChargePlanner {
         fromPercent: visit.blind.percent,
         tookMs,
         goal,
+        isComplete,
+        hasFlowed: visit.flowedMs > 0,
       };
     }
     this.visit = null;
@@ -285,13 +287,20 @@ export class ChargePlanner {
     this.verdictDueMs = null;
     if (!visit || estimator.offset.isSettling) return 'stay';
     this.goal = purpose.goal;
-    const [verdict, atMs] = endOfCharge({ ...purpose, ...this.outlook(nowMs), visit, levels });
+    const state = { ...purpose, ...this.outlook(nowMs), visit, levels };
+    const [verdict, atMs] = endOfCharge(state);
     if (nowMs < atMs) {
       if (Number.isFinite(atMs)) this.verdictDueMs = atMs;
       return 'stay';
     }
     const top = visit.maxPercent ?? 0;
     if (verdict === 'limit' && estimator.isAtStop(top)) estimator.confirmLimit(top);
+    const hasStopped =
+      verdict === 'stalled' ||
+      verdict === 'paused' ||
+      (verdict === 'give-way' && !visit.blind && nowMs >= stallTimes(state).guessMs);
+    if (hasStopped && !visit.isPaused && (visit.hasGained || visit.flowedMs > 0))
+      estimator.noteStop({ percent: top, atMs: nowMs });
     return verdict;
   }
 
@@ -313,9 +322,6 @@ export class ChargePlanner {
     const where = verdict === 'paused' && visit.isPaused ? EVERY_PAD : visit.pad;
     const delayMs = verdict === 'gauge-not-rising' ? flatMs : dryMs;
     this.backOff = recordPadFailure(this.backOff, where, delayMs, nowMs);
-    const isAlive = visit.hasGained || visit.flowedMs > 0;
-    if (!visit.isPaused && isAlive && (verdict === 'stalled' || verdict === 'paused'))
-      estimator.noteStop({ percent: visit.maxPercent!, atMs: nowMs });
     if (
       verdict === 'no-charge' &&
       visit.dryAtMs === null &&

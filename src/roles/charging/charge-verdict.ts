@@ -104,7 +104,10 @@ export function endOfCharge(state: ChargeState): Ending {
   if (visit.isPaused) return ['paused', doubtMs + (isWanted ? 0 : MAX_PAUSE_MS)];
   const isDead = visit.dryAtMs !== null && visit.flowedMs === 0;
   if (visit.blind && !isDead) return endOfBlindCharge(state, visit.blind);
-  return endOfStall(state, visit.maxPercent);
+  const ending = endOfStall(state, visit.maxPercent);
+  // Finding the cause of a stall can take hours, which an almost empty robot does not have.
+  const mustGiveWay = state.urgentWaits && (percent ?? 0) > midpointOf(state.levels);
+  return mustGiveWay && doubtMs < ending[1] ? ['give-way', doubtMs] : ending;
 }
 
 /** Why the robot leaves before its goal although charging makes progress; null if it stays. */
@@ -124,10 +127,14 @@ function earlyVerdict(state: ChargeState, percent: number): ChargeVerdict | null
 
 /** The gauge is unreadable, or follows the charger. The result is measured after the robot has left. */
 function endOfBlindCharge(state: ChargeState, from: Mark): Ending {
-  const { percent, visit, levels, goal, urgentWaits, blindPointMs } = state;
+  const { percent, visit, levels, goal, limit, stop, urgentWaits, blindPointMs } = state;
   const verdict = percent === null ? 'timed' : 'full';
-  if (visit.dryAtMs !== null) return [verdict, stallTimes(state).doubtMs];
-  const full = Math.min(goal, state.limit ?? goal) + NEAR;
+  if (visit.dryAtMs !== null) {
+    // A second stop at one level confirms a limit, so it must outlast a pause of the charger.
+    const mayConfirm = limit === null && stop !== null && visit.firstPercent! >= stop.percent - FAR;
+    return [verdict, stallTimes(state)[mayConfirm && !urgentWaits ? 'sureMs' : 'doubtMs']];
+  }
+  const full = Math.min(goal, limit ?? goal) + NEAR;
   const target = Math.min(urgentWaits ? midpointOf(levels) : full, 100);
   const atMs = from.atMs + Math.min((target - from.percent) * blindPointMs, TIMEOUT_MS.max);
   return [urgentWaits && percent !== null ? 'give-way' : verdict, atMs];
@@ -170,8 +177,9 @@ function endNearFull(state: ChargeState, percent: number): Ending {
   if (isTopUp && percent >= needPercent) return ['refused', doubtMs];
   if (stop === null || Math.abs(percent - stop.percent) > NEAR) return endOnDeadPad(state);
   // Only a working charger holds the level of a running robot.
-  const isHeld = percent >= stop.percent && !isWanted;
-  return isHeld ? ['limit', Math.max(sureMs, stop.atMs + heldMs)] : ['stalled', sureMs];
+  const provenMs = Math.max(sureMs, stop.atMs + heldMs);
+  const isHeld = percent >= stop.percent && (!isWanted || provenMs === sureMs);
+  return isHeld ? ['limit', provenMs] : ['stalled', sureMs];
 }
 
 /** The visit has shown neither current nor a gain. */

@@ -111,6 +111,8 @@ export class ChargerOffset {
     const { isDocked, level, raw } = sample;
     // Without a settling time, every reading counts as it is.
     if (settleMs === 0) return;
+    // The first step of a coarse gauge, up on the pad and down after it, looks like an offset.
+    if (this.points && this.points <= sample.step) this.points = 0;
     const hasSunk = rise !== null && rise.peak - level >= Math.max(SUDDEN, rise.sudden / 2);
     if (rise && (!isDocked || (hasSunk && rise.sudden >= SUDDEN))) {
       const motion = { position: rise.peak, movedAtMs: null, fastestMs: Number.POSITIVE_INFINITY };

@@ -7,7 +7,7 @@ import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
 import { ChargerOffset } from './charger-offset.ts';
 import { typicalMs } from './duration-estimate.ts';
-import { Gauge, type GaugeTraits, JUMP, SUDDEN } from './gauge.ts';
+import { Gauge, type GaugeTraits, SUDDEN } from './gauge.ts';
 import { addReading, endSample, maxPerMsOf, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
 import { Trips } from './trips.ts';
 
@@ -44,6 +44,10 @@ export interface BlindCharge {
   readonly fromPercent: number;
   readonly tookMs: number;
   readonly goal: number;
+  /** The robot stayed for as long as it had planned, or until the current stopped. */
+  readonly isComplete: boolean;
+  /** A sensor reported current. */
+  readonly hasFlowed: boolean;
 }
 
 /** Two charges that stop within this many points of each other have stopped at the same level. */
@@ -149,11 +153,11 @@ export class Estimator {
     const activity = this.hadGap ? 'working' : given;
     this.hadGap = false;
     if (this.load?.activity !== activity) this.load = { activity, sinceMs: nowMs };
-    const followsVoltage = activity === 'charging' ? offset.points !== 0 : !!offset.points;
-    const isEarly = followsVoltage && nowMs < this.load.sinceMs + LOAD_SETTLES * this.settleMs;
-    const isUsable = percent !== null && !isEarly && !offset.isSettling;
+    const mayFollowVoltage = offset.points !== 0;
+    const isEarly = mayFollowVoltage && nowMs < this.load.sinceMs + LOAD_SETTLES * this.settleMs;
+    const isUsable = percent !== null && !offset.isSettling;
     for (const kind of ['working', 'resting', 'charging'] as const) {
-      const before = rates[kind];
+      const before = isEarly && kind === activity ? { ...rates[kind], from: null } : rates[kind];
       rates[kind] =
         kind === activity && isUsable
           ? addReading(before, nowMs, percent, kind === 'charging' ? 1 : -1, this.gauge.maxStep)
@@ -227,22 +231,24 @@ export class Estimator {
   /** Learns from the level that the gauge shows after a blind charge. Returns whether the pad
    * has worked, or null if the charge was too short to tell. */
   noteBlindCharge(charge: BlindCharge, now: Mark): boolean | null {
-    const { pad, firstPercent, fromPercent, tookMs, goal } = charge;
+    const { pad, firstPercent, fromPercent, tookMs, goal, isComplete, hasFlowed } = charge;
     const { percent } = now;
     if (percent > (this.limit ?? 100) + SAME_LEVEL) this.limit = null;
     const knownMs = this.blindPointMs(pad);
-    // A worn battery may read far lower when it is full, but only a complete charge shows that.
-    const isComplete = tookMs >= (goal - fromPercent) * knownMs && percent >= firstPercent + JUMP;
-    if (percent < goal && (percent >= SAGGING_FULL || isComplete)) {
+    // A worn battery may read far lower when it is full, but only a working pad shows that.
+    const isAtTop = this.isAtStop(percent) || percent >= (this.limit ?? 100) - SAME_LEVEL;
+    const isPadAlive = hasFlowed || (isAtTop && `blind/${pad}` in this.pointMs);
+    const isHeld = isPadAlive && percent >= firstPercent;
+    const hasGained = percent > firstPercent;
+    if (percent < goal && (percent >= SAGGING_FULL || (isComplete && (hasGained || isHeld)))) {
       if (this.isAtStop(percent)) this.confirmLimit(percent);
       this.stop = now;
     }
     const sampleMs = tookMs / Math.max(1, percent - fromPercent);
     // A battery that became full says nothing about how slow the charger is.
     const mayBeFull = percent >= Math.min(goal, (this.limit ?? 100) - SAME_LEVEL);
-    const hasGained = percent > firstPercent;
     if (tookMs < SUDDEN * knownMs) return hasGained || null;
-    if (!hasGained) return percent < SAGGING_FULL ? false : null;
+    if (!hasGained) return percent < SAGGING_FULL && !isHeld ? false : null;
     const share = percent > goal + SUDDEN ? BLIND.afterOvershoot : mayBeFull ? 1 : BLIND.maxChange;
     for (const key of ['blind', `blind/${pad}`])
       this.pointMs[key] = Math.min(sampleMs, share * knownMs);
@@ -257,9 +263,11 @@ export class Estimator {
     this.stop = stop;
   }
 
+  /** The highest of the matching levels counts, or each stop just below the limit would lower it. */
   confirmLimit(percent: number): void {
-    this.limit = percent;
-    this.highest = percent;
+    const levels = [percent, this.stop?.percent ?? 0, this.limit ?? 0];
+    this.limit = Math.max(...levels.filter((level) => level <= percent + SAME_LEVEL));
+    this.highest = this.limit;
   }
 
   /** The points used since `mark`. A coarse gauge shows a whole step as soon as one point is gone. */

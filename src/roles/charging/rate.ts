@@ -58,7 +58,9 @@ export function addReading(
   if (step === 0) return rate;
   const jumped = Math.abs(step) >= Math.max(SUDDEN, 1.5 * gaugeStep);
   const moved = (percent - from.percent) * direction;
-  const restarted = { ...rate, from: { atMs, percent, isEdge: !jumped }, lastPercent: percent };
+  // A coarse gauge that goes back and forth crosses the same boundary twice.
+  const isEdge = !jumped && step * direction > 0;
+  const restarted = { ...rate, from: { atMs, percent, isEdge }, lastPercent: percent };
   if (jumped || !from.isEdge || moved <= -SPAN_PERCENT) return restarted;
   if (moved < SPAN_PERCENT) return { ...rate, lastPercent: percent };
   const tookMs = atMs - from.atMs;

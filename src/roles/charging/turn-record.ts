@@ -5,7 +5,7 @@
 import type { PadUse } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import { type ChargeVerdict, WORTHWHILE_PERCENT } from './charge-verdict.ts';
-import type { Mark } from './estimator.ts';
+import { type Mark, SAME_LEVEL } from './estimator.ts';
 import type { LastVisit } from './request-timing.ts';
 
 /** Limits the delay of the next top-up to about 50 minutes by default (top-up-timer.ts). */
@@ -39,6 +39,11 @@ export class TurnRecord {
     return this.verdict === 'full' || this.verdict === 'limit' || this.verdict === 'refused';
   }
 
+  /** The gauge or the elapsed time has indicated that the target is reached. */
+  get wasMeantFull(): boolean {
+    return this.verdict === 'full' || this.verdict === 'timed';
+  }
+
   begin(isTopUp: boolean, report: BodyReport): void {
     this.isOnStandby = false;
     this.verdict = 'stay';
@@ -51,13 +56,16 @@ export class TurnRecord {
     this.observe(report);
   }
 
-  observe({ activity, batteryPercent, needPercent = 0 }: BodyReport): void {
+  observe({ place, activity, batteryPercent, needPercent = 0 }: BodyReport): void {
     this.lastPercent = batteryPercent ?? this.lastPercent;
     this.wasIdle ||= activity === 'idle';
     this.wasAvailable ||= activity !== 'busy';
     this.isCalled = activity === 'busy' ? this.wasAvailable : activity !== 'idle' && this.wasIdle;
     if ((batteryPercent ?? 0) >= needPercent)
       this.metPercent = Math.max(this.metPercent, needPercent);
+    // A reading that falls on the pad was too high, or the battery has lost that charge again.
+    if (place === 'docked' && (batteryPercent ?? 100) < this.metPercent - SAME_LEVEL)
+      this.metPercent = 0;
   }
 
   /** `mayStandBy`: neither the robot nor the pad is needed. */

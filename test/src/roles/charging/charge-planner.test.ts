@@ -12,7 +12,7 @@ const MINUTE_MS = 60_000;
 
 /** A planner and the time. */
 class Days {
-  private readonly estimator = new Estimator(90, 0);
+  readonly estimator = new Estimator(90, 0);
   readonly planner = new ChargePlanner({ ...LEVELS, settleMs: 0 }, this.estimator);
   nowMs = 0;
   private leftAt = 100;
@@ -125,6 +125,29 @@ describe('a pad that gave nothing', () => {
     const days = docked();
     days.planner.noteStall('gauge-not-rising', days.nowMs);
     expect(offMs(days)).toBe(10 * MINUTE_MS);
+  });
+});
+
+describe('a charge that has stopped below the need', () => {
+  const purpose = {
+    goal: 90,
+    needPercent: 87,
+    isWanted: true,
+    urgentWaits: true,
+    isTopUp: false,
+    isCalled: false,
+    isIdle: false,
+    hasOtherPad: false,
+  };
+
+  it('gives way to a critical robot, and counts as a stop', () => {
+    const days = new Days();
+    days.look(74, 'working', 0, null);
+    days.planner.docked({ ...AWAY, place: 'docked', batteryPercent: 74 }, 0, days.nowMs);
+    for (const percent of [75, 76, 77]) days.look(percent, 'charging', MINUTE_MS, null);
+    expect(days.planner.verdict(purpose, days.nowMs)).toBe('stay');
+    expect(days.planner.verdict(purpose, days.nowMs + 10 * MINUTE_MS)).toBe('give-way');
+    expect(days.estimator.stop?.percent).toBe(77);
   });
 });
 
