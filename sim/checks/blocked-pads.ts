@@ -3,7 +3,6 @@
  * has the turn and does not arrive, stands there without a turn, or does not obey `leave`.
  */
 import { type AlarmCode, dockedLeaseOf, isCorridor } from '../../src/protocol/index.ts';
-import { withReserve } from '../../src/roles/charging/index.ts';
 import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
@@ -11,7 +10,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { waitsForCorridor } from './corridors.ts';
-import { isResponsive } from './mutual-exclusion.ts';
+import { isCriticalOnPad, isResponsive } from './mutual-exclusion.ts';
 
 type Blockage = 'failed to arrive' | 'docked out of turn' | 'failed to leave';
 
@@ -61,16 +60,13 @@ export class BlockedPads implements Check {
 
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
-    const { place, battery } = host.role!.describe();
-    const isCritical =
-      typeof battery === 'number' && battery <= withReserve(host.charging).criticalBelow;
     const turns = { turn: null, trips: 0, slowestTripMs: 0, turnsWithoutDocking: 0 };
     this.watches.set(host, {
       ...turns,
       command: null,
       blockage: null,
       isNamed: false,
-      mayKeepPad: place === 'docked' && isCritical,
+      mayKeepPad: isCriticalOnPad(host),
     });
   }
 

@@ -6,6 +6,7 @@
  * its robot is still on.
  */
 import { type Fence, isSame } from '../../src/protocol/index.ts';
+import { withReserve } from '../../src/roles/charging/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -29,6 +30,8 @@ export class MutualExclusion implements Check {
   private readonly beliefs: Map<number, Belief>[];
   /** By robot: the fence of its last entry. */
   private readonly entered = new Map<number, Fence>();
+  /** Robots that have started on a pad with a critical battery, and have not left it since. */
+  private readonly keepers = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -53,6 +56,14 @@ export class MutualExclusion implements Check {
     const { fence, untilMs } = event;
     this.entered.set(host.index, fence);
     beliefs.set(host.index, { host, incarnation: host.incarnation, fence, untilLocalMs: untilMs });
+  }
+
+  onStart(host: Host): void {
+    if (isCriticalOnPad(host)) this.keepers.add(host);
+  }
+
+  onPlace(host: Host): void {
+    if (host.body?.onPad == null) this.keepers.delete(host);
   }
 
   onDown(host: Host): void {
@@ -100,8 +111,8 @@ export class MutualExclusion implements Check {
       return;
     if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
     const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
-    // A robot that has docked without a turn may be admitted where it is.
-    if (other && !(other.index === robot && isOutOfControl(other)))
+    // A robot that is docked without a turn may be admitted where it is.
+    if (other && !(other.index === robot && (isOutOfControl(other) || this.keepers.has(other))))
       this.swarm.fail(
         'S1',
         `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while ${other.name} was already on its contacts`,
@@ -128,6 +139,13 @@ export function isResponsive(host: Host): boolean {
 /** The body is on or near a pad against its process's commands. S8 applies instead. */
 export function isOutOfControl(host: Host): boolean {
   return robotBodyOf(host)?.isOutOfControl ?? false;
+}
+
+/** A robot that starts in this condition may keep its pad. */
+export function isCriticalOnPad(host: Host): boolean {
+  const { place, battery } = host.role!.describe();
+  if (place !== 'docked' || typeof battery !== 'number') return false;
+  return battery <= withReserve(host.charging).criticalBelow;
 }
 
 /** How long a body may stay on the pad after its process has started or thawed. */

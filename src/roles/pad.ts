@@ -164,6 +164,8 @@ export class PadController implements Role {
         this.submit(input);
         if (input.type === 'start') this.submitContact();
     }
+    // Once the woken robot is admitted, only its lease may keep the power on.
+    if (this.lease) this.setWake(null);
     this.switchPower();
     this.updateAlarms();
     const outputs = this.outputs;

@@ -27,13 +27,14 @@ test.each([false, true])(
   },
 );
 
-test('the robot boots, drives off, and charges in its turn', () => {
+test('the robot boots, and charges under a lease without undocking', () => {
   const { swarm, run, pad, body, host, logged } = withFlatRobot();
   pad.command('charge');
   run(4 * MINUTE_MS);
   host('r1').start();
   run(2 * MINUTE_MS);
   expect(logged('wake').map(({ event }) => event.seconds)).toEqual([600, 0]);
+  expect([logged('admit').length, swarm.outcomes.total.dockings]).toEqual([1, 1]);
   run(100 * MINUTE_MS);
   expect(swarm.failure).toBeNull();
   expect(body.batteryPercent).toBeGreaterThan(85);
