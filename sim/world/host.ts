@@ -244,12 +244,18 @@ export class Host implements BodyOwner, SlotHost {
     const report = this.body?.report() ?? AWAY;
     const start = { roost: environment.options.version, config, durable, seed };
     const startRecord: Incarnation = this.isRobot
-      ? { ...start, role: 'robot', charging: this.charging, report, learned: this.learned }
+      ? {
+          ...start,
+          role: 'robot',
+          charging: this.charging,
+          report,
+          ...(this.learned && { learned: this.learned }),
+        }
       : {
           ...start,
           role: 'pad',
           report: environment.padReport(index),
-          standbyPower: this.charging.standbyPower,
+          ...(this.charging.standbyPower === false && { standbyPower: false }),
         };
     this.role = createRole(startRecord);
     this.link = new Link(environment.codec, index);
