@@ -198,7 +198,9 @@ test.each(['p1 is off for ten minutes', 'p1 loses its disk', 'p1 has a fault', '
     }
     yard.run(70 * MINUTE_MS);
     expect(yard.swarm.failure).toBeNull();
-    expect(yard.swarm.outcomes.total).toMatchObject({ dockings: 2, chargesCompleted: 1 });
+    // A faulty pad still renews the lease, so the robot waits for the current to return.
+    const dockings = what === 'p1 has a fault' ? 1 : 2;
+    expect(yard.swarm.outcomes.total).toMatchObject({ dockings, chargesCompleted: 1 });
     expect(bodyOf(robot).batteryPercent).toBeGreaterThan(85);
   },
 );

@@ -154,7 +154,9 @@ function endOfStall(state: ChargeState, top: number): Ending {
   // A charger may test a battery briefly, and then refuse it.
   const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull ? 0 : dryMs);
   if (!isAlive) return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);
-  if (mayBeFull && top >= goal - NEAR) return ['full', lacksCharge ? sureMs : guessMs];
+  // Many gauges stop just below 100, where a pause could not withhold much either.
+  if (mayBeFull && top >= goal - NEAR)
+    return ['full', lacksCharge && top < 100 - SAME_LEVEL ? sureMs : guessMs];
   if (!visit.hasGained && !mayBeFull && visit.flowedMs >= flatMs)
     return ['gauge-not-rising', flows && !isWanted ? sureMs : guessMs];
   if (lostPercent > FAR) return ['stalled', doubtMs];
