@@ -199,8 +199,8 @@ export class Robot implements Role {
     const review = battery.reviewVisit();
     if (review) this.outputs.push({ do: 'remember', learned: review.learned });
     if (review?.isShort) this.machine.chargeAgain();
-    const { pad = null, hasWorked = null } = (review && battery.planner.measured) ?? {};
-    if (hasWorked !== null) alarms.set('charge', hasWorked ? null : 'no-charge', pad);
+    const measured = review && battery.planner.measured;
+    if (measured) alarms.set('charge', measured.problem, measured.pad);
   }
 
   /** A move's timeout starts when the body receives the command, which a corridor may delay. */

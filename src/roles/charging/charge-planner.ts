@@ -2,7 +2,7 @@
  * Follows one robot's turns, and derives from the estimator when to request a pad and when to leave
  * it. The planner only advises: robot-state-machine.ts acts.
  */
-import type { PadIndex } from '../../protocol/index.ts';
+import type { AlarmCode, PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import {
   type BackOff,
@@ -67,9 +67,9 @@ export class ChargePlanner {
   private goal = 0;
   private wasSettling = false;
   /** A blind charge whose result has not been measured yet. */
-  private unmeasured: BlindCharge | null = null;
-  /** Whether the last visit has charged the battery, if that showed only afterwards. */
-  measured: { readonly pad: PadIndex; readonly hasWorked: boolean | null } | null = null;
+  private unmeasured: (BlindCharge & { readonly hadAlarm: boolean }) | null = null;
+  /** The result of the last visit, if it showed only afterwards. */
+  measured: { readonly pad: PadIndex; readonly problem: AlarmCode | null } | null = null;
   /** The body's alarm is `harmless` after a gain, and may mean a `pause` if it began on a pad. */
   private alarm: { text: string | null; is: 'harmless' | 'pause' | 'unclear' } | null = null;
   private tripStartMs: number | null = null;
@@ -97,9 +97,11 @@ export class ChargePlanner {
     const hasSettled = this.wasSettling && !offset.isSettling && !!offset.points;
     this.wasSettling = offset.isSettling;
     if (this.unmeasured && percent !== null && report.place !== 'docked' && !offset.isSettling) {
-      const { pad, tookMs } = this.unmeasured;
+      const { pad, tookMs, hadAlarm } = this.unmeasured;
       const hasWorked = estimator.noteBlindCharge(this.unmeasured, { percent, atMs: nowMs });
-      this.measured = { pad, hasWorked };
+      // The body's alarm may have stopped the charge, so it is no evidence against the pad.
+      const problem = hadAlarm ? 'charge-paused' : 'no-charge';
+      if (hasWorked !== null) this.measured = { pad, problem: hasWorked ? null : problem };
       if (hasWorked === false) this.backOff = recordPadFailure(this.backOff, pad, tookMs, nowMs);
       if (hasWorked) this.backOff = recordPadSuccess(this.backOff, pad);
       this.unmeasured = null;
@@ -160,6 +162,7 @@ export class ChargePlanner {
         tookMs,
         goal,
         isComplete,
+        hadAlarm: visit.alarm !== null,
         hasFlowed: visit.flowedMs > 0,
       };
     }

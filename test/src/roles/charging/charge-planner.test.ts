@@ -151,6 +151,19 @@ describe('a charge that has stopped below the need', () => {
   });
 });
 
+it.each([
+  [null, 'no-charge'],
+  ['the battery is too hot', 'charge-paused'],
+])('a visit without a reading or a gain (alarm: %s) ends with %s', (alarm, problem) => {
+  const days = new Days();
+  days.look(22, 'working', 0, null);
+  const report = { ...AWAY, place: 'docked', batteryPercent: null, charging: null, alarm } as const;
+  days.planner.docked(report, 0, 0);
+  days.planner.undocked(30 * MINUTE_MS);
+  days.look(20, 'working', 31 * MINUTE_MS, null);
+  expect(days.planner.measured).toEqual({ pad: 0, problem });
+});
+
 describe('what the battery is used for', () => {
   const docked = { ...AWAY, place: 'docked' as const };
 
