@@ -57,6 +57,14 @@ export const LASTING: readonly Mutant[] = [
     hunt: within(5, {
       ...lasting({ do: 'crash', atMs: 5000, member: 'p1', forMs: null, torn: false }),
       pads: 2,
+      // A robot that loses charge while it waits would move to the other pad anyway.
+      bodies: {
+        workMs: 28_800_000,
+        chargeMs: 5_400_000,
+        driveMs: 60_000,
+        restShare: 0,
+        differ: 0.2,
+      },
     }),
   },
   {
