@@ -33,6 +33,8 @@ interface Attempt {
 const ATTEMPTS_KEPT = 12;
 /** A renewal is overdue after this many unanswered attempts. */
 const OVERDUE_ATTEMPTS = 3;
+/** After this many unanswered attempts, the back-off has reached its limit without helping. */
+const BACKED_OFF_ATTEMPTS = 8;
 /**
  * A robot yields its turn after this many leases without an answer from a quorum. By then the
  * ordinary lease of a robot that went silent has ended.
@@ -152,8 +154,17 @@ export class Entry {
       released: this.released,
       ...this.rosterField(),
     });
-    const waitMs = this.answerTimeMs() * Math.min(8, 1.5 ** (this.unanswered - 1));
+    const backOff = this.isLosingFrames ? 1 : Math.min(8, 1.5 ** (this.unanswered - 1));
+    const waitMs = this.answerTimeMs() * backOff;
     context.setTimer('enter', now + Math.min(waitMs, timing.leaseMs / 4), pad);
+  }
+
+  /** A quorum is granting the renewals, but never the same one, so only more attempts can help. */
+  private get isLosingFrames(): boolean {
+    if (!this.docked || this.unanswered < BACKED_OFF_ATTEMPTS) return false;
+    const quorum = admissionQuorum(this.context.roster, this.pad);
+    const grants = this.attempts.slice(-1 - OVERDUE_ATTEMPTS).map(({ admittedBy }) => admittedBy);
+    return grants.every(({ length }) => length < quorum) && new Set(grants.flat()).size >= quorum;
   }
 
   /**
