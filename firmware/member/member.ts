@@ -445,7 +445,7 @@ function incarnationOf(
   const charging = robotCharging(config, memberId(roster, self));
   const { durable, platform, body } = resources;
   const input = resources.report();
-  const undockMs = input.type === 'body' ? (body as Body).undockMs : 0;
+  const { undockMs = 0, staleMs } = body as Partial<Body>;
   const start = {
     roost: version,
     config: { roster, timing, self, maxOvertakes: queue.maxOvertakes, undockMs },
@@ -456,7 +456,7 @@ function incarnationOf(
     ? {
         ...start,
         role: 'robot',
-        charging,
+        charging: staleMs ? { ...charging, staleMs } : charging,
         report: input.report,
         learned: resources.battery?.learned,
       }

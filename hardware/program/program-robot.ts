@@ -6,6 +6,7 @@ import type { RobotFields, RobotOrder } from './messages.ts';
 import { OwnRobot, type OwnRobotPorts } from './own-robot.ts';
 import { Program } from './program.ts';
 import { readRobotLine } from './read-report.ts';
+import { HANG_NOTICED_MS } from './session.ts';
 import { StartupWait } from './startup-wait.ts';
 
 interface ProgramRobotPorts extends Omit<OwnRobotPorts, 'onNotice'>, ProgramLinkPorts {
@@ -38,6 +39,7 @@ export async function openProgramRobot(
   await start.over;
   return {
     undockMs: robot.undockMs,
+    staleMs: HANG_NOTICED_MS,
     report: () => robot.report(),
     command: (command) => robot.command(command),
     async close() {

@@ -22,6 +22,8 @@ export const MAX_START_MS = 600_000;
  * program.
  */
 const CHECK_INTERVAL_MS = 1000;
+/** A hang is noticed within this time, even if the checks run late. */
+export const HANG_NOTICED_MS = 2 * (ASK_EVERY_MS + ANSWER_WITHIN_MS);
 
 const NO_KNOWN_KEY: ReportIssue = {
   what: 'no known report key, so the line only shows that the program is running',

@@ -123,6 +123,7 @@ const incarnation = z
         pads: z.array(count).optional(),
         policy: z.enum(POLICY_NAMES).optional(),
         standbyPower: z.boolean().optional(),
+        staleMs: count.optional(),
       }),
       report: bodyReport,
       learned: z

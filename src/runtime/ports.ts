@@ -60,6 +60,8 @@ export interface Store {
 export interface Body {
   /** The longest time that the body needs to clear the pad after the command to leave. */
   readonly undockMs: number;
+  /** How long `report` may stay unchanged before a hang shows as a fault. */
+  readonly staleMs?: number;
   report(): BodyReport;
   command(command: BodyCommand): void;
   close(): Promise<void>;

@@ -276,6 +276,7 @@ export class ChargePlanner {
     const levels = { percent, uncertainty, noise: estimator.gauge.noise, highest, limit, stop };
     return {
       ...levels,
+      staleMs: this.levels.staleMs,
       lostPercent: this.lostPercent(nowMs),
       pointMs: estimator.chargePointMs(pad, maxPercent ?? 0),
       blindPointMs: estimator.blindPointMs(pad),

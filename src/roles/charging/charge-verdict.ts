@@ -61,6 +61,8 @@ export interface Outlook {
   /** How far the level can move without the gauge showing it, and the part that is noise. */
   readonly uncertainty: number;
   readonly noise: number;
+  /** How old the reading may be. */
+  readonly staleMs?: number | undefined;
   readonly pointMs: number | null;
   readonly blindPointMs: number;
   /** The time in which even a resting robot would lose a point; 0 if unknown. */
@@ -219,8 +221,10 @@ export function stallTimes({
   pointMs,
   restPointMs,
   uncertainty,
-}: Pick<ChargeState, 'visit' | 'pointMs' | 'restPointMs' | 'uncertainty'>) {
-  const bounded = (ms: number): number => Math.min(Math.max(ms, TIMEOUT_MS.min), TIMEOUT_MS.max);
+  staleMs = 0,
+}: Pick<ChargeState, 'visit' | 'pointMs' | 'restPointMs' | 'uncertainty' | 'staleMs'>) {
+  const bounded = (ms: number): number =>
+    Math.min(Math.max(ms, TIMEOUT_MS.min, staleMs), TIMEOUT_MS.max);
   const timeFor = (points: number): number => bounded(points * (pointMs ?? UNLEARNED.pointMs));
   const { gainedAtMs, dryAtMs, flowedMs } = visit;
   const dryMs = pointMs === null ? UNLEARNED.dryMs : timeFor(2);

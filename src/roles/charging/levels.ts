@@ -74,6 +74,8 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly policy?: PolicyName | undefined;
   /** Whether a pad stays on under a robot on standby. Defaults to true. */
   readonly standbyPower?: boolean | undefined;
+  /** The body's `staleMs`. A shorter stall may be a hung body, so it says nothing about the pad. */
+  readonly staleMs?: number | undefined;
 }
 
 /**

@@ -125,3 +125,8 @@ test('a longer queue lowers the target, but not below the midpoint', () => {
   const goals = [0, 1, 2, 3, 4, 5, 50].map((waiting) => targetPercent(levels, waiting));
   expect(goals).toEqual([90, 90, 82.5, 75, 67.5, 60, 60]);
 });
+
+test('a pad is not blamed before a hung body would have shown a fault', () => {
+  expect(endOf([[0, 30]], { pointMs: 10 })).toEqual(['no-charge', 5 / 60]);
+  expect(endOf([[0, 30]], { pointMs: 10, staleMs: 12_000 })).toEqual(['no-charge', 12 / 60]);
+});
