@@ -1,6 +1,7 @@
-/** Realistic batteries for every robot, and defects of a pad's charger. */
+/** Realistic batteries for every robot, low batteries, and pads that fail silently. */
 
-import { lasting, pad } from '../scenario/fields.ts';
+import { everybody, lasting, level, pad } from '../scenario/fields.ts';
+import { setBattery } from './effects.ts';
 import { event, type FaultTable } from './kind.ts';
 
 function chargerDefect(defect: 'dead' | 'weak', help: string) {
@@ -21,6 +22,26 @@ function chargerDefect(defect: 'dead' | 'weak', help: string) {
 export const BATTERY_EVENTS = {
   'dead-charger': chargerDefect('dead', 'This pad delivers no current, and reports no fault.'),
   'weak-charger': chargerDefect('weak', 'This pad delivers less than a resting robot draws.'),
+  'block-approach': event({
+    target: pad('Robots that set off for this pad get stuck, but can turn back.'),
+    fields: { for: lasting },
+    describe: (it) => `the way to ${it.pad} is blocked`,
+    validate: (it, scriptState) => scriptState.begin({ ...it, member: it.pad }, 'unreachable'),
+    apply(it, effects) {
+      const { swarm } = effects;
+      const index = swarm.padIndexOf(it.pad);
+      swarm.setBlocked(index, true);
+      effects.endAfter(() => swarm.setBlocked(index, false), it.forMs);
+    },
+  }),
+  'set-batteries': event({
+    target: everybody('Every robot that is not on a pad gets the same battery level.'),
+    fields: { to: level('The level, in percent.') },
+    describe: (it) => `the batteries are at ${it.percent} %`,
+    apply(it, effects) {
+      for (const host of effects.swarm.robots) setBattery(host, it.percent);
+    },
+  }),
 };
 
 export const BATTERY_FAULTS = {

@@ -141,7 +141,7 @@ export class FaultEffects {
       if (Math.abs(host.clock.rate - 1) > bound) host.changeClock((clock) => clock.setRate(1));
       const { body } = host;
       if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
-      drainBattery(host);
+      setBattery(host);
       host.start();
     }
     swarm.onHeal(servableAfterHeal(swarm));
@@ -151,14 +151,15 @@ export class FaultEffects {
   settle(): void {
     const { swarm, coverage } = this;
     const servable = coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited));
-    for (const host of servable) drainBattery(host);
+    for (const host of servable) setBattery(host);
     this.swarm.onSettle(servable);
   }
 }
 
-function drainBattery({ body, dead, charging }: Host): void {
-  if (!dead && body instanceof RobotBody && body.onPad === null)
-    body.carryAway(charging.requestBelow);
+/** Sets the level of a robot that is not on a pad. */
+export function setBattery(host: Host, percent = host.charging.requestBelow): void {
+  const { body, dead } = host;
+  if (!dead && body instanceof RobotBody && body.onPad === null) body.carryAway(percent);
 }
 
 /** Raises each probability of `weather` to at least that of `clear`. */

@@ -18,6 +18,8 @@ interface InjectorOptions extends EffectsOptions {
 export class FaultInjector {
   readonly swarm: Swarm;
   readonly effects: FaultEffects;
+  /** The events so far, in order. */
+  readonly injected: TimedEvent[] = [];
   private readonly log: InjectorOptions['log'];
   private readonly scriptState: ScriptState;
 
@@ -45,6 +47,7 @@ export class FaultInjector {
   inject(event: TimedEvent): void {
     const kind = kindOf(event.do);
     if (kind.validate?.(event, this.scriptState) ?? null) return;
+    this.injected.push(event);
     this.log?.(event);
     this.swarm.onFault(noteOf(event));
     kind.apply(event, this.effects);

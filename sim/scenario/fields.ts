@@ -266,6 +266,11 @@ export function points(help: string, example: number): ScriptField<'points', num
   return number('points', help, example, [-100, 100], true);
 }
 
+/** A battery level. */
+export function level(help: string): ScriptField<'percent', number> {
+  return number('percent', help, 15, [1, 100], true);
+}
+
 export function flag<Property extends string>(property: Property, help: string) {
   const field: ScriptField<Property, boolean> = {
     ...{ property, help, example: true, shape: { is: 'flag' } },

@@ -24,6 +24,8 @@ export interface BodyOwner {
   givesCharge(pad: number): boolean;
   /** The condition of a pad's charger. Default: it delivers the usual current. */
   supplyOf?(pad: number): Supply;
+  /** Whether an obstacle stops robots on their way to a pad. */
+  isBlocked?(pad: number): boolean;
   /** Whether another body is on the contacts of a pad. */
   isTaken(pad: number): boolean;
 }
@@ -51,7 +53,7 @@ export interface BodyListener {
   onReport(report: BodyReport): void;
 }
 
-interface RobotBodyOptions extends VirtualBodyOptions {
+export interface RobotBodyOptions extends VirtualBodyOptions {
   /** The body may get defects. It then misses an occupied pad, as bodies behind a corridor do. */
   readonly imperfect?: boolean;
   /** Default: the body works whenever it may. */
@@ -253,7 +255,8 @@ export class RobotBody implements SimulatedBody {
     const { driveFault, stuck } = this.defects;
     const dockState = this.currentDockState();
     const isImmobile = driveFault || (stuck === 'both' && dockState !== 'away');
-    if (!isImmobile && (stuck === null || dockState !== 'approaching')) return;
+    const isBlocked = stuck !== null || this.owner.isBlocked?.(this.pad);
+    if (!isImmobile && (!isBlocked || dockState !== 'approaching')) return;
     this.model.command(STOP, this.owner.nowMs);
     this.isHeld = true;
     if (isImmobile && dockState !== 'away') this.isOutOfControl = true;

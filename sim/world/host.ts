@@ -86,6 +86,7 @@ export interface HostEnvironment {
   onPlace(host: Host, dockState: DockState, pad: number): void;
   givesCharge(pad: number): boolean;
   supplyOf(pad: number): Supply;
+  isBlocked(pad: number): boolean;
   /** Whether the body of a host other than `host` is on the contacts of a pad. */
   isTaken(pad: number, host: Host): boolean;
   transmit(host: Host, bytes: Uint8Array): void;
@@ -364,6 +365,10 @@ export class Host implements BodyOwner, SlotHost {
 
   supplyOf(pad: number): Supply {
     return this.environment.supplyOf(pad);
+  }
+
+  isBlocked(pad: number): boolean {
+    return this.environment.isBlocked(pad);
   }
 
   isTaken(pad: number): boolean {

@@ -23,7 +23,7 @@ export interface Jobs {
   /** Whether the program reports `activity` and `needPercent`. */
   readonly reports: boolean;
   /** The program starts a job only at or above this level, unless it is always busy. */
-  readonly needPercent?: number;
+  readonly needPercent?: number | undefined;
 }
 
 /** The state of the body that the program depends on. */

@@ -1,9 +1,14 @@
 /** The pace of the simulated bodies, and the timing values that depend on it. */
 import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { USUAL_PACE, type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/index.ts';
+import { SimulatedBattery } from './battery.ts';
 import type { Battery } from './battery-kinds.ts';
+import type { RobotBodyOptions } from './body.ts';
 import { Chance } from './chance.ts';
+import type { RobotProfile } from './fleet.ts';
+import { JobProgram } from './jobs.ts';
 import type { SwarmOptions } from './swarm-options.ts';
+import type { WallClock } from './wall-clock.ts';
 
 /** The slowest body runs at this fraction of the scenario's speed. */
 export const MIN_SPEED_FACTOR = 0.8;
@@ -19,11 +24,28 @@ export function withSettleTime({ charging, speed, makeBody }: SwarmOptions): Cha
   return { ...charging, settleMs: charging.settleMs ?? (makeBody ? 0 : SETTLE_MS / speed) };
 }
 
+type PaceOptions = Pick<SwarmOptions, 'seed' | 'speed' | 'bodies' | 'corridors' | 'charging'>;
+
+/** The body of one robot, with its battery and its jobs. */
+export function bodyOptionsOf(
+  options: PaceOptions,
+  { leaveMs, jobs, battery }: RobotProfile,
+  { name, nowMs }: { readonly name: string; readonly nowMs: number },
+  wallClock: WallClock,
+): RobotBodyOptions {
+  const { seed, speed } = options;
+  const simple = bodyModelOf(options, name);
+  return {
+    ...(battery ? withBattery(simple, battery) : simple),
+    ...(leaveMs !== undefined && { undockMs: leaveMs / speed }),
+    battery: battery && new SimulatedBattery(battery, speed, new Chance(seed, `gauge ${name}`)),
+    jobs:
+      jobs && new JobProgram(jobs, wallClock, new Chance(seed, `jobs ${name}`), nowMs, !!battery),
+  };
+}
+
 /** The battery and pace of the robot called `name`, drawn from the seed. */
-export function bodyModelOf(
-  options: Pick<SwarmOptions, 'seed' | 'speed' | 'bodies' | 'corridors' | 'charging'>,
-  name: string,
-): VirtualBodyOptions {
+export function bodyModelOf(options: PaceOptions, name: string): VirtualBodyOptions {
   const random = new Chance(options.seed, `battery ${name}`);
   const { speed, bodies, corridors = 0 } = options;
   const { requestBelow, chargeTo } = options.charging;

@@ -22,7 +22,7 @@ import { isServiceFrame } from '../../src/wire/service-frames.ts';
 import type { Air } from '../air/air.ts';
 import type { DecisionSource } from '../air/decisions.ts';
 import type { Transmission } from '../air/transmission.ts';
-import { SimulatedBattery, type Supply } from './battery.ts';
+import type { Supply } from './battery.ts';
 import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import type { DownReason, Failure } from './failure.ts';
@@ -30,12 +30,11 @@ import { FalseSignals } from './false-signals.ts';
 import { profileOf, type RobotProfile } from './fleet.ts';
 import { FrameCache } from './frames.ts';
 import { Host, type HostEnvironment, type TransmitPort } from './host.ts';
-import { JobProgram } from './jobs.ts';
 import { Membership } from './membership.ts';
 import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
-import { bodyModelOf, undockMsOf, withBattery, withSettleTime } from './pace.ts';
+import { bodyOptionsOf, undockMsOf, withSettleTime } from './pace.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
@@ -91,6 +90,7 @@ export class Swarm implements HostEnvironment {
   private readonly padFaults: (string | null)[];
   /** By pad. */
   private readonly chargerDefects: ('dead' | 'weak' | null)[] = [];
+  private readonly blockedApproaches: boolean[] = [];
 
   constructor(schedule: Schedule, crypto: Crypto, decisions: DecisionSource, given: SwarmOptions) {
     const timed = { ...given, timing: withDockedLease(given.timing, given.speed) };
@@ -268,21 +268,10 @@ export class Swarm implements HostEnvironment {
   makeBody(host: Host): SimulatedBody {
     const { options, wallClock } = this;
     if (options.makeBody) return options.makeBody(host);
-    const { leaveMs, jobs, battery } = this.profiles.get(host.station)!;
-    const random = new Chance(options.seed, `jobs ${host.name}`);
-    const simple = bodyModelOf(options, host.name);
+    const profile = this.profiles.get(host.station)!;
     const model = {
-      ...(battery ? withBattery(simple, battery) : simple),
-      battery:
-        battery &&
-        new SimulatedBattery(
-          battery,
-          options.speed,
-          new Chance(options.seed, `gauge ${host.name}`),
-        ),
-      ...(leaveMs !== undefined && { undockMs: host.config.undockMs }),
+      ...bodyOptionsOf(options, profile, host, wallClock),
       imperfect: options.imperfectBodies ?? false,
-      jobs: jobs && new JobProgram(jobs, wallClock, random, host.nowMs, !!battery),
     };
     return new RobotBody(host, model, {
       onDrive: (command) => {
@@ -323,6 +312,15 @@ export class Swarm implements HostEnvironment {
   setChargerDefect(pad: number, defect: 'dead' | 'weak' | null): void {
     this.chargerDefects[pad] = defect;
     this.onPower(pad);
+  }
+
+  isBlocked(pad: number): boolean {
+    return this.blockedApproaches[pad] ?? false;
+  }
+
+  setBlocked(pad: number, isBlocked: boolean): void {
+    this.blockedApproaches[pad] = isBlocked;
+    for (const host of this.robots) robotBodyOf(host)?.setDefects({});
   }
 
   isTaken(pad: number, host: Host): boolean {
