@@ -19,6 +19,7 @@ export const NO_OUTCOMES: OutcomeFigures = {
     chargesCompleted: 0,
     chargesInterrupted: 0,
     ranEmpty: 0,
+    avoidablyEmpty: 0,
     falseReady: 0,
     falseAlarms: 0,
   },

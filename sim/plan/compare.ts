@@ -3,7 +3,6 @@
  * dispatcher and the no-waiting limit show how much better any rule could be.
  */
 import {
-  midpointOf,
   POLICY_NAMES,
   type PolicyName,
   RECOMMENDED_CHARGING,
@@ -15,9 +14,10 @@ import { quantile } from '../compare/statistics.ts';
 import { Run } from '../run/run.ts';
 import { mappingText } from '../scenario/fields.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { taperFactor } from '../world/battery-kinds.ts';
 import type { Failure } from '../world/failure.ts';
 import { bodyModelOf } from '../world/pace.ts';
-import { type DispatchResult, dispatch } from './dispatcher.ts';
+import { DISPATCH_RULES, type DispatchResult, dispatch } from './dispatcher.ts';
 import { type WeekOptions, weekOf, weekWith } from './week.ts';
 
 export interface WeekFigures {
@@ -60,8 +60,6 @@ export interface PolicyComparison {
 
 /** The dispatcher may dock this many times as often as `level` without top-ups. */
 export const DOCKING_BUDGET = 1.7;
-/** The levels at which the dispatcher may call a robot. */
-const CALL_LEVELS = [20, 30, 40, 50, 60, 70];
 
 /** `onProgress` receives the number of finished runs and their total. */
 export function comparePolicies(
@@ -115,12 +113,7 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
 
 /** The dispatcher with the levels that, in hindsight, suit this week best within `maxVisits`. */
 export function dispatcherRow(week: Scenario, maxVisits: number): WeekFigures {
-  const { chargeTo } = RECOMMENDED_CHARGING;
-  const tried = CALL_LEVELS.flatMap((callBelow) =>
-    [chargeTo, midpointOf({ ...RECOMMENDED_CHARGING, requestBelow: callBelow })].map((giveWayAt) =>
-      figuresOf(dispatch(week, { ...RECOMMENDED_CHARGING, callBelow, giveWayAt })),
-    ),
-  );
+  const tried = DISPATCH_RULES.map((rule) => figuresOf(dispatch(week, rule)));
   const excess = ({ visits }: WeekFigures): number => Math.max(0, visits - maxVisits);
   return tried.sort(
     (a, b) => excess(a) - excess(b) || a.ranEmpty - b.ranEmpty || b.workShare - a.workShare,
@@ -129,11 +122,13 @@ export function dispatcherRow(week: Scenario, maxVisits: number): WeekFigures {
 
 /** For a scenario with `bodies`. Each robot works, drives to a pad and charges, without a pause. */
 export function noWaitingLimit(week: Scenario): NoWaitingLimit {
-  const { robots, pads } = week;
+  const { robots, pads, battery = {}, charging } = week;
+  const taper = taperFactor(battery, charging.requestBelow, charging.chargeTo);
   let padTime = 0;
   for (let robot = 1; robot <= robots; robot += 1) {
     const { workMs, chargeMs, driveMs } = bodyModelOf(week, `r${robot}`).pace!;
-    padTime += (chargeMs + driveMs) / (workMs + chargeMs + driveMs);
+    const visitMs = taper * chargeMs + driveMs;
+    padTime += visitMs / (workMs + visitMs);
   }
   return { workShare: 1 - padTime / robots, padLoad: padTime / pads, hasCapacity: padTime <= pads };
 }

@@ -1,27 +1,43 @@
 /**
- * The baseline for Roost's charging rules: a central dispatcher for the same bodies and crashes.
+ * The baseline for Roost's charging rules: a central dispatcher for the same bodies and faults.
  *
- * It sees every battery, knows every consumption, loses no messages and never fails. Robots work
- * until it calls them. It calls the robot that would run empty first, early enough to arrive as
- * the pad becomes free.
+ * It sees every true battery level and every defect, loses no messages and never fails. It calls
+ * the robot that would run empty first, early enough to arrive as the pad becomes free.
  */
 
-import type { ChargingSettings } from '../../src/roles/charging/index.ts';
-import type { BodyPace, BodyReport } from '../../src/roles/index.ts';
-import { memberIds, type Scenario } from '../scenario/scenario.ts';
+import { type ChargingSettings, withReserve } from '../../src/roles/charging/index.ts';
+import { USUAL_PACE } from '../../src/roles/index.ts';
+import { type EventName, isFrameFault, noteOf, type TimedEvent } from '../faults/faults.ts';
+import type { Run } from '../run/run.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 import { type BodyOwner, RobotBody } from '../world/body.ts';
-import { bodyModelOf } from '../world/pace.ts';
+import { profileOf } from '../world/fleet.ts';
+import { bodyOptionsOf } from '../world/pace.ts';
 import { Schedule } from '../world/schedule.ts';
 import { RESCUE_MS } from '../world/swarm.ts';
+import { WallClock } from '../world/wall-clock.ts';
 
-/** Levels in percent. */
-export interface DispatchRule
-  extends Pick<ChargingSettings, 'requestBelow' | 'chargeTo' | 'criticalBelow'> {
+export interface DispatchRule {
   /** A free pad is given to a robot at or below this level. */
   readonly callBelow: number;
-  /** From this level a docked robot makes room for one that is about to park. */
-  readonly giveWayAt: number;
+  /** A robot stops working this many points above its critical level. */
+  readonly reserve: number;
+  /** A docked robot makes room for an almost critical one once it has this many points more. */
+  readonly lead: number;
 }
+
+/** Rules that put survival before work, the most cautious first. */
+const CAUTIOUS_RULES: readonly DispatchRule[] = [35, 15, 0].flatMap((reserve) =>
+  [5, 15, 35].map((lead) => ({ callBelow: 70, reserve, lead })),
+);
+
+/** The rules among which the best one for a run is chosen in hindsight. */
+export const DISPATCH_RULES: readonly DispatchRule[] = [
+  ...CAUTIOUS_RULES,
+  ...[20, 30, 40, 50, 60].flatMap((callBelow) =>
+    [60, 100].map((lead) => ({ callBelow, reserve: 0, lead })),
+  ),
+];
 
 export interface DispatchResult {
   readonly ranEmpty: number;
@@ -34,87 +50,144 @@ export interface DispatchResult {
 /** A robot this close to the critical level is about to park. */
 const PRESSING_PERCENT = 2;
 
-interface Robot {
-  readonly body: RobotBody;
-  /** Work time per percent of battery. */
-  readonly workMs: number;
-  pad: Pad | null;
-  /** The level at which the robot leaves its pad. */
-  target: number;
-  lowSinceMs: number | null;
-  isParked: boolean;
-  isDown: boolean;
-  isEmpty: boolean;
+/** A member that is `down` stands still, but a charge continues. One that is `dry` gets or gives none. */
+type Outage = 'down' | 'dry';
+
+/** The faults that affect the dispatcher. Those of networks, clocks and sensors do not. */
+// biome-ignore format: one line for the robots' and one for the pads' events.
+const OUTAGES: Readonly<Record<Outage, readonly EventName[]>> = {
+  down: ['crash', 'lose-disk', 'restore', 'freeze', 'switch-off', 'travel', 'drive-fault', 'shut-down',
+    'hold-pad', 'drain-pad', 'block-approach'],
+  dry: ['stick', 'misalign', 'pause-charge',
+    'break-pad', 'dead-charger', 'weak-charger'],
+};
+
+interface Member {
+  readonly name: string;
+  readonly outages: Map<TimedEvent | 'empty', Outage>;
 }
 
-interface Pad {
+interface Robot extends Member {
+  readonly body: RobotBody;
+  readonly levels: ChargingSettings;
+  /** The times per point of battery, and of the drive to a pad. */
+  readonly ms: Readonly<Record<'work' | 'rest' | 'charge' | 'drive', number>>;
+  pad: Pad | null;
+  lowSinceMs: number | null;
+  task: 'work' | 'stop' | 'approach' | 'leave';
+}
+
+interface Pad extends Member {
   readonly index: number;
   /** The robot that has the pad, and the one that is already driving there to follow it. */
   robots: Robot[];
-  /** Its controller is down. It admits no robot, but a charge continues. */
-  isDown: boolean;
 }
 
-/** Runs a scenario of one zone with `bodies` at speed 1. Of its script, only crashes apply. */
-export function dispatch(scenario: Scenario, rule: DispatchRule): DispatchResult {
-  return new Dispatcher(scenario, rule).run();
+/** The ids of robots and pads by position; null for an absent robot, or for a corridor. */
+type Names = Readonly<Record<'robots' | 'pads', readonly (string | null)[]>>;
+
+/** Runs the robots and the script of a scenario with one zone. */
+export function dispatch(scenario: Scenario, rule: DispatchRule, names?: Names): DispatchResult {
+  const ids = (letter: string, length: number): string[] =>
+    Array.from({ length }, (_, index) => `${letter}${index + 1}`);
+  const usual = { robots: ids('r', scenario.robots), pads: ids('p', scenario.pads) };
+  return new Dispatcher(scenario, rule, names ?? usual).run();
+}
+
+/** How many of a finished run's empty batteries the dispatcher avoids. */
+export function avoidablyEmpty({ zones }: Run): number {
+  let avoided = 0;
+  for (const { swarm, played } of zones) {
+    const { ranEmpty } = swarm.outcomes.total;
+    const names = {
+      robots: swarm.robots.map(({ name, body }) => body && name),
+      pads: swarm.roster.pads.map(({ id, corridor }) => (corridor ? null : id)),
+    };
+    const scenario = { ...played, forMs: swarm.schedule.nowMs };
+    let fewest = ranEmpty;
+    for (const rule of CAUTIOUS_RULES)
+      if (fewest > 0) fewest = Math.min(fewest, dispatch(scenario, rule, names).ranEmpty);
+    avoided += ranEmpty - fewest;
+  }
+  return avoided;
+}
+
+function has({ outages }: Member, outage: Outage): boolean {
+  return outages.size > 0 && [...outages.values()].includes(outage);
+}
+
+function goalOf({ levels, body }: Robot): number {
+  return Math.min(levels.chargeTo, body.fullAt);
 }
 
 class Dispatcher {
   private readonly schedule = new Schedule();
   private readonly scenario: Scenario;
   private readonly rule: DispatchRule;
-  private readonly pace: BodyPace;
-  /** The battery range that `pace` refers to. */
-  private readonly span: number;
   private readonly robots: readonly Robot[];
   private readonly pads: readonly Pad[];
   private readonly waitsMs: number[] = [];
   private ranEmpty = 0;
 
-  constructor(scenario: Scenario, rule: DispatchRule) {
+  constructor(scenario: Scenario, rule: DispatchRule, { robots, pads }: Names) {
     this.scenario = scenario;
     this.rule = rule;
-    this.pace = scenario.bodies!;
-    this.span = scenario.charging.chargeTo - scenario.charging.requestBelow;
-    this.robots = Array.from({ length: scenario.robots }, (_, index) => this.makeRobot(index));
-    this.pads = [...Array(scenario.pads).keys()].map((index) => ({
-      ...{ index, robots: [], isDown: false },
-    }));
+    this.robots = robots.flatMap((name, index) => (name ? this.makeRobot(name, index) : []));
+    this.pads = pads.flatMap((name, index) =>
+      name ? { name, index, robots: [], outages: new Map() } : [],
+    );
   }
 
   run(): DispatchResult {
     const { scenario, schedule, robots } = this;
-    const ids = memberIds(scenario);
-    for (const event of scenario.script) {
-      if (event.do !== 'crash') continue;
-      const index = ids.indexOf(event.member);
-      schedule.at(event.atMs, () => this.setDown(index, true));
-      if (event.forMs !== null)
-        schedule.at(event.atMs + event.forMs, () => this.setDown(index, false));
-    }
+    for (const event of scenario.script)
+      if (!isFrameFault(event)) schedule.at(event.atMs, () => this.apply(event));
     schedule.run(scenario.forMs);
     const workShares = robots.map(({ body }) => body.workedMs / scenario.forMs);
     return { ranEmpty: this.ranEmpty, workShares, waitsMs: this.waitsMs };
   }
 
-  private makeRobot(index: number): Robot {
-    const { schedule } = this;
-    const name = `r${index + 1}`;
-    const model = bodyModelOf(this.scenario, name);
+  private makeRobot(name: string, index: number): Robot {
+    const { schedule, scenario } = this;
     const owner: BodyOwner = {
-      ...{ index, name, schedule, onPlace: () => {}, givesCharge: () => true },
+      index,
+      name,
+      schedule,
       get nowMs() {
         return schedule.nowMs;
       },
-      onBody: (report) => this.onReport(robot, report),
+      onBody: () => this.update([robot]),
       onContacts: () => this.assertAlone(robot),
+      onPlace: () => {},
+      givesCharge: () => true,
+      supplyOf: (pad) => scenario.padRates?.[pad] ?? 1,
       isTaken: () => false,
     };
+    const { battery, jobs, ...profile } = profileOf(scenario, index);
+    const seen = {
+      ...profile,
+      battery: battery && { ...battery, gauge: 'smooth' as const },
+      jobs: jobs && { ...jobs, needPercent: undefined },
+    };
+    const clock = new WallClock(scenario.startMinute ?? 0, scenario.speed);
+    const model = bodyOptionsOf({ ...scenario, corridors: 0 }, seen, owner, clock);
+    const { pace = USUAL_PACE, speed, chargeTo, requestBelow } = model;
+    const points = speed * (chargeTo - requestBelow);
+    const work = pace.workMs / points;
     const robot: Robot = {
-      ...{ body: new RobotBody(owner, model), workMs: model.pace!.workMs / this.span },
-      ...{ pad: null, target: 0, lowSinceMs: null },
-      ...{ isParked: false, isDown: false, isEmpty: false },
+      name,
+      outages: new Map(),
+      body: new RobotBody(owner, { ...model, pace: { ...pace, nearMs: pace.driveMs } }),
+      levels: withReserve({ ...profile.charging, emptyAt: battery?.emptyAt }),
+      ms: {
+        work,
+        rest: work / Math.max(pace.restShare, Number.EPSILON ** 0.5),
+        charge: pace.chargeMs / points,
+        drive: pace.driveMs / speed,
+      },
+      pad: null,
+      lowSinceMs: null,
+      task: 'work',
     };
     return robot;
   }
@@ -125,111 +198,122 @@ class Dispatcher {
       throw new Error(`the dispatcher assigned two robots to p${body.onPad + 1} at the same time`);
   }
 
-  private setDown(member: number, isDown: boolean): void {
-    const robot = this.robots[member];
-    if (!robot) this.pads[member - this.robots.length]!.isDown = isDown;
-    else if (isDown) this.halt(robot);
-    else if (!robot.isEmpty) this.restart(robot);
-    this.assign();
-  }
-
-  /** A robot that stops on a pad blocks it, so the robot behind it turns back. */
-  private halt(robot: Robot): void {
-    robot.isDown = true;
-    for (const other of robot.pad?.robots ?? []) {
-      if (other.body.onPad !== null || (other !== robot && robot.body.onPad === null)) continue;
-      other.body.command({ do: 'leave' });
-      this.release(other);
+  private apply(event: TimedEvent): void {
+    const { members: names, forMs } = noteOf(event);
+    const members = [...this.robots, ...this.pads];
+    const outage = (['down', 'dry'] as const).find((one) => OUTAGES[one].includes(event.do));
+    for (const { name, outages } of members) {
+      if (outage && (event.do === 'shut-down' || names.includes(name))) outages.set(event, outage);
+      if (event.do !== 'heal') continue;
+      for (const cause of outages.keys()) if (cause !== 'empty') outages.delete(cause);
     }
-    robot.body.halt();
+    if (outage && forMs !== null)
+      this.schedule.after(forMs, () => {
+        for (const { outages } of members) outages.delete(event);
+        this.update(this.robots);
+      });
+    if (event.do === 'heal' || event.do === 'settle' || event.do === 'set-batteries')
+      for (const { body, levels } of this.robots)
+        if (body.onPad === null)
+          body.carryAway('percent' in event ? event.percent : levels.requestBelow);
+    this.update(this.robots);
   }
 
-  private restart(robot: Robot): void {
-    robot.isDown = robot.isEmpty = robot.isParked = false;
-    robot.body.resume();
-    if (robot.body.dockState === 'leaving') robot.body.command({ do: 'leave' });
-    this.onReport(robot, robot.body.report());
+  private update(robots: readonly Robot[]): void {
+    for (const robot of robots) this.steer(robot);
+    for (const pad of this.pads) this.assign(pad);
   }
 
-  private onReport(robot: Robot, { place, batteryPercent }: BodyReport): void {
-    const { body } = robot;
-    const percent = batteryPercent!;
-    if (percent === 0 && !robot.isEmpty && place !== 'docked') this.rescue(robot);
-    if (robot.isDown) return;
-    if (place === 'docked' && percent >= robot.target) body.command({ do: 'leave' });
-    // The report may predate a call, so the model decides whether the robot has left.
-    if (robot.pad && body.report().place === 'away') this.release(robot);
-    if (robot.pad === null && percent <= this.rule.requestBelow)
-      robot.lowSinceMs ??= this.schedule.nowMs;
-    if (robot.pad === null && percent <= this.rule.criticalBelow && !robot.isParked) {
-      robot.isParked = true;
-      body.command({ do: 'stop' });
+  private steer(robot: Robot): void {
+    const { body, levels, outages } = robot;
+    const percent = body.batteryPercent!;
+    // A report may predate a call, so the model decides where the robot is.
+    const { place } = body.report();
+    if ((body.isEmpty ?? percent === 0) && !outages.has('empty')) this.rescue(robot);
+    if (place === 'away') this.release(robot);
+    const { pad } = robot;
+    if (pad === null) {
+      if (percent <= levels.requestBelow) robot.lowSinceMs ??= this.schedule.nowMs;
+      const mustRest = has(robot, 'down') || percent <= levels.criticalBelow + this.rule.reserve;
+      this.command(robot, mustRest ? 'stop' : 'work');
+    } else if (place === 'approaching') {
+      // A robot that stops on a pad blocks it, so the robot behind it turns back.
+      if ([pad, ...pad.robots].some((one) => one.outages.size > 0)) this.command(robot, 'leave');
+    } else if (!has(robot, 'down')) {
+      if (percent >= goalOf(robot) || has(pad, 'dry') || has(robot, 'dry'))
+        this.command(robot, 'leave');
     }
-    this.assign();
+  }
+
+  private command(robot: Robot, task: Robot['task']): void {
+    if (robot.task === task) return;
+    robot.task = task;
+    robot.body.command(task === 'approach' ? { do: task, pad: robot.pad!.index } : { do: task });
   }
 
   /** As in a swarm, a person brings a fresh battery. */
   private rescue(robot: Robot): void {
+    const { rescueMs = RESCUE_MS, speed } = this.scenario;
     this.ranEmpty += 1;
-    robot.isEmpty = true;
-    robot.lowSinceMs = null;
-    this.halt(robot);
-    this.schedule.after(RESCUE_MS, () => {
-      robot.body.carryAway(this.rule.chargeTo);
-      this.restart(robot);
+    robot.outages.set('empty', 'down');
+    this.schedule.after(rescueMs / speed, () => {
+      robot.body.carryAway(robot.levels.chargeTo);
+      robot.outages.delete('empty');
+      robot.lowSinceMs = null;
+      this.update([robot]);
     });
   }
 
   private release(robot: Robot): void {
-    const pad = robot.pad!;
-    pad.robots = pad.robots.filter((other) => other !== robot);
+    if (robot.pad) robot.pad.robots = robot.pad.robots.filter((other) => other !== robot);
     robot.pad = null;
   }
 
-  private assign(): void {
-    for (const pad of this.pads) {
-      const [holder, follower] = pad.robots;
-      if (pad.isDown || follower || (holder && (holder.isDown || holder.body.onPad === null)))
-        continue;
-      const next = this.mostUrgent();
-      if (next && (!holder || this.makesRoom(holder, next))) this.call(next, pad);
-    }
+  private assign(pad: Pad): void {
+    const [holder, follower] = pad.robots;
+    if (pad.outages.size > 0 || follower) return;
+    if (holder && (holder.outages.size > 0 || holder.body.onPad === null)) return;
+    const next = this.mostUrgent(pad);
+    if (!next || (holder && !this.makesRoom(holder, next))) return;
+    const { nowMs } = this.schedule;
+    this.waitsMs.push(nowMs - (next.lowSinceMs ?? nowMs));
+    pad.robots.push(next);
+    next.pad = pad;
+    next.lowSinceMs = null;
+    this.command(next, 'approach');
   }
 
-  private mostUrgent(): Robot | null {
+  private mostUrgent({ index }: Pad): Robot | null {
     let best: Robot | null = null;
     for (const robot of this.robots) {
-      if (robot.pad || robot.isDown || robot.body.batteryPercent! > this.rule.callBelow) continue;
+      const { pad, outages, body, levels } = robot;
+      if (pad || outages.size > 0 || levels.pads?.includes(index) === false) continue;
+      if (body.batteryPercent! > Math.min(this.rule.callBelow, goalOf(robot) - 1)) continue;
       if (best === null || this.untilEmptyMs(robot) < this.untilEmptyMs(best)) best = robot;
     }
     return best;
   }
 
-  private untilEmptyMs({ body, workMs }: Robot): number {
-    const reserve = Math.min(body.batteryPercent!, this.rule.criticalBelow);
-    return workMs * (body.batteryPercent! - reserve + reserve / this.pace.restShare);
+  private untilEmptyMs({ body, levels, ms }: Robot): number {
+    const resting = Math.min(body.batteryPercent!, levels.criticalBelow + this.rule.reserve);
+    return (body.batteryPercent! - resting) * ms.work + (resting - (levels.emptyAt ?? 0)) * ms.rest;
   }
 
-  /** Whether `holder` will be clear of the pad when `next` arrives. Sets its target to match. */
+  /** Whether `holder` has enough when `next` arrives. If so, it is told to be clear by then. */
   private makesRoom(holder: Robot, next: Robot): boolean {
-    const { chargeTo, criticalBelow, giveWayAt } = this.rule;
-    const { batteryPercent, undockMs } = holder.body;
-    const gain = Math.floor(((this.pace.driveMs - undockMs) * this.span) / this.pace.chargeMs);
-    const reached = Math.min(chargeTo, batteryPercent! + gain);
-    const isPressing = next.body.batteryPercent! <= criticalBelow + PRESSING_PERCENT;
-    if (reached < (isPressing ? giveWayAt : chargeTo)) return false;
-    holder.target = Math.min(holder.target, reached);
-    return true;
-  }
-
-  private call(robot: Robot, pad: Pad): void {
-    const { nowMs } = this.schedule;
-    this.waitsMs.push(nowMs - (robot.lowSinceMs ?? nowMs));
-    pad.robots.push(robot);
-    robot.pad = pad;
-    robot.target = this.rule.chargeTo;
-    robot.lowSinceMs = null;
-    robot.isParked = false;
-    robot.body.command({ do: 'approach', pad: pad.index });
+    const { body, pad } = holder;
+    const leftMs = 0.99 * next.ms.drive - body.undockMs;
+    const gain = (Math.max(0, leftMs) * (body.battery?.current ?? 1)) / holder.ms.charge;
+    const { batteryPercent } = next.body;
+    const isPressing = batteryPercent! <= next.levels.criticalBelow + PRESSING_PERCENT;
+    const spare = batteryPercent! - (next.levels.emptyAt ?? 0) + (holder.levels.emptyAt ?? 0);
+    const target = Math.min(goalOf(holder), isPressing ? spare + this.rule.lead : 100);
+    if (body.batteryPercent! + Math.ceil(gain) < target) return false;
+    if (leftMs <= 0) this.command(holder, 'leave');
+    else
+      this.schedule.after(leftMs, () => {
+        if (pad!.robots[0] === holder && pad!.robots[1] === next) this.command(holder, 'leave');
+      });
+    return leftMs > 0;
   }
 }

@@ -1,6 +1,7 @@
 /** Entry point for capacity planning and for comparing charging policies. */
 
 export { comparePolicies, policyTable } from './compare.ts';
+export { avoidablyEmpty } from './dispatcher.ts';
 export {
   type FleetPlan,
   fleetPlanOf,

@@ -27,6 +27,7 @@ const FLEET: Bodies = {
   workMs: 8 * HOUR_MS,
   chargeMs: 25 * MINUTE_MS,
   driveMs: MINUTE_MS,
+  nearMs: 10_000,
   restShare: 0.8,
   differ: 0.5,
 };

@@ -40,6 +40,8 @@ export interface Zone {
   readonly sometimes: Sometimes;
   readonly digest: TraceDigest;
   readonly tally: Tally;
+  /** This zone's robots and seed. Its script grows with every fault that is injected. */
+  readonly played: Scenario;
 }
 
 /** Maximum duration of a save on an SD card or a flash chip. */
@@ -124,11 +126,11 @@ export function makeZone(
     // A member without its disk reuses boot numbers, and therefore frame names.
     onSay: (host, _message, _frame, bytes) => host.disk.lost && ledger.sendAgain(bytes),
   });
-  injectFaults(zone, ledger, scenario, frameFaults, log);
+  const script = injectFaults(zone, ledger, scenario, frameFaults, log);
   const { slotMs, beatMs } = timingNumbers(scenario);
   // Identical robots start one by one, so the first storm hits during slot allocation.
   swarm.startAll(scenario.anonymous ? SWITCHING_ON_BEATS * beatMs : 2 * slotMs);
-  return zone;
+  return { ...zone, played: { ...scenario, seed, script } };
 }
 
 function radioOf({ radio, stalls }: Scenario): RadioProfile {
@@ -142,12 +144,12 @@ function linkOf(radio: RadioName, scenario: Scenario): RadioProfile {
 }
 
 function injectFaults(
-  { swarm, checks }: Zone,
+  { swarm, checks }: Pick<Zone, 'swarm' | 'checks'>,
   ledger: DecisionLedger,
   scenario: Scenario,
   frameFaults: readonly FrameFaultEvent[],
   log: ((event: ScenarioEvent) => void) | null,
-): void {
+): readonly ScenarioEvent[] {
   const injector = new FaultInjector(swarm, {
     records: needsRecorder(scenario),
     sendAgain: (bytes) => ledger.sendAgain(bytes),
@@ -166,6 +168,7 @@ function injectFaults(
       checks.charged.interrupt();
     },
   }).begin();
+  return injector.injected;
 }
 
 /** Applies the scenario's gains and hidden terminals. */

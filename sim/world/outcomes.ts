@@ -16,6 +16,8 @@ export interface Outcomes {
   readonly chargesInterrupted: number;
   /** How often a battery reached its cut-off. */
   readonly ranEmpty: number;
+  /** How many fewer that would be under a central dispatcher. Only a finished run is compared. */
+  readonly avoidablyEmpty?: number;
   /** A program received `ready` although its battery lacked the charge and could take it. */
   readonly falseReady: number;
   /** Alarms about a battery, a gauge or a charger that had no such problem. */
@@ -33,6 +35,7 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
     chargesCompleted: sum((one) => one.chargesCompleted),
     chargesInterrupted: sum((one) => one.chargesInterrupted),
     ranEmpty: sum((one) => one.ranEmpty),
+    avoidablyEmpty: sum((one) => one.avoidablyEmpty ?? 0),
     falseReady: sum((one) => one.falseReady),
     falseAlarms: sum((one) => one.falseAlarms),
     interruptions: Object.fromEntries(

@@ -64,7 +64,10 @@ function parseSummary(text: string, path: string): Summary {
   const none = emptySummary(null);
   const whole = { ...none, ...summary, sometimes: { ...none.sometimes, ...summary.sometimes } };
   if (isMapping(whole.outcomes))
-    whole.outcomes = Object.assign({ falseReady: 0, falseAlarms: 0 }, whole.outcomes);
+    whole.outcomes = Object.assign(
+      { avoidablyEmpty: 0, falseReady: 0, falseAlarms: 0 },
+      whole.outcomes,
+    );
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');
   if (!Array.isArray(whole.robots)) return bad('robots is not a list');
   if (!hasValidOutcomes(whole)) return bad('the outcome counts are not numbers');

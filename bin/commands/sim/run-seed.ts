@@ -14,6 +14,7 @@ import {
 } from '../../../sim/campaign/index.ts';
 import { HistoryRecorder, type ZoneHistory } from '../../../sim/history/index.ts';
 import type { Scenario } from '../../../sim/index.ts';
+import { avoidablyEmpty } from '../../../sim/plan/index.ts';
 import { combineResults, Run, type RunResult } from '../../../sim/run/index.ts';
 import type { Swarm } from '../../../sim/world/index.ts';
 
@@ -102,8 +103,9 @@ export function runPart(
   const run = new Run(scenario, options, task.zones ? null : zone);
   advance(run, scenario.forMs, onProgress);
   const { user, system } = process.threadCpuUsage(before);
+  const result = run.result();
   return {
-    result: run.result(),
+    result: { ...result, outcomes: { ...result.outcomes, avoidablyEmpty: avoidablyEmpty(run) } },
     cpuSeconds: (user + system) / 1e6,
     fleet: fleetFigures(ledgers),
     notChecked: uncheckedIn(run, recoveries),

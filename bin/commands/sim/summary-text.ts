@@ -90,6 +90,9 @@ function outcomeLines(summary: Summary): string[] {
     row('charges interrupted', outcomes.chargesInterrupted),
     ...describeCauses(summary).map(([cause, count]) => `${row('', count)}  ${cause}`),
     row('empty batteries', outcomes.ranEmpty),
+    ...(outcomes.avoidablyEmpty
+      ? [`${row('', outcomes.avoidablyEmpty)}  avoidable with an ideal central dispatcher`]
+      : []),
     ...(outcomes.falseReady > 0 ? [row('false ready', outcomes.falseReady)] : []),
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
     ...atWork,

@@ -4,7 +4,7 @@ import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
 import { weekOf } from '../../../sim/plan/week.ts';
 
-const RULE = { callBelow: 50, giveWayAt: 70, requestBelow: 20, chargeTo: 90, criticalBelow: 10 };
+const RULE = { callBelow: 50, reserve: 0, lead: 60 };
 const weekWith = (robots: number, pads: number, seed = 1) =>
   weekOf('level', { seed, robots, pads, days: 7 });
 const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length;

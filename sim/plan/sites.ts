@@ -1,0 +1,68 @@
+/** Ordinary sites at real speed, and the single failures that make their pads scarce. */
+import { LAN_TIMING } from '../../src/radio/timing.ts';
+import { RECOMMENDED_CHARGING } from '../../src/roles/charging/index.ts';
+import type { TimedEvent } from '../faults/faults.ts';
+import { scenarioWith } from '../scenario/defaults.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { noWaitingLimit } from './compare.ts';
+import { bodiesOf } from './plan.ts';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+
+/** Heartbeats are nearly all of a day's events, and no charging rule depends on their rate. */
+const TIMING = { ...LAN_TIMING, beatMs: MINUTE_MS, leaseMs: 4 * MINUTE_MS, dockedLeaseMs: HOUR_MS };
+
+export interface Site extends Pick<Scenario, 'seed' | 'robots' | 'pads' | 'guard'> {
+  readonly restShare: number;
+}
+
+/** A failure begins after four hours. The only pad of a site is repaired three hours later. */
+function during({ pads }: Site): { atMs: number; forMs: number | null } {
+  return { atMs: 4 * HOUR_MS, forMs: pads === 1 ? 3 * HOUR_MS : null };
+}
+
+export const SITE_FAILURES = {
+  none: () => [],
+  // A pad without a controller cannot report a fault, so its owner takes it out of service.
+  'dead pad': (site) => [
+    site.guard === 'controller'
+      ? { do: 'break-pad', member: 'p1', ...during(site) }
+      : { do: 'hold-pad', pad: 'p1', ...during(site) },
+  ],
+  'dead charger': (site) => [{ do: 'dead-charger', pad: 'p1', ...during(site) }],
+  'blocked approach': (site) => [{ do: 'block-approach', pad: 'p1', ...during(site) }],
+  hold: (site) =>
+    Array.from({ length: site.pads }, (_, pad) => ({
+      do: 'hold-pad',
+      pad: `p${pad + 1}`,
+      ...during({ ...site, pads: 1 }),
+    })),
+  'all low': () => [{ do: 'set-batteries', atMs: 1000, percent: 15 }],
+} satisfies Record<string, (site: Site) => TimedEvent[]>;
+
+export type SiteFailure = keyof typeof SITE_FAILURES;
+
+/** 28 hours with the default robots of `roost plan`, which wait where they work. */
+export function siteOf(site: Site, failure: SiteFailure): Scenario {
+  const { restShare, ...swarm } = site;
+  const times = { batteryMs: 8 * HOUR_MS, chargeMs: 90 * MINUTE_MS, wayMs: MINUTE_MS };
+  return scenarioWith({
+    ...swarm,
+    speed: 1,
+    timing: TIMING,
+    forMs: 28 * HOUR_MS,
+    leaveMs: 10_000,
+    charging: RECOMMENDED_CHARGING,
+    bodies: { ...bodiesOf({ ...times, ...RECOMMENDED_CHARGING }), restShare, differ: 0.15 },
+    script: SITE_FAILURES[failure](site),
+  });
+}
+
+/** Scales the robots' working time until they need `load` of the pads' time. */
+export function withLoad(scenario: Scenario, load: number): Scenario {
+  const ratio = noWaitingLimit(scenario).padLoad / load;
+  if (Math.abs(ratio - 1) < 1e-4) return scenario;
+  const bodies = { ...scenario.bodies!, workMs: ratio * scenario.bodies!.workMs };
+  return withLoad({ ...scenario, bodies }, load);
+}
