@@ -460,7 +460,13 @@ function incarnationOf(
         report: input.report,
         learned: resources.battery?.learned,
       }
-    : { ...start, role: 'pad', report: input.report, standbyPower: charging.standbyPower };
+    : {
+        ...start,
+        role: 'pad',
+        report: input.report,
+        standbyPower: charging.standbyPower,
+        approachMs: charging.approachMs,
+      };
 }
 
 export function stopOverdueText(leaveMs: number): string {

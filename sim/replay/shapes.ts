@@ -135,6 +135,7 @@ const incarnation = z
       role: z.literal('pad'),
       report: padReport,
       standbyPower: z.boolean().optional(),
+      approachMs: z.number().optional(),
     }),
   ])
   .refine(({ role, config }) => (role === 'robot') === isRobot(config.roster, config.self), {

@@ -257,6 +257,7 @@ export class Host implements BodyOwner, SlotHost {
           role: 'pad',
           report: environment.padReport(index),
           ...(this.charging.standbyPower === false && { standbyPower: false }),
+          ...(this.charging.approachMs && { approachMs: this.charging.approachMs }),
         };
     this.role = createRole(startRecord);
     this.link = new Link(environment.codec, index);

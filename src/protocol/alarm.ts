@@ -195,7 +195,8 @@ const PAD = {
   'robot-not-docked': {
     ...WARNING,
     text: 'The robot that was admitted to pad {id} has not docked',
-    details: 'It has had two minutes.',
+    details:
+      'It has had two minutes and reports being docked, or it is two minutes past `approachMs` (30 minutes if unset).',
     fix: 'Check whether the robot is stuck. If it is on the pad, check the contact sensor of {id}.',
   },
   'low-current': {

@@ -9,7 +9,7 @@ const SHORT_TRIP_FACTOR = 10;
 const LONG_TRIP_FACTOR = 3;
 const UNKNOWN_TRIP_MS = 10 * 60_000;
 /** Timeouts double a derived limit up to this, in case the robot is only slow. */
-const MAX_DOUBLED_MS = 30 * 60_000;
+export const MAX_DOUBLED_MS = 30 * 60_000;
 /** Lets a body with its own timeout report the cause first. */
 const LEAVE_MARGIN_MS = 500;
 const MAX_REPEAT_MS = 60_000;

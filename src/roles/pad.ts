@@ -7,6 +7,7 @@
  */
 
 import {
+  DOCKED_ATTEMPTS,
   type Durable,
   isCorridor,
   Member,
@@ -21,6 +22,7 @@ import {
 import { ActiveAlarms } from './active-alarms.ts';
 import type { PadCommand, PadReport } from './body.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
+import { MAX_DOUBLED_MS } from './move-deadline.ts';
 import { type CommandInput, executePadCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
 import type { Role, RoleInput, RoleOutput } from './role.ts';
@@ -30,8 +32,10 @@ type Lease = (Output & { readonly do: 'lease' })['lease'];
 /** Long enough for a flat battery to take some charge, and for the robot's computer to boot. */
 export const WAKE_MS = 10 * 60_000;
 
-/** Without contact this long after admission, either the robot is lost or the sensor has failed. */
+/** A robot that reports being docked must have made contact this long after its admission. */
 const NO_CONTACT_MS = 120_000;
+/** The contact sensor may lag behind the robot's report by this much. */
+const CONTACT_LAG_MS = 20_000;
 
 /** Like a lease, a power command is refreshed after this fraction of its duration. */
 const REFRESH_AFTER = 1 / 3;
@@ -85,7 +89,14 @@ export class PadController implements Role {
   private nowMs = 0;
   private readonly alarms: ActiveAlarms;
   /** The leaseholder that has not made contact, and when that becomes an alarm. */
-  private missing: { readonly robot: MemberIndex; readonly alarmAtMs: number } | null = null;
+  private missing: {
+    readonly robot: MemberIndex;
+    readonly sinceMs: number;
+    readonly alarmAtMs: number;
+  } | null = null;
+  /** The robot whose last ENTER reported that it is docked. */
+  private dockedRobot: MemberIndex | null = null;
+  private readonly approachMs: number;
   private expectsLoad = true;
   private readonly standbyPower: boolean;
   private stopped = false;
@@ -98,7 +109,9 @@ export class PadController implements Role {
     seed: number,
     report: PadReport,
     standbyPower = true,
+    approachMs = MAX_DOUBLED_MS,
   ) {
+    this.approachMs = approachMs;
     this.standbyPower = standbyPower;
     const pad = padOf(config.roster, config.self);
     if (pad === null) throw new Error('a pad controller requires the roster index of a pad');
@@ -160,7 +173,7 @@ export class PadController implements Role {
       case 'body':
         break;
       default:
-        if (input.type === 'message') this.queues.heard(input, nowMs);
+        if (input.type === 'message') this.overhear(input);
         this.submit(input);
         if (input.type === 'start') this.submitContact();
     }
@@ -171,6 +184,13 @@ export class PadController implements Role {
     const outputs = this.outputs;
     this.outputs = [];
     return outputs;
+  }
+
+  private overhear(heard: MemberInput & { type: 'message' }): void {
+    const { from, message } = heard;
+    this.queues.heard(heard, this.nowMs);
+    if (message.kind === 'enter' && message.pad === this.pad)
+      this.dockedRobot = message.attempt >= DOCKED_ATTEMPTS ? from : null;
   }
 
   private noteReport(report: PadReport): void {
@@ -261,6 +281,16 @@ export class PadController implements Role {
     this.outputs.push({ do: 'pad-body', command });
   }
 
+  /** A robot that is still driving reports its own timeout, so the pad's comes later. */
+  private awaitContact(robot: MemberIndex): void {
+    const { nowMs, approachMs } = this;
+    if (this.missing?.robot !== robot)
+      this.missing = { robot, sinceMs: nowMs, alarmAtMs: nowMs + approachMs + NO_CONTACT_MS };
+    const dockedMs = Math.max(this.missing.sinceMs + NO_CONTACT_MS, nowMs + CONTACT_LAG_MS);
+    if (this.dockedRobot === robot && dockedMs < this.missing.alarmAtMs)
+      this.missing = { ...this.missing, alarmAtMs: dockedMs };
+  }
+
   private updateAlarms(): void {
     const { report, lease, alarms, nowMs } = this;
     // A robot that tops up or stands by may be too full to draw current.
@@ -271,8 +301,7 @@ export class PadController implements Role {
     // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
     const contact = this.wakeUntilMs === null ? report.contact : null;
     if (lease === null || contact !== false) this.missing = null;
-    else if (this.missing?.robot !== lease.robot)
-      this.missing = { robot: lease.robot, alarmAtMs: nowMs + NO_CONTACT_MS };
+    else this.awaitContact(lease.robot);
     const isMissed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
     alarms.set('pad', contact && !lease ? 'pad-blocked' : isMissed ? 'robot-not-docked' : null);
   }

@@ -29,7 +29,8 @@ interface RobotIncarnation extends Start {
 interface PadIncarnation extends Start {
   readonly role: 'pad';
   readonly report: PadReport;
-  /** The setting `charging.standbyPower`. */
+  /** These two are the settings under `charging`. */
+  readonly approachMs?: number | undefined;
   readonly standbyPower?: boolean | undefined;
 }
 
@@ -50,6 +51,13 @@ export function createRole(incarnation: Incarnation): Role {
         incarnation.learned,
       );
     case 'pad':
-      return new PadController(config, durable, seed, incarnation.report, incarnation.standbyPower);
+      return new PadController(
+        config,
+        durable,
+        seed,
+        incarnation.report,
+        incarnation.standbyPower,
+        incarnation.approachMs,
+      );
   }
 }

@@ -1,6 +1,6 @@
 /** A pad controller: power only under a live lease and on contact, an alarm for strangers. */
 import { describe, expect, it } from 'vitest';
-import { type Message, quarantineMs } from '../../../src/protocol/index.ts';
+import { DOCKED_ATTEMPTS, type Message, quarantineMs } from '../../../src/protocol/index.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { ALARM, OCCUPIED_WITHOUT_LEASE } from './alarms.ts';
 import { padActor } from './stage.ts';
@@ -183,11 +183,11 @@ describe('an alarm of its board', () => {
 describe('a lease without contact', () => {
   const CONTACT_TIMEOUT_MS = 120_000;
 
-  /** Renews for so long. */
+  /** Renews for so long, as a robot that reports being docked. */
   function renew(pad: ReturnType<typeof ready>, forMs: number, first = 2): number {
     let attempt = first;
     for (let endMs = pad.now + forMs; pad.now < endMs; attempt += 1)
-      pad.wait(Math.min(1000, endMs - pad.now)).hear(0, enter(10, attempt));
+      pad.wait(Math.min(1000, endMs - pad.now)).hear(0, enter(10, DOCKED_ATTEMPTS + attempt));
     return attempt;
   }
 
@@ -222,6 +222,14 @@ describe('a lease without contact', () => {
     expect(pad.take(/alarm/)).toEqual([]);
     expect(pad.wait(1).take(/alarm/)).toEqual([missedAlarm()]);
     expect(pad.step(contact(true)).role.describe()).toMatchObject({ alarm: null });
+  });
+
+  it('becomes an alarm only after 32 minutes while the robot is still driving', () => {
+    const pad = ready(false).hear(0, enter(10));
+    for (let second = 1; second < 32 * 60; second += 1)
+      pad.wait(1000).hear(0, enter(10, second + 1));
+    expect(pad.take(/alarm/)).toEqual([]);
+    expect(pad.wait(1001).role.describe()).toMatchObject({ alarmCode: 'robot-not-docked' });
   });
 
   it('is not counted from one robot to the next', () => {
