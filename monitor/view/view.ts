@@ -220,6 +220,7 @@ export const MONITOR_CODES = [
   'pad-out-of-service',
   'long-wait',
   'long-stay',
+  'pads-overloaded',
   'queue-stalled',
   'no-leader',
   'stale-leader',

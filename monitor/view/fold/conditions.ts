@@ -8,6 +8,7 @@ import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import type { PadFacts, RobotFacts } from './facts.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
+import { overload } from './overload.ts';
 import { longStay, noCharge, outOfService, overlap, stalledQueue } from './pad-conditions.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
@@ -39,6 +40,8 @@ export function conditionsOf(context: AlarmContext): Condition[] {
     analyses.set(zone.id, analysis);
     const outage = outageCondition(zone, analysis);
     if (outage) found.push(outage);
+    const overloaded = overload(zone, analysis);
+    if (overloaded) found.push(overloaded);
     found.push(...zoneConditions(zone, analysis));
   }
   const run = <Member extends RobotFacts | PadFacts>(

@@ -48,7 +48,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
     pad: pad?.id ?? null,
     text: `${id} ${state} ${left}`,
     mend: batteryAdvice(robot, isWaiting, zone),
-    causes: robot.held ? [] : causesOfWait(robot, zone),
+    causes: robot.held ? [] : [...causesOfWait(robot, zone), `pads-overloaded:${robot.zone}`],
     mode: isServed || isUnconfirmed(robot) ? 'unconfirmed' : undefined,
     graceMs: isWaiting || zone.context.isSnapshot ? 0 : PARKED_GRACE_MS,
     holdMs: 3000,
