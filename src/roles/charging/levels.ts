@@ -83,7 +83,7 @@ export interface ChargingSettings extends NumbersIn<Scope> {
  * can afford to keep working down to a lower `requestBelow` than robots that do not top up.
  */
 export const RECOMMENDED_CHARGING = {
-  requestBelow: 18,
+  requestBelow: 25,
   topUpBelow: 50,
   chargeTo: 90,
   criticalBelow: 10,
