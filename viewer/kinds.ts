@@ -19,6 +19,7 @@ export type KindGroup = (typeof GROUPS)[number]['id'];
 
 const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   request: 'asking',
+  forecast: 'asking',
   token: 'token',
   hold: 'token',
   passed: 'token',

@@ -77,6 +77,10 @@ export function describeMessage(message: Message, participants: Participants): s
       return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: version ${message.version} of the member list, ${describeChange(message, participants)}`;
     case 'have':
       return `version ${message.version} of the member list${message.agreed === 0 ? '' : ', agrees to the next version'}`;
+    case 'forecast': {
+      const time = (ms: number): string => (ms === 0 ? 'an unknown time' : `${ms} ms`);
+      return `${message.charging ? 'charging' : 'waiting'}, needs the pad for ${time(message.needsMs)}, battery lasts ${time(message.lastsMs)}`;
+    }
     case 'present':
       return message.pads.length === 0
         ? 'not on a pad'

@@ -20,6 +20,7 @@ export const UPKEEP_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>([
   'hello',
   'welcome',
   'closed',
+  'forecast',
 ]);
 
 export class Tally implements Observer {

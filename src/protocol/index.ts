@@ -38,6 +38,7 @@ export {
   countOfAttempt,
   DOCKED_ATTEMPTS,
   type Enter,
+  type Forecast,
   type Hello,
   type Hold,
   isPadMessage,

@@ -271,6 +271,17 @@ interface Present {
   readonly pads: readonly PadIndex[];
 }
 
+/** A hint for the charging rules of other robots. The protocol ignores it. A time of 0 is unknown. */
+export interface Forecast {
+  readonly kind: 'forecast';
+  /** The sender gains charge on a pad. Otherwise it waits for one. */
+  readonly charging: boolean;
+  /** Until the sender's battery is almost empty, if it rests. */
+  readonly lastsMs: number;
+  /** The length of its next visit, or of the rest of the current one. */
+  readonly needsMs: number;
+}
+
 export type PadMessage =
   | Request
   | TokenPass
@@ -294,7 +305,8 @@ export type ZoneMessage =
   | Change
   | Have
   | ClosedPads
-  | Present;
+  | Present
+  | Forecast;
 
 export type Message = PadMessage | ZoneMessage;
 export type MessageKind = Message['kind'];

@@ -26,7 +26,9 @@ type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
 /** The read-only state of a pad that is visible outside the protocol. */
 export interface PadFacts {
   readonly index: PadIndex;
-  readonly view: Readonly<Pick<View, 'fence' | 'holder' | 'queue' | 'inside' | 'docked' | 'use'>>;
+  readonly view: Readonly<
+    Pick<View, 'fence' | 'holder' | 'served' | 'queue' | 'inside' | 'docked' | 'use'>
+  >;
   /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
   /** The current lease and occupant; null unless this member is one of the pad's acceptors. */

@@ -87,6 +87,8 @@ export class View {
   inside: Fence | null = null;
   /** When that entry was last heard. */
   insideAtMs = 0;
+  /** An acceptor was heard to admit that entry. */
+  private isAdmitted = false;
   silence = NO_SILENCE;
   /** The docked lease. Tracked separately from the token, because it survives a newer token. */
   private lease: Docked | null = null;
@@ -125,6 +127,11 @@ export class View {
 
   get isTurnedAway(): boolean {
     return this.context.now < this.turnedAwayUntilMs;
+  }
+
+  /** The robot that has its turn. One that a pad refuses or ignores is still waiting. */
+  get served(): MemberIndex | null {
+    return this.docked?.robot ?? (this.inside && this.isAdmitted ? this.holder : null);
   }
 
   /** The live docked lease, or null. */
@@ -221,8 +228,7 @@ export class View {
     this.observe(pass.fence, pass.to);
     this.lastServed = newestServed(this.lastServed, pass.lastServed);
     this.queue = pass.queue;
-    this.inside = null;
-    this.noteChange();
+    this.leaveEmpty();
   }
 
   /** Whether `robot` is known to be waiting for the token. */
@@ -246,6 +252,10 @@ export class View {
     this.observe(fence, robot);
     this.noteLease(robot, fence, leaseMs);
     this.noteInside(fence);
+    if (!this.isAdmitted && this.inside && isSame(this.inside, fence)) {
+      this.isAdmitted = true;
+      this.noteChange();
+    }
     this.faultyUntilMs = Number.NEGATIVE_INFINITY;
     if (robot === this.context.self) this.turnedAwayUntilMs = Number.NEGATIVE_INFINITY;
   }
@@ -259,6 +269,7 @@ export class View {
     this.insideAtMs = this.context.now;
     if (this.inside && isSame(this.inside, fence)) return;
     this.inside = fence;
+    this.isAdmitted = false;
     this.noteChange();
   }
 
@@ -304,6 +315,7 @@ export class View {
   }
 
   private leaveEmpty(): void {
+    this.isAdmitted = false;
     this.inside = null;
     this.noteChange();
   }

@@ -35,7 +35,7 @@ export class WaitingLines {
     if (known?.news === news) return known;
     const view = views[pad]!;
     const { queue } = view;
-    const served = views.map(({ inside, holder }) => (inside === null ? null : holder));
+    const served = views.map((each) => (each === view && each.inside ? each.holder : each.served));
     const asking = view.waiting();
     const waiting = asking.filter(
       ({ robot }) => robot !== self && (views.length === 1 || !served.includes(robot)),

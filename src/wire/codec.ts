@@ -312,6 +312,11 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m) => [packMembers(m.pads)],
     read: (f) => ({ kind: 'present', pads: unpackMembers(f.bytes(), MAX_PADS) }),
   },
+  forecast: {
+    number: 34,
+    write: (m) => [m.charging ? 1 : 0, m.lastsMs, m.needsMs],
+    read: (f) => ({ kind: 'forecast', charging: f.flag(), lastsMs: f.uint(), needsMs: f.uint() }),
+  },
 };
 
 const CODECS = Object.entries({

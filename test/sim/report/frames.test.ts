@@ -171,6 +171,7 @@ describe('words', () => {
       change: { do: 'add', place: 4, id: 'r4', rank: 4, disk: 9 },
     },
     have: { kind: 'have', version: 1, agreed: 4 },
+    forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
     present: { kind: 'present', pads: [0] },
   };
 

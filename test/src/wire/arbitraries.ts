@@ -177,6 +177,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   change: of('change', { version: uint(), epoch: uint(), made: fc.boolean(), change }),
   have: of('have', { version: uint(), agreed: uint() }),
   closed: of('closed', { at: fence, held: somePads, draining: somePads }),
+  forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
   present: of('present', { pads: somePads }),
 };
 

@@ -86,6 +86,7 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
   },
   have: { kind: 'have', version: 3, agreed: 5 },
   closed: { kind: 'closed', at: fence, held: [0], draining: [1] },
+  forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
   present: { kind: 'present', pads: [1] },
 };
 
@@ -113,6 +114,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   have: [U, U],
   closed: [U, U, null, null],
   present: [null],
+  forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };
 
 describe.each(KINDS)('%s', (kind) => {
