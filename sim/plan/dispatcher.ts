@@ -24,6 +24,8 @@ export interface DispatchRule {
   readonly reserve: number;
   /** A docked robot makes room for an almost critical one once it has this many points more. */
   readonly lead: number;
+  /** A docked robot makes room for any other from this level on, to avoid a taper. */
+  readonly enough?: number;
 }
 
 /** Rules that put survival before work, the most cautious first. */
@@ -34,6 +36,7 @@ const CAUTIOUS_RULES: readonly DispatchRule[] = [35, 15, 0].flatMap((reserve) =>
 /** The rules among which the best one for a run is chosen in hindsight. */
 export const DISPATCH_RULES: readonly DispatchRule[] = [
   ...CAUTIOUS_RULES,
+  ...[15, 0].map((reserve) => ({ callBelow: 50, reserve, lead: 60, enough: 77 })),
   ...[20, 30, 40, 50, 60].flatMap((callBelow) =>
     [60, 100].map((lead) => ({ callBelow, reserve: 0, lead })),
   ),
@@ -307,7 +310,10 @@ class Dispatcher {
     const { batteryPercent } = next.body;
     const isPressing = batteryPercent! <= next.levels.criticalBelow + PRESSING_PERCENT;
     const spare = batteryPercent! - (next.levels.emptyAt ?? 0) + (holder.levels.emptyAt ?? 0);
-    const target = Math.min(goalOf(holder), isPressing ? spare + this.rule.lead : 100);
+    const target = Math.min(
+      goalOf(holder),
+      isPressing ? spare + this.rule.lead : (this.rule.enough ?? 100),
+    );
     if (body.batteryPercent! + Math.ceil(gain) < target) return false;
     if (leftMs <= 0) this.command(holder, 'leave');
     else

@@ -35,7 +35,9 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
     chargesCompleted: sum((one) => one.chargesCompleted),
     chargesInterrupted: sum((one) => one.chargesInterrupted),
     ranEmpty: sum((one) => one.ranEmpty),
-    avoidablyEmpty: sum((one) => one.avoidablyEmpty ?? 0),
+    ...(all.some((one) => 'avoidablyEmpty' in one) && {
+      avoidablyEmpty: sum((one) => one.avoidablyEmpty ?? 0),
+    }),
     falseReady: sum((one) => one.falseReady),
     falseAlarms: sum((one) => one.falseAlarms),
     interruptions: Object.fromEntries(

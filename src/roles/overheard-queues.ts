@@ -1,6 +1,6 @@
 /**
  * The robots that wait for each pad, inferred from the frames that a member hears and sends. The
- * result is for operators only: no decision depends on it.
+ * result is for operators and for estimates of the wait. No guarantee depends on it.
  *
  * The protocol's view has only the queue of the last TOKEN, which is as old as the current charge.
  * This adds the REQUESTs and HOLDs since then. A robot sends no frame when it withdraws or dies, so

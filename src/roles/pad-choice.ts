@@ -18,6 +18,9 @@ const MIN_POSITIONS_GAINED = 2;
 const GIVING_WAY: Readonly<Record<PadUse, number>> = { charge: 0, 'top-up': 0.4, standby: 0.2 };
 
 export class PadChoice {
+  /** The pads that the robot fits. */
+  readonly fitting: readonly PadIndex[];
+  private outageSinceMs: number | null = null;
   private readonly member: Member;
   private readonly planner: ChargePlanner;
   private readonly levels: ChargingSettings;
@@ -28,6 +31,7 @@ export class PadChoice {
     this.planner = planner;
     this.levels = levels;
     this.sensors = sensors;
+    this.fitting = member.pads.map(({ index }) => index).filter((pad) => this.fits(pad));
   }
 
   fits(pad: PadIndex): boolean {
@@ -53,27 +57,55 @@ export class PadChoice {
 
   /** Whether the robot could use the pad now, and no robot is charging there. */
   isSpare(pad: PadIndex, nowMs: number): boolean {
-    const { member, planner } = this;
+    const { member } = this;
     if (!this.fits(pad) || member.isOutOfOrder(pad) || member.isTurnedAway(pad)) return false;
     const { use } = member.pads[pad]!.view;
-    return (use === null || use === 'standby') && !planner.isBackingOff(pad, nowMs);
+    return (use === null || use === 'standby') && !this.avoids(pad, nowMs);
+  }
+
+  /** A pad that has failed has the shortest queue, so it must not be chosen while another works. */
+  private avoids(pad: PadIndex, nowMs: number): boolean {
+    const { planner } = this;
+    if (planner.isBackingOff(pad, nowMs)) return true;
+    return planner.isSuspect(pad, nowMs) && this.hasWorking(nowMs);
   }
 
   /** Whether a pad other than `pad` may charge the robot. */
   hasOther(pad: PadIndex, nowMs: number): boolean {
-    const { member, planner } = this;
-    return member.pads.some(
-      ({ index }) =>
-        index !== pad &&
-        this.fits(index) &&
-        !member.isOutOfOrder(index) &&
-        !planner.isBackingOff(index, nowMs),
+    return this.fitting.some(
+      (other) =>
+        other !== pad && this.works(other, nowMs) && !this.planner.isBackingOff(other, nowMs),
     );
+  }
+
+  /** Whether the robot knows of nothing that keeps the pad from charging it. */
+  private works(pad: PadIndex, nowMs: number): boolean {
+    const { member, planner } = this;
+    return !member.isOutOfOrder(pad) && !member.isTurnedAway(pad) && !planner.isSuspect(pad, nowMs);
+  }
+
+  /** Starts or ends an outage. A failed pad is soon presumed to work, so only a turn ends one. */
+  observe(nowMs: number): void {
+    const { member, fitting } = this;
+    const serves = (pad: PadIndex): boolean =>
+      member.pads[pad]!.view.served !== null && this.works(pad, nowMs);
+    if (!this.hasWorking(nowMs)) this.outageSinceMs ??= nowMs;
+    else if (this.outageSinceMs !== null && (this.planner.hasGained || fitting.some(serves)))
+      this.outageSinceMs = null;
+  }
+
+  /** For how long the robot has had no working pad. */
+  outageMs(nowMs: number): number {
+    return nowMs - (this.outageSinceMs ?? nowMs);
+  }
+
+  private hasWorking(nowMs: number): boolean {
+    return this.fitting.some((pad) => this.works(pad, nowMs));
   }
 
   /** The best pad that the robot is not avoiding after a failed turn. */
   bestNow(nowMs: number): PadIndex | null {
-    return this.best((pad) => this.planner.isBackingOff(pad, nowMs));
+    return this.best((pad) => this.avoids(pad, nowMs));
   }
 
   /**
@@ -81,9 +113,7 @@ export class PadChoice {
    */
   best(avoids: (pad: PadIndex) => boolean): PadIndex | null {
     const { member } = this;
-    const pads = member.pads
-      .map(({ index }) => index)
-      .filter((pad) => this.fits(pad) && !avoids(pad) && !member.isTurnedAway(pad));
+    const pads = this.fitting.filter((pad) => !avoids(pad) && !member.isTurnedAway(pad));
     if (pads.length <= 1) return pads[0] ?? null;
     const working = pads.filter((pad) => !member.isOutOfOrder(pad));
     const offers = (working.length > 0 ? working : pads).map((pad) => this.offer(pad));
@@ -103,7 +133,7 @@ export class PadChoice {
 
   /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
   better(pad: PadIndex, hasWaitedTooLong: boolean, nowMs: number): PadIndex | null {
-    const { member, planner } = this;
+    const { member } = this;
     const before = member.lines.before(pad) - (this.givesWay(pad) ? 1 : 0);
     // A top-up counts here, because it does not give way until it has the charge for its next job.
     const isOverdue = hasWaitedTooLong && member.lines.before(pad) === 1;
@@ -114,7 +144,7 @@ export class PadChoice {
         // A robot must not wait while another pad is used for a top-up, or for long while one is free.
         (this.ahead(other) === 0 && (isOverdue || (before === 1 && this.givesWay(other)))));
     if (!member.pads.some(({ index }) => gains(index))) return null;
-    const other = this.best((each) => each === pad || planner.isBackingOff(each, nowMs));
+    const other = this.best((each) => each === pad || this.avoids(each, nowMs));
     return other !== null && !member.isOutOfOrder(other) && gains(other) ? other : null;
   }
 

@@ -1,6 +1,8 @@
 /** Answers a robot's questions about a request: whether to make one, where, and whether to keep it. */
 import type { Member, PadIndex } from '../protocol/index.ts';
+import type { RequestReason } from './charging/request-timing.ts';
 import { PadChoice } from './pad-choice.ts';
+import type { QueuePlanner } from './queue-planner.ts';
 import type { RobotBattery } from './robot-battery.ts';
 import type { Demand } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
@@ -10,6 +12,7 @@ export interface AdvisorParts {
   readonly member: Member;
   readonly battery: RobotBattery;
   readonly sensors: Sensors;
+  readonly queue: QueuePlanner;
 }
 
 interface Advice {
@@ -21,6 +24,8 @@ interface Advice {
 const FREE_WITHDRAWALS = 3;
 /** The pause after each further withdrawal, in multiples of `settleMs`. */
 const PAUSE_SETTLES = 10;
+/** Pads that have all failed are expected to stay so for a multiple of that time, up to four hours. */
+const OUTAGE = { factor: 4, maxSettles: 4800 } as const;
 
 export class RequestAdvisor {
   readonly choice: PadChoice;
@@ -52,7 +57,8 @@ export class RequestAdvisor {
   dependsOnTime(pad: PadIndex | null, nowMs: number): boolean {
     const { battery, member } = this.parts;
     if (this.topUp.isRunning || battery.planner.nextTryMs(nowMs) !== null) return true;
-    if (pad !== null && battery.isAboveRequestLevel && member.lines.before(pad) === 1) return true;
+    if (pad !== null && battery.isAboveRequestLevel && this.parts.queue.isNext(pad, nowMs))
+      return true;
     return member.pads.some(
       ({ index }) => member.isTurnedAway(index) || member.isOutOfOrder(index),
     );
@@ -67,19 +73,42 @@ export class RequestAdvisor {
   }
 
   private advise(demand: Demand, kept: PadIndex | null, nowMs: number): Advice | null {
-    const { battery, member } = this.parts;
+    const { battery } = this.parts;
     const { choice } = this;
     if (demand.command !== null) return adviceOf(kept ?? choice.best(() => false), 'command');
     if (kept !== null) return adviceOf(kept, 'low');
     if (nowMs < this.pausedUntilMs && !battery.isCritical) return null;
     if (demand.isUnfinished && !battery.isBusy) return adviceOf(choice.bestNow(nowMs), 'low');
     // If there is time even for the longest queue, skip the search for the shortest.
-    let reason = battery.reasonToRequest(member.lines.maxAhead, null);
+    let reason = this.reason(null, false, nowMs);
     const pad = reason === null || reason === 'top-up' ? null : choice.bestNow(nowMs);
-    if (pad !== null) reason = battery.reasonToRequest(choice.ahead(pad), pad);
+    if (pad !== null) reason = this.reason(pad, false, nowMs);
     if (reason === 'top-up') return adviceOf(this.topUp.pad(nowMs), reason);
     this.topUp.reset();
     return reason && adviceOf(pad, reason);
+  }
+
+  /** Why to request `pad`, or for null the pad with the longest queue. */
+  private reason(pad: PadIndex | null, isQueued: boolean, nowMs: number): RequestReason | null {
+    const { battery, member, queue } = this.parts;
+    const { maxAhead } = member.lines;
+    const reason = battery.reasonToRequest(
+      pad === null ? maxAhead : this.choice.ahead(pad),
+      pad,
+      isQueued,
+    );
+    if (reason !== null && reason !== 'top-up') return reason;
+    if (this.savesForOutage(isQueued, nowMs)) return 'early';
+    return maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued, nowMs) ? 'early' : reason;
+  }
+
+  private savesForOutage(isSaving: boolean, nowMs: number): boolean {
+    const { battery, queue } = this.parts;
+    const expectedMs = Math.min(
+      OUTAGE.factor * this.choice.outageMs(nowMs),
+      OUTAGE.maxSettles * battery.settleMs,
+    );
+    return expectedMs > 0 && battery.hasRoom && queue.isShort(expectedMs, isSaving);
   }
 
   /** Why to keep waiting for `pad`, or null. An early request stays if the forecast improves. */
@@ -88,7 +117,7 @@ export class RequestAdvisor {
     const { reason: before } = demand;
     // An unreadable gauge cancels no request, unless the charge is optional.
     if (demand.command !== null || (battery.percent === null && before !== 'top-up')) return before;
-    const now = battery.reasonToRequest(this.choice.ahead(pad), pad, true);
+    const now = this.reason(pad, true, nowMs);
     const isNeeded = now === 'low' || now === 'job' || (now === 'early' && before !== 'job');
     if (before === 'top-up' && !isNeeded) {
       if (now === null) battery.turn.noteShortTopUp();
@@ -108,13 +137,22 @@ export class RequestAdvisor {
     this.withdrawals = 0;
   }
 
-  /** A robot that requested early keeps working until its battery is low or it must move closer. */
-  mustWait({ reason, command }: Demand, pad: PadIndex, nowMs: number): boolean {
-    const { battery, member } = this.parts;
+  /** A robot that requested early keeps working for as long as its battery and its queue allow. */
+  mustWait({ reason, command }: Demand, pad: PadIndex, isWaiting: boolean, nowMs: number): boolean {
+    const { battery, queue, sensors } = this.parts;
     if (command !== null || reason === 'job') return true;
     if (reason === 'top-up') return false;
-    if (battery.isBusy) return reason === 'low';
-    return !battery.isAboveRequestLevel || battery.shouldComeNear(member, pad, nowMs);
+    if (battery.isBusy ? reason === 'low' : !battery.isAboveRequestLevel) return true;
+    if ((isWaiting && battery.isLow(true)) || this.savesForOutage(isWaiting, nowMs)) return true;
+    return queue.mustStop(pad, isWaiting, sensors.filtered.reachMs?.[pad], nowMs);
+  }
+
+  /** Whether the robot is low and every pad keeps failing it, so that it must rest between tries. */
+  isStranded(isParked: boolean, nowMs: number): boolean {
+    const { battery } = this.parts;
+    const isLow = !battery.isBusy && battery.isLow(isParked);
+    if (!isLow && !this.savesForOutage(isParked, nowMs)) return false;
+    return this.choice.fitting.every((pad) => battery.planner.keepsFailing(pad, nowMs));
   }
 
   /** Whether the battery or the next job needs `pad`, with or without a command. */

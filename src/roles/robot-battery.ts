@@ -7,6 +7,7 @@ import type { BodyCommand, BodyReport } from './body.ts';
 import { ChargePlanner } from './charging/charge-planner.ts';
 import {
   type ChargeVerdict,
+  type Purpose,
   type QueueDemand,
   targetPercent,
   WORTHWHILE_PERCENT,
@@ -48,6 +49,8 @@ const RECOVERED_PERCENT = 5;
 const MAX_WITHDRAWALS = 3;
 /** A pad that is off during standby charges again after this many points. */
 const STANDBY_PERCENT = 5;
+/** From this many waiting robots on, the pad has no time for the slow end of a charge. */
+const LONG_QUEUE = 2;
 
 export class RobotBattery {
   readonly levels: ChargingSettings;
@@ -127,6 +130,13 @@ export class RobotBattery {
     return (this.percent ?? 0) >= goal && !this.estimator.offset.isSettling;
   }
 
+  /** A visit could add a worthwhile amount of charge. */
+  get hasRoom(): boolean {
+    const { levels, targets, estimator, percent } = this;
+    const top = Math.min(levels.chargeTo, targets.chargeTo, estimator.limit ?? 100);
+    return (percent ?? top) <= top - 2 * WORTHWHILE_PERCENT;
+  }
+
   get hasEnough(): boolean {
     return (this.percent ?? 0) > midpointOf(this.levels);
   }
@@ -167,6 +177,11 @@ export class RobotBattery {
   /** The level is above `requestBelow`, so the robot need not save energy. */
   get isAboveRequestLevel(): boolean {
     return this.percent !== null && this.percent > this.levels.requestBelow;
+  }
+
+  /** At or below `requestBelow`. A battery recovers a little at rest, which does not count. */
+  isLow(isResting: boolean): boolean {
+    return (this.percent ?? 100) <= this.levels.requestBelow + (isResting ? RECOVERED_PERCENT : 0);
   }
 
   get urgency(): Urgency {
@@ -273,13 +288,6 @@ export class RobotBattery {
     });
   }
 
-  /** Whether the robot is next at `pad` and must move closer now to arrive in time. */
-  shouldComeNear({ lines }: Member, pad: PadIndex, nowMs: number): boolean {
-    // With top-ups, visits vary too much in length to predict the end of one.
-    if (topsUp(this.levels) || lines.before(pad) !== 1) return false;
-    return this.planner.shouldComeNear(pad, this.report.reachMs?.[pad], nowMs);
-  }
-
   /** The longest expected trip to `pad`; null if unknown. */
   tripMs(pad: PadIndex): number | null {
     return this.estimator.trips.limitMs(this.report.reachMs?.[pad]);
@@ -290,7 +298,7 @@ export class RobotBattery {
     member: Member,
     pad: PadIndex,
     demand: Demand,
-    hasOtherPad: boolean,
+    others: Pick<Purpose, 'hasOtherPad' | 'mustGiveWay'>,
     nowMs: number,
   ): ChargeVerdict {
     const { planner, turn, needGoal: needPercent } = this;
@@ -306,10 +314,7 @@ export class RobotBattery {
     }
     this.standbyGoal = queue.goal;
     const isIdle = this.report.activity === 'idle';
-    return planner.verdict(
-      { ...queue, isTopUp, isCalled, isIdle, needPercent, hasOtherPad },
-      nowMs,
-    );
+    return planner.verdict({ ...queue, ...others, isTopUp, isCalled, isIdle, needPercent }, nowMs);
   }
 
   /** Whether neither the robot nor its pad is needed. */
@@ -323,14 +328,16 @@ export class RobotBattery {
     return !isPadNeeded;
   }
 
-  private queueDemand(member: Member, pad: PadIndex): QueueDemand {
+  queueDemand(member: Member, pad: PadIndex): QueueDemand {
     const { levels, targets, policy, needGoal } = this;
     const waiting = member.lines.waitingAt(pad);
     const urgentWaits = waiting.some(({ urgency }) => urgency === MAX_URGENCY);
     const isWanted = waiting.length > 0;
     // A schedule cannot extend a charge while another robot waits.
     const limit = policy.looksAhead ? targetPercent(levels, waiting.length) : levels.chargeTo;
-    const goal = isWanted ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
+    const fast =
+      waiting.length < LONG_QUEUE ? 100 : Math.max(this.estimator.tapersFrom, midpointOf(levels));
+    const goal = isWanted ? Math.min(targets.chargeTo, limit, fast) : targets.chargeTo;
     return { urgentWaits, isWanted, goal: Math.max(goal, needGoal) };
   }
 }

@@ -66,7 +66,7 @@ export class RobotStateMachine {
   private state: RobotState = { name: 'working' };
   private demand: Demand = { reason: 'low', command: null, isUnfinished: false };
   private missedTurns = 0;
-  private isFinished = false;
+  isFinished = false;
   private readonly parts: Parts;
   private readonly advisor: RequestAdvisor;
 
@@ -162,6 +162,7 @@ export class RobotStateMachine {
 
   /** Runs the current state, and any that follow from it, until the phase is stable. */
   decide(): void {
+    this.advisor.choice.observe(this.nowMs);
     // Announce a cleared pad before the next request.
     this.announcePresence();
     for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
@@ -241,14 +242,12 @@ export class RobotStateMachine {
     const { lastCommand } = motion;
     // Between two visits, the queue position is briefly unknown.
     const isWaiting = lastCommand.do === 'wait' && lastCommand.pad === pad;
+    const isStopped = lastCommand.do === 'wait' || lastCommand.do === 'stop';
     if (battery.isUnknown) motion.park();
     else if (isWaiting && !member.pads[pad]!.view.inside) return;
-    else if (this.advisor.mustWait(this.demand, pad, this.nowMs))
+    else if (this.advisor.mustWait(this.demand, pad, lastCommand.do === 'wait', this.nowMs))
       motion.wait(pad, member.lines.before(pad));
-    else if (
-      lastCommand.do === 'work' ||
-      (lastCommand.do === 'stop' && this.state.name !== 'stray')
-    )
+    else if (lastCommand.do === 'work' || (isStopped && this.state.name !== 'stray'))
       motion.work(battery.ready);
   }
 
@@ -335,15 +334,13 @@ export class RobotStateMachine {
   }
 
   private charge({ turn, use }: AtPad & { name: 'charging' }): void {
-    const { battery, member, alarms } = this.parts;
+    const { battery, member, alarms, queue } = this.parts;
     const { pad } = turn;
-    const verdict = battery.verdict(
-      member,
-      pad,
-      this.demand,
-      this.advisor.choice.hasOther(pad, this.nowMs),
-      this.nowMs,
-    );
+    const others = {
+      hasOtherPad: this.advisor.choice.hasOther(pad, this.nowMs),
+      mustGiveWay: queue.timeToGiveWayMs(pad, this.nowMs) === 0,
+    };
+    const verdict = battery.verdict(member, pad, this.demand, others, this.nowMs);
     const mayStandBy = !this.isHeld && battery.mayStandBy(member, pad);
     battery.turn.noteVerdict(verdict, mayStandBy);
     if (battery.turn.isOnStandby) {
@@ -415,7 +412,8 @@ export class RobotStateMachine {
 
   private workOrPark(): void {
     const { motion, battery } = this.parts;
-    const name = battery.isCritical || battery.isUnknown ? 'parked' : 'working';
+    const isStranded = !this.isHeld && this.advisor.isStranded(this.phase === 'parked', this.nowMs);
+    const name = battery.isCritical || battery.isUnknown || isStranded ? 'parked' : 'working';
     if (this.phase !== name) this.continueAs({ name });
     if (name === 'parked') motion.park();
     else motion.work(battery.ready);

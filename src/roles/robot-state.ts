@@ -2,7 +2,7 @@
 import type { LeaveReason, PadIndex, PadUse, Urgency } from '../protocol/index.ts';
 import type { RequestReason } from './charging/request-timing.ts';
 
-/** The robot is not involved with any pad. It parks if its level is critical or unknown. */
+/** The robot is not involved with any pad. It parks to save its battery, or without a level. */
 export interface Free {
   readonly name: 'working' | 'parked';
 }

@@ -20,10 +20,12 @@ import { Estimator, type Learned } from './charging/estimator.ts';
 import { type ChargingSettings, SETTLE_MS, withReserve } from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
+import { Forecasts } from './forecasts.ts';
 import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
 import { executeRobotCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
+import { QueuePlanner } from './queue-planner.ts';
 import { activityOf, RobotBattery } from './robot-battery.ts';
 import { RobotMotion } from './robot-motion.ts';
 import { RobotStateMachine } from './robot-state-machine.ts';
@@ -46,6 +48,8 @@ export class Robot implements Role {
   private readonly machine: RobotStateMachine;
   private readonly route: CorridorRoute;
   private readonly queues: OverheardQueues;
+  private readonly forecasts: Forecasts;
+  private readonly queue: QueuePlanner;
   private readonly waitStatus: WaitStatus;
   /** The time of the current or most recent step. */
   private nowMs = Number.NEGATIVE_INFINITY;
@@ -88,7 +92,18 @@ export class Robot implements Role {
     );
     const submit = (input: MemberInput): void => this.submit(input);
     const graceMs = Math.max(battery.settleMs, CLAIM_BEATS * config.timing.beatMs);
-    const parts = { member, sensors, battery, motion: this.motion, alarms, occupancy };
+    this.queues = new OverheardQueues(member, config);
+    this.forecasts = new Forecasts(member, this.queues, settleMs);
+    this.queue = new QueuePlanner(member, battery, estimator, this.forecasts);
+    const parts = {
+      queue: this.queue,
+      member,
+      sensors,
+      battery,
+      motion: this.motion,
+      alarms,
+      occupancy,
+    };
     const nowMs = (): number => this.nowMs;
     this.machine = new RobotStateMachine({ ...parts, graceMs, nowMs, submit, emit });
     this.route = new CorridorRoute({
@@ -98,7 +113,6 @@ export class Robot implements Role {
       drive: (command) => this.drive(command, leaving.undockMs),
       turnRound: () => this.machine.leave('not-renewed'),
     });
-    this.queues = new OverheardQueues(member, config);
     this.waitStatus = new WaitStatus(member, this.queues, config.timing, (wait) =>
       emit({ do: 'role-event', event: { event: 'waiting', ...wait } }),
     );
@@ -113,7 +127,12 @@ export class Robot implements Role {
 
   /** When the last report must be evaluated again. */
   private get recheckAtMs(): number {
-    return Math.min(this.sensors.dueMs, this.battery.dueMs, this.batteryAlarms.dueMs);
+    return Math.min(
+      this.sensors.dueMs,
+      this.battery.dueMs,
+      this.batteryAlarms.dueMs,
+      this.forecasts.dueMs,
+    );
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
@@ -170,7 +189,7 @@ export class Robot implements Role {
           this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
           machine.onStart();
         }
-        if (input.type === 'message') this.waitStatus.observe(input.from, input.message, nowMs);
+        if (input.type === 'message') this.overhear(input);
     }
     if (nowMs >= this.recheckAtMs) this.noteBody(this.sensors.raw);
     if (!this.isSettled || member.news !== this.seenChanges) this.decide();
@@ -181,6 +200,23 @@ export class Robot implements Role {
     return outputs;
   }
 
+  private overhear({ from, message }: MemberInput & { type: 'message' }): void {
+    const { member, nowMs } = this;
+    this.waitStatus.observe(from, message, nowMs);
+    if (message.kind !== 'forecast') return;
+    this.forecasts.note(from, message, nowMs);
+    const pad = member.pads.find(({ view }) => view.served === from);
+    if (pad && message.charging) this.battery.planner.noteWorks(pad.index);
+    this.isSettled = false;
+  }
+
+  private announceForecast(): void {
+    const { phase, request, turn, isFinished } = this.machine;
+    const pad = phase === 'charging' ? turn!.pad : phase === 'waiting' ? request!.pad : null;
+    const message = this.queue.announce(isFinished ? null : pad, phase === 'charging', this.nowMs);
+    if (message) this.outputs.push({ do: 'send', message, durable: false, air: true, self: false });
+  }
+
   private decide(): void {
     // Read before deciding: the robot's own inputs to the protocol count as changes too.
     this.seenChanges = this.member.news;
@@ -189,6 +225,7 @@ export class Robot implements Role {
     this.machine.decide();
     this.reviewVisit();
     this.route.settle();
+    this.announceForecast();
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;

@@ -8,14 +8,17 @@ import {
   type BackOff,
   EVERY_PAD,
   isBackingOff,
+  isSuspect,
   NO_BACK_OFF,
   nextTryMs,
+  recordOtherSuccess,
   recordPadFailure,
   recordPadSuccess,
 } from './back-off.ts';
 import {
   type ChargeVerdict,
   endOfCharge,
+  leavingPercent,
   type Outlook,
   type Purpose,
   stallTimes,
@@ -28,7 +31,7 @@ import {
   UNKNOWN_DURATION,
 } from './duration-estimate.ts';
 import { type Activity, type BlindCharge, type Estimator, LOAD_SETTLES } from './estimator.ts';
-import { type ChargingSettings, SETTLE_MS } from './levels.ts';
+import { type ChargingSettings, SETTLE_MS, urgencyOf } from './levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
 import { expectedWaitMs, type Forecast } from './request-timing.ts';
 import {
@@ -40,11 +43,6 @@ import {
   type Visit,
 } from './visit.ts';
 
-/**
- * Safety factor on the travel time. An idle pad costs the swarm more than a few minutes of lost
- * work cost this robot.
- */
-const MARGIN = 1.5;
 /** A resting robot draws at least this share of its working power. */
 const MIN_REST_SHARE = 0.1;
 /** After this many visits without progress, the next one allows for a much larger battery. */
@@ -65,6 +63,7 @@ export class ChargePlanner {
   private lastPercent: number | null = null;
   /** The last verdict's goal, and whether the reading was falling back at the last report. */
   private goal = 0;
+  private leavingPercent = 0;
   private wasSettling = false;
   /** A blind charge whose result has not been measured yet. */
   private unmeasured: (BlindCharge & { readonly hadAlarm: boolean }) | null = null;
@@ -228,16 +227,51 @@ export class ChargePlanner {
     return Math.max(0, reachMs - (expectedWaitMs(ahead, this.visitMs) ?? 0));
   }
 
-  /**
-   * Whether the next robot in the queue should move closer now, because the current occupant may
-   * leave before it could arrive. `reachMs` is the body's travel estimate, if any.
-   */
-  shouldComeNear(pad: PadIndex, reachMs: number | undefined, nowMs: number): boolean {
+  /** Until the current turn at `pad` has had the usual length; null if unknown. */
+  usualRestOfTurnMs(pad: PadIndex, nowMs: number): number | null {
     const sinceMs = this.overheardTurns.sinceMs(pad);
     const { visitMs } = this;
-    const wayMs = reachMs ?? longestMs(this.estimator.trips.fromWork);
-    if (sinceMs === null || visitMs === null || wayMs === null) return false;
-    return nowMs + MARGIN * wayMs >= sinceMs + visitMs;
+    return sinceMs === null || visitMs === null ? null : Math.max(0, sinceMs + visitMs - nowMs);
+  }
+
+  /** How far the current visit has come. The level of a blind charge follows from the time. */
+  progress(nowMs: number): { spentMs: number; percent: number; gain: number } | null {
+    const { visit, estimator } = this;
+    if (!visit || visit.firstPercent === null) return null;
+    const { blind, pad, sinceMs, firstPercent } = visit;
+    const percent = blind
+      ? blind.percent + (nowMs - blind.atMs) / estimator.blindPointMs(pad)
+      : (estimator.percent ?? firstPercent);
+    return {
+      spentMs: nowMs - (this.turnSinceMs ?? sinceMs),
+      percent,
+      gain: percent - firstPercent,
+    };
+  }
+
+  /** Until the robot leaves its pad; null unless the charge has made progress at a known rate. */
+  restOfChargeMs(nowMs: number): number | null {
+    const { visit, estimator, verdictDueMs } = this;
+    if (!visit?.hasGained) return null;
+    if (visit.blind) return verdictDueMs && verdictDueMs - nowMs;
+    const chargeMs = estimator.chargeMs(visit.pad, visit.maxPercent!, this.leavingPercent);
+    // A charge that is overdue is expected to take as long again.
+    return chargeMs === null ? null : Math.abs(visit.peakAtMs + chargeMs - nowMs);
+  }
+
+  /** Whether the robot prefers any working pad to this one, after a failed turn. */
+  isSuspect(pad: PadIndex, nowMs: number): boolean {
+    return isSuspect(this.backOff, pad, urgencyOf(this.lastPercent, this.levels) > 1, nowMs);
+  }
+
+  /** Whether the robot is backing off from this pad after several failed turns in a row. */
+  keepsFailing(pad: PadIndex, nowMs: number): boolean {
+    return (this.backOff.get(pad)?.times ?? 0) >= DOUBTED_AFTER && this.isBackingOff(pad, nowMs);
+  }
+
+  /** Another robot gains charge on `pad`. */
+  noteWorks(pad: PadIndex): void {
+    this.backOff = recordOtherSuccess(this.backOff, pad);
   }
 
   /** Whether the robot is avoiding this pad after a failed turn. */
@@ -292,6 +326,7 @@ export class ChargePlanner {
     if (!visit || estimator.offset.isSettling) return 'stay';
     this.goal = purpose.goal;
     const state = { ...purpose, ...this.outlook(nowMs), visit, levels };
+    this.leavingPercent = leavingPercent(state);
     const [verdict, atMs] = endOfCharge(state);
     if (nowMs < atMs) {
       if (Number.isFinite(atMs)) this.verdictDueMs = atMs;
@@ -325,7 +360,7 @@ export class ChargePlanner {
     const { dryMs, flatMs } = stallTimes({ visit, ...this.outlook(nowMs) });
     const where = verdict === 'paused' && visit.isPaused ? EVERY_PAD : visit.pad;
     const delayMs = verdict === 'gauge-not-rising' ? flatMs : dryMs;
-    this.backOff = recordPadFailure(this.backOff, where, delayMs, nowMs);
+    this.backOff = recordPadFailure(this.backOff, where, delayMs, nowMs, visit.hasGained);
     if (
       verdict === 'no-charge' &&
       visit.dryAtMs === null &&

@@ -49,6 +49,8 @@ export interface Purpose extends QueueDemand {
   readonly isIdle: boolean;
   /** The robot leaves below this level only for a robot that is about to run empty. */
   readonly needPercent: number;
+  /** A waiting robot would run empty if this one stayed (scarcity.ts). */
+  readonly mustGiveWay?: boolean;
   /** The robot could try another pad. */
   readonly hasOtherPad: boolean;
 }
@@ -95,6 +97,7 @@ const NOW = Number.NEGATIVE_INFINITY;
 export function endOfCharge(state: ChargeState): Ending {
   const { percent, visit, goal, isWanted } = state;
   if (percent !== null && percent >= goal) return ['full', NOW];
+  if (state.mustGiveWay) return [visit.isPaused ? 'paused' : 'give-way', NOW];
   const early = percent === null ? null : earlyVerdict(state, percent);
   if (early !== null) return [early, NOW];
   const { doubtMs } = stallTimes(state);
@@ -108,8 +111,8 @@ export function endOfCharge(state: ChargeState): Ending {
   if (visit.blind && !isDead) return endOfBlindCharge(state, visit.blind);
   const ending = endOfStall(state, visit.maxPercent);
   // Finding the cause of a stall can take hours, which an almost empty robot does not have.
-  const mustGiveWay = state.urgentWaits && (percent ?? 0) > midpointOf(state.levels);
-  return mustGiveWay && doubtMs < ending[1] ? ['give-way', doubtMs] : ending;
+  const isPressed = state.urgentWaits && (percent ?? 0) > midpointOf(state.levels);
+  return isPressed && doubtMs < ending[1] ? ['give-way', doubtMs] : ending;
 }
 
 /** Why the robot leaves before its goal although charging makes progress; null if it stays. */
@@ -125,6 +128,15 @@ function earlyVerdict(state: ChargeState, percent: number): ChargeVerdict | null
   // A top-up that ended below the midpoint would soon be followed by a needed charge.
   if (isOptional && (urgentWaits || (isWanted && isWorthwhile && hasEnough))) return 'give-way';
   return isCalled && (isOptional || (hasEnough && !lacksCharge)) ? 'called' : null;
+}
+
+/** The level at which the robot will leave if nothing changes. */
+export function leavingPercent(state: ChargeState): number {
+  const { visit, goal, levels, urgentWaits, isWanted, isTopUp, needPercent } = state;
+  const enough = Math.floor(midpointOf(levels)) + 1;
+  if (urgentWaits) return Math.min(goal, enough);
+  const worthwhile = (visit.firstPercent ?? 0) + WORTHWHILE_PERCENT;
+  return isTopUp && isWanted ? Math.min(goal, Math.max(enough, worthwhile, needPercent)) : goal;
 }
 
 /** The gauge is unreadable, or follows the charger. The result is measured after the robot has left. */
@@ -164,7 +176,9 @@ function endOfStall(state: ChargeState, top: number): Ending {
   if (lostPercent > FAR) return ['stalled', doubtMs];
   if (mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL)
     return ['limit', sureMs];
-  if (isWanted && !(lacksCharge && hasEnough)) return [hasEnough ? 'give-way' : 'paused', guessMs];
+  // A low robot outlasts a pause of the charger, because it might not outlast the queue again.
+  const mustStay = hasEnough ? lacksCharge : percent <= levels.requestBelow && visit.hasGained;
+  if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessMs];
   // An idle robot gains nothing by leaving.
   return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureMs];
 }

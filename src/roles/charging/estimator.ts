@@ -8,7 +8,7 @@ import type { BodyCommand, BodyReport } from '../body.ts';
 import { ChargerOffset } from './charger-offset.ts';
 import { typicalMs } from './duration-estimate.ts';
 import { Gauge, type GaugeTraits, SUDDEN } from './gauge.ts';
-import { addReading, endSample, maxPerMsOf, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
+import { addReading, endSample, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
 import { Trips } from './trips.ts';
 
 /** What the battery is used for; null while the load is mixed, as on the way to a pad. */
@@ -62,6 +62,10 @@ const PROVEN_SAMPLES = 6;
 const UNLEARNED_WORK_MS = 60_000;
 /** In multiples of `settleMs`: how long a missing reading is bridged at first, and at most. */
 const BRIDGE_SETTLES = { first: 20, max: 200 } as const;
+/** The time without a change of the reading says something after this many `settleMs`. */
+const FIRST_USE_SETTLES = 40;
+/** A charger has begun to taper where a point takes this many times longer than at low levels. */
+const TAPER_FACTOR = 1.4;
 /** After a change of load, a reading may follow the voltage for this many `settleMs`. */
 export const LOAD_SETTLES = 5;
 
@@ -80,6 +84,9 @@ export class Estimator {
   };
   private readonly pointMs: Record<string, number>;
   private load: { readonly activity: Activity; readonly sinceMs: number } | null = null;
+  /** All time and points of each discharge so far. They bound a rate that is not learned yet. */
+  private used = { working: { ms: 0, points: 0 }, resting: { ms: 0, points: 0 } };
+  private last: Mark | null = null;
   /** The gauge has been unreadable at work. */
   private hadGap = false;
   private readonly settleMs: number;
@@ -152,6 +159,7 @@ export class Estimator {
     // A robot that has stopped only to read its gauge is still at work.
     const activity = this.hadGap ? 'working' : given;
     this.hadGap = false;
+    this.noteUse(nowMs);
     if (this.load?.activity !== activity) this.load = { activity, sinceMs: nowMs };
     const mayFollowVoltage = offset.points !== 0;
     const isEarly = mayFollowVoltage && nowMs < this.load.sinceMs + LOAD_SETTLES * this.settleMs;
@@ -161,10 +169,22 @@ export class Estimator {
       rates[kind] =
         kind === activity && isUsable
           ? addReading(before, nowMs, percent, kind === 'charging' ? 1 : -1, this.gauge.maxStep)
-          : endSample(before, nowMs, this.gauge.step);
+          : endSample(before);
       if (rates[kind].samples > before.samples) this.noteSample(kind, before, pad);
     }
     if (limit !== null && !offset.points && (percent ?? 0) > limit + SAME_LEVEL) this.limit = null;
+  }
+
+  private noteUse(atMs: number): void {
+    const { percent, last, load, offset, gauge } = this;
+    this.last = percent === null || offset.isSettling ? null : { percent, atMs };
+    if (!last || !this.last || (load?.activity !== 'working' && load?.activity !== 'resting'))
+      return;
+    const { ms, points } = this.used[load.activity];
+    const drop = last.percent - this.last.percent;
+    const isJump = Math.abs(drop) >= Math.max(SUDDEN, 1.5 * gauge.step);
+    const sum = { ms: ms + atMs - last.atMs, points: points + (isJump ? 0 : drop) };
+    this.used = { ...this.used, [load.activity]: sum };
   }
 
   private noteSample(activity: NonNullable<Activity>, before: Rate, pad: PadIndex | null): void {
@@ -192,6 +212,16 @@ export class Estimator {
     return this.pointMs.working ?? null;
   }
 
+  /** The time in which rest uses a point, or a lower bound on it; null without any evidence. */
+  get restPointMs(): number | null {
+    const { pointMs, used, gauge } = this;
+    const atLeastMs = (kind: keyof typeof used): number =>
+      pointMs[kind] ?? used[kind].ms / (Math.max(0, used[kind].points) + gauge.step + gauge.noise);
+    const isEarly = used.working.ms + used.resting.ms <= FIRST_USE_SETTLES * this.settleMs;
+    if (isEarly && !pointMs.working) return null;
+    return Math.max(atLeastMs('working'), atLeastMs('resting'));
+  }
+
   /** Like `workPointMs`, but measured since the start, so that it is safe to base an alarm on. */
   get measuredWorkPointMs(): number | null {
     return perMsOf(this.rates.working) === null ? null : this.workPointMs;
@@ -211,6 +241,30 @@ export class Estimator {
     if (perMsOf(this.rates.charging) === null) return null;
     const key = `charging/${decileOf(percent)}`;
     return Math.max(pointMs.charging!, pointMs[`${key}/${pad}`] ?? pointMs[key] ?? 0);
+  }
+
+  /** The time to charge between two levels on this pad; null if unknown. */
+  chargeMs(pad: PadIndex, from: number, to: number): number | null {
+    const { pointMs } = this;
+    const usualMs = pointMs.charging ?? pointMs.blind;
+    if (usualMs === undefined) return null;
+    const end = Math.min(to, this.limit ?? to);
+    let sumMs = 0;
+    for (let decile = decileOf(from); 10 * decile < end; decile += 1) {
+      const points = Math.max(0, Math.min(end, 10 * decile + 10) - Math.max(from, 10 * decile));
+      const key = DECILE_KEYS[decile]!;
+      sumMs += points * (pointMs[`${key}/${pad}`] ?? pointMs[key] ?? usualMs);
+    }
+    return sumMs;
+  }
+
+  /** The level from which charging is known to be much slower; 100 if there is none. */
+  get tapersFrom(): number {
+    const deciles = decilesOf(this.pointMs);
+    const known = deciles.filter((ms) => ms !== undefined).sort((a, b) => a - b);
+    const slowMs = TAPER_FACTOR * (known[Math.floor(known.length / 3)] ?? 0);
+    const next = deciles.findLastIndex((ms) => ms !== undefined && ms < slowMs) + 1;
+    return deciles[next] === undefined ? 100 : 10 * next;
   }
 
   hasChargedOn(pad: PadIndex): boolean {
@@ -282,8 +336,10 @@ export class Estimator {
     return this.uncertainty > 1 ? Math.ceil((nowMs - mark.atMs) / this.stepPointMs) + 1 : 0;
   }
 
-  /** When `usedSince` may change although the gauge does not. */
+  /** When `usedSince` or `restPointMs` may change although the gauge does not. */
   nextPointMs(nowMs: number): number {
+    const isFirstRest = this.load?.activity === 'resting' && this.last && this.restPointMs === null;
+    if (isFirstRest && this.settleMs > 0) return nowMs + LOAD_SETTLES * this.settleMs;
     return this.gauge.step > 1 ? nowMs + this.stepPointMs : Number.POSITIVE_INFINITY;
   }
 
@@ -298,10 +354,9 @@ export class Estimator {
   timeLeftMs(percent: number, restsBelow: number, floor: number): number | null {
     const { workPointMs } = this;
     if (workPointMs === null) return null;
-    const restPointMs = this.pointMs.resting ?? 1 / maxPerMsOf(this.rates.resting);
     const toWork = Math.max(0, percent - restsBelow);
     const toRest = Math.max(0, Math.min(percent, restsBelow) - floor);
-    return toWork * workPointMs + toRest * Math.max(restPointMs, workPointMs);
+    return toWork * workPointMs + toRest * this.restPointMs!;
   }
 }
 
@@ -309,9 +364,15 @@ function decileOf(percent: number): number {
   return Math.min(9, Math.floor(percent / 10));
 }
 
+const DECILE_KEYS = Array.from({ length: 10 }, (_, decile) => `charging/${decile}`);
+
+function decilesOf(pointMs: Learned['pointMs']): (number | undefined)[] {
+  return DECILE_KEYS.map((key) => pointMs[key]);
+}
+
 /** Deciles without a sample count as the one below them, or else as the lowest known one. */
 export function meanChargePointMs(pointMs: Learned['pointMs']): number | null {
-  const deciles = Array.from({ length: 10 }, (_, decile) => pointMs[`charging/${decile}`]);
+  const deciles = decilesOf(pointMs);
   let lastMs = deciles.find((ms) => ms !== undefined) ?? pointMs.blind;
   let sumMs = 0;
   for (const ms of deciles) {

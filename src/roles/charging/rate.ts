@@ -20,8 +20,6 @@ export interface Rate {
   readonly lastPercent: number;
   readonly perMs: number;
   readonly samples: number;
-  /** An upper bound on the rate, from periods in which the gauge barely moved. */
-  readonly maxPerMs: number;
 }
 
 export const UNKNOWN_RATE: Rate = {
@@ -29,7 +27,6 @@ export const UNKNOWN_RATE: Rate = {
   lastPercent: 0,
   perMs: 0,
   samples: 0,
-  maxPerMs: Number.POSITIVE_INFINITY,
 };
 
 /** The span of a sample, so that an error of one percent matters little. A longer one counts more. */
@@ -70,24 +67,13 @@ export function addReading(
 }
 
 /** Ends the current sample, because the battery is now used for another activity. */
-export function endSample(rate: Rate, atMs: number, gaugeStep = 1): Rate {
-  const { from, lastPercent } = rate;
-  if (!from) return rate;
-  // The true change may be up to one step larger.
-  const moved = Math.abs(lastPercent - from.percent) + gaugeStep;
-  const tookMs = atMs - from.atMs;
-  const maxPerMs = tookMs > 0 ? Math.min(rate.maxPerMs, moved / tookMs) : rate.maxPerMs;
-  return { ...rate, from: null, maxPerMs };
+export function endSample(rate: Rate): Rate {
+  return rate.from ? { ...rate, from: null } : rate;
 }
 
 /** Percent per millisecond; null until there are enough samples. */
 export function perMsOf({ perMs, samples }: Rate): number | null {
   return samples < ENOUGH_SAMPLES ? null : perMs;
-}
-
-/** The rate if known, otherwise its upper bound, which starts out infinite. */
-export function maxPerMsOf(rate: Rate): number {
-  return perMsOf(rate) ?? rate.maxPerMs;
 }
 
 function withSample(rate: Rate, sample: number, count: number): Rate {

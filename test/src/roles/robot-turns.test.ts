@@ -94,6 +94,14 @@ describe('a robot that knows what it draws', () => {
     const served = requestNumber(1, 1);
     robot.hear(1, { ...pass(2, 101), lastServed: [0, served, served] });
     robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 101), attempt: 1, released: null });
+    robot.hear(3, {
+      kind: 'admit',
+      pad: 0,
+      robot: 2,
+      fence: fence(5, 101),
+      attempt: 1,
+      leaseMs: 30 * MINUTE_MS,
+    });
     robot.body({ reachMs: { 0: 10 * MINUTE_MS } });
     robot.wait(5 * MINUTE_MS);
     expect(robot.take(/^body/)).toEqual([]);

@@ -68,6 +68,7 @@ describe('a run', () => {
         chargesCompleted: expect.any(Number),
         chargesInterrupted: expect.any(Number),
         ranEmpty: expect.any(Number),
+        avoidablyEmpty: 0,
         falseReady: 0,
         falseAlarms: 0,
       },

@@ -42,7 +42,15 @@ it('what has become slower is learned within a few', () => {
 describe('how long a turn takes', () => {
   const at = (counter: number | null): PadFacts[] => {
     const inside = counter === null ? null : fence(1, counter);
-    const view = { fence: fence(1, 9), holder: 0, queue: [], inside, docked: null, use: null };
+    const view = {
+      fence: fence(1, 9),
+      holder: 0,
+      queue: [],
+      inside,
+      docked: null,
+      use: null,
+      served: null,
+    };
     return [{ index: 0, view, service: 'open', acceptor: null }];
   };
 

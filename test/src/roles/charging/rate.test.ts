@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import {
   addReading,
   endSample,
-  maxPerMsOf,
   perMsOf,
   type Rate,
   UNKNOWN_RATE,
@@ -99,12 +98,12 @@ describe('what is no sample', () => {
   });
 
   it('time in which the battery was used for something else', () => {
-    const away = endSample(learned, 21 * MINUTE_MS);
+    const away = endSample(learned);
     let known = addReading(away, 100 * MINUTE_MS, 70, -1);
     known = addReading(known, 100.5 * MINUTE_MS, 69, -1);
     known = addReading(known, 102.5 * MINUTE_MS, 67, -1);
     expect(perMsOf(known)).toBeCloseTo(SLOW, 6);
-    expect(endSample(UNKNOWN_RATE, 5)).toBe(UNKNOWN_RATE);
+    expect(endSample(UNKNOWN_RATE)).toBe(UNKNOWN_RATE);
   });
 
   it('many reports at one moment, as a process finds them that has slept', () => {
@@ -124,39 +123,4 @@ it('a single wrong sample changes the time per point by at most a half', () => {
   expect(perMsOf(hurried)! / before).toBeCloseTo(6 / 5, 6);
   const dawdled = addReading(learned, learned.from!.atMs + 1e9, percent - 2, -1);
   expect(perMsOf(dawdled)! / before).toBeCloseTo(2 / 3, 6);
-});
-
-describe('at most', () => {
-  it('nothing is known before it was looked at', () => {
-    expect(maxPerMsOf(UNKNOWN_RATE)).toBe(Number.POSITIVE_INFINITY);
-    const begun = addReading(UNKNOWN_RATE, 0, 30, -1);
-    expect(maxPerMsOf(endSample(begun, 0))).toBe(Number.POSITIVE_INFINITY);
-  });
-
-  it('is a percent more than it has moved, in the time that it took', () => {
-    const still = addReading(UNKNOWN_RATE, 0, 30, -1);
-    expect(maxPerMsOf(endSample(still, 20 * MINUTE_MS))).toBeCloseTo(1 / (20 * MINUTE_MS), 12);
-    const moved = addReading(still, 10 * MINUTE_MS, 29, -1);
-    // Measured from the change on.
-    expect(maxPerMsOf(endSample(moved, 20 * MINUTE_MS))).toBeCloseTo(1 / (10 * MINUTE_MS), 12);
-  });
-
-  it('is what the longest rest has shown, and what was learned once that is known', () => {
-    let known = endSample(addReading(UNKNOWN_RATE, 0, 30, -1), 20 * MINUTE_MS);
-    known = endSample(addReading(known, 40 * MINUTE_MS, 30, -1), 41 * MINUTE_MS);
-    expect(maxPerMsOf(known)).toBeCloseTo(1 / (20 * MINUTE_MS), 12);
-    const learned = watch(known, { fromPercent: 90, perMs: SLOW, forMs: 20 * MINUTE_MS });
-    expect(maxPerMsOf(learned)).toBeCloseTo(SLOW, 6);
-  });
-});
-
-it('a gauge that trembles by a percent is learned about right', () => {
-  let trembles = 0;
-  const shown = (percent: number): number => {
-    trembles = (trembles * 7 + 3) % 11;
-    return Math.floor(percent + (trembles < 3 ? 0.9 : 0));
-  };
-  const known = watch(UNKNOWN_RATE, { fromPercent: 95, perMs: SLOW, forMs: 50 * MINUTE_MS, shown });
-  expect(perMsOf(known)! / SLOW).toBeGreaterThan(0.6);
-  expect(perMsOf(known)! / SLOW).toBeLessThan(1.7);
 });

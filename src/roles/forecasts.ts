@@ -1,0 +1,113 @@
+/**
+ * The FORECAST frames of robots that compete for a pad, and the waits that follow from them. They
+ * are hints: a lost or wrong one costs only efficiency, and older releases send none.
+ */
+import type { Forecast, Member, MemberIndex, PadIndex } from '../protocol/index.ts';
+import type { Prospect } from './charging/scarcity.ts';
+import type { OverheardQueues } from './overheard-queues.ts';
+
+/** A forecast is repeated this often within the battery's life, and within the rest of a charge. */
+const REPEATS = { lasts: 16, charge: 2 } as const;
+/** A forecast expires after this many missed repetitions, because its robot may be off. */
+const MISSED = 4;
+/** A pad's queue sends at most one forecast in this many slots. */
+const SLOTS_PER_FORECAST = 40;
+/** A battery changes too little to report within this many `settleMs`. */
+const MIN_SETTLES = 10;
+/** The longest duration that is sent. */
+const MAX_MS = 24 * 3_600_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+interface Dated extends Forecast {
+  readonly atMs: number;
+}
+
+export class Forecasts {
+  /** When `announce` must be called again; infinite for never. */
+  dueMs = NEVER;
+  private sent: Dated | null = null;
+  /** By robot. */
+  private readonly heard: (Dated | undefined)[] = [];
+  private readonly member: Member;
+  private readonly queues: OverheardQueues;
+  private readonly settleMs: number;
+
+  constructor(member: Member, queues: OverheardQueues, settleMs: number) {
+    this.member = member;
+    this.queues = queues;
+    this.settleMs = settleMs;
+  }
+
+  note(robot: MemberIndex, forecast: Forecast, nowMs: number): void {
+    this.heard[robot] = { ...forecast, atMs: nowMs };
+  }
+
+  hasHeard(robot: MemberIndex): boolean {
+    return this.heard[robot] !== undefined;
+  }
+
+  /** The other robot that has its turn at `pad`, if any. */
+  occupant(pad: PadIndex): MemberIndex | null {
+    const robot = this.member.pads[pad]!.view.served;
+    return robot === this.member.facts.self ? null : robot;
+  }
+
+  /** The other robots that wait for `pad`, in order. With `isQueued`, only those before this one. */
+  waiting(pad: PadIndex, isQueued: boolean, nowMs: number): readonly MemberIndex[] {
+    const robots = this.queues.at(pad, isQueued, nowMs);
+    return isQueued ? robots.slice(0, robots.indexOf(this.member.facts.self)) : robots;
+  }
+
+  /** Null if the robot has not sent a forecast for its present situation. */
+  of(robot: MemberIndex, isCharging: boolean, nowMs: number): Prospect | null {
+    const known = this.heard[robot];
+    if (!known || known.charging !== isCharging) return null;
+    const ageMs = nowMs - known.atMs;
+    const { robots } = this.member.facts.roster;
+    if (ageMs > MISSED * this.intervalMs(known, robots.length)) return null;
+    return {
+      lastsMs: known.lastsMs === 0 ? null : known.lastsMs - ageMs,
+      needsMs: known.needsMs === 0 ? null : Math.max(0, known.needsMs - (isCharging ? ageMs : 0)),
+    };
+  }
+
+  /** How many other robots use `pad` or wait for it. */
+  rivals(pad: PadIndex, nowMs: number): number {
+    return this.waiting(pad, false, nowMs).length + (this.occupant(pad) === null ? 0 : 1);
+  }
+
+  /** The frame to send now, if any. `rivals` other robots compete for the pad. */
+  announce(
+    own: Prospect | null,
+    charging: boolean,
+    rivals: number,
+    nowMs: number,
+  ): Forecast | null {
+    if (own === null) {
+      this.sent = null;
+      this.dueMs = NEVER;
+      return null;
+    }
+    const encode = (ms: number | null): number =>
+      ms === null ? 0 : Math.min(Math.max(Math.round(ms), 1), MAX_MS);
+    const times = { lastsMs: encode(own.lastsMs), needsMs: encode(own.needsMs) };
+    const forecast = { kind: 'forecast', charging, ...times } as const;
+    // The first frame waits too, or it would collide with the frames of the request.
+    if (this.sent?.charging !== charging)
+      this.sent = { ...forecast, lastsMs: 1, needsMs: 1, atMs: nowMs };
+    const { sent } = this;
+    const intervalMs = this.intervalMs(forecast, rivals);
+    this.dueMs = sent.atMs + Math.min(intervalMs, this.intervalMs(sent, rivals));
+    if (nowMs < this.dueMs) return null;
+    this.sent = { ...forecast, atMs: nowMs };
+    this.dueMs = nowMs + intervalMs;
+    return forecast;
+  }
+
+  private intervalMs({ charging, lastsMs, needsMs }: Forecast, rivals: number): number {
+    const { timing, self } = this.member.facts;
+    const airMs = (SLOTS_PER_FORECAST * (charging ? 1 : rivals) + self) * timing.slotMs;
+    const usefulMs = charging ? needsMs / REPEATS.charge : lastsMs / REPEATS.lasts;
+    return Math.max(airMs, MIN_SETTLES * this.settleMs, usefulMs);
+  }
+}

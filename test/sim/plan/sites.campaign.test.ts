@@ -1,0 +1,21 @@
+/** A part of the matrix of `npm run bench -- --only sites`. */
+import { expect, test } from 'vitest';
+import { SITE_FAILURES, type SiteFailure, siteOf } from '../../../sim/plan/sites.ts';
+import { batteryDay } from '../battery-day.ts';
+
+const SITES = [
+  { robots: 3, pads: 1, guard: 'robots' },
+  { robots: 8, pads: 2, guard: 'robots' },
+  { robots: 20, pads: 4, guard: 'controller' },
+] as const;
+
+test.each(Object.keys(SITE_FAILURES) as SiteFailure[])(
+  'no battery runs empty with the failure: %s',
+  (failure) => {
+    for (const site of SITES) {
+      const { outcomes } = batteryDay(siteOf({ ...site, seed: 2, restShare: 0.6 }, failure));
+      expect(outcomes.ranEmpty, `${site.robots} robots`).toBe(0);
+      expect(outcomes.chargesCompleted).toBeGreaterThan(3 * site.robots);
+    }
+  },
+);
