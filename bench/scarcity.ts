@@ -1,0 +1,109 @@
+/** Measures fleets with scarce pads, in simulated days. The figures do not depend on the machine. */
+import { nodeCrypto } from '../firmware/platform/crypto.ts';
+import { columns } from '../sim/compare/columns.ts';
+import { quantile } from '../sim/compare/statistics.ts';
+import { DOCKING_BUDGET, dispatcherRow, ledgerOf } from '../sim/plan/compare.ts';
+import { SITE_FAILURES, type SiteFailure, siteOf, withLoad } from '../sim/plan/sites.ts';
+import { weekWith } from '../sim/plan/week.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
+import { progress } from './contenders.ts';
+import { type Figure, figure } from './figures.ts';
+
+/** No rule was tuned on these. */
+const SEEDS = [5201, 5202, 5203];
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+
+function resultOf(scenario: Scenario) {
+  const { ledger, failure } = ledgerOf(nodeCrypto, scenario);
+  if (failure) throw new Error(`seed ${scenario.seed}: ${failure.promise}: ${failure.what}`);
+  const { ranEmpty, waitsMs, swarm } = ledger;
+  const workShare = sum(ledger.workedMs()) / scenario.robots / scenario.forMs;
+  const margins = ledger
+    .robotLedgers()
+    .map(({ lowestBattery }, at) => lowestBattery! - (swarm.robots[at]!.charging.emptyAt ?? 0));
+  return { workShare, ranEmpty, visits: waitsMs.length, margins };
+}
+
+/** The mean time at work in percent, and the total of empty batteries. */
+function cell(runs: readonly { workShare: number; ranEmpty: number }[]): string {
+  const percent = (100 * sum(runs.map((run) => run.workShare))) / runs.length;
+  return `${percent.toFixed(2)} / ${sum(runs.map((run) => run.ranEmpty))}`;
+}
+
+/** Ordinary sites against single failures. Each cell covers both guards. */
+export async function sites(): Promise<Figure[]> {
+  const failures = Object.keys(SITE_FAILURES) as SiteFailure[];
+  const sizes = [
+    [3, 1],
+    [8, 2],
+    [20, 4],
+  ] as const;
+  const avoidable: number[] = [];
+  const run = (scenario: Scenario) => {
+    const result = resultOf(scenario);
+    const { ranEmpty } = result;
+    avoidable.push(
+      ranEmpty &&
+        Math.max(0, ranEmpty - dispatcherRow(scenario, Number.POSITIVE_INFINITY).ranEmpty),
+    );
+    return result;
+  };
+  const rows = sizes.flatMap(([robots, pads]) =>
+    [0.1, 0.6].map((restShare) => {
+      const variants = (['controller', 'robots'] as const).flatMap((guard) =>
+        SEEDS.map((seed) => ({ seed, robots, pads, guard, restShare })),
+      );
+      const cells = failures.map((failure) =>
+        cell(variants.map((site) => run(siteOf(site, failure)))),
+      );
+      return [`${robots} on ${pads}`, restShare, ...cells];
+    }),
+  );
+  progress(`time at work (%) / empty batteries\n${columns(['site', 'rest', ...failures], rows)}`);
+  return [
+    figure(`avoidable empty batteries in ${avoidable.length} runs`, 'times', [sum(avoidable)]),
+  ];
+}
+
+/** The week of `roost compare policies` with a tapering charger, at several pad loads. */
+export async function loads(): Promise<Figure[]> {
+  return [80, 100, 115, 130].map((load) => {
+    const weeks = SEEDS.map((seed) => {
+      const week = weekWith(RECOMMENDED_CHARGING, { seed, robots: 17, pads: 1, days: 7 });
+      const bodies = { ...week.bodies!, restShare: 0.6 };
+      return withLoad({ ...week, bodies, battery: { chemistry: 'li-ion' } }, load / 100);
+    });
+    const own = weeks.map(resultOf);
+    const best = weeks.map((week, at) => dispatcherRow(week, DOCKING_BUDGET * own[at]!.visits));
+    progress(`load ${load} %: Roost ${cell(own)}, dispatcher ${cell(best)}`);
+    const gaps = own.map(({ workShare }, at) => 100 * (best[at]!.workShare - workShare));
+    return figure(`gap to a central dispatcher at a load of ${load} %`, 'points', gaps);
+  });
+}
+
+/** Candidates for the `requestBelow` of `roost init`, with five random batteries on two pads. */
+export async function levels(): Promise<Figure[]> {
+  return [18, 25, 30, 35].map((requestBelow) => {
+    const own = { charging: { requestBelow } };
+    const days = Array.from({ length: 30 }, (_, day) =>
+      resultOf({
+        ...siteOf(
+          { seed: SEEDS[0]! + day, robots: 5, pads: 2, guard: 'controller', restShare: 0 },
+          'none',
+        ),
+        bodies: null,
+        faults: ['batteries'],
+        fleet: { r1: own, r2: own, r3: own, r4: own, r5: own },
+      }),
+    );
+    const margins = days.flatMap((day) => day.margins);
+    progress(`requestBelow ${requestBelow}: ${cell(days)}, margin p10 ${quantile(margins, 0.1)}`);
+    return figure(
+      `lowest level above the cut-off, requestBelow ${requestBelow}`,
+      'points',
+      margins,
+    );
+  });
+}
