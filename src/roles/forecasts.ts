@@ -2,7 +2,14 @@
  * The FORECAST frames of robots that compete for a pad, and the waits that follow from them. They
  * are hints: a lost or wrong one costs only efficiency, and older releases send none.
  */
-import type { Forecast, Member, MemberIndex, PadIndex } from '../protocol/index.ts';
+import {
+  DOCKED_ATTEMPTS,
+  type Forecast,
+  type Member,
+  type MemberIndex,
+  type Message,
+  type PadIndex,
+} from '../protocol/index.ts';
 import type { Prospect } from './charging/scarcity.ts';
 import type { OverheardQueues } from './overheard-queues.ts';
 
@@ -10,6 +17,8 @@ import type { OverheardQueues } from './overheard-queues.ts';
 const REPEATS = { lasts: 16, charge: 2 } as const;
 /** A forecast expires after this many missed repetitions, because its robot may be off. */
 const MISSED = 4;
+/** It is valid for at least this many `settleMs`, which is ten minutes by default. */
+const VALID_SETTLES = 200;
 /** A pad's queue sends at most one forecast in this many slots. */
 const SLOTS_PER_FORECAST = 40;
 /** A battery changes too little to report within this many `settleMs`. */
@@ -38,12 +47,15 @@ export class Forecasts {
     this.settleMs = settleMs;
   }
 
-  note(robot: MemberIndex, forecast: Forecast, nowMs: number): void {
-    this.heard[robot] = { ...forecast, atMs: nowMs };
-  }
-
-  hasHeard(robot: MemberIndex): boolean {
-    return this.heard[robot] !== undefined;
+  overhear(from: MemberIndex, message: Message, nowMs: number): void {
+    if (message.kind === 'forecast') this.heard[from] = { ...message, atMs: nowMs };
+    // A forecast from before a visit would make a charged robot seem urgent in its next queue.
+    else if (
+      message.kind === 'enter' &&
+      message.attempt >= DOCKED_ATTEMPTS &&
+      !this.heard[from]?.charging
+    )
+      this.heard[from] = undefined;
   }
 
   /** The other robot that has its turn at `pad`, if any. */
@@ -63,8 +75,7 @@ export class Forecasts {
     const known = this.heard[robot];
     if (!known || known.charging !== isCharging) return null;
     const ageMs = nowMs - known.atMs;
-    const { robots } = this.member.facts.roster;
-    if (ageMs > MISSED * this.intervalMs(known, robots.length)) return null;
+    if (ageMs > Math.max(MISSED * usefulMs(known), VALID_SETTLES * this.settleMs)) return null;
     return {
       lastsMs: known.lastsMs === 0 ? null : known.lastsMs - ageMs,
       needsMs: known.needsMs === 0 ? null : Math.max(0, known.needsMs - (isCharging ? ageMs : 0)),
@@ -104,10 +115,14 @@ export class Forecasts {
     return forecast;
   }
 
-  private intervalMs({ charging, lastsMs, needsMs }: Forecast, rivals: number): number {
+  private intervalMs(forecast: Forecast, rivals: number): number {
     const { timing, self } = this.member.facts;
-    const airMs = (SLOTS_PER_FORECAST * (charging ? 1 : rivals) + self) * timing.slotMs;
-    const usefulMs = charging ? needsMs / REPEATS.charge : lastsMs / REPEATS.lasts;
-    return Math.max(airMs, MIN_SETTLES * this.settleMs, usefulMs);
+    const airMs = (SLOTS_PER_FORECAST * (forecast.charging ? 1 : rivals) + self) * timing.slotMs;
+    return Math.max(airMs, MIN_SETTLES * this.settleMs, usefulMs(forecast));
   }
+}
+
+/** After this time a forecast is worth repeating. */
+function usefulMs({ charging, lastsMs, needsMs }: Forecast): number {
+  return charging ? needsMs / REPEATS.charge : lastsMs / REPEATS.lasts;
 }

@@ -127,17 +127,14 @@ export class QueuePlanner {
     const progress = robots.length === 0 ? null : battery.planner.progress(nowMs);
     if (!progress || progress.gain < WORTHWHILE_PERCENT) return Number.POSITIVE_INFINITY;
     const { spentMs, percent } = progress;
-    // A critical robot of an older release is assumed to have a battery like this robot's.
+    // A critical robot without a forecast is assumed to have a battery like this robot's.
     const criticalMs =
       (this.lastsMs(battery.levels.criticalBelow) ?? Number.POSITIVE_INFINITY) - spentMs;
     const urgent = member.lines.waitingAt(pad).filter(({ urgency }) => urgency === MAX_URGENCY);
     const queue = robots.map(
       (robot) =>
         forecasts.of(robot, false, nowMs) ?? {
-          lastsMs:
-            urgent.some((one) => one.robot === robot) && !forecasts.hasHeard(robot)
-              ? criticalMs
-              : null,
+          lastsMs: urgent.some((one) => one.robot === robot) ? criticalMs : null,
           needsMs: null,
         },
     );

@@ -203,8 +203,8 @@ export class Robot implements Role {
   private overhear({ from, message }: MemberInput & { type: 'message' }): void {
     const { member, nowMs } = this;
     this.waitStatus.observe(from, message, nowMs);
+    this.forecasts.overhear(from, message, nowMs);
     if (message.kind !== 'forecast') return;
-    this.forecasts.note(from, message, nowMs);
     const pad = member.pads.find(({ view }) => view.served === from);
     if (pad && message.charging) this.battery.planner.noteWorks(pad.index);
     this.isSettled = false;

@@ -11,7 +11,7 @@ import type { ZoneAnalysis } from './zone-analysis.ts';
 const HOLD_MS = 30 * 60_000;
 
 export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
-  if (!members.values().some((one) => one.kind === 'robots' && one.waiting)) return null;
+  if (![...members].some((one) => one.kind === 'robots' && one.waiting)) return null;
   const robots = zone.robots.filter((robot) => !isDown(robot) && !robot.held);
   const pads = zone.pads.filter(({ corridor }) => !corridor);
   const queued = robots.filter(({ waiting }) => waiting?.reason === 'queue');

@@ -4,6 +4,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { avoidablyEmpty } from '../../../sim/plan/dispatcher.ts';
 import { type SiteFailure, siteOf } from '../../../sim/plan/sites.ts';
 import { Run } from '../../../sim/run/run.ts';
+import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { batteryDay, HOUR_MS, LEVELS, MINUTE_MS } from '../battery-day.ts';
 
@@ -111,4 +112,12 @@ test.each([
   run.advance();
   expect(run.result().outcomes.ranEmpty).toBe(2);
   expect(avoidablyEmpty(run)).toBe(isAvoidable ? 2 : 0);
+});
+
+test('outdated forecasts do not cut charges short on a radio that is slow for its robots', () => {
+  const { outcomes } = batteryDay({
+    ...scenarioWith({ robots: 8, speed: 2400, forMs: 60_000 }),
+    script: [{ do: 'hold-pad', pad: 'p1', atMs: 1000, forMs: 16_000 }],
+  });
+  expect(outcomes.dockings).toBeLessThan(70);
 });
