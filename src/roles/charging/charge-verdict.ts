@@ -176,8 +176,9 @@ function endOfStall(state: ChargeState, top: number): Ending {
   if (lostPercent > FAR) return ['stalled', doubtMs];
   if (mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL)
     return ['limit', sureMs];
-  // A low robot outlasts a pause of the charger, because it might not outlast the queue again.
-  const mustStay = hasEnough ? lacksCharge : percent <= levels.requestBelow && visit.hasGained;
+  // A robot without enough outlasts a pause of the charger, or it would have to queue again.
+  const mayWait = visit.hasGained && (!state.urgentWaits || percent <= levels.requestBelow);
+  const mustStay = hasEnough ? lacksCharge : mayWait;
   if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessMs];
   // An idle robot gains nothing by leaving.
   return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureMs];
