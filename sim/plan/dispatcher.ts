@@ -36,7 +36,7 @@ const CAUTIOUS_RULES: readonly DispatchRule[] = [35, 15, 0].flatMap((reserve) =>
 /** The rules among which the best one for a run is chosen in hindsight. */
 export const DISPATCH_RULES: readonly DispatchRule[] = [
   ...CAUTIOUS_RULES,
-  ...[15, 0].map((reserve) => ({ callBelow: 50, reserve, lead: 60, enough: 77 })),
+  ...[20, 10, 0].map((reserve) => ({ callBelow: 60, reserve, lead: 45, enough: 77 })),
   ...[20, 30, 40, 50, 60].flatMap((callBelow) =>
     [60, 100].map((lead) => ({ callBelow, reserve: 0, lead })),
   ),
