@@ -107,7 +107,7 @@ export const ADMISSION: readonly Mutant[] = [
       ...PASSIVE,
       ...HARDY,
       robots: 3,
-      speed: 150,
+      speed: 140,
       faults: [],
       script: Array.from({ length: 20 }, (_, time) => ({
         ...{ do: 'partition', atMs: 2000 + 8000 * time, side: ['r3'], forMs: 4900 },
@@ -181,7 +181,12 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: '    if (lease?.robot === occupant.robot) this.refuseRenewal(lease);',
     replace: '    if (lease?.robot === occupant.robot) this.lease = null;',
-    hunt: within(20, { ...SLOW_BODIES, ...only('release-pad', 'slow-member') }),
+    hunt: within(20, {
+      ...SLOW_BODIES,
+      ...only('release-pad', 'slow-member'),
+      speed: 300,
+      robots: 8,
+    }),
   },
   {
     name: 'released-is-renewed',
