@@ -52,7 +52,7 @@ describe('init', () => {
         lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
         recovery   at most 185900 ms to free a pad after its robot fails
-        charging   request at 25 %, charge to 90 %, critical at 10 %
+        charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
@@ -79,7 +79,7 @@ describe('init', () => {
         lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
         recovery   at most 185900 ms to free a pad after its robot fails
-        charging   request at 25 %, charge to 90 %, critical at 10 %
+        charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883

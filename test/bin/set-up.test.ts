@@ -48,7 +48,7 @@ describe('init', () => {
         lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
         recovery   at most 185900 ms to free a pad after its robot fails
-        charging   request at 25 %, charge to 90 %, critical at 10 %
+        charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
@@ -108,7 +108,7 @@ describe('init', () => {
       #   topUpBelow     the robot may use a pad that no other robot needs
       #   chargeTo       the robot leaves the pad
       #   criticalBelow  the robot parks until its turn and raises an alarm
-      charging: { requestBelow: 25, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 }
+      charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 }
 
       # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
       queue: { maxOvertakes: 4 }
@@ -161,7 +161,7 @@ describe('init', () => {
         lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
         recovery   at most 185900 ms to free a pad after its robot fails
-        charging   request at 25 %, charge to 90 %, critical at 10 %
+        charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884
         telemetry  mqtt://hub:1884

@@ -79,11 +79,11 @@ export interface ChargingSettings extends NumbersIn<Scope> {
 }
 
 /**
- * The settings that `roost init` writes. Robots look for a spare pad from `topUpBelow` on, so they
- * can afford to keep working down to a lower `requestBelow` than robots that do not top up.
+ * The settings that `roost init` writes. From `requestBelow`, a battery for eight hours of work
+ * outlasts an outage of three hours, even if the robot draws 60 % of its power at rest.
  */
 export const RECOMMENDED_CHARGING = {
-  requestBelow: 25,
+  requestBelow: 30,
   topUpBelow: 50,
   chargeTo: 90,
   criticalBelow: 10,
