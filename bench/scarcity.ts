@@ -11,7 +11,7 @@ import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 
 /** No rule was tuned on these. */
-const SEEDS = [5201, 5202, 5203];
+const SEEDS = [5301, 5302, 5303];
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 

@@ -10,7 +10,7 @@ import { bodiesOf } from './plan.ts';
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
-/** Heartbeats are nearly all of a day's events, and no charging rule depends on their rate. */
+/** Heartbeats are nearly all of a day's events. Slow ones only delay the news of a failure. */
 const TIMING = { ...LAN_TIMING, beatMs: MINUTE_MS, leaseMs: 4 * MINUTE_MS, dockedLeaseMs: HOUR_MS };
 
 export interface Site extends Pick<Scenario, 'seed' | 'robots' | 'pads' | 'guard'> {

@@ -43,8 +43,12 @@ export interface Waiting {
 
 /** Refusals that may last until an operator acts or a robot without a lease leaves. */
 const UNUSABLE_REASONS: ReadonlySet<RefuseReason> = new Set(['fault', 'held', 'contact']);
-/** After this many beats an unusable pad is tried again. */
-const FAULTY_BEATS = 60;
+
+/** An unusable pad is tried again after 60 beats. With slow beats, low robots cannot wait so long. */
+function faultyMs(beatMs: number): number {
+  return Math.min(60 * beatMs, Math.max(5 * beatMs, 120_000));
+}
+
 /**
  * Beats for which a robot avoids a pad that did not answer it. Doubles each time, up to the cap.
  */
@@ -281,7 +285,7 @@ export class View {
 
   noteRefusal({ reason, robot, waitMs }: Refuse): void {
     const { now, timing, self } = this.context;
-    if (UNUSABLE_REASONS.has(reason)) this.faultyUntilMs = now + FAULTY_BEATS * timing.beatMs;
+    if (UNUSABLE_REASONS.has(reason)) this.faultyUntilMs = now + faultyMs(timing.beatMs);
     if (reason === 'draining' && robot === self) this.turnedAwayUntilMs = now + waitMs;
     this.noteChange();
   }

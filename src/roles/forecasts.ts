@@ -82,9 +82,9 @@ export class Forecasts {
     };
   }
 
-  /** How many other robots use `pad` or wait for it. */
-  rivals(pad: PadIndex, nowMs: number): number {
-    return this.waiting(pad, false, nowMs).length + (this.occupant(pad) === null ? 0 : 1);
+  /** How many robots are `waiting`, plus the occupant. */
+  rivals(pad: PadIndex, isQueued: boolean, nowMs: number): number {
+    return this.waiting(pad, isQueued, nowMs).length + (this.occupant(pad) === null ? 0 : 1);
   }
 
   /** The frame to send now, if any. `rivals` other robots compete for the pad. */

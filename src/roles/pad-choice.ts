@@ -72,9 +72,16 @@ export class PadChoice {
 
   /** Whether a pad other than `pad` may charge the robot. */
   hasOther(pad: PadIndex, nowMs: number): boolean {
-    return this.fitting.some(
-      (other) =>
-        other !== pad && this.works(other, nowMs) && !this.planner.isBackingOff(other, nowMs),
+    return this.usable(nowMs).some((other) => other !== pad);
+  }
+
+  isServing(pad: PadIndex): boolean {
+    return this.member.pads[pad]!.view.served !== null;
+  }
+
+  usable(nowMs: number): PadIndex[] {
+    return this.fitting.filter(
+      (pad) => this.works(pad, nowMs) && !this.planner.isBackingOff(pad, nowMs),
     );
   }
 
@@ -86,9 +93,8 @@ export class PadChoice {
 
   /** Starts or ends an outage. A failed pad is soon presumed to work, so only a turn ends one. */
   observe(nowMs: number): void {
-    const { member, fitting } = this;
-    const serves = (pad: PadIndex): boolean =>
-      member.pads[pad]!.view.served !== null && this.works(pad, nowMs);
+    const { fitting } = this;
+    const serves = (pad: PadIndex): boolean => this.isServing(pad) && this.works(pad, nowMs);
     if (!this.hasWorking(nowMs)) this.outageSinceMs ??= nowMs;
     else if (this.outageSinceMs !== null && (this.planner.hasGained || fitting.some(serves)))
       this.outageSinceMs = null;
@@ -132,17 +138,15 @@ export class PadChoice {
   }
 
   /** Another pad that would serve this robot sooner than `pad`, even from the end of its queue. */
-  better(pad: PadIndex, hasWaitedTooLong: boolean, nowMs: number): PadIndex | null {
+  better(pad: PadIndex, nowMs: number): PadIndex | null {
     const { member } = this;
     const before = member.lines.before(pad) - (this.givesWay(pad) ? 1 : 0);
-    // A top-up counts here, because it does not give way until it has the charge for its next job.
-    const isOverdue = hasWaitedTooLong && member.lines.before(pad) === 1;
     // Only the first robot that gains switches. Those behind it re-evaluate after its request.
     const gains = (other: PadIndex): boolean =>
       other !== pad &&
       (this.ahead(other) === before - MIN_POSITIONS_GAINED ||
-        // A robot must not wait while another pad is used for a top-up, or for long while one is free.
-        (this.ahead(other) === 0 && (isOverdue || (before === 1 && this.givesWay(other)))));
+        // A robot must not wait while another pad is used for a top-up.
+        (this.ahead(other) === 0 && before === 1 && this.givesWay(other)));
     if (!member.pads.some(({ index }) => gains(index))) return null;
     const other = this.best((each) => each === pad || this.avoids(each, nowMs));
     return other !== null && !member.isOutOfOrder(other) && gains(other) ? other : null;

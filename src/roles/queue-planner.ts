@@ -8,7 +8,7 @@ import { typicalMs } from './charging/duration-estimate.ts';
 import type { Estimator } from './charging/estimator.ts';
 import { topsUp } from './charging/levels.ts';
 import { MAX_URGENCY } from './charging/policy.ts';
-import { type Prospect, timeToGiveWayMs } from './charging/scarcity.ts';
+import { type Prospect, shouldPass, timeToGiveWayMs } from './charging/scarcity.ts';
 import type { Forecasts } from './forecasts.ts';
 import type { RobotBattery } from './robot-battery.ts';
 
@@ -22,6 +22,7 @@ const DRIVE_MARGIN = 1.5;
 const STAY_SHARE = 1 / 4;
 /** A robot that finds no spare pad queues so as to dock this many points above `requestBelow`. */
 const SPARE_POINTS = 8;
+const UNKNOWN: Prospect = { lastsMs: null, needsMs: null };
 
 export class QueuePlanner {
   private readonly member: Member;
@@ -104,6 +105,20 @@ export class QueuePlanner {
     return freeInMs === null ? isStopped : freeInMs <= leadMs;
   }
 
+  /** The pad among `others` with the fewest robots, if that is fewer than at every `awaited` pad. */
+  sooner(
+    awaited: readonly PadIndex[],
+    others: readonly PadIndex[],
+    isQueued: boolean,
+    nowMs: number,
+  ): PadIndex | null {
+    const { forecasts } = this;
+    const ahead = others.map((pad) => forecasts.rivals(pad, isQueued, nowMs));
+    const fewest = Math.min(...ahead);
+    const isSooner = awaited.every((pad) => fewest < forecasts.rivals(pad, true, nowMs));
+    return isSooner ? others[ahead.indexOf(fewest)]! : null;
+  }
+
   isNext(pad: PadIndex, nowMs: number): boolean {
     return this.forecasts.waiting(pad, true, nowMs).length === 0;
   }
@@ -141,10 +156,23 @@ export class QueuePlanner {
     return timeToGiveWayMs({ spentMs, lastsMs: this.lastsMs(percent), swapMs: this.tripMs }, queue);
   }
 
+  /** Whether the robot should pass up the turn that it has just got, for one that cannot wait. */
+  shouldPass(pad: PadIndex, nowMs: number): boolean {
+    const { forecasts, estimator } = this;
+    const { percent, isCritical } = this.battery;
+    const ownMs = this.lastsMs(percent);
+    if (ownMs === null || isCritical) return false;
+    const chargeMs = estimator.chargeMs(pad, percent!, percent! + WORTHWHILE_PERCENT);
+    const queue = forecasts
+      .waiting(pad, false, nowMs)
+      .map((robot) => forecasts.of(robot, false, nowMs) ?? UNKNOWN);
+    return chargeMs !== null && shouldPass(ownMs, chargeMs + this.tripMs, queue);
+  }
+
   /** The frame to send now, if any. `pad` is where the robot waits or charges. */
   announce(pad: PadIndex | null, isCharging: boolean, nowMs: number): Forecast | null {
     const { forecasts } = this;
-    const rivals = pad === null ? 0 : forecasts.rivals(pad, nowMs);
+    const rivals = pad === null ? 0 : forecasts.rivals(pad, false, nowMs);
     const own = rivals === 0 ? null : this.prospect(pad!, isCharging, nowMs);
     return forecasts.announce(own, isCharging, rivals, nowMs);
   }

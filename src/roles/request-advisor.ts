@@ -4,7 +4,7 @@ import type { RequestReason } from './charging/request-timing.ts';
 import { PadChoice } from './pad-choice.ts';
 import type { QueuePlanner } from './queue-planner.ts';
 import type { RobotBattery } from './robot-battery.ts';
-import type { Demand } from './robot-state.ts';
+import type { Demand, Queued } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 import { TopUpTimer } from './top-up-timer.ts';
 
@@ -31,6 +31,7 @@ export class RequestAdvisor {
   readonly choice: PadChoice;
   /** Requests that the program's reports have withdrawn since the last turn. */
   private withdrawals = 0;
+  private hasPassed = false;
   private pausedUntilMs = Number.NEGATIVE_INFINITY;
   private readonly parts: AdvisorParts;
   private readonly topUp: TopUpTimer;
@@ -133,7 +134,37 @@ export class RequestAdvisor {
     return isNeeded ? now : before;
   }
 
+  /** A pad to request besides `pad`, instead of `second`; null to change nothing. */
+  secondPad({ pad, second }: Queued, nowMs: number): PadIndex | null {
+    const { battery, queue } = this.parts;
+    const { choice } = this;
+    const better = second === null ? choice.better(pad, nowMs) : null;
+    if (better !== null || !battery.hasWaitedTooLong) return better;
+    const usable = choice.usable(nowMs);
+    const awaited = second !== null && usable.includes(second) ? [pad, second] : [pad];
+    // A pad that looks free may still be broken, which is not worth a place in a second queue.
+    const mayProbe = awaited.length === 1 || battery.isCritical;
+    const others = usable.filter(
+      (other) => !awaited.includes(other) && (mayProbe || choice.isServing(other)),
+    );
+    return queue.sooner(awaited, others, false, nowMs);
+  }
+
+  /** Which of the requested pads will grant the turn first. */
+  likelyPad({ pad, second }: Queued, nowMs: number): PadIndex {
+    if (second === null || !this.choice.isServing(second)) return pad;
+    return this.parts.queue.sooner([pad], [second], true, nowMs) ?? pad;
+  }
+
+  /** Whether to pass the turn on and queue again. That happens once per turn, so no robot starves. */
+  takePass({ command }: Demand, pad: PadIndex, nowMs: number): boolean {
+    if (this.hasPassed || command !== null) return false;
+    this.hasPassed = this.parts.queue.shouldPass(pad, nowMs);
+    return this.hasPassed;
+  }
+
   noteTurn(): void {
+    this.hasPassed = false;
     this.withdrawals = 0;
   }
 
@@ -147,12 +178,14 @@ export class RequestAdvisor {
     return queue.mustStop(pad, isWaiting, sensors.filtered.reachMs?.[pad], nowMs);
   }
 
-  /** Whether the robot is low and every pad keeps failing it, so that it must rest between tries. */
+  /** Whether the robot is low and every pad is closed or keeps failing it, so that it must rest. */
   isStranded(isParked: boolean, nowMs: number): boolean {
     const { battery } = this.parts;
     const isLow = !battery.isBusy && battery.isLow(isParked);
     if (!isLow && !this.savesForOutage(isParked, nowMs)) return false;
-    return this.choice.fitting.every((pad) => battery.planner.keepsFailing(pad, nowMs));
+    return this.choice.fitting.every(
+      (pad) => this.parts.member.isTurnedAway(pad) || battery.planner.keepsFailing(pad, nowMs),
+    );
   }
 
   /** Whether the battery or the next job needs `pad`, with or without a command. */

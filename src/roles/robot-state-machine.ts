@@ -271,13 +271,14 @@ export class RobotStateMachine {
       }
       return;
     }
-    this.prepare(pad);
+    this.prepare(advisor.likelyPad(request, nowMs));
     this.alarmIfCritical(`is waiting for ${member.padId(pad)}`);
     if (this.isTopUp) return;
     if (battery.isMoreUrgentThan(request.urgency)) this.sendRequests({ urgency: this.urgency });
-    const better =
-      second === null ? advisor.choice.better(pad, battery.hasWaitedTooLong, nowMs) : null;
-    if (better !== null) this.sendRequests({ second: better });
+    const better = advisor.secondPad(request, nowMs);
+    if (better === null) return;
+    this.cancel(second);
+    this.sendRequests({ second: better });
   }
 
   onLeaseGranted(pad: PadIndex): void {
@@ -287,6 +288,11 @@ export class RobotStateMachine {
     this.assert(isRequested, 'a lease is granted only for a requested pad');
     if (!isRequested) {
       submit({ type: 'leave', pad });
+      return;
+    }
+    if (this.state.name !== 'stray' && this.advisor.takePass(this.demand, pad, this.nowMs)) {
+      submit({ type: 'leave', pad });
+      this.sendRequests({ urgency: this.urgency });
       return;
     }
     const turn: Turn = { pad, lease: 'live', approaches: 0 };

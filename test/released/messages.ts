@@ -99,6 +99,7 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
   ),
   exit: [HEADER, { kind: 'exit', pad: 0, fence }],
   present: [HEADER, { kind: 'present', pads: [1] }],
+  forecast: [HEADER, { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 }],
   election: [HEADER, { kind: 'election', epoch: 8 }],
   answer: [HEADER, { kind: 'answer', epoch: 8 }],
   claim: [HEADER, { kind: 'claim', epoch: 8 }],

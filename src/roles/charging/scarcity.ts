@@ -45,3 +45,13 @@ export function timeToGiveWayMs(occupant: Occupant, queue: readonly Prospect[]):
   }
   return Math.max(0, leftMs);
 }
+
+/**
+ * Whether a robot should pass its turn on. Overtaking is bounded, so an almost empty robot can be
+ * stuck behind robots that have plenty. `shortMs` is the length of the shortest useful visit.
+ */
+export function shouldPass(ownMs: number, shortMs: number, queue: readonly Prospect[]): boolean {
+  const isTooLate = ({ lastsMs }: Prospect, before: number): boolean =>
+    lastsMs !== null && lastsMs < (before + 1) * shortMs;
+  return ownMs > 2 * (queue.length + 1) * shortMs && queue.some(isTooLate);
+}

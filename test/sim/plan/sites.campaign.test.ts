@@ -19,3 +19,19 @@ test.each(Object.keys(SITE_FAILURES) as SiteFailure[])(
     }
   },
 );
+
+test('after a hold of all pads, low robots spread over the pads and others pass their turns', () => {
+  let passed = 0;
+  for (const seed of [5201, 5203, 5208]) {
+    const day = siteOf({ seed, robots: 20, pads: 4, guard: 'controller', restShare: 0.6 }, 'hold');
+    const enteredMs = new Map();
+    const { outcomes } = batteryDay({ ...day, forMs: 11 * 3_600_000 }, () => ({
+      onEvent(host, { event }) {
+        if (event === 'enter') enteredMs.set(host, host.nowMs);
+        if (event === 'exit' && enteredMs.get(host) === host.nowMs) passed += 1;
+      },
+    }));
+    expect(outcomes.ranEmpty, `seed ${seed}`).toBe(0);
+  }
+  expect(passed).toBeGreaterThan(0);
+});

@@ -34,7 +34,9 @@ test('a resting robot resumes work when the failed pad returns', () => {
   const script = [{ do: 'break-pad', member: 'p1', atMs: 0, forMs: 16 * HOUR_MS }] as const;
   const last = new Map();
   let resumed = 0;
-  batteryDay({ ...site(8, 2, 'none', 18), script }, () => ({
+  // Only a robot above `requestBelow` may work.
+  const charging = { ...LEVELS, requestBelow: 18 };
+  batteryDay({ ...site(8, 2, 'none', 18), charging, script }, () => ({
     onDrive(host, command) {
       const isResumed = last.get(host) === 'wait' && command.do === 'work';
       if (isResumed && host.nowMs > 16 * HOUR_MS && host.role!.describe().working) resumed += 1;
@@ -62,6 +64,12 @@ test('a low robot rests between its tries while the only charger is dead', () =>
   const script = [{ do: 'dead-charger', pad: 'p1', atMs: 0, forMs: null }] as const;
   const { all } = batteryDay({ ...site(1, 1, 'none', 9), charging: LEVELS, script });
   expect(all('stop')[0]!.percent).toBeGreaterThan(LEVELS.criticalBelow + 5);
+});
+
+test('a low robot rests while a pad without a controller is on hold', () => {
+  const script = [{ do: 'hold-pad', pad: 'p1', atMs: HOUR_MS, forMs: null }] as const;
+  const { all } = batteryDay({ ...site(3, 1, 'none', 5), guard: 'robots', script });
+  expect(all('stop')[0]!.percent).toBeGreaterThanOrEqual(25);
 });
 
 test('the next robot is near the pad when the occupant leaves', () => {

@@ -6,7 +6,7 @@ import {
   recordPadFailure,
 } from '../../../../src/roles/charging/back-off.ts';
 import { Estimator } from '../../../../src/roles/charging/estimator.ts';
-import { timeToGiveWayMs } from '../../../../src/roles/charging/scarcity.ts';
+import { shouldPass, timeToGiveWayMs } from '../../../../src/roles/charging/scarcity.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const OCCUPANT = { spentMs: 10, lastsMs: 300, swapMs: 1 };
@@ -59,4 +59,10 @@ test('a rest without a change of the reading bounds the resting draw', () => {
     return estimator.restPointMs;
   });
   expect(bounds).toEqual([null, null, 600_000]);
+});
+
+test('a robot with plenty passes its turn to one that would not outlast the shortest visits', () => {
+  expect(shouldPass(100, 5, [waiter(90), waiter(9)])).toBe(true);
+  expect(shouldPass(100, 5, [waiter(null), waiter(10)])).toBe(false);
+  expect(shouldPass(30, 5, [waiter(90), waiter(9)])).toBe(false);
 });
