@@ -15,9 +15,9 @@ const SHARED: ReadonlySet<string> = new Set([
 
 /**
  * Fields that do not affect future steps: each step overwrites `now`, `earliestMs` is a cache of
- * the timer table, and only roles read `news`.
+ * the timer table, and only roles read `news` and `isAdmitted`.
  */
-const IGNORED: ReadonlySet<string> = new Set(['config', 'now', 'earliestMs', 'news']);
+const IGNORED: ReadonlySet<string> = new Set(['config', 'now', 'earliestMs', 'news', 'isAdmitted']);
 
 type Fields = Record<string, unknown>;
 

@@ -4,6 +4,7 @@
  */
 import {
   DOCKED_ATTEMPTS,
+  dockedLeaseOf,
   type Forecast,
   type Member,
   type MemberIndex,
@@ -31,9 +32,20 @@ interface Dated extends Forecast {
   readonly atMs: number;
 }
 
+interface Line {
+  /** The other robots that wait, and those of them that come before this one. */
+  readonly all: readonly MemberIndex[];
+  readonly before: readonly MemberIndex[];
+  /** Since when they have waited although the pad serves no robot; infinite if they do not. */
+  readonly stalledAtMs: number;
+}
+
 export class Forecasts {
   /** When `announce` must be called again; infinite for never. */
   dueMs = NEVER;
+  /** The time of the last `refresh`, and by pad the waiting robots then. */
+  refreshedAtMs = 0;
+  private lines: readonly Line[] = [];
   private sent: Dated | null = null;
   /** By robot. */
   private readonly heard: (Dated | undefined)[] = [];
@@ -65,9 +77,29 @@ export class Forecasts {
   }
 
   /** The other robots that wait for `pad`, in order. With `isQueued`, only those before this one. */
-  waiting(pad: PadIndex, isQueued: boolean, nowMs: number): readonly MemberIndex[] {
-    const robots = this.queues.at(pad, isQueued, nowMs);
-    return isQueued ? robots.slice(0, robots.indexOf(this.member.facts.self)) : robots;
+  waiting(pad: PadIndex, isQueued: boolean): readonly MemberIndex[] {
+    return this.lines[pad]?.[isQueued ? 'before' : 'all'] ?? [];
+  }
+
+  /** Reads the queues. Waits are estimated as of this call, so that most frames need no decision. */
+  refresh(nowMs: number): void {
+    const { member, queues } = this;
+    this.refreshedAtMs = nowMs;
+    this.lines = member.pads.map(({ index, view }) => {
+      const robots = queues.at(index, true, nowMs);
+      const position = robots.indexOf(member.facts.self);
+      const isMoving = robots.length === 1 || view.served !== null;
+      const stalledAtMs = isMoving
+        ? NEVER
+        : Math.min(this.lines[index]?.stalledAtMs ?? NEVER, nowMs);
+      return { all: robots.toSpliced(position, 1), before: robots.slice(0, position), stalledAtMs };
+    });
+  }
+
+  /** Whether the queue has stood still for longer than any lease, so that its length says nothing. */
+  isStalled(pad: PadIndex): boolean {
+    const stalledMs = this.refreshedAtMs - (this.lines[pad]?.stalledAtMs ?? NEVER);
+    return stalledMs > 2 * dockedLeaseOf(this.member.facts.timing);
   }
 
   /** Null if the robot has not sent a forecast for its present situation. */
@@ -83,8 +115,8 @@ export class Forecasts {
   }
 
   /** How many robots are `waiting`, plus the occupant. */
-  rivals(pad: PadIndex, isQueued: boolean, nowMs: number): number {
-    return this.waiting(pad, isQueued, nowMs).length + (this.occupant(pad) === null ? 0 : 1);
+  rivals(pad: PadIndex, isQueued: boolean): number {
+    return this.waiting(pad, isQueued).length + (this.occupant(pad) === null ? 0 : 1);
   }
 
   /** The frame to send now, if any. `rivals` other robots compete for the pad. */

@@ -70,6 +70,10 @@ class PadQueue {
     this.maxOvertakes = maxOvertakes;
   }
 
+  get hasChanged(): boolean {
+    return this.sorted === null;
+  }
+
   /** The waiting robots in the order in which they will be served. */
   robots(nowMs: number): readonly MemberIndex[] {
     this.sorted ??= this.sort();
@@ -232,6 +236,11 @@ export class OverheardQueues {
 
   sent(message: Message, nowMs: number): void {
     this.observe(this.member.facts.self, message, nowMs);
+  }
+
+  /** Whether a frame has changed a queue since it was last read. */
+  get hasChanged(): boolean {
+    return this.queues.some((queue) => queue.hasChanged);
   }
 
   /** The robots that wait for the pad, next first. `isAwaited`: this robot is one of them. */

@@ -100,6 +100,10 @@ export class PadChoice {
       this.outageSinceMs = null;
   }
 
+  get isInOutage(): boolean {
+    return this.outageSinceMs !== null;
+  }
+
   /** For how long the robot has had no working pad. */
   outageMs(nowMs: number): number {
     return nowMs - (this.outageSinceMs ?? nowMs);

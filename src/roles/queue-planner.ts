@@ -49,12 +49,13 @@ export class QueuePlanner {
   }
 
   /** Until this robot's turn, from its position if it `isQueued`, or else from the end of the queue. */
-  private waitMs(pad: PadIndex, isQueued: boolean, nowMs: number): number {
+  private waitMs(pad: PadIndex, isQueued: boolean): number {
     const { forecasts } = this;
+    const nowMs = forecasts.refreshedAtMs;
     const freeInMs = this.freeInMs(pad, nowMs);
     const usualMs = this.battery.planner.visitMs ?? freeInMs ?? 0;
     let waitMs = freeInMs ?? usualMs;
-    for (const robot of forecasts.waiting(pad, isQueued, nowMs))
+    for (const robot of forecasts.waiting(pad, isQueued))
       waitMs += forecasts.of(robot, false, nowMs)?.needsMs ?? usualMs;
     return waitMs;
   }
@@ -75,27 +76,27 @@ export class QueuePlanner {
    * Whether the robot must join a queue now to outlast it. The longest queue counts, because a pad
    * that the other robots avoid may have failed.
    */
-  mustQueue(pads: readonly PadIndex[], isQueued: boolean, nowMs: number): boolean {
+  mustQueue(pads: readonly PadIndex[], isQueued: boolean): boolean {
     const { member, battery } = this;
     const isTooLong = (pad: PadIndex): boolean =>
-      member.lines.ahead(pad) > 1 && this.isShort(this.waitMs(pad, false, nowMs), isQueued);
-    return battery.hasRoom && (pads.some(isTooLong) || this.missesTopUp(pads, nowMs));
+      member.lines.ahead(pad) > 1 && this.isShort(this.waitMs(pad, false), isQueued);
+    return battery.hasRoom && (pads.some(isTooLong) || this.missesTopUp(pads));
   }
 
   /** A top-up starts only at a free pad, which then idles for the drive. A queue keeps it busy. */
-  private missesTopUp(pads: readonly PadIndex[], nowMs: number): boolean {
+  private missesTopUp(pads: readonly PadIndex[]): boolean {
     const { levels, percent, isBusy, hasEnough } = this.battery;
     const { workPointMs } = this.estimator;
     if (!topsUp(levels) || isBusy || hasEnough || workPointMs === null) return false;
     const workMs = Math.max(0, percent! - levels.requestBelow - SPARE_POINTS) * workPointMs;
-    return pads.every((pad) => workMs < this.waitMs(pad, false, nowMs));
+    return pads.every((pad) => workMs < this.waitMs(pad, false));
   }
 
   /** Whether a queued robot must stop working, to outlast its queue or to arrive in time. */
   mustStop(pad: PadIndex, isStopped: boolean, reachMs: number | undefined, nowMs: number): boolean {
     const { forecasts, estimator, battery } = this;
-    if (this.isShort(this.waitMs(pad, true, nowMs), isStopped)) return true;
-    if (battery.isBusy || !this.isNext(pad, nowMs)) return false;
+    if (this.isShort(this.waitMs(pad, true), isStopped)) return true;
+    if (battery.isBusy || !this.isNext(pad)) return false;
     if (forecasts.occupant(pad) === null) return isStopped;
     const freeInMs = this.freeInMs(pad, nowMs);
     const usualMs = typicalMs(estimator.trips.fromWork) ?? typicalMs(estimator.trips.all) ?? 0;
@@ -110,17 +111,18 @@ export class QueuePlanner {
     awaited: readonly PadIndex[],
     others: readonly PadIndex[],
     isQueued: boolean,
-    nowMs: number,
   ): PadIndex | null {
     const { forecasts } = this;
-    const ahead = others.map((pad) => forecasts.rivals(pad, isQueued, nowMs));
+    const count = (pad: PadIndex, isIn: boolean): number =>
+      forecasts.isStalled(pad) ? Number.POSITIVE_INFINITY : forecasts.rivals(pad, isIn);
+    const ahead = others.map((pad) => count(pad, isQueued));
     const fewest = Math.min(...ahead);
-    const isSooner = awaited.every((pad) => fewest < forecasts.rivals(pad, true, nowMs));
+    const isSooner = awaited.every((pad) => fewest < count(pad, true));
     return isSooner ? others[ahead.indexOf(fewest)]! : null;
   }
 
-  isNext(pad: PadIndex, nowMs: number): boolean {
-    return this.forecasts.waiting(pad, true, nowMs).length === 0;
+  isNext(pad: PadIndex): boolean {
+    return this.forecasts.waiting(pad, true).length === 0;
   }
 
   /** Until a battery at `percent` has only the charge for the drive left, if the robot rests. */
@@ -138,7 +140,7 @@ export class QueuePlanner {
   /** How much longer this robot may charge before another one needs the pad to survive. */
   timeToGiveWayMs(pad: PadIndex, nowMs: number): number {
     const { forecasts, battery, member } = this;
-    const robots = forecasts.waiting(pad, false, nowMs);
+    const robots = forecasts.waiting(pad, false);
     const progress = robots.length === 0 ? null : battery.planner.progress(nowMs);
     if (!progress || progress.gain < WORTHWHILE_PERCENT) return Number.POSITIVE_INFINITY;
     const { spentMs, percent } = progress;
@@ -164,7 +166,7 @@ export class QueuePlanner {
     if (ownMs === null || isCritical) return false;
     const chargeMs = estimator.chargeMs(pad, percent!, percent! + WORTHWHILE_PERCENT);
     const queue = forecasts
-      .waiting(pad, false, nowMs)
+      .waiting(pad, false)
       .map((robot) => forecasts.of(robot, false, nowMs) ?? UNKNOWN);
     return chargeMs !== null && shouldPass(ownMs, chargeMs + this.tripMs, queue);
   }
@@ -172,7 +174,7 @@ export class QueuePlanner {
   /** The frame to send now, if any. `pad` is where the robot waits or charges. */
   announce(pad: PadIndex | null, isCharging: boolean, nowMs: number): Forecast | null {
     const { forecasts } = this;
-    const rivals = pad === null ? 0 : forecasts.rivals(pad, false, nowMs);
+    const rivals = pad === null ? 0 : forecasts.rivals(pad, false);
     const own = rivals === 0 ? null : this.prospect(pad!, isCharging, nowMs);
     return forecasts.announce(own, isCharging, rivals, nowMs);
   }
@@ -181,18 +183,16 @@ export class QueuePlanner {
   private prospect(pad: PadIndex, isCharging: boolean, nowMs: number): Prospect | null {
     const { percent, planner } = this.battery;
     const lastsMs = this.lastsMs(percent);
-    if (!isCharging)
-      return lastsMs === null ? null : { lastsMs, needsMs: this.visitMs(pad, nowMs) };
+    if (!isCharging) return lastsMs === null ? null : { lastsMs, needsMs: this.visitMs(pad) };
     const chargeMs = planner.restOfChargeMs(nowMs);
     if (chargeMs === null) return null;
     return { lastsMs, needsMs: Math.min(chargeMs, this.timeToGiveWayMs(pad, nowMs)) };
   }
 
   /** The length of this robot's next visit, from the level that it will have by then. */
-  private visitMs(pad: PadIndex, nowMs: number): number | null {
+  private visitMs(pad: PadIndex): number | null {
     const { estimator, battery, member } = this;
-    const used =
-      this.waitMs(pad, true, nowMs) / (estimator.workPointMs ?? Number.POSITIVE_INFINITY);
+    const used = this.waitMs(pad, true) / (estimator.workPointMs ?? Number.POSITIVE_INFINITY);
     const from = Math.max((battery.percent ?? 0) - used, battery.levels.criticalBelow);
     const chargeMs = estimator.chargeMs(pad, from, battery.queueDemand(member, pad).goal);
     return chargeMs && chargeMs + this.tripMs;

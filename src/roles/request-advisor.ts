@@ -53,15 +53,19 @@ export class RequestAdvisor {
 
   /**
    * Whether an answer may change with time alone: the robot looks for a spare pad, avoids a pad, or
-   * is next at `pad`.
+   * is next in its queue.
    */
-  dependsOnTime(pad: PadIndex | null, nowMs: number): boolean {
+  dependsOnTime(request: Queued | null, nowMs: number): boolean {
     const { battery, member } = this.parts;
     if (this.topUp.isRunning || battery.planner.nextTryMs(nowMs) !== null) return true;
-    if (pad !== null && battery.isAboveRequestLevel && this.parts.queue.isNext(pad, nowMs))
+    if (request && battery.isAboveRequestLevel && this.parts.queue.isNext(this.likelyPad(request)))
       return true;
+    if (this.choice.isInOutage) return true;
     return member.pads.some(
-      ({ index }) => member.isTurnedAway(index) || member.isOutOfOrder(index),
+      ({ index }) =>
+        member.isTurnedAway(index) ||
+        member.isOutOfOrder(index) ||
+        battery.planner.isSuspect(index, nowMs),
     );
   }
 
@@ -100,7 +104,7 @@ export class RequestAdvisor {
     );
     if (reason !== null && reason !== 'top-up') return reason;
     if (this.savesForOutage(isQueued, nowMs)) return 'early';
-    return maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued, nowMs) ? 'early' : reason;
+    return maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued) ? 'early' : reason;
   }
 
   private savesForOutage(isSaving: boolean, nowMs: number): boolean {
@@ -147,13 +151,13 @@ export class RequestAdvisor {
     const others = usable.filter(
       (other) => !awaited.includes(other) && (mayProbe || choice.isServing(other)),
     );
-    return queue.sooner(awaited, others, false, nowMs);
+    return queue.sooner(awaited, others, false);
   }
 
   /** Which of the requested pads will grant the turn first. */
-  likelyPad({ pad, second }: Queued, nowMs: number): PadIndex {
+  likelyPad({ pad, second }: Queued): PadIndex {
     if (second === null || !this.choice.isServing(second)) return pad;
-    return this.parts.queue.sooner([pad], [second], true, nowMs) ?? pad;
+    return this.parts.queue.sooner([pad], [second], true) ?? pad;
   }
 
   /** Whether to pass the turn on and queue again. That happens once per turn, so no robot starves. */

@@ -157,7 +157,7 @@ export class RobotStateMachine {
     const { state } = this;
     const isIdle = (isFree(state) || isQueued(state)) && this.stopping === null;
     if (!isIdle || this.dueMs !== null) return true;
-    return this.advisor.dependsOnTime(this.request?.pad ?? null, this.nowMs);
+    return this.advisor.dependsOnTime(this.request, this.nowMs);
   }
 
   /** Runs the current state, and any that follow from it, until the phase is stable. */
@@ -271,7 +271,7 @@ export class RobotStateMachine {
       }
       return;
     }
-    this.prepare(advisor.likelyPad(request, nowMs));
+    this.prepare(advisor.likelyPad(request));
     this.alarmIfCritical(`is waiting for ${member.padId(pad)}`);
     if (this.isTopUp) return;
     if (battery.isMoreUrgentThan(request.urgency)) this.sendRequests({ urgency: this.urgency });

@@ -184,6 +184,7 @@ export class Robot implements Role {
         break;
       default:
         if (input.type === 'message') this.queues.heard(input, nowMs);
+        if (this.queues.hasChanged) this.refreshQueues();
         this.stepMember(input);
         if (input.type === 'start') {
           this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
@@ -207,6 +208,11 @@ export class Robot implements Role {
     if (message.kind !== 'forecast') return;
     const pad = member.pads.find(({ view }) => view.served === from);
     if (pad && message.charging) this.battery.planner.noteWorks(pad.index);
+    this.refreshQueues();
+  }
+
+  private refreshQueues(): void {
+    this.forecasts.refresh(this.nowMs);
     this.isSettled = false;
   }
 
@@ -264,6 +270,7 @@ export class Robot implements Role {
   private handleOutput(output: Output): void {
     this.isSettled = false;
     if (output.do === 'send') this.queues.sent(output.message, this.nowMs);
+    if (this.queues.hasChanged) this.refreshQueues();
     if (this.route.handleOutput(output)) return;
     switch (output.do) {
       case 'named':
@@ -323,7 +330,7 @@ export class Robot implements Role {
     this.reviewVisit();
     alarms.noteBody(raw);
     alarms.set('signal', sensors.isDockErratic ? 'dock-signal-erratic' : null);
-    this.isSettled = false;
+    this.refreshQueues();
     return report;
   }
 }

@@ -268,7 +268,7 @@ export class Estimator {
   }
 
   hasChargedOn(pad: PadIndex): boolean {
-    return Object.keys(this.pointMs).some((key) => key.split('/')[2] === String(pad));
+    return DECILE_KEYS.some((key) => key in this.pointMs && `${key}/${pad}` in this.pointMs);
   }
 
   /** The rate may come from noise, or from a much smaller battery. */
@@ -338,7 +338,11 @@ export class Estimator {
 
   /** When `usedSince` or `restPointMs` may change although the gauge does not. */
   nextPointMs(nowMs: number): number {
-    const isFirstRest = this.load?.activity === 'resting' && this.last && this.restPointMs === null;
+    const isFirstRest =
+      this.load?.activity === 'resting' &&
+      !this.pointMs.working &&
+      this.last &&
+      this.restPointMs === null;
     if (isFirstRest && this.settleMs > 0) return nowMs + LOAD_SETTLES * this.settleMs;
     return this.gauge.step > 1 ? nowMs + this.stepPointMs : Number.POSITIVE_INFINITY;
   }
