@@ -197,7 +197,11 @@ describe('a robot that misreports', () => {
   });
 
   test.each(['paused', 'alarm', 'silent'])('pause-charge, %s: it makes room and returns', (how) => {
-    const { first, second } = play([`at: 8m, pause-charge: r1, how: ${how}, for: 20m`], '90m');
+    // A robot first waits for about 15 minutes to see whether an unexplained pause ends.
+    const { first, second } = play(
+      [`at: 8m, pause-charge: r1, how: ${how}, for: 20m`],
+      how === 'silent' ? '105m' : '90m',
+    );
     expect(first.exits).toEqual([{ reason: 'paused', percent: expect.any(Number) }, CHARGED]);
     expect(first.alarms.filter((alarm) => alarm.includes('p1'))).toEqual([]);
     expect(second.exits).toEqual([CHARGED]);

@@ -206,11 +206,10 @@ export const ADMISSION: readonly Mutant[] = [
     replace: 'want !== null && !entry;',
     hunt: within(5, {
       ...HARDY,
-      pads: 2,
       faults: [],
       script: [
-        { do: 'crash', atMs: 10_000, member: 'p1', forMs: null, torn: false },
-        { do: 'heal', atMs: 20_000 },
+        { do: 'deafen', atMs: 10_000, member: 'p1', to: 'r1', forMs: null },
+        { do: 'settle', atMs: 20_000 },
       ],
     }),
   },

@@ -89,7 +89,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     find: 'if (lostTurns >= MAX_LOST_TURNS &&',
     replace: 'if (false &&',
     hunt: null,
-    test: ['test/sim/regressions.campaign.test.ts', 'the-leader-hears-neither'],
+    test: ['test/src/protocol/last-resort.test.ts', 'lost two turns'],
   },
   {
     name: 'new-pad-waits-for-a-leader',

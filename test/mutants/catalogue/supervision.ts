@@ -42,8 +42,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot parks while its battery level is unknown',
     endangers: 'S9',
     file: MACHINE,
-    find: "battery.isCritical || battery.isUnknown ? 'parked'",
-    replace: "battery.isCritical ? 'parked'",
+    find: 'battery.isCritical || battery.isUnknown || isStranded',
+    replace: 'battery.isCritical',
     hunt: within(10, BODIES),
   },
   {
@@ -51,8 +51,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot with a critical battery parks unless it is in a queue',
     endangers: 'S9',
     file: MACHINE,
-    find: "battery.isCritical || battery.isUnknown ? 'parked'",
-    replace: "battery.isUnknown ? 'parked'",
+    find: 'battery.isCritical || battery.isUnknown || isStranded',
+    replace: 'battery.isUnknown',
     hunt: within(3, scripted([{ do: 'misalign', atMs: 100, member: 'r1', forMs: null }])),
   },
   {

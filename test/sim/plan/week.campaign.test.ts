@@ -17,22 +17,26 @@ const FLEET = { seed: 1, robots: 17, pads: 1, days: 3 };
 
 const rowOf = (policy: PolicyName) => policyRow(nodeCrypto, weekOf(policy, FLEET));
 
-test('at a busy pad, robots run empty under fifo, and none does under urgency', () => {
+test('at a busy pad, no robot runs empty even under fifo, and urgency shortens the waits', () => {
   const fifo = rowOf('fifo');
   const urgency = rowOf('urgency');
   expect([fifo.failure, urgency.failure]).toEqual([null, null]);
-  expect(fifo.ranEmpty).toBeGreaterThan(0);
+  expect(fifo.ranEmpty).toBe(0);
   expect(urgency.ranEmpty).toBe(0);
   expect(urgency.longestWaitMs).toBeLessThan(fifo.longestWaitMs);
   expect(urgency.leastWorkShare).toBeGreaterThan(fifo.leastWorkShare);
 });
 
-test('the settings of roost init come close to a central dispatcher', () => {
-  const week = weekWith(RECOMMENDED_CHARGING, FLEET);
+// The reserve of `roost init` costs working time at a busy pad.
+test.each([
+  [18, 0.01],
+  [RECOMMENDED_CHARGING.requestBelow, 0.02],
+])('top-ups with requestBelow %i come within %f of a central dispatcher', (requestBelow, gap) => {
+  const week = weekWith({ ...RECOMMENDED_CHARGING, requestBelow }, FLEET);
   const [before, after] = [rowOf('level'), policyRow(nodeCrypto, week)];
   expect([after.failure, after.ranEmpty]).toEqual([null, 0]);
   expect(after.workShare).toBeGreaterThan(before.workShare + 0.04);
-  expect(after.workShare).toBeGreaterThan(dispatcherRow(week, after.visits).workShare - 0.01);
+  expect(after.workShare).toBeGreaterThan(dispatcherRow(week, after.visits).workShare - gap);
   expect(after.visits).toBeLessThanOrEqual(1.7 * before.visits);
 });
 

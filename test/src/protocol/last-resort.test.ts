@@ -89,3 +89,13 @@ it('never while robots take turns and each ENTER overtakes the TOKEN before it',
   expect(pad.messages('token')).toEqual([]);
   expect(pad.pad().acceptor!.lease!.fence).toEqual(fence(5, 24));
 });
+
+it('the controller issues a token to a robot that has lost two turns behind the occupant', () => {
+  const pad = Actor.ready(PAD);
+  const entry = { kind: 'enter', pad: 0, attempt: 1, released: null } as const;
+  pad.hear(2, { ...entry, fence: fence(5, 2) });
+  for (const epoch of [6, 7]) pad.hear(0, { ...entry, fence: fence(epoch, 2) });
+  pad.hear(0, { kind: 'request', pad: 0, epoch: 8, n: 2, urgency: 0 });
+  pad.wait(2 * LAN.leaseMs).hear(1, { ...entry, fence: fence(8, 2) });
+  expect(pad.messages('token')).toMatchObject([{ to: 0 }]);
+});
