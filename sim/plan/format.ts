@@ -111,7 +111,7 @@ export function longWaitText(profile: DutyProfile, longWaitMs: number): string |
   const lastsMs = (reserveMs(profile) - wayMs) / (battery?.rest ?? USUAL_PACE.restShare);
   if (!battery || longWaitMs <= lastsMs) return null;
   return (
-    `robots will run out of battery in the queue: a waiting robot lasts ${formatRoughDuration(lastsMs)}, but ` +
+    `robots may run out of battery in the queue: a waiting robot lasts ${formatRoughDuration(lastsMs)}, but ` +
     `1 in 100 waits is longer than ${formatRoughDuration(longWaitMs)}; add a pad, or raise charging.requestBelow`
   );
 }
