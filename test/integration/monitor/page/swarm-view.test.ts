@@ -116,7 +116,7 @@ describe('the view shows', () => {
     expect(await page.locator('.alarm').count()).toBe(8);
     hub.emit({ alarms: [] });
     await first.waitFor({ state: 'detached' });
-    expect(await page.title()).toBe(calmTitle);
+    await expect.poll(() => page.title(), { timeout: 10_000 }).toBe(calmTitle);
   });
 
   test('a map, where the places of pads or robots are known', async () => {
