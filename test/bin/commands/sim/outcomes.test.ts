@@ -79,10 +79,14 @@ test('an overloaded pad shows in text, JSON and report, and the exit code stays 
   // The search for advice would repeat the run many times, and has its own tests.
   const search = vi.spyOn(advice, 'advise').mockReturnValue(advice.NO_ADVICE);
   onTestFinished(() => search.mockRestore());
-  const line = '--robots 8 --battery turtlebot4 --speed 2400 --for 30s';
+  // Even at rest, these robots draw more than one pad delivers.
+  save('overload.yaml', {
+    robots: 6,
+    bodies: { work: '90m', charge: '30m', drive: '30s', rest: 0.9 },
+  });
+  const line = 'overload.yaml --speed 2400 --for 30s';
   const { outcomes, workShare } = await json(line);
   expect(outcomes.ranEmpty).toBeGreaterThan(1);
-  search.mockClear();
   const { code, stdout } = await sim(`${line} --report run.html`);
   expect(code).toBe(0);
   expect(search).toHaveBeenCalledOnce();

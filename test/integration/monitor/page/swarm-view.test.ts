@@ -102,7 +102,9 @@ describe('the view shows', () => {
     expect(await dataOf(first)).toBe('r1 p1 r2 p1 0 1 2 3 2 r1');
     expect(await dataOf(page.locator('.summary'))).toBe('2 1 1 7');
     expect(await dataOf(page.locator('.alarms > .muted'))).toBe('3');
-    expect(await page.title()).toBe(`(8) ${cause.text} · orchard · Roost`);
+    await expect
+      .poll(() => page.title(), { timeout: 10_000 })
+      .toBe(`(8) ${cause.text} · orchard · Roost`);
     const topOf = async (selector: string) =>
       (await page.locator(selector).first().boundingBox())!.y;
     const order = ['.alarm-text', '.consequences', '[data-severity=warning]', '.pads', '.robots'];
