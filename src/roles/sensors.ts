@@ -51,7 +51,8 @@ export class Sensors {
     this.estimator = estimator;
     this.place = new Debounced(report.place);
     this.charging = new Debounced(report.charging);
-    this.wasDocked = report.place === 'docked';
+    // A body that was told to leave before a restart may still stand on the contacts.
+    this.wasDocked = report.place === 'docked' || report.place === 'leaving';
     this.settleMs = settleMs;
   }
 

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import type { DockState } from '../../../src/roles/body.ts';
+import { Estimator } from '../../../src/roles/charging/estimator.ts';
+import { Sensors } from '../../../src/roles/sensors.ts';
+
+const at = (place: DockState) => ({
+  place,
+  batteryPercent: 50,
+  charging: false,
+  fault: null,
+  alarm: null,
+});
+
+test.each(['docked', 'leaving'] as const)(
+  'a robot that restarts while %s debounces "away"',
+  (place) => {
+    const sensors = new Sensors(at(place), 3000, new Estimator(50, 3000));
+    sensors.update(at('away'), 'leave', false, 100);
+    expect(sensors.filtered.place).toBe('leaving');
+    sensors.update(at('away'), 'leave', false, 600);
+    expect(sensors.filtered.place).toBe('away');
+  },
+);
