@@ -3,19 +3,23 @@
  * to report its position.
  */
 import type { Context } from './context.ts';
-import type { PadIndex } from './roster.ts';
+import type { MemberIndex, PadIndex } from './roster.ts';
 import type { View, Waiting } from './view.ts';
 
 /** The cached line of one pad. */
 interface Line {
-  /** The value of `Context.news` when the line was computed. */
+  /** `Context.news` when the line was last checked, and what it was computed from. */
   readonly news: number;
+  readonly padNews: number;
+  readonly served: readonly (MemberIndex | null)[];
   /** All robots with an open request, and the others among them that compete with this robot. */
   readonly asking: readonly Waiting[];
   readonly waiting: readonly Waiting[];
   /** How many of `waiting` are ahead of this robot; null if it is not in the queue. */
   readonly before: number | null;
 }
+
+const NO_LINE: Pick<Line, 'waiting' | 'before'> = { waiting: [], before: null };
 
 export class WaitingLines {
   private readonly context: Context;
@@ -36,14 +40,21 @@ export class WaitingLines {
     const view = views[pad]!;
     const { queue } = view;
     const served = views.map((each) => (each === view && each.inside ? each.holder : each.served));
-    const asking = view.waiting();
-    const waiting = asking.filter(
-      ({ robot }) => robot !== self && (views.length === 1 || !served.includes(robot)),
-    );
-    const queueIndex = queue.findIndex(({ robot }) => robot === self);
-    const earlier = new Set(queue.slice(0, Math.max(0, queueIndex)).map(({ robot }) => robot));
-    const before = queueIndex < 0 ? null : waiting.filter(({ robot }) => earlier.has(robot)).length;
-    const line = { news, asking, waiting, before };
+    const padNews = view.news;
+    const asking = known?.padNews === padNews ? known.asking : view.waiting();
+    let { waiting, before } = known ?? NO_LINE;
+    if (asking !== known?.asking || served.some((robot, each) => robot !== known.served[each])) {
+      const others: Waiting[] = [];
+      before = null;
+      // `asking` begins with the queue.
+      for (let index = 0; index < asking.length; index += 1) {
+        const one = asking[index]!;
+        if (one.robot === self) before = index < queue.length ? others.length : null;
+        else if (views.length === 1 || !served.includes(one.robot)) others.push(one);
+      }
+      waiting = others;
+    }
+    const line = { news, padNews, served, asking, waiting, before };
     this.known[pad] = line;
     return line;
   }

@@ -30,6 +30,7 @@ import {
   type Queue,
   type QueueEntry,
   type Request,
+  type Roster,
   type Urgency,
 } from '../protocol/index.ts';
 
@@ -62,6 +63,11 @@ class PadQueue {
   /** Waiting robots are silent behind a docked robot, so none times out before its lease ends. */
   private quietUntilMs = Number.NEGATIVE_INFINITY;
   private sorted: readonly MemberIndex[] | null = null;
+  /** No waiter in `sorted` times out before this. */
+  private completeUntilMs = Number.NEGATIVE_INFINITY;
+  /** The list that a holder sent last, and its waiters, while there are no others. */
+  private named: { readonly names: readonly MemberIndex[]; readonly waiters: Waiter[] } | null =
+    null;
   private readonly timeoutMs: number;
   private readonly maxOvertakes: number;
 
@@ -77,7 +83,12 @@ class PadQueue {
   /** The waiting robots in the order in which they will be served. */
   robots(nowMs: number): readonly MemberIndex[] {
     this.sorted ??= this.sort();
-    if (nowMs < this.quietUntilMs) return this.sorted;
+    if (nowMs < this.quietUntilMs || nowMs < this.completeUntilMs) return this.sorted;
+    let oldestMs = nowMs;
+    for (const robot of this.sorted)
+      oldestMs = Math.min(oldestMs, this.waiters.get(robot)!.heardAtMs);
+    this.completeUntilMs = oldestMs + this.timeoutMs;
+    if (nowMs < this.completeUntilMs) return this.sorted;
     return this.sorted.filter((robot) => !this.hasTimedOut(this.waiters.get(robot)!, nowMs));
   }
 
@@ -90,7 +101,7 @@ class PadQueue {
       known.urgency = urgency;
     } else {
       const waiter = { urgency, entry: null, heardAtMs: nowMs, isNamed: false, isDone: false };
-      this.waiters.delete(robot);
+      this.remove(robot);
       this.waiters.set(robot, waiter);
     }
     this.sorted = null;
@@ -126,8 +137,10 @@ class PadQueue {
     this.turn = { fence, admitters: new Set() };
     const entry = fixedEntry(robot);
     const first: Waiter = { urgency: 0, entry, heardAtMs: nowMs, isNamed: true, isDone: false };
-    this.waiters.delete(robot);
-    this.waiters = new Map([[robot, first], ...this.waiters]);
+    const isFirst = this.waiters.keys().next().value === robot;
+    if (!isFirst) this.waiters = new Map([[robot, first], ...this.waiters]);
+    this.waiters.set(robot, first);
+    this.named = null;
     this.sorted = null;
   }
 
@@ -169,6 +182,7 @@ class PadQueue {
 
   private remove(robot: MemberIndex): void {
     this.waiters.delete(robot);
+    this.named = null;
     this.sorted = null;
   }
 
@@ -176,6 +190,15 @@ class PadQueue {
   private noteNames(names: readonly MemberIndex[], nowMs: number): void {
     const before = this.waiters;
     if (before.size === 0 && names.length === 0) return;
+    // A holder repeats its list at every beat.
+    const { named } = this;
+    if (
+      named?.names.length === names.length &&
+      names.every((robot, at) => robot === named.names[at])
+    ) {
+      for (const waiter of named.waiters) waiter.heardAtMs = nowMs;
+      return;
+    }
     const waiters = new Map<MemberIndex, Waiter>();
     for (const robot of names) {
       // The urgency of a request that this member missed is unknown.
@@ -192,6 +215,7 @@ class PadQueue {
     const isUnchanged = [...waiters.keys()].every((robot) => robot === order.next().value);
     if (!isUnchanged || waiters.size !== before.size) this.sorted = null;
     this.waiters = waiters;
+    this.named = waiters.size === names.length ? { names, waiters: [...waiters.values()] } : null;
   }
 
   private hasTimedOut({ heardAtMs }: Waiter, nowMs: number): boolean {
@@ -201,20 +225,32 @@ class PadQueue {
   /** Sorts by urgency, as the holder will when it passes the token (protocol/token.ts). */
   private sort(): readonly MemberIndex[] {
     const { waiters, maxOvertakes } = this;
-    let queue: Queue = [];
-    for (const [robot, { entry, urgency }] of waiters)
-      queue = entry ? [...queue, entry] : enqueue(queue, { robot, life: 0, urgency }, maxOvertakes);
+    let queue: QueueEntry[] = [];
+    waiters.forEach(({ entry, urgency }, robot) => {
+      if (entry) queue.push(entry);
+      else queue = [...enqueue(queue, { robot, life: 0, urgency }, maxOvertakes)];
+    });
     for (const entry of queue) {
       const { urgency } = waiters.get(entry.robot)!;
-      if (urgency > entry.urgency) queue = enqueue(queue, { ...entry, urgency }, maxOvertakes);
+      if (urgency > entry.urgency) queue = [...enqueue(queue, { ...entry, urgency }, maxOvertakes)];
     }
     return queue.map(({ robot }) => robot).filter((robot) => !waiters.get(robot)!.isDone);
   }
 }
 
+/** A queue with this robot in it, and what it was computed from. */
+interface AwaitedQueue {
+  readonly robots: readonly MemberIndex[];
+  readonly all: readonly MemberIndex[];
+  readonly holds: boolean;
+  readonly roster: Roster;
+}
+
 export class OverheardQueues {
   private readonly member: Member;
   private readonly queues: readonly PadQueue[];
+  /** By pad. A waiting robot reads its queue at every frame. */
+  private readonly awaited: AwaitedQueue[] = [];
   private readonly boots: number[] = [];
 
   constructor(member: Member, { timing, roster, maxOvertakes }: MemberConfig) {
@@ -246,11 +282,17 @@ export class OverheardQueues {
   /** The robots that wait for the pad, next first. `isAwaited`: this robot is one of them. */
   at(pad: PadIndex, isAwaited: boolean, nowMs: number): readonly MemberIndex[] {
     const { roster, self } = this.member.facts;
-    const robots = this.queues[pad]!.robots(nowMs).filter((robot) =>
+    const all = this.queues[pad]!.robots(nowMs);
+    const holds = this.member.pads[pad]!.view.holder === self;
+    const last = isAwaited ? this.awaited[pad] : undefined;
+    if (last?.all === all && last.holds === holds && last.roster === roster) return last.robots;
+    const robots = all.filter((robot) =>
       robot === self ? isAwaited : isRobotMember(roster, robot),
     );
-    if (!isAwaited || robots.includes(self)) return robots;
-    return this.member.pads[pad]!.view.holder === self ? [self, ...robots] : [...robots, self];
+    if (!isAwaited) return robots;
+    if (!robots.includes(self)) robots.splice(holds ? 0 : robots.length, 0, self);
+    this.awaited[pad] = { all, holds, roster, robots };
+    return robots;
   }
 
   private observe(from: MemberIndex, message: Message, nowMs: number): void {

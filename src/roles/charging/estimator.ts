@@ -3,7 +3,7 @@
  * fast it changes, and how high it gets. Decisions ask only this class, and `learned` is what
  * survives a restart.
  */
-import type { PadIndex } from '../../protocol/index.ts';
+import { MAX_PADS, type PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
 import { ChargerOffset } from './charger-offset.ts';
 import { typicalMs } from './duration-estimate.ts';
@@ -85,7 +85,7 @@ export class Estimator {
   private readonly pointMs: Record<string, number>;
   private load: { readonly activity: Activity; readonly sinceMs: number } | null = null;
   /** All time and points of each discharge so far. They bound a rate that is not learned yet. */
-  private used = { working: { ms: 0, points: 0 }, resting: { ms: 0, points: 0 } };
+  private readonly used = { working: { ms: 0, points: 0 }, resting: { ms: 0, points: 0 } };
   private last: Mark | null = null;
   /** The gauge has been unreadable at work. */
   private hadGap = false;
@@ -184,7 +184,7 @@ export class Estimator {
     const drop = last.percent - this.last.percent;
     const isJump = Math.abs(drop) >= Math.max(SUDDEN, 1.5 * gauge.step);
     const sum = { ms: ms + atMs - last.atMs, points: points + (isJump ? 0 : drop) };
-    this.used = { ...this.used, [load.activity]: sum };
+    this.used[load.activity] = sum;
   }
 
   private noteSample(activity: NonNullable<Activity>, before: Rate, pad: PadIndex | null): void {
@@ -239,8 +239,11 @@ export class Estimator {
   chargePointMs(pad: PadIndex, percent: number): number | null {
     const { pointMs } = this;
     if (perMsOf(this.rates.charging) === null) return null;
-    const key = `charging/${decileOf(percent)}`;
-    return Math.max(pointMs.charging!, pointMs[`${key}/${pad}`] ?? pointMs[key] ?? 0);
+    return Math.max(pointMs.charging!, this.decileMs(decileOf(percent), pad) ?? 0);
+  }
+
+  private decileMs(decile: number, pad: PadIndex): number | undefined {
+    return this.pointMs[PAD_KEYS[pad]![decile]!] ?? this.pointMs[DECILE_KEYS[decile]!];
   }
 
   /** The time to charge between two levels on this pad; null if unknown. */
@@ -252,8 +255,7 @@ export class Estimator {
     let sumMs = 0;
     for (let decile = decileOf(from); 10 * decile < end; decile += 1) {
       const points = Math.max(0, Math.min(end, 10 * decile + 10) - Math.max(from, 10 * decile));
-      const key = DECILE_KEYS[decile]!;
-      sumMs += points * (pointMs[`${key}/${pad}`] ?? pointMs[key] ?? usualMs);
+      sumMs += points * (this.decileMs(decile, pad) ?? usualMs);
     }
     return sumMs;
   }
@@ -268,7 +270,7 @@ export class Estimator {
   }
 
   hasChargedOn(pad: PadIndex): boolean {
-    return DECILE_KEYS.some((key) => key in this.pointMs && `${key}/${pad}` in this.pointMs);
+    return PAD_KEYS[pad]!.some((key) => key in this.pointMs);
   }
 
   /** The rate may come from noise, or from a much smaller battery. */
@@ -369,6 +371,10 @@ function decileOf(percent: number): number {
 }
 
 const DECILE_KEYS = Array.from({ length: 10 }, (_, decile) => `charging/${decile}`);
+/** By pad and decile. A newly built key would be hashed again at each lookup. */
+const PAD_KEYS = Array.from({ length: MAX_PADS }, (_, pad) =>
+  DECILE_KEYS.map((key) => `${key}/${pad}`),
+);
 
 function decilesOf(pointMs: Learned['pointMs']): (number | undefined)[] {
   return DECILE_KEYS.map((key) => pointMs[key]);

@@ -73,6 +73,7 @@ export class Gauge {
   /** The largest step that the gauge may have. Before its first change, a round reading hints at it. */
   get maxStep(): number {
     const { changes } = this.traits;
+    if (changes[0] === 1) return 1;
     if (changes.length > 0) return Math.max(1, Math.min(MAX_STEP, ...changes));
     return [25, 20, 10, 5].find((step) => (this.reading ?? 1) % step === 0) ?? 1;
   }
@@ -80,8 +81,9 @@ export class Gauge {
   /** The step of a gauge that has proved to be coarse; otherwise 1. */
   get step(): number {
     const { maxStep } = this;
+    if (maxStep < SUDDEN) return 1;
     const equal = this.traits.changes.filter((change) => Math.abs(change - maxStep) <= 1);
-    return maxStep >= SUDDEN && equal.length >= CHANGES - 1 ? maxStep : 1;
+    return equal.length >= CHANGES - 1 ? maxStep : 1;
   }
 
   get noise(): number {
