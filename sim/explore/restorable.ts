@@ -15,9 +15,13 @@ const SHARED: ReadonlySet<string> = new Set([
 
 /**
  * Fields that do not affect future steps: each step overwrites `now`, `earliestMs` is a cache of
- * the timer table, and only roles read `news` and `isAdmitted`.
+ * the timer table, and only roles read `news` and `isAdmitted`. The numbers of saves matter only
+ * after a disk report, which the search does not send.
  */
-const IGNORED: ReadonlySet<string> = new Set(['config', 'now', 'earliestMs', 'news', 'isAdmitted']);
+const IGNORED: ReadonlySet<string> = new Set([
+  ...['config', 'now', 'earliestMs', 'news', 'isAdmitted'],
+  ...['newestSave', 'grantSave', 'lengthSave', 'identitySave'],
+]);
 
 type Fields = Record<string, unknown>;
 

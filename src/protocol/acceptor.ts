@@ -34,7 +34,7 @@ import { type Occupant, Revocation } from './revocation.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Services } from './service.ts';
 import type { ReleaseReason } from './step.ts';
-import { dockedLeaseOf, quarantineMs, renewAfterMs } from './timing.ts';
+import { dockedLeaseOf, quarantineMs } from './timing.ts';
 import { passTimeoutMs } from './token.ts';
 import type { View } from './view.ts';
 
@@ -75,6 +75,9 @@ export class Acceptor {
   private highest: Fence;
   /** The newest known token epoch. Fences of older epochs are stale (S4). */
   private newestEpoch: number;
+  /** The saves that cover the start of the current lease, and its length. */
+  private grantSave = 0;
+  private lengthSave = 0;
   private readonly answers: AdmissionAnswers;
   private readonly revocation: Revocation;
   private readonly store: AcceptorStore;
@@ -231,11 +234,18 @@ export class Acceptor {
    */
   handleEnter(from: MemberIndex, boot: number, enter: Enter): void {
     const { context, pad } = this;
-    const { now, timing } = context;
+    const { now, timing, saves } = context;
     const { fence, attempt } = enter;
     if (enter.released) this.release(from, enter.released);
     const refusal = this.refusalOf(from, boot, enter);
     const answer = { pad, robot: from, fence, attempt };
+    if (saves.haveFailed && (refusal || !this.lease || !saves.mayOvertake(this.grantSave))) {
+      // One robot's disk is no fault of a passive pad, which the other robots still guard.
+      const fault = { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor } as const;
+      if (!this.isRobot)
+        this.answers.send({ kind: 'refuse', ...answer, ...fault, highest: NO_FENCE }, false);
+      return;
+    }
     if (refusal) {
       if (refusal.reason === 'stale') this.keepTokensApart(fence);
       context.event({ event: 'refuse', pad, fence, robot: from, reason: refusal.reason });
@@ -255,11 +265,22 @@ export class Acceptor {
     this.highest = newest(this.highest, fence);
     context.setTimer('lease', untilMs, pad);
     this.commit(fence);
-    if (!before || before.unconfirmed)
-      context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
+    const isNew = !before || before.unconfirmed;
+    if (isNew) this.grantSave = saves.newestSave;
+    if (isNew || lengthMs > before.lengthMs) this.lengthSave = saves.newestSave;
+    if (isNew) context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
     this.outputLease();
     this.view.noteLease(from, fence, leaseMs);
-    this.answers.send({ kind: 'admit', ...answer, leaseMs });
+    this.sendAdmit({ kind: 'admit', ...answer, leaseMs });
+  }
+
+  /** A renewal does not wait for a slow or failed disk. It grants only what is already saved (S1). */
+  private sendAdmit(admit: Admit): void {
+    const { saves, timing } = this.context;
+    if (saves.mayOvertake(this.lengthSave)) this.answers.send(admit, false);
+    else if (saves.mayOvertake(this.grantSave))
+      this.answers.send({ ...admit, leaseMs: timing.leaseMs }, false);
+    else this.answers.send(admit);
   }
 
   private refusalOf(from: MemberIndex, boot: number, enter: Enter): Refusal | null {
@@ -299,9 +320,10 @@ export class Acceptor {
     if (epoch === this.highest.epoch && isControllerFence(this.highest)) this.raiseEpoch(epoch + 1);
   }
 
-  /** Records another acceptor's ADMIT, which may make our own unnecessary. */
-  overhearAdmit(from: MemberIndex, admit: Admit): void {
-    this.answers.overhear(from, admit);
+  /** Records another acceptor's answer, which may make our own unnecessary. */
+  overhear(from: MemberIndex, answer: Admit | Refuse): void {
+    if (answer.kind === 'admit') this.answers.overhear(from, answer);
+    else if (answer.attempt === 0) this.answers.overhearAnnouncement(from);
   }
 
   /**
@@ -373,7 +395,7 @@ export class Acceptor {
     const { context, pad, longLease, view } = this;
     // After a process freeze this timer fires before the lease timer, even if both are due.
     if (!longLease || context.now >= longLease.untilMs) return;
-    const everyMs = renewAfterMs(longLease.lengthMs, context.timing);
+    const everyMs = context.renewAfterMs(longLease.lengthMs, pad);
     if (context.now - view.insideAtMs > everyMs)
       this.answers.announce(longLease.robot, longLease.untilMs - context.now);
     context.setTimer('overdue', context.now + everyMs, pad);
@@ -382,7 +404,7 @@ export class Acceptor {
   private outputLease(): void {
     const { lease, longLease, pad, context } = this;
     if (longLease) {
-      const overdueMs = OVERDUE_AFTER * renewAfterMs(longLease.lengthMs, context.timing);
+      const overdueMs = OVERDUE_AFTER * context.renewAfterMs(longLease.lengthMs, pad);
       context.setTimer('overdue', context.now + overdueMs, pad);
     }
     const shown = lease && {

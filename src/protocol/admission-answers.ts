@@ -2,7 +2,7 @@
  * Schedules an acceptor's ADMIT and REFUSE messages. On a passive pad every robot answers the same
  * ENTER, so the answers are staggered (docs/protocol.md, "Staggered answers").
  */
-import { AnswerCounter, type Context } from './context.ts';
+import { AnswerCounter, type Context, WAVE } from './context.ts';
 import { NO_FENCE } from './fence.ts';
 import type { Admit, Refuse } from './message.ts';
 import {
@@ -13,6 +13,8 @@ import {
   type PadIndex,
   robotOrder,
 } from './roster.ts';
+
+const ANNOUNCEMENT = 'announcement';
 
 export class AdmissionAnswers {
   /** The other acceptors that have admitted the attempt that this acceptor admitted last. */
@@ -31,19 +33,30 @@ export class AdmissionAnswers {
    * each attempt, so that acceptors which the requester cannot hear do not always suppress the
    * rest.
    */
-  send(message: Admit | Refuse): void {
+  send(message: Admit | Refuse, durable = true): void {
     const { context, pad } = this;
     const { roster, self } = context;
     const to = message.robot;
-    if (message.kind === 'admit') this.overheard.begin(attemptKey(message));
+    this.overheard.begin(message.kind === 'admit' ? attemptKey(message) : '');
     if (to === self) {
-      context.sendDurable(message, { air: false, self: true });
+      context.output({ do: 'send', message, durable, air: false, self: true });
       return;
     }
     const robots = memberCount(roster) - roster.pads.length;
     const after = (robotOrder(roster, self) - robotOrder(roster, to) + robots) % robots;
     const position = isRobot(roster, self) ? (after + message.attempt - 2) % (robots - 1) : 0;
-    context.answer({ name: 'admit', position, pad, durable: true }, message);
+    const needed = admissionQuorum(roster, pad);
+    // Only the answers of a crowd are worth omitting, because each ADMIT extends the lease.
+    const subject = needed > 1 ? this.subjectOf(message) : undefined;
+    context.answer({ name: 'admit', position, needed, subject, pad, durable }, message);
+  }
+
+  /** Equal for repeated answers within a fifth of a lease, so that renewals are always answered. */
+  private subjectOf(message: Admit | Refuse): string {
+    const { now, timing } = this.context;
+    const { epoch, counter } = message.fence;
+    const outcome = message.kind === 'admit' ? message.leaseMs : message.reason;
+    return `${epoch}/${counter}/${outcome}/${Math.floor((5 * now) / timing.leaseMs)}`;
   }
 
   /** Broadcasts an unsolicited REFUSE that says how long `robot` still occupies the pad. */
@@ -52,10 +65,17 @@ export class AdmissionAnswers {
     const { roster, self } = context;
     const entry = { robot, fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
     const position = isRobot(roster, self) ? robotOrder(roster, self) : 0;
+    this.overheard.begin(ANNOUNCEMENT);
     context.answer(
       { name: 'admit', position, pad, durable: false },
       { kind: 'refuse', pad, ...entry, reason: 'occupied', waitMs },
     );
+  }
+
+  /** Cancels our pending announcement once enough other acceptors have made it. */
+  overhearAnnouncement(from: MemberIndex): void {
+    if (this.overheard.count(ANNOUNCEMENT, from) >= WAVE)
+      this.context.cancelAnswer('admit', this.pad);
   }
 
   /** Cancels our pending answer once a quorum of other acceptors has admitted the attempt. */

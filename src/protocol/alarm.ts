@@ -67,6 +67,22 @@ const SWARM = {
     text: '{id} is new, and too few members have answered it',
     fix: '{id} must reach most other members once. Move it closer to them, and start any that are off.',
   },
+  'disk-failed': {
+    severity: 'critical',
+    isSummary: true,
+    text: '{id} cannot write to its disk',
+    details:
+      'A robot still charges until it restarts. A pad finishes the current charge, reports this code as a fault, and admits no other robot.',
+    fix: 'Free up space on {id}, or replace its SD card or disk.',
+    see: 'run/troubleshooting.md#a-slow-or-failed-disk',
+  },
+  'disk-slow': {
+    ...WARNING,
+    text: 'The disk of {id} is very slow',
+    details: 'Three saves in a row took more than 2 s each. Robots still charge, but wait longer.',
+    fix: 'Replace the SD card of {id}, or stop the program that keeps it busy.',
+    see: 'run/troubleshooting.md#a-slow-or-failed-disk',
+  },
   'boot-limit': {
     ...WARNING,
     text: '{id} has started over 60,000 times, and the limit is 65,535',

@@ -2,7 +2,9 @@
  * The state that all layers of a member share: identity, roster, clock, durable state, timers,
  * random generator and output buffer. Layers keep no clock, random source or outputs of their own.
  */
+
 import { type RosterChange, rosterAfter } from './changes.ts';
+import { Congestion, type PeerFrame } from './congestion.ts';
 import type { Durable } from './durable.ts';
 import { isPadMessage, type Message, type MessageKind, type RosterState } from './message.ts';
 import { nextFraction, nextUint32, type RandomState } from './random.ts';
@@ -17,16 +19,19 @@ import {
   robotMembers,
   robotOrder,
 } from './roster.ts';
+import { Saves } from './saves.ts';
+import { Stalls } from './stalls.ts';
 import type { MemberEvent, Output, Send } from './step.ts';
 import {
   type AnswerName,
+  isPausable,
   type PadTimer,
   type TimerKey,
   Timers,
   timerKey,
   type ZoneTimer,
 } from './timers.ts';
-import type { Timing } from './timing.ts';
+import { renewAfterMs, type Timing } from './timing.ts';
 
 export interface MemberConfig {
   readonly roster: Roster;
@@ -43,6 +48,10 @@ interface AnswerOptions {
   readonly name: AnswerName;
   /** The number of members that answer first. */
   readonly position: number;
+  /** How many answers the asking member needs. Default: none. */
+  readonly needed?: number;
+  /** Equal for the answers to a frame and to its repetitions. */
+  readonly subject?: string | undefined;
   readonly pad?: PadIndex;
   /** Send only after the state is on disk. */
   readonly durable: boolean;
@@ -66,12 +75,20 @@ const HELP_THRESHOLD = 5;
 /** A silence of this many idle beats may be an outage. */
 const OUTAGE_BEATS = 3;
 
+/** Without staggering, this many members answer together, in addition to those that are needed. */
+export const WAVE = 8;
+
 const NO_OUTPUTS: readonly Output[] = [];
 const NO_MEMBERS: ReadonlySet<MemberIndex> = new Set();
 
 export class Context {
   readonly config: MemberConfig;
   readonly timers = new Timers();
+  readonly saves = new Saves();
+  readonly stalls: Stalls;
+  private readonly congestion: Congestion;
+  /** The last save that changed this member's standing, or a disk number that it knows. */
+  identitySave = 0;
   readonly random: RandomState;
   durable: Durable;
   /** The highest known boot of each peer: a copy of `durable.peers` for fast per-frame lookup. */
@@ -107,9 +124,12 @@ export class Context {
   private laterRoster: Roster | null = null;
   /** Staggered answers that have not been sent yet, keyed by the timer that sends them. */
   private pendingAnswers: Map<TimerKey, Send> | null = null;
+  private readonly lastAnswers = new Map<TimerKey, { subject: string; atMs: number }>();
 
   constructor(config: MemberConfig, durable: Durable, seed: number) {
     this.config = config;
+    this.congestion = new Congestion(config.self);
+    this.stalls = new Stalls(config.timing);
     this.durable = durable;
     for (const [peer, { boot }] of Object.entries(durable.peers)) this.boots[Number(peer)] = boot;
     this.epochSeen = durable.epoch;
@@ -207,6 +227,30 @@ export class Context {
     return this.known.filter((robot) => !this.departed.has(robot));
   }
 
+  /** The clock of timeouts, which pauses while the network is busy. Leases use `now`. */
+  get quietMs(): number {
+    return this.congestion.quietMs(this.now);
+  }
+
+  /** How much longer the network is expected to be busy. */
+  get pauseMs(): number {
+    return this.congestion.remainingMs(this.now);
+  }
+
+  /** Records a frame on the network. Null stands for this member's own, and for unread frames. */
+  noteFrame(frame: PeerFrame | null): void {
+    const { roster, timing, now } = this;
+    // Staggered answers have fixed positions, and the timing allows for all of them.
+    if (this.isStaggered) return;
+    const pauseMs = this.congestion.noteFrame(frame, memberCount(roster), timing, now);
+    if (pauseMs === 0) return;
+    // WELCOME waits only to collect HELLOs. Further pauses would be measured as a slow network.
+    this.timers.postpone(
+      pauseMs,
+      (key) => isPausable(key) || (key === 'welcome' && frame?.message.kind === 'hello'),
+    );
+  }
+
   /** Records a message from another member, which ends any deafness or outage. */
   notePeerHeard(from: MemberIndex): void {
     if (this.departed.has(from)) this.departed = this.departedWithout(from);
@@ -232,6 +276,7 @@ export class Context {
   }
 
   output(output: Output): void {
+    if (output.do === 'send' && output.air) this.noteFrame(null);
     this.outputs ??= [];
     this.outputs.push(output);
   }
@@ -270,19 +315,42 @@ export class Context {
     return this.timing.staggerMs > 0;
   }
 
-  /** How long it takes for all members to answer one frame; 0 without staggering. */
+  /** Whether some members answer after others, and may then find their answer redundant. */
+  get answersInTurn(): boolean {
+    return this.isStaggered || memberCount(this.roster) > WAVE;
+  }
+
+  /** How long one frame occupies the medium: given for a shared channel, and measured otherwise. */
+  get frameMs(): number {
+    return this.timing.staggerMs || this.congestion.frameMs;
+  }
+
+  /** How long it takes for all members to answer one frame; 0 if that is negligible. */
   get answersMs(): number {
-    return memberCount(this.roster) * this.timing.staggerMs;
+    return memberCount(this.roster) * this.frameMs;
+  }
+
+  /** When a lease is renewed. On passive pads, renewals must leave most of the medium free. */
+  renewAfterMs(grantedMs: number, pad: PadIndex): number {
+    const { pads } = this.roster;
+    const passive =
+      pads[pad]!.guard === 'robots' ? pads.filter(({ guard }) => guard === 'robots').length : 0;
+    return renewAfterMs(grantedMs, this.timing, 2 * passive * this.answersMs);
   }
 
   /**
    * Broadcasts an answer that other members also send, delayed until its position in the order of
    * answers. Replaces a pending answer with the same name and pad.
    */
-  answer({ name, position, pad, durable }: AnswerOptions, message: Message): void {
+  answer(
+    { name, position, needed = 0, subject, pad, durable }: AnswerOptions,
+    message: Message,
+  ): void {
+    if (subject !== undefined && this.isAnswerQueued(timerKey(`answer-${name}`, pad), subject))
+      return;
     this.cancelAnswer(name, pad);
     const send: Send = { do: 'send', message, durable, air: true, self: false };
-    const waitMs = position * this.timing.staggerMs;
+    const waitMs = this.answerDelayMs(position, needed);
     if (waitMs === 0) {
       this.output(send);
       return;
@@ -290,7 +358,26 @@ export class Context {
     const key = timerKey(`answer-${name}`, pad);
     this.pendingAnswers ??= new Map();
     this.pendingAnswers.set(key, send);
-    this.timers.set(key, this.now + waitMs);
+    this.schedule(key, this.now + waitMs);
+  }
+
+  private answerDelayMs(position: number, needed: number): number {
+    const { staggerMs, slotMs, beatMs } = this.timing;
+    if (this.isStaggered) return position * staggerMs;
+    const wavesAfter = (first: number): number =>
+      Math.max(0, Math.floor((position - first) / WAVE));
+    // A whole quorum at once could overflow the queue of a slow network.
+    const first = this.answersMs > beatMs ? Math.min(needed, WAVE) : needed;
+    return wavesAfter(first) * slotMs + wavesAfter(needed) * WAVE * this.frameMs;
+  }
+
+  /** On a busy network, a repetition that arrives before any quiet moment has crossed the answer. */
+  private isAnswerQueued(key: TimerKey, subject: string): boolean {
+    if (this.pauseMs === 0) return false;
+    const last = this.lastAnswers.get(key);
+    if (last?.subject === subject && this.quietMs - last.atMs < this.timing.slotMs) return true;
+    this.lastAnswers.set(key, { subject, atMs: this.quietMs });
+    return false;
   }
 
   /** Cancels a pending staggered answer. */
@@ -309,7 +396,10 @@ export class Context {
     return true;
   }
 
-  persist(change: Partial<Durable>): void {
+  /** `isIdentity`: HELLO and WELCOME depend on the change. */
+  persist(change: Partial<Durable>, isIdentity = 'standing' in change || 'boot' in change): void {
+    this.saves.count();
+    if (isIdentity) this.identitySave = this.saves.newestSave;
     const { boot, epoch, votedFor } = this.durable;
     this.durable = { ...this.durable, ...change };
     const { durable } = this;
@@ -323,7 +413,12 @@ export class Context {
   setTimer(name: PadTimer, atMs: number, pad: PadIndex): void;
   setTimer(name: ZoneTimer | PadTimer, atMs: number, pad?: PadIndex): void {
     this.assert(!Number.isNaN(atMs), 'a timer has a time');
-    this.timers.set(timerKey(name, pad), atMs);
+    this.schedule(timerKey(name, pad), atMs);
+  }
+
+  private schedule(key: TimerKey, atMs: number): void {
+    const { pauseMs } = this;
+    this.timers.set(key, pauseMs > 0 && isPausable(key) ? atMs + pauseMs : atMs);
   }
 
   clearTimer(name: ZoneTimer): void;
@@ -344,7 +439,7 @@ export class Context {
 
 /**
  * Counts the members that have already sent the answer that this member is about to send, so that a
- * redundant answer can be cancelled. Does nothing unless answers are staggered.
+ * redundant answer can be cancelled. Does nothing if all members answer at once.
  */
 export class AnswerCounter {
   private readonly context: Context;
@@ -358,7 +453,7 @@ export class AnswerCounter {
 
   /** Restarts the count. A repeated request means that its sender missed some answers. */
   begin(to: string): void {
-    if (!this.context.isStaggered) return;
+    if (!this.context.answersInTurn) return;
     this.to = to;
     this.by.clear();
   }
@@ -367,7 +462,7 @@ export class AnswerCounter {
    * Counts `from` if it answered the current request. Returns the count, or 0 for another request.
    */
   count(to: string, from: MemberIndex): number {
-    if (!this.context.isStaggered || this.to !== to) return 0;
+    if (!this.context.answersInTurn || this.to !== to) return 0;
     this.by.add(from);
     return this.by.size;
   }

@@ -61,9 +61,8 @@ export function noteSign(watch: Watch, nowMs: number, nextIntervalMs: number): b
 }
 
 /** The time at which a silent member is suspected. `marginMs` covers one exchange on the medium. */
-export function suspectAtMs(watch: Watch, marginMs: number): number {
+export function suspectAtMs(watch: Watch, marginMs: number, minMs = 0): number {
   const adaptedMs = Math.min(watch.intervalMs, watch.lateMs + 4 * watch.lateDeviationMs);
-  return (
-    watch.heardAtMs + watch.intervalMs * (MISSES + watch.extraIntervals) + marginMs + adaptedMs
-  );
+  const usualMs = watch.intervalMs * (MISSES + watch.extraIntervals) + marginMs + adaptedMs;
+  return watch.heardAtMs + Math.max(minMs, usualMs);
 }

@@ -49,9 +49,13 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
   const { context, join, pads, membership } = layers;
   const { from, boot, message } = heard;
   const isOwn = from === context.self;
-  if (!isOwn) context.notePeerHeard(from);
+  if (!isOwn) {
+    context.noteFrame(heard);
+    context.notePeerHeard(from);
+  }
   if (!isMember(context.roster, from) && !membership.acceptsFromNonMember(from, message)) return;
   const isNewIncarnation = !isOwn && boot > (context.boots[from] ?? 0);
+  context.stalls.noteHeard(from, isNewIncarnation, context.quietMs);
   if (message.kind === 'hello') {
     if (join.handleHello(from, boot, message)) forgetAnswersOf(layers, from);
     if (!heard.proven) join.handleUnproven(from);
@@ -96,6 +100,9 @@ function dispatchPadMessage(
   const { context, join, leader, election } = layers;
   const isOwn = from === context.self;
   if (!isOwn) layers.presence.overhear(message);
+  const isRound = message.kind === 'enter' || message.kind === 'admit';
+  if (isRound && context.isStaggered && context.roster.pads[pad.index]!.guard === 'robots')
+    for (const other of layers.pads) if (other !== pad) other.turn.entry?.giveWay();
   if (message.kind === 'request') speedUpBeat(layers);
   if (message.kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);

@@ -9,7 +9,7 @@
  */
 
 import { isQuorum } from './changes.ts';
-import { AnswerCounter, type Context } from './context.ts';
+import { AnswerCounter, type Context, WAVE } from './context.ts';
 import { CLAIM_SENDS, claimMs, Follower, type Leadership } from './follower.ts';
 import { MajorityTracker, maxBackOffMs } from './majority-tracker.ts';
 import type { Claim, PadKnowledge, Vote } from './message.ts';
@@ -68,9 +68,19 @@ export class Election {
     return this.failures > MAX_DEFERRALS;
   }
 
+  /** A claim in response to another robot would only void votes that are still under way. */
+  private get mustWait(): boolean {
+    return (
+      this.isBackingOff ||
+      (this.context.saves.areBehind && (this.hasFailed || this.phase === 'claiming'))
+    );
+  }
+
   /** Starts waiting for a leader. Called when this member starts as a voter or becomes one. */
   awaitLeader(): void {
-    const { timing, answersMs } = this.context;
+    const { timing, isStaggered } = this.context;
+    // On a network, the timer pauses for the greetings instead.
+    const answersMs = isStaggered ? this.context.answersMs : 0;
     if (!this.leader) this.follower.awaitLeader(3 * timing.slotMs + 4 * answersMs);
   }
 
@@ -87,7 +97,8 @@ export class Election {
     const { context, appointed } = this;
     const { self, roster, epochSeen } = context;
     if (!context.votes || this.isLeading) return;
-    const abstains = context.isDeaf || (context.isNewcomer && appointed !== self);
+    const abstains =
+      context.isDeaf || context.saves.haveFailed || (context.isNewcomer && appointed !== self);
     if (abstains || (this.isBackingOff && !this.majorityTracker.shouldClaim())) {
       if (!abstains) context.send({ kind: 'election', epoch: epochSeen });
       this.expectWinner();
@@ -126,7 +137,7 @@ export class Election {
   handleElection(from: MemberIndex, epoch: number): void {
     const { context } = this;
     context.noteEpoch(epoch);
-    if (!context.votes || this.isLeading) return;
+    if (!context.votes || this.isLeading || context.saves.haveFailed) return;
     if (outranks(context.roster, context.self, from) && !context.isNewcomer) this.answerInTurn();
     else if (this.phase === 'asking') this.deferToOther();
     else if (this.phase === 'follower') this.expectWinner();
@@ -141,9 +152,11 @@ export class Election {
 
   /** This robot's time slot has come, and no higher rank has answered. */
   onReplyTimer(): void {
-    if (this.isLeading || this.phase === 'claiming') return;
+    const { areBehind } = this.context.saves;
+    // A claim is answer enough, unless it is still waiting for the disk.
+    if (this.isLeading || (this.phase === 'claiming' && !areBehind)) return;
     this.context.send({ kind: 'answer', epoch: this.context.epochSeen });
-    if (!this.hearsLeader && !this.isBackingOff) this.claim();
+    if (!this.hearsLeader && !this.mustWait) this.claim();
   }
 
   handleAnswer(from: MemberIndex, epoch: number): void {
@@ -177,20 +190,19 @@ export class Election {
   private scheduleRandomClaim(waitMs: number): void {
     const { context } = this;
     const ownMs = context.now + (0.5 + context.fraction() / 2) * waitMs;
-    const dueMs = context.timers.get('leader') ?? ownMs;
-    if (context.votes)
-      context.setTimer('leader', Math.max(dueMs, context.now + CLAIM_SHARE * waitMs));
+    const soonestMs = context.now + CLAIM_SHARE * waitMs;
+    const dueMs = context.timers.get('leader');
+    if (!context.votes || (dueMs !== undefined && dueMs >= soonestMs + context.pauseMs)) return;
+    context.setTimer('leader', dueMs === undefined ? ownMs : soonestMs);
   }
 
   /**
-   * Doubles a wait for each failed election, up to a cap. Waits thus outgrow the real delays of the
-   * medium and the disks, and a timing profile that is too fast only makes elections slower.
+   * Doubles a wait for each failed election, up to a cap, and adds the measured time that votes
+   * take. A timing profile that is too fast for the medium or the disks only makes elections slower.
    */
   private backOffMs(ms: number): number {
-    return Math.min(
-      Math.max(ms, maxBackOffMs(this.context)),
-      ms * 2 ** Math.min(this.failures, 10),
-    );
+    const maxMs = Math.max(ms, maxBackOffMs(this.context));
+    return Math.min(maxMs, ms * 2 ** Math.min(this.failures, 10)) + this.majorityTracker.delayMs;
   }
 
   /**
@@ -215,7 +227,7 @@ export class Election {
   /** Takes the next epoch, votes for this robot and requests the other votes. */
   claim(): void {
     const { context } = this;
-    if (!context.votes) return;
+    if (!context.votes || context.saves.haveFailed) return;
     this.phase = 'claiming';
     const epoch = Math.max(context.epochSeen, context.durable.epoch) + 1;
     context.noteEpoch(epoch);
@@ -267,7 +279,8 @@ export class Election {
     const { durable, self } = context;
     const { epoch, appointed } = claim;
     context.noteEpoch(epoch);
-    if (!context.mayVote()) return;
+    if (!context.mayVote() || context.saves.haveFailed) return;
+    this.majorityTracker.noteClaim(epoch);
     if (from === self) {
       if (this.mayWin && epoch === durable.epoch) this.votes.set(self, knowledge);
       return;
@@ -286,7 +299,13 @@ export class Election {
     // A candidate that repeats its claim may not hear the first voters, so suppress no votes.
     this.overheard.begin(again ? '' : claimKey(from, epoch));
     context.answer(
-      { name: 'vote', position: this.answerPosition(from), durable: true },
+      {
+        name: 'vote',
+        subject: claimKey(from, epoch),
+        position: this.answerPosition(from),
+        needed: majority(robotCount(context.roster)),
+        durable: true,
+      },
       { kind: 'vote', epoch, candidate: from, pads: knowledge },
     );
   }
@@ -308,16 +327,16 @@ export class Election {
     const { context } = this;
     const above = outranks(context.roster, context.self, from);
     const wouldLead = above && !this.hearsLeader && this.phase === 'follower';
-    if (wouldLead && context.isStaggered) {
+    if (wouldLead && (context.isStaggered || robotCount(context.roster) > WAVE)) {
       // Several robots may outrank the candidate. The highest answers and claims first.
       this.answerInTurn();
       return;
     }
     context.answer(
-      { name: 'refusal', position: this.answerPosition(from), durable: false },
+      { name: 'refusal', subject: '', position: this.answerPosition(from), durable: false },
       { kind: 'answer', epoch: context.epochSeen },
     );
-    if (wouldLead && !this.isBackingOff) this.claim();
+    if (wouldLead && !this.mustWait) this.claim();
   }
 
   /** This robot's position among the answers to a claim, which are ordered by rank. */
@@ -329,6 +348,7 @@ export class Election {
   handleVote(from: MemberIndex, vote: Vote): boolean {
     const { context } = this;
     context.noteEpoch(vote.epoch);
+    this.majorityTracker.noteVote(vote.epoch);
     const mine = vote.candidate === context.self && vote.epoch === context.durable.epoch;
     if (!mine) this.overhearVote(from, vote);
     if (!this.mayWin || !mine) return false;

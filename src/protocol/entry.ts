@@ -17,7 +17,7 @@ import {
 import { acceptorCount, admissionQuorum, type MemberIndex, type PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { timerKey } from './timers.ts';
-import { beliefMs, dockedLeaseOf, renewAfterMs } from './timing.ts';
+import { beliefMs, dockedLeaseOf } from './timing.ts';
 
 interface Attempt {
   readonly number: number;
@@ -30,7 +30,7 @@ interface Attempt {
 }
 
 /** More attempts than can be in flight when a round trip takes most of a lease. */
-const ATTEMPTS_KEPT = 12;
+const ATTEMPTS_KEPT = 64;
 /** A renewal is overdue after this many unanswered attempts. */
 const OVERDUE_ATTEMPTS = 3;
 /** After this many unanswered attempts, the back-off has reached its limit without helping. */
@@ -84,12 +84,12 @@ export class Entry {
     this.released = released;
     // Leave the acceptors at least one beat to answer.
     const maxMs = UNANSWERED_LEASES * context.timing.leaseMs - context.timing.beatMs;
-    this.answeredAtMs = context.now - Math.min(waitedMs, maxMs);
+    this.answeredAtMs = context.quietMs - Math.min(waitedMs, maxMs);
   }
 
   /** The time since a quorum last answered. */
   get waitedMs(): number {
-    return this.context.now - this.answeredAtMs;
+    return this.context.quietMs - this.answeredAtMs;
   }
 
   /** The robot is not admitted, and no quorum has answered for so long that it should yield. */
@@ -127,8 +127,18 @@ export class Entry {
   /** Brings a scheduled ENTER forward to `atMs`. */
   sendEnterBy(atMs: number): void {
     const { context, pad } = this;
-    if (atMs < (context.timers.get(timerKey('enter', pad)) ?? atMs))
+    const { timers } = context;
+    if (atMs < (timers.get(timerKey('enter', pad)) ?? timers.get(timerKey('retry', pad)) ?? atMs))
       context.setTimer('enter', atMs, pad);
+  }
+
+  /** On a shared channel, lets the answers for another pad finish. Lower pads then go first. */
+  giveWay(): void {
+    const { context, pad } = this;
+    const freeAtMs = context.now + (3 + 1.5 * pad) * context.timing.staggerMs;
+    for (const timer of ['enter', 'retry'] as const)
+      if ((context.timers.get(timerKey(timer, pad)) ?? freeAtMs) < freeAtMs)
+        context.setTimer(timer, freeAtMs, pad);
   }
 
   /** Sends the next ENTER. After admission this is a renewal. */
@@ -156,7 +166,16 @@ export class Entry {
     });
     const backOff = this.isLosingFrames ? 1 : Math.min(8, 1.5 ** (this.unanswered - 1));
     const waitMs = this.answerTimeMs() * backOff;
-    context.setTimer('enter', now + Math.min(waitMs, timing.leaseMs / 4), pad);
+    this.retryIn(Math.min(waitMs, timing.leaseMs / 4));
+    // A busy network may delay the retry, but several attempts must still fit into a lease.
+    const leftMs = Math.max(timing.leaseMs, (this.untilMs ?? now) - now);
+    context.setTimer('enter', now + leftMs / 4, pad);
+  }
+
+  private retryIn(waitMs: number): void {
+    const { context, pad } = this;
+    context.clearTimer('enter', pad);
+    context.setTimer('retry', context.now + waitMs, pad);
   }
 
   /** A quorum is granting the renewals, but never the same one, so only more attempts can help. */
@@ -177,21 +196,22 @@ export class Entry {
 
   /** How long all acceptors need to answer an ENTER. */
   private answerTimeMs(): number {
-    const { timing, roster } = this.context;
-    return timing.retryMs + (acceptorCount(roster, this.pad) - 1) * timing.staggerMs;
+    const { timing, roster, frameMs, isStaggered } = this.context;
+    // The timing of a shared channel already includes an exchange of two frames.
+    return timing.retryMs + (acceptorCount(roster, this.pad) + (isStaggered ? -1 : 3)) * frameMs;
   }
 
   private noteAnswer(attempt: Attempt): void {
-    const { now, roster } = this.context;
+    const { quietMs, roster } = this.context;
     const answers = attempt.admittedBy.length + attempt.refusals.size;
-    if (answers >= admissionQuorum(roster, this.pad)) this.answeredAtMs = now;
+    if (answers >= admissionQuorum(roster, this.pad)) this.answeredAtMs = quietMs;
   }
 
   /** Counts an ADMIT. Returns true if it completes the first quorum of this entry. */
   noteAdmit(from: MemberIndex, admit: Admit): boolean {
     const { context, pad } = this;
     const { timing, now, roster } = context;
-    const attempt = this.attempts.find((candidate) => candidate.number === admit.attempt);
+    const attempt = this.attempts.findLast((candidate) => candidate.number === admit.attempt);
     if (!isSame(admit.fence, this.fence) || !attempt || attempt.admittedBy.includes(from))
       return false;
     attempt.admittedBy.push(from);
@@ -211,6 +231,7 @@ export class Entry {
     this.leaveNotified = false;
     context.event({ event: first ? 'enter' : 'renew', pad, fence: this.fence, untilMs });
     const departMs = untilMs - context.config.undockMs - timing.slotMs;
+    context.clearTimer('retry', pad);
     if (this.mayRenew) this.planRenewal(leaseMs, departMs - now);
     else context.clearTimer('enter', pad);
     context.setTimer('depart', departMs, pad);
@@ -226,7 +247,7 @@ export class Entry {
   private planRenewal(leaseMs: number, usableMs: number): void {
     const { context, pad } = this;
     const maxGapMs = Math.max(this.answerTimeMs(), (usableMs - this.answerTimeMs()) / 2);
-    const gapMs = Math.min(renewAfterMs(leaseMs, context.timing), maxGapMs);
+    const gapMs = Math.min(context.renewAfterMs(leaseMs, pad), maxGapMs);
     context.setTimer('enter', Math.max(context.now, this.attempts.at(-1)!.sentAtMs + gapMs), pad);
   }
 
@@ -236,8 +257,8 @@ export class Entry {
    */
   noteRefusal(from: MemberIndex, refuse: Refuse): void {
     const { context, pad } = this;
-    const { timing, now, roster } = context;
-    const attempt = this.attempts.find((candidate) => candidate.number === refuse.attempt);
+    const { timing, roster } = context;
+    const attempt = this.attempts.findLast((candidate) => candidate.number === refuse.attempt);
     if (this.untilMs !== null || !attempt || attempt.number !== this.lastAttempt) return;
     // A quarantine may end early.
     const maxMs =
@@ -248,7 +269,7 @@ export class Entry {
     const waits = [...attempt.refusals.values()].sort((a, b) => a - b);
     const waitMs = waits[waits.length - spare - 1];
     if (waitMs === undefined) return;
-    context.setTimer('enter', now + Math.min(Math.max(waitMs, 1), timing.leaseMs), pad);
+    this.retryIn(Math.min(Math.max(waitMs, 1), timing.leaseMs));
   }
 
   /**
@@ -284,7 +305,8 @@ export class Entry {
    */
   end(reason: ExitReason): void {
     const { context, pad, fence } = this;
-    for (const timer of ['enter', 'depart', 'expire'] as const) context.clearTimer(timer, pad);
+    for (const timer of ['enter', 'retry', 'depart', 'expire'] as const)
+      context.clearTimer(timer, pad);
     if (this.untilMs === null) return;
     context.event({ event: 'exit', pad, fence, reason });
     context.output({ do: 'exited', pad, reason });

@@ -22,6 +22,14 @@ export function claimMs({ timing, answersMs }: Context): number {
   return (2 * CLAIM_SENDS + 4) * timing.slotMs + CLAIM_SENDS * answersMs;
 }
 
+/** The time until the watched member is suspected; negative once it is overdue. */
+export function suspectInMs({ timing, stalls, quietMs, answersMs }: Context, watch: Watch): number {
+  return (
+    suspectAtMs(watch, timing.slotMs, stalls.toleratedMs(quietMs, answersMs > timing.beatMs)) -
+    quietMs
+  );
+}
+
 export class Follower {
   /** The newest epoch known to be won, and its winner. */
   leader: Leadership | null = null;
@@ -38,9 +46,7 @@ export class Follower {
   /** A leader is known and not suspected. */
   get hearsLeader(): boolean {
     const { watch, context } = this;
-    return (
-      watch !== null && !watch.suspected && context.now < suspectAtMs(watch, context.timing.slotMs)
-    );
+    return watch !== null && !watch.suspected && suspectInMs(context, watch) > 0;
   }
 
   /**
@@ -58,7 +64,7 @@ export class Follower {
   awaitNextBeat(): void {
     const { watch, context } = this;
     if (!watch) return;
-    this.awaitLeader(Math.max(0, suspectAtMs(watch, context.timing.slotMs) - context.now));
+    this.awaitLeader(Math.max(0, suspectInMs(context, watch)));
   }
 
   /** Marks the leader as suspected. */
@@ -66,6 +72,7 @@ export class Follower {
     const { leader, watch, context } = this;
     if (!leader || !watch || watch.suspected) return;
     watch.suspected = true;
+    context.stalls.noteSuspect(leader.member, watch.heardAtMs);
     context.event({ event: 'suspect', member: leader.member });
   }
 
@@ -73,7 +80,7 @@ export class Follower {
   noteSign(from: MemberIndex, epoch: number, intervalMs: number): void {
     const { leader, watch, context } = this;
     if (!leader || epoch > leader.epoch) this.follow(from, epoch, intervalMs);
-    else if (watch && noteSign(watch, context.now, intervalMs))
+    else if (watch && noteSign(watch, context.quietMs, intervalMs))
       context.event({ event: 'trust', member: from });
   }
 
@@ -81,8 +88,8 @@ export class Follower {
     const { context } = this;
     const watch = this.leader?.member === from ? this.watch : null;
     this.leader = { member: from, epoch };
-    if (watch) noteSign(watch, context.now, intervalMs);
-    else this.watch = startWatch(context.now, intervalMs);
+    if (watch) noteSign(watch, context.quietMs, intervalMs);
+    else this.watch = startWatch(context.quietMs, intervalMs);
     context.clearTimer('beat');
     context.event({ event: 'leader', leader: from, epoch });
     // A robot that outranks the leader takes over after `stableMs`.
@@ -125,7 +132,7 @@ export class Follower {
     const { watch, context } = this;
     if (!watch || watch.intervalMs <= context.timing.beatMs) return;
     watch.intervalMs = context.timing.beatMs;
-    watch.heardAtMs = context.now;
+    watch.heardAtMs = context.quietMs;
     this.awaitNextBeat();
   }
 

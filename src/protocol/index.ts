@@ -98,6 +98,7 @@ export {
   robotCount,
   robotMembers,
 } from './roster.ts';
+export type { DiskReport } from './saves.ts';
 export { serviceOn } from './service.ts';
 export {
   SlotAllocator,

@@ -64,6 +64,8 @@ export class Join {
    */
   private readonly provisional = new Map<MemberIndex, WelcomeAnswer>();
   private hellosSent = 0;
+  /** The time for all answers that the HELLO timer allows. */
+  private allowedMs = 0;
   /**
    * HELLOs sent since the last new answer. Those before the first answer do not count, because they
    * may never have been transmitted (with a full disk, for example).
@@ -135,16 +137,23 @@ export class Join {
     const { disk, standing } = context.durable;
     // Only the disk that held a lease can prove that the lease's incarnation has ended (S1).
     const offPad = this.offPad && standing === 'member';
-    context.sendDurable({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
+    this.send({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
     context.clearTimer('hello');
     if (this.needsAnswers) this.expectAnswers();
   }
 
-  /** With staggered answers, a repeated HELLO asks only the peers that have not answered. */
+  /** A slow or failed disk must not keep a member from greeting the peers that it already knows. */
+  private send(message: Hello | Welcome): void {
+    const { context } = this;
+    if (context.saves.mayOvertake(context.identitySave)) context.send(message);
+    else context.sendDurable(message);
+  }
+
+  /** Where members answer in turn, a repeated HELLO asks only the peers that have not answered. */
   private unanswered(): Pick<Hello, 'asks'> {
     const { context, answered } = this;
     const { roster, self } = context;
-    if (!context.isStaggered || answered.size === 0) return {};
+    if (!context.answersInTurn || answered.size === 0) return {};
     const asks: MemberIndex[] = [];
     for (let member = 0; member < memberCount(roster); member += 1)
       if (member !== self && !answered.has(member) && isMember(roster, member)) asks.push(member);
@@ -164,7 +173,14 @@ export class Join {
     const maxMs = context.durable.standing === 'joining' ? 4 * beatMs : 400 * beatMs;
     const doubledMs = Math.min(maxMs, 2 * slotMs * 2 ** this.hellosSent);
     const waitMs = (doubledMs + context.answersMs) * (1 + context.fraction() / 2);
+    this.allowedMs = context.answersMs;
     this.scheduleHello(context.now + waitMs);
+  }
+
+  /** The first HELLO allows for a slow network. Answers that come faster shorten its wait. */
+  private reconsiderWait(): void {
+    const { answersMs, timers } = this.context;
+    if (answersMs < this.allowedMs / 2 && timers.has('hello')) this.expectAnswers();
   }
 
   /** Schedules a HELLO for `atMs`, unless one is due sooner. */
@@ -219,10 +235,10 @@ export class Join {
     const isNewDisk = before?.disk !== hello.disk;
     if (isNewDisk && context.durable.standing === 'member' && !timers.has('introduce')) {
       const turnMs = (1 + self) * timing.slotMs;
-      this.rounds.schedule(
-        'introduce',
-        now + Math.max(turnMs, INTRODUCTION_ROUNDS * context.answersMs),
-      );
+      // Without rounds, members that start together would otherwise all send at the same moment.
+      const spreadMs = context.isStaggered ? 0 : self * context.frameMs;
+      const waitMs = Math.max(turnMs, INTRODUCTION_ROUNDS * context.answersMs + spreadMs);
+      this.rounds.schedule('introduce', now + waitMs);
     }
     if (hello.asks && !hello.asks.includes(self)) return isNew;
     this.pendingAnswers.set(from, answerTo(context, from, boot, hello));
@@ -231,7 +247,7 @@ export class Join {
     // that must react to the HELLO.
     const spreadMs = context.isStaggered
       ? timing.staggerMs / 2
-      : context.fraction() * timing.slotMs;
+      : context.pauseMs + context.fraction() * timing.slotMs;
     this.rounds.schedule('welcome', now + spreadMs);
     return isNew;
   }
@@ -239,7 +255,7 @@ export class Join {
   /** Announces this member's disk number without requesting answers. */
   introduce(): void {
     const { disk } = this.context.durable;
-    this.context.sendDurable({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks: [] });
+    this.send({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks: [] });
   }
 
   /** Sends the queued answers. `leased` lists the pads for which this robot holds a lease. */
@@ -257,8 +273,7 @@ export class Join {
       if (reports && !this.offPad && guards(answer.to)) this.provisional.set(answer.to, answer);
     }
     const leases = { version, pads: this.offPad ? leased : all };
-    if (answers.length > 0)
-      context.sendDurable({ kind: 'welcome', answers, ...(reports && { leases }) });
+    if (answers.length > 0) this.send({ kind: 'welcome', answers, ...(reports && { leases }) });
     if (pendingAnswers.size > 0)
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);
   }
@@ -274,7 +289,7 @@ export class Join {
     // A late echo of our own HELLO. Answering it would stop this process.
     if (this.formerNonces.has(hello.nonce)) return false;
     const answer = { to: context.self, nonce: hello.nonce, boot: own, otherDisk: true };
-    context.sendDurable({ kind: 'welcome', answers: [answer] });
+    this.send({ kind: 'welcome', answers: [answer] });
     if (standing !== 'member') {
       // The HELLO may be a replay from a lost disk. Peers that accept it would drop our frames as
       // old.
@@ -362,6 +377,7 @@ export class Join {
       return false;
     }
     this.rounds.synchronize(from);
+    this.reconsiderWait();
     if (!answer) return false;
     context.output({ do: 'prove', peer: from, boot, sequence });
     // The swarm kept running, so leave leadership to it. A robot in a crash loop must not lead.

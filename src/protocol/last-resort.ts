@@ -88,7 +88,7 @@ export class LastResort {
     this.countBlockedTurn(from, enter, acceptor);
     this.offer = null;
     if (requesters.size === 0) return null;
-    this.activeAtMs = context.now;
+    this.activeAtMs = context.quietMs;
     if (!acceptor.hasNoLiveLease) return null;
     const [passedOver] = [...requesters].find((entry) => this.isPassedOver(...entry)) ?? [];
     if (passedOver === undefined) return null;
@@ -113,7 +113,7 @@ export class LastResort {
   private isPassedOver(robot: MemberIndex, requester: Requester): boolean {
     const lostTurns = this.blocked.get(robot)?.turns ?? 0;
     if (lostTurns >= MAX_LOST_TURNS && this.view.isAwaitedBy(robot)) return true;
-    const waitedMs = this.context.now - requester.sinceMs;
+    const waitedMs = this.context.quietMs - requester.sinceMs;
     return (
       !requester.isQueued &&
       this.isRequesting(requester) &&
@@ -136,7 +136,7 @@ export class LastResort {
       this.explainQuarantine(from, requester, acceptor);
       return null;
     }
-    const waitedMs = context.now - Math.max(requester.sinceMs, this.activeAtMs);
+    const waitedMs = context.quietMs - Math.max(requester.sinceMs, this.activeAtMs);
     if (waitedMs >= this.timeoutOf(requester, hasLeader))
       return this.issue(acceptor, this.takeLine());
     if (offer?.to === from && offer.toBoot === boot && isSame(offer.fence, view.fence))
@@ -150,7 +150,7 @@ export class LastResort {
   }
 
   private noteRequest(from: MemberIndex, boot: number): Requester {
-    const { now } = this.context;
+    const { quietMs: now } = this.context;
     const found = this.requesters.get(from);
     const known = found?.boot === boot ? found : null;
     const sinceMs = known && this.isRequesting(known) ? known.sinceMs : now;
@@ -166,7 +166,7 @@ export class LastResort {
   }
 
   private isRequesting({ lastMs }: Requester): boolean {
-    return this.context.now - lastMs <= timeoutMs(this.context) / 2;
+    return this.context.quietMs - lastMs <= timeoutMs(this.context) / 2;
   }
 
   /**
@@ -174,10 +174,10 @@ export class LastResort {
    */
   private explainQuarantine(robot: MemberIndex, { sinceMs }: Requester, acceptor: Acceptor): void {
     const { context, pad } = this;
-    const { now, timing, answersMs } = context;
+    const { now, quietMs, timing, answersMs } = context;
     const { isOver, untilMs } = acceptor.quarantine;
-    if (isOver || now < Math.max(sinceMs + 2 * timing.beatMs, this.noticeAtMs)) return;
-    this.noticeAtMs = now + NOTICE_BEATS * timing.beatMs + 4 * answersMs;
+    if (isOver || quietMs < Math.max(sinceMs + 2 * timing.beatMs, this.noticeAtMs)) return;
+    this.noticeAtMs = quietMs + NOTICE_BEATS * timing.beatMs + 4 * answersMs;
     const entry = { robot, fence: NO_FENCE, attempt: 0, highest: NO_FENCE };
     context.sendDurable({
       kind: 'refuse',
@@ -230,9 +230,13 @@ export class LastResort {
     const lastServed = lastServedToSend({ fence, lastServed: view.lastServed }, to);
     const token = { fence, released: null, lastServed, queue };
     this.offer = { kind: 'token', pad, to, toBoot: requester.boot, ...token };
-    this.requesters.set(to, { ...requester, sinceMs: context.now, offers: requester.offers + 1 });
+    this.requesters.set(to, {
+      ...requester,
+      sinceMs: context.quietMs,
+      offers: requester.offers + 1,
+    });
     this.blocked.delete(to);
-    this.activeAtMs = context.now;
+    this.activeAtMs = context.quietMs;
     context.event({ event: 'mint', pad, fence, reason: 'last-resort' });
     context.event({ event: 'token', pad, fence, to, queue: others });
     context.sendDurable(this.offer);

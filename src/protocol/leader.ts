@@ -6,10 +6,12 @@
  * robots. Minting never assumes that the old token is gone: the higher epoch makes the old token
  * stale at every acceptor that learns of it. A false suspicion therefore never violates safety.
  */
+
 import type { Context } from './context.ts';
-import { noteSign, startWatch, suspectAtMs, type Watch } from './detector.ts';
+import { noteSign, startWatch, type Watch } from './detector.ts';
 import type { Election } from './election.ts';
 import { compareFences, isControllerFence, NO_FENCE } from './fence.ts';
+import { suspectInMs } from './follower.ts';
 import type { Beat, Coordinator, MessageKind } from './message.ts';
 import type { Pad } from './pad.ts';
 import { type MemberIndex, type PadIndex, padOf } from './roster.ts';
@@ -63,6 +65,8 @@ export class Leader {
    * For each new controller disk, how many epoch requests were heard while this robot did not lead.
    */
   private readonly epochRequests = new Map<number, number>();
+  /** For each such disk, this robot's epoch at the first request. */
+  private readonly requestedIn = new Map<number, number>();
   private readonly context: Context;
   private readonly election: Election;
   private readonly pads: readonly Pad[];
@@ -125,9 +129,12 @@ export class Leader {
 
   /** Whether it is too early to give up on a silent holder. `isBack`: the holder has just voted. */
   private mayReturn(pad: Pad, reason: MintReason, isBack = false): boolean {
-    const { now } = this.context;
+    const { now, quietMs, stalls } = this.context;
     if (reason !== 'token-stuck' && reason !== 'holder-silent') return false;
     if (reason === 'holder-silent' && now < this.aliveUntilMs(pad)) return true;
+    const heardAtMs = this.watched![pad.index]!.watch?.heardAtMs ?? Number.NEGATIVE_INFINITY;
+    if (reason === 'token-stuck' && quietMs < heardAtMs + stalls.toleratedMs(quietMs, false))
+      return true;
     if (isBack || now >= this.graceUntilMs(pad)) return false;
     this.excuseHolder(pad);
     return true;
@@ -214,8 +221,9 @@ export class Leader {
    */
   handleEpochRequest(pad: Pad, disk: number): void {
     const { context, election, epochRequests } = this;
+    if (!this.requestedIn.has(disk)) this.requestedIn.set(disk, context.durable.epoch);
     if (election.isLeading) {
-      this.replaceToken(pad, 'pad-lost-disk', disk);
+      this.grantEpoch(pad, disk);
       return;
     }
     if (!context.votes) return;
@@ -227,6 +235,17 @@ export class Leader {
     this.planMint(pad, 'pad-lost-disk', disk);
     this.claimDisk = disk;
     election.appoint();
+  }
+
+  /** One epoch serves all controllers that asked before it was claimed, and their repeated requests. */
+  private grantEpoch(pad: Pad, disk: number): void {
+    const { epoch } = this.election.leader!;
+    if (epoch <= this.requestedIn.get(disk)! || this.isDeposed(pad.view)) {
+      this.replaceToken(pad, 'pad-lost-disk', disk);
+      return;
+    }
+    this.context.send({ kind: 'coordinator', epoch, disk });
+    if (pad.view.fence.epoch < epoch) this.replaceToken(pad, 'pad-lost-disk');
   }
 
   private mint(pad: Pad, reason: MintReason): void {
@@ -267,7 +286,7 @@ export class Leader {
     if (from === holder && SHOWS_POSSESSION.has(kind)) this.excusedAtMs[pad.index] = undefined;
     if (!watch || watchedMember === null || watchedMember !== holder) this.watchHolder(pad);
     else if (from === holder && SHOWS_POSSESSION.has(kind)) {
-      if (noteSign(watch, context.now, watch.intervalMs))
+      if (noteSign(watch, context.quietMs, watch.intervalMs))
         context.event({ event: 'trust', member: from });
       this.setHolderTimer(pad.index, watch);
     }
@@ -289,14 +308,14 @@ export class Leader {
       return;
     }
     const extraIntervals = watched.watch?.extraIntervals ?? 0;
-    watched.watch = { ...startWatch(context.now, this.paceMs), extraIntervals };
+    watched.watch = { ...startWatch(context.quietMs, this.paceMs), extraIntervals };
     watched.watchedMember = holder;
     this.setHolderTimer(index, watched.watch);
   }
 
   private setHolderTimer(pad: PadIndex, watch: Watch): void {
     const { context } = this;
-    context.setTimer('holder', suspectAtMs(watch, context.timing.slotMs), pad);
+    context.setTimer('holder', context.now + suspectInMs(context, watch), pad);
   }
 
   /** The holder has timed out, or no holder is known. */
@@ -314,6 +333,7 @@ export class Leader {
     watched.watchedMember = null;
     if (holder !== null && holder !== context.self && watched.watch) {
       watched.watch.suspected = true;
+      context.stalls.noteSuspect(holder, watched.watch.heardAtMs);
       context.event({ event: 'suspect', member: holder });
     }
     this.replaceToken(pad, 'holder-silent');
@@ -338,7 +358,7 @@ export class Leader {
     this.setPace(intervalMs);
     // Other holders answer after receiving the BEAT, so our own HOLD goes one position later.
     for (const { turn, view, index } of pads)
-      if (!view.isHolderDocked) turn.token.sendHold(index + 1);
+      if (!view.isHolderDocked) turn.token.answerBeat(index + 1);
   }
 
   /** Handles another robot's COORDINATOR. Returns whether it was accepted. */
@@ -374,7 +394,7 @@ export class Leader {
     this.watched?.forEach(({ watch }, pad) => {
       if (!watch || watch.intervalMs === intervalMs) return;
       watch.intervalMs = intervalMs;
-      watch.heardAtMs = this.context.now;
+      watch.heardAtMs = this.context.quietMs;
       this.setHolderTimer(pad, watch);
     });
   }

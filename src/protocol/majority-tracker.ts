@@ -1,5 +1,5 @@
 /**
- * Tracks whether a majority is reachable while elections keep failing.
+ * Tracks whether a majority is reachable, and how long its votes take, while elections keep failing.
  *
  * Each claim costs every voter a disk write. A robot that hears no majority therefore sends only
  * ELECTION until enough voters are back (docs/protocol.md, "Leader election").
@@ -9,6 +9,10 @@ import { isMajority, type MemberIndex } from './roster.ts';
 
 /** Without a majority, still claim once per this many beats: some voters only answer claims. */
 const CLAIM_BEATS = 1000;
+
+/** The back-off allows this many times the delay of a vote, because only a quarter of it is certain. */
+const DELAY_FACTOR = 4;
+const CLAIMS_KEPT = 64;
 
 const NO_MAJORITY = 'cannot reach a majority of the robots';
 const NEEDS_MAJORITY =
@@ -27,6 +31,10 @@ export class MajorityTracker {
   private sinceMs: number | null = null;
   private claimedAtMs = 0;
   private readonly heardAtMs = new Map<MemberIndex, number>();
+  /** By epoch: when its claim was first heard. */
+  private readonly claims = new Map<number, number>();
+  /** The longest delay of a vote that came after a newer claim. */
+  private lateMs = 0;
   private readonly context: Context;
 
   constructor(context: Context) {
@@ -35,11 +43,29 @@ export class MajorityTracker {
 
   /** Every robot without a leader sends several frames within this window. */
   private get windowMs(): number {
-    return 3 * maxBackOffMs(this.context);
+    return 3 * (maxBackOffMs(this.context) + this.delayMs);
+  }
+
+  /** What slow disks and links add to each back-off. The disks of a swarm tend to be alike. */
+  get delayMs(): number {
+    return DELAY_FACTOR * Math.max(this.lateMs, this.context.saves.durationMs);
+  }
+
+  noteClaim(epoch: number): void {
+    const { claims } = this;
+    if (this.sinceMs === null || claims.has(epoch)) return;
+    claims.set(epoch, this.context.quietMs);
+    if (claims.size > CLAIMS_KEPT) claims.delete(claims.keys().next().value!);
+  }
+
+  noteVote(epoch: number): void {
+    const { quietMs, epochSeen } = this.context;
+    if (epoch < epochSeen)
+      this.lateMs = Math.max(this.lateMs, quietMs - (this.claims.get(epoch) ?? quietMs));
   }
 
   private get hearsMajority(): boolean {
-    const { now, roster, self } = this.context;
+    const { quietMs: now, roster, self } = this.context;
     const isHeard = (robot: MemberIndex): boolean =>
       now - (this.heardAtMs.get(robot) ?? Number.NEGATIVE_INFINITY) <= this.windowMs;
     return isMajority(roster, { has: (robot) => robot === self || isHeard(robot) });
@@ -48,7 +74,7 @@ export class MajorityTracker {
   /** Called when an election is due after repeated failures. Returns whether to claim an epoch. */
   shouldClaim(): boolean {
     const { context } = this;
-    const { now, timing, roster } = context;
+    const { quietMs: now, timing, roster } = context;
     this.sinceMs ??= now;
     const lacksMajority = now - this.sinceMs > this.windowMs && !this.hearsMajority;
     if (lacksMajority && !this.lacksMajority) {
@@ -65,7 +91,7 @@ export class MajorityTracker {
   /** Records that `robot` takes part in an election. Returns true if that restores a majority. */
   noteVoter(robot: MemberIndex): boolean {
     if (this.sinceMs === null) return false;
-    this.heardAtMs.set(robot, this.context.now);
+    this.heardAtMs.set(robot, this.context.quietMs);
     return this.lacksMajority && this.hearsMajority;
   }
 
@@ -74,5 +100,7 @@ export class MajorityTracker {
     this.sinceMs = null;
     this.lacksMajority = false;
     this.heardAtMs.clear();
+    this.claims.clear();
+    this.lateMs = 0;
   }
 }

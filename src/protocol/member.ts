@@ -37,6 +37,15 @@ import { WaitingLines } from './waiting-lines.ts';
 /** More timers than this in one step mean that a timer keeps rescheduling itself. */
 const MAX_TIMERS_A_STEP = 1000;
 
+/** These timers repeat a frame or give up on it, which is pointless while it waits for the disk. */
+const WAITS_FOR_DISK: ReadonlySet<string> = new Set([
+  'hello',
+  'leader',
+  'votes',
+  'takeover',
+  'epoch',
+]);
+
 /** Boot numbers on the wire end at 65,535. Warn the operator while some thousands are left. */
 const WARNED_BOOT = 60_000;
 const FEW_BOOTS_LEFT =
@@ -79,7 +88,10 @@ function renewRequests({ pads }: Layers): void {
 
 /** A read-only view of the member's state. */
 type MemberFacts = Readonly<
-  Pick<Context, 'self' | 'roster' | 'version' | 'votes' | 'durable' | 'timing'>
+  Pick<
+    Context,
+    'self' | 'roster' | 'version' | 'votes' | 'durable' | 'timing' | 'answersMs' | 'renewAfterMs'
+  >
 >;
 
 export class Member {
@@ -200,7 +212,7 @@ export class Member {
   }
 
   private handle(input: MemberInput): void {
-    const { join, services, pads, election, membership } = this.layers;
+    const { context, join, services, pads, election, membership } = this.layers;
     switch (input.type) {
       case 'start':
         this.start(input.offPad, input.reason);
@@ -208,7 +220,12 @@ export class Member {
       case 'message':
         dispatchMessage(this.layers, input);
         break;
+      case 'disk':
+        context.saves.noteReport(input.report);
+        if (context.saves.haveFailed) election.stepDown();
+        break;
       case 'stranger':
+        context.noteFrame(null);
         join.handleUnproven(input.from);
         break;
       case 'own-hello':
@@ -363,6 +380,10 @@ export class Member {
       if (key === null) return;
       if (context.sendPendingAnswer(key)) continue;
       const parsed = parseTimerKey(key);
+      if (context.saves.areBehind && WAITS_FOR_DISK.has(parsed.timer)) {
+        context.timers.set(key, context.now + context.timing.beatMs);
+        continue;
+      }
       if (parsed.pad === null) {
         ON_ZONE_TIMER[parsed.timer](this.layers);
         continue;

@@ -321,9 +321,9 @@ export class Membership {
     const { context } = this;
     this.catchUpVersion = Math.min(version, this.catchUpVersion ?? version);
     if (context.timers.has('news')) return;
-    const { slotMs, staggerMs } = context.timing;
+    const { slotMs } = context.timing;
     const turns = this.election.isLeading ? 0 : 2 + context.self;
-    context.setTimer('news', context.now + turns * Math.max(slotMs, staggerMs));
+    context.setTimer('news', context.now + turns * Math.max(slotMs, context.frameMs));
   }
 
   onCatchUpTimer(): void {

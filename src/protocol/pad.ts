@@ -77,7 +77,13 @@ export class Pad implements PadFacts {
   /** On the controller, issues a token to a requesting robot that no holder or leader serves. */
   serveAsLastResort(from: MemberIndex, boot: number, hasLeader: boolean): void {
     const { lastResort, acceptor, services, index } = this;
-    if (!lastResort || !acceptor || services.refusalOf(index, from)) return;
+    if (
+      !lastResort ||
+      !acceptor ||
+      this.context.saves.haveFailed ||
+      services.refusalOf(index, from)
+    )
+      return;
     this.noteIssued(lastResort.handleRequest(from, boot, acceptor, hasLeader));
   }
 
@@ -130,7 +136,7 @@ export class Pad implements PadFacts {
         view.noteUse(message.fence, message.attempt);
         token.noteArrival(from, message.fence);
         // A controller with a new disk admits no token until it has an epoch of its own.
-        if (acceptor?.mayAdmit && this.lastResort)
+        if (acceptor?.mayAdmit && this.lastResort && !context.saves.haveFailed)
           this.noteIssued(this.lastResort.handleEnter(from, message, acceptor));
         acceptor?.handleEnter(from, boot, message);
         this.endStandby(from);
@@ -138,13 +144,14 @@ export class Pad implements PadFacts {
       case 'admit':
         view.noteAdmit(message);
         token.noteArrival(message.robot, message.fence);
-        acceptor?.overhearAdmit(from, message);
+        acceptor?.overhear(from, message);
         turn.requests.noteAnswer();
         turn.handleAdmit(from, message);
         return null;
       case 'refuse':
         view.noteRefusal(message);
         turn.requests.noteAnswer();
+        acceptor?.overhear(from, message);
         if (message.reason === 'released') acceptor?.overhearRevoked(message);
         token.noteArrival(message.robot, message.fence);
         return this.noteReleased(message);
@@ -227,7 +234,7 @@ export class Pad implements PadFacts {
     this.view.observe(fence, holder);
     this.turn.token.noteArrival(from, fence);
     // A leader that knows of the docked lease omits the pad, and expects no answer.
-    if (fence.epoch > 0 || !this.view.isHolderDocked) this.turn.token.sendHold(this.index);
+    if (fence.epoch > 0 || !this.view.isHolderDocked) this.turn.token.answerBeat(this.index);
   }
 
   /** Records a token epoch. A newer epoch voids older tokens (S4). */
@@ -260,6 +267,7 @@ export class Pad implements PadFacts {
         turn.token.forward();
         return null;
       case 'enter':
+      case 'retry':
         return turn.repeatEntry() ? 'no-answer' : null;
       case 'depart':
         turn.entry?.notifyMustLeave();

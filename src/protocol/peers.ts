@@ -43,7 +43,7 @@ export function recordPeer(
     record.hello === known.hello;
   if (same) return;
   context.boots[peer] = record.boot;
-  context.persist({ peers: { ...peers, [peer]: record } });
+  context.persist({ peers: { ...peers, [peer]: record } }, record.disk !== known.disk);
 }
 
 /** Builds the answer to a HELLO, which must already have been recorded. */

@@ -82,7 +82,7 @@ export class Requests {
     const { number, urgency } = want;
     context.send({ kind: 'request', pad, epoch: view.fence.epoch, n: nOf(number), urgency });
     want.tries += 1;
-    want.unansweredSinceMs ??= context.now;
+    want.unansweredSinceMs ??= context.quietMs;
     // The holder of a free pad answers immediately, that of an occupied pad after the next beat.
     const maxWaitMs = 1.5 * beatMs + 4 * answersMs;
     const soonMs = retryMs * 2 ** want.tries + answersMs;
@@ -99,7 +99,7 @@ export class Requests {
       return false;
     }
     const hasTimedOut =
-      context.now - (want.unansweredSinceMs ?? context.now) >= answerTimeoutMs(context);
+      context.quietMs - (want.unansweredSinceMs ?? context.quietMs) >= answerTimeoutMs(context);
     if (hasTimedOut && !context.hearsNobody) {
       // The network works but the pad does not answer, so another pad may be better.
       view.noteSilence();
@@ -128,8 +128,8 @@ export class Requests {
   renew(want: Want): void {
     const { context } = this;
     this.renumber(want);
-    const { slotMs, staggerMs } = context.timing;
-    const spreadMs = slotMs * (1 + context.fraction()) + 4 * context.self * staggerMs;
+    const { slotMs } = context.timing;
+    const spreadMs = slotMs * (1 + context.fraction()) + 4 * context.self * context.frameMs;
     context.setTimer('request', context.now + spreadMs, this.pad);
   }
 

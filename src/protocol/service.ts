@@ -172,9 +172,9 @@ export class Services {
   scheduleClosed(): void {
     const { context } = this;
     if (!context.durable.closures || !this.isShared) return;
-    const { slotMs, staggerMs } = context.timing;
+    const { slotMs } = context.timing;
     const turnMs = context.fraction() * context.roster.robots.length * slotMs;
-    context.setTimer('closed', context.now + 2 * slotMs + turnMs + context.self * staggerMs);
+    context.setTimer('closed', context.now + 2 * slotMs + turnMs + context.self * context.frameMs);
   }
 
   handleClosed({ at, held, draining }: ClosedPads, leads: boolean): void {

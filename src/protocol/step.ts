@@ -4,6 +4,7 @@
  * Outputs must be executed in order. A `durable` send may leave only after every earlier `persist`
  * is on disk, so that no peer receives a promise that a crash could erase (S5).
  */
+
 import type { Alarm } from './alarm.ts';
 import type { RosterChange } from './changes.ts';
 import type { Durable } from './durable.ts';
@@ -11,6 +12,7 @@ import type { Fence } from './fence.ts';
 import type { Hello, Message, PadUse, RefuseReason } from './message.ts';
 import type { Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
+import type { DiskReport } from './saves.ts';
 
 /** A received message, with the sender information from its authenticated frame. */
 export interface Heard {
@@ -67,6 +69,7 @@ export type MemberInput =
   | { readonly type: 'stop'; readonly reason: string }
   /** Follows `stop` when the whole swarm was stopped on purpose (`markCleanStop` in member.ts). */
   | { readonly type: 'rest' }
+  | { readonly type: 'disk'; readonly report: DiskReport }
   | { readonly type: 'tick' };
 
 /** Why a robot left a pad while its lease was still live. */

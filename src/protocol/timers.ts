@@ -36,6 +36,7 @@ export type PadTimer =
   | 'carry'
   // entry.ts
   | 'enter'
+  | 'retry'
   | 'depart'
   | 'expire'
   | 'exit'
@@ -53,6 +54,20 @@ type Name = ZoneTimer | PadTimer | `answer-${AnswerName}`;
 /** A timer's name, followed by its pad if it has one: `enter/0`. */
 export type TimerKey = ZoneTimer | `answer-${AnswerName}` | `${Name}/${PadIndex}`;
 
+/** The timers that wait for another member's frame. No lease depends on one of them (S1). */
+const PAUSABLE: ReadonlySet<string> = new Set<Name>([
+  ...(['hello', 'introduce', 'forgotten', 'roster', 'news'] as const),
+  ...(['leader', 'takeover', 'answers', 'reply', 'votes'] as const),
+  ...(['request', 'pass', 'carry', 'retry', 'epoch', 'holder'] as const),
+  ...(['answer-vote', 'answer-refusal', 'answer-admit', 'answer-have'] as const),
+]);
+const pausableKeys = new Set(PAUSABLE);
+
+/** Whether the timer pauses while the network is busy (congestion.ts). */
+export function isPausable(key: TimerKey): boolean {
+  return pausableKeys.has(key);
+}
+
 /** Interned keys by name and pad. A newly built string would be hashed again at each lookup. */
 const keysOfPads = new Map<Name, TimerKey[]>();
 
@@ -63,7 +78,10 @@ export function timerKey(name: Name, pad: PadIndex | undefined): TimerKey {
     keys = [];
     keysOfPads.set(name, keys);
   }
-  keys[pad] ??= `${name}/${pad}`;
+  if (keys[pad] === undefined) {
+    keys[pad] = `${name}/${pad}`;
+    if (PAUSABLE.has(name)) pausableKeys.add(keys[pad]);
+  }
   return keys[pad];
 }
 
@@ -108,6 +126,10 @@ export class Timers<Key extends string = TimerKey> {
     if (before === undefined) return;
     this.table.delete(key);
     if (before === this.earliestMs) this.earliestMs = Number.NaN;
+  }
+
+  postpone(byMs: number, isAffected: (key: Key) => boolean): void {
+    for (const [key, atMs] of this.table) if (isAffected(key)) this.set(key, atMs + byMs);
   }
 
   /** Whether any timer is due at `nowMs`. */

@@ -38,9 +38,12 @@ export function dockedLeaseOf({ leaseMs, dockedLeaseMs = 0 }: Timing): number {
   return Math.max(leaseMs, dockedLeaseMs);
 }
 
-/** How long after a grant of `grantedMs` the robot asks for a renewal. */
-export function renewAfterMs(grantedMs: number, { leaseMs }: Timing): number {
-  return Math.max(Math.min(grantedMs, leaseMs) / RENEWALS, grantedMs / DOCKED_RENEWALS);
+/** How long after a grant of `grantedMs` the robot asks for a renewal: `minMs` or more, if the grant allows. */
+export function renewAfterMs(grantedMs: number, { leaseMs }: Timing, minMs = 0): number {
+  return Math.max(
+    Math.min(grantedMs, Math.max(leaseMs, RENEWALS * minMs)) / RENEWALS,
+    grantedMs / DOCKED_RENEWALS,
+  );
 }
 
 /**

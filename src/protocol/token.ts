@@ -54,6 +54,8 @@ const FORWARD_AFTER_COPIES = 4;
 /** Up to this many robots, a TOKEN carries all of LN. Beyond that only a part fits in the frame. */
 const SMALL_SWARM = 16;
 const SERVED_PER_TOKEN = 12;
+/** Converting between the two clocks may leave this much of a timeout. */
+const ROUNDING_MS = 1e-3;
 
 /** How long the receiver of a TOKEN may stay silent before the sender reports STUCK. */
 export function passTimeoutMs({ timing }: Context): number {
@@ -67,6 +69,8 @@ export class PadToken {
   passing: Passing | null = null;
   /** The newest fence at which this incarnation held the token. Prevents taking a TOKEN twice. */
   taken: Fence = NO_FENCE;
+  /** On a busy network: the quiet time before which no BEAT is answered. */
+  private nextHoldAtMs = Number.NEGATIVE_INFINITY;
   private overheard: OverheardToken | null = null;
   private readonly context: Context;
   private readonly pad: PadIndex;
@@ -193,7 +197,7 @@ export class PadToken {
     };
     context.cancelAnswer('hold', pad);
     this.held = null;
-    this.passing = { pass, tries: 1, giveUpAtMs: context.now + passTimeoutMs(context) };
+    this.passing = { pass, tries: 1, giveUpAtMs: context.quietMs + passTimeoutMs(context) };
     this.view.notePass(pass);
     const queue = pass.queue.map((entry) => entry.robot);
     context.event({ event: 'token', pad, fence: pass.fence, to: pass.to, queue });
@@ -217,7 +221,8 @@ export class PadToken {
     const { context, pad, passing } = this;
     if (!passing) return false;
     const { timing, now } = context;
-    if (now >= passing.giveUpAtMs) {
+    const leftMs = passing.giveUpAtMs - context.quietMs;
+    if (leftMs < ROUNDING_MS) {
       context.send({ kind: 'stuck', pad, fence: passing.pass.fence, disk: 0 });
       context.setTimer('pass', now + timing.beatMs, pad);
       return true;
@@ -225,7 +230,7 @@ export class PadToken {
     context.send(passing.pass);
     const waitMs = Math.min(timing.beatMs, timing.retryMs * 1.5 ** passing.tries);
     passing.tries += 1;
-    context.setTimer('pass', Math.min(now + waitMs, passing.giveUpAtMs), pad);
+    context.setTimer('pass', now + Math.min(waitMs, leftMs), pad);
     return false;
   }
 
@@ -287,7 +292,7 @@ export class PadToken {
   forgetOldIncarnation(robot: MemberIndex, boot: number): void {
     if (this.held) this.held.queue = withoutOldIncarnation(this.held.queue, robot, boot);
     if (this.passing?.pass.to !== robot) return;
-    this.passing.giveUpAtMs = this.context.now;
+    this.passing.giveUpAtMs = this.context.quietMs;
     this.repeatPass();
   }
 
@@ -301,6 +306,14 @@ export class PadToken {
     if (!this.held) this.context.cancelAnswer('hold', this.pad);
   }
 
+  /** Beats do not slow down on a busy network, but the leader's timeout does, and so does HOLD. */
+  answerBeat(position: number): void {
+    const { pauseMs, quietMs, timing } = this.context;
+    if (!this.held || quietMs < this.nextHoldAtMs) return;
+    if (pauseMs > 0) this.nextHoldAtMs = quietMs + timing.beatMs / 2;
+    this.sendHold(position);
+  }
+
   /** If this robot holds the token, sends HOLD with the robots that it knows to be waiting. */
   sendHold(position = 0): void {
     const { context, pad, held, view } = this;
@@ -310,7 +323,7 @@ export class PadToken {
       ...view.unqueued(held.lastServed, held.queue),
     ].filter((robot) => robot !== context.self);
     context.answer(
-      { name: 'hold', position, pad, durable: false },
+      { name: 'hold', position, needed: context.roster.pads.length, pad, durable: false },
       { kind: 'hold', pad, fence: held.fence, asking },
     );
   }

@@ -82,6 +82,8 @@ export class View {
   /** The newest known fence, and the token's holder at that fence. */
   fence: Fence = NO_FENCE;
   holder: MemberIndex | null = null;
+  /** This pad's share of `Context.news`. */
+  news = 0;
   /** LN by robot, and the queue, as of the newest TOKEN. */
   lastServed: readonly RequestNumber[];
   queue: Queue = [];
@@ -187,6 +189,7 @@ export class View {
   }
 
   private noteChange(): void {
+    this.news += 1;
     this.context.news += 1;
   }
 
@@ -359,6 +362,7 @@ export class View {
     const life = incarnationOf(bootOf(heard.number));
     const first = { robot, life, urgency: heard.urgency, overtaken: 0 };
     this.queue = [first, ...withoutRobot(this.queue, robot)];
+    this.noteChange();
   }
 
   /** Records that the pad did not answer this robot, and backs off from it. */
@@ -397,7 +401,7 @@ export class View {
   /** The robots with an unserved request that are not in the queue, oldest request first. */
   unqueued(lastServed: readonly RequestNumber[], queue: Queue): MemberIndex[] {
     const { heard } = this;
-    const queued: boolean[] = [];
+    const queued: boolean[] = new Array(heard.length).fill(false);
     for (const { robot } of queue) queued[robot] = true;
     const robots: MemberIndex[] = [];
     for (let robot = 0; robot < heard.length; robot += 1)
@@ -414,9 +418,12 @@ export class View {
       const { number = 0, urgency = 0 } = heard[robot] ?? {};
       return number > (lastServed[robot] ?? 0) && urgency > queued ? urgency : queued;
     };
-    const queued = queue.map(({ robot, urgency }) => ({ robot, urgency: urgent(robot, urgency) }));
-    const others = this.unqueued(lastServed, queue);
-    return [...queued, ...others.map((robot) => ({ robot, urgency: urgent(robot, 0) }))];
+    const waiting: Waiting[] = [];
+    for (const { robot, urgency } of queue)
+      waiting.push({ robot, urgency: urgent(robot, urgency) });
+    for (const robot of this.unqueued(lastServed, queue))
+      waiting.push({ robot, urgency: urgent(robot, 0) });
+    return waiting;
   }
 
   /** This pad's part of a VOTE in a zone with `pads` pads. */

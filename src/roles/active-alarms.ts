@@ -3,6 +3,7 @@ import {
   type Alarm,
   type AlarmCode,
   alarmText,
+  type DiskReport,
   type MemberConfig,
   memberId,
   type PadIndex,
@@ -13,6 +14,7 @@ import type { RoleOutput } from './role.ts';
 /** What an alarm can be about, most severe first. Each topic has at most one alarm. */
 const TOPICS = [
   'fault',
+  'disk',
   'pad',
   'body',
   'battery',
@@ -21,12 +23,17 @@ const TOPICS = [
   'gauge',
   'signal',
   'wear',
+  'speed',
 ] as const;
 
 type Topic = (typeof TOPICS)[number];
 
+/** A disk is reported after this many saves in a row that took this long. One stall is normal. */
+const SLOW_SAVES = { count: 3, ms: 2000 } as const;
+
 export class ActiveAlarms {
   private readonly active = new Map<Topic, Alarm & { readonly pad?: PadIndex }>();
+  private slowSaves = { count: 0, last: 0 };
   private readonly config: MemberConfig;
   private readonly emit: (output: RoleOutput) => void;
 
@@ -66,10 +73,28 @@ export class ActiveAlarms {
     this.set('body', alarm == null ? null : alarmCode, null, alarm);
   }
 
+  noteDisk({ error, saveMs, saved }: DiskReport): void {
+    const reason = `${alarmText('disk-failed', this.id)}: ${error}`;
+    this.set('disk', error === null ? null : 'disk-failed', null, reason);
+    if (saved === this.slowSaves.last) return;
+    const count = saveMs > SLOW_SAVES.ms ? this.slowSaves.count + 1 : 0;
+    this.slowSaves = { count, last: saved };
+    this.set('speed', count >= SLOW_SAVES.count ? 'disk-slow' : null);
+  }
+
+  /** A pad whose disk has failed admits no robot, so its state shows a fault. */
+  withDiskFault(problems: Problems): Problems {
+    const disk = this.active.get('disk');
+    return disk && problems.fault == null
+      ? { ...problems, fault: disk.reason, faultCode: disk.code }
+      : problems;
+  }
+
   /** The fields of the state topic. */
   describe({ fault, faultCode = 'other-fault' }: Problems) {
     const alarms = TOPICS.slice(1)
       .flatMap((topic) => this.active.get(topic) ?? [])
+      .filter(({ reason, code }) => code !== faultCode || reason !== fault)
       .map(({ pad, ...alarm }) => ({ ...alarm, ...(pad != null && { pad: this.padId(pad)! }) }));
     const [first = null] = alarms;
     const about = first?.pad !== undefined && { alarmPad: first.pad };

@@ -33,6 +33,7 @@ interface Dated extends Forecast {
 }
 
 interface Line {
+  readonly robots: readonly MemberIndex[];
   /** The other robots that wait, and those of them that come before this one. */
   readonly all: readonly MemberIndex[];
   readonly before: readonly MemberIndex[];
@@ -60,7 +61,7 @@ export class Forecasts {
   }
 
   overhear(from: MemberIndex, message: Message, nowMs: number): void {
-    if (message.kind === 'forecast') this.heard[from] = { ...message, atMs: nowMs };
+    if (message.kind === 'forecast') this.heard[from] = dated(message, nowMs);
     // A forecast from before a visit would make a charged robot seem urgent in its next queue.
     else if (
       message.kind === 'enter' &&
@@ -87,12 +88,19 @@ export class Forecasts {
     this.refreshedAtMs = nowMs;
     this.lines = member.pads.map(({ index, view }) => {
       const robots = queues.at(index, true, nowMs);
-      const position = robots.indexOf(member.facts.self);
       const isMoving = robots.length === 1 || view.served !== null;
       const stalledAtMs = isMoving
         ? NEVER
         : Math.min(this.lines[index]?.stalledAtMs ?? NEVER, nowMs);
-      return { all: robots.toSpliced(position, 1), before: robots.slice(0, position), stalledAtMs };
+      const last = this.lines[index];
+      if (last?.robots === robots && last.stalledAtMs === stalledAtMs) return last;
+      const position = robots.indexOf(member.facts.self);
+      return {
+        robots,
+        all: robots.toSpliced(position, 1),
+        before: robots.slice(0, position),
+        stalledAtMs,
+      };
     });
   }
 
@@ -117,6 +125,16 @@ export class Forecasts {
   /** How many robots are `waiting`, plus the occupant. */
   rivals(pad: PadIndex, isQueued: boolean): number {
     return this.waiting(pad, isQueued).length + (this.occupant(pad) === null ? 0 : 1);
+  }
+
+  /** Defers a waiting robot's forecast if none can be due yet, which saves computing it. */
+  defers(rivals: number, nowMs: number): boolean {
+    const { sent } = this;
+    if (sent?.charging !== false) return false;
+    const soonestMs = sent.atMs + this.minIntervalMs(rivals);
+    if (nowMs >= soonestMs) return false;
+    this.dueMs = soonestMs;
+    return true;
   }
 
   /** The frame to send now, if any. `rivals` other robots compete for the pad. */
@@ -148,13 +166,21 @@ export class Forecasts {
   }
 
   private intervalMs(forecast: Forecast, rivals: number): number {
+    return Math.max(this.minIntervalMs(forecast.charging ? 1 : rivals), usefulMs(forecast));
+  }
+
+  private minIntervalMs(rivals: number): number {
     const { timing, self } = this.member.facts;
-    const airMs = (SLOTS_PER_FORECAST * (forecast.charging ? 1 : rivals) + self) * timing.slotMs;
-    return Math.max(airMs, MIN_SETTLES * this.settleMs, usefulMs(forecast));
+    const airMs = (SLOTS_PER_FORECAST * rivals + self) * timing.slotMs;
+    return Math.max(airMs, MIN_SETTLES * this.settleMs);
   }
 }
 
 /** After this time a forecast is worth repeating. */
 function usefulMs({ charging, lastsMs, needsMs }: Forecast): number {
   return charging ? needsMs / REPEATS.charge : lastsMs / REPEATS.lasts;
+}
+
+function dated({ kind, charging, lastsMs, needsMs }: Forecast, atMs: number): Dated {
+  return { kind, charging, lastsMs, needsMs, atMs };
 }

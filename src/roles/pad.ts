@@ -139,7 +139,7 @@ export class PadController implements Role {
       power: this.power.isOn,
       ...(this.wakeUntilMs !== null && { waking: true }),
       contact,
-      ...this.alarms.describe(this.report),
+      ...this.alarms.describe(this.alarms.withDiskFault(this.report)),
       ...describeMember(this.member, (pad) => this.queues.at(pad, false, nowMs)),
     };
   }
@@ -173,6 +173,7 @@ export class PadController implements Role {
       case 'body':
         break;
       default:
+        if (input.type === 'disk') this.alarms.noteDisk(input.report);
         if (input.type === 'message') this.overhear(input);
         this.submit(input);
         if (input.type === 'start') this.submitContact();

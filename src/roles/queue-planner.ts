@@ -175,6 +175,7 @@ export class QueuePlanner {
   announce(pad: PadIndex | null, isCharging: boolean, nowMs: number): Forecast | null {
     const { forecasts } = this;
     const rivals = pad === null ? 0 : forecasts.rivals(pad, false);
+    if (rivals > 0 && !isCharging && forecasts.defers(rivals, nowMs)) return null;
     const own = rivals === 0 ? null : this.prospect(pad!, isCharging, nowMs);
     return forecasts.announce(own, isCharging, rivals, nowMs);
   }

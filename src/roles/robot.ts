@@ -59,6 +59,8 @@ export class Robot implements Role {
   private seenChanges = 0;
   /** The body has not been clear of the pads since the previous incarnation. */
   private isOnPadSinceStart = false;
+  /** When the last report must be evaluated again. It cannot change while the robot is settled. */
+  private recheckAtMs = Number.POSITIVE_INFINITY;
   private outputs: RoleOutput[] = [];
 
   constructor(
@@ -125,14 +127,9 @@ export class Robot implements Role {
     return atMs === never ? null : atMs;
   }
 
-  /** When the last report must be evaluated again. */
-  private get recheckAtMs(): number {
-    return Math.min(
-      this.sensors.dueMs,
-      this.battery.dueMs,
-      this.batteryAlarms.dueMs,
-      this.forecasts.dueMs,
-    );
+  private planRecheck(): void {
+    const { sensors, battery, batteryAlarms, forecasts } = this;
+    this.recheckAtMs = Math.min(sensors.dueMs, battery.dueMs, batteryAlarms.dueMs, forecasts.dueMs);
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
@@ -183,6 +180,7 @@ export class Robot implements Role {
       case 'pad-body':
         break;
       default:
+        if (input.type === 'disk') this.alarms.noteDisk(input.report);
         if (input.type === 'message') this.queues.heard(input, nowMs);
         if (this.queues.hasChanged) this.refreshQueues();
         this.stepMember(input);
@@ -192,6 +190,7 @@ export class Robot implements Role {
         }
         if (input.type === 'message') this.overhear(input);
     }
+    if (!this.isSettled) this.planRecheck();
     if (nowMs >= this.recheckAtMs) this.noteBody(this.sensors.raw);
     if (!this.isSettled || member.news !== this.seenChanges) this.decide();
     this.waitStatus.update(this.route.asked ?? machine.request?.pad ?? null, nowMs);
@@ -234,6 +233,7 @@ export class Robot implements Role {
     this.announceForecast();
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
+    this.planRecheck();
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
   }
 

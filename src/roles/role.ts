@@ -39,7 +39,7 @@ export type RoleInput =
   // The role itself makes the protocol's other inputs.
   | Extract<
       MemberInput,
-      { type: 'start' | 'message' | 'stranger' | `own-${string}` | 'rest' | 'tick' }
+      { type: 'start' | 'message' | 'stranger' | `own-${string}` | 'disk' | 'rest' | 'tick' }
     >
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport }

@@ -11,11 +11,9 @@ import {
   type MemberIndex,
   type Message,
   type MessageKind,
-  memberCount,
   type PadIndex,
   padOf,
   type RefuseReason,
-  renewAfterMs,
   type Timing,
 } from '../protocol/index.ts';
 import type { OverheardQueues } from './overheard-queues.ts';
@@ -45,6 +43,7 @@ const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
 
 /** Longer than a controller waits before it issues a token. */
 const SILENT_BEATS = 30;
+const MIN_POSITION_MS = 50;
 
 interface Refusal {
   readonly reason: WaitReason;
@@ -55,6 +54,7 @@ export class WaitStatus {
   /** Null while the robot is not waiting. */
   private wait: Wait | null = null;
   private sinceMs = 0;
+  private movedAtMs = Number.NEGATIVE_INFINITY;
   private wasDocked = false;
   /**
    * By member: when it was last heard as an acceptor or voter. For a controller, any frame counts.
@@ -104,12 +104,17 @@ export class WaitStatus {
     }
     if (before?.pad !== pad) this.sinceMs = nowMs;
     const reason = this.reasonAt(pad, nowMs);
+    // A position that lasts for milliseconds is of no use, and every waiting robot would report it.
+    const isRecent = nowMs - this.movedAtMs < MIN_POSITION_MS;
+    if (isRecent && before?.pad === pad && before.reason === reason) return;
     const position = this.queues.at(pad, true, nowMs).indexOf(this.member.facts.self) + 1;
+    const isSame = before?.pad === pad && before.reason === reason && before.position === position;
+    if (isSame && before.secondsLeft === undefined) return;
     const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
     const left = TIMED.has(reason) && { secondsLeft: Math.ceil(leftMs / 1000) };
+    if (before && position < before.position) this.movedAtMs = nowMs;
     this.wait = { pad, reason, position, ...left };
-    if (before?.pad !== pad || before.reason !== reason || before.position !== position)
-      this.emit(this.wait);
+    if (!isSame) this.emit(this.wait);
   }
 
   private reasonAt(pad: PadIndex, nowMs: number): WaitReason {
@@ -126,12 +131,13 @@ export class WaitStatus {
   private isSilent(pad: PadIndex, nowMs: number): boolean {
     const { member, timing } = this;
     const { roster, self, votes } = member.facts;
-    const usualMs = SILENT_BEATS * timing.beatMs + 12 * memberCount(roster) * timing.staggerMs;
+    const usualMs = SILENT_BEATS * timing.beatMs + 12 * member.facts.answersMs;
     // While the pad is occupied, acceptors send only at renewals, or after two missed ones.
     const { docked, inside } = member.pads[pad]!.view;
     const isDocked = docked !== null || this.refusals[pad]?.reason === 'occupant-silent';
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
-    const timeoutMs = usualMs + (isDocked || inside ? 2 * renewAfterMs(leaseMs, timing) : 0);
+    const timeoutMs =
+      usualMs + (isDocked || inside ? 2 * member.facts.renewAfterMs(leaseMs, pad) : 0);
     // Silence that was normal during the last charge does not count against the next turn.
     if (this.wasDocked && !isDocked && this.wait?.reason === 'queue') this.sinceMs = nowMs;
     this.wasDocked = isDocked;

@@ -34,6 +34,8 @@ export class Outbox {
   /** Records that the last requested save contains a new boot number. */
   startBoot(): void {
     this.bootSave = this.saves;
+    // An old HELLO under the new number would look like a second disk with the same boot.
+    this.waiting = this.waiting.filter(({ message }) => message.kind !== 'hello');
   }
 
   /** The save that a durable message must wait for. */

@@ -22,8 +22,8 @@ export const LASTING: readonly Mutant[] = [
     rule: '6: each election in vain doubles the waits of the next one',
     endangers: 'L1',
     file: 'src/protocol/election.ts',
-    find: 'ms * 2 ** Math.min(this.failures, 10)',
-    replace: 'ms + 0 * this.failures',
+    find: 'ms * 2 ** Math.min(this.failures, 10)) + this.majorityTracker.delayMs',
+    replace: 'ms)',
     hunt: within(3, {
       ...lasting({ do: 'slow-air', atMs: 1, byMs: 250, forMs: null }),
       ...PASSIVE,
@@ -34,8 +34,8 @@ export const LASTING: readonly Mutant[] = [
     rule: '6: a claim of somebody else puts off its own by a part of the wait',
     endangers: 'L1',
     file: 'src/protocol/election.ts',
-    find: 'Math.max(dueMs, context.now + CLAIM_SHARE * waitMs)',
-    replace: 'ownMs',
+    find: "const dueMs = context.timers.get('leader');",
+    replace: 'const dueMs = undefined as number | undefined;',
     hunt: within(15, {
       ...lasting(
         ...deaf('r1 r5', 'r1 r2', 'r6 r1', 'r3 r2', 'r6 r3', 'r5 r2', 'r2 r5', 'r5 r6', 'r6 r5'),
