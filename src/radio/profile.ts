@@ -20,6 +20,8 @@ export interface SwitchedProfile extends AnyProfile {
   /** The maximum extra delay. Frames from one sender stay in order. */
   readonly jitterMs?: number;
   readonly stalls?: StallPattern | null;
+  /** How many copies the network forwards. A frame needs one per receiver. Unlimited if absent. */
+  readonly copiesPerSecond?: number | undefined;
 }
 
 /** A stall delays all frames from and to one member, without losing or reordering any. */

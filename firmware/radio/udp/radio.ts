@@ -8,6 +8,7 @@
 import { hostname } from 'node:os';
 import {
   isRobot,
+  MAX_ROBOTS,
   type MemberIndex,
   memberIds,
   memberOf,
@@ -84,8 +85,9 @@ class UdpRadio implements Radio {
       openSockets: openUdpSockets,
     };
     this.openedAtMs = this.heardAtMs = timeline.nowMs;
-    this.heartbeat = { atMs: timeline.nowMs, share: 1 };
     const self = memberOf(roster, id);
+    // Members that start together must not send their first heartbeats together.
+    this.heartbeat = { atMs: timeline.nowMs, share: 1 + (self ?? 0) / (2 * MAX_ROBOTS) };
     for (const [member, name] of memberIds(roster).entries()) {
       const runs =
         isRobot(roster, member) || roster.pads[padOf(roster, member)!]!.guard !== 'robots';

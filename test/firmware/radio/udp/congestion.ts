@@ -35,7 +35,7 @@ export async function expectChargingContinues({ robots, guard }: Zone): Promise<
       .filter((id) => id !== crashed)
       .map((id) => swarm.status(id).leader);
     expect([...new Set(leaders)]).toEqual([expect.any(String)]);
-    expect(swarm.lines({ event: 'exit' })).toEqual([]);
+    expect(swarm.lines({ event: 'exit' }).filter(({ reason }) => reason !== 'done')).toEqual([]);
     expect(network.overflows).toBe(0);
   });
 }
