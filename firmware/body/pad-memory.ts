@@ -19,15 +19,32 @@ export function openPadMemory(
   self: MemberIndex,
   log: Log,
   { disk, timers }: Pick<Platform, 'disk' | 'timers'>,
+  onError: (message: string | null) => void,
 ): PadMemoryFile | null {
   if (!isRobot(config.roster, self)) return null;
-  const store = openFileStore({
+  let hasFailed = false;
+  const waiting = new Set<() => void>();
+  const file = openFileStore({
     ...{ folder: memoryFolder(config, self), id: memberId(config.roster, self), kind: 'pad' },
     ...{ files: disk, timers },
-    onError: (message) =>
-      message === null
-        ? log.info("the robot's docking state can be saved again")
-        : log.error(message),
+    onError(message) {
+      hasFailed = message !== null;
+      onError(message);
+      if (message === null) return log.info("the robot's docking state can be saved again");
+      log.error(message);
+      for (const resolve of waiting) resolve();
+    },
   });
-  return { store, remembered: loadPadFile(store, (message) => log.warn(message)) };
+  // An approach waits for its save, but not for a repair: the battery would run empty meanwhile.
+  const save = (bytes: Uint8Array): Promise<void> => {
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    file.save(bytes).then(resolve, reject);
+    if (hasFailed) resolve();
+    waiting.add(resolve);
+    return promise.finally(() => waiting.delete(resolve));
+  };
+  return {
+    store: { ...file, save },
+    remembered: loadPadFile(file, (message) => log.warn(message)),
+  };
 }

@@ -6,6 +6,7 @@ import { decodeLearned, encodeLearned } from '../../src/runtime/battery-file.ts'
 import { errorMessage } from '../../src/runtime/format.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import type { Log } from '../platform/log.ts';
+import { systemTimers } from '../platform/timer.ts';
 import { type FileStore, type FileStoreOptions, openFileStore } from '../store/file-store.ts';
 
 export interface BatteryMemory {
@@ -17,6 +18,8 @@ export interface BatteryMemory {
 
 /** A valid file has a few kilobytes. */
 const MAX_BYTES = 100_000;
+/** A robot that docks again and again must not write at each visit. */
+const MIN_INTERVAL_MS = 10_000;
 
 export function openBatteryMemory(
   where: Omit<FileStoreOptions, 'kind' | 'onError'>,
@@ -27,12 +30,27 @@ export function openBatteryMemory(
   const loaded = load(store);
   if (typeof loaded === 'string')
     log.warn(`${store.path} is ignored, and the robot will relearn its battery: ${loaded}`);
+  const { timers = systemTimers } = where;
+  let unsaved: Learned | null = null;
+  let pause: unknown = null;
+  const flush = (): void => {
+    pause = unsaved && timers.setTimeout(flush, MIN_INTERVAL_MS);
+    // The store reports a failed save itself, and retries it.
+    if (unsaved) store.save(encodeLearned(nodeCrypto, unsaved)).then(undefined, () => {});
+    unsaved = null;
+  };
   return {
     learned: typeof loaded === 'string' ? undefined : loaded,
-    // The store reports a failed save itself, and retries it.
-    save: (learned) =>
-      void store.save(encodeLearned(nodeCrypto, learned)).then(undefined, () => {}),
-    close: () => store.close(),
+    save(learned) {
+      unsaved = learned;
+      if (pause === null) flush();
+    },
+    close() {
+      timers.clearTimeout(pause);
+      flush();
+      timers.clearTimeout(pause);
+      return store.close();
+    },
   };
 }
 

@@ -8,7 +8,6 @@ import { type MemberIndex, memberCount, memberId } from '../../src/protocol/inde
 import type { MemberStatus, Role, RoleInput } from '../../src/roles/index.ts';
 import { withCode } from '../../src/roles/index.ts';
 import { Driver } from '../../src/runtime/driver.ts';
-import { stateStore } from '../../src/runtime/durable-file.ts';
 import { Health } from '../../src/runtime/health.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { Body } from '../../src/runtime/ports.ts';
@@ -219,7 +218,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       {
         ...{ clock, radio: this.air.radio, body: resources.body },
         timer: service.watchTimer(makeTimer(() => this.feed({ type: 'tick' }))),
-        store: stateStore(service.watchStore(resources.store), nodeCrypto),
+        store: resources.store,
         link: this.link,
       },
       {

@@ -8,12 +8,16 @@ import {
   memberId,
 } from '../../src/protocol/index.ts';
 import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
-import type { Body, PadBody, Store } from '../../src/runtime/ports.ts';
+import { DiskWatch } from '../../src/runtime/disk-watch.ts';
+import { stateStore } from '../../src/runtime/durable-file.ts';
+import type { Body, PadBody } from '../../src/runtime/ports.ts';
 import { type MakeBody, openBody } from '../body/open-body.ts';
 import { openPadMemory } from '../body/pad-memory.ts';
 import { memoryFolder } from '../config/shared-id.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
 import type { Log } from '../platform/log.ts';
+import { clockTimer } from '../platform/timer.ts';
 import { MemberService } from '../service/member-service.ts';
 import { openFileStore } from '../store/file-store.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
@@ -56,7 +60,7 @@ type BodyInput =
 export interface MemberResources {
   readonly platform: Platform;
   readonly service: MemberService;
-  readonly store: Store;
+  readonly store: DiskWatch;
   /** The state loaded at the start. */
   readonly durable: Durable;
   /** Null for a pad. */
@@ -103,12 +107,22 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const store = openFileStore({
       ...{ folder, id, files: disk, timers },
       onError: (message) => {
+        watch.setError('state', message);
         if (message === null) return log.info('the state can be saved again');
         service.storeFails();
         log.error(message);
       },
     });
-    closers.push(() => store.close());
+    const watch: DiskWatch = new DiskWatch({
+      clock,
+      store: stateStore(service.watchStore(store), nodeCrypto),
+      makeTimer: (fire) => clockTimer(clock, fire, timers),
+      onReport: (report) => listener?.feed({ type: 'disk', report }),
+    });
+    closers.push(
+      () => watch.close(),
+      () => store.close(),
+    );
     const { durable: loaded, warning } = loadDurable(store, folder, id, random);
     if (warning) log.error(warning);
     // A new member has no state to compare with, but others on this machine may have.
@@ -122,7 +136,9 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       : null;
     closers.push(() => trace?.close());
 
-    const memory = openPadMemory(config, self, log, platform);
+    const memory = openPadMemory(config, self, log, platform, (message) =>
+      watch.setError('pad', message),
+    );
     closers.push(() => memory?.store.close());
 
     const battery = robot ? openBatteryMemory({ folder, id, files: disk, timers }, log) : null;
@@ -143,7 +159,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => body.close());
 
     return {
-      ...{ platform, service, store, battery, trace, body, spot, close },
+      ...{ platform, service, store: watch, battery, trace, body, spot, close },
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       report: () =>
         robot
