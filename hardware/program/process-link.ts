@@ -22,6 +22,8 @@ import { StderrLog } from './stderr-log.ts';
 const RETRY_POLICY = { maxDelayMs: 60_000, settledMs: 10_000 };
 /** Time for the program to stop its motors and exit after its input has closed. */
 const END_WITHIN_MS = 2000;
+/** A program that waits for a stalled SD card recovers. Its member has a fault meanwhile. */
+const KILL_AFTER_MS = 8000;
 
 type Child = ChildProcessByStdio<Writable, Readable, Readable>;
 
@@ -59,11 +61,16 @@ export class ProcessLink implements ProgramLink {
     if (child !== null && child.stdin.writableLength < MAX_UNREAD_BYTES) child.stdin.write(text);
   }
 
-  answered(): void {}
+  answered(): void {
+    if (!this.hasHung || !this.isOpen) return;
+    this.hasHung = false;
+    this.killTimer.set(null);
+  }
 
   hung(): void {
+    if (!this.isOpen) return;
     this.hasHung = true;
-    this.kill();
+    this.killTimer.set(this.ports.clock.nowMs() + KILL_AFTER_MS);
   }
 
   async close(): Promise<void> {

@@ -102,6 +102,7 @@ test('a program that hangs is ended with all that it has started, and begins ane
   const pid = Number(readFileSync(child, 'utf8'));
   await until('it has answered', () => heard.length > 0);
   await time.until('it is taken for hung', () => reported.length > 0);
+  await time.ringNext();
   await until('it has been ended', () => reported.length > 1);
   await until('its child has ended', () => /^[ZX-]$/.test(stateOf(pid)));
   await time.ringNext();
@@ -113,6 +114,25 @@ test('a program that hangs is ended with all that it has started, and begins ane
       "ended: ./hangs.sh stopped responding and was killed",
     ]
   `);
+});
+
+test('a program that answers soon after it was taken for hung is not killed', async () => {
+  const gate = join(folder, 'gate');
+  const report = `echo '{"place":"away"}'`;
+  const robot = script(
+    'stalls.sh',
+    `#!/bin/sh\n${report}\nuntil [ -e ${gate} ]; do sleep 0.02; done\nwhile read -r line; do ${report}; done\n`,
+  );
+  const { time, close, told: reported, heard } = await open(robot);
+  await until('it has answered', () => heard.length > 0);
+  await time.until('it is taken for hung', () => reported.length > 0);
+  writeFileSync(gate, '');
+  for (let answers = 2; answers < 10; answers += 1) {
+    await until('it has answered again', () => heard.length >= answers);
+    await time.ringNext();
+  }
+  await close();
+  expect(reported).toHaveLength(1);
 });
 
 /** Of a process: `-` when there is none, Z when it has ended and nobody has asked how. */
