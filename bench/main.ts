@@ -12,6 +12,7 @@ import { type Figure, table } from './figures.ts';
 const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'hand-over': async () => (await import('./hand-over.ts')).handOver(),
   recovery: async () => (await import('./recovery.ts')).recovery(),
+  'cold-start': async () => (await import('./cold-start.ts')).coldStart(),
   idle: async () => (await import('./idle.ts')).idle(),
   frames: async () => (await import('./frames.ts')).frames(),
   explore: async () => (await import('./explore.ts')).explore(),

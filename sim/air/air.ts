@@ -27,6 +27,9 @@ interface AirOptions {
   readonly weather?: Partial<Weather>;
 }
 
+/** A limited network drops frames beyond this backlog, as Mosquitto does by default. */
+const MAX_QUEUED_FRAMES = 1000;
+
 export class Air {
   private readonly profile: RadioProfile;
   private readonly stations: number;
@@ -41,6 +44,8 @@ export class Air {
   /** By station: when its latest frame arrives on a switched medium. */
   private readonly arrivalsMs: Float64Array;
   private sent = 0;
+  /** When a limited network will have forwarded all queued frames. */
+  private drainedAtMs = 0;
   /** Extra delay for every frame. */
   slowMs = 0;
 
@@ -147,12 +152,21 @@ export class Air {
   }
 
   /** Sends over a switched medium. All receivers get the frame at once, as from a broker. */
-  private forward(sending: Sending, { hopMs, jitterMs }: SwitchedProfile): void {
+  private forward(sending: Sending, { hopMs, jitterMs, copiesPerSecond }: SwitchedProfile): void {
     const { timeline, arrivalsMs } = this;
     const { from } = sending;
     sending.startMs = timeline.nowMs;
     sending.endMs = timeline.nowMs;
     let atMs = timeline.nowMs + hopMs;
+    if (copiesPerSecond) {
+      const frameMs = (1000 * (this.stations - 1)) / copiesPerSecond;
+      if (this.drainedAtMs - timeline.nowMs >= MAX_QUEUED_FRAMES * frameMs) {
+        this.listener.onUnsent(from, sending.bytes, 'queue-full');
+        return;
+      }
+      this.drainedAtMs = Math.max(this.drainedAtMs, timeline.nowMs) + frameMs;
+      atMs = this.drainedAtMs + hopMs;
+    }
     if (jitterMs) {
       // Cubed, because most frames are quick and a few need retries.
       const fraction = this.decisions.fraction('jitter', sending, from);

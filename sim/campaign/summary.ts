@@ -2,9 +2,11 @@
  * The summary of a campaign. Summaries from several threads, processes or machines can be merged in
  * any order.
  */
+
 import { TRANSITIONS } from '../../src/roles/index.ts';
 import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
 import { type RunResult, sumByKey, sumCounts } from '../run/run.ts';
+import { NO_WEAR, type Wear, worstWear } from '../world/wear.ts';
 import { type FleetFigures, fleetWorkShare, mergeFleets, NO_FLEET } from './fleet.ts';
 import { mergeOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
 import { mergeUnchecked, type UncheckedGuarantee } from './unchecked.ts';
@@ -35,6 +37,7 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   readonly entryFrames: number;
   /** Null without entries. */
   readonly framesPerEntry: number | null;
+  readonly disk: Wear;
   readonly deliveries: number;
   readonly cpuSeconds: number;
   readonly simulatedSeconds: number;
@@ -62,6 +65,7 @@ export function emptySummary(commit: string | null): Summary {
     frames: {},
     entryFrames: 0,
     framesPerEntry: null,
+    disk: NO_WEAR,
     deliveries: 0,
     cpuSeconds: 0,
     simulatedSeconds: 0,
@@ -103,6 +107,7 @@ export function summaryOf(
     frames,
     entryFrames,
     framesPerEntry: entries === 0 ? null : entryFrames / entries,
+    disk: result.disk,
     deliveries,
     cpuSeconds,
     simulatedSeconds: simulatedMs / 1000,
@@ -134,6 +139,7 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     frames: sumByKey([one.frames, other.frames]),
     entryFrames,
     framesPerEntry: entries === 0 ? null : entryFrames / entries,
+    disk: worstWear([one.disk, other.disk]),
     deliveries: one.deliveries + other.deliveries,
     cpuSeconds: one.cpuSeconds + other.cpuSeconds,
     simulatedSeconds: one.simulatedSeconds + other.simulatedSeconds,

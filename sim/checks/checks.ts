@@ -1,4 +1,5 @@
 /** Installs all checks on a swarm. */
+
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
 import { BoundedOvertaking } from './bounded-overtaking.ts';
@@ -8,6 +9,7 @@ import { FreeCorridors } from './corridors.ts';
 import { DurableVotes } from './durable-votes.ts';
 import { EpochUniqueness } from './epoch-uniqueness.ts';
 import { EventualAdmission } from './eventual-admission.ts';
+import { FirstCharge } from './first-charge.ts';
 import { MonotonicFences } from './monotonic-fences.ts';
 import { MutualExclusion } from './mutual-exclusion.ts';
 import { OccupiedPads } from './occupied-pads.ts';
@@ -63,6 +65,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
     new PadUtilization(swarm, checks.exclusion),
   );
+  if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)
     swarm.observers.push(

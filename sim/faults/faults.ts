@@ -23,6 +23,7 @@ import { AIR_EVENTS, AIR_FAULTS } from './air.ts';
 import { BATTERY_EVENTS, BATTERY_FAULTS } from './batteries.ts';
 import { BODY_EVENTS, BODY_FAULTS } from './bodies.ts';
 import { CHARGING_RULE_EVENTS, CHARGING_RULE_FAULTS } from './charging-rules.ts';
+import { DISK_EVENTS, DISK_FAULTS } from './disks.ts';
 import { FRAME_FAULTS, type FrameFaultEvent } from './frames.ts';
 import { IMPERFECT_EVENTS, IMPERFECT_FAULTS } from './imperfect.ts';
 import type { EventKind, EventOf, FaultKind } from './kind.ts';
@@ -50,6 +51,7 @@ const ALL = {
   ...LINK_FAULTS,
   ...CHARGING_RULE_FAULTS,
   ...BATTERY_FAULTS,
+  ...DISK_FAULTS,
 };
 
 export type FaultName = keyof typeof ALL;
@@ -81,6 +83,7 @@ const EVENTS = {
   ...PROCESS_EVENTS,
   ...AIR_EVENTS,
   ...MACHINE_EVENTS,
+  ...DISK_EVENTS,
   ...BODY_EVENTS,
   ...OPERATOR_EVENTS,
   ...MEMBERSHIP_EVENTS,

@@ -8,6 +8,7 @@ import { everybody } from '../scenario/fields.ts';
 import type { AIR_EVENTS } from './air.ts';
 import type { BODY_EVENTS } from './bodies.ts';
 import { type FaultContext, inject, injectLater, randomBeats, randomHost } from './context.ts';
+import type { DISK_EVENTS } from './disks.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MACHINE_EVENTS } from './machines.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
@@ -43,6 +44,7 @@ const LASTING = [1, 6] as const;
 type Injected = EventOf<
   typeof AIR_EVENTS &
     typeof BODY_EVENTS &
+    typeof DISK_EVENTS &
     typeof MACHINE_EVENTS &
     typeof MEMBERSHIP_EVENTS &
     typeof OPERATOR_EVENTS &

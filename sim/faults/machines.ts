@@ -1,4 +1,4 @@
-/** Machine faults: clock errors, exhausted duty cycles, slow processes and slow disks. */
+/** Machine faults: clock errors, exhausted duty cycles and slow processes. */
 
 import { formatDuration } from '../scenario/duration.ts';
 import { lasting, late, MAX_DRIFT, member, rate, shift } from '../scenario/fields.ts';
@@ -26,19 +26,6 @@ export const MACHINE_EVENTS = {
         host.slowMs = it.byMs;
         return () => {
           host.slowMs = 0;
-        };
-      }),
-  }),
-  'slow-disk': event({
-    target: member('The disk writes of this member are slow.'),
-    fields: { by, for: lasting },
-    describe: (it) => `each disk write of ${it.member} takes ${formatDuration(it.byMs)}`,
-    validate: (it, scriptState) => scriptState.begin(it, 'writing slowly to its disk'),
-    apply: (it, effects) =>
-      effects.applyToMember(it, ({ disk }) => {
-        disk.slowMs = it.byMs;
-        return () => {
-          disk.slowMs = null;
         };
       }),
   }),

@@ -96,6 +96,7 @@ export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
  * (docs/protocol.md, "Restarts").
  */
 function isAnswered(swarm: Swarm, robot: Host): boolean {
+  if (robot.disk.hasFailed) return false;
   if (robot.role?.describe().standing !== 'joining') return true;
   const others = swarm.processes.filter((other) => other !== robot);
   const heard = others.filter((other) => hearEachOther(swarm, robot, other));
@@ -103,9 +104,9 @@ function isAnswered(swarm: Swarm, robot: Host): boolean {
 }
 
 /** Whether a pad's controller is running and would admit robots. */
-export function isFit(swarm: Swarm, { alive, index, role }: Host): boolean {
+export function isFit(swarm: Swarm, { alive, index, role, disk }: Host): boolean {
   const service = role?.describe().pads[padOf(swarm.roster, index)!]?.service ?? 'open';
-  return alive && service === 'open' && swarm.padReport(index).fault === null;
+  return alive && !disk.hasFailed && service === 'open' && swarm.padReport(index).fault === null;
 }
 
 function hearEachOther({ network }: Swarm, one: Host, other: Host): boolean {

@@ -121,6 +121,12 @@ const settings = {
     .meta({ description: 'The radio or network to simulate. Default: lan.', examples: ['hc12'] }),
   links: linksSchema,
   stalls: stallsSchema,
+  copiesPerSecond: count(
+    'How many copies of frames a broker or access point forwards per second. A frame needs one copy per member. Serial radios ignore this limit. Default: unlimited.',
+    1,
+    LIMITS.copiesPerSecond,
+    2000,
+  ),
   timing: swarmSchema.shape.timing.meta({
     description:
       "A timing profile, or a profile with individual overrides. By default, the radio's profile is used.",

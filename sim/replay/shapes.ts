@@ -162,6 +162,15 @@ const input = z.discriminatedUnion('type', [
   }),
   z.object({ type: z.literal('stop'), reason: z.string(), now: z.boolean() }),
   z.object({ type: z.literal('levels'), levels: levelOverrides.nullable() }),
+  z.object({
+    type: z.literal('disk'),
+    report: z.object({
+      saved: z.number(),
+      isSlow: z.boolean(),
+      saveMs: z.number(),
+      error: z.string().nullable(),
+    }),
+  }),
   z.object({ type: z.literal('rest') }),
 ]) satisfies z.ZodType<RoleInput>;
 

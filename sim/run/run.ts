@@ -2,18 +2,21 @@
  * Runs one scenario in virtual time, until it ends or a guarantee is violated. The same scenario on
  * the same code gives the same run, event by event.
  */
+
 import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Failure } from '../world/failure.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 import { Schedule } from '../world/schedule.ts';
 import type { Swarm } from '../world/swarm.ts';
+import { type Wear, wearOf, worstWear } from '../world/wear.ts';
 import type { RunOptions } from './options.ts';
 import { makeZone, type Zone } from './zone.ts';
 
 export interface RunResult {
   readonly failure: Failure | null;
   readonly outcomes: Outcomes;
+  readonly disk: Wear;
   readonly simulatedMs: number;
   readonly entries: number;
   /** By kind. */
@@ -81,6 +84,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
   return {
     failure: swarm.failure,
     outcomes: swarm.outcomes.total,
+    disk: wearOf(swarm.processes, swarm.schedule.nowMs),
     simulatedMs: swarm.schedule.nowMs,
     entries: tally.entries,
     frames: Object.fromEntries(tally.frames),
@@ -103,6 +107,7 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
   return {
     failure: firstOf(zones),
     outcomes: sumOutcomes(zones.map(({ outcomes }) => outcomes)),
+    disk: worstWear(zones.map(({ disk }) => disk)),
     simulatedMs: Math.min(...zones.map(({ simulatedMs }) => simulatedMs)),
     entries: sum(({ entries }) => entries),
     frames: sumByKey(zones.map(({ frames }) => frames)),

@@ -80,7 +80,7 @@ export function makeZone(
     corridors: scenario.corridors,
     guard: scenario.guard,
     anonymous: scenario.anonymous,
-    radio: radioOf(scenario),
+    radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
     timing: timingNumbers(scenario),
     drift: scenario.drift,
@@ -133,14 +133,12 @@ export function makeZone(
   return { ...zone, played: { ...scenario, seed, script } };
 }
 
-function radioOf({ radio, stalls }: Scenario): RadioProfile {
-  const profile = RADIO_PROFILES[radio];
-  return profile.medium === 'switched' ? { ...profile, stalls } : profile;
-}
-
 /** A link of the same kind as the radio has the same stalls, at other times. */
 function linkOf(radio: RadioName, scenario: Scenario): RadioProfile {
-  return radio === scenario.radio ? radioOf(scenario) : RADIO_PROFILES[radio];
+  const { stalls, copiesPerSecond } = scenario;
+  const profile = RADIO_PROFILES[radio];
+  if (profile.medium === 'shared') return profile;
+  return { ...profile, copiesPerSecond, ...(radio === scenario.radio && { stalls }) };
 }
 
 function injectFaults(

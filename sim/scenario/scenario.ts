@@ -60,6 +60,8 @@ export interface Scenario extends FleetOptions {
   readonly links?: readonly RadioName[];
   /** Replaces the stalls of the `wifi` radio; null for none, as on all other radios. */
   readonly stalls: StallPattern | null;
+  /** The throughput of each network among the links. Unlimited if absent. */
+  readonly copiesPerSecond?: number | undefined;
   readonly timing: TimingProfile | Timing;
   /** Number of independent swarms, which do not hear each other. */
   readonly zones: number;
@@ -107,6 +109,7 @@ export const LIMITS = {
   corridors: MAX_PADS - 1,
   zones: 1000,
   speed: 100_000,
+  copiesPerSecond: 100_000_000,
   drift: MAX_DRIFT,
   gainDb: 200,
   replays: MAX_REPLAYS,

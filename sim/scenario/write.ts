@@ -57,6 +57,7 @@ function settings(scenario: Scenario): string[] {
     `radio: ${scenario.radio}`,
     ...(scenario.links === undefined ? [] : [`links: ${listText(scenario.links)}`]),
     ...(stallsOf(scenario.radio) === null ? [] : [`stalls: ${stallsText(scenario.stalls)}`]),
+    ...(scenario.copiesPerSecond ? [`copiesPerSecond: ${scenario.copiesPerSecond}`] : []),
     `timing: ${typeof timing === 'string' ? timing : mappingText(Object.entries(timing))}`,
     `zones: ${scenario.zones}`,
     `for: ${formatExactDuration(scenario.forMs)}`,

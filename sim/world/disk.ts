@@ -26,7 +26,20 @@ export class SavedState {
 
 type Content = Uint8Array | SavedState;
 
+interface Save {
+  readonly content: Content;
+  readonly takesMs: number;
+  done(): void;
+}
+
+/** The firmware flushes the file and then its folder. */
+const FLUSHES_PER_WRITE = 2;
+
 export class Disk {
+  flushes = 0;
+  bytesWritten = 0;
+  /** Called when a write fails, and with null when the disk works again. */
+  onError: ((error: string | null) => void) | null = null;
   /** The disk was wiped or torn during the run, so its votes and admissions are lost (S5). */
   lost = false;
   /** The latest backup. */
@@ -38,9 +51,12 @@ export class Disk {
   /** Duration of a save on a slow disk; null for a normal disk. */
   slowMs: number | null = null;
   private readonly schedule: Schedule;
-  private freeAtMs = 0;
+  private readonly errors: string[] = [];
+  private size = { bytes: 0, untilMs: 0 };
   private written: Content | null = null;
-  private writing: Content[] = [];
+  /** The saves that the running write covers, and those that wait for the next. */
+  private writing: Save[] = [];
+  private waiting: Save[] = [];
   /** Cache for `stored`, which the checks call at every vote. */
   private read: { readonly bytes: Uint8Array | null; readonly durable: Durable | null } | null =
     null;
@@ -81,17 +97,57 @@ export class Disk {
 
   /** Queues a save behind earlier ones. `done` is called once it would survive a power cut. */
   save(content: Content, takesMs: number, done: () => void): void {
-    this.freeAtMs = Math.max(this.freeAtMs, this.schedule.nowMs + (this.slowMs ?? takesMs));
-    this.writing.push(content);
+    this.waiting.push({ content, takesMs, done });
+    this.write();
     const { onWrite } = this;
     this.onWrite = null;
     onWrite?.();
-    this.schedule.at(this.freeAtMs, () => {
-      if (!this.writing.includes(content)) return;
-      this.writing = this.writing.filter((other) => other !== content);
+  }
+
+  /** Like the firmware, runs one write at a time, and writes only the newest waiting state. */
+  private write(): void {
+    const saves = this.waiting;
+    if (this.writing.length > 0 || saves.length === 0) return;
+    const { content, takesMs } = saves.at(-1)!;
+    this.writing = saves;
+    this.waiting = [];
+    this.schedule.after(this.slowMs ?? takesMs, () => {
+      if (this.writing !== saves) return;
+      this.writing = [];
+      if (this.hasFailed) {
+        this.waiting = [...saves, ...this.waiting];
+        this.onError?.(this.errors[0]!);
+        return;
+      }
       this.written = content;
-      done();
+      this.flushes += FLUSHES_PER_WRITE;
+      this.bytesWritten += this.sizeOf(content);
+      this.write();
+      for (const save of saves) save.done();
     });
+  }
+
+  /** Encoding is slow and the size hardly changes, so after the start it is measured once a minute. */
+  private sizeOf(content: Content): number {
+    const { nowMs } = this.schedule;
+    if (nowMs >= this.size.untilMs)
+      this.size = { bytes: bytesOf(content).length, untilMs: nowMs + Math.min(nowMs, 60_000) };
+    return this.size.bytes;
+  }
+
+  get hasFailed(): boolean {
+    return this.errors.length > 0;
+  }
+
+  /** Makes every write fail. Returns the repair. */
+  fail(error: string): () => void {
+    this.errors.push(error);
+    return () => {
+      this.errors.splice(this.errors.indexOf(error), 1);
+      if (this.hasFailed) return;
+      this.write();
+      this.onError?.(null);
+    };
   }
 
   /** An awaitable `save`. `resume` runs the continuation unless the process has exited. */
@@ -109,9 +165,9 @@ export class Disk {
 
   /** Aborts pending writes. With `torn`, an aborted write also destroys the old state. */
   cutPower(torn: boolean): void {
-    const [write] = this.writing;
+    const write = this.hasFailed ? undefined : this.writing.at(-1)?.content;
     this.writing = [];
-    this.freeAtMs = 0;
+    this.waiting = [];
     if (!torn || !write) return;
     const whole = bytesOf(write);
     this.bytes = whole.slice(0, whole.length >> 1);

@@ -25,6 +25,7 @@ import type {
   Role,
   Verb,
 } from '../../src/roles/index.ts';
+import { DiskWatch } from '../../src/runtime/disk-watch.ts';
 import { Driver } from '../../src/runtime/driver.ts';
 import { createRole, type Incarnation } from '../../src/runtime/incarnation.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -276,7 +277,7 @@ export class Host implements BodyOwner, SlotHost {
       {
         clock: this.clock,
         timer: this.timer,
-        store: { save: (durable) => this.save(durable, incarnation) },
+        store: this.watchDisk(incarnation),
         radio: {
           mtuBytes: environment.mtuBytes,
           send: (bytes) => this.transmit(bytes),
@@ -308,6 +309,18 @@ export class Host implements BodyOwner, SlotHost {
         life: startRecord,
       },
     );
+  }
+
+  private watchDisk(incarnation: number): DiskWatch {
+    const { clock, schedule } = this;
+    const watch = new DiskWatch({
+      clock,
+      store: { save: (durable) => this.save(durable, incarnation) },
+      makeTimer: (fire) => new LocalTimer(schedule, clock, () => this.act(incarnation, fire)),
+      onReport: (report) => this.driver?.feed({ type: 'disk', report }),
+    });
+    this.disk.onError = (error) => this.act(incarnation, () => watch.setError('state', error));
+    return watch;
   }
 
   private save(durable: Durable, incarnation: number): PromiseLike<void> {

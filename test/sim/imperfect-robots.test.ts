@@ -222,7 +222,7 @@ describe('--faults bodies', () => {
   });
 
   test('mixes every event, and the written script repeats the run', () => {
-    const scenario = { ...scenarioOf(5, ['bodies']), speed: 600, forMs: 120_000 };
+    const scenario = { ...scenarioOf(5, ['bodies']), speed: 600, forMs: 180_000 };
     const events: ScenarioEvent[] = [];
     const drawn = run(scenario, { crypto: nodeCrypto, onDecision: (event) => events.push(event) });
     expect(new Set(events.map((event) => event.do).filter(isImperfection)).size).toBe(15);

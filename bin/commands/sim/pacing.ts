@@ -64,6 +64,7 @@ export function rough(scenario: Scenario): Scenario {
     radio: 'lan',
     links: [],
     stalls: null,
+    copiesPerSecond: undefined,
     faults: [],
     script: [],
     gains: [],

@@ -89,7 +89,14 @@ function swarmPlan(path: string, flags: ScenarioFlags, warn: Warn): Omit<Plan, '
 }
 
 /** The scenario settings that a swarm file does not have. */
-const RUN_SETTINGS: readonly string[] = ['seed', 'for', 'faults', 'radio', 'stalls'];
+const RUN_SETTINGS: readonly string[] = [
+  'seed',
+  'for',
+  'faults',
+  'radio',
+  'stalls',
+  'copiesPerSecond',
+];
 
 function scenarioPlan(
   path: string | null,
@@ -202,8 +209,15 @@ function settingsOf(flags: ScenarioFlags): OptionSetting[] {
 }
 
 /** Options that set one key of a mapping and keep its others. They apply after `--timing`. */
-function nestedSettings({ stallEvery, stallFor, dockedLease }: ScenarioFlags): OptionSetting[] {
+function nestedSettings({
+  copiesPerSecond,
+  stallEvery,
+  stallFor,
+  dockedLease,
+}: ScenarioFlags): OptionSetting[] {
   const settings: OptionSetting[] = [];
+  if (copiesPerSecond !== undefined)
+    settings.push(settingOf(['copiesPerSecond'], 'copies-per-second', copiesPerSecond));
   if (stallEvery !== undefined)
     settings.push(settingOf(['stalls', 'every'], 'stall-every', formatExactDuration(stallEvery)));
   if (stallFor !== undefined)

@@ -40,6 +40,7 @@ export interface ScenarioFlags extends RobotFlags {
   readonly stallEvery?: number;
   /** Milliseconds: one length, or the shortest and the longest. */
   readonly stallFor?: readonly number[];
+  readonly copiesPerSecond?: number;
   /** False with `--no-stalls`, otherwise true. */
   readonly stalls?: boolean;
   readonly timing?: TimingProfile;
@@ -100,6 +101,11 @@ export function addScenarioOptions(command: Command): Command {
         'stallEvery',
         'stallFor',
       ]),
+    )
+    .option(
+      '--copies-per-second <number>',
+      'copies of frames that the network can forward (default: 2000 with -c and --radio wifi, otherwise unlimited)',
+      wholeNumber(1, LIMITS.copiesPerSecond),
     )
     .addOption(
       new Option('--timing <name>', "timing profile to use instead of the radio's").choices(

@@ -96,11 +96,21 @@ function outcomeLines(summary: Summary): string[] {
     ...(outcomes.falseReady > 0 ? [row('false ready', outcomes.falseReady)] : []),
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
     ...atWork,
+    ...wearLines(summary),
     ...(runsWithOutcomes < seeds
       ? [
           `the counts cover ${runsWithOutcomes} of ${seeds} runs, because the others are from an older release`,
         ]
       : []),
+  ];
+}
+
+/** In a run of less than an hour, the writes of the start would dominate the daily figure. */
+function wearLines({ disk, simulatedSeconds, seeds }: Summary): string[] {
+  if (disk.flushesPerDay === 0 || simulatedSeconds / seeds < 3600) return [];
+  const kilobytes = Math.ceil(disk.bytesPerDay / 1000).toLocaleString('en');
+  return [
+    `${row('disk flushes', disk.flushesPerDay)}  per day on the busiest member (${kilobytes} kB)`,
   ];
 }
 

@@ -53,6 +53,9 @@ export function isSwarmFile(file: Readonly<Record<string, unknown>>): boolean {
   return 'swarm' in file || 'key' in file || hasMembers;
 }
 
+/** Assumes that a frame takes 0.5 ms of air time from one Wi-Fi station to another. */
+const WIFI_COPIES_PER_SECOND = 2000;
+
 /**
  * `base` has the settings that do not come from the file: seed, duration, faults and stalls. Throws
  * a ConfigError for the file, and an ExitError (2) for an option that does not apply.
@@ -79,6 +82,9 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
       ...linksOf(config, flags.radio),
       ...chargingOf(config, roster),
       ...timingOf(config, roster, given),
+      ...(flags.radio === 'wifi' && {
+        copiesPerSecond: base.copiesPerSecond ?? WIFI_COPIES_PER_SECOND,
+      }),
       zone: config.zone,
       speed: 1,
       maxOvertakes: config.queue.maxOvertakes,
@@ -226,6 +232,10 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
     'robot programs and hardware drivers do not run, the speed and battery settings of simulated robots are ignored, ' +
       `and every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
     ...when(radio === 'lan', 'the network never stalls (add stalls with --radio wifi)'),
+    ...when(
+      scenario.copiesPerSecond,
+      `the network forwards ${scenario.copiesPerSecond} copies of frames per second (--copies-per-second)`,
+    ),
     ...when(
       stalls,
       `each member's Wi-Fi stalls for ${formatRoughDuration(stalls?.minMs ?? 0)} to ${formatRoughDuration(stalls?.maxMs ?? 0)} ` +

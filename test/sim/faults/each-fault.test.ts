@@ -80,6 +80,7 @@ const APART: readonly FaultName[] = [
   'no-contact-sensor',
   'charging-rules',
   'batteries',
+  'disks',
 ];
 
 test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s changes the run', (fault) => {
@@ -102,9 +103,12 @@ test('charging-rules changes a run with a schedule and an idle pad', () => {
   expect(hasEffect('charging-rules', { more })).toBe(true);
 });
 
-test('power-loss changes a run in which crashes cause writes', () => {
-  expect(hasEffect('power-loss', { others: ['crash'] })).toBe(true);
-});
+test.each(['power-loss', 'disks'] as const)(
+  '%s changes a run in which crashes cause writes',
+  (fault) => {
+    expect(hasEffect(fault, { others: ['crash'] })).toBe(true);
+  },
+);
 
 test('no-contact-sensor changes a run in which robots stop on the pad', () => {
   expect(hasEffect('no-contact-sensor', { others: ['crash', 'freeze'] })).toBe(true);

@@ -16,7 +16,7 @@ function record(parts: Partial<Scenario>) {
 }
 
 test('with faults, its totals are those of the run, which it does not change', () => {
-  const crash = { do: 'crash', atMs: 8000, member: 'p1', forMs: 20_000, torn: false } as const;
+  const crash = { do: 'crash', atMs: 5000, member: 'p1', forMs: 20_000, torn: false } as const;
   const { history, result, fleet, plain } = record({
     robots: 9,
     speed: 300,

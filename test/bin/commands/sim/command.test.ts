@@ -63,6 +63,7 @@ describe('a run', () => {
       schemaVersion: 1,
       commit: expect.toBeOneOf([null, expect.any(String)]),
       seeds: 1,
+      disk: { flushesPerDay: expect.any(Number), bytesPerDay: expect.any(Number) },
       outcomes: {
         dockings: expect.any(Number),
         chargesCompleted: expect.any(Number),
