@@ -66,7 +66,7 @@ export function bodyModelOf(options: PaceOptions, name: string): VirtualBodyOpti
 }
 
 /** Applies the pace and the current sensor of a realistic battery. */
-export function withBattery(model: VirtualBodyOptions, battery: Battery): VirtualBodyOptions {
+function withBattery(model: VirtualBodyOptions, battery: Battery): VirtualBodyOptions {
   const { pace = USUAL_PACE, requestBelow, chargeTo } = model;
   const used = (chargeTo - requestBelow) / 100;
   const { workMs = pace.workMs / used, chargeMs = pace.chargeMs / used } = battery;

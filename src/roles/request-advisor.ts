@@ -193,9 +193,9 @@ export class RequestAdvisor {
   }
 
   /** Whether the battery or the next job needs `pad`, with or without a command. */
-  isNeeded({ reason, isUnfinished }: Demand, pad: PadIndex): boolean {
+  isNeeded({ reason, isUnfinished }: Demand, pad: PadIndex, nowMs: number): boolean {
     if (isUnfinished || (reason !== 'command' && reason !== 'top-up')) return true;
-    const now = this.parts.battery.reasonToRequest(this.choice.ahead(pad), pad, true);
+    const now = this.reason(pad, true, nowMs);
     return now !== null && now !== 'top-up';
   }
 

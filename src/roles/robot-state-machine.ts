@@ -662,7 +662,7 @@ export class RobotStateMachine {
     this.want({ command: null });
     // A robot on hold waits only because of the command.
     const pad = isAtPad(state) ? state.turn.pad : this.isHeld ? undefined : request?.pad;
-    if (pad !== undefined && this.advisor.isNeeded(demand, pad)) {
+    if (pad !== undefined && this.advisor.isNeeded(demand, pad, this.nowMs)) {
       if (demand.reason === 'command' || this.isTopUp) this.want({ reason: 'low' });
       return false;
     }
