@@ -75,8 +75,8 @@ test('a release of the pad at any moment violates no guarantee', () => {
     {
       "complete": true,
       "depth": 12,
-      "states": 210734,
-      "transitions": 618123,
+      "states": 212372,
+      "transitions": 620595,
       "violations": [],
     }
   `);
@@ -87,7 +87,7 @@ test('all faults together violate no guarantee', () => {
     {
       "complete": true,
       "depth": 5,
-      "states": 32261,
+      "states": 32283,
       "transitions": 48152,
       "violations": [],
     }
