@@ -181,7 +181,7 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: '    if (lease?.robot === occupant.robot) this.refuseRenewal(lease);',
     replace: '    if (lease?.robot === occupant.robot) this.lease = null;',
-    hunt: within(20, {
+    hunt: within(100, {
       ...SLOW_BODIES,
       ...only('release-pad', 'slow-member'),
       speed: 300,

@@ -22,8 +22,14 @@ test.each(Object.keys(SITE_FAILURES) as SiteFailure[])(
 
 test('after a hold of all pads, low robots spread over the pads and others pass their turns', () => {
   let passed = 0;
-  for (const seed of [5201, 5203, 5208]) {
-    const day = siteOf({ seed, robots: 20, pads: 4, guard: 'controller', restShare: 0.6 }, 'hold');
+  // Passing a turn is rarely necessary, so the last run has a higher idle draw.
+  for (const [seed, restShare] of [
+    [5201, 0.6],
+    [5203, 0.6],
+    [5208, 0.6],
+    [5206, 0.8],
+  ] as const) {
+    const day = siteOf({ seed, robots: 20, pads: 4, guard: 'controller', restShare }, 'hold');
     const enteredMs = new Map();
     const { outcomes } = batteryDay({ ...day, forMs: 11 * 3_600_000 }, () => ({
       onEvent(host, { event }) {
