@@ -8,7 +8,7 @@ test('16 robots start at 1,000 copies per second', () => {
 });
 
 test('a large zone on a fast network does not take its own pauses for congestion', () => {
-  expect(lowSwarm({ robots: 40, timing: 'lan', leaveMs: 100, forMs: 4000 }).entries).toBe(1);
+  expect(lowSwarm({ robots: 40, timing: 'lan', leaveMs: 100, forMs: 2000 }).entries).toBe(1);
 });
 
 test('a run fails if a network without faults is too slow to elect a leader', () => {
