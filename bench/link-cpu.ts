@@ -65,10 +65,10 @@ async function measure(robots: number, link: string): Promise<Figure[]> {
   ];
 }
 
-/** Both links get the same fixed intervals, so that they carry the same frames. */
+/** Both links get the timing of UDP, so that they carry the same frames. */
 function timingText(robots: number): string {
   const sharers = { robots, passive: false, relayed: false, unicastPeers: robots };
-  return JSON.stringify(timingOf('lan', sharers, true));
+  return JSON.stringify(timingOf('lan', sharers));
 }
 
 /** By all processes of this machine. */

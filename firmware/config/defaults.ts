@@ -62,12 +62,7 @@ export function timingWith(
 ): { timing: Timing; profile: TimingProfile } {
   const { profile: name, ...numbers } = given;
   const profile = (name ?? DEFAULT_PROFILE) as TimingProfile;
-  const { beatMs, slotMs, retryMs, staggerMs } = numbers;
-  const usual = timingOf(
-    profile,
-    sharers,
-    (beatMs ?? slotMs ?? retryMs ?? staggerMs) !== undefined,
-  );
+  const usual = timingOf(profile, sharers);
   const leaseMs = isTooShort(usual.leaseMs, leaveMs) ? LEAVES_IN_LEASE * leaveMs : usual.leaseMs;
   return { profile, timing: { ...usual, leaseMs, ...withoutUndefined(numbers) } };
 }

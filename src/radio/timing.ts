@@ -110,17 +110,16 @@ const DATAGRAM_MS = 1;
 /** Unicast timing changes in steps of this many members, so that adding one rarely changes it. */
 const UNICAST_STEP = 8;
 
-/** The timing of a named profile for a swarm. `isTuned`: the swarm file sets some of its intervals. */
-export function timingOf(profile: TimingProfile, sharers: Sharers, isTuned = false): Timing {
-  const network = { lan: LAN_TIMING, wifi: WIFI_TIMING }[profile as string];
-  const timing = network ?? timingOfRadio(RADIO_PROFILES[profile], sharers);
-  const unicast = withUnicast(timing, sharers);
-  return isTuned ? unicast : { ...timing, leaseMs: unicast.leaseMs };
+/** The timing of a named profile for a swarm. */
+export function timingOf(profile: TimingProfile, sharers: Sharers): Timing {
+  if (profile === 'lan') return withUnicast(LAN_TIMING, sharers);
+  if (profile === 'wifi') return withUnicast(WIFI_TIMING, sharers);
+  return withUnicast(timingOfRadio(RADIO_PROFILES[profile], sharers), sharers);
 }
 
 /**
- * The timing that releases up to 0.3.0 use over UDP. All members need the same lease, and intervals
- * that a file sets were chosen to fit the other values here.
+ * The copies of a frame occupy the network as one long frame occupies a shared channel. Unless the
+ * timing allows for that, answers arrive after their timeouts, and the retries keep it overloaded.
  */
 function withUnicast(timing: Timing, sharers: Sharers): Timing {
   const { unicastPeers = 0 } = sharers;

@@ -7,13 +7,14 @@ import { PORT, UdpNetwork } from './network.ts';
 export interface Zone {
   readonly robots: number;
   readonly guard: 'controller' | 'robots';
+  readonly set?: readonly string[];
 }
 
 /** All members start together, then the leader crashes, then the network fails for 30 s. */
-export async function expectChargingContinues({ robots, guard }: Zone): Promise<void> {
+export async function expectChargingContinues({ robots, ...zone }: Zone): Promise<void> {
   const batteries = Array.from({ length: robots }, (_, index) => (index % 4 === 0 ? 30 : 90));
   const radio = `{ udp: "%id.test:${PORT}" }`;
-  await withSwarm({ batteries, guard, radio, expectedAlarms: ['no-majority'] }, async (swarm) => {
+  await withSwarm({ batteries, ...zone, radio, expectedAlarms: ['no-majority'] }, async (swarm) => {
     const network = new UdpNetwork(swarm);
     network.capacity = 2000;
     await swarm.startAll();

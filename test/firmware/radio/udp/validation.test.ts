@@ -15,26 +15,21 @@ function load(changes: Readonly<Record<string, string>>) {
 const ROBOTS = 'r1: "10.0.0.1:7440", r2: "10.0.0.2:7440"';
 
 describe('a UDP link', () => {
-  test('keeps the lease of earlier releases, and their intervals if the file sets one', () => {
-    const timingOf = (first: number, added: number, timing = 'lan') => {
+  test('slows the timing of a large zone, and keeps the lease when robots are added', () => {
+    const timingOf = (first: number, added: number) => {
       const robots = Array.from({ length: first + added }, (_, index) => ({
         ...{ id: `r${index + 1}`, board: 'virtual' },
         ...(index >= first && { added: true }),
       }));
       const lines = {
         radio: 'radio: { udp: "%id.test:7440" }',
-        timing: `timing: ${timing}`,
         robots: `robots: ${JSON.stringify(robots)}`,
       };
       return load(lines)[0]!.timing;
     };
     expect(timingOf(5, 0)).toMatchObject({ beatMs: 300, staggerMs: 0, leaseMs: 2000 });
-    expect(timingOf(30, 0, '{ slotMs: 100 }')).toMatchObject({
-      beatMs: 640,
-      staggerMs: 32,
-      leaseMs: 3600,
-    });
-    expect(timingOf(30, 10)).toMatchObject({ beatMs: 300, staggerMs: 0, leaseMs: 3600 });
+    expect(timingOf(30, 0)).toMatchObject({ beatMs: 640, staggerMs: 32, leaseMs: 3600 });
+    expect(timingOf(30, 10)).toMatchObject({ beatMs: 800, staggerMs: 40, leaseMs: 3600 });
   });
 
   test.each([
