@@ -164,7 +164,11 @@ test.concurrent('a member with a full disk sends nothing that it must store firs
       await swarm.until('r2 saves again', () => savedAtMs() !== lastSaveMs);
       swarm.start('r5');
       await swarm.entries(1);
-      expect(swarm.judge()).toEqual([]);
+      for (const from of ['r1', 'r2'])
+        expect(swarm.lines()).toContainEqual(
+          expect.objectContaining({ from, code: 'disk-failed' }),
+        );
+      expect(swarm.judge({ expectedAlarms: ['disk-failed'] })).toEqual([]);
     },
   );
 });
