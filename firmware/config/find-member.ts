@@ -1,17 +1,18 @@
 /** Looks up a member by the id that the user typed. */
 
-import { allRobots, type MemberIndex, memberOf, type Roster } from '../../src/protocol/index.ts';
+import { allRobots, type MemberIndex, memberOf } from '../../src/protocol/index.ts';
 import { commandFor } from '../platform/command-line.ts';
 import { configError } from './config-error.ts';
 import { nearest } from './nearest.ts';
 import { shownPath } from './shown-path.ts';
+import type { SwarmConfig } from './swarm-config.ts';
 
 /**
  * The roster index of `id`, which must have `role` if that is given. Throws a ConfigError that
  * suggests the nearest id, or lists all.
  */
 export function findMember(
-  config: { readonly file: string; readonly roster: Roster },
+  config: Pick<SwarmConfig, 'file' | 'roster' | 'names'>,
   id: string,
   role?: 'robot' | 'pad',
 ): MemberIndex {
@@ -29,8 +30,14 @@ export function findMember(
   if (member !== null) return member;
 
   const candidates = role === 'robot' ? robots : role === 'pad' ? pads : [...robots, ...pads];
-  const near = nearest(id, candidates);
-  const all = `robots: ${robots.join(', ')}; pads: ${pads.join(', ')}`;
+  const names = new Map(config.names);
+  // A caller that requires an ID may have been given a name.
+  const near =
+    candidates.find((one) => names.get(one) === id) ??
+    nearest(id, [...candidates, ...candidates.flatMap((one) => names.get(one) ?? [])]);
+  const list = (ids: readonly string[]): string =>
+    ids.map((one) => (names.has(one) ? `${one} '${names.get(one)}'` : one)).join(', ');
+  const all = `robots: ${list(robots)}; pads: ${list(pads)}`;
   const hint =
     near === null ? `use an ID from the file (${all})` : `did you mean '${near}'? (${all})`;
   throw configError(where, `unknown ${role ?? 'member'} '${id}'`, hint);

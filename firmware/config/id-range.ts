@@ -36,6 +36,12 @@ export function expandIds(list: readonly unknown[], path: Path): ExpandedIds {
         'all robots in this range would have the same rank',
         'remove rank, or list the robots individually',
       );
+    if ('name' in rest)
+      return refuse(
+        index,
+        'all members in this range would have the same name',
+        'remove name, or list the members individually',
+      );
     const range = rangeOf(ids);
     if (range === null) return refuse(index, `ids must be a range, but is ${describe(ids)}`, HINT);
     if (range.length > MAX_IDS)

@@ -36,6 +36,7 @@ export {
   valueAt,
   withoutSecrets,
 } from './path.ts';
+export { resolveMemberId } from './resolve-member.ts';
 export { swarmSchema } from './schema.ts';
 export { jsonSchemaText } from './schema-json.ts';
 export { secretWarnings } from './secret-warnings.ts';
@@ -43,6 +44,7 @@ export { applySettings } from './settings.ts';
 export { checkAgainst } from './shape.ts';
 export { IDENTICAL_ID } from './shared-id.ts';
 export { shownPath } from './shown-path.ts';
+export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
 export {
   type BoardConfig,

@@ -188,6 +188,9 @@ function complete(
     ]);
   const boards = new Map([...boardsOf('robots'), ...boardsOf('pads'), ...noBoards]);
   const notify = resolveNotify(file.notify, find, folder);
+  const names = [...file.robots, ...file.pads].flatMap(({ id, name }) =>
+    name === undefined ? [] : [[id, name] as const],
+  );
   return {
     file: locations.file,
     swarm: file.swarm,
@@ -205,6 +208,7 @@ function complete(
     anonymous,
     relays: repeaters,
     places: file.pads.flatMap(({ id, place }) => (place ? [[id, place] as const] : [])),
+    ...(names.length > 0 && { names }),
     boards,
     charging: resolveCharging(file),
     queue: { maxOvertakes: file.queue?.maxOvertakes ?? DEFAULT_MAX_OVERTAKES },

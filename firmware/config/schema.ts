@@ -10,7 +10,7 @@ import { boardEntry } from './board-entry.ts';
 import { brokerSchema } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
 import { robotsEntry } from './identical-robots.ts';
-import { name } from './name-entry.ts';
+import { displayName, name } from './name-entry.ts';
 import { notifySchema } from './notify-entry.ts';
 import { radioSchema } from './radio-entry.ts';
 import { telemetrySchema } from './telemetry-entry.ts';
@@ -25,6 +25,7 @@ export const robotBoard = boardEntry('robot');
 export const robotSchema = z
   .strictObject({
     id: name('The ID of the robot. It must be unique among all robots, pads and corridors.', 'r1'),
+    name: displayName('robot', 'Rosie'),
     rank: z
       .int()
       .min(0)
@@ -69,6 +70,7 @@ const metres = z.number().min(-1e6).max(1e6);
 const pad = z
   .strictObject({
     id: name('The ID of the pad. It must be unique among all robots, pads and corridors.', 'p1'),
+    name: displayName('pad', 'Window pad'),
     addedAfter: name(
       'For a pad that was added to a running swarm, the ID of the newest member at that time. roost member add --pad sets this.',
       'r4',
@@ -82,6 +84,15 @@ const pad = z
           'What admits robots to the pad: its controller, or a majority of the robots if the pad has ' +
           'no controller. Defaults to controller.',
         examples: ['controller'],
+      }),
+    waitUntilClear: z
+      .boolean()
+      .optional()
+      .meta({
+        description:
+          'If a docked robot stops responding and no sensor shows that the pad is clear, other robots ' +
+          'wait until that robot reports or an operator releases the pad. Defaults to false.',
+        examples: [true],
       }),
     through: z
       .array(name('The ID of a corridor.', 'way-1'))

@@ -233,6 +233,8 @@ export interface SwarmConfig {
   readonly relays: readonly string[];
   /** The positions in metres of the pads that have one. */
   readonly places: readonly (readonly [id: string, at: readonly [x: number, y: number]])[];
+  /** The display names of the members that have one. Absent if none has. */
+  readonly names?: readonly (readonly [id: string, name: string])[];
   /** One for each member, by its id. */
   readonly boards: ReadonlyMap<string, BoardConfig>;
   readonly charging: ChargingConfig;

@@ -12,6 +12,7 @@ import { linksIn } from '../radio/transports.ts';
 import type { SwarmBoards } from './boards.ts';
 import { validateBroker } from './broker-entry.ts';
 import { DEFAULT_LEAVE_MS, isTooShort, timingWith } from './defaults.ts';
+import { validateNames } from './display-names.ts';
 import type { Finding } from './finding.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 import { defaultProfileIn, validateTransport } from './radio-entry.ts';
@@ -24,6 +25,7 @@ import { validateRadio } from './validate-radio.ts';
 export function validateSwarm(value: unknown, boards: SwarmBoards): Finding[] {
   return [
     ...sameIds(value),
+    ...validateNames([value]).flat(),
     ...sameRanks(value),
     ...tooManyPads(value),
     ...validateCorridors(value),

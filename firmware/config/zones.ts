@@ -9,6 +9,7 @@
 import { keepOwnUdpAddresses } from '../radio/udp/file-rules.ts';
 import { serialNumber } from '../telemetry/vda5050/topics.ts';
 import { ConfigError, configError } from './config-error.ts';
+import { shareNames, validateNames } from './display-names.ts';
 import { type Finding, locate, withCause } from './finding.ts';
 import { expandIds } from './id-range.ts';
 import { withListedRobots } from './identical-robots.ts';
@@ -69,6 +70,9 @@ export function readZones(
   refuseDuplicateIds(all);
   refuseIdenticalInSeveralZones(all);
   refuseDuplicateSerialNumbers(all);
+  const values = all.map(({ value }) => value);
+  for (const [index, findings] of validateNames(values).entries()) refuse(all[index]!, findings);
+  shareNames(values);
   if (given !== undefined && !isWhole)
     return { zones: all.filter(({ value }) => value.zone === given), set: others };
   if (member === undefined) return { zones: all, set: others };

@@ -6,7 +6,8 @@
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
 import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
-import { discoveryOf } from './home-assistant/discovery.ts';
+import { type Discovery, discoveryOf } from './home-assistant/discovery.ts';
+import { PublishedNames } from './published-names.ts';
 import {
   createTelemetry,
   type Telemetry,
@@ -20,14 +21,14 @@ interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
   readonly version?: string;
   /** For a proxied member: how long the gateway waits for its next report. */
   readonly expiryMs?: number;
+  /** Names that can change at run time. Defaults to those of the configuration. */
+  readonly names?: PublishedNames;
   /** Listens for firmware updates (firmware/update). */
   readonly updates?: TelemetryExtension | undefined;
 }
 
 export function openTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Telemetry {
-  const { updates } = options;
-  const companions = [...companionsOf(config, options), ...(updates ? [updates] : [])];
-  const own = createTelemetry({ ...options, companions });
+  const own = namedTelemetry(config, options);
   const version = config.telemetry?.vda5050 ?? null;
   // VDA 5050 covers only vehicles, so pads have no feed.
   if (version === null || options.kind !== 'robots') return own;
@@ -56,12 +57,38 @@ function together(all: readonly Telemetry[]): Telemetry {
   };
 }
 
-function companionsOf(config: SwarmConfig, options: OpenTelemetryOptions): TelemetryExtension[] {
-  const { telemetry } = config;
-  if (!telemetry?.homeAssistant) return [];
-  const { id, version = null, platform, expiryMs } = options;
-  const via = telemetry.gateway === id ? null : telemetry.gateway;
-  const discovery = discoveryOf({ member: options, via, version, expiryMs });
-  const random = fractionsOf(platform?.random ?? systemRandom());
-  return [homeAssistantAnnouncer({ discovery, random, timers: platform?.timers })];
+/** Roost's own topics and Home Assistant discovery, which both follow the display name. */
+function namedTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Telemetry {
+  const { id, version = null, platform, expiryMs, updates } = options;
+  const { names = new PublishedNames(config.names) } = options;
+  const { gateway = null, homeAssistant = false } = config.telemetry ?? {};
+  const via = gateway === id ? null : gateway;
+  const discovery = (): Discovery =>
+    discoveryOf({ member: options, name: names.get(id), via, version, expiryMs });
+  const announcer = homeAssistant
+    ? homeAssistantAnnouncer({
+        discovery: discovery(),
+        random: fractionsOf(platform?.random ?? systemRandom()),
+        timers: platform?.timers,
+      })
+    : undefined;
+  const companions = [announcer, updates].filter((companion) => companion !== undefined);
+  const telemetry = createTelemetry({ ...options, companions });
+  let newest: object | null = null;
+  const state = (next: object): void => {
+    newest = next;
+    telemetry.state({ ...next, name: names.get(id) });
+  };
+  const stopWatching = names.watch(id, () => {
+    announcer?.update(discovery());
+    if (newest !== null) state(newest);
+  });
+  return {
+    state,
+    event: telemetry.event,
+    close() {
+      stopWatching();
+      return telemetry.close();
+    },
+  };
 }

@@ -18,19 +18,28 @@ interface AnnouncerOptions {
   readonly longestWaitMs?: number;
 }
 
+export interface Announcer extends TelemetryExtension {
+  /** Replaces the discovery message, and publishes it if the link is up. */
+  update(discovery: Discovery): void;
+}
+
 const STATUS = 'homeassistant/status';
 const LONGEST_WAIT_MS = 10_000;
 
-export function homeAssistantAnnouncer(options: AnnouncerOptions): TelemetryExtension {
-  const { discovery, random, timers = systemTimers, longestWaitMs = LONGEST_WAIT_MS } = options;
-  const payload = JSON.stringify(discovery.payload);
+export function homeAssistantAnnouncer(options: AnnouncerOptions): Announcer {
+  const { random, timers = systemTimers, longestWaitMs = LONGEST_WAIT_MS } = options;
+  let { discovery } = options;
   let announce = () => {};
   let waiting: unknown = null;
 
   return {
     topics: [STATUS],
     onUp(publish) {
-      announce = () => publish(discovery.topic, payload);
+      announce = () => publish(discovery.topic, JSON.stringify(discovery.payload));
+      announce();
+    },
+    update(next) {
+      discovery = next;
       announce();
     },
     onMessage(topic, message, retained) {

@@ -9,6 +9,8 @@ import { type AnnouncedMember, type Component, componentOf, uniqueId } from './e
 
 interface DiscoveryOptions {
   readonly member: AnnouncedMember;
+  /** The display name. No identifier depends on it. */
+  readonly name?: string | undefined;
   /** Id of the member's gateway, or null. */
   readonly via: string | null;
   /** The version of Roost. */
@@ -34,7 +36,7 @@ export function discoveryTopic({ swarm, id }: Pick<AnnouncedMember, 'swarm' | 'i
 }
 
 export function discoveryOf(options: DiscoveryOptions): Discovery {
-  const { member, via, version, expiryMs = STATE_EXPIRY_MS } = options;
+  const { member, name, via, version, expiryMs = STATE_EXPIRY_MS } = options;
   const { swarm, kind, id } = member;
   const entities = kind === 'robots' ? robotEntities() : padEntities(id);
   const softwareVersion = version === null ? {} : { sw_version: version };
@@ -43,7 +45,7 @@ export function discoveryOf(options: DiscoveryOptions): Discovery {
     payload: {
       device: {
         identifiers: [uniqueId(member)],
-        name: `${swarm} ${id}`,
+        name: name ?? `${swarm} ${id}`,
         manufacturer: 'Roost',
         model: kind === 'robots' ? 'Robot' : 'Charging pad',
         ...softwareVersion,
