@@ -4,7 +4,7 @@ import type { BodyPorts } from '../../hardware/link/connection.ts';
 import type { ProgramLinkPorts } from '../../hardware/program/link.ts';
 import type { Spot } from '../../hardware/program/messages.ts';
 import type { PadMemory } from '../../hardware/program/own-robot.ts';
-import { type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import { type KeptCharge, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
 import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
@@ -25,6 +25,8 @@ export interface BodyContext {
   onStderr?(line: string): void;
   /** Stores whether the robot may be on a pad, for a program that cannot tell. */
   readonly memory?: PadMemory;
+  /** Set if the previous incarnation left the robot docked, to continue its charge. */
+  readonly keptCharge?: KeptCharge | undefined;
   /** Loads the GPIO driver, and rejects with a hint if it is missing. Tests replace it. */
   readonly needGpio?: () => Promise<unknown>;
 }
@@ -52,5 +54,13 @@ export function ownRobotPorts(context: BodyContext, onReport: (report: BodyRepor
   // A lease must be longer than twice the time to leave (`isTooShort`).
   const maxLeaveMs = Math.ceil(config.timing.leaseMs / 2) - 1;
   const onSpot = (spot: Spot) => context.onSpot?.(spot);
-  return { ...portsOf(context, onReport), onSpot, pads, memory, leaveMs, maxLeaveMs: maxLeaveMs };
+  return {
+    ...portsOf(context, onReport),
+    onSpot,
+    pads,
+    memory,
+    leaveMs,
+    maxLeaveMs,
+    startsDocked: context.keptCharge !== undefined,
+  };
 }

@@ -60,10 +60,17 @@ export const virtualBody: BodyKind<VirtualBoardConfig, VirtualEntry> = {
 /** Robots without a configured charge start at different levels, as real ones would. */
 function modelOptions(
   { speed, batteryPercent }: VirtualBoardConfig,
-  { config, self }: BodyContext,
+  { config, self, keptCharge }: BodyContext,
 ): VirtualBodyOptions {
   const { requestBelow, chargeTo } = robotCharging(config, memberId(config.roster, self));
   const corridors = config.roster.pads.some(({ corridor }) => corridor);
   const spread = requestBelow + 5 + ((self * 37) % Math.max(1, chargeTo - requestBelow - 5));
-  return { speed, batteryPercent: batteryPercent ?? spread, requestBelow, chargeTo, corridors };
+  return {
+    speed,
+    batteryPercent: keptCharge?.batteryPercent ?? batteryPercent ?? spread,
+    startsDocked: keptCharge !== undefined,
+    requestBelow,
+    chargeTo,
+    corridors,
+  };
 }

@@ -30,7 +30,11 @@ export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRo
     watch = robot.watchBattery(ports);
     return robot.createBody(
       (say) =>
-        new OwnRobot({ ...ports, crossingMs: 0 }, say, 'the program has not called report() yet'),
+        new OwnRobot(
+          { ...ports, crossingMs: 0, mustUndock: !options.getClear },
+          say,
+          'the program has not called report() yet',
+        ),
     );
   });
   const closeWatch = (): void => watch?.close();

@@ -16,6 +16,8 @@ export class DockStateTracker {
   place: DockState = 'docked';
   /** The robot may be on a pad, whatever its program reports. */
   private inDoubt: boolean;
+  /** The robot was left docked, and has not moved since, as far as Roost or its program knows. */
+  private isKnownDocked: boolean;
   private commanded: 'approaching' | 'leaving' | null = null;
   private crossingUntilMs: number | null = null;
   /** The last state that was ignored because it may have crossed a command. */
@@ -24,7 +26,8 @@ export class DockStateTracker {
   private readonly crossingMs: number;
 
   /** `wasAtPad` means that the previous incarnation left the robot on or near a pad. */
-  constructor(wasAtPad: boolean, crossingMs: number) {
+  constructor(wasAtPad: boolean, crossingMs: number, startsDocked = false) {
+    this.isKnownDocked = startsDocked;
     this.inDoubt = wasAtPad;
     this.crossingMs = crossingMs;
   }
@@ -64,6 +67,8 @@ export class DockStateTracker {
   }
 
   hear(reported: DockState): void {
+    if (this.isKnownDocked && reported === 'away') return;
+    this.isKnownDocked = false;
     if (this.crossingUntilMs !== null) {
       this.ignored = reported;
       if (!follows(reported, this.commanded)) return;
@@ -81,6 +86,7 @@ export class DockStateTracker {
 
   private order(commanded: 'approaching' | 'leaving', nowMs: number): void {
     this.place = commanded;
+    this.isKnownDocked = false;
     this.commanded = commanded;
     this.crossingUntilMs = this.crossingMs > 0 ? nowMs + this.crossingMs : null;
     this.ignored = null;

@@ -42,10 +42,14 @@ export interface OwnRobotPorts {
   readonly maxLeaveMs: number;
   /** How long a report may still predate the last command; 0 within one process. */
   readonly crossingMs?: number;
+  /** The robot was left docked for a restart, which its restarted program may not know. */
+  readonly startsDocked?: boolean;
+  readonly mustUndock?: boolean;
 }
 
 export class OwnRobot implements Body {
   readonly undockMs: number;
+  readonly mustUndock: boolean;
   private readonly ports: OwnRobotPorts;
   private readonly send: (order: RobotOrder) => void;
   private readonly tracker: DockStateTracker;
@@ -73,10 +77,15 @@ export class OwnRobot implements Body {
     this.ports = ports;
     this.send = send;
     this.lostReason = why;
+    this.mustUndock = ports.mustUndock ?? false;
     this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
     this.remembersPad = ports.memory.remembered?.[0] === 1;
     this.isPlaceGuessed = !this.remembersPad;
-    this.tracker = new DockStateTracker(this.remembersPad, ports.crossingMs ?? CROSSING_MS);
+    this.tracker = new DockStateTracker(
+      this.remembersPad,
+      ports.crossingMs ?? CROSSING_MS,
+      ports.startsDocked,
+    );
     this.namedPad = new NamedPad(ports.pads, (text) => ports.onNotice?.(text));
     this.timer = ports.makeTimer(() => this.update());
     this.reports = new ReportQueue(this.report());

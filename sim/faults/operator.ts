@@ -59,7 +59,7 @@ export class Operator {
     const { robots, processes } = this.swarm;
     const generation = this.next();
     for (const robot of robots) {
-      robot.command('hold');
+      robot.command('quiesce');
       robot.command('release');
     }
     const leader = leaderOf(robots);

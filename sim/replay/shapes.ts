@@ -44,6 +44,7 @@ const roster = z.object({
       guard: z.enum(['controller', 'robots']),
       corridor: z.literal(true).optional(),
       through: z.array(z.string()).optional(),
+      waitUntilClear: z.literal(true).optional(),
       addedAt: word.optional(),
     }),
   ),
@@ -86,6 +87,16 @@ const chargingNumbers = Object.fromEntries(
     (name.endsWith('Ms') ? duration : percent).optional(),
   ]),
 );
+const charging = z.object({
+  ...chargingNumbers,
+  requestBelow: percent,
+  chargeTo: percent,
+  criticalBelow: percent,
+  pads: z.array(count).optional(),
+  policy: z.enum(POLICY_NAMES).optional(),
+  standbyPower: z.boolean().optional(),
+  staleMs: count.optional(),
+});
 const levelOverrides = z.object(chargingNumbers);
 
 const padReport = z.object({
@@ -115,16 +126,7 @@ const incarnation = z
     z.object({
       ...start,
       role: z.literal('robot'),
-      charging: z.object({
-        ...chargingNumbers,
-        requestBelow: percent,
-        chargeTo: percent,
-        criticalBelow: percent,
-        pads: z.array(count).optional(),
-        policy: z.enum(POLICY_NAMES).optional(),
-        standbyPower: z.boolean().optional(),
-        staleMs: count.optional(),
-      }),
+      charging,
       report: bodyReport,
       learned: z
         .custom<Learned>((value) => LEARNED(value) === null, 'not a valid battery record')
@@ -160,7 +162,13 @@ const input = z.discriminatedUnion('type', [
     pad: count.optional(),
     member: memberOrder.optional(),
   }),
-  z.object({ type: z.literal('stop'), reason: z.string(), now: z.boolean() }),
+  z.object({
+    type: z.literal('stop'),
+    reason: z.string(),
+    now: z.boolean(),
+    keepsCharge: z.boolean().optional(),
+  }),
+  z.object({ type: z.literal('charging'), charging }),
   z.object({ type: z.literal('levels'), levels: levelOverrides.nullable() }),
   z.object({
     type: z.literal('disk'),

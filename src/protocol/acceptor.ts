@@ -287,7 +287,10 @@ export class Acceptor {
     const { now, timing, version } = this.context;
     const { lease, highest, quarantine } = this;
     const { fence } = enter;
-    const renews = lease?.robot === from && lease.boot === boot && isSame(lease.fence, fence);
+    // A later incarnation knows the fence only if its predecessor has left the entry to it.
+    const isHeir = lease !== null && lease.boot < boot && enter.attempt >= DOCKED_ATTEMPTS;
+    const renews =
+      lease?.robot === from && (lease.boot === boot || isHeir) && isSame(lease.fence, fence);
     if (!quarantine.isOver && !renews)
       return { reason: 'quarantine', waitMs: quarantine.untilMs - now };
     if (!this.mayAdmit) return { reason: 'lost-disk', waitMs: timing.beatMs };

@@ -24,7 +24,7 @@ const DETAILED_WARNING = { severity: 'warning', isSummary: true } as const;
 const FAULT = { severity: 'fault', isSummary: true } as const;
 
 const LOST_STATE = {
-  fix: 'A pad recovers automatically. A robot can still charge, and votes again after `roost member replace`.',
+  fix: 'For a robot, run `roost flash --all` or `roost member replace {id}`. It can still charge meanwhile. A pad recovers automatically.',
   see: 'run/troubleshooting.md#a-lost-disk',
 } as const;
 const LOST_LINK = {
@@ -61,6 +61,12 @@ const SWARM = {
     ...WARNING,
     text: '{id} cannot vote, because too few original members remain to verify that it is new',
     ...LOST_STATE,
+  },
+  'not-a-member': {
+    severity: 'critical',
+    text: '{id} has not been added to the swarm, so it cannot charge',
+    details: 'A robot that was removed raises no alarm.',
+    fix: 'Run `roost flash --all` or `roost member add {id}`.',
   },
   'join-incomplete': {
     ...WARNING,
@@ -164,6 +170,12 @@ const ROBOT = {
     details: 'No other robot gets the pad until it reports `away`.',
     fix: '{id} was told to leave, but has not. Free it, or move it away from the pad.',
   },
+  'held-on-pad': {
+    severity: 'critical',
+    text: '{id} started on hold at {pad}, and blocks it without charging',
+    details: 'A robot on hold never drives off by itself after a restart.',
+    fix: 'If it is safe for {id} to drive, run `roost resume {id}`, or `roost release {id}` to keep the hold.',
+  },
   'docked-out-of-turn': {
     ...WARNING,
     text: '{id} docked at {pad} out of turn, and was told to leave',
@@ -207,6 +219,13 @@ const PAD = {
     text: 'Pad {id} is blocked: something is on its contacts without a lease',
     details: 'It supplies no power and admits no robot, which is critical while robots wait.',
     fix: 'Clear the pad. If it is a robot with an empty battery, wake it with `roost charge {id}`. If the pad is empty, check its contact sensor and wiring.',
+  },
+  'robot-left-on-pad': {
+    severity: 'critical',
+    isSummary: true,
+    text: 'A robot stopped responding while docked, and may still be on {pad}',
+    details: 'For a pad without a controller, the leader reports this.',
+    fix: 'Switch that robot on. Or move it off {pad}, and run `roost release` with the ID of the pad.',
   },
   'robot-not-docked': {
     ...WARNING,

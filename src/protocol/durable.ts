@@ -70,6 +70,46 @@ export interface ListedMember {
   readonly added?: true | undefined;
 }
 
+/** A charge that continues through a planned restart (docs/protocol.md, "Restarting on a pad"). */
+export interface KeptCharge {
+  readonly pad: PadIndex;
+  readonly fence: Fence;
+  /** The entry's last attempt. No number is reused, so an old ADMIT cannot count (S1). */
+  readonly attempt: number;
+  readonly isTopUp: boolean;
+  readonly isCommanded: boolean;
+  readonly batteryPercent: number | null;
+}
+
+/** State that older releases preserve without updating it, so that it is void once one has run. */
+export interface Notes {
+  /** An operator has put this robot on hold. */
+  readonly held?: true | undefined;
+  /** Only the next incarnation may use this. */
+  readonly charge?: KeptCharge | undefined;
+}
+
+const NO_NOTES: Notes = {};
+
+export function notesOf({ notes, boot }: Durable): Notes {
+  return notes?.savedInBoot === boot ? notes : NO_NOTES;
+}
+
+/** The stored notes after `change`, for a save in `savedInBoot`. */
+export function withNotes(
+  durable: Durable,
+  change: Notes,
+  savedInBoot = durable.boot,
+): Pick<Durable, 'notes'> {
+  const entries = Object.entries({ ...notesOf(durable), ...change });
+  return { notes: { ...Object.fromEntries(entries.filter(([, value]) => value)), savedInBoot } };
+}
+
+/** The change that begins an incarnation. */
+export function withBoot(durable: Durable, boot: number): Partial<Durable> {
+  return { boot, ...(durable.notes && withNotes(durable, { charge: undefined }, boot)) };
+}
+
 export interface Durable {
   /** The boot number, which increases at each start. Each boot is one incarnation of the member. */
   readonly boot: number;
@@ -89,6 +129,8 @@ export interface Durable {
   readonly agreed?: CommittedChange | undefined;
   /** A controller stores its own pad here, a robot the passive pads. Absent until first used. */
   readonly closures?: Closures | undefined;
+  /** Read these with `notesOf`. */
+  readonly notes?: (Notes & { readonly savedInBoot: number }) | undefined;
   /**
    * The members by roster index, as this state knows them. The protocol only preserves the list: the
    * firmware compares it with the swarm file. Absent in the state of older releases.

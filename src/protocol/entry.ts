@@ -57,7 +57,11 @@ export class Entry {
   /** The previous entry of this token, which each ENTER reports as over. */
   private readonly released: Fence | null;
   private attempts: Attempt[] = [];
-  private lastAttempt = 0;
+  lastAttempt = 0;
+  /** The previous incarnation began this entry. */
+  isInherited = false;
+  /** The acceptors that no longer have the lease of an inherited entry. */
+  private endedAt: readonly MemberIndex[] = [];
   private use: PadUse = 'charge';
   /** Attempts since the last one that a quorum admitted. */
   private unanswered = 0;
@@ -122,6 +126,25 @@ export class Entry {
       isNews ||= this.orphaned || dockedLeaseOf(timing) > timing.leaseMs;
     }
     if (this.mayRenew && isNews) this.sendEnter();
+  }
+
+  /** Continues a docked entry of the previous incarnation, whose token is gone. */
+  inherit(lastAttempt: number): void {
+    this.isInherited = true;
+    this.orphaned = true;
+    this.docked = true;
+    this.lastAttempt = lastAttempt;
+    this.sendEnter();
+  }
+
+  /** Counts a refusal of an inherited entry. Returns true if no quorum can renew its lease. */
+  noteEnded(from: MemberIndex): boolean {
+    const { context, pad } = this;
+    if (!this.endedAt.includes(from)) this.endedAt = [...this.endedAt, from];
+    return (
+      acceptorCount(context.roster, pad) - this.endedAt.length <
+      admissionQuorum(context.roster, pad)
+    );
   }
 
   /** Brings a scheduled ENTER forward to `atMs`. */
@@ -229,7 +252,14 @@ export class Entry {
     this.untilMs = untilMs;
     this.unanswered = 0;
     this.leaveNotified = false;
-    context.event({ event: first ? 'enter' : 'renew', pad, fence: this.fence, untilMs });
+    const resumed = first && this.isInherited && { resumed: true as const };
+    context.event({
+      event: first ? 'enter' : 'renew',
+      pad,
+      fence: this.fence,
+      untilMs,
+      ...resumed,
+    });
     const departMs = untilMs - context.config.undockMs - timing.slotMs;
     context.clearTimer('retry', pad);
     if (this.mayRenew) this.planRenewal(leaseMs, departMs - now);

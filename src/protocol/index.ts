@@ -27,7 +27,14 @@ export {
 export { applyChange, type CommittedChange, type RosterChange, rosterAfter } from './changes.ts';
 export type { MemberConfig } from './context.ts';
 export { noteSign, startWatch, suspectAtMs } from './detector.ts';
-export { atNewSlot, type Durable, freshDurable, type ListedMember } from './durable.ts';
+export {
+  atNewSlot,
+  type Durable,
+  freshDurable,
+  type KeptCharge,
+  type ListedMember,
+  notesOf,
+} from './durable.ts';
 export { compareFences, type Fence, isControllerFence, isSame, NO_FENCE } from './fence.ts';
 export { lastResortMs } from './last-resort.ts';
 export { RECONNECT_BEATS } from './leader.ts';

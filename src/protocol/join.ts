@@ -7,7 +7,7 @@
  * detects restored backups and duplicate identities.
  */
 import type { Context } from './context.ts';
-import type { Durable } from './durable.ts';
+import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
 import {
@@ -111,7 +111,7 @@ export class Join {
   private advanceBoot(known: number, offPad: boolean): void {
     const boot = Math.min(MAX_BOOT, known + 1);
     this.formerNonces.add(this.nonce);
-    this.context.persist({ boot });
+    this.context.persist(withBoot(this.context.durable, boot));
     this.context.output({ do: 'reboot', boot });
     this.start(offPad);
   }

@@ -15,7 +15,9 @@ import { dispatchMessage, type Layers, speedUpBeat } from './dispatch.ts';
 import {
   cleanlyStoppedPads,
   type Durable,
+  withBoot,
   withCleanStopMarks,
+  withNotes,
   withoutCleanStopMarks,
 } from './durable.ts';
 import { Election } from './election.ts';
@@ -201,6 +203,11 @@ export class Member {
     return this.layers.pads[pad]?.turn.entry?.isRenewalOverdue ?? false;
   }
 
+  /** The pad may still renew the lease that the previous incarnation kept. */
+  isContinuing(pad: PadIndex): boolean {
+    return this.layers.pads[pad]?.turn.entry?.isInherited ?? false;
+  }
+
   /** The member has a new disk, and may not request the pad until more peers have answered. */
   isJoining(pad: PadIndex): boolean {
     const { context } = this.layers;
@@ -247,6 +254,15 @@ export class Member {
       case 'leave':
         pads[input.pad]?.turn.leave(input.reason ?? 'done', input.resumes);
         break;
+      case 'keep':
+        pads[input.charge.pad]?.turn.keep(input.charge);
+        break;
+      case 'continue':
+        pads[input.charge.pad]?.turn.continue(input.charge);
+        break;
+      case 'held':
+        context.persist(withNotes(context.durable, { held: input.isHeld || undefined }));
+        break;
       case 'off-pad':
         join.leftPad();
         break;
@@ -290,7 +306,7 @@ export class Member {
     if (this.isOutOfBoots) return;
     const cleanPads = cleanlyStoppedPads(durable);
     context.persist({
-      boot: durable.boot + 1,
+      ...withBoot(durable, durable.boot + 1),
       ...(cleanPads.size > 0 ? withoutCleanStopMarks(durable) : {}),
     });
     context.event({ event: 'boot', reason });

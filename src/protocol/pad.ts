@@ -263,6 +263,8 @@ export class Pad implements PadFacts {
         return turn.repeatRequest() ? 'no-answer' : null;
       case 'pass':
         return turn.token.repeatPass() ? 'token-stuck' : null;
+      case 'lost':
+        return turn.reportLostToken() ? 'token-stuck' : null;
       case 'carry':
         turn.token.forward();
         return null;

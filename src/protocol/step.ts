@@ -7,7 +7,7 @@
 
 import type { Alarm } from './alarm.ts';
 import type { RosterChange } from './changes.ts';
-import type { Durable } from './durable.ts';
+import type { Durable, KeptCharge } from './durable.ts';
 import type { Fence } from './fence.ts';
 import type { Hello, Message, PadUse, RefuseReason } from './message.ts';
 import type { Urgency } from './queue.ts';
@@ -46,6 +46,12 @@ export type MemberInput =
       readonly reason?: LeaveReason;
       readonly resumes?: boolean;
     }
+  /** Precedes `stop`: the body stays docked, and the next incarnation continues the entry. */
+  | { readonly type: 'keep'; readonly charge: Omit<KeptCharge, 'fence' | 'attempt'> }
+  /** Asks to renew the lease that the previous incarnation kept. `cancel` withdraws this. */
+  | { readonly type: 'continue'; readonly charge: KeptCharge }
+  /** Stores whether the robot is on hold. */
+  | { readonly type: 'held'; readonly isHeld: boolean }
   /** The body has left the pad that it was on when the process started. */
   | { readonly type: 'off-pad' }
   /** The body is on one of these pads without a lease. Empty once it has left. */
@@ -90,6 +96,7 @@ export type LeaveReason =
 export type ExitReason =
   | LeaveReason
   | 'lease-over' // its lease ended while it was there
+  | 'restart' // it stays docked while its member restarts
   | 'stopped'; // the member was told to stop
 
 /** Why a token was minted (docs/protocol.md, "Minting"). */
@@ -137,6 +144,8 @@ export type MemberEvent =
       readonly pad: PadIndex;
       readonly fence: Fence;
       readonly untilMs: number;
+      /** The entry began before a restart, under the same fence. */
+      readonly resumed?: true;
     }
   | {
       readonly event: 'exit';

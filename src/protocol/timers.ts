@@ -34,6 +34,7 @@ export type PadTimer =
   | 'request'
   | 'pass'
   | 'carry'
+  | 'lost'
   // entry.ts
   | 'enter'
   | 'retry'

@@ -7,6 +7,7 @@
  * or without the token.
  */
 import type { Context } from './context.ts';
+import { type KeptCharge, withNotes } from './durable.ts';
 import { Entry, UNANSWERED_LEASES } from './entry.ts';
 import { type Fence, isNewer, isSame } from './fence.ts';
 import type { Admit, Refuse, TokenPass } from './message.ts';
@@ -29,6 +30,8 @@ export class Turn {
   entry: Entry | null = null;
   /** A finished docked entry whose lease may still be live at an acceptor that missed the EXIT. */
   private exited: { readonly fence: Fence; readonly untilMs: number } | null = null;
+  /** The token that the previous incarnation held, and the time until its loss is reported again. */
+  private lost: { readonly fence: Fence; readonly gapMs: number } | null = null;
   private readonly context: Context;
   private readonly pad: PadIndex;
   private readonly view: View;
@@ -101,6 +104,7 @@ export class Turn {
 
   /** Withdraws the request. The body must not be on the pad. */
   cancel(): void {
+    if (this.entry?.isInherited) this.disinherit(this.entry);
     if (!this.want) return;
     this.context.assert(!this.entry?.untilMs, 'a lease ends with `leave`, never with `cancel`');
     // An acceptor may already have admitted an attempt, so the entry must be released.
@@ -174,12 +178,57 @@ export class Turn {
   /**
    * Ends the entry without releasing it, because the body may still be on the pad. Drops the token.
    */
-  abandon(): void {
+  abandon(reason: ExitReason = 'stopped'): void {
     if (!this.entry) return;
-    this.entry.end('stopped');
+    this.entry.end(reason);
     this.entry = null;
     this.token.held = null;
     this.requests.end();
+  }
+
+  /** Leaves the docked entry to the next incarnation. */
+  keep(charge: Omit<KeptCharge, 'fence' | 'attempt'>): void {
+    const { entry, context } = this;
+    if (!entry?.docked) return;
+    const kept = { ...charge, fence: entry.fence, attempt: entry.lastAttempt };
+    this.abandon('restart');
+    context.persist(withNotes(context.durable, { charge: kept }));
+  }
+
+  /** Renews the lease of the previous incarnation. That needs no token, and so no place in the queue. */
+  continue({ fence, attempt }: KeptCharge): void {
+    const { context, pad } = this;
+    if (!context.mayRequest(pad)) return;
+    this.entry = new Entry(context, pad, fence, null, 0);
+    this.view.observe(fence, context.self);
+    this.entry.inherit(attempt);
+    this.lost = { fence, gapMs: context.timing.beatMs };
+    context.setTimer('lost', context.now + this.lost.gapMs, pad);
+  }
+
+  /**
+   * A leader that missed the restart takes the renewals as proof that the token exists, so report
+   * the loss until a new token appears. Returns whether it did.
+   */
+  reportLostToken(): boolean {
+    const { context, pad, lost } = this;
+    if (!lost || isNewer(this.view.fence, lost.fence)) return false;
+    const gapMs = Math.min(
+      2 * lost.gapMs,
+      context.renewAfterMs(dockedLeaseOf(context.timing), pad),
+    );
+    this.lost = { ...lost, gapMs };
+    context.send({ kind: 'stuck', pad, fence: lost.fence, disk: 0 });
+    context.setTimer('lost', context.now + gapMs, pad);
+    return true;
+  }
+
+  /** Drops an inherited entry that was not renewed. The body is on the pad, so no EXIT is sent. */
+  private disinherit(entry: Entry): void {
+    this.entry = null;
+    entry.end('lease-over');
+    this.context.news += 1;
+    this.proceed();
   }
 
   /**
@@ -263,7 +312,7 @@ export class Turn {
    */
   loseToken(): void {
     const { entry, token, context, pad } = this;
-    if (!token.held || entry?.untilMs) return;
+    if (!token.held || entry?.untilMs || entry?.isInherited) return;
     token.held = null;
     context.cancelAnswer('hold', pad);
     if (entry) this.giveUp(entry);
@@ -329,6 +378,10 @@ export class Turn {
     if (reason === 'released' && entry.untilMs) {
       entry.revoked = true;
       entry.leaveNow();
+    }
+    if (entry.isInherited && entry.untilMs === null) {
+      if (reason !== 'roster' && entry.noteEnded(from)) this.disinherit(entry);
+      return false;
     }
     if (highest.epoch > entry.fence.epoch) return true;
     if (entry.untilMs !== null || !token.held) return false;

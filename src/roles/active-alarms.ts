@@ -19,6 +19,7 @@ const TOPICS = [
   'body',
   'battery',
   'charge',
+  'member',
   'dock',
   'gauge',
   'signal',

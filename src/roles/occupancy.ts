@@ -16,7 +16,10 @@ export class Occupancy {
   private announced = NONE;
   private readonly pads: readonly PadIndex[];
 
-  constructor(roster: Roster) {
+  /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
+  constructor(roster: Roster, keptPad: PadIndex | null) {
+    this.arrivedAt = keptPad;
+    this.reportedDocked = keptPad !== null;
     this.pads = roster.pads.map((_, pad) => pad).filter((pad) => !isCorridor(roster, pad));
   }
 

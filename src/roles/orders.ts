@@ -44,13 +44,13 @@ const TABLE = {
     },
   },
   release: {
-    robot: ({ machine }) => (machine.isAtPad ? machine.leave('released') : NOT_ON_A_PAD),
+    robot: ({ machine }) => (machine.commandRelease() ? null : NOT_ON_A_PAD),
     pad: takePad,
     help: 'end the current charging session of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
   },
   hold: {
-    robot: ({ machine }) => machine.hold(),
+    robot: ({ machine }) => machine.hold(true),
     pad: (member, pad) => setService('held', member, pad),
     help: 'stop a robot from requesting pads, or take a pad out of service',
     result: {
@@ -82,6 +82,8 @@ const TABLE = {
   member: { robot: changeMembers, needs: 'change' },
   travel: { needs: 'zone' },
   cancel: { robot: cancel },
+  /** The hold that precedes a shutdown. It ends with the next start. */
+  quiesce: { robot: ({ machine }) => machine.hold(false) },
 } as const satisfies Record<string, Order>;
 
 export type OrderName = keyof typeof TABLE;
@@ -137,11 +139,10 @@ interface OrderedPad {
 /** The parts of a robot that commands use. */
 export interface OrderedRobot extends OrderedPad {
   readonly machine: {
-    readonly isAtPad: boolean;
     commandCharge(): string | null;
     withdrawCharge(): boolean;
-    leave(reason: 'released'): undefined;
-    hold(): undefined;
+    commandRelease(): boolean;
+    hold(lasts: boolean): undefined;
     resume(): undefined;
   };
 }

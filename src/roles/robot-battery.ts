@@ -23,12 +23,14 @@ import {
   type ChargingSettings,
   isCritical,
   type LevelOverrides,
+  LIVE_SETTINGS,
   midpointOf,
   SETTLE_MS,
   type Targets,
   targetsOf,
   topsUp,
   urgencyOf,
+  withReserve,
 } from './charging/levels.ts';
 import { MAX_URGENCY, POLICIES, type Policy } from './charging/policy.ts';
 import {
@@ -53,7 +55,7 @@ const STANDBY_PERCENT = 5;
 const LONG_QUEUE = 2;
 
 export class RobotBattery {
-  readonly levels: ChargingSettings;
+  levels: ChargingSettings;
   readonly settleMs: number;
   readonly planner: ChargePlanner;
   readonly turn = new TurnRecord();
@@ -71,7 +73,7 @@ export class RobotBattery {
   private withdrawals = 0;
   private readonly sensors: Sensors;
   private targets: Targets;
-  private readonly policy: Policy;
+  private overrides: LevelOverrides | null = null;
 
   constructor(levels: ChargingSettings, sensors: Sensors, estimator: Estimator, saved?: Learned) {
     this.estimator = estimator;
@@ -80,7 +82,6 @@ export class RobotBattery {
     this.levels = levels;
     this.settleMs = levels.settleMs ?? SETTLE_MS;
     this.targets = targetsOf(levels, null);
-    this.policy = POLICIES[levels.policy ?? 'level'];
     this.planner = new ChargePlanner(levels, estimator);
   }
 
@@ -166,9 +167,21 @@ export class RobotBattery {
       : report.needPercent;
   }
 
+  private get policy(): Policy {
+    return POLICIES[this.levels.policy ?? 'level'];
+  }
+
+  configure(settings: ChargingSettings): void {
+    const live = Object.fromEntries(LIVE_SETTINGS.map((name) => [name, settings[name]]));
+    this.levels = withReserve({ ...this.levels, ...live });
+    this.planner.setLevels(this.levels);
+    this.override(this.overrides);
+  }
+
   /** Applies the schedule's current overrides. */
   override(overrides: LevelOverrides | null): void {
     const { targets: before, turn } = this;
+    this.overrides = overrides;
     this.targets = targetsOf(this.levels, overrides);
     const { topUpBelow, chargeTo } = this.targets;
     if (topUpBelow > before.topUpBelow || chargeTo > before.chargeTo) turn.outdateLastVisit();

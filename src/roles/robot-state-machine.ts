@@ -7,12 +7,14 @@
  */
 import {
   dockedLeaseOf,
+  type KeptCharge,
   type LeaveReason,
   type MemberInput,
   type PadIndex,
 } from '../protocol/index.ts';
 import type { ActiveAlarms } from './active-alarms.ts';
 import type { BodyReport } from './body.ts';
+import type { Hold } from './hold.ts';
 import type { Occupancy } from './occupancy.ts';
 import { type AdvisorParts, RequestAdvisor } from './request-advisor.ts';
 import type { RobotMotion } from './robot-motion.ts';
@@ -28,6 +30,7 @@ import {
   type Phase,
   type Queued,
   type RobotState,
+  type Stay,
   shownOf,
   TRANSITIONS,
   type Turn,
@@ -49,6 +52,7 @@ const PLANNED: readonly LeaveReason[] = ['done', 'released', 'shutdown', 'gauge-
 interface Parts extends AdvisorParts {
   readonly motion: RobotMotion;
   readonly occupancy: Occupancy;
+  readonly hold: Hold;
   readonly alarms: ActiveAlarms;
   /** How long a body may move or dock uncommanded. The robot can claim the turn meanwhile. */
   readonly graceMs: number;
@@ -59,8 +63,7 @@ interface Parts extends AdvisorParts {
 }
 
 export class RobotStateMachine {
-  /** An operator keeps the robot from requesting a pad automatically. */
-  isHeld = false;
+  private stay: Stay | null = null;
   /** The reason for shutting down; null while running. */
   private stopping: string | null = null;
   private state: RobotState = { name: 'working' };
@@ -105,6 +108,11 @@ export class RobotStateMachine {
 
   private assert(holds: boolean, assumption: string): void {
     if (!holds) this.parts.emit({ do: 'assertion-failed', assumption });
+  }
+
+  /** An operator keeps the robot from requesting a pad automatically. */
+  get isHeld(): boolean {
+    return this.parts.hold.isOn;
   }
 
   get phase(): Phase {
@@ -183,6 +191,7 @@ export class RobotStateMachine {
 
   private act(): void {
     const { motion, alarms } = this.parts;
+    if (this.handleStay()) return;
     if (!this.handleStray()) this.actInState(this.state);
     // The state may just have become `leaving`, with a body that is clear already.
     if (!motion.isClear(this.nowMs)) return;
@@ -282,6 +291,10 @@ export class RobotStateMachine {
   }
 
   onLeaseGranted(pad: PadIndex): void {
+    if (this.stay?.charge) {
+      this.continueCharge(this.stay.charge);
+      return;
+    }
     const { request } = this;
     const { motion, battery, occupancy, submit } = this.parts;
     const isRequested = request !== null && (pad === request.pad || pad === request.second);
@@ -421,7 +434,8 @@ export class RobotStateMachine {
     const isStranded = !this.isHeld && this.advisor.isStranded(this.phase === 'parked', this.nowMs);
     const name = battery.isCritical || battery.isUnknown || isStranded ? 'parked' : 'working';
     if (this.phase !== name) this.continueAs({ name });
-    if (name === 'parked') motion.park();
+    if (name === 'parked' && this.isHeld) motion.stop();
+    else if (name === 'parked') motion.park();
     else motion.work(battery.ready);
   }
 
@@ -593,12 +607,76 @@ export class RobotStateMachine {
     if (turn === null) this.cancel(request?.second);
   }
 
+  /** `charge` is what the previous incarnation has kept for this one. */
+  onStart(charge: KeptCharge | null): void {
+    const untilMs = this.nowMs + dockedLeaseOf(this.parts.member.facts.timing);
+    if (charge || this.isHeld) this.stay = { charge, untilMs, hasAsked: false };
+    if (this.report.fault) this.onFault();
+    else if (!this.stay) this.leaveAfterStart();
+  }
+
+  /** Keeps the body where it started for as long as there is a reason. Returns whether there is. */
+  private handleStay(): boolean {
+    const { motion, battery, alarms, occupancy, submit } = this.parts;
+    if (!this.stay || this.state.name === 'fault') return false;
+    if (!this.mayContinue(this.stay)) this.dropKeptCharge();
+    const { charge, hasAsked } = this.stay;
+    const { place } = this.report;
+    if (!charge && (place === 'away' || !this.isHeld || this.demand.command !== null)) {
+      this.endStay();
+      this.leaveAfterStart();
+      return false;
+    }
+    const untilMs = charge ? this.stay.untilMs : Number.POSITIVE_INFINITY;
+    this.change({
+      name: 'stray',
+      during: { name: 'parked' },
+      isDocked: place === 'docked',
+      untilMs,
+    });
+    motion.stop();
+    if (this.stopping !== null) this.finish();
+    else if (!charge) alarms.set('pad', 'held-on-pad', occupancy.pad);
+    else if (!hasAsked && battery.percent !== null) {
+      this.stay = { ...this.stay, hasAsked: true };
+      submit({ type: 'continue', charge });
+    }
+    return true;
+  }
+
+  private mayContinue({ charge, untilMs, hasAsked }: Stay): boolean {
+    const { occupancy, member, battery } = this.parts;
+    if (this.report.place !== 'docked' || occupancy.pad !== charge?.pad) return false;
+    if (this.stopping !== null || battery.isUnknown || this.nowMs >= untilMs) return false;
+    return !hasAsked || member.isContinuing(charge.pad);
+  }
+
+  private dropKeptCharge(): void {
+    const { stay } = this;
+    if (!stay?.charge) return;
+    this.stay = { ...stay, charge: null };
+    this.cancel(stay.charge.pad);
+  }
+
+  private endStay(): void {
+    this.dropKeptCharge();
+    this.stay = null;
+    this.parts.alarms.set('pad', null);
+  }
+
+  private continueCharge({ pad, isTopUp, isCommanded }: KeptCharge): void {
+    this.stay = null;
+    const command = isCommanded || this.demand.command ? 'this-turn' : null;
+    this.want({ reason: command ? 'command' : isTopUp ? 'top-up' : 'low', command });
+    this.parts.battery.turn.begin(this.isTopUp, this.report);
+    this.arrive({ pad, lease: 'live', approaches: 0 });
+  }
+
   /** A body that is on a pad after a restart has no lease. It leaves, unless it would run empty. */
-  onStart(): void {
-    const { place, fault } = this.report;
+  private leaveAfterStart(): void {
+    const { place } = this.report;
     const { battery, member, graceMs } = this.parts;
-    if (fault) this.onFault();
-    else if (battery.isCritical && this.claimablePad !== null) {
+    if (battery.isCritical && this.claimablePad !== null) {
       // The lease of the previous incarnation has to expire first.
       const untilMs = this.nowMs + graceMs + 2 * dockedLeaseOf(member.facts.timing);
       this.change({ name: 'stray', during: { name: 'working' }, isDocked: true, untilMs });
@@ -620,6 +698,7 @@ export class RobotStateMachine {
     if (state.name === 'approaching')
       battery.planner.noteFailedApproach(state.turn.pad, this.nowMs);
     if (isAtPad(state)) this.endVisit('fault');
+    if (this.stay?.hasAsked) this.dropKeptCharge();
     const reason = state.name === 'leaving' ? state.reason : 'fault';
     this.change({ name: 'fault', turn: this.turn, reason });
     motion.fail(this.nowMs);
@@ -632,10 +711,12 @@ export class RobotStateMachine {
     const { motion, occupancy } = this.parts;
     if (state.name !== 'fault') return;
     const { turn, reason } = state;
+    if (this.stay && motion.isClear(this.nowMs)) this.endStay();
     const isOnItsPad = this.report.place === 'docked' && occupancy.pad === turn?.pad;
     const mayCharge = turn?.lease === 'live' && reason === 'fault' && this.stopping === null;
     if (isOnItsPad && mayCharge) this.arrive(turn);
     else if (motion.isClear(this.nowMs)) this.resumeWork(state);
+    else if (this.stay) this.change({ name: 'parked' });
     else {
       this.change({ ...state, name: 'leaving' });
       motion.vacate();
@@ -671,22 +752,44 @@ export class RobotStateMachine {
     return true;
   }
 
-  /** A turn that has begun continues on hold. */
-  hold(): undefined {
-    this.isHeld = true;
+  /** Sends the robot off its pad. Returns false if it is not at one. */
+  commandRelease(): boolean {
+    if (this.isAtPad) this.leave('released');
+    else if (this.stay && this.state.name === 'stray') {
+      this.endStay();
+      this.change({ name: 'leaving', turn: null, reason: 'released' });
+      this.parts.motion.vacate();
+    } else return false;
+    return true;
+  }
+
+  /** A turn that has begun continues on hold. A hold that `lasts` survives restarts. */
+  hold(lasts: boolean): undefined {
+    this.parts.hold.begin(lasts, this.nowMs);
     const command = this.isAtPad && this.demand.command ? 'this-turn' : null;
     this.want({ command, isUnfinished: false });
   }
 
   resume(): undefined {
-    this.isHeld = false;
+    this.parts.hold.end();
     if (this.phase === 'fault') this.parts.motion.acknowledgeFault();
   }
 
   /** Stops the role once the body is clear. With `now`, a pad under the body is not released. */
-  stop(reason: string, now: boolean): void {
+  stop(reason: string, now: boolean, keepsCharge = false): void {
+    const { state, isTopUp } = this;
+    const { battery, submit } = this.parts;
     this.stopping = reason;
-    if (now) this.finish();
+    const keeps = keepsCharge && state.name === 'charging';
+    if (keeps) {
+      const isCommanded = this.demand.command !== null;
+      const batteryPercent = battery.percent && Math.max(0, Math.round(battery.percent));
+      submit({
+        type: 'keep',
+        charge: { pad: state.turn.pad, isTopUp, isCommanded, batteryPercent },
+      });
+    }
+    if (now || keeps) this.finish();
   }
 
   private finish(): void {

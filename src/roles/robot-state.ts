@@ -1,5 +1,5 @@
 /** The states of a robot, the legal transitions between them, and why the robot wants a pad. */
-import type { LeaveReason, PadIndex, PadUse, Urgency } from '../protocol/index.ts';
+import type { KeptCharge, LeaveReason, PadIndex, PadUse, Urgency } from '../protocol/index.ts';
 import type { RequestReason } from './charging/request-timing.ts';
 
 /** The robot is not involved with any pad. It parks to save its battery, or without a level. */
@@ -92,6 +92,15 @@ export function isAtPad(state: RobotState): state is AtPad {
 /** The turn for which the protocol allows the robot on a pad, if any. */
 export function leasedTurnOf(state: RobotState): Turn | null {
   return 'turn' in state && state.turn?.lease !== 'over' ? state.turn : null;
+}
+
+/** After a start, the body stays where it is: to continue a charge, or because it is on hold. */
+export interface Stay {
+  /** Null once the charge cannot continue. */
+  readonly charge: KeptCharge | null;
+  /** The lease of that charge has expired by this time. */
+  readonly untilMs: number;
+  readonly hasAsked: boolean;
 }
 
 /** Why the robot wants a pad. */

@@ -8,9 +8,11 @@
 
 import {
   type Durable,
+  type KeptCharge,
   Member,
   type MemberConfig,
   type MemberInput,
+  notesOf,
   type Output,
 } from '../protocol/index.ts';
 import { ActiveAlarms } from './active-alarms.ts';
@@ -21,6 +23,8 @@ import { type ChargingSettings, SETTLE_MS, withReserve } from './charging/levels
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { Forecasts } from './forecasts.ts';
+import { Hold } from './hold.ts';
+import { MembershipAlarm } from './membership-alarm.ts';
 import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
 import { executeRobotCommand } from './orders.ts';
@@ -40,6 +44,9 @@ const CLAIM_BEATS = 8;
 export class Robot implements Role {
   private readonly member: Member;
   private readonly alarms: ActiveAlarms;
+  private readonly membershipAlarm: MembershipAlarm;
+  private readonly hold: Hold;
+  private readonly keptCharge: KeptCharge | null;
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
   private readonly battery: RobotBattery;
@@ -85,7 +92,11 @@ export class Robot implements Role {
     const estimator = new Estimator(report.batteryPercent, settleMs, learned);
     this.sensors = new Sensors(report, settleMs, estimator);
     this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
-    this.occupancy = new Occupancy(config.roster);
+    this.membershipAlarm = new MembershipAlarm(this.member, this.alarms);
+    const { held = false, charge } = notesOf(durable);
+    this.hold = new Hold(held, (isHeld) => this.submit({ type: 'held', isHeld }));
+    this.keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
+    this.occupancy = new Occupancy(config.roster, this.keptCharge?.pad ?? null);
     this.battery = new RobotBattery(withReserve(charging), this.sensors, estimator, learned);
     const { member, sensors, battery, alarms, occupancy } = this;
     const deadline = new MoveDeadline(charging.approachMs);
@@ -99,6 +110,7 @@ export class Robot implements Role {
     this.queue = new QueuePlanner(member, battery, estimator, this.forecasts);
     const parts = {
       queue: this.queue,
+      hold: this.hold,
       member,
       sensors,
       battery,
@@ -129,7 +141,13 @@ export class Robot implements Role {
 
   private planRecheck(): void {
     const { sensors, battery, batteryAlarms, forecasts } = this;
-    this.recheckAtMs = Math.min(sensors.dueMs, battery.dueMs, batteryAlarms.dueMs, forecasts.dueMs);
+    this.recheckAtMs = Math.min(
+      sensors.dueMs,
+      battery.dueMs,
+      batteryAlarms.dueMs,
+      forecasts.dueMs,
+      this.membershipAlarm.dueMs,
+    );
   }
 
   describe(nowMs = this.nowMs): MemberStatus {
@@ -171,22 +189,28 @@ export class Robot implements Role {
       }
       case 'stop':
         this.submit({ type: 'tick' });
-        machine.stop(input.reason, input.now);
+        machine.stop(input.reason, input.now, input.keepsCharge);
         break;
       case 'levels':
         this.submit({ type: 'tick' });
         this.battery.override(input.levels);
         break;
+      case 'charging':
+        this.submit({ type: 'tick' });
+        this.battery.configure(input.charging);
+        this.noteBody(this.sensors.raw);
+        break;
       case 'pad-body':
         break;
       default:
+        if (input.type === 'rest') this.hold.noteShutdown(nowMs);
         if (input.type === 'disk') this.alarms.noteDisk(input.report);
         if (input.type === 'message') this.queues.heard(input, nowMs);
         if (this.queues.hasChanged) this.refreshQueues();
         this.stepMember(input);
         if (input.type === 'start') {
           this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
-          machine.onStart();
+          machine.onStart(this.keptCharge);
         }
         if (input.type === 'message') this.overhear(input);
     }
@@ -233,6 +257,7 @@ export class Robot implements Role {
     this.announceForecast();
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
+    this.membershipAlarm.update(this.nowMs);
     this.planRecheck();
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
   }
@@ -283,7 +308,11 @@ export class Robot implements Role {
         this.machine.onLeaseEnding(output.revoked ? 'released' : 'not-renewed');
         break;
       case 'exited':
-        this.machine.onLeaseEnded();
+        if (output.reason !== 'restart') this.machine.onLeaseEnded();
+        break;
+      case 'event':
+        if (output.event.event !== 'alarm' || !this.membershipAlarm.take(output.event))
+          this.outputs.push(output);
         break;
       case 'lease':
         break;

@@ -2,7 +2,7 @@
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
 import type { Learned } from './charging/estimator.ts';
-import type { LevelOverrides } from './charging/levels.ts';
+import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
 import type { MemberStatus } from './describe.ts';
 import type { CommandInput } from './orders.ts';
 import type { Phase } from './robot-state.ts';
@@ -11,6 +11,7 @@ import type { Phase } from './robot-state.ts';
 export type WaitReason =
   | 'queue' // other robots come first, or its turn is about to begin
   | 'joining' // its disk is new, and it waits for others to answer
+  | 'not-a-member' // it has not been added to the swarm, or was removed
   | 'pad-starting' // the pad is in quarantine after a start
   | 'occupant-silent' // the docked robot no longer renews, and its lease has to run out
   | 'pad-blocked' // something stands on the pad without a lease
@@ -45,9 +46,17 @@ export type RoleInput =
   | { readonly type: 'pad-body'; readonly report: PadReport }
   /** The schedule's overrides from now on; null for none. A pad ignores this input. */
   | { readonly type: 'levels'; readonly levels: LevelOverrides | null }
+  /** New values for a robot's `LIVE_SETTINGS`. A pad ignores this input. */
+  | { readonly type: 'charging'; readonly charging: ChargingSettings }
   | CommandInput
   /** Graceful stop: a docked robot leaves first. With `now`, do not wait for the body. */
-  | { readonly type: 'stop'; readonly reason: string; readonly now: boolean };
+  | {
+      readonly type: 'stop';
+      readonly reason: string;
+      readonly now: boolean;
+      /** The member restarts immediately, so a charging robot stays docked and continues afterward. */
+      readonly keepsCharge?: boolean | undefined;
+    };
 
 export type RoleOutput =
   | Exclude<Output, { do: 'named' | 'entered' | 'must-leave' | 'exited' | 'lease' }>

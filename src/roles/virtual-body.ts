@@ -24,6 +24,7 @@ export interface VirtualBodyOptions {
   readonly speed: number;
   /** The initial level, 0..100. */
   readonly batteryPercent: number;
+  readonly startsDocked?: boolean;
   /** The levels that `pace` refers to. */
   readonly requestBelow: number;
   readonly chargeTo: number;
@@ -99,6 +100,7 @@ export class VirtualBody {
     this.nearMs = Math.max(Math.min(nearMs, driveMs) / options.speed, this.corridorMs);
     this.farMs = this.driveMs;
     this.percent = options.batteryPercent;
+    if (options.startsDocked) this.dockState = 'docked';
     this.sinceMs = nowMs;
   }
 

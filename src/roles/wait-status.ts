@@ -6,6 +6,7 @@ import {
   controllerOf,
   dockedLeaseOf,
   isMajority,
+  isMember,
   isPadMessage,
   type Member,
   type MemberIndex,
@@ -120,6 +121,7 @@ export class WaitStatus {
   private reasonAt(pad: PadIndex, nowMs: number): WaitReason {
     const { member } = this;
     const { roster } = member.facts;
+    if (!isMember(roster, member.facts.self)) return 'not-a-member';
     if (this.isSilent(pad, nowMs))
       return roster.pads[pad]!.guard === 'robots' ? 'no-majority' : 'pad-unreachable';
     const refusal = this.refusals[pad];

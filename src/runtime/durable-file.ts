@@ -59,6 +59,22 @@ export const DURABLE: Shape = fields({
   changes: maybe(list(MADE_CHANGE)),
   agreed: maybe(MADE_CHANGE),
   closures: maybe(fields({ at: FENCE, guests: byIndex(either(list(WHOLE), oneOf('who-waits'))) })),
+  notes: maybe(
+    fields({
+      savedInBoot: WHOLE,
+      held: maybe(oneOf(true)),
+      charge: maybe(
+        fields({
+          pad: WHOLE,
+          fence: FENCE,
+          attempt: WHOLE,
+          isTopUp: oneOf(true, false),
+          isCommanded: oneOf(true, false),
+          batteryPercent: orNull(WHOLE),
+        }),
+      ),
+    }),
+  ),
   listed: maybe(list(fields({ id: TEXT, added: maybe(oneOf(true)) }))),
 });
 

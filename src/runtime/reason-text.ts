@@ -32,6 +32,11 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
     hint: 'The robot is starting for the first time and is waiting for other members to respond.',
     needsAction: false,
   }),
+  'not-a-member': () => ({
+    label: 'not a member',
+    hint: 'Pads admit only members. Add this robot with "roost flash --all" or "roost member add".',
+    needsAction: true,
+  }),
   'pad-starting': (pad) => ({
     label: `${pad} starting`,
     hint: `After a start, ${pad} admits no robot until all earlier leases have expired.`,
@@ -105,6 +110,7 @@ const EXITS: Readonly<Record<ExitReason, string>> = {
   'gauge-lost': 'its battery level was unknown',
   shutdown: 'it is shutting down',
   'lease-over': 'its lease expired',
+  restart: 'it stays docked while Roost restarts',
   stopped: 'it was stopped before it could leave',
 };
 

@@ -53,7 +53,7 @@ const MAX_FIRST_BACK_OFF_MS = 120_000;
 export class ChargePlanner {
   /** When the verdict may change without new input; null while not docked. */
   verdictDueMs: number | null = null;
-  private readonly levels: ChargingSettings;
+  private levels: ChargingSettings;
   private readonly estimator: Estimator;
   private turns = UNKNOWN_DURATION;
   /** Turn durations overheard on the radio. */
@@ -82,6 +82,10 @@ export class ChargePlanner {
   constructor(levels: ChargingSettings, estimator: Estimator) {
     this.levels = levels;
     this.estimator = estimator;
+  }
+
+  setLevels(levels: ChargingSettings): void {
+    this.levels = levels;
   }
 
   /** Learns from a body report. `activity` is what the battery was being used for. */

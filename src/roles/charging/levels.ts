@@ -78,6 +78,16 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly staleMs?: number | undefined;
 }
 
+/** The settings that can change while a robot runs. The others need a restart. */
+export const LIVE_SETTINGS = [
+  'requestBelow',
+  'topUpBelow',
+  'chargeTo',
+  'criticalBelow',
+  'emptyAt',
+  'policy',
+] as const satisfies readonly (keyof ChargingSettings)[];
+
 /**
  * The settings that `roost init` writes. From `requestBelow`, a battery for eight hours of work
  * outlasts an outage of three hours, even if the robot draws 60 % of its power at rest.

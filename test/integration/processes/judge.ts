@@ -249,6 +249,7 @@ const USUAL_EXITS: Readonly<Record<ExitReason, boolean>> = {
   done: true,
   released: true,
   shutdown: true,
+  restart: true,
   stopped: true,
   // A busy machine may miss renewals.
   'not-renewed': true,

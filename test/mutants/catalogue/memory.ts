@@ -53,8 +53,8 @@ export const MEMORY: readonly Mutant[] = [
     rule: '3: the boot number is incremented at each start',
     endangers: 'S5',
     file: 'src/protocol/member.ts',
-    find: 'boot: durable.boot + 1,',
-    replace: 'boot: Math.max(1, durable.boot),',
+    find: 'withBoot(durable, durable.boot + 1),',
+    replace: 'withBoot(durable, Math.max(1, durable.boot)),',
     hunt: within(10),
   },
   {

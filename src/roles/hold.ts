@@ -1,0 +1,40 @@
+/** Whether a robot is on hold. An operator's hold survives restarts, and that of a shutdown does not. */
+
+/** Earlier releases begin `roost shutdown` with an ordinary hold, and stop the robot within this time. */
+const SHUTDOWN_MS = 10 * 60_000;
+
+export class Hold {
+  isOn: boolean;
+  /** When the command that began the hold arrived; null if it cannot belong to a shutdown. */
+  private beganAtMs: number | null = null;
+  private isSaved: boolean;
+  private readonly save: (isHeld: boolean) => void;
+
+  constructor(isSaved: boolean, save: (isHeld: boolean) => void) {
+    this.isOn = isSaved;
+    this.isSaved = isSaved;
+    this.save = save;
+  }
+
+  /** Every shutdown sends its own hold, so any hold before the last one is an operator's. */
+  begin(lasts: boolean, nowMs: number): void {
+    this.beganAtMs = lasts && !this.isOn ? nowMs : null;
+    this.isOn = true;
+    if (lasts) this.setSaved(true);
+  }
+
+  end(): void {
+    this.isOn = false;
+    this.setSaved(false);
+  }
+
+  noteShutdown(nowMs: number): void {
+    if (this.beganAtMs !== null && nowMs - this.beganAtMs < SHUTDOWN_MS) this.setSaved(false);
+  }
+
+  private setSaved(isSaved: boolean): void {
+    if (isSaved === this.isSaved) return;
+    this.isSaved = isSaved;
+    this.save(isSaved);
+  }
+}
