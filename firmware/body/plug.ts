@@ -1,6 +1,7 @@
 /** The body `board: { plug: MAKE }`: a smart plug switches the pad's charger, over MQTT. */
 
 import { MIN_PLUG_LEASE_MS, MIN_WATTS } from '../../hardware/plug/board.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 import type { Finding } from '../config/finding.ts';
 import { isMapping, membersAt, valueAt } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
@@ -110,7 +111,7 @@ function sharedOutlets({ roster, boards, links }: SwarmConfig): Finding[] {
 /** Simulated robots draw no power, so they lose nothing when a stall switches the charger off. */
 function shortPlugLease({ roster, boards, timing }: SwarmConfig): Finding[] {
   const index = roster.pads.findIndex(({ id }) => boards.get(id)?.kind === 'plug');
-  const isSimulated = roster.robots.every(({ id }) => boards.get(id)?.kind === 'virtual');
+  const isSimulated = listedRobots(roster).every(({ id }) => boards.get(id)?.kind === 'virtual');
   if (index < 0 || isSimulated || timing.leaseMs >= MIN_PLUG_LEASE_MS) return [];
   const what = `with a lease of ${timing.leaseMs} ms, a brief Wi-Fi stall can switch this plug off while a robot is docking`;
   const hint = `use timing: wifi, or set timing.leaseMs to at least ${MIN_PLUG_LEASE_MS}`;

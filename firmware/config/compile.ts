@@ -1,9 +1,12 @@
 /** Creates the compiled configuration (compiled.ts) of a swarm file. */
 
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { compiledText, type HashedFile, hashOfFile } from './compiled.ts';
 import { configError } from './config-error.ts';
 import { isShippedBoard } from './default-boards.ts';
 import { loadSwarm } from './load.ts';
+import { MEMBERS_LOCK } from './members-lock.ts';
 import { isWired } from './swarm-config.ts';
 
 interface CompileRequest {
@@ -36,6 +39,8 @@ export function compileSwarm({ path, at, set, release }: CompileRequest): string
     files.set(willLie, { path: willLie, sha256 });
   };
   need(now.file, then.file);
+  const lock = join(dirname(now.file), MEMBERS_LOCK);
+  if (existsSync(lock)) need(lock, join(dirname(then.file), MEMBERS_LOCK));
   for (const [id, board] of now.boards) {
     const later = then.boards.get(id)!;
     // Shipped board files are covered by the release's ID.

@@ -84,7 +84,7 @@ export function zoneSharers({
 
 /** The speed that scales the default docked lease: 1 unless all robots are virtual, else the slowest one's. */
 export function slowestSpeed({ roster, boards }: Pick<SwarmConfig, 'roster' | 'boards'>): number {
-  const robots = allRobots(roster).map(({ id }) => boards.get(id)!);
+  const robots = allRobots(roster).flatMap(({ id }) => boards.get(id) ?? []);
   const speeds = robots.flatMap((board) => (board.kind === 'virtual' ? [board.speed] : []));
   return speeds.length === robots.length ? Math.min(...speeds) : 1;
 }

@@ -1,6 +1,6 @@
 /** Looks up a member by the id that the user typed. */
 
-import { allRobots, type MemberIndex, memberOf } from '../../src/protocol/index.ts';
+import { listedPads, listedRobots, type MemberIndex, memberOf } from '../../src/protocol/index.ts';
 import { commandFor } from '../platform/command-line.ts';
 import { configError } from './config-error.ts';
 import { nearest } from './nearest.ts';
@@ -16,8 +16,8 @@ export function findMember(
   id: string,
   role?: 'robot' | 'pad',
 ): MemberIndex {
-  const robots = allRobots(config.roster).map((robot) => robot.id);
-  const pads = config.roster.pads.map((pad) => pad.id);
+  const robots = listedRobots(config.roster).map((robot) => robot.id);
+  const pads = listedPads(config.roster).map((pad) => pad.id);
   const where = shownPath(config.file);
   const isOther = role === 'robot' ? pads.includes(id) : role === 'pad' && robots.includes(id);
   if (isOther) {
@@ -27,7 +27,7 @@ export function findMember(
     throw configError(where, `'${id}' is a ${other}, not a ${role}`, hint);
   }
   const member = memberOf(config.roster, id);
-  if (member !== null) return member;
+  if (member !== null && [...robots, ...pads].includes(id)) return member;
 
   const candidates = role === 'robot' ? robots : role === 'pad' ? pads : [...robots, ...pads];
   const names = new Map(config.names);

@@ -8,12 +8,14 @@ export { boardSchemaJson } from './board-schema.ts';
 export type { ChargingConfig } from './charging-config.ts';
 export { robotChargingSchema } from './charging-entry.ts';
 export { compileSwarm } from './compile.ts';
+export { hashOfFile } from './compiled.ts';
 export { configError, type Problem, problemText } from './config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
 export { chargingOf, robotCharging, slowestSpeed, timingWith, zoneSharers } from './defaults.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';
+export { numberingInText } from './installed-numbering.ts';
 export {
   ADMINISTRATOR_ID,
   keyPath,
@@ -26,7 +28,24 @@ export {
 } from './key.ts';
 export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
 export { loadSwarm, loadZones } from './load.ts';
+export {
+  lockKey,
+  lockPath,
+  lockText,
+  MEMBERS_LOCK,
+  parseLock,
+  readLock,
+  type ZoneLock,
+} from './members-lock.ts';
 export { notifyPaths } from './notify-entry.ts';
+export {
+  isDriven,
+  isWellFormed,
+  type NumberedMember,
+  type Numbering,
+  numberingOf,
+  renumber,
+} from './numbering.ts';
 export {
   describe,
   isMapping,
@@ -47,6 +66,7 @@ export { shownPath } from './shown-path.ts';
 export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
 export {
+  asListed,
   type BoardConfig,
   isWired,
   type LinkConfig,

@@ -4,6 +4,8 @@
  */
 
 import { resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { udpWithIdenticalRobots } from '../radio/udp/file-rules.ts';
 import { resolveBoard } from './board-entry.ts';
@@ -21,7 +23,9 @@ import { type Finding, locate, suspectsOf, withCause, withoutReported } from './
 import { frozen } from './frozen.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
+import { lockKey, lockPath, readLock } from './members-lock.ts';
 import { resolveNotify } from './notify-entry.ts';
+import { renumber, withoutOrderMarks } from './numbering.ts';
 import { defaultProfileIn, resolveLinks } from './radio-entry.ts';
 import { rosterOf } from './roster.ts';
 import type { SwarmFile } from './schema.ts';
@@ -103,9 +107,12 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const locations = options.at === undefined ? now : locationsIn(options.at, value, env);
   const boards = readBoards(value, now, locations);
   const violations = Array.isArray(shape) ? shape : [];
+  const lock = anonymous ? {} : readLock(now);
+  const known = (Array.isArray(shape) ? undefined : lock?.[lockKey(shape)])?.members;
+  const unmarked = known ? withoutOrderMarks(value, known) : value;
   const found = [
-    ...validateSwarm(value, boards),
-    ...addedPads(value, anonymous),
+    ...validateSwarm(unmarked, boards),
+    ...addedPads(unmarked, anonymous),
     ...udpWithIdenticalRobots(value, anonymous),
     ...boards.findings,
     ...pastedSecrets(value, now),
@@ -120,8 +127,12 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   }
   const file = { ...shape, robots: value.robots as SwarmFile['robots'] };
   const { undockMs } = slowestUndock(value, boards, DEFAULT_LEAVE_MS);
+  const hasStaleMarks = known && addedPads(value, anonymous).length > 0;
+  const fileRoster = rosterOf(hasStaleMarks ? withoutOrderMarks(file, known) : file);
+  const renumbered = known ? renumber(fileRoster, known) : fileRoster;
+  const roster = typeof renumbered === 'string' ? fileRoster : renumbered;
   const config = complete(
-    { file, anonymous, real: boards.boards, leaveMs: undockMs },
+    { file, roster, anonymous, real: boards.boards, leaveMs: undockMs },
     locations,
     env,
   );
@@ -141,7 +152,13 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
     ]),
   ];
   const warnings = [...suspicious.map(problemText), ...now.warnings];
-  return frozen({ ...config, ...(warnings.length > 0 && { warnings }) });
+  if (lock === null)
+    warnings.push(`${lockPath(now)} is damaged; roost flash --all or roost up restores it`);
+  return frozen({
+    ...config,
+    ...(!isDeepStrictEqual(roster, fileRoster) && { fileRoster }),
+    ...(warnings.length > 0 && { warnings }),
+  });
 }
 
 /** The files that have problems: `swarm.yaml with boards/r1.yaml`. */
@@ -155,6 +172,7 @@ type Find = (path: string) => string;
 
 interface Checked {
   readonly file: SwarmFile;
+  readonly roster: Roster;
   readonly anonymous: boolean;
   readonly real: SwarmBoards['boards'];
   /** How long the slowest robot takes to be clear of a pad. */
@@ -162,14 +180,13 @@ interface Checked {
 }
 
 function complete(
-  { file, anonymous, real, leaveMs }: Checked,
+  { file, roster, anonymous, real, leaveMs }: Checked,
   locations: Locations,
   env: NodeJS.ProcessEnv,
 ): SwarmConfig {
   const { folder, state } = locations;
   const find: Find = (path) => resolve(locations.folderOf(path), path);
   const given = typeof file.timing === 'string' ? { profile: file.timing } : file.timing;
-  const roster = rosterOf(file);
   const repeaters = file.pads.flatMap(({ id, relay }) => (relay ? [id] : []));
   const links = resolveLinks(file, find);
   const { timing, profile } = timingWith(

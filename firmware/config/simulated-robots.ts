@@ -1,6 +1,6 @@
 /** Detects simulated robots among real ones. That is valid in a trial, but rarely meant for a fleet. */
 
-import { allRobots } from '../../src/protocol/index.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 import type { SwarmConfig } from './swarm-config.ts';
 
 const MAX_LISTED = 5;
@@ -10,7 +10,7 @@ export function simulatedAmongReal(zones: readonly SwarmConfig[]): string[] {
   const simulated = new Set<string>();
   const real = new Set<string>();
   for (const { roster, boards } of zones)
-    for (const { id } of allRobots(roster))
+    for (const { id } of listedRobots(roster))
       (boards.get(id)?.kind === 'virtual' ? simulated : real).add(id);
   if (simulated.size === 0 || real.size === 0) return [];
   return [

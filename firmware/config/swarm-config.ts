@@ -226,7 +226,10 @@ export interface SwarmConfig {
   readonly timingProfile: TimingProfile;
   /** The time that the slowest robot is assumed to need to clear a pad. */
   readonly leaveMs: number;
+  /** Includes members whose lines were deleted, which have no board (numbering.ts). */
   readonly roster: Roster;
+  /** The roster that the file alone would give; absent if it is the same. */
+  readonly fileRoster?: Roster;
   /** The robots are identical: each draws its slot in the roster, which determines its id. */
   readonly anonymous: boolean;
   /** The ids of the pads that repeat each frame, for members that cannot hear each other. */
@@ -246,4 +249,9 @@ export interface SwarmConfig {
   readonly state: string;
   /** Settings that are accepted but are probably mistakes. Absent if there are none. */
   readonly warnings?: readonly string[];
+}
+
+/** The swarm as its file describes it, for commands that exchange no frames with its members. */
+export function asListed(config: SwarmConfig): SwarmConfig {
+  return { ...config, roster: config.fileRoster ?? config.roster };
 }

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
-import { allRobots } from '../../src/protocol/index.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 import { BODIES } from '../body/bodies.ts';
 import { mayHaveRawPassword } from '../mqtt/broker-url.ts';
 import { brokerUrlPaths } from './broker-entry.ts';
@@ -124,7 +124,7 @@ function homeAsFolder(value: unknown, path: Path, { folderOf, state }: Locations
 /** Times this short suit only fast virtual robots, so they were probably meant as seconds. */
 function chargingSeconds({ charging, roster, boards }: SwarmConfig): Finding[] {
   const isFast = (board?: BoardConfig) => board?.kind === 'virtual' && board.speed > 1;
-  if (allRobots(roster).every(({ id }) => isFast(boards.get(id)))) return [];
+  if (listedRobots(roster).every(({ id }) => isFast(boards.get(id)))) return [];
   return (['approachMs', 'settleMs'] as const).flatMap((key) => {
     const ms = charging[key] ?? 0;
     if (ms === 0 || ms >= MIN_PLAUSIBLE_MS[key]) return [];

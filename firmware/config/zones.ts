@@ -114,7 +114,7 @@ export function readZone(
 }
 
 /** `name` is null for a file with a single zone. */
-function zoneSource(source: Source, name: string | null): Source {
+export function zoneSource(source: Source, name: string | null): Source {
   const { zones: _, ...shared } = source.value;
   const own = name === null ? {} : ((valueAt(source.value, ['zones', name]) ?? {}) as object);
   const merged = name === null ? source.value : { ...shared, zone: name, ...own };

@@ -17,5 +17,5 @@ export {
   loadStartKeys,
   memberMismatch,
 } from './start-keys.ts';
-export { checkStoredMembers, storedStates } from './stored-members.ts';
+export { checkStoredMembers, knownMembers, storedStates } from './stored-members.ts';
 export { Travel, type ZoneMembership } from './travel.ts';

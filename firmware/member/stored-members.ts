@@ -33,10 +33,14 @@ type Swarm = Pick<SwarmConfig, 'file' | 'roster' | 'anonymous' | 'state' | 'zone
 type States = ReadonlyMap<string, Durable>;
 
 /** The intact states on this machine. A member reports an unreadable state when it starts. */
-export function storedStates(config: Swarm, disk: Disk = systemDisk): States {
+export function storedStates(
+  config: Swarm,
+  disk: Disk = systemDisk,
+  ids: readonly string[] = memberIds(config.roster),
+): States {
   const states = new Map<string, Durable>();
-  for (const [member, id] of memberIds(config.roster).entries()) {
-    const path = join(memoryFolder(config, member), `${id}.state`);
+  for (const id of ids) {
+    const path = join(memoryFolder(config, memberOf(config.roster, id) ?? 0), `${id}.state`);
     try {
       const stored = disk.exists(path) ? decodeDurable(nodeCrypto, disk.read(path)) : null;
       if (stored?.state === 'intact') states.set(id, stored.durable);
@@ -82,7 +86,7 @@ function hasPadAtAddedRobot(roster: Roster, { changes = [] }: Durable): boolean 
 }
 
 /** The ids that a state ties to roster indices, in index order. */
-function knownMembers(durable: Durable, states: States): [MemberIndex, string][] {
+export function knownMembers(durable: Durable, states: States): [MemberIndex, string][] {
   const { listed, changes = [], peers } = durable;
   const known = new Map<MemberIndex, string>();
   for (const [member, { id, added }] of (listed ?? []).entries()) if (!added) known.set(member, id);

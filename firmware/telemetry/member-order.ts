@@ -1,6 +1,6 @@
 /**
  * The text form of membership changes, for operators and the radio: `add r13 15 13`, `remove r3`,
- * `replace r3`, `rank r3 9`.
+ * `replace r3`, `rank r3 9`, `probe r3`. A repair starts with the roster version: `repair 2 remove r3`.
  */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
@@ -13,11 +13,18 @@ export function memberOrderText(order: MemberOrder): string {
     ...(order.how === 'add' ? [order.place] : []),
     ...('rank' in order ? [order.rank] : []),
   ];
-  return [order.how, order.id, ...numbers].join(' ');
+  const repair = order.repairs === undefined ? [] : ['repair', order.repairs];
+  return [...repair, order.how, order.id, ...numbers].join(' ');
 }
 
 /** Returns null if the text is not a valid change. */
 export function memberOrderOf(text: string): MemberOrder | null {
+  const [, version, change] = /^(?:repair (\d{1,9}) )?(.*)$/s.exec(text)!;
+  const order = changeIn(change!);
+  return order && version !== undefined ? { ...order, repairs: Number(version) } : order;
+}
+
+function changeIn(text: string): MemberOrder | null {
   const [how, id = '', ...rest] = text.split(' ');
   if (!NAME_PATTERN.test(id) || !rest.every((word) => /^\d{1,15}$/.test(word))) return null;
   const numbers = rest.map(Number);
@@ -29,6 +36,8 @@ export function memberOrderOf(text: string): MemberOrder | null {
       return { how: 'remove', id };
     case 'replace 0':
       return { how: 'replace', id };
+    case 'probe 0':
+      return { how: 'probe', id };
     case 'rank 1':
       return { how: 'rank', id, rank: first };
     default:

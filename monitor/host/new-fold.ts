@@ -8,7 +8,7 @@ import { monotonicClock, version } from '../../firmware/index.ts';
 import { sharedProfile } from '../../firmware/radio/index.ts';
 import { reportTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
 import { resumesWithinMs } from '../../sim/checks/index.ts';
-import { allRobots, dockedLeaseOf, memberCount } from '../../src/protocol/index.ts';
+import { dockedLeaseOf, listedPads, listedRobots, memberCount } from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';
@@ -47,10 +47,10 @@ export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number):
     expected: zones.flatMap(({ roster, zone, places }) => [
       // Visitors appear wherever they are. Neither they nor robots yet to be added count as
       // missing.
-      ...allRobots(roster)
+      ...listedRobots(roster)
         .filter(({ visitor, out }) => !visitor && !out)
         .map(({ id }): ExpectedMember => ({ kind: 'robots', id, zone })),
-      ...roster.pads.map(({ guard, id, corridor }): ExpectedMember => {
+      ...listedPads(roster).map(({ guard, id, corridor }): ExpectedMember => {
         const at = places.find(([pad]) => pad === id)?.[1];
         return { kind: 'pads', id, zone, guard, corridor, at };
       }),
@@ -82,7 +82,7 @@ function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): 
   return {
     charging,
     robots: new Map(robots),
-    corridors: new Map(roster.pads.map(({ id, through = [] }) => [id, through])),
+    corridors: new Map(listedPads(roster).map(({ id, through = [] }) => [id, through])),
     leaseMs: timing.leaseMs,
     dockedLeaseMs: dockedLeaseOf(timing),
     gateway: telemetry?.gateway ?? null,

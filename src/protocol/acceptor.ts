@@ -366,6 +366,9 @@ export class Acceptor {
    */
   release(from: MemberIndex, fence: Fence): void {
     const { lease } = this;
+    // After a repair, old disks could elect a second leader, whose token repeats fences.
+    if (lease && lease.robot !== from && this.context.durable.changes?.some(({ forced }) => forced))
+      return;
     const own = lease?.robot === from && lease.fence.epoch === fence.epoch;
     if (lease && (isSame(lease.fence, fence) || (own && isNewer(fence, lease.fence))))
       this.endLease('released');

@@ -24,9 +24,16 @@ export {
   alarmRecord,
   alarmText,
 } from './alarm.ts';
-export { applyChange, type CommittedChange, type RosterChange, rosterAfter } from './changes.ts';
+export {
+  applyChange,
+  type CommittedChange,
+  type RosterChange,
+  rosterAfter,
+  validateChange,
+} from './changes.ts';
 export type { MemberConfig } from './context.ts';
 export { noteSign, startWatch, suspectAtMs } from './detector.ts';
+export type { Standing } from './durable.ts';
 export {
   atNewSlot,
   type Durable,
@@ -85,8 +92,11 @@ export {
   isCorridor,
   isMajority,
   isMember,
+  isRetired,
   isRobot,
   isRobotMember,
+  listedPads,
+  listedRobots,
   MAX_PADS,
   MAX_ROBOTS,
   type MemberIndex,

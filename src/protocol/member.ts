@@ -278,6 +278,9 @@ export class Member {
       case 'change':
         membership.propose(input.change);
         break;
+      case 'repair':
+        membership.repair(input.change);
+        break;
       case 'service':
         pads[input.pad]?.setService(input.service);
         services.sendClosed(election.isLeading);

@@ -59,6 +59,8 @@ const NON_MEMBER_KINDS: ReadonlySet<MessageKind> = new Set([
 ]);
 /** The meaning of an absent `roster` field. */
 const FIRST_ROSTER: RosterState = { version: 0, agreed: 0 };
+/** A repair skips this many epochs, in which the lost disks may have voted unheard (S2). */
+const SKIPPED_EPOCHS = 1000;
 
 export class Membership {
   /** The change that an operator has requested and this leader has not yet proposed. */
@@ -100,6 +102,18 @@ export class Membership {
     if (this.validate(change) !== null) return;
     this.wanted = change;
     this.advanceChange();
+  }
+
+  /**
+   * Commits a change without a vote (docs/protocol.md, "Repair"). A pending change takes its place,
+   * because a robot that is now missing may have committed that one.
+   */
+  repair(wanted: RosterChange): void {
+    const { context } = this;
+    const { agreed, epoch: promised, changes } = context.durable;
+    const known = Math.max(context.epochSeen, promised, changes?.at(-1)?.epoch ?? 0);
+    this.install({ epoch: known + SKIPPED_EPOCHS, change: agreed?.change ?? wanted, forced: true });
+    this.sendCommitted(context.version);
   }
 
   /** On the leader, advances the pending change, if there is one. */
@@ -193,21 +207,26 @@ export class Membership {
     // Counting ourselves before our save completes is safe: a crash would also lose this set.
     having.add(self).add(from);
     const before = rosterAfter(config.roster, durable.changes!.slice(0, -1));
-    if (!isMajority(roster, having) || !isMajority(before, having)) return;
+    const hasLeftBefore = durable.changes!.at(-1)!.forced || isMajority(before, having);
+    if (!isMajority(roster, having) || !hasLeftBefore) return;
     this.settledAtMs = context.now;
     this.advanceChange();
   }
 
   /** Applies a committed change and switches to the new roster version. */
-  private install({ epoch, change }: CommittedChange): void {
+  private install({ epoch, change, forced }: CommittedChange): void {
     const { context, election } = this;
     const { follower } = election;
     const { place: member } = change;
     const { durable, votes: didVote } = context;
     const roster = applyChange(context.roster, change);
-    const changes = [...(durable.changes ?? []), { epoch, change }];
+    const changes = [...(durable.changes ?? []), { epoch, change, ...(forced && { forced }) }];
+    for (const pad of this.pads) pad.prepareForChange(change, forced === true);
+    if (forced && epoch > durable.epoch) context.persist({ epoch, votedFor: null });
     context.persist({ changes, agreed: undefined, standing: standingIn(roster, context) });
     context.setRoster(roster);
+    context.news += 1;
+    if (forced) this.wanted = null;
     this.agreeing.clear();
     this.having.clear();
     this.settledAtMs = null;
@@ -216,15 +235,16 @@ export class Membership {
     context.event({ event: 'roster', version, change: change.do, who: memberId(roster, member) });
     for (const pad of this.pads) {
       if (!mayEnter(roster, member, pad.index)) pad.forget(member);
+      if (change.do === 'remove' && padOf(roster, member) === pad.index) pad.acceptor?.revoke();
       // Void older tokens. The new acceptors may include none of those that admitted the highest
       // fence, and must not admit an older one after it (S4).
       if (roster.pads[pad.index]!.guard === 'robots') pad.changeAcceptors(epoch + 1);
     }
     // A candidate's votes were for the old roster, and a robot that no longer votes cannot lead.
-    if (!election.isLeading || !context.votes) election.stepDown();
+    if (!election.isLeading || !context.votes || forced) election.stepDown();
     if (!context.votes) return;
     if (election.leader && election.phase === 'follower') follower.reconsiderTakeover();
-    if (!didVote && !election.leader) follower.awaitLeader(claimMs(context));
+    if (forced || (!didVote && !election.leader)) follower.awaitLeader(claimMs(context));
   }
 
   /**
@@ -277,8 +297,12 @@ export class Membership {
 
   /** Broadcasts the committed change that produced `version`. */
   private sendCommitted(version: number): void {
-    const { epoch, change } = this.context.durable.changes![version - 1]!;
-    this.context.send({ kind: 'change', version, epoch, made: true, change });
+    const { context } = this;
+    const committed = context.durable.changes![version - 1]!;
+    const message: Change = { kind: 'change', version, made: true, ...committed };
+    // No majority has stored a forced change, so a crash must not make its sender forget it.
+    if (committed.forced) context.sendDurable(message);
+    else context.send(message);
   }
 
   /**

@@ -248,6 +248,8 @@ export interface Change {
   readonly epoch: number;
   readonly made: boolean;
   readonly change: RosterChange;
+  /** A repair. Older releases drop the frame, because they would skip its safeguards. */
+  readonly forced?: true | undefined;
 }
 
 /** The sender's stored roster state. A member with a newer version answers with CHANGE. */

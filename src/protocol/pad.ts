@@ -3,7 +3,9 @@
  * and its role as an acceptor (acceptor.ts). This file dispatches the pad's messages and timers to
  * those three.
  */
+
 import { Acceptor } from './acceptor.ts';
+import type { RosterChange } from './changes.ts';
 import type { Context } from './context.ts';
 import { compareFences, type Fence, isControllerFence } from './fence.ts';
 import { LastResort } from './last-resort.ts';
@@ -306,6 +308,20 @@ export class Pad implements PadFacts {
     this.acceptor = new Acceptor({ context, services, presence }, index, view, stoppedCleanly);
     this.formerRosterUntilMs = this.acceptor.lease?.untilMs ?? 0;
     return this.acceptor;
+  }
+
+  /** Waits out the leases on a passive pad that no robot of the next majority may know of (S1). */
+  prepareForChange(change: RosterChange, isForced: boolean): void {
+    const { roster, self } = this.context;
+    if (roster.pads[this.index]!.guard !== 'robots') return;
+    if (isForced && change.do === 'add' && change.place === self) this.becomeAcceptor(false);
+    const { acceptor } = this;
+    if (!acceptor) return;
+    if (isForced && change.do !== 'replace') acceptor.quarantine.restart();
+    else if (change.do === 'replace' && change.place === self)
+      acceptor.quarantine.assumeDockedLease();
+    else return;
+    acceptor.trackQuarantine();
   }
 
   /**

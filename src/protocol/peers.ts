@@ -96,6 +96,7 @@ export function hasWitnesses(context: Context): boolean {
     (_, robot) => robot !== self && isMember(roster, robot),
   );
   const isWitnessingPad = padOf(roster, self) !== null && isWitness(context, self);
-  const others = robots.length + witnessingPads(roster) - (isWitnessingPad ? 1 : 0);
+  const pads = roster.pads.filter(({ out }) => !out);
+  const others = robots.length + witnessingPads({ ...roster, pads }) - (isWitnessingPad ? 1 : 0);
   return others >= witnessQuorum(context);
 }

@@ -17,7 +17,9 @@ export class Quarantine {
   private readonly clear = new Map<MemberIndex, number>();
   /** Robots of releases that send no report. These never ask for a docked lease. */
   private readonly unreported = new Set<MemberIndex>();
-  private readonly startedAtMs: number;
+  private startedAtMs: number;
+  /** The robots' reports answer a HELLO from before the period. */
+  private areReportsOld = false;
   private readonly context: Context;
   private readonly pad: PadIndex;
 
@@ -47,6 +49,13 @@ export class Quarantine {
     this.shorten();
   }
 
+  /** Starts again for a whole docked lease, which other acceptors may have granted until now. */
+  restart(): void {
+    this.startedAtMs = this.context.now;
+    this.areReportsOld = true;
+    this.assumeDockedLease();
+  }
+
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
     if (report && !report.pads.includes(this.pad)) this.clear.set(robot, report.version);
     if (report || this.clear.has(robot)) this.unreported.delete(robot);
@@ -56,6 +65,7 @@ export class Quarantine {
 
   /** A robot with another version of the roster may know of robots that this acceptor does not. */
   private shorten(): void {
+    if (this.areReportsOld) return;
     const { roster, version, timing } = this.context;
     const robots = allRobots(roster).length;
     const clear = [...this.clear.values()].filter((reported) => reported === version).length;

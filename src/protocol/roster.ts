@@ -21,6 +21,8 @@ export interface RobotEntry {
   readonly out?: true | undefined;
   /** The robot travels between zones. It requests pads but counts in no majority. */
   readonly visitor?: true | undefined;
+  /** The swarm file no longer lists the robot. It keeps its index, and counts until it is removed. */
+  readonly unlisted?: true | undefined;
   /** The disk number with which a roster change added or replaced the robot; otherwise absent. */
   readonly disk?: number | undefined;
 }
@@ -32,6 +34,10 @@ export interface RobotEntry {
 export interface PadEntry {
   readonly id: string;
   readonly guard: 'controller' | 'robots';
+  /** A roster change has retired the pad. */
+  readonly out?: true | undefined;
+  /** The swarm file no longer lists the pad. It keeps its index. */
+  readonly unlisted?: true | undefined;
   /** Robots drive through without charging. Absent for a pad. */
   readonly corridor?: true | undefined;
   /** The ids of the corridors that lead to this pad. Absent if there are none. */
@@ -125,6 +131,21 @@ export function allRobots({ robots, later = NO_ROBOTS }: Roster): readonly Robot
   return later.length === 0 ? robots : [...robots, ...later];
 }
 
+/** The robots that the swarm file lists. */
+export function listedRobots(roster: Roster): readonly RobotEntry[] {
+  return allRobots(roster).filter(({ unlisted }) => !unlisted);
+}
+
+/** The pads and corridors that the swarm file lists. Their positions are not pad indices. */
+export function listedPads({ pads }: Roster): readonly PadEntry[] {
+  return pads.filter(({ unlisted }) => !unlisted);
+}
+
+/** Whether the pad admits no robot anymore. */
+export function isRetired({ pads }: Roster, pad: PadIndex): boolean {
+  return (pads[pad]?.out ?? pads[pad]?.unlisted) === true;
+}
+
 /** The number of robots that currently count in majorities. */
 export function robotCount({ robots, later = NO_ROBOTS }: Roster): number {
   let count = 0;
@@ -178,8 +199,10 @@ export function isCorridor(roster: Roster, pad: PadIndex): boolean {
 export function corridorsTo({ pads }: Roster, pad: PadIndex | null): readonly PadIndex[] {
   const through = pad === null ? null : (pads[pad]?.through ?? []);
   return pads
-    .flatMap(({ id, corridor }, index) =>
-      corridor && (through === null || through.includes(id)) ? [{ id, index }] : [],
+    .flatMap(({ id, corridor, unlisted, out }, index) =>
+      corridor && !unlisted && !out && (through === null || through.includes(id))
+        ? [{ id, index }]
+        : [],
     )
     .sort((one, other) => (one.id < other.id ? -1 : 1))
     .map(({ index }) => index);

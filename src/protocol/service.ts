@@ -11,11 +11,12 @@
  * hears an older version answers with its own, which updates a leader or robot that was away. No
  * CLOSED is sent in a swarm that has never closed a passive pad.
  */
+
 import type { Context } from './context.ts';
 import type { Closures, Durable, Guests } from './durable.ts';
 import { compareFences, NO_FENCE, next } from './fence.ts';
 import type { ClosedPads, Refuse } from './message.ts';
-import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
+import { isRetired, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Service } from './step.ts';
 
 const NO_CLOSURES: Closures = { at: NO_FENCE, guests: {} };
@@ -43,12 +44,13 @@ export class Services {
   }
 
   of(pad: PadIndex): Service {
-    return serviceOn(this.context.durable, pad);
+    return isRetired(this.context.roster, pad) ? 'held' : serviceOn(this.context.durable, pad);
   }
 
   /** The robots that an out-of-service pad still serves; null if the pad is in service. */
   guestsOf(pad: PadIndex): Guests | null {
-    return this.context.durable.closures?.guests[pad] ?? null;
+    const { roster, durable } = this.context;
+    return isRetired(roster, pad) ? [] : (durable.closures?.guests[pad] ?? null);
   }
 
   /** The refusal for `robot` if the pad is out of service for it; otherwise null. */

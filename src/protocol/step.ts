@@ -67,7 +67,7 @@ export type MemberInput =
   /** An operator revokes the pad's current entry. */
   | { readonly type: 'release'; readonly pad: PadIndex }
   /** An operator changes the roster. Only the leader acts on this (membership.ts). */
-  | { readonly type: 'change'; readonly change: RosterChange }
+  | { readonly type: 'change' | 'repair'; readonly change: RosterChange }
   /** An operator takes the pad out of service or returns it to service. */
   | { readonly type: 'service'; readonly pad: PadIndex; readonly service: Service }
   /** An operator appoints this robot as leader. */

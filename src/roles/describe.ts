@@ -1,6 +1,7 @@
 /** Converts a member's state to its telemetry form, with ids in place of indices. */
 import {
   type Alarm,
+  type CommittedChange,
   isMember,
   type Member,
   type MemberIndex,
@@ -46,7 +47,8 @@ export function describeMember(
     leader: name(leader?.member),
     epoch: leader?.epoch ?? 0,
     ...(isMember(roster, self) ? {} : { member: false }),
-    ...(version === 0 ? {} : { roster: describeRoster(roster, version) }),
+    ...(version === 0 ? {} : { roster: describeRoster(roster, durable.changes!) }),
+    ...(durable.agreed && { pendingChange: durable.agreed.epoch }),
     pads: pads.map(({ index, view, acceptor, service }) => ({
       pad: roster.pads[index]!.id,
       fence: [view.fence.epoch, view.fence.counter],
@@ -60,7 +62,16 @@ export function describeMember(
 }
 
 /** The roster after a membership change: the rank of each robot, by id. */
-function describeRoster(roster: Roster, version: number) {
+function describeRoster(roster: Roster, changes: readonly CommittedChange[]): object {
   const robots = robotMembers(roster).map((robot) => robotAt(roster, robot)!);
-  return { version, robots: Object.fromEntries(robots.map(({ id, rank }) => [id, rank])) };
+  const removed = [...new Set(changes.map(({ change }) => change.place))]
+    .filter((member) => robotAt(roster, member)?.out)
+    .map((member) => memberId(roster, member));
+  const retired = roster.pads.filter(({ out }) => out).map(({ id }) => id);
+  return {
+    version: changes.length,
+    robots: Object.fromEntries(robots.map(({ id, rank }) => [id, rank])),
+    ...(removed.length > 0 && { removed }),
+    ...(retired.length > 0 && { retired }),
+  };
 }

@@ -5,6 +5,7 @@
 export * from './body.ts';
 export type { Learned } from './charging/estimator.ts';
 export type { MemberStatus } from './describe.ts';
+export type { MemberOrder } from './member-orders.ts';
 export * from './orders.ts';
 export { PadController, WAKE_MS } from './pad.ts';
 export { Robot } from './robot.ts';

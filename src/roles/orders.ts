@@ -5,18 +5,18 @@
  * to it: its controller, or the leader if robots guard the pad. Only the leader changes membership.
  * A command that cannot be executed is refused with a human-readable reason.
  */
+
 import {
+  isRetired,
   isRobot,
   isRobotMember,
   type Member,
-  type MemberIndex,
   type MemberInput,
   memberId,
-  memberOf,
   type PadIndex,
-  type RosterChange,
   type Service,
 } from '../protocol/index.ts';
+import { changeInput, type MemberOrder } from './member-orders.ts';
 
 interface Order {
   /** The key of the command's required argument. */
@@ -118,18 +118,6 @@ export interface CommandInput {
   readonly member?: MemberOrder | undefined;
 }
 
-/** A membership change as an operator specifies it, by robot id. */
-export type MemberOrder =
-  /** `place` is the member index of the robot's entry in the swarm file. */
-  | {
-      readonly how: 'add';
-      readonly id: string;
-      readonly place: MemberIndex;
-      readonly rank: number;
-    }
-  | { readonly how: 'remove' | 'replace'; readonly id: string }
-  | { readonly how: 'rank'; readonly id: string; readonly rank: number };
-
 interface OrderedPad {
   readonly member: Member;
   /** Passes an input to the protocol. */
@@ -204,35 +192,10 @@ function drain(member: Member, pad: PadIndex): Answer {
   return isHeld ? `${member.padId(pad)} is already on hold` : answer;
 }
 
-/** The leader adds the robot's current disk id, which only it knows, and then runs the change. */
 function changeMembers({ member }: OrderedRobot, order: MemberOrder | undefined): Answer {
   if (order === undefined) return 'a membership change and a robot ID are required';
-  const elsewhere = whyNotLeading(member);
-  if (elsewhere !== null) return elsewhere;
-  const { roster, self, durable } = member.facts;
-  const { how, id } = order;
-  const index = how === 'add' ? order.place : memberOf(roster, id);
-  if (index === null) return `${id} is not a robot in this swarm`;
-  const disk = index === self ? durable.disk : durable.peers[index]?.bootDisk;
-  const change = changeOf(order, index, disk ?? 0);
-  const reason = member.validateChange(change);
-  if (reason !== null) return reason;
-  if ('disk' in change && !disk)
-    return `nothing has been received from ${id} yet; start it and try again`;
-  return { type: 'change', change };
-}
-
-function changeOf(order: MemberOrder, index: MemberIndex, disk: number): RosterChange {
-  switch (order.how) {
-    case 'add':
-      return { do: 'add', place: index, id: order.id, rank: order.rank, disk };
-    case 'replace':
-      return { do: 'replace', place: index, disk };
-    case 'remove':
-      return { do: 'remove', place: index };
-    case 'rank':
-      return { do: 'rank', place: index, rank: order.rank };
-  }
+  if (order.how === 'probe') return null;
+  return (order.repairs === undefined && whyNotLeading(member)) || changeInput(member, order);
 }
 
 /** Null if this member handles commands for the pad; otherwise a refusal that says where to ask. */
@@ -240,6 +203,8 @@ function whyNotAsk(member: Member, pad: PadIndex): string | null {
   const { roster, self } = member.facts;
   const entry = roster.pads[pad];
   if (!entry) return 'unknown pad';
+  if (isRetired(roster, pad))
+    return `${entry.id} is retired; roost member replace ${entry.id} brings it back`;
   if (!isRobot(roster, self)) return null;
   if (entry.guard === 'controller')
     return `${entry.id} has a pad controller; send the command to ${entry.id}`;

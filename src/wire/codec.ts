@@ -283,13 +283,20 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   },
   change: {
     number: 30,
-    write: (m) => [m.version, m.epoch, m.made ? 1 : 0, ...packChange(m.change)],
+    write: (m) => [
+      m.version,
+      m.epoch,
+      m.made ? 1 : 0,
+      ...packChange(m.change),
+      ...(m.forced ? [1] : []),
+    ],
     read: (f, bounds) => ({
       kind: 'change',
       version: f.uint(),
       epoch: f.uint(),
       made: f.flag(),
-      change: unpackChange(f, bounds.robots),
+      change: unpackChange(f, Math.max(bounds.robots, bounds.members)),
+      ...(f.left > 0 && f.flag() && { forced: true }),
     }),
   },
   have: {

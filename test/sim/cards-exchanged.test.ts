@@ -1,7 +1,7 @@
 /** Cards and robots are exchanged one after the other, weeks apart: nobody forgets a vote, and nobody is left without a pad (S5). */
 import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
-import type { MemberOrder } from '../../src/roles/orders.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
 import { sample } from '../support/campaign.ts';
 import { makeStage, type Stage } from './stage.ts';
 

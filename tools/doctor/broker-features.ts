@@ -14,7 +14,7 @@ import {
 } from '../../firmware/mqtt/index.ts';
 import { discoveryOf, serialNumber } from '../../firmware/telemetry/index.ts';
 import { CHUNK_BYTES, CHUNK_OVERHEAD_BYTES } from '../../firmware/update/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 import { MAX_COBS_BYTES } from '../../src/wire/cobs.ts';
 import { testDot, testQos, testRetained, testWill } from '../broker/features.ts';
 import type { BrokerLogin } from './broker.ts';
@@ -113,7 +113,7 @@ async function vda5050(
   { target, shown, newTopic }: Broker,
   { swarm, roster, telemetry }: SwarmConfig,
 ): Promise<Finding[]> {
-  const [robot] = allRobots(roster);
+  const [robot] = listedRobots(roster);
   if (!telemetry?.vda5050 || robot === undefined) return [];
   const serial = serialNumber(swarm, robot.id, telemetry.vda5050SerialNumber);
   const [dot, hasQos] = await Promise.all([
@@ -165,7 +165,7 @@ async function messageSize(
 }
 
 function telemetrySizes({ swarm, roster, telemetry, update }: SwarmConfig): MessageSize[] {
-  const robots = allRobots(roster);
+  const robots = listedRobots(roster);
   const { pads } = roster;
   const state =
     STATE_BYTES.base + STATE_BYTES.perPad * pads.length + STATE_BYTES.perRobot * robots.length;

@@ -7,14 +7,14 @@ import {
   type UdpAddress,
   udpAddressOf,
 } from '../../firmware/radio/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { listedPads, listedRobots } from '../../src/protocol/index.ts';
 
 /** By id, for each member that runs a process. Empty if the zone has no UDP link. */
 export function udpAddresses({ links, roster }: SwarmConfig): Map<string, UdpAddress> {
   const link = links.find((each) => each.udp !== undefined);
   if (link === undefined) return new Map();
-  const pads = roster.pads.filter(({ guard }) => guard === 'controller');
-  return new Map([...allRobots(roster), ...pads].map(({ id }) => [id, udpAddressOf(link, id)!]));
+  const pads = listedPads(roster).filter(({ guard }) => guard === 'controller');
+  return new Map([...listedRobots(roster), ...pads].map(({ id }) => [id, udpAddressOf(link, id)!]));
 }
 
 /** `loopback` is null for all addresses of this machine. */

@@ -13,6 +13,7 @@ import {
   memberId,
   padOf,
   type Roster,
+  robotAt,
 } from '../../src/protocol/index.ts';
 import type { Radio, RadioListener } from '../../src/runtime/ports.ts';
 import { FrameCodec } from '../../src/wire/frame.ts';
@@ -123,7 +124,8 @@ async function distributeKey(
   if (having.length === 0 || (!isHandedOut && !options.goOn)) return { how: 'silent', silent };
   const { roster } = options.administrator;
   const robots = having.filter((member) => isRobot(roster, member)).length;
-  const enough = isHandedOut || robots >= majority(roster.robots.length);
+  const enough =
+    isHandedOut || robots >= majority(roster.robots.filter(({ unlisted }) => !unlisted).length);
   return enough ? null : { how: 'too-few', having: robots, silent };
 }
 
@@ -131,13 +133,14 @@ async function distributeKey(
 export function keyRecipients({ file, roster }: Administrator): MemberIndex[] {
   const { revoked } = newestKey(file.ring);
   const all = Array.from({ length: memberCount(roster) }, (_, member) => member);
-  return all.filter((member) => !revoked.includes(member) && hasController(roster, member));
+  return all.filter((member) => !revoked.includes(member) && hasProcess(roster, member));
 }
 
-/** A robot-guarded pad has no controller that could hold a key. */
-function hasController(roster: Roster, member: MemberIndex): boolean {
+/** A robot-guarded pad has no process that could hold a key, and neither has a deleted line. */
+function hasProcess(roster: Roster, member: MemberIndex): boolean {
   const pad = padOf(roster, member);
-  return pad === null || roster.pads[pad]!.guard === 'controller';
+  if (pad === null) return !robotAt(roster, member)!.unlisted;
+  return roster.pads[pad]!.guard === 'controller' && !roster.pads[pad]!.unlisted;
 }
 
 function prepare(options: RotationOptions): RollOver {

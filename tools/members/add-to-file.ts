@@ -9,6 +9,7 @@ import { accessSync, constants, readFileSync, rmSync, statSync, writeFileSync } 
 import { isDeepStrictEqual } from 'node:util';
 import {
   applySettings,
+  asListed,
   configError,
   isMapping,
   loadZones,
@@ -66,7 +67,7 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
   const key = role === 'robot' ? 'robots' : 'pads';
   const written = readZones(path).zones[all.indexOf(before)]!.value[key] as Entry[];
   const sibling = siblingOf(path, before, written, newcomer);
-  const entry = entryFor(before, written, sibling, newcomer);
+  const entry = entryFor(asListed(before), written, sibling, newcomer);
   const hasProcess = entry.guard !== 'robots';
   const given = newcomer.address;
   const address = newUdpAddress({ path, zones: all, zone: before, id, hasProcess, given });
@@ -85,7 +86,7 @@ export function addToFile(path: string, set: readonly string[], newcomer: Newcom
           `the board setting of ${id} mentions ${like}: check that line, and use %id for a member's own ID`,
         ]
       : []),
-    ...(role === 'pad' && fitsNoRobot(after)
+    ...(role === 'pad' && fitsNoRobot(asListed(after))
       ? [`no robot is allowed to use ${id} yet: add it to the pads list of each robot that fits it`]
       : []),
   ];

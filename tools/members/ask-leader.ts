@@ -1,82 +1,120 @@
 /**
  * Asks the leader to change the swarm's roster, and waits until the members' telemetry shows the
- * change. If the leader changes meanwhile, the new leader is asked.
+ * change. If the leader changes meanwhile, the new leader is asked. If too few robots can vote, the
+ * change is made as a repair.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
+import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import { type Repair, repairFor } from './repair.ts';
+import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface ZoneClient {
-  /** The latest published state of each robot in the zone, by id. */
-  readonly states: ReadonlyMap<string, ShownState>;
+  /** The configured roster. */
+  readonly roster: Roster;
+  readonly states: ZoneStates;
   /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
   triedAllNodes?(): Promise<void>;
   /** Sends the command to a robot. Resolves to null if the robot does not answer. */
   ask(id: string, change: string): Promise<{ readonly error: string | null } | null>;
 }
 
-/** The part of a member's published state that is needed here (src/roles/describe.ts). */
-export interface ShownState {
-  readonly leader: string | null;
-  readonly epoch: number;
-  /** Absent while the roster has never changed. */
-  readonly roster?: {
-    readonly version: number;
-    readonly robots: Readonly<Record<string, number>>;
-  };
-}
+/** Asks the owner to confirm a statement. */
+export type Confirm = (statement: string) => Promise<boolean>;
 
 type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
   | { readonly done: false; readonly why: string };
 
-const POLL_INTERVAL_MS = 100;
+export const POLL_INTERVAL_MS = 100;
+/** The states of all running robots arrive within this time. */
+export const GATHER_MS = 1500;
 /** Transient errors, which another leader or a retry can resolve. */
 const TRANSIENT_ERROR =
   /does not lead|no robot leads now|another change is under way|still starting/;
 
 export async function changeMembers(
-  { states, ask, triedAllNodes }: ZoneClient,
+  zone: ZoneClient,
   order: MemberOrder,
   timeoutMs: number,
+  confirm: Confirm = async () => false,
 ): Promise<Outcome> {
-  await triedAllNodes?.();
-  const endMs = performance.now() + timeoutMs;
+  const { states } = zone;
+  await zone.triedAllNodes?.();
+  let endMs = performance.now() + timeoutMs;
+  let repairAtMs = performance.now() + GATHER_MS;
   let why =
     'no robot in the zone reports a leader; check that the robots are running with telemetry enabled';
-  /** The last leader that accepted the command, and the roster version before the first did. */
-  let asked = null as { readonly of: string; readonly version: number } | null;
+  let whyNotRepaired: string | null = null;
+  let askedLeader: string | null = null;
+  /** The roster version when a robot first accepted the command. */
+  let askedAt: number | null = null;
+  const answers = new Map<string | null, boolean>([[null, true]]);
   for (; performance.now() < endMs; await sleep(POLL_INTERVAL_MS)) {
+    const { version, robots } = newestRoster(states, zone.roster);
+    if (askedAt !== null && version > askedAt && isAsWanted(zone, order))
+      return { done: true, version, robots: Object.keys(robots) };
+    const repair = repairFor(order, states, zone.roster);
+    if (repair === null) {
+      repairAtMs = performance.now() + GATHER_MS;
+      whyNotRepaired = null;
+    } else if (performance.now() >= repairAtMs) {
+      const { condition } = repair;
+      const statement = `too few robots can agree to ${order.how} ${order.id}. To do it anyway, ${condition}`;
+      const leftMs = endMs - performance.now();
+      if (!answers.has(condition)) answers.set(condition, await confirm(statement));
+      endMs = performance.now() + leftMs;
+      whyNotRepaired = answers.get(condition)
+        ? await force(zone, repair)
+        : `${statement}. Confirm this with --yes`;
+      repairAtMs = performance.now() + GATHER_MS;
+      if (whyNotRepaired !== null) continue;
+      askedAt ??= version;
+      askedLeader = null;
+      endMs = Math.max(endMs, repairAtMs);
+      continue;
+    }
     const leader = leaderOf(states);
-    const roster = newest(states);
-    if (asked !== null && roster && roster.version > asked.version && isAsWanted(roster, order))
-      return { done: true, version: roster.version, robots: Object.keys(roster.robots) };
-    if (leader === null || leader === asked?.of) continue;
-    const answer = await ask(leader, memberOrderText(order));
+    if (leader === null || leader === askedLeader) continue;
+    // A leader that is off would only delay the repair.
+    if (repair?.absent.includes(leader)) continue;
+    const answer = await zone.ask(leader, memberOrderText(order));
     if (answer === null) why = `the leader ${leader} is not responding`;
     else if (answer.error === null) {
-      asked = { of: leader, version: asked?.version ?? roster?.version ?? 0 };
+      askedLeader = leader;
+      askedAt ??= version;
       why = `a majority of the robots has not agreed yet; the leader ${leader} will keep trying`;
-    } else if (asked === null && !TRANSIENT_ERROR.test(answer.error))
+    } else if (askedAt === null && !TRANSIENT_ERROR.test(answer.error))
       return { done: false, why: answer.error };
     else why = answer.error;
   }
-  return { done: false, why };
+  return { done: false, why: whyNotRepaired ?? why };
 }
 
-function leaderOf(states: ZoneClient['states']): string | null {
-  const all = [...states.values()].filter(({ leader }) => leader !== null);
-  return all.toSorted((a, b) => b.epoch - a.epoch)[0]?.leader ?? null;
+/** Retained states may be outdated, so every robot is asked first. Returns an obstacle, or null. */
+async function force({ states, ask }: ZoneClient, repair: Repair): Promise<string | null> {
+  const { by, order, absent } = repair;
+  if (by === null) return 'the running robots do not all hear each other; check their links';
+  const obstacles = await Promise.all(
+    [...states.keys(), ...absent].map(async (id) => {
+      const answer = await ask(id, memberOrderText({ how: 'probe', id }));
+      if (absent.includes(id)) return answer && `${id} is still starting`;
+      if (answer === null) return `${id} is not responding`;
+      return answer.error && `${id} cannot take part in a repair; update it with roost flash --all`;
+    }),
+  );
+  const obstacle = obstacles.find((text) => text !== null);
+  if (obstacle !== undefined) return obstacle;
+  const answer = await ask(by, memberOrderText(order));
+  return answer === null ? `${by} is not responding` : answer.error;
 }
 
-function newest(states: ZoneClient['states']): ShownState['roster'] {
-  const known = [...states.values()].flatMap(({ roster }) => (roster ? [roster] : []));
-  return known.toSorted((a, b) => b.version - a.version)[0];
-}
-
-/** A disk replacement is not visible in the roster, so a newer version is enough for it. */
-function isAsWanted({ robots }: NonNullable<ShownState['roster']>, order: MemberOrder): boolean {
-  const rank = robots[order.id];
-  if (order.how === 'remove') return rank === undefined;
-  return 'rank' in order ? rank === order.rank : rank !== undefined;
+function isAsWanted({ states, roster }: ZoneClient, order: MemberOrder): boolean {
+  const { how, id } = order;
+  const { robots, retired = [] } = newestRoster(states, roster);
+  if (roster.pads.some((pad) => pad.id === id)) return retired.includes(id) === (how === 'remove');
+  if (!Object.hasOwn(robots, id)) return how === 'remove';
+  if ('rank' in order) return robots[id] === order.rank;
+  return how === 'replace' && states.get(id)?.standing !== 'outsider';
 }

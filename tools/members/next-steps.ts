@@ -78,7 +78,7 @@ function robotSteps(situation: Situation): Step[] {
   const start: Step = changesTiming
     ? { why: `Adding ${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
     : startStep(situation);
-  const why = `When ${id} is running, add it to the running swarm. It cannot charge until then.`;
+  const why = `Only if you started ${id} without roost flash or roost up, add it to the running swarm.`;
   if (config.telemetry !== null) return [start, { why, commands: [add] }];
   const telemetry: Step = {
     why: 'Commands require telemetry, which is disabled. Add telemetry: { mqtt: URL } to the swarm file, and flash or restart all members.',

@@ -4,9 +4,11 @@ import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { allRobots } from '../../src/protocol/index.ts';
-import type { ShownState, ZoneClient } from './ask-leader.ts';
+import { byName, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
+import type { ZoneClient } from './ask-leader.ts';
+import type { ShownState } from './zone-states.ts';
 
-interface ZoneConnection extends ZoneClient {
+export interface ZoneConnection extends ZoneClient {
   /** Why the connection is down, once that is known. */
   readonly downReason: string | null;
   close(): Promise<void>;
@@ -14,18 +16,30 @@ interface ZoneConnection extends ZoneClient {
 
 const BACKLOG_BYTES = 64 * 1024;
 const ANSWER_MS = 5000;
+const IDS = maybe(list(TEXT));
+const STATE = fields({
+  leader: orNull(TEXT),
+  epoch: WHOLE,
+  pendingChange: maybe(WHOLE),
+  roster: maybe(fields({ version: WHOLE, robots: byName(WHOLE), removed: IDS, retired: IDS })),
+});
 
 export function openZoneConnection(config: SwarmConfig): ZoneConnection {
   const base = `roost/${config.swarm}/robots`;
   const states = new Map<string, ShownState>();
+  const latest = new Map<string, ShownState>();
+  const offline = new Set<string>();
   const waiting = new Map<string, (error: string | null) => void>();
   let downReason: string | null = null;
   const link = openClusterLink({
     url: telemetryUrls([config]),
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-member`,
-    topics: [`${base}/+/state`, `${base}/+/cmd/member/reply`],
-    retainedTopics: allRobots(config.roster).map(({ id }) => `${base}/${id}/state`),
+    topics: [`${base}/+/state`, `${base}/+/availability`, `${base}/+/cmd/member/reply`],
+    retainedTopics: allRobots(config.roster).flatMap(({ id }) => [
+      `${base}/${id}/availability`,
+      `${base}/${id}/state`,
+    ]),
     backlogBytes: BACKLOG_BYTES,
     onUp: () => {
       downReason = null;
@@ -37,11 +51,17 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
       const said = parsed(payload);
       const id = topic.slice(base.length + 1).split('/')[0]!;
       if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(errorOf(said));
-      else if (said.zone === config.zone) states.set(id, said as unknown as ShownState);
+      else if (topic.endsWith('/availability'))
+        offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](id);
+      else if (said.zone === config.zone && STATE(said) === null)
+        latest.set(id, said as unknown as ShownState);
+      else latest.delete(id);
+      if (latest.has(id) && !offline.has(id)) states.set(id, latest.get(id)!);
       else states.delete(id);
     },
   });
   return {
+    roster: config.roster,
     states,
     get downReason() {
       return downReason;

@@ -14,7 +14,7 @@ import {
 } from '../../firmware/config/index.ts';
 import { commandFor, idWithOptions, onFile, pathArgument } from '../../firmware/index.ts';
 import { isLoopbackHost, literalIp, radioDevice } from '../../firmware/radio/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { listedPads, listedRobots } from '../../src/protocol/index.ts';
 import { mayOpen } from '../doctor/may-open.ts';
 import { udpAddresses, udpBindError, udpBindProblem, udpPortText } from '../doctor/udp-port.ts';
 import { whoRuns } from '../doctor/who-runs.ts';
@@ -153,10 +153,12 @@ function candidatesOf(config: SwarmConfig, { file, set }: StartRequest): Candida
       env: { ROOST_STATE: folder },
     };
   };
-  const robots = allRobots(roster).map(({ id }) => id);
+  const robots = listedRobots(roster).map(({ id }) => id);
   return [
     ...(anonymous ? robots.map(alike) : robots.map((id) => named('robot', id))),
-    ...roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => named('pad', id)),
+    ...listedPads(roster)
+      .filter(({ guard }) => guard === 'controller')
+      .map(({ id }) => named('pad', id)),
   ];
 }
 
@@ -164,11 +166,11 @@ function refuse(id: string, { zones, file, set }: StartRequest): never {
   const config = loadSwarm(file, { set, member: id });
   findMember(config, id);
   const where = shownPath(config.file);
-  if (config.roster.pads.some((pad) => pad.id === id)) {
+  if (listedPads(config.roster).some((pad) => pad.id === id)) {
     const hint = 'start only the robots, or set guard: controller in the swarm file';
     throw configError(where, `pad ${id} has no controller to run (guard: robots)`, hint);
   }
-  const count = allRobots(zones[0]!.roster).length;
+  const count = listedRobots(zones[0]!.roster).length;
   const what = `cannot start a robot as ${id}, because identical robots get their IDs automatically`;
   throw configError(where, what, `use the names board-1 to board-${count} instead`);
 }

@@ -4,7 +4,7 @@
  */
 
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { listedRobots } from '../../src/protocol/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import { Stays } from './stays.ts';
 
@@ -37,7 +37,7 @@ export class Tally {
   /** `started`: the robots that run on this machine. */
   constructor(zones: readonly SwarmConfig[], started: readonly string[]) {
     const robots = zones.flatMap(({ zone, roster, anonymous }) => {
-      const all = allRobots(roster);
+      const all = listedRobots(roster);
       // Identical robots can be identified only if all of them run here.
       const isHere = (id: string) =>
         anonymous ? started.length === all.length : started.includes(id);

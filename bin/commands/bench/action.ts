@@ -9,6 +9,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connectionOf } from '../../../firmware/body/index.ts';
 import {
+  asListed,
   findMember,
   isWired,
   loadSwarm,
@@ -48,7 +49,7 @@ const CLOSE_WITHIN_MS = 2000;
 
 export async function run(options: BenchOptions): Promise<void> {
   const { id } = options;
-  const config = loadSwarm(options.config, { set: options.set, member: id });
+  const config = asListed(loadSwarm(options.config, { set: options.set, member: id }));
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
   const board = config.boards.get(id)!;
   const isProgram = role === 'robot' && ['program', 'socket', 'own'].includes(board.kind);

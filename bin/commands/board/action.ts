@@ -15,7 +15,7 @@ import {
   textLine,
 } from '../../../sim/devices/board/index.ts';
 import { PortError } from '../../../sim/devices/pty/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { readCommands } from '../../terminal/typed-commands.ts';
@@ -98,8 +98,8 @@ function swarmSetup(command: BoardCommand): BoardSetup {
   const config = loadSwarm(file, { set });
   const { roster } = config;
   const ids = {
-    robots: allRobots(roster).map(({ id }) => id),
-    pads: roster.pads.map(({ id }) => id),
+    robots: listedRobots(roster).map(({ id }) => id),
+    pads: listedPads(roster).map(({ id }) => id),
   };
   const members = [
     ...ids.robots.flatMap((id) => memberOf(config, id, 'robot', command)),

@@ -3,6 +3,7 @@
 import { bodyOf } from '../../../firmware/body/index.ts';
 import type { Problem, SwarmConfig } from '../../../firmware/config/index.ts';
 import {
+  asListed,
   compileSwarm,
   shownPath,
   slowestSpeed,
@@ -100,7 +101,7 @@ function refusal(file: string, problems: readonly Problem[]): object {
 }
 
 function document(config: SwarmConfig): object {
-  const { roster, boards } = config;
+  const { roster, boards } = asListed(config);
   const links = config.links.map((link) => transportOf(link).toJson(link));
   return {
     schemaVersion: 1,
@@ -132,10 +133,10 @@ function document(config: SwarmConfig): object {
 }
 
 function summary(config: SwarmConfig): string {
-  const { roster, timing, telemetry } = config;
+  const { roster, timing, telemetry } = asListed(config);
   const robots = roster.robots.length;
   const rows: [name: string, text: string][] = [
-    ['robots', robotsText(config)],
+    ['robots', robotsText(asListed(config))],
     ...roster.pads.map(({ id, guard, corridor, through }, pad): [string, string] => {
       const who =
         guard === 'controller'
@@ -183,7 +184,7 @@ function notifyTexts({ notify = [] }: SwarmConfig): string[] {
 
 /** Rows for robots that were added or only visit, and for changes to the running swarm's roster. */
 function memberRows(config: SwarmConfig): [name: string, text: string][] {
-  const { later = [] } = config.roster;
+  const { later = [] } = asListed(config).roster;
   const kept = storedRoster(config);
   const row = (name: string, robots: readonly RobotEntry[], what: string): [string, string][] => {
     const ids = robots.map(({ id }) => id).join(', ');

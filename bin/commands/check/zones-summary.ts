@@ -6,7 +6,7 @@
 import type { LinkConfig, SwarmConfig } from '../../../firmware/config/index.ts';
 import { shownPath } from '../../../firmware/config/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
-import { allRobots, type Roster } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots, type Roster } from '../../../src/protocol/index.ts';
 import { alignColumns, formatCount } from '../../../src/runtime/format.ts';
 
 export function zonesSummary(
@@ -17,12 +17,12 @@ export function zonesSummary(
   // A visitor appears in several zones, but counts once.
   const count = (of: (zone: SwarmConfig) => readonly { readonly id: string }[]): string =>
     formatCount(new Set(zones.flatMap(of).map(({ id }) => id)).size);
-  const robots = count(({ roster }) => allRobots(roster));
-  const pads = count(({ roster }) => roster.pads);
+  const robots = count(({ roster }) => listedRobots(roster));
+  const pads = count(({ roster }) => listedPads(roster));
   const rows = zones.map(({ zone, roster, links }) => [
     zone,
-    idsText(allRobots(roster).filter(({ visitor }) => !visitor)) + visitorsText(roster),
-    idsText(roster.pads),
+    idsText(listedRobots(roster).filter(({ visitor }) => !visitor)) + visitorsText(roster),
+    idsText(listedPads(roster)),
     links.map(linkText).join(' + '),
   ]);
   const lines = alignColumns(rows).map((line) => `  ${line}`);

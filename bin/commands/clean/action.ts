@@ -8,7 +8,7 @@ import {
   newProbeTopic,
 } from '../../../firmware/mqtt/index.ts';
 import { availabilityTopic, telemetryUrls, vdaTopics } from '../../../firmware/telemetry/index.ts';
-import { allRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { type CleanBroker, openCleanBroker } from '../../../tools/broker/clean/broker.ts';
 import {
@@ -65,8 +65,8 @@ export async function run(options: CleanOptions): Promise<void> {
 
 /** Merges the rosters of all zones, because topics name the member but not its zone. */
 function wholeSwarm(zones: readonly SwarmConfig[]): SwarmConfig {
-  const robots = zones.flatMap(({ roster }) => allRobots(roster));
-  const pads = zones.flatMap(({ roster }) => roster.pads);
+  const robots = zones.flatMap(({ roster }) => listedRobots(roster));
+  const pads = zones.flatMap(({ roster }) => listedPads(roster));
   const [first = null] = zones.flatMap(({ telemetry }) => telemetry ?? []);
   const homeAssistant = zones.some(({ telemetry }) => telemetry?.homeAssistant);
   return {
@@ -159,7 +159,9 @@ async function findLeftovers(
 
 /** A broker whose wildcards delivered nothing may still have retained messages. */
 async function testListing(broker: CleanBroker, { swarm, roster }: SwarmConfig): Promise<Listing> {
-  const some = allRobots(roster).map(({ id }) => availabilityTopic({ swarm, kind: 'robots', id }));
+  const some = listedRobots(roster).map(({ id }) =>
+    availabilityTopic({ swarm, kind: 'robots', id }),
+  );
   if ((await broker.readRetained(some)).messages.length > 0) return 'by-name';
   const support = await testRetained(broker.target, newProbeTopic(swarm, ADMINISTRATOR_USER));
   if (support === null) return 'unverified';

@@ -17,7 +17,7 @@ import {
   textLine,
 } from '../../../sim/devices/ether/index.ts';
 import { PortError } from '../../../sim/devices/pty/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import type { SharedProfile } from '../../../src/radio/profile.ts';
 import { RADIO_PROFILES } from '../../../src/radio/profiles.ts';
 import { ADMINISTRATOR_PORT } from '../../../tools/keys/zone-radio.ts';
@@ -103,8 +103,8 @@ function serialOf({ file, links }: SwarmConfig): SerialConfig {
 
 /** All robots, all pads with a controller, and the administrator, who sends keys. */
 function stationsOf({ roster }: SwarmConfig): string[] {
-  const pads = roster.pads.filter(({ guard }) => guard === 'controller');
-  return [...[...allRobots(roster), ...pads].map(({ id }) => id), ADMINISTRATOR_PORT];
+  const pads = listedPads(roster).filter(({ guard }) => guard === 'controller');
+  return [...[...listedRobots(roster), ...pads].map(({ id }) => id), ADMINISTRATOR_PORT];
 }
 
 function profileOf(asked: string | undefined, timing: string): SharedProfile {

@@ -6,6 +6,7 @@ import {
   findMember,
   loadSwarm,
   readZones,
+  resolveMemberId,
   type Source,
   valueAt,
 } from '../../../firmware/config/index.ts';
@@ -18,12 +19,15 @@ import { changeMembers } from '../../../tools/members/ask-leader.ts';
 import { nextSteps, nextStepsText } from '../../../tools/members/next-steps.ts';
 import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { confirmation } from '../../terminal/confirm.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
+
+type How = Exclude<MemberOrder['how'], 'probe'>;
 
 interface ChangeMemberCommand {
   readonly config: string;
   readonly set: readonly string[];
-  readonly how: MemberOrder['how'];
+  readonly how: How;
   readonly id: string;
   readonly rank?: number | undefined;
   readonly pad?: boolean | undefined;
@@ -32,6 +36,7 @@ interface ChangeMemberCommand {
   readonly address?: string | undefined;
   /** Timeout in milliseconds. */
   readonly patience: number;
+  readonly yes?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
@@ -45,7 +50,7 @@ export async function run(command: ChangeMemberCommand): Promise<void> {
     );
   if (pad && rank !== undefined)
     throw new ExitError('pads do not have a rank; omit the rank', EXIT.usage);
-  if (how !== 'add') return changeRoster(command);
+  if (how !== 'add') return changeRoster({ ...command, id: resolveMemberId(path, id, set) });
   const listed = zoneListing(path, set, id);
   if (listed === null) return addNewcomer(command);
   if (hasSettings)
@@ -67,7 +72,7 @@ function zoneListing(path: string, set: readonly string[], id: string): SwarmCon
   const { zones } = readZones(path, { set });
   if (zones.length > 1 && !zones.some(lists)) return null;
   const config = loadSwarm(path, zones.length > 1 ? { set, member: id } : { set });
-  return memberOf(config.roster, id) === null ? null : config;
+  return config.boards.has(id) ? config : null;
 }
 
 /** Writes the new member into the swarm file, and prints what to do next. */
@@ -143,9 +148,12 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
   const config = loadSwarm(path, { set, member: id });
   const order = orderOf(config, command);
   const conversation = openZoneConnection(config);
-  const outcome = await changeMembers(conversation, order, timeoutMs).finally(() =>
-    conversation.close(),
-  );
+  const outcome = await changeMembers(
+    conversation,
+    order,
+    timeoutMs,
+    confirmation(command.yes),
+  ).finally(() => conversation.close());
   if (json) printJson({ schemaVersion: 1, id, ...outcome });
   if (!outcome.done) {
     const { downReason: problem } = conversation;
@@ -156,18 +164,19 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
     throw new ExitError(isUnmarked ? unmarked : outcome.why, EXIT.timeout);
   }
   if (json) return;
-  process.stdout.write(`${changeText(order.how, id, outcome)}\n`);
+  const isPadBack = order.how === 'replace' && config.roster.pads.some((pad) => pad.id === id);
+  process.stdout.write(`${changeText(isPadBack ? 'add' : command.how, id, outcome)}\n`);
 }
 
 export function changeText(
-  how: MemberOrder['how'],
+  how: How,
   id: string,
   { version, robots }: { readonly version: number; readonly robots: readonly string[] },
 ): string {
   return `${DONE[how](id)} (membership version ${version}: ${plainLine(robots.join(', '))})`;
 }
 
-const DONE: Readonly<Record<MemberOrder['how'], (id: string) => string>> = {
+const DONE: Readonly<Record<How, (id: string) => string>> = {
   add: (id) => `${id} was added to the swarm`,
   remove: (id) => `${id} was removed from the swarm`,
   replace: (id) => `${id} is a voting member again with its new disk`,

@@ -10,15 +10,15 @@ const MAX_RANK = 2 ** 32 - 1;
 
 const HELP = `
 Examples:
-  roost member add r13       add r13 to the swarm file (repeat once it is running)
+  roost member add r13       add r13 to the swarm file; it joins when flashed
   roost member add p2 --pad  add the pad p2 to the swarm file
-  roost member remove r3     remove r3 from the running swarm
+  roost member remove r3     remove r3, or a pad, from the running swarm
   roost member replace r3    let r3 vote again after it has lost its saved state
   roost member rank r3 9     change the rank of r3 to 9`;
 
 export function addMemberCommand(program: Command): void {
   addSwarmOptions(program.command('member'))
-    .description('add a robot or pad, or remove, replace or re-rank a robot')
+    .description('add or remove a robot or pad, or replace or re-rank a robot')
     .addArgument(new Argument('<how>', 'change to make').choices(OPERATIONS))
     .argument('<id>', 'ID of the robot or pad')
     .argument(
@@ -41,6 +41,7 @@ export function addMemberCommand(program: Command): void {
       'how long to wait for a majority of robots to agree (default: 30s)',
       duration('30s or 2min'),
     )
+    .option('--yes', 'confirm the conditions of a repair, if too few robots can agree')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (how, id, rank, { patience: timeoutMs = DEFAULT_TIMEOUT_MS, ...options }) => {

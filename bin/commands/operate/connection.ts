@@ -8,7 +8,7 @@ import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.t
 import { Commander, type CommandResult } from '../../../monitor/hub/commander.ts';
 import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import type { CommandRequest } from '../../../monitor/view/wire.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { listedRobots } from '../../../src/protocol/index.ts';
 
 export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
   /** Never rejects. */
@@ -77,7 +77,7 @@ export function openCommandConnection(
       cached = { view: currentView(), atMs: clock.nowMs() };
     return cached.view;
   };
-  const robots = new Set(zones.flatMap(({ roster }) => allRobots(roster).map(({ id }) => id)));
+  const robots = new Set(zones.flatMap(({ roster }) => listedRobots(roster).map(({ id }) => id)));
   /** Visitors and added robots enter the view with their first message, but may run without one. */
   const viewWith = (id: string): SwarmView => {
     const now = view();

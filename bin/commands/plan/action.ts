@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import {
   applySettings,
+  asListed,
   type ChargingConfig,
   chargingOf,
   checkAgainst,
@@ -151,7 +152,7 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
         'specify both counts (for example --robots 12 --pads 2), or a swarm file with -c',
       EXIT.usage,
     );
-  const zones = loadZones(config ?? DEFAULT_FILE, { set });
+  const zones = loadZones(config ?? DEFAULT_FILE, { set }).map(asListed);
   for (const warning of new Set(zones.flatMap(({ warnings = [] }) => warnings)))
     say(`warning: ${warning}`);
   return zones.map((file) => {

@@ -7,7 +7,7 @@ import { brokerCredentials, MONITOR_USER, newProbeTopic } from '../../../firmwar
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { hasNoTrace, Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
-import { allRobots, type RobotEntry } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots, type RobotEntry } from '../../../src/protocol/index.ts';
 import { formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { testRetained } from '../../../tools/broker/features.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -61,10 +61,12 @@ function planOf(
     return now === null ? !visitor : now === zone;
   };
   return {
-    robots: allRobots(roster)
+    robots: listedRobots(roster)
       .filter(isHere)
       .map(({ id }) => id),
-    pads: roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => id),
+    pads: listedPads(roster)
+      .filter(({ guard }) => guard === 'controller')
+      .map(({ id }) => id),
     gateway: telemetry?.gateway ?? null,
     timeoutMs: patience ?? TIMEOUT_MS,
   };

@@ -2,6 +2,7 @@
 
 import {
   applySettings,
+  asListed,
   isMapping,
   loadZones,
   readZones,
@@ -69,7 +70,7 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
     ...(dockedLease === undefined ? [] : [`timing.dockedLeaseMs=${Math.round(dockedLease)}`]),
     ...(flags.set ?? []),
   ];
-  const configs = loadZones(path, { set });
+  const configs = loadZones(path, { set }).map(asListed);
   const written = readZones(path, { set });
   return configs.map((config, index) => {
     const { value } = written.zones[index]!;

@@ -4,14 +4,19 @@ import { join, resolve } from 'node:path';
 import { availableMemory } from 'node:process';
 import { bodyOf } from '../../../firmware/body/index.ts';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { loadZones, shownPath } from '../../../firmware/config/index.ts';
+import { loadZones, resolveMemberId, shownPath } from '../../../firmware/config/index.ts';
 import { transportOf } from '../../../firmware/radio/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
+import { listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
+import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
+import { planForStates } from '../../../tools/members/plan.ts';
+import { reconcileMembers } from '../../../tools/members/reconcile.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
 import { type Choice, chooseMembers } from '../../../tools/up/choose.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile } from '../../terminal/shell.ts';
 import { openPage } from './page.ts';
@@ -27,6 +32,7 @@ interface UpCommand {
   readonly logs?: string | undefined;
   /** Port of the monitor page. No page is served by default. */
   readonly http?: number | undefined;
+  readonly yes?: boolean | undefined;
   readonly json?: boolean | undefined;
 }
 
@@ -35,11 +41,17 @@ const MEMBER_BYTES = 70e6;
 
 export async function run({
   config: file,
-  ids,
+  yes = false,
   forMs,
   json,
   ...command
 }: UpCommand): Promise<void> {
+  const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
+  await adoptPlans(
+    loadZones(file, { set: command.set }).map(planForStates),
+    confirmation(yes),
+    say,
+  );
   const checked = checkedZones(file, command.set);
   for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
   const { set, zones, ears } = await withTelemetry(file, checked, command.set);
@@ -59,7 +71,14 @@ export async function run({
   const note = page?.address ?? logsNote;
   // A program that the user starts does not publish to a private broker, so it would never be seen.
   const awaited = [...leftOut.keys()].filter((id) => ears.length === 0 && isUserStarted(zones, id));
-  const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json });
+  const started = here.map(({ id }) => id);
+  const onStart = async (report: (text: string) => void): Promise<void> => {
+    // The screen has the keyboard by now, so only --yes can confirm a repair.
+    const options = { started, confirm: async () => yes, say: report };
+    for (const zone of zones.filter(({ boards }) => started.some((id) => boards.has(id))))
+      for (const problem of await reconcileMembers(zone, options)) report(`warning: ${problem}`);
+  };
+  const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json, onStart });
   await page?.close();
   for (const broker of [...brokers, ...ears]) await broker.close();
   endWith(end, json, { leftOut: Object.fromEntries(leftOut) });
@@ -77,7 +96,7 @@ async function withTelemetry(
   const isMute =
     links.every((link) => transportOf(link).isSharedChannel) &&
     roster.pads.every(({ guard }) => guard === 'robots');
-  const gateway = isMute ? [`telemetry.gateway=${roster.robots[0]!.id}`] : [];
+  const gateway = isMute ? [`telemetry.gateway=${listedRobots(roster)[0]!.id}`] : [];
   const set = [...given, `telemetry.mqtt=${ear.url}`, ...gateway];
   return { set, zones: loadZones(file, { set }), ears: [ear] };
 }

@@ -6,7 +6,8 @@ import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
 If the swarm file uses a broker on this machine and none is running, this
-command starts one. Members that crash are restarted automatically.
+command starts one. Members that crash are restarted automatically. Members
+that you have added to the file or deleted from it join or leave the swarm.
 
 Examples:
   roost up -c orchard/swarm.yaml
@@ -28,6 +29,7 @@ export function addUpCommand(program: Command): void {
       'also serve the monitor page on this port; 0 picks a free port',
       wholeNumber(0, 65_535),
     )
+    .option('--yes', 'confirm the removal of members, and repairs')
     .option('--json', 'print only the final summary, as JSON')
     .addHelpText('after', HELP)
     .action(async (ids, { for: forMs, ...options }) => {

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
-import { formatSeconds, plural } from '../../../src/runtime/format.ts';
+import { errorMessage, formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
 import { type Summary, Tally } from '../../../tools/up/tally.ts';
@@ -31,6 +31,8 @@ interface SwarmRun {
   readonly forMs?: number | undefined;
   /** Print only the summary. */
   readonly json?: boolean | undefined;
+  /** Work that runs beside the members, and is abandoned when they stop. */
+  readonly onStart?: (report: (text: string) => void) => Promise<void>;
   /** Shown below the title of the screen. */
   readonly note?: string | undefined;
 }
@@ -86,6 +88,10 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const startedMs = performance.now();
   const launch = launcher({ main: MAIN, library: LIBRARY_URL }, run.logs, members);
   const supervisor = new Supervisor({ members, launch, report, onAllGone: onEnd });
+  let isRunning = true;
+  run
+    .onStart?.((text) => isRunning && report(text))
+    .catch((error) => report(`warning: ${errorMessage(error)}`));
   const awaited = new AwaitedPrograms(run.awaited ?? []);
   if (awaited.note !== null) report(awaited.note);
   const screen = isDrawn
@@ -103,6 +109,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   }, REDRAW_MS);
 
   await ended.promise;
+  isRunning = false;
   clearInterval(redraw);
   screen?.close();
   if (isDrawn) for (const text of news.slice(-MAX_NEWS)) say(text);

@@ -18,7 +18,7 @@ import {
   vdaTopics,
 } from '../../../firmware/telemetry/index.ts';
 import { RETAINED_UPDATE_TOPICS, updateTopic } from '../../../firmware/update/index.ts';
-import { allRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots, NAME_PATTERN } from '../../../src/protocol/index.ts';
 
 /** A retained message. */
 export interface RetainedMessage {
@@ -112,7 +112,7 @@ export function formerMembersIn(config: Swarm, kept: readonly RetainedMessage[])
   try {
     const view = JSON.parse(Buffer.from(state?.payload ?? []).toString()) as Record<Kind, object>;
     const listed = KINDS.flatMap((kind) => Object.keys(view[kind]));
-    const current = new Set([...ids.robots, ...config.roster.pads.map(({ id }) => id)]);
+    const current = new Set([...ids.robots, ...listedPads(config.roster).map(({ id }) => id)]);
     return listed.filter((id) => NAME_PATTERN.test(id) && !current.has(id));
   } catch {
     return [];
@@ -133,8 +133,10 @@ function integrationTopics({ swarm, telemetry }: Swarm, kind: Kind, id: string):
 
 function membersOf({ roster }: Swarm): Record<Kind, string[]> {
   return {
-    robots: allRobots(roster).map(({ id }) => id),
-    pads: roster.pads.filter(({ guard }) => guard === 'controller').map(({ id }) => id),
+    robots: listedRobots(roster).map(({ id }) => id),
+    pads: listedPads(roster)
+      .filter(({ guard }) => guard === 'controller')
+      .map(({ id }) => id),
   };
 }
 

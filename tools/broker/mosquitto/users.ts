@@ -23,7 +23,7 @@ import {
   MEMBER_SUBSCRIBES,
   updateTopic,
 } from '../../../firmware/update/index.ts';
-import { allRobots } from '../../../src/protocol/index.ts';
+import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 
 export interface BrokerUser {
   /** Replaces `%id`: the member's id, or the user's purpose. */
@@ -114,9 +114,9 @@ function connectedMembers({ roster, telemetry }: SwarmConfig): Member[] {
 }
 
 function allMembers({ roster }: Pick<SwarmConfig, 'roster'>): Member[] {
-  const pads = roster.pads.filter(({ guard }) => guard === 'controller');
+  const pads = listedPads(roster).filter(({ guard }) => guard === 'controller');
   return [
-    ...allRobots(roster).map(({ id }): Member => ({ kind: 'robots', id })),
+    ...listedRobots(roster).map(({ id }): Member => ({ kind: 'robots', id })),
     ...pads.map(({ id }): Member => ({ kind: 'pads', id })),
   ];
 }
@@ -278,7 +278,7 @@ function plugRights(config: SwarmConfig, pad: string): Right[] {
 
 /** The users of the plugs themselves. */
 function plugUsers(config: SwarmConfig): Omit<BrokerUser, 'name'>[] {
-  return config.roster.pads.flatMap(({ id }) => {
+  return listedPads(config.roster).flatMap(({ id }) => {
     const board = plugOf(config, id);
     if (board === null) return [];
     const { plug, topic } = board;

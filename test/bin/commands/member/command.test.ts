@@ -1,4 +1,5 @@
 /** Changing who belongs to a swarm, from the side of the person who asks. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,10 +7,12 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { writeNewKey } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
+import { makeRoster } from '../../../../sim/world/rosters.ts';
 import { freshDurable } from '../../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../../src/runtime/durable-file.ts';
-import { changeMembers, type ShownState } from '../../../../tools/members/ask-leader.ts';
+import { changeMembers } from '../../../../tools/members/ask-leader.ts';
 import { storedRoster } from '../../../../tools/members/stored-roster.ts';
+import type { ShownState } from '../../../../tools/members/zone-states.ts';
 import { Cluster } from '../../../src/protocol/cluster.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'roost-members-'));
@@ -17,7 +20,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** A swarm that makes the change when the robot that leads is asked. */
 function swarmLedBy(leader: string, answers: (string | null)[] = []) {
-  const states = new Map<string, ShownState>([['r1', { leader, epoch: 4 }]]);
+  const states = new Map<string, ShownState>(['r1', 'r2'].map((id) => [id, { leader, epoch: 4 }]));
   const asked: string[] = [];
   const ask = async (id: string, change: string) => {
     asked.push(`${id}: ${change}`);
@@ -26,7 +29,7 @@ function swarmLedBy(leader: string, answers: (string | null)[] = []) {
       states.set('r2', { leader, epoch: 4, roster: { version: 1, robots: { r1: 1, r2: 2 } } });
     return { error };
   };
-  return { states, ask, asked };
+  return { roster: makeRoster(3, 1, 'controller'), states, ask, asked };
 }
 
 describe('roost member', () => {

@@ -1,0 +1,125 @@
+/**
+ * The numbering of a zone: every member that it has ever had, by roster index. Frames, keys and
+ * state depend on these indices, so they stay fixed however the swarm file is edited.
+ */
+
+import {
+  MAX_PADS,
+  MAX_ROBOTS,
+  memberIds,
+  memberOf,
+  type PadEntry,
+  padOf,
+  type RobotEntry,
+  type Roster,
+  robotAt,
+} from '../../src/protocol/index.ts';
+
+export const MEMBER_KINDS = ['robot', 'visitor', 'pad', 'corridor'] as const;
+
+export interface NumberedMember {
+  readonly id: string;
+  readonly kind: (typeof MEMBER_KINDS)[number];
+  /** The zone started without this member. */
+  readonly added?: true | undefined;
+  /** The swarm file no longer lists this member. */
+  readonly unlisted?: true | undefined;
+  /** The last rank or guard in the file, which applies once the line is deleted. */
+  readonly rank?: number | undefined;
+  readonly guard?: PadEntry['guard'] | undefined;
+}
+
+export type Numbering = readonly NumberedMember[];
+
+export function numberingOf(roster: Roster): Numbering {
+  return memberIds(roster).map((id, member): NumberedMember => {
+    const robot = robotAt(roster, member);
+    const pad = roster.pads[padOf(roster, member) ?? -1];
+    const isAdded = robot ? member >= roster.robots.length : pad!.addedAt !== undefined;
+    return {
+      id,
+      ...(robot
+        ? { kind: robot.visitor ? 'visitor' : 'robot', rank: robot.rank }
+        : { kind: pad!.corridor ? 'corridor' : 'pad', guard: pad!.guard }),
+      ...(isAdded && { added: true }),
+      ...((robot ?? pad!).unlisted && { unlisted: true }),
+    };
+  });
+}
+
+export function isDriven({ kind }: NumberedMember): boolean {
+  return kind === 'robot' || kind === 'visitor';
+}
+
+/** Whether the ids are unique, and the initial robots and pads precede all added members. */
+export function isWellFormed(numbering: Numbering): boolean {
+  const order = numbering.map((one) => (one.added ? 'a' : isDriven(one) ? 'r' : 'p')).join('');
+  return /^r+p+a*$/.test(order) && new Set(numbering.map(({ id }) => id)).size === order.length;
+}
+
+/**
+ * Gives the members of a file their known indices, and appends the new ones. Returns the reason if
+ * the edit requires a new swarm.
+ */
+export function renumber(file: Roster, known: Numbering): Roster | string {
+  const listed = numberingOf(file);
+  const newcomers = listed
+    .filter(({ id }) => !known.some((one) => one.id === id))
+    .map((one): NumberedMember => ({ ...one, added: true }));
+  const obstacle = obstacleTo(listed, known, newcomers);
+  if (obstacle !== null) return obstacle;
+  const robots: RobotEntry[] = [];
+  const later: RobotEntry[] = [];
+  const pads: PadEntry[] = [];
+  for (const [member, one] of [...known, ...newcomers].entries()) {
+    const { id, kind, added, rank = 0, guard = 'controller' } = one;
+    const inFile = memberOf(file, id);
+    if (isDriven(one)) {
+      const { out: _, ...robot }: RobotEntry =
+        inFile === null ? { id, rank, unlisted: true } : robotAt(file, inFile)!;
+      if (added) later.push({ ...robot, [kind === 'visitor' ? 'visitor' : 'out']: true });
+      else robots.push(robot);
+    } else {
+      const { addedAt: _, ...pad }: PadEntry =
+        inFile === null
+          ? { id, guard, unlisted: true, ...(kind === 'corridor' && { corridor: true }) }
+          : file.pads[padOf(file, inFile)!]!;
+      pads.push(added ? { ...pad, addedAt: member } : pad);
+    }
+  }
+  return { robots, pads, ...(later.length > 0 && { later }) };
+}
+
+function obstacleTo(listed: Numbering, known: Numbering, newcomers: Numbering): string | null {
+  const changed = known.find(({ id, kind }) =>
+    listed.some((one) => one.id === id && one.kind !== kind),
+  );
+  if (changed) return `${changed.id} was a ${changed.kind} before`;
+  if (newcomers.length === 0) return null;
+  const corridor = newcomers.find(({ kind }) => kind === 'corridor');
+  if (corridor) return `the corridor ${corridor.id} is new`;
+  // A leader with the earlier file would not wait for this pad's leases between roster changes (S1).
+  const passive = newcomers.find(({ guard }) => guard === 'robots');
+  if (passive && !known.some(({ guard }) => guard === 'robots'))
+    return `${passive.id} is the zone's first pad with guard: robots`;
+  const all = [...known, ...newcomers];
+  return all.length > MAX_ROBOTS || all.filter((one) => !isDriven(one)).length > MAX_PADS
+    ? `the zone has used all its ${MAX_ROBOTS} members or ${MAX_PADS} pads, counting removed ones`
+    : null;
+}
+
+/** A zone's settings without the marks that the numbering replaces, which may name deleted lines. */
+export function withoutOrderMarks<Zone extends { robots?: unknown; pads?: unknown }>(
+  zone: Zone,
+  known: Numbering,
+): Zone {
+  const isKnown = (id: unknown): boolean => known.some((one) => one.id === id);
+  const unmarked = (list: unknown): unknown =>
+    Array.isArray(list)
+      ? list.map((entry) => {
+          const { added: _, addedAfter, ...rest } = entry ?? {};
+          return isKnown(rest.id) || isKnown(addedAfter) ? rest : entry;
+        })
+      : list;
+  return { ...zone, robots: unmarked(zone.robots), pads: unmarked(zone.pads) };
+}

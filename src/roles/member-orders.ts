@@ -1,0 +1,45 @@
+/** The operator command `member`, which turns an order by id into a roster change. */
+import {
+  type Member,
+  type MemberIndex,
+  type MemberInput,
+  memberOf,
+  padOf,
+  type RosterChange,
+  validateChange,
+} from '../protocol/index.ts';
+
+export type MemberOrder = {
+  readonly id: string;
+  /** Makes the change without a vote, provided that the robot has this roster version. */
+  readonly repairs?: number | undefined;
+} /** `place` is the roster index of the robot. */ & (
+  | { readonly how: 'add'; readonly place: MemberIndex; readonly rank: number }
+  /** `probe` changes nothing. A robot that accepts it is running, and understands repairs. */
+  | { readonly how: 'remove' | 'replace' | 'probe' }
+  | { readonly how: 'rank'; readonly rank: number }
+);
+
+/** Returns the input for the protocol, or the reason for a refusal. */
+export function changeInput(member: Member, order: MemberOrder): MemberInput | string {
+  const { roster, self, durable, version } = member.facts;
+  const { id, repairs } = order;
+  const index = order.how === 'add' ? order.place : memberOf(roster, id);
+  if (index === null) return `${id} is not a robot in this swarm`;
+  // Only members know the robot's current disk number.
+  const disk = index === self ? durable.disk : durable.peers[index]?.bootDisk;
+  const change = changeOf(order, index, disk ?? 0);
+  const isRepair = repairs !== undefined;
+  if (isRepair && repairs !== version) return 'the members have changed meanwhile; try again';
+  const reason = isRepair ? validateChange(roster, change) : member.validateChange(change);
+  if (reason !== null) return reason;
+  if ('disk' in change && !disk && padOf(roster, index) === null)
+    return `nothing has been received from ${id} yet; start it and try again`;
+  return { type: isRepair ? 'repair' : 'change', change };
+}
+
+function changeOf(order: MemberOrder, place: MemberIndex, disk: number): RosterChange {
+  if (order.how === 'add') return { do: 'add', place, id: order.id, rank: order.rank, disk };
+  if (order.how === 'rank') return { do: 'rank', place, rank: order.rank };
+  return order.how === 'remove' ? { do: 'remove', place } : { do: 'replace', place, disk };
+}

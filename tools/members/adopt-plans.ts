@@ -1,0 +1,39 @@
+/** Shows the plans for a swarm's zones, asks about removals, and records the result. */
+import { errorMessage } from '../../src/runtime/format.ts';
+import type { Confirm } from './ask-leader.ts';
+import { type MembersPlan, saveLock } from './plan.ts';
+
+/** Load the swarm file again afterward. An unconfirmed removal comes up again in the next plan. */
+export async function adoptPlans(
+  plans: readonly MembersPlan[],
+  confirm: Confirm,
+  say: (line: string) => void,
+): Promise<void> {
+  for (const line of planLines(plans)) say(line);
+  const removed = plans.flatMap((plan) => plan.removed);
+  const ids = removed.join(', ');
+  const isConfirmed =
+    removed.length === 0 ||
+    (await confirm(`the swarm file no longer lists ${ids}, which will be removed from the swarm`));
+  if (!isConfirmed)
+    say(`warning: not removing ${ids}; confirm with --yes, or restore the deleted lines`);
+  for (const { config, lock } of plans) {
+    const members = lock.members.map((one) =>
+      isConfirmed || !removed.includes(one.id) ? one : { ...one, unlisted: undefined },
+    );
+    try {
+      saveLock({ config, lock: { ...lock, members } });
+    } catch (error) {
+      say(
+        `warning: cannot record the members, so keep their lines in order: ${errorMessage(error)}`,
+      );
+    }
+  }
+}
+
+export function planLines(plans: readonly MembersPlan[]): string[] {
+  return [
+    ...new Set(plans.flatMap(({ warnings }) => warnings.map((text) => `warning: ${text}`))),
+    ...plans.flatMap(({ steps }) => steps.map((step) => `plan: ${step}`)),
+  ];
+}

@@ -1,0 +1,35 @@
+/** What the published states of a zone's robots say about its members. */
+import type { Roster, Standing } from '../../src/protocol/index.ts';
+
+/** The part of a robot's published state that is needed here (src/roles/describe.ts). */
+export interface ShownState {
+  readonly leader: string | null;
+  readonly epoch: number;
+  readonly standing?: Standing;
+  readonly pendingChange?: number;
+  /** Absent while the roster has never changed. */
+  readonly roster?: ShownRoster;
+}
+
+export interface ShownRoster {
+  readonly version: number;
+  /** Ranks by id. */
+  readonly robots: Readonly<Record<string, number>>;
+  readonly removed?: readonly string[];
+  readonly retired?: readonly string[];
+}
+
+/** By id, for the robots that are not known to be offline. */
+export type ZoneStates = ReadonlyMap<string, ShownState>;
+
+export function leaderOf(states: ZoneStates): string | null {
+  const all = [...states.values()].filter(({ leader }) => leader !== null);
+  return all.toSorted((a, b) => b.epoch - a.epoch)[0]?.leader ?? null;
+}
+
+/** `first` is the configured roster. */
+export function newestRoster(states: ZoneStates, first: Roster): ShownRoster {
+  const known = [...states.values()].flatMap(({ roster }) => roster ?? []);
+  const robots = Object.fromEntries(first.robots.map(({ id, rank }) => [id, rank]));
+  return known.toSorted((a, b) => b.version - a.version)[0] ?? { version: 0, robots };
+}
