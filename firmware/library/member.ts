@@ -79,7 +79,7 @@ function inheritedSettings(json: string | undefined): string[] {
 /** Rejects with a user-facing error if the id is wrong or the member already runs. */
 export async function joinAs(
   role: 'robot' | 'pad',
-  { config, id, trace = null, logLevel = 'info' }: Identity & Omit<JoinOptions, 'config'>,
+  { config, id, set = [], trace = null, logLevel = 'info' }: Identity & Omit<JoinOptions, 'config'>,
   makeBody: MakeBody,
 ): Promise<JoinedMember> {
   const self = findMember(config, id, role);
@@ -91,6 +91,7 @@ export async function joinAs(
   const start = async (): Promise<void> => {
     running = await startMember({
       ...{ config, self, log, version, trace, traceFrames: false, makeBody },
+      reload: async () => (await loadIdentity({ config: config.file, id, set, logLevel })).config,
       onStopped: (end) => void next(end),
     });
     if (isClosing) running.stop(CLOSED);

@@ -21,8 +21,10 @@ import type { Commands } from '../telemetry/commands.ts';
 import { type RadioTelemetry, startRadioTelemetry } from '../telemetry/gateway/radio-telemetry.ts';
 import type { MemberHealth } from '../telemetry/health.ts';
 import { openTelemetry } from '../telemetry/open-telemetry.ts';
+import { PublishedNames } from '../telemetry/published-names.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry/telemetry.ts';
 import { updateListener } from '../update/listener.ts';
+import type { MemberSettings } from './member-settings.ts';
 
 interface MemberTelemetryOptions {
   readonly config: SwarmConfig;
@@ -39,6 +41,7 @@ interface MemberTelemetryOptions {
   /** Null unless the radio is serial. */
   readonly serial: SharedChannel | null;
   readonly commands: Commands;
+  readonly settings: MemberSettings;
   /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
   /** Returns the current state (`Role.describe`). */
@@ -64,13 +67,16 @@ export class MemberTelemetry {
   private isPlanned = false;
 
   constructor(options: MemberTelemetryOptions) {
-    const { config, self, serial } = options;
+    const { config, self, serial, settings } = options;
     const { roster } = config;
     const gateway = config.telemetry?.gateway ?? null;
     this.options = options;
+    const names = new PublishedNames(settings.current.names);
+    settings.onChange(() => names.set(settings.current.names));
     const isGateway = gateway === memberId(roster, self);
-    this.own = gateway === null || isGateway ? ownTelemetry(options) : null;
-    this.overRadio = serial && gateway !== null ? radioTelemetry(options, serial, gateway) : null;
+    this.own = gateway === null || isGateway ? ownTelemetry(options, names) : null;
+    this.overRadio =
+      serial && gateway !== null ? radioTelemetry(options, serial, gateway, names) : null;
     const { timers = systemTimers } = options.platform ?? {};
     this.stopRecheck = this.own
       ? startInterval(timers, () => this.changed(), RECHECK_MS)
@@ -124,29 +130,42 @@ export class MemberTelemetry {
   }
 }
 
-function ownTelemetry({
-  config,
-  self,
-  version,
-  credentials,
-  log,
-  clock,
-  health,
-  commands,
-  platform,
-}: MemberTelemetryOptions): Telemetry | null {
+function ownTelemetry(
+  {
+    config,
+    self,
+    version,
+    credentials,
+    log,
+    clock,
+    health,
+    commands,
+    platform,
+    settings,
+  }: MemberTelemetryOptions,
+  names: PublishedNames,
+): Telemetry | null {
   if (config.telemetry === null) return null;
   const { roster, swarm, state, update } = config;
   const kind = isRobot(roster, self) ? 'robots' : 'pads';
   const owner = { swarm, kind, id: memberId(roster, self) } as const;
   const board = config.boards.get(owner.id);
-  const listening = { ...owner, version, state, board, log, wallMs: () => clock.wallMs() };
+  const listening = {
+    ...owner,
+    version,
+    state,
+    board,
+    settings,
+    log,
+    wallMs: () => clock.wallMs(),
+  };
   return openTelemetry(config, {
     url: config.telemetry.urls,
     credentials,
     probeTopic: newProbeTopic(swarm, sharedId(config, self)),
     version,
     platform,
+    names,
     ...owner,
     updates: update === null ? undefined : updateListener({ ...listening, ...update }),
     log,
@@ -166,6 +185,7 @@ function radioTelemetry(
   options: MemberTelemetryOptions,
   serial: SharedChannel,
   gateway: string,
+  names: PublishedNames,
 ): RadioTelemetry {
   const { config, commands, credentials, version, platform } = options;
   const { roster } = config;
@@ -179,7 +199,8 @@ function radioTelemetry(
     profile: serial.profile,
     hasRepeater: config.relays.length > 0,
     radio: serial.radio,
-    open: (telemetry) => openTelemetry(config, { ...telemetry, credentials, version, platform }),
+    open: (telemetry) =>
+      openTelemetry(config, { ...telemetry, credentials, version, platform, names }),
     obey: (order, done) => commands.run(order, done),
   });
 }

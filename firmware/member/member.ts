@@ -28,6 +28,8 @@ import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
 import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
+import { isUpdating } from '../update/flashed.ts';
+import { withLevels } from '../update/live-settings.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
 import { assertionLogger, reportEvents } from './report-events.ts';
@@ -252,6 +254,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
       serial: this.air.serial,
       commands: this.commands,
+      settings: resources.settings,
       seal: (frame) => this.driver.sealServiceFrame(frame),
       describe: () => ({ ...this.describe(), ...(resources.spot.at && { at: resources.spot.at }) }),
       onDrop: (reason, bytes) => this.driver.drop(reason, bytes),
@@ -263,6 +266,11 @@ class MemberProcess implements RunningMember, ResourceListener {
           describe: () => this.describe(),
         })
       : null;
+    resources.settings.onChange(() => {
+      const charging = withLevels(robotCharging(config, id), resources.settings.current);
+      this.begin();
+      this.feed({ type: 'charging', charging });
+    });
     resources.attach(this);
     this.linkTimer = timers.setTimeout(() => this.begin(), LINK_TIMEOUT_MS);
   }
@@ -302,7 +310,10 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.stops += 1;
     const leaveMs = this.undockMs + LEAVE_SLACK_MS;
     this.resources.service.stopping(leaveMs + this.lingerMs + END_MS);
-    this.feed({ type: 'stop', reason, now: this.stops > 1 });
+    const { platform, body } = this.resources;
+    const keepsCharge =
+      !this.commandedEnd && !(body as Body).mustUndock && isUpdating(platform.disk);
+    this.feed({ type: 'stop', reason, now: this.stops > 1, ...(keepsCharge && { keepsCharge }) });
     if (this.stops > 1) return;
     this.overdue = this.timers.setTimeout(() => {
       this.options.log.warn(stopOverdueText(leaveMs));
@@ -441,7 +452,10 @@ function incarnationOf(
   resources: MemberResources,
 ): Incarnation {
   const { roster, timing, queue } = config;
-  const charging = robotCharging(config, memberId(roster, self));
+  const charging = withLevels(
+    robotCharging(config, memberId(roster, self)),
+    resources.settings.current,
+  );
   const { durable, platform, body } = resources;
   const input = resources.report();
   const { undockMs = 0, staleMs } = body as Partial<Body>;

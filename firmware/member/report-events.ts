@@ -11,7 +11,16 @@ const SERVICES: Readonly<Record<string, string>> = {
   held: 'on hold: it admits no robots until it is resumed',
 };
 
-const PLANNED_EXITS: ReadonlySet<string> = new Set(['done', 'released', 'shutdown']);
+const PLANNED_EXITS: ReadonlySet<string> = new Set(['done', 'released', 'shutdown', 'restart']);
+
+/** The reasons for a new token that occur in a healthy swarm. A lost disk has a separate alarm. */
+const ROUTINE_MINTS: Readonly<Record<string, string>> = {
+  'last-resort': 'issued by the pad controller because no robot passed one on',
+  'first-token': 'it is the first one',
+  'pad-lost-disk': "the pad's controller is new",
+  'holder-restarted': 'its holder has restarted',
+  roster: 'the members have changed',
+};
 
 export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): void {
   const { event, pad, fence, reason } = record;
@@ -22,14 +31,11 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
     case 'leader':
       log.info(`${record.leader} is the leader (epoch ${record.epoch})`);
       break;
-    case 'mint':
-      // Normal whenever too few robots are on to elect a leader.
-      if (reason === 'last-resort')
-        log.info(
-          `new token for ${at}: issued by the pad controller because no robot passed one on`,
-        );
-      else log.warn(`new token for ${at}: ${reason}`);
+    case 'mint': {
+      const routine = ROUTINE_MINTS[String(reason)];
+      log[routine ? 'info' : 'warn'](`new token for ${at}: ${routine ?? reason}`);
       break;
+    }
     case 'waiting':
       logWait(log, record);
       break;

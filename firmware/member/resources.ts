@@ -6,7 +6,9 @@ import {
   isRobot,
   type MemberIndex,
   memberId,
+  notesOf,
 } from '../../src/protocol/index.ts';
+import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
 import { stateStore } from '../../src/runtime/durable-file.ts';
@@ -23,6 +25,7 @@ import { openFileStore } from '../store/file-store.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
 import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { loadDurable } from './durable.ts';
+import { MemberSettings } from './member-settings.ts';
 import { type Platform, systemPlatform } from './platform.ts';
 import { followSchedule } from './schedule-clock.ts';
 import { checkStoredMembers, storedStates, withListedMembers } from './stored-members.ts';
@@ -31,6 +34,8 @@ import type { Trace } from './trace.ts';
 export interface ResourceOptions {
   readonly config: SwarmConfig;
   readonly self: MemberIndex;
+  /** Loads the swarm file again, after flashing has changed its levels, schedule or names. */
+  readonly reload?: () => Promise<SwarmConfig>;
   /** The robot has just acquired this slot. */
   readonly isNewSlot?: boolean;
   readonly log: Log;
@@ -60,6 +65,7 @@ type BodyInput =
 export interface MemberResources {
   readonly platform: Platform;
   readonly service: MemberService;
+  readonly settings: MemberSettings;
   readonly store: DiskWatch;
   /** The state loaded at the start. */
   readonly durable: Durable;
@@ -102,6 +108,11 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       describe: () => listener?.describe() ?? {},
     });
     closers.push(() => service.close());
+
+    const settings = new MemberSettings({ ...options, disk, timers });
+    closers.push(() => settings.close());
+    service.setSettings(settings.source);
+    settings.onChange(() => service.setSettings(settings.source));
 
     const folder = memoryFolder(config, self);
     const store = openFileStore({
@@ -149,6 +160,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       {
         ...{ config, self, clock, timers, makeBody: options.makeBody },
         ...(memory ? { memory } : {}),
+        keptCharge: notesOf(durable).charge,
         onNotice: (text) => log.warn(`board: ${text}`),
         onStderr: (line) => log.info(`program: ${line}`),
         onBoard: (answers) => service.setBoard(answers),
@@ -159,7 +171,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => body.close());
 
     return {
-      ...{ platform, service, store: watch, battery, trace, body, spot, close },
+      ...{ platform, service, settings, store: watch, battery, trace, body, spot, close },
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       report: () =>
         robot
@@ -170,12 +182,23 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       },
       startSchedule() {
         if (!robot || closers.length === 0) return;
-        closers.push(
-          followSchedule(config.charging, {
-            ...{ wallMs: platform.wallMs, timers, log },
-            onLevels: (levels) => listener?.feed({ type: 'levels', levels }),
-          }),
-        );
+        let levels: LevelOverrides | null = null;
+        const onLevels = (next: LevelOverrides | null): void => {
+          levels = next;
+          listener?.feed({ type: 'levels', levels });
+        };
+        const follow = (): (() => void) =>
+          followSchedule(
+            settings.current,
+            { wallMs: platform.wallMs, timers, log, onLevels },
+            levels,
+          );
+        let stop = follow();
+        closers.push(() => stop());
+        settings.onChange(() => {
+          stop();
+          stop = follow();
+        });
       },
     };
   } catch (error) {

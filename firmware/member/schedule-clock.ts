@@ -24,18 +24,19 @@ interface SchedulePorts {
   wallMs(): number;
   readonly timers: Timers;
   readonly log: Pick<Log, 'info' | 'warn'>;
-  /** Called when the overrides change. There are none before the first call. */
+  /** Called when the overrides change. */
   onLevels(levels: LevelOverrides | null): void;
 }
 
-/** Returns a function that stops following the schedule. */
+/** Returns a function that stops following the schedule. `before` is what another schedule left in effect. */
 export function followSchedule(
   { schedule = [], timeZone }: Pick<ChargingConfig, 'schedule' | 'timeZone'>,
   { wallMs, timers, log, onLevels }: SchedulePorts,
+  before: LevelOverrides | null = null,
 ): () => void {
-  if (schedule.length === 0) return () => {};
+  if (schedule.length === 0 && before === null) return () => {};
   const format = localTimeFormat(timeZone, log);
-  let levels: LevelOverrides | null = null;
+  let levels = before;
   let wasClockSet = true;
   let timer: unknown;
   const update = (): void => {

@@ -21,6 +21,7 @@ import { nodeCrypto } from '../platform/crypto.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 import { describeFileError, StoreError } from '../store/store-error.ts';
 import { laterVersionError } from '../store/unreadable.ts';
+import { readFlashed } from '../update/flashed.ts';
 
 /** The part of the configuration that determines the keys. */
 export interface KeyScope {
@@ -79,7 +80,7 @@ export function keptKeysName(id: string): string {
 
 /** Throws ConfigError, and StoreError when the state folder cannot be used. */
 export function loadStartKeys(
-  config: KeyScope & { readonly state: string },
+  config: KeyScope & { readonly state: string; readonly file?: string },
   id: string,
   env: NodeJS.ProcessEnv = process.env,
   disk: Disk = systemDisk,
@@ -94,6 +95,9 @@ export function loadStartKeys(
   if (kept.ring === null) return { ...given, warning: kept.warning };
   const merged = mergeRings(given.ring, kept.ring);
   if ('ring' in merged) return { ring: merged.ring, kek: given.kek, warning: null };
+  // Flashing installed a new key. The received keys stay on disk, in case the board rolls back.
+  if (merged.problem === 'other-swarm' && config.file && readFlashed(config.file, disk))
+    return { ...given, warning: null };
   const what =
     merged.problem === 'other-swarm'
       ? 'these keys belong to a different swarm than the key file'

@@ -26,6 +26,8 @@ export interface ServiceHealth {
   readonly losses?: number;
   /** The names of the lost links, separated by commas, if the member has several links. */
   readonly lostLinks?: string;
+  /** The digest of the configuration whose levels, schedule and names apply, or `mqtt`. */
+  readonly settings?: string | undefined;
 }
 
 export interface HealthFile {
@@ -70,7 +72,7 @@ function remove(path: string): void {
 }
 
 function healthText(health: ServiceHealth): string {
-  const { pid, release, role, id, since, radio, store, body, losses, lostLinks } = health;
+  const { pid, release, role, id, since, radio, store, body, losses, lostLinks, settings } = health;
   return Object.entries({
     pid,
     release,
@@ -81,6 +83,7 @@ function healthText(health: ServiceHealth): string {
     store,
     body,
     ...(losses && { losses }),
+    ...(settings && { settings }),
     // Released guards forward only keys in lower case.
     ...(lostLinks && { lostlinks: lostLinks }),
   })

@@ -85,6 +85,11 @@ export class MemberService {
     this.note({ lostLinks: names.join(',') });
   }
 
+  /** Records where the levels, schedule and names come from. */
+  setSettings(source: string | undefined): void {
+    this.note({ settings: source });
+  }
+
   /** Another member was heard. */
   heard(): void {
     if (this.health.radio !== 'joined') this.note({ radio: 'joined' });

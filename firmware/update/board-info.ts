@@ -22,6 +22,18 @@ export interface UpdateBoard {
   readonly command?: string | null;
   /** The digest of the configuration that was flashed (ROOST_CONFIGURATION). */
   readonly configuration?: string | null;
+  /** Absent if the member cannot receive settings. */
+  readonly settings?: BoardSettings | undefined;
+}
+
+export interface BoardSettings {
+  /** Of the levels, schedule and names in effect. */
+  readonly digest: string;
+  /** An update must repeat this stamp, and exceed this serial. */
+  readonly stamp: string;
+  readonly serial: number;
+  /** The digest of the rest of the configuration, if it is known. */
+  readonly fixed: string | null;
 }
 
 /** Returns null for a malformed payload. */
@@ -36,8 +48,19 @@ export function readUpdateBoard(payload: Uint8Array): UpdateBoard | null {
       (release === null || typeof release === 'string') &&
       [program, command, configuration].every((text) => typeof (text ?? '') === 'string');
     if (!isValid) return null;
-    return { v, arch, version, release, publicKey, program, command, configuration };
+    const settings = readBoardSettings(value.settings ?? {});
+    return { v, arch, version, release, publicKey, program, command, configuration, settings };
   } catch {
     return null;
   }
+}
+
+function readBoardSettings({
+  digest,
+  stamp,
+  serial,
+  fixed = null,
+}: BoardSettings): BoardSettings | undefined {
+  const areTexts = [digest, stamp, fixed ?? ''].every((text) => typeof text === 'string');
+  return areTexts && Number.isSafeInteger(serial) ? { digest, stamp, serial, fixed } : undefined;
 }

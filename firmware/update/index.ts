@@ -6,6 +6,12 @@ export { commandChecksum } from './board-program.ts';
 export { CHUNK_BYTES, CHUNK_OVERHEAD_BYTES, sealChunk } from './chunk.ts';
 export { BoardInstallation } from './installation.ts';
 export {
+  type LiveSettings,
+  liveSettingsOf,
+  settingsDigest,
+  withoutLiveSettings,
+} from './live-settings.ts';
+export {
   type FileList,
   isFileList,
   MAX_FILES,
@@ -14,6 +20,7 @@ export {
   type SignedText,
   signAbort,
   signOrder,
+  signSettings,
 } from './order.ts';
 export { FINAL_PHASES, type Phase, type Progress, readProgress } from './progress.ts';
 export { MANIFEST_FILE, type Manifest, type ReleaseFile, SUMS_FILE } from './release.ts';

@@ -9,8 +9,9 @@ import type { BoardConfig } from '../config/swarm-config.ts';
 import type { TelemetryExtension } from '../telemetry/telemetry.ts';
 import type { TopicOwner } from '../telemetry/topics.ts';
 import { archOf } from './arch.ts';
-import type { UpdateBoard } from './board-info.ts';
+import type { BoardSettings, UpdateBoard } from './board-info.ts';
 import { commandChecksum, installedProgramId } from './board-program.ts';
+import type { SettingsUpdate } from './live-settings.ts';
 import type { UpdateReceiver } from './receiver.ts';
 import { MEMBER_SUBSCRIBES, updateTopic } from './topics.ts';
 
@@ -23,6 +24,12 @@ interface UpdateListenerOptions extends TopicOwner {
   readonly publicKey: string;
   /** The member's board in the swarm file. */
   readonly board: BoardConfig | undefined;
+  readonly settings?: {
+    readonly configuration: string | null;
+    describe(): BoardSettings | undefined;
+    accept(update: SettingsUpdate): Promise<string | null>;
+    onChange(listener: () => void): void;
+  };
   readonly log: { info(message: string): void; warn(message: string): void };
   readonly wallMs: () => number;
   readonly env?: NodeJS.ProcessEnv;
@@ -42,12 +49,14 @@ export function updateListener(options: UpdateListenerOptions): TelemetryExtensi
     return updates;
   };
   const logError = (error: Error) => log.warn(`update: ${error.message}`);
+  const describe = (): boolean => publish(updateTopic(options, 'board'), boardText(options));
+  options.settings?.onChange(describe);
 
   return {
     topics: [...topics.keys()],
     onUp(now) {
       publish = now;
-      publish(updateTopic(options, 'board'), boardText(options));
+      describe();
       // A stored order means that a restart interrupted an update.
       if (updates === null && !existsSync(join(path, 'order'))) return;
       load().then((loaded) => loaded.onUp(), logError);
@@ -67,7 +76,7 @@ export function updateListener(options: UpdateListenerOptions): TelemetryExtensi
 }
 
 function boardText(options: UpdateListenerOptions): string {
-  const { version, publicKey, board, log, env = process.env } = options;
+  const { version, publicKey, board, settings, log, env = process.env } = options;
   let program: string | null = null;
   try {
     program = installedProgramId(join(env.ROOST_ROOT || '/', 'opt/roost/current/etc'));
@@ -78,7 +87,8 @@ function boardText(options: UpdateListenerOptions): string {
     ...{ v: 1, arch: archOf(), version, release: env.ROOST_RELEASE || null, publicKey },
     program,
     command: board === undefined ? null : commandChecksum(board),
-    configuration: env.ROOST_CONFIGURATION || null,
+    configuration: settings?.configuration ?? (env.ROOST_CONFIGURATION || null),
+    settings: settings?.describe(),
   } satisfies UpdateBoard);
 }
 

@@ -10,6 +10,7 @@
  */
 
 import { createHash, type KeyObject } from 'node:crypto';
+import { isSettingsUpdate, type SettingsUpdate } from './live-settings.ts';
 import { type Purpose, signMessage, verifySignature } from './signature.ts';
 
 /** A set of files, identified by its checksum list. */
@@ -80,6 +81,10 @@ export function signAbort(abort: Abort, key: KeyObject): SignedText<Abort> {
   return signText('abort', abort, key);
 }
 
+export function signSettings(update: SettingsUpdate, key: KeyObject): SignedText<SettingsUpdate> {
+  return signText('settings', update, key);
+}
+
 function signText<T>(purpose: Purpose, value: T, key: KeyObject): SignedText<T> {
   const line = JSON.stringify(value);
   const signature = signMessage(purpose, Buffer.from(line), key).toString('base64');
@@ -94,6 +99,21 @@ export function readOrder(payload: Uint8Array, key: KeyObject): SignedText<Order
 /** Verifies and parses an abort, or returns why it is invalid. Never throws. */
 export function readAbort(payload: Uint8Array, key: KeyObject): SignedText<Abort> | string {
   return readSigned('abort', payload, key, abortOf);
+}
+
+/** Verifies and parses new settings, or returns why they are invalid. Never throws. */
+export function readSettingsUpdate(
+  payload: Uint8Array,
+  key: KeyObject,
+): SignedText<SettingsUpdate> | string {
+  return readSigned('settings', payload, key, (value) =>
+    isSettingsUpdate(value) ? value : 'this version of Roost does not support these settings',
+  );
+}
+
+/** Settings share the topic of orders, which existing brokers allow. This verifies nothing. */
+export function carriesSettings(payload: Uint8Array): boolean {
+  return Buffer.from(payload.subarray(0, MAX_ORDER_BYTES)).includes('"settings":');
 }
 
 function readSigned<T>(

@@ -11,11 +11,14 @@ import { archOf } from './arch.ts';
 import { isChunkSigned, parseChunk } from './chunk.ts';
 import { Download, type DownloadOptions } from './download.ts';
 import type { BoardInstallation } from './installation.ts';
+import type { SettingsUpdate } from './live-settings.ts';
 import {
+  carriesSettings,
   type Order,
   orderIdOf,
   readAbort,
   readOrder,
+  readSettingsUpdate,
   type SignedText,
   totalBytes,
 } from './order.ts';
@@ -36,6 +39,8 @@ interface UpdateReceiverOptions {
   readonly publicKey: string;
   readonly folder: UpdateFolder;
   readonly board: BoardInstallation;
+  /** `accept` resolves to the reason for a refusal, or null. */
+  readonly settings?: { accept(update: SettingsUpdate): Promise<string | null> };
   readonly log: { info(message: string): void; warn(message: string): void };
   /** Publishes without queueing. Returns false if the message was dropped. */
   publish(topic: 'want' | 'progress', payload: string, retain: boolean): boolean;
@@ -165,8 +170,19 @@ export class UpdateReceiver {
     this.publishProgress();
   }
 
+  private async handleSettings(payload: Uint8Array): Promise<void> {
+    const { settings, log, publish } = this.options;
+    const update = readSettingsUpdate(payload, this.key);
+    const message = typeof update === 'string' ? update : await settings!.accept(update.value);
+    if (message !== null) log.warn(`update: rejected: ${message}`);
+    const phase = message === null ? 'good' : 'refused';
+    const progress = this.progress({ order: orderIdOf(payload), release: null, phase, message });
+    publish('progress', progressText(progress), false);
+  }
+
   private async handleOrder(payload: Uint8Array): Promise<void> {
-    const { swarm, id, version, board, folder, log } = this.options;
+    const { swarm, id, version, board, folder, settings, log } = this.options;
+    if (settings && carriesSettings(payload)) return this.handleSettings(payload);
     const order = readOrder(payload, this.key);
     const refuse = (message: string): void => {
       log.warn(`update: rejected: ${message}`);

@@ -21,7 +21,7 @@ import { shownPath } from '../config/shown-path.ts';
 import { parsePastedText } from '../config/text/read-file.ts';
 
 /** The kinds of signed message. */
-export type Purpose = 'order' | 'abort' | 'chunk';
+export type Purpose = 'order' | 'abort' | 'chunk' | 'settings';
 
 export const SIGNATURE_BYTES = 64;
 export const RELEASE_KEY_FILE = 'release.key';

@@ -19,7 +19,7 @@ interface BoardPath {
 }
 
 /** Names in `etc/` that Roost reserves. */
-const OWN_NAMES = /^(swarm\.yaml.*|member\.env|files)$/;
+const OWN_NAMES = /^(swarm\.yaml.*|member\.env|members\.lock|files)$/;
 /** Paths that are safe in tar, in a shell and in a checksum list. */
 const PLAIN = /^[A-Za-z0-9._%@+-]+(\/[A-Za-z0-9._%@+-]+)*$/;
 

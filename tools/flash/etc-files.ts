@@ -16,13 +16,19 @@ import {
   findMember,
   IDENTICAL_ID,
   loadSwarm,
+  MEMBERS_LOCK,
+  numberingOf,
+  parseSource,
   readZones,
   shownPath,
+  simulatedAmongReal,
 } from '../../firmware/config/index.ts';
 import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../firmware/radio/index.ts';
+import { withoutLiveSettings } from '../../firmware/update/index.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
+import { boardLockText } from '../members/plan.ts';
 import { accessFiles, accessVariables, assertDeployable } from './access.ts';
 import { type Change, newText } from './board-paths.ts';
 import { mdnsHostname, type UdpHost } from './host-names.ts';
@@ -37,11 +43,13 @@ import type { SecretSources } from './program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from './program-files.ts';
 
 const MEMBER_ENV = 'member.env';
-const SWARM_FILE = 'swarm.yaml';
+export const SWARM_FILE = 'swarm.yaml';
 
 export interface Etc extends UdpHost {
   readonly role: 'robot' | 'pad';
-  /** Sorted by path, followed by `member.env`. */
+  /** The zones that the member may be in, beginning with the one in which it starts. */
+  readonly zones: readonly SwarmConfig[];
+  /** Sorted by path, followed by `members.lock`, if there is one, and `member.env`. */
   readonly files: readonly EtcFile[];
   /** The member's program, which has its own version and is not part of `files` or `digest`. */
   readonly program: Program;
@@ -53,6 +61,8 @@ export interface Etc extends UdpHost {
    * configuration.
    */
   readonly digest: string;
+  /** Like `digest`, but without comments and the settings that a running member can change. */
+  readonly fixedDigest: string;
   /** The device files that the member needs on its board: serial ports and pins. */
   readonly devices: readonly string[];
 }
@@ -87,8 +97,16 @@ export function etcFilesOf(request: EtcRequest): Etc {
     if (!all.some(({ path }) => path === file.path)) all.push(file);
   all.sort((a, b) => (a.path < b.path ? -1 : 1));
   const variables = accessVariables(config, id);
-  const digest = digestOf(all, request, variables);
-  const content = memberEnv(request, role, { ...variables, ROOST_CONFIGURATION: digest });
+  const hashed = [...all, ...configs.flatMap(ownNumbering)];
+  const digest = digestOf(hashed, request, variables);
+  const fixedDigest = digestOf(hashed.map(fixedPart), request, variables);
+  const content = memberEnv(request, role, {
+    ...variables,
+    ROOST_FIXED: fixedDigest,
+    ROOST_CONFIGURATION: digest,
+  });
+  const lock = boardLockText(configs);
+  if (lock !== null) all.push({ path: MEMBERS_LOCK, content: Buffer.from(lock), isSecret: false });
   all.push({ path: MEMBER_ENV, content, isSecret: false });
   const program =
     request.program ?? (request.isInspection ? NO_PROGRAM : programOf(config, id, request));
@@ -96,6 +114,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   return {
     id,
     role,
+    zones: configs,
     files: all,
     program,
     warnings: [
@@ -103,11 +122,13 @@ export function etcFilesOf(request: EtcRequest): Etc {
         ...stays.flatMap(({ warning }) => warning ?? []),
         ...configs.flatMap(localBrokers),
         ...configs.flatMap(localUdpAddresses),
+        ...simulatedAmongReal(configs),
         ...program.warnings,
       ]),
     ],
     moved: changes.map(movedText),
     digest,
+    fixedDigest,
     devices: [...new Set(configs.flatMap((one) => devicesOf(one, id)))],
     udp: udpOf(config, id),
   };
@@ -221,6 +242,18 @@ function memberEnv(
       .map(([name, value]) => `${name}=${value}\n`)
       .join(''),
   );
+}
+
+/** The lock affects a member only where its numbering differs from the order of the swarm file. */
+function ownNumbering({ roster, fileRoster }: SwarmConfig): EtcFile[] {
+  const content = Buffer.from(JSON.stringify(numberingOf(roster)));
+  return fileRoster ? [{ path: MEMBERS_LOCK, content, isSecret: false }] : [];
+}
+
+function fixedPart(file: EtcFile): EtcFile {
+  if (file.path !== SWARM_FILE) return file;
+  const fixed = withoutLiveSettings(parseSource(file.content.toString(), SWARM_FILE).value);
+  return { ...file, content: Buffer.from(JSON.stringify(fixed)) };
 }
 
 /** Omits the settings made on the board, so that the digest can be computed without a shell. */

@@ -33,6 +33,8 @@ export interface Facts {
   readonly id: string | null;
   /** Digest of the installed configuration (etc-files.ts). */
   readonly digest: string | null;
+  /** Digest of its part that needs a restart. Null if the guard cannot apply the rest without one. */
+  readonly fixedDigest: string | null;
   /** The installed program's version (program-files.ts), and its number of files. */
   readonly program: { readonly version: string; readonly files: number } | null;
   /** False for a guard from before programs were deployed. */
@@ -78,6 +80,7 @@ export function parseFacts(text: string): Facts {
     role: word('role'),
     id: word('id'),
     digest: word('configuration'),
+    fixedDigest: word('fixed'),
     program: program === null ? null : { version: program, files: number('program_files') ?? 0 },
     knowsPrograms: 'program' in raw,
     kept: {
@@ -90,6 +93,23 @@ export function parseFacts(text: string): Facts {
     health: Object.fromEntries(health.map(([key, value]) => [key.slice(HEALTH.length), value])),
     raw,
   };
+}
+
+export function isRunning(health: Facts['health']): boolean {
+  return health.pid !== undefined;
+}
+
+export function isConnected({ radio }: Facts['health']): boolean {
+  return radio === 'up' || radio === 'joined';
+}
+
+export function isHealthy(health: Facts['health']): boolean {
+  return health.store === 'ok' && health.body === 'ok' && isConnected(health);
+}
+
+/** The settings that `id` inherits. Those of a different member are dropped. */
+export function keptFor(facts: Facts, id: string): PreservedSettings {
+  return facts.id === id ? facts.kept : { monitor: false, settings: {} };
 }
 
 /** Keep the wording equal to `health_text` in the guard's `slots`. */

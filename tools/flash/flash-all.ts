@@ -5,14 +5,17 @@
  * are flashed one at a time. The next starts only when the previous one is healthy and hears its
  * peers, and no other member's health has degraded. Pads come last, because losing a robot to a bad
  * release affects only that robot, while losing a pad affects all.
+ *
+ * A new link or key splits the swarm until the last board has it. Every member keeps its state and
+ * its quorums, so to the protocol this is a network partition, under which S1 holds.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { commandFor } from '../../firmware/index.ts';
-import { allRobots, type Roster } from '../../src/protocol/index.ts';
+import { listedPads, listedRobots, type Roster } from '../../src/protocol/index.ts';
 import { type BoardLock, lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
-import { type Facts, healthText } from './facts.ts';
+import { type Facts, healthText, isConnected, isRunning } from './facts.ts';
 import type { FlashReport } from './flash-board.ts';
 import { FlashError } from './flash-error.ts';
 
@@ -22,8 +25,15 @@ export interface FlashAllRequest {
   /** Rejects with a FlashError. */
   readonly open: (id: string) => Promise<BoardShell>;
   readonly facts: (shell: BoardShell) => Promise<Facts>;
+  /**
+   * Called once all boards are locked, before any change. Returns the members that need a new link
+   * or key before they can hear those that are up to date.
+   */
+  readonly plan: (boards: readonly SurveyedBoard[]) => Promise<readonly string[]>;
   /** Called with the board's lock already held. */
-  readonly flash: (id: string, shell: BoardShell) => Promise<FlashReport>;
+  readonly flash: (id: string, shell: BoardShell, mayBeAlone: boolean) => Promise<FlashReport>;
+  /** Whether members that are not flashed may be running. */
+  readonly hasOthers: boolean;
   /** How long all members have to become healthy after a switch. */
   readonly waitMs: number;
   readonly dryRun: boolean;
@@ -36,18 +46,23 @@ export interface FlashAllRequest {
  */
 export function flashingOrder(roster: Roster, without: readonly string[]): string[] {
   const withBoard = [
-    ...allRobots(roster).filter(({ visitor }) => !visitor),
-    ...roster.pads.filter(({ guard }) => guard === 'controller'),
+    ...listedRobots(roster).filter(({ visitor }) => !visitor),
+    ...listedPads(roster).filter(({ guard }) => guard === 'controller'),
   ];
   return withBoard.map(({ id }) => id).filter((id) => !without.includes(id));
 }
 
-interface Board {
+export interface SurveyedBoard {
   readonly id: string;
   readonly shell: BoardShell;
+  /** From before the first board was flashed. */
+  readonly facts: Facts;
+  /** When they were read, on this machine's wall clock. */
+  readonly atMs: number;
+}
+
+interface Board extends SurveyedBoard {
   readonly held: BoardLock | null;
-  /** The member's health before the first board was flashed. */
-  readonly health: Facts['health'];
 }
 
 const ASK_EVERY_MS = 1000;
@@ -56,17 +71,26 @@ const ASK_EVERY_MS = 1000;
 export async function flashAll(request: FlashAllRequest): Promise<FlashReport[]> {
   const boards: Board[] = [];
   const reports: FlashReport[] = [];
+  let moving: readonly string[] = [];
+  const hasMoved = ({ id }: Board): boolean =>
+    !moving.includes(id) || reports.some((report) => report.id === id);
   try {
     for (const id of request.ids) boards.push(await reach(request, id));
+    moving = await request.plan(boards);
     for (const board of boards) {
-      const report = await request.flash(board.id, board.shell);
+      const peers = boards.filter((other) => other !== board && hasMoved(other));
+      const mayBeAlone = !hasMoved(board) || hasLostPeers(request, board, peers, reports);
+      const report = await request.flash(board.id, board.shell, mayBeAlone);
       reports.push(report);
       // Different wire versions cannot hear each other, so there is nothing to wait for.
-      if (report.verdict === 'good' && !report.isOtherWire) await settle(request, board, boards);
+      if (report.verdict === 'good' && !report.isOtherWire) await settle(request, board, peers);
     }
     return reports;
   } catch (error) {
-    throw error instanceof FlashError ? withList(request, boards, reports, error) : error;
+    if (!(error instanceof FlashError)) throw error;
+    const behind = boards.filter((board) => !hasMoved(board)).map(({ id }) => id);
+    const isSplit = !request.dryRun && behind.length > 0 && behind.length < moving.length;
+    throw withList(request, boards, reports, error, isSplit ? splitText(behind) : '');
   } finally {
     for (const { held, shell } of boards) {
       await held?.release();
@@ -75,13 +99,39 @@ export async function flashAll(request: FlashAllRequest): Promise<FlashReport[]>
   }
 }
 
+/** A member still reports `joined` after its last peer has stopped, but cannot join again. */
+function hasLostPeers(
+  { hasOthers }: FlashAllRequest,
+  board: Board,
+  peers: readonly Board[],
+  reports: readonly FlashReport[],
+): boolean {
+  const isUp = ({ id, facts }: Board): boolean =>
+    isConnected((reports.find((report) => report.id === id) ?? facts).health);
+  return board.facts.health.radio === 'joined' && !hasOthers && !peers.some(isUp);
+}
+
+function splitText(behind: readonly string[]): string {
+  return `\nThe swarm is split, and some robots cannot charge: the previous link or key is still on ${behind.join(', ')}. To undo the change, restore the swarm file and key before you run the command.`;
+}
+
 /** Connects to a board and locks it. Flashing starts only once every board is locked. */
-async function reach({ open, facts, dryRun }: FlashAllRequest, id: string): Promise<Board> {
+async function reach(
+  { open, facts, dryRun, waitMs, log }: FlashAllRequest,
+  id: string,
+): Promise<Board> {
   const shell = await open(id);
   try {
     const held = dryRun ? null : await lockBoard(shell);
-    const { health } = await facts(shell);
-    return { id, shell, held, health };
+    let found = await facts(shell);
+    // A board finishes the health check of an interrupted run by itself.
+    if (found.trial !== null) log(`waiting for ${id} to finish an earlier health check`);
+    const untilMs = performance.now() + waitMs;
+    while (found.trial !== null && performance.now() < untilMs) {
+      await sleep(ASK_EVERY_MS);
+      found = await facts(shell);
+    }
+    return { id, shell, held, facts: found, atMs: Date.now() };
   } catch (error) {
     await shell.close();
     throw error;
@@ -92,15 +142,15 @@ async function reach({ open, facts, dryRun }: FlashAllRequest, id: string): Prom
 async function settle(
   request: FlashAllRequest,
   flashed: Board,
-  boards: readonly Board[],
+  others: readonly Board[],
 ): Promise<void> {
   const untilMs = performance.now() + request.waitMs;
-  const others = boards.filter((board) => board !== flashed);
   for (;;) {
     const now = new Map<string, Facts['health']>();
-    for (const { id, shell } of boards) now.set(id, (await request.facts(shell)).health);
-    const hasCompany = others.some(({ id }) => runs(now.get(id)!));
-    const worse = others.filter(({ id, health }) => isWorse(health, now.get(id)!));
+    for (const { id, shell } of [flashed, ...others])
+      now.set(id, (await request.facts(shell)).health);
+    const hasCompany = others.some(({ id }) => isConnected(now.get(id)!));
+    const worse = others.filter(({ id, facts }) => isWorse(facts.health, now.get(id)!));
     const { radio = 'down' } = now.get(flashed.id)!;
     const isAlone = hasCompany && radio !== 'joined';
     if (!isAlone && worse.length === 0) return;
@@ -125,17 +175,13 @@ function unsettled(
   );
 }
 
-function runs(health: Facts['health']): boolean {
-  return health.pid !== undefined;
-}
-
 const RADIO = ['down', 'up', 'joined'];
 
 function isWorse(before: Facts['health'], now: Facts['health']): boolean {
-  if (!runs(before)) return false;
+  if (!isRunning(before)) return false;
   const fell = RADIO.indexOf(now.radio ?? 'down') < RADIO.indexOf(before.radio ?? 'down');
   const broke = (what: string) => before[what] === 'ok' && now[what] !== 'ok';
-  return !runs(now) || fell || broke('store') || broke('body');
+  return !isRunning(now) || fell || broke('store') || broke('body');
 }
 
 function withList(
@@ -143,6 +189,7 @@ function withList(
   boards: readonly Board[],
   reports: readonly FlashReport[],
   error: FlashError,
+  note: string,
 ): FlashError {
   const done = reports.map(({ id }) => id);
   const notDone = ids.filter((id) => !done.includes(id));
@@ -156,7 +203,7 @@ function withList(
           : ' Run the same command again to continue; it skips boards that are up to date.'
       }`;
   const members = { done: isEarly ? [] : done, notDone: isEarly ? ids : notDone };
-  return new FlashError(error.kind, `${error.message}\n${list}`, {
+  return new FlashError(error.kind, `${error.message}\n${list}${note}`, {
     cause: error,
     details: members,
   });

@@ -6,15 +6,27 @@
  * error states the condition in which the board was left.
  */
 
+import { randomBytes } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/update/index.ts';
 import { formatBytes, formatSeconds } from '../../src/runtime/format.ts';
+import { applySettings, settingsText } from './apply-settings.ts';
+import { boardChanges, hasConfiguration } from './board-change.ts';
 import { lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
 import { warnOfDevices } from './devices.ts';
 import type { Etc } from './etc-files.ts';
-import { checkFacts, checkFit, type Facts, type PreservedSettings, radioText } from './facts.ts';
+import {
+  checkFacts,
+  checkFit,
+  type Facts,
+  isHealthy,
+  isRunning,
+  keptFor,
+  type PreservedSettings,
+  radioText,
+} from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
 import { warnOfHostNames } from './host-names.ts';
@@ -52,6 +64,8 @@ interface FlashRequest {
   readonly force: boolean;
   /** True if the caller already holds the board's lock (board-lock.ts). */
   readonly isHeld?: boolean;
+  /** The health check requires a link but no peers, which may not be on that link yet. */
+  readonly mayBeAlone?: boolean;
   /** Receives progress lines. */
   readonly log: (line: string) => void;
   /** Receives non-fatal warnings. */
@@ -85,8 +99,6 @@ const MARGIN_BYTES = 32_000_000;
 /** The health required after a wire version change, when no peer can be heard yet. */
 const ISOLATED_HEALTH = 'radio=up,store=ok,body=ok';
 
-const NOTHING_PRESERVED: PreservedSettings = { monitor: false, settings: {} };
-
 /**
  * Rejects with a FlashError. The previous release then still runs, unless the message says
  * otherwise.
@@ -109,8 +121,10 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   const facts = await guard.facts();
   log(`${id} at ${shell.shown}: ${factsLine(facts)}`);
   checkFacts(facts, { shell, id, nowMs: Date.now(), force });
-  // Do not inherit the monitor or the settings of a different member.
-  const etc = request.etcFor(facts.id === id ? facts.kept : NOTHING_PRESERVED);
+  const kept = keptFor(facts, id);
+  // A new value voids the settings that the member received over MQTT.
+  const settings = { ...kept.settings, ROOST_FLASHED: randomBytes(6).toString('hex') };
+  const etc = request.etcFor({ ...kept, settings });
   await warnOfDevices(request, etc.devices, facts.groups);
   await warnOfHostNames(request, etc);
   const release = await request.release(facts.arch as Manifest['arch']);
@@ -125,10 +139,10 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     ...{ id, board: shell.shown, release: release.id, before, isOtherWire },
     program: program.version,
   };
-  const isSameBase = before === release.id && facts.digest === etc.digest && facts.id === etc.id;
+  const isSameBase = before === release.id && hasConfiguration(facts, etc) && facts.id === etc.id;
   const isSameProgram =
     program.version === (facts.program?.version ?? null) && program.changed.length === 0;
-  if (isSameBase && isSameProgram && isHealthy(facts)) {
+  if (isSameBase && isSameProgram && isHealthy(facts.health)) {
     const what = program.version === null ? 'configuration' : 'configuration and program';
     log(`${id} is already running ${release.id} with this ${what}; nothing to do`);
     return {
@@ -139,6 +153,15 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
       bytesSent: 0,
       health: facts.health,
     };
+  }
+  const isLive = isSameProgram && boardChanges(facts, etc, release.id).includes('settings');
+  if (isLive && (await guard.isReleaseIntact())) {
+    const result = await flashSettings(request, guard, facts, {
+      ...etc,
+      files: [...etc.files, ...program.files],
+    });
+    log(settingsText(id, dryRun));
+    return { ...base, ...result, filesSent: 0, bytesSent: 0 };
   }
   const isProgramOnly = isSameBase && !isSameProgram && (await guard.isReleaseIntact());
   const load = isProgramOnly ? NO_TRANSFER : planTransfer(release, await guard.fileHashes());
@@ -171,7 +194,9 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     deployment,
     before,
     role: etc.role,
-    need: isOtherWire ? ISOLATED_HEALTH : demandOfOlderGuard(facts, etc),
+    need: isOtherWire
+      ? ISOLATED_HEALTH
+      : (request.mayBeAlone ? demandWithoutPeers : demandOfOlderGuard)(facts, etc),
     formerPid: facts.health.pid,
   });
   if (health.lostlinks)
@@ -185,11 +210,27 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   return { ...base, ...sent, verdict: 'good', deployment, health };
 }
 
+async function flashSettings(
+  request: FlashRequest,
+  guard: Guard,
+  { current, health }: Facts,
+  etc: Etc,
+): Promise<Pick<FlashReport, 'verdict' | 'deployment' | 'health'>> {
+  if (request.dryRun) return { verdict: 'planned', deployment: null, health };
+  const { release, deployment } = current!;
+  const staged = await beforeSwitch(
+    request,
+    release,
+    guard.deploy(release, '--etc', etcTarStream(etc.files)),
+  );
+  return { verdict: 'good', deployment, health: await applySettings(request, guard, etc, staged) };
+}
+
 function factsLine({ arch, freeKib, current, id, health }: Facts): string {
   const runs =
     current === null
       ? 'no firmware yet'
-      : `${id ?? 'unknown member'} running ${current.release} (deployment ${current.deployment})`;
+      : `${id ?? 'unknown member'} ${isRunning(health) ? 'running' : 'stopped, with'} ${current.release} (deployment ${current.deployment})`;
   const radio = health.radio === undefined ? '' : `, ${radioText(health.radio)}`;
   return `${arch}, ${freeKib === null ? '' : `${formatBytes(freeKib * 1024)} free, `}${runs}${radio}`;
 }
@@ -204,10 +245,15 @@ function demandOfOlderGuard({ knowsPrograms, health }: Facts, { program }: Etc):
   return [...radio, ...(health.store === 'ok' ? ['store=ok'] : []), 'body=ok'].join(',');
 }
 
-function isHealthy({ health }: Facts): boolean {
-  return (
-    health.store === 'ok' && health.body === 'ok' && ['up', 'joined'].includes(health.radio ?? '')
-  );
+/** Requires the link, even if the previous one was down. The rest must be no worse than before. */
+function demandWithoutPeers({ health }: Facts, { program }: Etc): string {
+  const { store = 'ok', body = 'ok' } = health;
+  const needsBody = body === 'ok' || program.command.length > 0;
+  return [
+    'radio=up',
+    ...(store === 'ok' ? ['store=ok'] : []),
+    ...(needsBody ? ['body=ok'] : []),
+  ].join();
 }
 
 interface Transfer {

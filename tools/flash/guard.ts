@@ -137,6 +137,11 @@ export class Guard {
     return this.run(['try', String(deployment), '--wait', wait, ...demand], { onLine });
   }
 
+  /** Moves a deployment's swarm file into the current one, whose member keeps running. */
+  async apply(deployment: number): Promise<void> {
+    await this.call(['apply', String(deployment)]);
+  }
+
   async result(): Promise<Verdict> {
     return parseVerdict(await this.query('result'));
   }
@@ -209,7 +214,7 @@ export class Guard {
   }
 }
 
-function cutOff({ shown }: BoardShell): FlashError {
+export function cutOff({ shown }: BoardShell): FlashError {
   return new FlashError('unreachable', `${shown}: connection lost`);
 }
 

@@ -5,7 +5,7 @@ import { lockBoard } from './board-lock.ts';
 import { type BoardShell, logIndented } from './board-shell.ts';
 import { type Facts, healthText } from './facts.ts';
 import { FlashError } from './flash-error.ts';
-import { Guard, type GuardFiles, type Verdict } from './guard.ts';
+import { cutOff, Guard, type GuardFiles, type Verdict } from './guard.ts';
 
 /** Read-only. Rejects with a FlashError. */
 export async function readBoardStatus(
@@ -15,6 +15,14 @@ export async function readBoardStatus(
   const guard = await Guard.of(shell, own);
   const facts = await guard.facts();
   return { facts, verdict: guard.isInstalled ? await guard.result() : { end: 'none' } };
+}
+
+/** A file of the installed configuration, or null. Rejects with a FlashError. */
+export async function readInstalled(shell: BoardShell, path: string): Promise<string | null> {
+  const script = 'cd "$ROOST_ROOT/opt/roost/current/etc" && cat -- "$1"';
+  const { code, stdout, isCut } = await shell.run(script, { args: [path], asRoot: true });
+  if (isCut) throw cutOff(shell);
+  return code === 0 ? stdout : null;
 }
 
 interface RollBackRequest {

@@ -18,7 +18,7 @@ const ASK_EVERY_MS = 1000;
 /** The guard's reason when the radio reaches no peer. Released guards use the second wording. */
 const NO_PEERS = /no other swarm member is reachable|radio is up, not joined/;
 const CHANGED_LINK =
-  '\nTo move a running swarm to another link, first flash all members with both links in radio, then remove the old one.';
+  '\nTo change the broker, link or key of a running swarm, flash all boards together with --all.';
 
 interface TrialRequest {
   readonly shell: BoardShell;

@@ -1,5 +1,6 @@
 /** `roost flash`: selects the flashing method from the options and runs it. */
 
+import { resolveMemberId } from '../../../firmware/config/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 
@@ -39,5 +40,6 @@ export async function run(command: FlashCommand): Promise<void> {
   }
   const [, , load] = method;
   const go = await load();
-  await go(command);
+  const idOf = (typed: string): string => resolveMemberId(command.config, typed, command.set);
+  await go({ ...command, id: command.id && idOf(command.id), without: command.without?.map(idOf) });
 }

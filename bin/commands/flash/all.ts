@@ -1,6 +1,8 @@
 /** `roost flash --all --ssh user@%id.local`: flashes the whole swarm, one board at a time. */
 
-import { findMember, loadSwarm } from '../../../firmware/config/index.ts';
+import { findMember, loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { planLines } from '../../../tools/flash/board-change.ts';
+import { checkFacts } from '../../../tools/flash/facts.ts';
 import { flashAll, flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { type FlashReport, flashBoard } from '../../../tools/flash/flash-board.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
@@ -11,8 +13,10 @@ import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
+import { planMembers, updateMembers } from './members.ts';
 import { etcOf } from './one-board.ts';
 import { openShell } from './open-shell.ts';
+import { planBoards } from './plan.ts';
 import { createFlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
@@ -22,7 +26,9 @@ export async function run(command: FlashCommand): Promise<void> {
   const { without = [], waitMs, dryRun = false, force = false } = command;
   await runAndReport(command, interruption, async () => {
     const reporter = createFlashReporter();
-    const config = loadSwarm(command.config, { set: command.set });
+    const flashRun = { command, reporter, signal: interruption.signal };
+    const load = (): SwarmConfig => loadSwarm(command.config, { set: command.set });
+    const config = load();
     for (const id of without) findMember(config, id);
     const ids = flashingOrder(config.roster, without);
     // Only the messages are kept, because each member's program may be large.
@@ -40,7 +46,27 @@ export async function run(command: FlashCommand): Promise<void> {
       ids,
       open: (id) => openShell(command, id, interruption.signal),
       facts: async (shell) => (await readBoardStatus(shell, guard)).facts,
-      flash: (id, shell) =>
+      async plan(boards) {
+        for (const { id, shell, facts, atMs } of boards)
+          checkFacts(facts, { shell, id, nowMs: atMs, force });
+        await planMembers(
+          flashRun,
+          [config],
+          boards.map(({ shell }) => shell),
+        );
+        const changes = await planBoards(command, boards, packages);
+        for (const line of planLines(changes)) reporter.log(`plan: ${line}`);
+        const moving = ids.filter((id) =>
+          changes.get(id)!.some((one) => one === 'key' || one === 'link'),
+        );
+        if (moving.length > 0 && without.length > 0)
+          reporter.warn(
+            `flash ${without.join(', ')} too: a member with the previous link or key cannot reach the others`,
+          );
+        return moving;
+      },
+      hasOthers: without.length > 0,
+      flash: (id, shell, mayBeAlone) =>
         flashBoard({
           shell,
           id,
@@ -51,12 +77,14 @@ export async function run(command: FlashCommand): Promise<void> {
           dryRun,
           force,
           isHeld: true,
+          mayBeAlone,
           ...reporter,
         }),
       waitMs,
       dryRun,
       log: reporter.log,
     });
+    await updateMembers(flashRun, load(), ids);
     reporter.log(summary(reports));
     return { schemaVersion: 1, members: reports } satisfies FlashResult;
   });

@@ -21,6 +21,8 @@ export interface FlashCommand {
   /** With --all: ids to skip. */
   readonly without?: readonly string[] | undefined;
   readonly dryRun?: boolean | undefined;
+  /** Confirms removals and repairs. */
+  readonly yes?: boolean | undefined;
   readonly rollback?: boolean | undefined;
   readonly status?: boolean | undefined;
   readonly waitMs: number;

@@ -1,5 +1,6 @@
 /** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
+import { loadSwarm } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
@@ -10,12 +11,18 @@ import { FlashError } from '../../../tools/flash/flash-error.ts';
 import type { Verdict } from '../../../tools/flash/guard.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readBoardStatus, rollBack } from '../../../tools/flash/installed-board.ts';
+import {
+  monitorLines,
+  NEW_MONITOR_OPTIONS,
+  networkAddress,
+} from '../../../tools/flash/monitor-address.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { type Program, programVersion } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
+import { planMembers, updateMembers } from './members.ts';
 import { createFlashReporter, type FlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
@@ -33,7 +40,7 @@ export async function flashOne(
     await packages.check();
     const shell = await open(id, interruption.signal);
     try {
-      return await carryOut(command, etc, shell, packages, reporter);
+      return await carryOut(command, etc, shell, packages, reporter, interruption.signal);
     } finally {
       await shell.close();
     }
@@ -47,6 +54,7 @@ async function carryOut(
   shell: BoardShell,
   packages: ReleaseSource,
   reporter: FlashReporter,
+  signal: AbortSignal,
 ): Promise<FlashResult> {
   const guard = shippedGuard();
   if (command.status)
@@ -58,6 +66,8 @@ async function carryOut(
   for (const warning of etc.warnings) reporter.warn(warning);
   reportNotes([etc.program], command.dryRun ?? false, reporter);
   for (const moved of etc.moved) reporter.log(moved);
+  const flashRun = { command, reporter, signal };
+  await planMembers(flashRun, etc.zones, [shell]);
   const report = await flashBoard({
     shell,
     id: etc.id,
@@ -71,6 +81,13 @@ async function carryOut(
     warn: reporter.warn,
     onBytes: reporter.onBytes,
   });
+  const zone = loadSwarm(command.config, { set: command.set, member: etc.id });
+  await updateMembers(flashRun, zone, [etc.id]);
+  if (command.monitor && !command.dryRun) {
+    const { settings } = (await readBoardStatus(shell, guard)).facts.kept;
+    const options = settings.ROOST_MONITOR_OPTIONS ?? '';
+    for (const line of monitorLines(await networkAddress(shell), options)) reporter.log(line);
+  }
   return { schemaVersion: 1, ...report };
 }
 
@@ -88,7 +105,11 @@ export function etcOf(
     set,
     id,
     monitor,
-    settings: kept?.settings,
+    settings: {
+      // A monitor that already runs is never opened to the network unasked.
+      ...(monitor && !kept?.monitor && { ROOST_MONITOR_OPTIONS: NEW_MONITOR_OPTIONS }),
+      ...kept?.settings,
+    },
     isInspection,
     wifiPasswordFile,
     program,

@@ -24,9 +24,10 @@ export function addFlashCommand(program: Command): void {
     .option('--arduino <port>', 'flash the Arduino on this serial port')
     .option('--here', 'install on this machine')
     .option('--image <file>', 'use this package from roost build instead of building one')
-    .option('--all', 'flash all members one at a time, pads last')
+    .option('--all', 'apply the swarm file to all members, one at a time')
     .option('--without <ids>', 'with --all: skip these members (comma-separated)', commaSeparated)
     .option('--dry-run', 'show what would be done without changing anything')
+    .option('--yes', 'confirm the removal of members, and repairs')
     .option('--rollback', 'roll back to the previous deployment')
     .option('--status', 'show what is installed on the board')
     .addOption(

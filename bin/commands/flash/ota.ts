@@ -1,21 +1,29 @@
 /**
- * `roost flash ID --ota`: sends a release and the member's program over MQTT, signed. With --all,
- * members are updated one at a time.
+ * `roost flash ID --ota`: sends a release, the member's program and its settings over MQTT, signed.
+ * With --all, members are updated one at a time.
  */
 
 import type { KeyObject } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import {
+  findMember,
+  loadSwarm,
+  shownPath,
+  simulatedAmongReal,
+} from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { ADMINISTRATOR_USER, brokerCredentials } from '../../../firmware/mqtt/index.ts';
 import {
   commandChecksum,
+  liveSettingsOf,
   publicKeyText,
   RELEASE_KEY_FILE,
   readReleaseKey,
+  type UpdateBoard,
 } from '../../../firmware/update/index.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
+import { settingsText } from '../../../tools/flash/apply-settings.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
@@ -62,6 +70,7 @@ export async function run(command: FlashCommand): Promise<void> {
       ? flashingOrder(config.roster, without).filter((one) => otaObstacle(config, one) === null)
       : [id!];
     const { downgrade = false, dryRun = false } = command;
+    for (const warning of simulatedAmongReal([config])) reporter.warn(warning);
     const programs = readPrograms(config, ids, dryRun, reporter);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
@@ -73,6 +82,7 @@ export async function run(command: FlashCommand): Promise<void> {
           ...sending(next),
           ...{ release: packages.of, program, downgrade, dryRun },
           command: commandChecksum(board),
+          settings: liveSettingsOf(config, next),
           warn: (line) => reporter.warn(line),
           waitMs: command.waitMs + ('requirements' in board ? INSTALL_MS : 0),
         });
@@ -117,13 +127,21 @@ function report(
   command: FlashCommand,
   reporter: FlashReporter,
   id: string,
-  { verdict, release, bytes, program, board }: UpdateOutcome,
+  { verdict, release, bytes, program, board, hasNewSettings }: UpdateOutcome,
 ): FlashResult {
   const update = describeUpdate(release, program);
-  const result = { id, verdict, release, bytes, ...(program === null ? {} : { program }) };
-  const isStale = isOutdated(command, reporter, id, board.configuration ?? null);
+  const result = {
+    id,
+    verdict,
+    release,
+    bytes,
+    ...(program === null ? {} : { program }),
+    ...(hasNewSettings && { verdict: command.dryRun ? 'planned' : 'good' }),
+  };
+  const isStale = isOutdated(command, reporter, id, board);
   if (isStale) reporter.warn(outdatedText(id, verdict, update));
   else reporter.log(outcomeText(id, verdict, update));
+  if (hasNewSettings) reporter.log(settingsText(id, command.dryRun ?? false));
   return isStale ? { ...result, outdated: true } : result;
 }
 
@@ -142,21 +160,23 @@ export function outdatedText(
 ): string {
   return (
     `${id} ${verdict === 'planned' ? 'would run' : 'is running'} ${update}, but its configuration ` +
-    'differs from yours. The swarm file, keys and permissions cannot be updated over MQTT; ' +
+    'differs from yours. Of the swarm file, only levels, schedules and names can be updated over MQTT; ' +
     'flash the board over SSH or with an SD card'
   );
 }
 
-/** Whether flashing over ssh would change the configuration whose digest the member reports. */
+/** Whether flashing over ssh would change more of the configuration than MQTT can. */
 function isOutdated(
   { config, set }: FlashCommand,
   reporter: FlashReporter,
   id: string,
-  digest: string | null,
+  { configuration = null, settings }: UpdateBoard,
 ): boolean {
-  if (digest === null) return false;
-  const matches = (monitor: boolean): boolean =>
-    etcFilesOf({ config, set, id, monitor, program: NO_PROGRAM }).digest === digest;
+  if (configuration === null) return false;
+  const matches = (monitor: boolean): boolean => {
+    const { digest, fixedDigest } = etcFilesOf({ config, set, id, monitor, program: NO_PROGRAM });
+    return digest === configuration || fixedDigest === settings?.fixed;
+  };
   let isCompared = false;
   try {
     if (matches(false)) return false;

@@ -17,6 +17,7 @@ import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import type { Etc } from '../../../tools/flash/etc-files.ts';
 import { hostnameProblem, mdnsHostname } from '../../../tools/flash/host-names.ts';
+import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/monitor-address.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
@@ -38,6 +39,7 @@ import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
+import { planMembers } from './members.ts';
 import { etcOf, idOf } from './one-board.ts';
 import { createFlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
@@ -58,10 +60,12 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (command.status) return statusOf(readCard(folder, command.os), command.id);
   const id = idOf(command);
   const card = readCard(folder, command.os);
-  const etc = etcOf(command, id);
-  const program = planProgram(etc.program, null);
-  const settings = await settingsOf(command, etc);
+  const checked = etcOf(command, id);
+  const settings = await settingsOf(command, checked);
   const reporter = createFlashReporter();
+  await planMembers({ command, reporter, signal }, checked.zones, []);
+  const etc = etcOf(command, id, undefined, checked.program);
+  const program = planProgram(etc.program, null);
   const request: CardRequest = {
     id,
     settings,
@@ -85,6 +89,8 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
     const size = formatBytes(bytesOf(plan));
     reporter.log(`wrote and verified ${plan.files.length} files (${size})`);
+    if (command.monitor)
+      for (const line of monitorLines(null, NEW_MONITOR_OPTIONS)) reporter.log(line);
   }
   const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings);
   return { ...documentOf(card, plan, request, isDry), program: program.version, text };

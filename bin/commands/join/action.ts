@@ -16,6 +16,7 @@ import {
   parseKeyFile,
   readBytes,
   requireKeyFile,
+  resolveMemberId,
   secretText,
   shownPath,
   writeNewSecret,
@@ -54,7 +55,8 @@ interface JoinOptions {
   readonly accept?: string | true;
 }
 
-export async function run(options: JoinOptions): Promise<void> {
+export async function run(typed: JoinOptions): Promise<void> {
+  const options = { ...typed, id: typed.id && resolveMemberId(typed.config, typed.id, typed.set) };
   const config = loadSwarm(options.config, { set: options.set, member: options.id });
   if (options.accept !== undefined) {
     await accept(config, options);

@@ -87,6 +87,7 @@ export async function run(command: MemberCommand): Promise<void> {
     const stopped = Promise.withResolvers<MemberEnd>();
     const member = await startMember({
       ...stay,
+      reload: () => load(stay.config.zone === config.zone ? undefined : stay.config.zone),
       isNewSlot: search?.isNew ?? false,
       log,
       version,

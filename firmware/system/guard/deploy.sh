@@ -35,6 +35,36 @@ run_deploy() {
   echo "$number"
 }
 
+# The running program uses the current deployment's folder, so that folder stays, and the two deployments exchange their
+# settings instead. A rollback then restores the old ones.
+run_apply() {
+  number=${1:-}
+  if ! is_number "$number" || [ ! -d "$DEPLOYMENTS/$number" ]; then misused "deployment '$(plain "$number")' not found"; fi
+  lock
+  no_trial
+  now=$(number_of "$CURRENT")
+  staged=$DEPLOYMENTS/$number/etc
+  if [ "$now" = "$number" ] || [ -z "$(get ROOST_FIXED "$staged/member.env")" ] || [ "$(fixed_of "$now")" != "$(fixed_of "$number")" ]; then
+    die "deployment $number requires a restart; run: slots try $number"
+  fi
+  # The member reloads when member.env changes, so that file comes last.
+  for file in members.lock swarm.yaml swarm.yaml.compiled.json member.env; do
+    [ -f "$staged/$file" ] || continue
+    [ ! -f "$CURRENT/etc/$file" ] || ln -f "$CURRENT/etc/$file" "$staged/swarm.yaml.old"
+    mv -T "$staged/$file" "$CURRENT/etc/$file"
+    [ ! -f "$staged/swarm.yaml.old" ] || mv -T "$staged/swarm.yaml.old" "$staged/$file"
+    settle
+  done
+  point "$PREVIOUS" "deployments/$number"
+  clear_deployments
+  [ "$(get ROOST_MONITOR "$CURRENT/etc/member.env")" != yes ] || systemctl_ try-restart --no-block roost-monitor.service
+}
+
+# Identifies everything in deployment $1 that a running member cannot change.
+fixed_of() {
+  echo "$(release_of "$1") $(program_of "$1") $(get ROOST_FIXED "$DEPLOYMENTS/$1/etc/member.env")"
+}
+
 # Unpacks the tar on standard input into a new folder. The second argument names its content in messages.
 unpack() {
   mkdir "$1"

@@ -95,10 +95,11 @@ member_unit() {
   [ -n "$role" ] && echo "roost-$role.service"
 }
 
-# Orderly: a robot leaves its pad first.
+# A robot leaves its pad first, except in stop_for.
 stop_members() {
   # shellcheck disable=SC2086 # Several units.
   systemctl_ stop $MEMBER_UNITS || true
+  rm -f "$UPDATING"
 }
 
 # Those of the current deployment; doesn't wait until they are ready.

@@ -164,7 +164,7 @@ switch_to_trial() {
   lock 300
   # After a boot in between it has been switched already.
   if [ "$(get state "$TRIAL")" = switch ]; then
-    stop_members
+    stop_for "$number"
     point "$CURRENT" "deployments/$number"
     settle
     keep_in_trial state wait
@@ -172,6 +172,15 @@ switch_to_trial() {
   unlock
   started_at=$(journal_end)
   start_members
+}
+
+# A docked robot keeps charging if deployment $1 runs the same member and must rejoin its peers. With a new link or key, it
+# could not renew its lease.
+stop_for() {
+  case $(get need "$TRIAL") in
+    *radio=joined*) [ "$(get ROOST_ID "$DEPLOYMENTS/$1/etc/member.env")" != "$(get id "$HEALTH")" ] || : >"$UPDATING" ;;
+  esac
+  stop_members
 }
 
 # Waits until the member is healthy. On failure, writes the reason to descriptor 8.

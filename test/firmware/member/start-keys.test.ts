@@ -302,3 +302,15 @@ describe('the keys of a machine', () => {
     expect(checkKeys(inEnvironment, { ROOST_KEY: formatKeyFile(file()) })).toBeUndefined();
   });
 });
+
+test('a newly flashed key takes precedence over rotated keys of the previous one', () => {
+  const flashed = { ...ring(1, 1), namespace: Uint8Array.of(3, 4) };
+  write('flashed.key', file({ ring: flashed }));
+  kept(file({ ring: ring(2, 2) }));
+  const key = { file: join(folder, 'flashed.key') };
+  const start = () =>
+    loadStartKeys({ ...zoneIn(folder), key, file: join(folder, 'swarm.yaml') }, 'r1', {});
+  expect(start).toThrow(ConfigError);
+  write('member.env', 'ROOST_CONFIGURATION=abc\n');
+  expect(start().ring).toEqual(flashed);
+});

@@ -141,6 +141,8 @@ export class VirtualSwarm implements World {
     };
     const member = await startMember({
       config,
+      reload: async () =>
+        loadSwarm(config.file, { set: [...(options.set ?? []), ...set], env: {} }),
       self: findMember(config, memberId),
       platform: this.machine(id).platform(),
       log: { debug() {}, info() {}, warn: record, error: record },

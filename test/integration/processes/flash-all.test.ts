@@ -148,6 +148,49 @@ test('--all flashes one member at a time, the pad last, and stops at the first r
   expect(judgeProcesses(lines(), { robots: ROBOTS })).toEqual([]);
 });
 
+function installedFile(id: string, slot = 'current'): string {
+  return readFileSync(join(boards.get(id)!.root, `opt/roost/${slot}/etc/swarm.yaml`), 'utf8');
+}
+
+test('--all leaves the swarm on its broker if the new one is unreachable', async () => {
+  const wrong = await startMosquitto({ users: { other: 'secret' } });
+  const { code, stderr } = await flash(
+    '--image',
+    'two',
+    '--set',
+    `radio.mqtt=${wrong.url}`,
+    '--wait',
+    '2s',
+  );
+  await wrong.dispose();
+  expect(code, stderr).toBe(5);
+  for (const id of MEMBERS) expect(installedFile(id)).toContain(mosquitto.url);
+});
+
+test('--all moves the swarm off a broker that is gone, and resumes after a failure', async () => {
+  const old = mosquitto;
+  mosquitto = await startMosquitto();
+  await old.dispose();
+  const file = join(scratch, 'swarm.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(old.url, mosquitto.url));
+  const failed = await flash('--image', 'bad', '--json');
+  expect(JSON.parse(failed.stdout), failed.stderr).toMatchObject({ done: ['r1'] });
+  const resumed = await flash('--image', 'two');
+  expect(resumed.code, resumed.stderr).toBe(0);
+  await allCharge(lines().at(-1)!.mono);
+  expect(judgeProcesses(lines(), { robots: ROBOTS })).toEqual([]);
+});
+
+test('--all applies a level without a restart, and keeps the previous one for a rollback', async () => {
+  const sinceMs = lines().at(-1)!.mono;
+  const applied = await flash('--image', 'two', '--set', 'charging.chargeTo=70', '--json');
+  expect(applied.code, applied.stderr).toBe(0);
+  expect(verdictsOf(applied)).toEqual(MEMBERS.map(() => 'good'));
+  expect(absences(sinceMs)).toEqual([]);
+  expect(installedFile('r1')).toContain('chargeTo');
+  expect(installedFile('r1', 'previous')).toBe(readFileSync(join(scratch, 'swarm.yaml'), 'utf8'));
+});
+
 test('--all flashes nothing while a board is unreachable, unless --without names it', async () => {
   await boards.get('r3')!.stop();
   const was = versions();

@@ -575,10 +575,30 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     );
     expect(other).toMatchObject({ code: 3, document: { verdict: 'refused' } });
     expect(finalError(other.said)).toContain(withheldProgramText(otherCommandText('r1')));
-    const stale = await ended(flash(next, '--set', 'charging.chargeTo=91'));
+    const stale = await ended(flash(next, '--set', 'queue.maxOvertakes=3'));
     expect(stale).toMatchObject({ code: 0, document: { verdict: 'unchanged', outdated: true } });
     expect(stale.said).toMatch(messagePattern((update) => outdatedText('r1', 'unchanged', update)));
-    expect(stale.said.trimEnd().split('\n')).toHaveLength(1);
+    expect(stale.said).not.toMatch(
+      messagePattern((update) => outcomeText('r1', 'unchanged', update)),
+    );
+    expect(stale.said).toContain('r2 is simulated');
+  });
+
+  test('keeps running while a level and a name change', async () => {
+    const health = () => readFileSync(join(root, 'run/roost/health'), 'utf8');
+    const [pid] = health().split('\n');
+    const set = ['--set', 'charging.chargeTo=91', '--set', 'robots.r1.name=Rover'];
+    for (const [argv, verdict] of [
+      [[...set, '--dry-run'], 'planned'],
+      [set, 'good'],
+      [set, 'unchanged'],
+      [[], 'good'],
+    ] as const) {
+      const { code, said, document } = await ended(flash(next, ...argv));
+      expect({ code, document }, said).toMatchObject({ code: 0, document: { verdict } });
+      expect(document).not.toHaveProperty('outdated');
+    }
+    expect(health().split('\n')).toEqual(expect.arrayContaining([pid, 'settings=mqtt']));
   });
 
   test('cannot replace the configuration, even with a valid signature', async () => {

@@ -134,7 +134,9 @@ function falling(
     if (line.event !== event) continue;
     const key = keyOf(line);
     const before = last.get(key);
-    if (before && compare(line.fence!, before.fence!) <= 0)
+    // After an update, a robot resumes its own entry under the same fence.
+    const mayRepeat = 'resumed' in line && line.from === before?.from;
+    if (before && compare(line.fence!, before.fence!) < (mayRepeat ? 0 : 1))
       violations.push(
         `${promise}: ${key}: ${event} of ${show(line.fence!)} (${line.robot ?? line.from}) after ` +
           `${show(before.fence!)} (${before.robot ?? before.from})`,

@@ -46,7 +46,14 @@ beforeAll(async () => {
   brokerPort = await freePort();
   mosquitto = await startMosquitto({ lines: [`listener ${brokerPort} 0.0.0.0`] });
   command = await installPackage(project);
-  const options = ['--board', 'program', '--robots', '1', '--broker', `mqtt://hub:${brokerPort}`];
+  const options = [
+    '--board',
+    'program',
+    '--robots',
+    '1',
+    '--broker',
+    `mqtt://${robot.host}:${brokerPort}`,
+  ];
   const made = await roost(['init', 'farm', ...options], { command, cwd: project });
   expect(made.code, made.stderr).toBe(0);
 }, 600_000);
@@ -61,7 +68,8 @@ async function prepare(id: keyof typeof bytesTo, board: Machine, key: string): P
   await board.boot();
   await board.run(
     `useradd -m pi && echo 'pi ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/pi && 
-     printf '${board.host} hub\\n127.0.1.1 ${id}\\n' >>/etc/hosts &&
+     ip route add 172.31.0.0/16 via ${board.host} &&
+     printf '127.0.1.1 ${id}\\n' >>/etc/hosts &&
      mkdir /home/pi/.ssh && cat >/home/pi/.ssh/authorized_keys`,
     { input: readFileSync(`${key}.pub`, 'utf8') },
   );

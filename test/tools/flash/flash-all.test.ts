@@ -18,12 +18,15 @@ interface Given {
   readonly taken?: string;
   /** Health by id, at the beginning and once `flashed` has been flashed. */
   readonly health?: (id: string, flashed: readonly string[]) => Record<string, string>;
+  /** The members that get a new link or key. */
+  readonly moving?: readonly string[];
   readonly flash?: (id: string) => Partial<FlashReport>;
 }
 
 function stage(given: Given) {
   const log: string[] = [];
   const flashed: string[] = [];
+  const alone: string[] = [];
   const held = new Set<string>();
   const shellOf = (id: string): BoardShell => ({
     shown: `pi@${id}`,
@@ -55,7 +58,10 @@ function stage(given: Given) {
           .join('\n'),
       );
     },
-    async flash(id, { shown }) {
+    plan: async () => given.moving ?? [],
+    hasOthers: false,
+    async flash(id, { shown }, mayBeAlone) {
+      if (mayBeAlone) alone.push(id);
       log.push(`flash ${id} (${[...held].join(' ')} held)`);
       const report = given.flash?.(id) ?? {};
       flashed.push(id);
@@ -70,7 +76,7 @@ function stage(given: Given) {
         isOtherWire: false,
         filesSent: 1,
         bytesSent: 1,
-        health: {},
+        health: given.health?.(id, flashed) ?? WELL,
         ...report,
       };
     },
@@ -78,7 +84,7 @@ function stage(given: Given) {
     dryRun: false,
     log: () => {},
   };
-  return { request, log };
+  return { request, log, alone };
 }
 
 async function refusal(given: Given): Promise<FlashError & { log: string[] }> {
@@ -212,4 +218,52 @@ describe('it goes on', () => {
     });
     expect(await flashAll(request)).toHaveLength(3);
   });
+});
+
+describe('with a new link or key', () => {
+  const moving = ['r1', 'r2', 'p1'];
+
+  test.each(['joined', 'down'])('one run moves members whose radio was %s', async (radio) => {
+    const health = (id: string, flashed: readonly string[]) =>
+      flashed.includes(id)
+        ? { ...WELL, radio: flashed.length > 1 ? 'joined' : 'up' }
+        : { ...WELL, radio };
+    const { request, alone } = stage({ moving, health });
+    expect(await flashAll(request)).toHaveLength(3);
+    expect(alone).toEqual(moving);
+  });
+
+  test('the second member must hear the first, and the error describes the split', async () => {
+    const error = await refusal({
+      moving,
+      health: (id, flashed) => (flashed.includes(id) ? { ...WELL, radio: 'up' } : WELL),
+    });
+    expect(error.details).toEqual({ done: ['r1', 'r2'], notDone: ['p1'] });
+    expect(error.message).toMatch(/split.*still on p1\./);
+  });
+});
+
+test('a member need not rejoin if all its peers have stopped', async () => {
+  const { request, alone } = stage({
+    health: (id, flashed): Record<string, string> =>
+      id === 'r1' || flashed.includes(id) ? WELL : {},
+  });
+  await flashAll(request);
+  expect(alone).toEqual(['r1']);
+});
+
+test('the plan waits for the health check of an interrupted run', async () => {
+  const { request } = stage({ ids: ['r1'] });
+  const answers = ['trial=2'];
+  const trials: unknown[] = [];
+  await flashAll({
+    ...request,
+    waitMs: 600_000,
+    facts: async () => parseFacts(answers.shift() ?? ''),
+    async plan([board]) {
+      trials.push(board!.facts.trial);
+      return [];
+    },
+  });
+  expect(trials).toEqual([null]);
 });

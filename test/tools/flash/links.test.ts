@@ -69,7 +69,7 @@ test.each([
   'no other swarm member is reachable',
   // The wording of released guards.
   'radio is up, not joined',
-])('a board that is alone on a new link is told to use both links first: %s', async (reason) => {
+])('a board that is alone on a new link is told to use --all: %s', async (reason) => {
   const guard = {
     try: async () => ({ isCut: false }),
     result: async () => ({ end: 'rolled-back', reason }),
@@ -77,7 +77,7 @@ test.each([
   const trial = runTrial({ shell: shellSaying(''), id: 'r1', waitMs: 0, log() {} }, guard, {
     ...{ release: 'a', deployment: 2, before: 'a', role: 'robot', need: null, formerPid: '7' },
   });
-  await expect(trial).rejects.toThrow('first flash all members with both links');
+  await expect(trial).rejects.toThrow('--all');
 });
 
 describe('host names', () => {

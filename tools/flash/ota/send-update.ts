@@ -19,12 +19,15 @@ import {
   CHUNK_OVERHEAD_BYTES,
   FINAL_PHASES,
   isFileList,
+  type LiveSettings,
   MAX_FILES,
   MAX_RELEASE_BYTES,
   type Phase,
   type Progress,
   publicKeyText,
+  settingsDigest,
   signAbort,
+  signSettings,
 } from '../../../firmware/update/index.ts';
 import type { LocalRelease } from '../flash-board.ts';
 import { FlashError } from '../flash-error.ts';
@@ -75,7 +78,11 @@ export interface UpdateOutcome {
   readonly program: string | null;
   /** The member's latest description of its board. */
   readonly board: UpdateBoard;
+  /** The member's levels, schedule or names differed. `verdict` does not cover them. */
+  readonly hasNewSettings: boolean;
 }
+
+type FilesOutcome = Omit<UpdateOutcome, 'hasNewSettings'>;
 
 /** What to send. The release is chosen once the board's architecture is known. */
 interface UpdateRequest extends SendUpdateOptions {
@@ -85,9 +92,28 @@ interface UpdateRequest extends SendUpdateOptions {
   readonly warn: (line: string) => void;
   /** The checksum of the command that the administrator's swarm file starts. */
   readonly command: string;
+  readonly settings: LiveSettings;
   readonly downgrade: boolean;
   /** Runs the checks but sends nothing. */
   readonly dryRun: boolean;
+}
+
+/** Rejects with a FlashError. Settings come last, because only the new release may accept them. */
+export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome> {
+  await using connection = await connect(request);
+  const outcome = await sendFiles(connection, request);
+  const { settings, key, owner, dryRun } = request;
+  const running = outcome.board.settings;
+  const hasNewSettings = running !== undefined && running.digest !== settingsDigest(settings);
+  if (hasNewSettings && !dryRun) {
+    const serial = Math.max(Date.now(), running.serial + 1);
+    const { id, text } = signSettings({ stamp: running.stamp, serial, settings }, key);
+    const answer = await sendUntilAnswered(connection, request, 'order', text, (progress) =>
+      progress.order === id ? progress : null,
+    );
+    throwUnlessGood(answer, owner.id);
+  }
+  return { ...outcome, hasNewSettings };
 }
 
 /**
@@ -98,9 +124,11 @@ interface UpdateRequest extends SendUpdateOptions {
  * Earlier versions updated only the release. So if a board has no deployed program, a program that
  * cannot be sent is a warning and not an error.
  */
-export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome> {
+async function sendFiles(
+  connection: UpdateConnection,
+  request: UpdateRequest,
+): Promise<FilesOutcome> {
   const { owner, dryRun, log, warn } = request;
-  await using connection = await connect(request);
   let board = await awaitBoardInfo(connection, request);
   const hasProgram = (board.program ?? null) !== null;
   let { program: given } = request;
@@ -114,7 +142,7 @@ export async function sendUpdate(request: UpdateRequest): Promise<UpdateOutcome>
   refuseEarly(release, board, request);
   let verdict: UpdateOutcome['verdict'] = 'unchanged';
   let bytes = 0;
-  const outcome = (): UpdateOutcome => ({
+  const outcome = (): FilesOutcome => ({
     verdict,
     release: release.id,
     bytes,

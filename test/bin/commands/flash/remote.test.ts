@@ -59,6 +59,6 @@ test('--ota reports each outcome, and warns of an outdated configuration', () =>
     ]
   `);
   expect(outdatedText('r1', 'unchanged', 'RELEASE')).toMatchInlineSnapshot(
-    `"r1 is running RELEASE, but its configuration differs from yours. The swarm file, keys and permissions cannot be updated over MQTT; flash the board over SSH or with an SD card"`,
+    `"r1 is running RELEASE, but its configuration differs from yours. Of the swarm file, only levels, schedules and names can be updated over MQTT; flash the board over SSH or with an SD card"`,
   );
 });

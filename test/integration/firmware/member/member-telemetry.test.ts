@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadZones } from '../../../../firmware/config/load.ts';
+import { MemberSettings } from '../../../../firmware/member/member-settings.ts';
 import { MemberTelemetry } from '../../../../firmware/member/member-telemetry.ts';
+import { systemPlatform } from '../../../../firmware/member/platform.ts';
 import { memberCredentials } from '../../../../firmware/mqtt/broker-access.ts';
 import { createLog } from '../../../../firmware/platform/log.ts';
 import { Commands } from '../../../../firmware/telemetry/commands.ts';
@@ -42,6 +44,7 @@ test('a new reason to wait is published without a frame or any other event', asy
     log: createLog({ level: 'silent' }),
     clock: { wallMs: () => 0, monoMs: () => 0 },
     commands: new Commands(config.roster, { feed() {}, end() {}, prepareTravel: async () => null }),
+    settings: new MemberSettings({ ...systemPlatform(), config, self: 0, log: console }),
     seal: () => null,
     describe: () => ({ phase: 'waiting', waiting }),
     counts: () => COUNTS,

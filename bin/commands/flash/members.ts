@@ -1,0 +1,64 @@
+/** Makes the swarm's members match the swarm file, before and after boards are flashed. */
+
+import { addAbortListener } from 'node:events';
+import { MEMBERS_LOCK, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
+import type { BoardShell } from '../../../tools/flash/board-shell.ts';
+import { SWARM_FILE } from '../../../tools/flash/etc-files.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { readInstalled } from '../../../tools/flash/installed-board.ts';
+import { adoptPlans, planLines } from '../../../tools/members/adopt-plans.ts';
+import { type BoardFiles, planForBoards } from '../../../tools/members/plan.ts';
+import { reconcileMembers } from '../../../tools/members/reconcile.ts';
+import { confirmation } from '../../terminal/confirm.ts';
+import type { FlashCommand } from './command.ts';
+import type { FlashReporter } from './reporter.ts';
+
+interface FlashRun {
+  readonly command: FlashCommand;
+  readonly reporter: FlashReporter;
+  readonly signal: AbortSignal;
+}
+
+/** Prints the changes and records the numbering. Load the swarm file again afterward. */
+export async function planMembers(
+  { command, reporter, signal }: FlashRun,
+  zones: readonly SwarmConfig[],
+  shells: readonly BoardShell[],
+): Promise<void> {
+  const boards: BoardFiles[] = [];
+  for (const shell of shells)
+    boards.push({
+      swarmFile: await readInstalled(shell, SWARM_FILE),
+      lock: await readInstalled(shell, MEMBERS_LOCK),
+    });
+  const plans = zones.map((zone) => planForBoards(zone, boards));
+  if (command.dryRun) for (const line of planLines(plans)) reporter.log(line);
+  else await unlessInterrupted(adoptPlans(plans, confirmation(command.yes), reporter.log), signal);
+}
+
+/** Adds, removes and repairs members. The boards are flashed by now, so a problem is a warning. */
+export async function updateMembers(
+  { command, reporter, signal }: FlashRun,
+  zone: SwarmConfig,
+  started: readonly string[],
+): Promise<void> {
+  if (command.dryRun) return;
+  const options = { started, confirm: confirmation(command.yes), say: reporter.log };
+  try {
+    const problems = await unlessInterrupted(reconcileMembers(zone, options), signal);
+    for (const problem of problems) reporter.warn(problem);
+  } catch (error) {
+    // Flashing does not need this computer's own broker password.
+    if (!(error instanceof ConfigError)) throw error;
+    reporter.warn(`cannot check the members: ${error.message}`);
+  }
+}
+
+async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+  const { promise, reject } = Promise.withResolvers<never>();
+  using _listener = addAbortListener(signal, () =>
+    reject(new FlashError('interrupted', 'interrupted; run the same command again to continue')),
+  );
+  return await Promise.race([work, promise]);
+}

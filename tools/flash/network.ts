@@ -1,0 +1,66 @@
+/** Tells from two boards' configurations whether their members can hear each other. */
+
+import { posix } from 'node:path';
+import { parseBrokerUrl } from '../../firmware/config/choices.ts';
+import {
+  isMapping,
+  keyPath,
+  parseKeyFile,
+  parseSource,
+  valueAt,
+} from '../../firmware/config/index.ts';
+import { linksIn } from '../../firmware/radio/index.ts';
+import { SWARM_FILE } from './etc-files.ts';
+
+export interface Network {
+  /** The identifier of the swarm key, which survives rotations. Null if it cannot be read. */
+  readonly namespace: string | null;
+  /** Members that have one of these in common share a link. */
+  readonly links: readonly string[];
+}
+
+/** Returns a file of a board's configuration, or null if it does not exist. */
+export type ReadEtc = (path: string) => Promise<string | null>;
+
+/** Null for a board without a readable swarm file. */
+export async function networkOf(id: string, read: ReadEtc): Promise<Network | null> {
+  const swarm = parsed((await read(SWARM_FILE)) ?? '');
+  if (valueAt(swarm, ['radio']) === undefined) return null;
+  const path = valueAt(swarm, ['key', 'file']);
+  const text = typeof path === 'string' ? await read(posix.normalize(keyPath(path, id))) : null;
+  const key = parseKeyFile(text?.trim() ?? '');
+  return {
+    namespace: typeof key === 'string' ? null : Buffer.from(key.ring.namespace).toString('hex'),
+    links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport.name, written)),
+  };
+}
+
+export type Separation = 'key' | 'link';
+
+/** What keeps two networks apart. Empty if nothing is known to. */
+export function separations(one: Network | null, other: Network | null): Separation[] {
+  if (one === null || other === null) return [];
+  const found: Separation[] = [];
+  if (one.namespace && other.namespace && one.namespace !== other.namespace) found.push('key');
+  if (!one.links.some((link) => other.links.includes(link))) found.push('link');
+  return found;
+}
+
+function parsed(text: string): unknown {
+  try {
+    return parseSource(text, SWARM_FILE).value;
+  } catch {
+    return null;
+  }
+}
+
+/** Omits credentials and device paths, which do not change who is at the other end. */
+function endpoints(transport: string, written: unknown): string[] {
+  if (typeof written === 'string') {
+    const url = transport === 'mqtt' ? parseBrokerUrl(written) : written;
+    return [`${transport} ${typeof url === 'string' ? written : `${url.host}:${url.port}`}`];
+  }
+  const entries = Object.entries(isMapping(written) ? written : {});
+  const texts = entries.filter(([name]) => name !== 'path').map((entry) => JSON.stringify(entry));
+  return transport === 'udp' ? texts : [`${transport} ${texts.sort().join()}`];
+}
