@@ -239,7 +239,7 @@ describe('init', () => {
     expect((await here('init', 'real', '--speed', '200000')).code).toBe(2);
   });
 
-  test('--board program writes a program for the first robot', async () => {
+  test('--board program writes a program for every robot', async () => {
     const { code, stdout } = await here('init', 'mine', '--board', 'program');
     expect([code, stdout]).toEqual([0, expect.stringContaining('roost bench r1 --check -c')]);
     expect(readFileSync(join(cwd, 'mine/drive.py'), 'utf8')).toContain('import motors');
@@ -247,11 +247,26 @@ describe('init', () => {
     const { robots, timing } = JSON.parse(
       (await here('check', '-c', 'mine/swarm.yaml', '--json')).stdout,
     );
-    expect(robots).toMatchObject([
-      { board: { program: ['python3', './drive.py'], folder: join(cwd, 'mine') } },
-      ...Array(2).fill({ board: { speed: 600 } }),
-    ]);
+    expect(robots).toMatchObject(
+      Array(3).fill({ board: { program: ['python3', './drive.py'], folder: join(cwd, 'mine') } }),
+    );
     expect(timing).toMatchObject({ profile: 'wifi', leaseMs: 30_000, dockedLeaseMs: 180_000 });
+  });
+
+  test.each([
+    ['--board program', false],
+    ['--board typescript', false],
+    ['--speed 600', false],
+    ['--board program --speed 600 --robots 1', false],
+    ['--board program --speed 600', true],
+    ['--board typescript --speed 600', true],
+  ])('after %s, check warns about simulated robots: %s', async (options, isMixed) => {
+    const made = await here('init', ...options.split(' '));
+    const { code, stdout } = await here('check');
+    expect(code).toBe(0);
+    expect(/^warning: r2, r3 are simulated .* r1 is real/m.test(stdout)).toBe(isMixed);
+    expect(stdout.includes('warning')).toBe(isMixed);
+    expect(made.stdout.includes('do not run the program')).toBe(isMixed);
   });
 
   test('exits with 3 if the folder is a file', async () => {

@@ -6,6 +6,7 @@ import {
   asListed,
   compileSwarm,
   shownPath,
+  simulatedAmongReal,
   slowestSpeed,
   zoneSharers,
 } from '../../../firmware/config/index.ts';
@@ -44,7 +45,7 @@ interface Options {
 export async function run({ config: path, set, json, compileFor }: Options): Promise<void> {
   let zones: readonly SwarmConfig[];
   try {
-    zones = checkedZones(path, set).map(withStoredMembersChecked);
+    zones = checkedZones(path, set).map(withStoredMembersChecked).map(withSimulatedChecked);
   } catch (error) {
     if (json && error instanceof ConfigError) print(refusal(path, error.problems));
     throw error;
@@ -67,6 +68,10 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
 function withStoredMembersChecked(config: SwarmConfig): SwarmConfig {
   const warning = checkStoredMembers(config, storedStates(config));
   return warning === null ? config : { ...config, warnings: [...(config.warnings ?? []), warning] };
+}
+
+function withSimulatedChecked(config: SwarmConfig): SwarmConfig {
+  return { ...config, warnings: [...(config.warnings ?? []), ...simulatedAmongReal([config])] };
 }
 
 /**
@@ -114,6 +119,7 @@ function document(config: SwarmConfig): object {
     pads: roster.pads.map(({ id, ...entry }, pad) => {
       return { id, ...entry, quorum: admissionQuorum(roster, pad), board: boards.get(id) };
     }),
+    ...(config.names && { names: Object.fromEntries(config.names) }),
     ...membersDocument(config),
     leaderQuorum: majority(roster.robots.length),
     timing: { profile: config.timingProfile, ...config.timing },
@@ -137,14 +143,18 @@ function summary(config: SwarmConfig): string {
   const robots = roster.robots.length;
   const rows: [name: string, text: string][] = [
     ['robots', robotsText(asListed(config))],
-    ...roster.pads.map(({ id, guard, corridor, through }, pad): [string, string] => {
-      const who =
-        guard === 'controller'
-          ? 'guarded by its controller'
-          : `guarded by the robots (${admissionQuorum(roster, pad)} of ${robots} must agree)`;
-      const way = through ? `, reached through ${through.join(' and ')}` : '';
-      return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}`];
-    }),
+    ...roster.pads.map(
+      ({ id, guard, corridor, through, waitUntilClear }, pad): [string, string] => {
+        const who =
+          guard === 'controller'
+            ? 'guarded by its controller'
+            : `guarded by the robots (${admissionQuorum(roster, pad)} of ${robots} must agree)`;
+        const way = through ? `, reached through ${through.join(' and ')}` : '';
+        const wait = waitUntilClear ? ', waits until clear after a robot fails on it' : '';
+        return [`${corridor ? 'corridor' : 'pad'} ${id}`, `${who}${way}${wait}`];
+      },
+    ),
+    ...nameRows(config),
     ...memberRows(config),
     ...boardRows(config),
     ['leader', leaderText(roster)],
@@ -154,7 +164,7 @@ function summary(config: SwarmConfig): string {
       `${timing.leaseMs} ms, including ${Math.ceil(config.leaveMs)} ms to leave the pad; maximum clock drift ${timing.drift}`,
     ],
     ['docked', dockedText(timing)],
-    ['recovery', `at most ${recoveryMs(config)} ms to free a pad after its robot fails`],
+    ['recovery', recoveryText(config)],
     ...chargingRows(config),
     ...radioRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
@@ -167,6 +177,10 @@ function summary(config: SwarmConfig): string {
   const head = `${shownPath(config.file)} is valid: swarm ${config.swarm}, zone ${config.zone}`;
   const warnings = warningsOf(config).map((warning) => `warning: ${warning}`);
   return `${[head, ...lines, ...warnings].join('\n')}\n`;
+}
+
+function nameRows({ names }: SwarmConfig): [name: string, text: string][] {
+  return names ? [['names', names.map(([id, name]) => `${name} (${id})`).join(', ')]] : [];
 }
 
 function notifyRows(config: SwarmConfig): [name: string, text: string][] {
@@ -302,6 +316,11 @@ function dockedText(timing: Timing): string {
   return leaseMs === timing.leaseMs
     ? `${leaseMs} ms lease, the same as while driving`
     : `${leaseMs} ms lease, so charging continues through shorter outages`;
+}
+
+function recoveryText(config: SwarmConfig): string {
+  const mayWait = config.roster.pads.some(({ waitUntilClear }) => waitUntilClear);
+  return `at most ${recoveryMs(config)} ms to free a pad after its robot fails${mayWait ? ', unless the pad waits until clear' : ''}`;
 }
 
 /**

@@ -205,18 +205,22 @@ function simulationStep(config: string): string[] {
 function programSteps(
   swarmFile: string,
   { main, motors }: OwnProgram,
-  { radio, broker }: Plan,
+  { radio, broker, robots, speed }: Plan,
 ): string {
   const config = onFile(swarmFile);
   const url = radio === 'udp' ? broker : radio === 'mqtt' ? (broker ?? LOCAL_BROKER) : null;
   const isLocal = url !== null && /^(?:localhost|127\.|\[::1\])/.test(new URL(url).hostname);
+  const hasSimulatedPeers = speed !== undefined && robots > 1;
   const edits = [
     ...(isLocal ? ['localhost in the swarm file with a broker that the robot can reach'] : []),
     ...(radio === 'udp' ? [`the UDP addresses with udp: "${BOARD_ADDRESS}"`] : []),
   ];
   return withInvokedCommand(
     [
-      `${main} controls r1. The robot is simulated until you add your hardware code to ${motors}.`,
+      `${main} controls ${hasSimulatedPeers ? 'r1' : 'every robot'}. The hardware is simulated until you add your code to ${motors}.`,
+      ...(hasSimulatedPeers
+        ? ['The other robots do not run the program, because --speed makes them simulated.']
+        : []),
       'Next, validate the swarm file and test the program:',
       `  roost check${config}`,
       `  roost bench r1 --check${config}`,

@@ -28,7 +28,7 @@ export interface NewSwarm {
   readonly radio: NewRadio;
   /** What robots and pads run on. */
   readonly board: NewBoard;
-  /** The speed of virtual robots. Defaults to real time. */
+  /** The speed of virtual robots. Defaults to real time. With a program, it asks for simulated peers. */
   readonly speed?: number | undefined;
 }
 
@@ -55,8 +55,8 @@ export function swarmFileText(plan: NewSwarm): string {
   const computed = (factor: number) => `{ virtual: { speed: ${factor} } }`;
   const own = ownProgramOf(board);
   const robotBoard = (number: number): string => {
-    if (own && number === 1) return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS} }`;
-    if (own) return computed(speed ?? DEMO_SPEED);
+    if (own && (number === 1 || speed === undefined))
+      return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS} }`;
     return speed === undefined ? boardText(board) : computed(speed);
   };
   // Bare contacts have no board, and a program applies only to a robot.
@@ -82,14 +82,17 @@ ${linkLines(plan)}${accessText(access)}
 ${timingLines(plan)}
 
 # The robots. The running robot with the highest rank becomes the leader.
+# To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
 ${boardsNote(board, speed)}
 robots:
 ${list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard(number)}`)}
 
 # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
 # or, for a pad that has no controller, a majority of the "robots".
+# If a robot stops responding on a pad and no sensor shows that the pad is clear, waitUntilClear
+# keeps the others away until that robot reports or you run: roost release p1
 pads:
-${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}`)}
+${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, waitUntilClear: true`)}
 
 # Battery levels, in percent:
 #   requestBelow   the robot stops working and requests a pad
@@ -106,8 +109,6 @@ state: ./state
 `;
 }
 
-/** The speed of the robots in `roost demo`. */
-const DEMO_SPEED = 600;
 /**
  * The time in which the example's robot clears a pad. The file must state it, because leases depend
  * on it.
@@ -131,12 +132,14 @@ const WIFI =
 
 function boardsNote(board: NewBoard, speed: number | undefined): string {
   const own = ownProgramOf(board);
-  if (own) return programNote(own.main);
+  if (own) return programNote(own.main, speed);
   if (board !== 'virtual') return REAL;
   return speed === undefined ? VIRTUAL : FAST;
 }
 
-function programNote(main: string): string {
+function programNote(main: string, speed: number | undefined): string {
+  if (speed === undefined)
+    return `# Every robot runs your program, ${main}. leaveMs is the longest time that it needs to clear a pad.`;
   return `# Your program, ${main}, controls r1. leaveMs is the longest time that r1 needs to clear a pad.
 # Any other robots are simulated, and run faster than real time.`;
 }

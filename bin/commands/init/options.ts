@@ -38,7 +38,7 @@ export function addInitCommand(program: Command): void {
     )
     .option(
       '--speed <factor>',
-      'run simulated robots this many times faster than real time, for example 600',
+      'run simulated robots this many times faster than real time, for example 600 (with a program, all robots except r1 are then simulated)',
       bodySpeed,
     )
     .option('--broker <url>', 'URL of the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)

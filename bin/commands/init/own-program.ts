@@ -1,4 +1,4 @@
-/** The starting points for a user's own robot program, which `roost init` writes for r1. */
+/** The starting points for a user's own robot program, which `roost init` writes. */
 
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
@@ -8,7 +8,7 @@ import { LIBRARY_URL } from '../../library-location.ts';
 import { exampleFile } from './example-file.ts';
 
 export interface OwnProgram {
-  /** The keys of r1's `board`, without `leaveMs`. */
+  /** The keys of a robot's `board`, without `leaveMs`. */
   readonly board: string;
   readonly main: string;
   /** The simulated hardware, which the user replaces. */
