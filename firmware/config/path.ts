@@ -1,6 +1,7 @@
 /** Paths into the configuration, such as `robots.0.board`, and how messages print its values. */
 
 import { homedir } from 'node:os';
+import { plainLine } from '../../src/runtime/plain-text.ts';
 import { quoted } from '../platform/shell-word.ts';
 
 export type Path = readonly (string | number)[];
@@ -44,7 +45,7 @@ export function describe(value: unknown): string {
   if (typeof value === 'string')
     return looksLikeKey(value)
       ? 'a secret key (not shown)'
-      : `the string '${shortened(withoutSecrets(value))}'`;
+      : `the string '${plainLine(shortened(withoutSecrets(value)))}'`;
   return typeof value === 'number' ? `the number ${value}` : String(value);
 }
 

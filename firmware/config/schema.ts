@@ -70,7 +70,7 @@ const metres = z.number().min(-1e6).max(1e6);
 const pad = z
   .strictObject({
     id: name('The ID of the pad. It must be unique among all robots, pads and corridors.', 'p1'),
-    name: displayName('pad', 'Window pad'),
+    name: displayName('pad', 'Kitchen'),
     addedAfter: name(
       'For a pad that was added to a running swarm, the ID of the newest member at that time. roost member add --pad sets this.',
       'r4',

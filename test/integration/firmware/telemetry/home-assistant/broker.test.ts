@@ -8,6 +8,7 @@ import { loadSwarm } from '../../../../../firmware/config/load.ts';
 import type { Command } from '../../../../../firmware/telemetry/command.ts';
 import { homeAssistantAnnouncer } from '../../../../../firmware/telemetry/home-assistant/announcer.ts';
 import { openTelemetry } from '../../../../../firmware/telemetry/open-telemetry.ts';
+import { PublishedNames } from '../../../../../firmware/telemetry/published-names.ts';
 import {
   createTelemetry,
   type Telemetry,
@@ -196,4 +197,29 @@ test('only a member behind a gateway has a via_device', async () => {
   await until('both are announced', () => of('r1') !== undefined && of('p1') !== undefined);
   expect(JSON.parse(of('r1')!.text).device.via_device).toBe('roost_orchard_p1');
   expect(JSON.parse(of('p1')!.text).device).not.toHaveProperty('via_device');
+});
+
+test.each([
+  ['directly', undefined],
+  ['through a gateway', 'serial: { driver: transparent, path: /dev/null }'],
+])('a rename is published %s, and changes no identifier', async (_, radio) => {
+  const names = new PublishedNames([['r1', 'Rosie']]);
+  const telemetry = openTelemetry(swarm('homeAssistant: true', radio), { ...options(), names });
+  opened(telemetry);
+  telemetry.state({ id: 'r1' });
+  const untilNamed = async (name: string | undefined) => {
+    const state = () => seen.findLast(({ topic }) => topic.endsWith('/state'))?.text;
+    const discovery = () => JSON.parse(announcements().at(-1)?.text ?? '{}');
+    await until('the state has the name', () => state() === JSON.stringify({ id: 'r1', name }));
+    await until(
+      'the device has the name',
+      () => discovery().device?.name === (name ?? 'orchard r1'),
+    );
+    return [discovery().device.identifiers, discovery().components];
+  };
+  const before = await untilNamed('Rosie');
+  names.set([['r1', '{{ 小明 }}']]);
+  expect(await untilNamed('{{ 小明 }}')).toEqual(before);
+  names.set(undefined);
+  expect(await untilNamed(undefined)).toEqual(before);
 });
