@@ -109,14 +109,16 @@ export class StayRecorder {
     const isSame = what.fence === undefined || last?.fence === String(what.fence);
     switch (event.event) {
       case 'enter':
-        this.start(event, pad, zone, nowMs);
+        if (last && isSame && what.resumed) this.resume(last, leaseEnd(what, nowMs), nowMs);
+        else this.start(event, pad, zone, nowMs);
         return;
       case 'renew':
         if (last && isSame) this.renew(last, leaseEnd(what, nowMs), nowMs);
         else this.start(event, pad, zone, nowMs);
         return;
       case 'exit':
-        if (last && isSame) this.exit(last, what.reason, nowMs);
+        if (last && isSame)
+          this.exit(last, what.reason === 'restart' ? 'restarted' : what.reason, nowMs);
         return;
     }
   }
@@ -186,6 +188,13 @@ export class StayRecorder {
     };
     this.remember(from, pad, stay);
     this.changed.add(stay);
+  }
+
+  /** The robot stayed docked while Roost restarted, so this is still the same charge. */
+  private resume(stay: Stay, leaseMs: number | null, nowMs: number): void {
+    stay.untilMs = null;
+    stay.hasExited = false;
+    this.renew(stay, leaseMs, nowMs);
   }
 
   private renew(stay: Stay, leaseMs: number | null, nowMs: number): void {

@@ -8,7 +8,13 @@ import { monotonicClock, version } from '../../firmware/index.ts';
 import { sharedProfile } from '../../firmware/radio/index.ts';
 import { reportTimes, STATE_EXPIRY_MS, STATE_REFRESH_MS } from '../../firmware/telemetry/index.ts';
 import { resumesWithinMs } from '../../sim/checks/index.ts';
-import { dockedLeaseOf, listedPads, listedRobots, memberCount } from '../../src/protocol/index.ts';
+import {
+  dockedLeaseOf,
+  listedPads,
+  listedRobots,
+  memberCount,
+  memberIds,
+} from '../../src/protocol/index.ts';
 import { SteadyFold } from '../hub/steady-fold.ts';
 import { Ingest } from '../ingest/ingest.ts';
 import type { ZoneRules } from '../view/fold/alarm-context.ts';
@@ -55,6 +61,10 @@ export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number):
         return { kind: 'pads', id, zone, guard, corridor, at };
       }),
     ]),
+    deleted: zones
+      .flatMap(({ roster }) => memberIds(roster))
+      .filter((id) => !zones.some(({ boards }) => boards.has(id))),
+    names: zones.flatMap(({ names = [] }) => names),
     brokerOutageEffect: brokerOutageEffect(zones),
     outlastTelemetry: new Set(zones.filter(outlastsTelemetry).map(({ zone }) => zone)),
     criticalBelow: maxOf(({ charging }) => charging.criticalBelow),
@@ -86,6 +96,7 @@ function rulesOf({ charging, roster, timing, telemetry, relays }: SwarmConfig): 
     leaseMs: timing.leaseMs,
     dockedLeaseMs: dockedLeaseOf(timing),
     gateway: telemetry?.gateway ?? null,
+    waitUntilClear: roster.pads.flatMap(({ id, waitUntilClear }) => (waitUntilClear ? id : [])),
     repeaters: relays,
   };
 }

@@ -11,6 +11,7 @@ import {
 } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { Telemetry } from '../view/telemetry.ts';
 import type { SwarmView } from '../view/view.ts';
 import { newFold } from './new-fold.ts';
 import { retainedTopicsOf } from './subscriptions.ts';
@@ -28,6 +29,8 @@ interface WatchOptions {
   take?(topic: string, payload: Uint8Array): boolean;
   /** Receives a member's event after the view has been updated. */
   onEvent?(event: TraceRecord): void;
+  /** Likewise, for every valid message. */
+  onTelemetry?(message: Telemetry): void;
 }
 
 export interface SwarmWatch {
@@ -88,6 +91,7 @@ export function watchSwarm(
       const message = ingest.take(topic, payload, retained);
       if (message === null) return;
       fold.take(message, Date.now());
+      options.onTelemetry?.(message);
       if (message.what === 'event') options.onEvent?.(message.event);
     },
   });

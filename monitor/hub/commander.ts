@@ -8,6 +8,11 @@ import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { HubPorts } from './ports.ts';
 
+/** The HTTP API does not offer `quiesce`, which only a shutdown needs. */
+export interface MemberCommand extends Omit<CommandRequest, 'verb'> {
+  readonly verb: CommandRequest['verb'] | 'quiesce';
+}
+
 export interface CommandResult {
   readonly schemaVersion: 1;
   readonly ok: boolean;
@@ -51,7 +56,7 @@ export class Commander {
     return ['robots', 'pads'].map((kind) => `roost/${this.options.swarm}/${kind}/+/cmd/+/reply`);
   }
 
-  async send(request: CommandRequest, by: string, view: SwarmView): Promise<CommandResult> {
+  async send(request: MemberCommand, by: string, view: SwarmView): Promise<CommandResult> {
     const target = targetOf(request, view);
     if ('error' in target) return failed('unknown', target.error);
     if (this.waiting.size >= (this.options.maxPending ?? MAX_PENDING)) {
@@ -125,10 +130,7 @@ interface Target {
   readonly pad: string | null;
 }
 
-function targetOf(
-  { member }: CommandRequest,
-  view: SwarmView,
-): Target | { readonly error: string } {
+function targetOf({ member }: MemberCommand, view: SwarmView): Target | { readonly error: string } {
   if (Object.hasOwn(view.robots, member)) {
     return { path: `robots/${member}`, who: member, pad: null };
   }

@@ -9,11 +9,11 @@
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
-import { acknowledgementTopic } from '../ingest/topic.ts';
-import type { MemberView, SwarmView } from '../view/view.ts';
+import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
+import { acknowledge } from './acknowledge.ts';
 import { boundedState } from './bounded-state.ts';
-import { Commander, type CommandResult, failed } from './commander.ts';
+import { Commander, type CommandResult } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
 import type {
@@ -180,7 +180,12 @@ export class Hub {
     history?.flush();
     const result =
       verb === 'looked'
-        ? this.acknowledge(member, by, view)
+        ? acknowledge(
+            view,
+            member,
+            { atMs, by, stateT: this.recorder.stateTimeOf(member) },
+            this.link,
+          )
         : await this.commander.send(request, by, view);
     const outcome = result.outcome === 'unknown' ? 'refused' : result.outcome;
     if (number !== undefined) history?.commandEnded(number, outcome, result.error);
@@ -198,24 +203,6 @@ export class Hub {
     this.publish(this.topic('health'), utf8.encode(this.offline()), true);
     await this.link.close();
     this.options.history?.close();
-  }
-
-  /**
-   * Publishes an operator's acknowledgement of an offline member. All hubs receive it, including
-   * this one, and the broker retains it for those that start later.
-   */
-  private acknowledge(id: string, by: string, view: SwarmView): CommandResult {
-    const all: Readonly<Record<string, MemberView>> = { ...view.robots, ...view.pads };
-    const member = Object.hasOwn(all, id) ? all[id] : undefined;
-    if (member === undefined) return failed('unknown', `unknown member ${id}`);
-    if (member.online === true)
-      return failed('refused', `${id} is online, so there is nothing to acknowledge`);
-    const topic = acknowledgementTopic(this.options.swarm, id);
-    const stateT = this.recorder.stateTimeOf(id);
-    const payload = utf8.encode(JSON.stringify({ atMs: this.wallMs(), by, stateT }));
-    return this.publish(topic, payload, true)
-      ? { schemaVersion: 1, ok: true, error: null, outcome: 'ok' }
-      : failed('no-answer', 'not connected to the broker; the command was not sent');
   }
 
   private take(topic: string, payload: Uint8Array, retained: boolean): void {

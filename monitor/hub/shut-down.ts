@@ -8,14 +8,13 @@
  */
 
 import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
-import type { CommandRequest } from '../view/wire.ts';
-import type { CommandResult } from './commander.ts';
+import type { CommandResult, MemberCommand } from './commander.ts';
 
 interface ShutdownPorts {
   /** The current view of the swarm. */
   view(): SwarmView;
   /** Never rejects. */
-  command(verb: CommandRequest['verb'], member: string): Promise<CommandResult>;
+  command(verb: MemberCommand['verb'], member: string): Promise<CommandResult>;
   sleep(ms: number): Promise<void>;
   nowMs(): number;
   /** Logs progress. */
@@ -63,7 +62,7 @@ export class Shutdown {
     const { robots, pads, gateway } = plan;
     const absent = [...robots, ...pads].filter((id) => !this.mayRun(id));
     const asked = robots.filter((id) => this.mayRun(id));
-    const answers = await this.all(asked, (id) => ports.command('hold', id));
+    const answers = await this.all(asked, (id) => this.quiesce(id));
     const up = asked.filter((id) => !this.isMissing(id, answers.get(id)!));
     if (up.length > 0) {
       const held = up.filter((id) => answers.get(id)!.ok);
@@ -83,6 +82,12 @@ export class Shutdown {
     await this.stop(rest.filter((id) => this.mayRun(id) && id !== gateway));
     if (gateway !== null && this.mayRun(gateway)) await this.stop([gateway]);
     return { stopped: this.stopped, absent: [...absent, ...this.missing], left: this.left };
+  }
+
+  /** Earlier releases refuse `quiesce`, but their `hold` also ends with a restart. */
+  private async quiesce(id: string): Promise<CommandResult> {
+    const answer = await this.ports.command('quiesce', id);
+    return answer.outcome === 'refused' ? this.ports.command('hold', id) : answer;
   }
 
   /** Polls until all robots are off the pads, since one may be admitted just as it is held. */

@@ -1,5 +1,6 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
+import { isDisplayName } from '../../src/runtime/display-name.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type {
   FrameCounts,
@@ -41,7 +42,7 @@ const waiting = read.fields<WaitReport>(
 );
 
 const alarm = read.fields<NonNullable<MemberState['alarms']>[number]>(
-  { code: read.word, reason: read.text, pad: read.id },
+  { code: read.word, reason: read.text, pad: read.id, robot: read.id },
   ['code'],
 );
 
@@ -52,6 +53,8 @@ const link = read.fields<LinkReport>(
 
 /** Returns undefined for an invalid state. */
 export const readState = read.fields<MemberState>({
+  // A member is still monitored if only its name is unusable.
+  name: (value) => (typeof value === 'string' && isDisplayName(value) ? value : null),
   zone: read.id,
   t: read.time,
   mono: read.time,
@@ -82,6 +85,9 @@ export const readState = read.fields<MemberState>({
   via: read.id,
   member: read.flag,
   roster: read.fields<NonNullable<MemberState['roster']>>({
+    version: read.count,
+    removed: read.list(read.id, MAX_ROBOTS),
+    retired: read.list(read.id, MAX_PADS),
     robots: read.table(read.id, read.number, MAX_ROBOTS),
   }),
   pads: read.list(pad, MAX_PADS),

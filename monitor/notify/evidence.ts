@@ -3,6 +3,7 @@
  * whole zone goes silent, or the monitor has just connected. Only evidence clears an alarm.
  */
 
+import { isRemoved, memberOf } from '../view/members.ts';
 import type { AlarmView, MemberView, SwarmView } from '../view/view.ts';
 
 /** Alarms that depend on what their member reports. */
@@ -23,7 +24,7 @@ export function isKnownOver(alarm: AlarmView, view: SwarmView, isSettled: boolea
   const isAboutMember = kind === 'member-silent' || SELF_REPORTED.has(kind);
   const subject = memberOf(view, isAboutMember ? (alarm.member ?? alarm.pad) : alarm.pad);
   if (subject !== undefined) {
-    if (subject.looked || ('member' in subject && subject.member === false)) return true;
+    if (subject.looked || isRemoved(subject)) return true;
     if (isStillOccupying(alarm, view)) return false;
     return kind === 'member-silent'
       ? isHeard(subject, view)
@@ -55,13 +56,8 @@ export function isHeard({ online, heardAtMs }: MemberView, { broker }: SwarmView
   return online === true && heardAtMs !== null && heardAtMs >= broker.sinceMs;
 }
 
-export function memberOf({ robots, pads }: SwarmView, id: string | null): MemberView | undefined {
-  if (id === null) return undefined;
-  return Object.hasOwn(robots, id) ? robots[id] : Object.hasOwn(pads, id) ? pads[id] : undefined;
-}
-
 /** The members that run a process. A pad that robots guard has none. */
 export function membersOf({ robots, pads }: SwarmView): MemberView[] {
   const controllers = Object.values(pads).filter(({ guard }) => guard !== 'robots');
-  return [...Object.values(robots), ...controllers];
+  return [...Object.values(robots), ...controllers].filter((member) => !isRemoved(member));
 }

@@ -1,5 +1,6 @@
 /** The JSON document that webhooks and commands receive (docs/run/notifications.md). */
 
+import { withoutJoiners } from '../../src/runtime/display-name.ts';
 import { plural } from '../../src/runtime/format.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
@@ -138,7 +139,7 @@ function notified(alarm: AlarmView): NotifiedAlarm {
 
 /** A member's own alarm may contain any text. */
 export function oneLine(text: string): string {
-  return clip(plainLine(text), MAX_TEXT_BYTES);
+  return clip(plainLine(withoutJoiners(text)), MAX_TEXT_BYTES);
 }
 
 function clip(text: string, maxBytes: number): string {

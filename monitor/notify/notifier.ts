@@ -5,9 +5,9 @@
 
 import { plural } from '../../src/runtime/format.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
+import { memberOf, namesOf } from '../view/members.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
 import { AlarmTracker, type Report } from './alarm-tracker.ts';
-import { memberOf } from './evidence.ts';
 import { createNotification, type Notification, type NotificationFacts } from './notification.ts';
 import { Outbox, type SavedOutbox, type Target } from './outbox.ts';
 import { PlannedStops, type SavedStop } from './planned-stops.ts';
@@ -84,8 +84,8 @@ export class Notifier {
   private noteFor({ event, groups }: Report, view: SwarmView): string {
     if (event !== 'cleared') return '';
     const acknowledged = groups.filter(({ cause }) => memberOf(view, cause.member)?.looked);
-    const ids = [...new Set(acknowledged.map(({ cause }) => cause.member))];
-    const who = ids.length > 3 ? `${ids.length} members` : ids.join(', ');
+    const ids = [...new Set(acknowledged.map(({ cause }) => cause.member!))];
+    const who = ids.length > 3 ? `${ids.length} members` : ids.map(namesOf(view)).join(', ');
     const active = this.tracker.reported.length;
     return [
       ...(ids.length > 0 ? [`Acknowledged by an operator, and still offline: ${who}.`] : []),

@@ -5,8 +5,9 @@
  * an unfinished shutdown, or a member that fails to start again, is still reported.
  */
 
+import { memberOf } from '../view/members.ts';
 import type { AlarmView, MemberView, SwarmView } from '../view/view.ts';
-import { isHeard, memberOf, membersOf } from './evidence.ts';
+import { isHeard, membersOf } from './evidence.ts';
 
 /** A stopped member, and the boot number with which it stopped. */
 export type SavedStop = readonly [id: string, boot: number | null];

@@ -3,7 +3,7 @@
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
 import { formatDuration, plural } from '../view/format.ts';
 import type { AlarmView } from '../view/view.ts';
-import { type Paint, type Part, truncate } from './fit.ts';
+import { type Paint, type Part, truncate, widthOf } from './fit.ts';
 
 const INDENT = '   ';
 
@@ -72,7 +72,8 @@ function wrap(text: string, width: number): string[] {
   for (const word of text.split(' ')) {
     const last = lines.at(-1);
     if (last === undefined) lines.push(word);
-    else if (last.length + 1 + word.length <= width) lines[lines.length - 1] = `${last} ${word}`;
+    else if (widthOf(last) + 1 + widthOf(word) <= width)
+      lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(`${hanging}${word}`);
   }
   return lines;

@@ -2,45 +2,47 @@
 
 import { formatDuration, phaseLabel } from '../view/format.ts';
 import type { PadView } from '../view/view.ts';
-import { lineOf, type Paint, type Part } from './fit.ts';
+import { lineOf, nameCell, type Paint, type Part, padEnd, type RowFrame } from './fit.ts';
 
 const STATUS_CELLS = 18;
 
-export function padLine(pad: PadView, nowMs: number, width: number, paint: Paint): string {
+export function padLine(pad: PadView, frame: RowFrame, paint: Paint): string {
   const { id, fault, online } = pad;
-  const [tone, status] = statusOf(pad, nowMs);
+  const [tone, status] = statusOf(pad, frame);
   const problem = online === false ? null : (fault ?? pad.alarms?.[0]?.text ?? null);
   return lineOf(
     [
-      ['plain', ` ${id.padEnd(6)} `],
-      [tone, `${status.padEnd(STATUS_CELLS)} `],
-      problem ? ['bad', problem] : ['waits', nextText(pad)],
+      nameCell(id, frame),
+      [tone, `${padEnd(status, STATUS_CELLS)} `],
+      problem ? ['bad', problem] : ['waits', nextText(pad, frame)],
     ],
-    width,
+    frame.width,
     paint,
   );
 }
 
-function statusOf(pad: PadView, nowMs: number): Part {
+function statusOf(pad: PadView, { nowMs, nameOf }: RowFrame): Part {
   const { occupant, lost, online, unknown, looked, guard, service, waking, fault, contact } = pad;
+  if (pad.retired && !occupant) return ['faint', 'Retired'];
   if (unknown === 'gateway') return ['faint', 'Unknown'];
   if (unknown || online === false)
     return [looked ? 'faint' : 'bad', unknown ? 'No data' : 'Offline'];
   if (waking) return ['busy', 'Waking a robot'];
-  if (lost.length > 0) return ['bad', `${lost.join(', ')} (offline)`];
+  if (lost.length > 0) return ['bad', `${lost.map(nameOf).join(', ')} (offline)`];
   if (occupant)
-    return ['good', `${occupant.robot} for ${formatDuration(nowMs - occupant.sinceMs)}`];
+    return ['good', `${nameOf(occupant.robot)} for ${formatDuration(nowMs - occupant.sinceMs)}`];
+  if (pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
   if (fault !== null) return ['bad', 'Fault'];
   if (online === null && guard !== 'robots') return ['faint', 'Unknown'];
   if (service !== 'open') return ['faint', phaseLabel(service)];
   return contact ? ['waits', 'Occupied'] : ['faint', 'Free'];
 }
 
-function nextText({ queue }: PadView): string {
+function nextText({ queue }: PadView, { nameOf }: RowFrame): string {
   if (queue.length === 0) return '';
   const waiting = queue.map(
     ({ robot, expectedMs }) =>
-      `${robot}${expectedMs === null ? '' : ` in ${formatDuration(expectedMs)}`}`,
+      `${nameOf(robot)}${expectedMs === null ? '' : ` in ${formatDuration(expectedMs)}`}`,
   );
   return `Next: ${waiting.join(', ')}`;
 }

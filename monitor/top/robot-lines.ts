@@ -1,9 +1,18 @@
 /** Formats the robot table: a header and one line per robot. */
 
 import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
+import { type NameOf, withNames } from '../view/members.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
-import { lineOf, type Paint, type Part, type Tone, truncate } from './fit.ts';
+import {
+  lineOf,
+  nameCell,
+  type Paint,
+  type Part,
+  padEnd,
+  type RowFrame,
+  type Tone,
+} from './fit.ts';
 
 const BAR_CELLS = 10;
 
@@ -20,25 +29,24 @@ const PHASE_TONES: Readonly<Record<string, Tone>> = {
 const HEADS = ['STATUS', 'BATTERY', 'PAD', 'WAITED', 'ETA', 'CHARGES'];
 const CELLS = [10, 16, 9, 10, 10, 7];
 
-export function headLine(nameCells: number, width: number, paint: Paint): string {
-  const heads = HEADS.map((head, index) => head.padEnd(CELLS[index]!));
+interface RobotFrame extends RowFrame {
+  /** The width of the PAD column. */
+  readonly padCells: number;
+}
+
+export function headLine({ nameCells, padCells, width }: RobotFrame, paint: Paint): string {
+  const heads = HEADS.map((head, index) => head.padEnd(head === 'PAD' ? padCells : CELLS[index]!));
   const text = ` ${'ROBOT'.padEnd(nameCells)} ${heads.join(' ')}`;
   return lineOf([['title', text.padEnd(width)]], width, paint);
 }
 
-/** `nameCells` is the width of the name column. Longer names are truncated. */
-export function robotLine(
-  robot: RobotView,
-  nowMs: number,
-  nameCells: number,
-  width: number,
-  paint: Paint,
-): string {
-  const absence = absenceOf(robot, nowMs);
-  const name: Part = ['plain', ` ${truncate(robot.id, nameCells).padEnd(nameCells)} `];
+export function robotLine(robot: RobotView, frame: RobotFrame, paint: Paint): string {
+  const { width } = frame;
+  const absence = absenceOf(robot, frame);
+  const name = nameCell(robot.id, frame);
   const tone = absence?.tone ?? (robot.working ? 'plain' : PHASE_TONES[robot.phase ?? '']);
   const status: Part = [tone ?? 'plain', `${statusLabel(robot).padEnd(CELLS[0]!)} `];
-  const rest: Part[] = absence ? [['plain', absence.detail]] : restOf(robot, nowMs);
+  const rest: Part[] = absence ? [['plain', absence.detail]] : restOf(robot, frame);
   const parts = [name, status, ...rest];
   if (!robot.stale || absence) return lineOf(parts, width, paint);
   return paint(
@@ -54,7 +62,7 @@ export function statusLabel({ online, unknown, standby, working, phase }: RobotV
   return standby ? 'Standby' : phaseLabel(working ? 'working' : phase);
 }
 
-function restOf(robot: RobotView, nowMs: number): Part[] {
+function restOf(robot: RobotView, { nowMs, nameOf, padCells }: RobotFrame): Part[] {
   const { battery, wait, waiting } = robot;
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
@@ -62,39 +70,48 @@ function restOf(robot: RobotView, nowMs: number): Part[] {
   // The problem replaces the queue columns, since the robot is unlikely to get a turn.
   if (problem !== null && waiting === null) return [gauge, ['bad', problem]];
   const cells = [
-    robot.pad && !waiting ? `on ${robot.pad}` : turn(robot),
+    robot.pad && !waiting ? `on ${nameOf(robot.pad)}` : turn(robot, nameOf),
     wait?.sinceMs == null ? '' : formatDuration(nowMs - wait.sinceMs),
     wait?.expectedMs == null ? '' : formatDuration(wait.expectedMs),
     String(robot.entries).padStart(4),
-  ].map((text, index) => text.padEnd(CELLS[index + 2]!));
+  ].map((text, index) => padEnd(text, index === 0 ? padCells : CELLS[index + 2]!));
   const reported = waiting && waitText(waiting);
   if (reported && (waiting.reason !== 'queue' || problem !== null))
     // The reason takes the room of the estimate and the count, so that it fits 80 columns.
     return [
       gauge,
       ['plain', `${cells[0]} ${cells[1]} `],
-      [reported.needsAction ? 'bad' : 'waits', reported.label],
-      [problem === null ? 'faint' : 'bad', `  ${problem ?? reported.hint ?? ''}`],
+      [reported.needsAction ? 'bad' : 'waits', withNames(reported.label, nameOf)],
+      [
+        problem === null ? 'faint' : 'bad',
+        `  ${problem ?? withNames(reported.hint ?? '', nameOf)}`,
+      ],
     ];
   return [gauge, ['plain', `${cells.join(' ')} ${robot.held ? 'Held' : ''}`.trimEnd()]];
 }
 
 /** What replaces the columns of a robot whose data is not current; null while it is online. */
-function absenceOf(robot: RobotView, nowMs: number): { tone: Tone; detail: string } | null {
+function absenceOf(
+  robot: RobotView,
+  { nowMs, nameOf }: RowFrame,
+): { tone: Tone; detail: string } | null {
   const { online, unknown, via, looked, onlineSinceMs, heardAtMs } = robot;
   if (unknown === 'gateway')
-    return { tone: 'faint', detail: `no report from gateway ${via ?? ''}` };
+    return { tone: 'faint', detail: `no report from gateway ${nameOf(via ?? '')}` };
   if (online) return null;
+  if (!robot.member) return { tone: 'faint', detail: 'not a member' };
   if (online === null && !unknown) return { tone: 'faint', detail: 'not seen yet' };
   const sinceMs = unknown ? heardAtMs : (onlineSinceMs ?? heardAtMs);
   const detail = sinceMs === null ? '' : `for ${formatDuration(nowMs - sinceMs)}`;
   return { tone: looked ? 'faint' : 'bad', detail };
 }
 
-function turn(robot: RobotView): string {
+function turn(robot: RobotView, nameOf: NameOf): string {
   const queued = queuePositionOf(robot);
   if (queued === null) return '';
-  return queued.place === null ? `for ${queued.pad}` : `#${queued.place} for ${queued.pad}`;
+  return queued.place === null
+    ? `for ${nameOf(queued.pad)}`
+    : `#${queued.place} for ${nameOf(queued.pad)}`;
 }
 
 function bar(percent: number | null): string {

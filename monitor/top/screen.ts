@@ -6,10 +6,11 @@
 
 import { plural } from '../../src/runtime/format.ts';
 import { formatDuration } from '../view/format.ts';
+import { isRemoved, namesOf } from '../view/members.ts';
 import { compareIds } from '../view/order.ts';
-import type { MemberView, RobotView, SwarmView } from '../view/view.ts';
+import type { MemberView, PadView, RobotView, SwarmView } from '../view/view.ts';
 import { alarmLines } from './alarm-lines.ts';
-import { fitList, lineOf, type Paint, type Part, type Size, truncate } from './fit.ts';
+import { fitList, lineOf, type Paint, type Part, type Size, truncate, widthOf } from './fit.ts';
 import { padLine } from './pad-lines.ts';
 import { headLine, robotLine, statusLabel } from './robot-lines.ts';
 import type { Sort, TopState } from './state.ts';
@@ -25,6 +26,7 @@ export interface Screen {
 const ALARM_SHARE = 1 / 3;
 const PAD_SHARE = 0.4;
 const MIN_NAME_CELLS = 5;
+const MIN_PAD_CELLS = 6;
 const MAX_NAME_CELLS = 16;
 
 export interface Frame extends Size {
@@ -37,10 +39,15 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
   const robots = visibleRobots(view, look);
   if (look.help) return { lines: helpLines(frame, paint), robots: robots.length, page: 1 };
   const inZone = (zone: string | null) => look.zone === null || zone === look.zone;
+  const row = { nowMs: view.atMs, width, nameOf: namesOf(view) };
+  const zonePads = Object.values(view.pads).filter(
+    ({ zone, corridor }) => !corridor && inZone(zone),
+  );
+  const padFrame = { ...row, nameCells: nameCellsOf(zonePads, MIN_PAD_CELLS) };
   const pads = fitList(
-    Object.values(view.pads).filter(({ zone, corridor }) => !corridor && inZone(zone)),
+    zonePads,
     Math.max(1, Math.floor(height * PAD_SHARE)),
-    (pad) => padLine(pad, view.atMs, width, paint),
+    (pad) => padLine(pad, padFrame, paint),
     (rest) => paint('faint', truncate(`  and ${rest} more pads`, width)),
   );
   const notes = note ? [paint('plain', truncate(` ${note}`, width))] : [];
@@ -55,18 +62,26 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
   const above = [titleLine(view, look, width, paint), ...notes, ...alarms, ...pads];
   const page = Math.max(1, height - above.length - 2);
   const scroll = Math.max(0, Math.min(look.scroll, robots.length - page));
-  const nameCells = Math.min(
-    MAX_NAME_CELLS,
-    Math.max(MIN_NAME_CELLS, ...robots.map(({ id }) => id.length)),
-  );
+  const robotFrame = {
+    ...row,
+    nameCells: nameCellsOf(robots, MIN_NAME_CELLS),
+    padCells: '#1 for '.length + nameCellsOf(zonePads, 2),
+  };
   const shown = robots.slice(scroll, scroll + page);
-  const rows = shown.map((robot) => robotLine(robot, view.atMs, nameCells, width, paint));
+  const rows = shown.map((robot) => robotLine(robot, robotFrame, paint));
   const blank = Array.from({ length: page - rows.length }, () => '');
-  const lines = [...above, headLine(nameCells, width, paint), ...rows, ...blank];
+  const lines = [...above, headLine(robotFrame, paint), ...rows, ...blank];
   lines.push(
     footLine(look, { robots: robots.length, from: scroll, shown: rows.length }, width, paint),
   );
   return { lines: lines.slice(0, height), robots: robots.length, page };
+}
+
+function nameCellsOf(members: readonly MemberView[], min: number): number {
+  return Math.min(
+    MAX_NAME_CELLS,
+    Math.max(min, ...members.map(({ id, name = id }) => widthOf(name))),
+  );
 }
 
 function titleLine(view: SwarmView, look: TopState, width: number, paint: Paint): string {
@@ -81,8 +96,8 @@ function titleLine(view: SwarmView, look: TopState, width: number, paint: Paint)
 
 /** Counts robots, pads, zones and offline members. The leader is omitted: few users need it. */
 function countsText({ robots, pads, zones }: SwarmView, zone: string | null): string {
-  const inZone = <One extends MemberView>(all: Readonly<Record<string, One>>) =>
-    Object.values(all).filter((one) => zone === null || one.zone === zone);
+  const inZone = <One extends RobotView | PadView>(all: Readonly<Record<string, One>>) =>
+    Object.values(all).filter((one) => !isRemoved(one) && (zone === null || one.zone === zone));
   const members = [...inZone(robots), ...inZone(pads)];
   const offline = members.filter(
     (one) => one.online === false && !one.unknown && !one.looked,
@@ -154,9 +169,11 @@ function visibleRobots(view: SwarmView, look: TopState): RobotView[] {
   return Object.values(view.robots)
     .filter(({ zone }) => look.zone === null || zone === look.zone)
     .filter((robot) =>
-      `${robot.id} ${statusLabel(robot)} ${robot.zone ?? ''}`.toLowerCase().includes(wanted),
+      `${robot.id} ${robot.name ?? ''} ${statusLabel(robot)} ${robot.zone ?? ''}`
+        .toLowerCase()
+        .includes(wanted),
     )
-    .sort((a, b) => compare(look.sort, a, b) || compareIds(a.id, b.id));
+    .sort((a, b) => compare(look.sort, a, b) || compareIds(a.name ?? a.id, b.name ?? b.id));
 }
 
 function compare(sort: Sort, a: RobotView, b: RobotView): number {

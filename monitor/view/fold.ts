@@ -8,11 +8,12 @@
 import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions } from './fold/alarm-context.ts';
 import { conditionsOf } from './fold/conditions.ts';
-import { isUp } from './fold/facts.ts';
+import { isUp, type MemberFacts } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
 import { HostileInput } from './fold/hostile-input.ts';
+import { settleMembership } from './fold/membership.ts';
 import { checkRetainedAge, isAwaited, noteSignOfLife, updatePresence } from './fold/presence.ts';
-import { Registry } from './fold/registry.ts';
+import { Registry, type RegistryOptions } from './fold/registry.ts';
 import { settle } from './fold/settle.ts';
 import { detectOverlap } from './fold/stays.ts';
 import { takeEvent } from './fold/take-event.ts';
@@ -36,7 +37,7 @@ export interface ExpectedMember {
   readonly at?: Position | undefined;
 }
 
-export interface FoldOptions extends AlarmOptions {
+export interface FoldOptions extends AlarmOptions, RegistryOptions {
   readonly swarm: string;
   /** Roost's version. */
   readonly version: string;
@@ -57,7 +58,7 @@ const MAX_LISTED_ALARMS = 300;
 
 export class SwarmFold {
   private readonly options: FoldOptions;
-  private readonly registry = new Registry();
+  private readonly registry: Registry;
   private readonly figures: Figures;
   private readonly board = new AlarmBoard();
   private readonly hostile = new HostileInput();
@@ -86,6 +87,7 @@ export class SwarmFold {
   constructor(options: FoldOptions) {
     const { expected, startedAtMs, version } = options;
     this.options = options;
+    this.registry = new Registry(options);
     this.nowMs = startedAtMs;
     this.brokerLostAtMs = startedAtMs;
     this.figures = new Figures(startedAtMs);
@@ -213,7 +215,9 @@ export class SwarmFold {
   /** The members that the broker lists as online, but whose retained states look out of date. */
   awaitedMembers(): string[] {
     const { robots, pads } = this.registry;
-    return [...robots.values(), ...pads.values()].filter(isAwaited).map(({ id }) => id);
+    return [...robots.values(), ...pads.values()]
+      .filter((one) => one.member && isAwaited(one))
+      .map(({ id }) => id);
   }
 
   /** What has changed since the last call, or null for nothing. */
@@ -257,6 +261,8 @@ export class SwarmFold {
     const { registry, nowMs } = this;
     this.evaluatedAtMs = nowMs;
     const context = this.context();
+    // An outage concerns only the zone's current members.
+    for (const zone of registry.dirtyZones) settleMembership(registry, zone);
     updatePresence(context);
     for (const pad of registry.pads.values()) {
       if (pad.guests.size > 1) detectOverlap(registry, pad, nowMs);
@@ -271,11 +277,26 @@ export class SwarmFold {
       this.updateFigures();
     }
     settle(registry, nowMs);
-    if (this.board.update(conditionsOf(context), nowMs, !this.broker.up)) {
-      this.alarms = this.board.alarms();
-      this.listed = capped(this.alarms);
-      this.changed.add('alarms');
+    this.settleNames();
+    if (this.board.update(conditionsOf(context), nowMs, !this.broker.up)) this.listAlarms();
+  }
+
+  private listAlarms(): void {
+    this.alarms = this.board.alarms().map((alarm) => this.registry.names.inAlarm(alarm));
+    this.listed = capped(this.alarms);
+    this.changed.add('alarms');
+  }
+
+  /** A name also appears in the alarms of other members. */
+  private settleNames(): void {
+    const { robots, pads, names } = this.registry;
+    if (!names.settle(robots.values(), pads.values())) return;
+    for (const member of [...robots.values(), ...pads.values()]) {
+      const { id, alarms } = member;
+      const shown = (this.robotViews.get(id) ?? this.padViews.get(id))?.name ?? id;
+      if (alarms.length > 0 || shown !== names.of(id)) this.registry.touch(member);
     }
+    if (this.alarms.length > 0) this.listAlarms();
   }
 
   private context(): AlarmContext {
@@ -301,15 +322,22 @@ export class SwarmFold {
   private refresh(): void {
     const { registry, unpublished } = this;
     settle(registry, this.nowMs);
+    this.settleNames();
     const { robots, pads, zones } = registry.touched;
     renew(
       robots,
       unpublished.robots,
       this.robotViews,
-      (id) => registry.robots.get(id),
-      toRobotView,
+      (id) => unlessGone(registry.robots.get(id)),
+      (robot) => toRobotView(robot, registry.names.of),
     );
-    renew(pads, unpublished.pads, this.padViews, (id) => registry.pads.get(id), toPadView);
+    renew(
+      pads,
+      unpublished.pads,
+      this.padViews,
+      (id) => unlessGone(registry.pads.get(id)),
+      (pad) => toPadView(pad, registry.names.of),
+    );
     renew(zones, unpublished.zones, this.zoneViews, (id) => registry.zones.get(id), toZoneView);
   }
 }
@@ -330,6 +358,10 @@ function isSignOfLife(
 ): boolean {
   if (telemetry.what === 'event') return true;
   return !telemetry.retained && (telemetry.what === 'state' || telemetry.online);
+}
+
+function unlessGone<Facts extends MemberFacts>(member: Facts | undefined): Facts | undefined {
+  return member?.isGone ? undefined : member;
 }
 
 function renew<Facts, View>(

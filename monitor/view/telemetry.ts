@@ -45,6 +45,8 @@ export type Telemetry =
 
 /** The state topic (docs/reference/mqtt.md). Other versions may omit fields. */
 export interface MemberState {
+  /** The display name. Null if it is invalid. */
+  readonly name?: string | null;
   readonly zone?: string;
   /** The member's wall and monotonic clocks at the time of sending. */
   readonly t?: number;
@@ -73,6 +75,7 @@ export interface MemberState {
     readonly code: string;
     readonly reason?: string;
     readonly pad?: string;
+    readonly robot?: string;
   }[];
   readonly held?: boolean;
   readonly standby?: boolean;
@@ -90,8 +93,15 @@ export interface MemberState {
   readonly via?: string;
   /** False if the robot was removed from the swarm or has not been added yet. */
   readonly member?: boolean;
-  /** Ranks by robot id. Present once the roster has been changed. */
-  readonly roster?: { readonly robots?: Readonly<Record<string, number>> };
+  /** Present once the roster has been changed. */
+  readonly roster?: {
+    readonly version?: number;
+    /** Ranks by robot id. */
+    readonly robots?: Readonly<Record<string, number>>;
+    /** The ids of removed robots, and of retired pads. */
+    readonly removed?: readonly string[];
+    readonly retired?: readonly string[];
+  };
   readonly pads?: readonly PadReport[];
   readonly frames?: FrameCounts;
   readonly health?: MemberHealth;

@@ -48,6 +48,8 @@ export interface ZoneView {
 /** What robots and pads have in common. */
 export interface MemberView {
   readonly id: string;
+  /** The display name, if it has one. The ID is appended if another member has the same name. */
+  readonly name?: string;
   readonly zone: string | null;
   /** From the availability topic or a live message. Null before the first, and with `no-data`. */
   readonly online: boolean | null;
@@ -138,6 +140,8 @@ export interface WaitView {
 }
 
 export interface PadView extends MemberView {
+  /** Present if the pad was removed from the swarm. */
+  readonly retired?: true;
   readonly guard: 'controller' | 'robots' | null;
   /** Robots drive through a corridor and do not charge there. */
   readonly corridor: boolean;
@@ -153,6 +157,8 @@ export interface PadView extends MemberView {
   readonly occupant: OccupantView | null;
   /** Robots that went offline here, until they are back or acknowledged, or another one docks. */
   readonly lost: readonly string[];
+  /** Present while the pad's guard reports a robot that never left. Null if it names none. */
+  readonly leftBehind?: string | null;
   /** In the order of service. */
   readonly queue: readonly WaitView[];
   readonly entries: number;
@@ -240,6 +246,8 @@ export interface ReportedAlarm {
   readonly reason: string;
   /** The pad that the alarm is about. */
   readonly pad?: string | undefined;
+  /** The robot that a pad's alarm is about. */
+  readonly robot?: string | undefined;
 }
 
 export interface AlarmView {

@@ -43,7 +43,7 @@ describe('init', () => {
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1 (rank 1), r2 (rank 2)
-        pad p1     guarded by its controller
+        pad p1     guarded by its controller, waits until clear after a robot fails on it
         board r1   an Arduino Uno at /dev/ttyACM0, orchard/boards/r1.yaml
         board r2   an Arduino Uno at /dev/ttyACM0, orchard/boards/r2.yaml
         board p1   an Arduino Uno at /dev/ttyACM0, orchard/boards/p1.yaml
@@ -51,7 +51,7 @@ describe('init', () => {
         timing     wifi: heartbeat 300 ms, slot 25 ms
         lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails
+        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
@@ -71,14 +71,14 @@ describe('init', () => {
       "
       swarm.yaml is valid: swarm grove, zone main
         robots     r1 (rank 1)
-        pad p1     guarded by its controller
+        pad p1     guarded by its controller, waits until clear after a robot fails on it
         board r1   a Raspberry Pi, boards/r1.yaml
         board p1   a Raspberry Pi, boards/p1.yaml
         leader     elected by 1 of 1 robots; without a leader, each pad serves the robots that it can reach
         timing     wifi: heartbeat 300 ms, slot 25 ms
         lease      30000 ms, including 800 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails
+        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883

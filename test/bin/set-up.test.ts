@@ -41,13 +41,13 @@ describe('init', () => {
       "
       orchard/swarm.yaml is valid: swarm orchard, zone main
         robots     r1 (rank 1), r2 (rank 2), r3 (rank 3)
-        pad p1     guarded by its controller
+        pad p1     guarded by its controller, waits until clear after a robot fails on it
         boards     all simulated
         leader     elected by 2 of 3 robots; without a leader, each pad serves the robots that it can reach
         timing     lan: heartbeat 300 ms, slot 25 ms
         lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails
+        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
@@ -92,6 +92,7 @@ describe('init', () => {
       timing: lan
 
       # The robots. The running robot with the highest rank becomes the leader.
+      # To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
       # These robots are simulated in real time. To speed one up, use board: { virtual: { speed: 600 } }.
       # For a robot with an Arduino, use board: { johnny-five: firmata, port: /dev/ttyACM0 }.
       robots:
@@ -100,8 +101,10 @@ describe('init', () => {
 
       # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
       # or, for a pad that has no controller, a majority of the "robots".
+      # If a robot stops responding on a pad and no sensor shows that the pad is clear, waitUntilClear
+      # keeps the others away until that robot reports or you run: roost release p1
       pads:
-        - { id: p1, board: virtual, guard: controller }
+        - { id: p1, board: virtual, guard: controller, waitUntilClear: true }
 
       # Battery levels, in percent:
       #   requestBelow   the robot stops working and requests a pad
@@ -153,14 +156,14 @@ describe('init', () => {
       "
       swarm.yaml is valid: swarm plum, zone main
         robots     r1 (rank 1), r2 (rank 2), r3 (rank 3), r4 (rank 4), r5 (rank 5)
-        pad p1     guarded by the robots (3 of 5 must agree)
-        pad p2     guarded by the robots (3 of 5 must agree)
+        pad p1     guarded by the robots (3 of 5 must agree), waits until clear after a robot fails on it
+        pad p2     guarded by the robots (3 of 5 must agree), waits until clear after a robot fails on it
         boards     all simulated
         leader     elected by 3 of 5 robots, so 2 may fail; without a majority, no robot is admitted to p1, p2
         timing     lan: heartbeat 300 ms, slot 25 ms
         lease      2000 ms, including 500 ms to leave the pad; maximum clock drift 0.001
         docked     180000 ms lease, so charging continues through shorter outages
-        recovery   at most 185900 ms to free a pad after its robot fails
+        recovery   at most 185900 ms to free a pad after its robot fails, unless the pad waits until clear
         charging   request at 30 %, charge to 90 %, critical at 10 %
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884

@@ -13,6 +13,7 @@ import {
   findMember,
   isWired,
   loadSwarm,
+  resolveMemberId,
   type SwarmConfig,
   shownPath,
   type WiredBoardConfig,
@@ -47,8 +48,9 @@ interface BenchOptions {
 /** Limits each cleanup step, so that an unresponsive board cannot block the exit. */
 const CLOSE_WITHIN_MS = 2000;
 
-export async function run(options: BenchOptions): Promise<void> {
-  const { id } = options;
+export async function run(given: BenchOptions): Promise<void> {
+  const id = resolveMemberId(given.config, given.id, given.set);
+  const options = { ...given, id };
   const config = asListed(loadSwarm(options.config, { set: options.set, member: id }));
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
   const board = config.boards.get(id)!;

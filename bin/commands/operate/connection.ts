@@ -5,14 +5,17 @@ import { userInfo } from 'node:os';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
-import { Commander, type CommandResult } from '../../../monitor/hub/commander.ts';
+import {
+  Commander,
+  type CommandResult,
+  type MemberCommand,
+} from '../../../monitor/hub/commander.ts';
 import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
-import type { CommandRequest } from '../../../monitor/view/wire.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 
 export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
   /** Never rejects. */
-  send(request: CommandRequest): Promise<CommandResult>;
+  send(request: MemberCommand): Promise<CommandResult>;
   close(): Promise<void>;
 }
 
@@ -31,13 +34,19 @@ interface ConnectionOptions {
   readonly replyWithinMs?: number;
   /** The members whose state the command needs. Defaults to all. */
   readonly members?: readonly string[];
+  /** The command does not need to know which members are acknowledged. Defaults to true. */
+  readonly ignoresAlarms?: boolean;
 }
 
 /** `command` is the name of the roost command. Throws UserError if the swarm has no telemetry. */
 export function openCommandConnection(
   zones: readonly SwarmConfig[],
   command: string,
-  { replyWithinMs = defaultReplyTimeout(zones), members }: ConnectionOptions = {},
+  {
+    replyWithinMs = defaultReplyTimeout(zones),
+    members,
+    ignoresAlarms = true,
+  }: ConnectionOptions = {},
 ): CommandConnection {
   const utf8 = new TextEncoder();
   const clock = monotonicClock();
@@ -63,7 +72,7 @@ export function openCommandConnection(
     ready,
   } = watchSwarm(zones, command, {
     members,
-    ignoresAlarms: true,
+    ignoresAlarms,
     topics: commander.topics,
     take(topic, payload) {
       if (!commander.takes(topic)) return false;
@@ -98,7 +107,7 @@ export function openCommandConnection(
   };
 }
 
-function requesterName(command: string): string {
+export function requesterName(command: string): string {
   try {
     return userInfo().username;
   } catch {

@@ -1,9 +1,9 @@
 /** Arguments, options and help of the operator commands, such as `roost hold`. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { OPERATOR_VERBS, ORDERS } from '../../../src/roles/orders.ts';
+import { OPERATOR_VERBS, type OperatorVerb, ORDERS } from '../../../src/roles/orders.ts';
 import { isPrintable } from '../../../src/runtime/plain-text.ts';
-import { duration } from '../../arguments.ts';
+import { commaSeparated, duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 /** Members refuse a longer reason. */
@@ -18,24 +18,56 @@ Exit codes:
   4  the broker is unreachable, or the member is offline
   5  the member did not reply in time`;
 
+const ACKNOWLEDGE_HELP = `
+The alarm clears on the monitor's page, in roost top and in notifications. If a robot went offline
+on a pad, move it away first. To acknowledge the fault of a running robot, use roost resume.`;
+
 export function addOperatorCommands(program: Command): void {
-  for (const verb of OPERATOR_VERBS) {
-    const { help, result } = ORDERS[verb];
-    addSwarmOptions(program.command(verb))
-      .description(help!)
-      .argument('<id>', `ID of a ${Object.keys(result!).join(' or ')}`)
-      .option('--reason <text>', "reason to record in the member's log", reasonText)
+  for (const verb of OPERATOR_VERBS) addVerb(program, verb);
+  addReplyOptions(addSwarmOptions(program.command('acknowledge')))
+    .description('clear the alarm about a robot or pad that is off on purpose')
+    .argument('<id>', 'ID or name of a robot or pad')
+    .addHelpText('after', ACKNOWLEDGE_HELP)
+    .action(async (id, { patience: timeoutMs, ...options }) => {
+      await (await import('./acknowledge.ts')).run(id, { set: [], ...options, timeoutMs });
+    });
+}
+
+function addVerb(program: Command, verb: OperatorVerb): void {
+  const { help, result } = ORDERS[verb];
+  const takesAll = verb === 'hold' || verb === 'resume';
+  const command = addSwarmOptions(program.command(verb))
+    .description(help!)
+    .argument(takesAll ? '[id]' : '<id>', `ID or name of a ${Object.keys(result!).join(' or ')}`)
+    .option('--reason <text>', "reason to record in the member's log", reasonText);
+  if (takesAll)
+    command
+      .option('--all', `${verb} every robot and pad`)
       .option(
-        '--patience <time>',
-        'timeout for the reply (default: 5s, or 30s over a serial radio)',
-        duration('10s or 1min'),
-      )
-      .option('--json', 'print the result as JSON')
-      .addHelpText('after', HELP)
-      .action(async (id, { patience: timeoutMs, ...options }) => {
-        await (await import('./action.ts')).run({ set: [], ...options, verb, id, timeoutMs });
-      });
-  }
+        '--without <ids>',
+        'with --all: skip these members (comma-separated)',
+        (text, before: string[] = []) => [...before, ...commaSeparated(text)],
+      );
+  addReplyOptions(command)
+    .addHelpText('after', HELP)
+    .action(async (id, { patience: timeoutMs, all = false, without = [], ...options }) => {
+      if (all === (id !== undefined))
+        command.error('error: specify either one robot or pad, or --all');
+      if (!all && without.length > 0) command.error('error: --without requires --all');
+      const order = { set: [], ...options, verb, timeoutMs };
+      if (all) await (await import('./all.ts')).run(without, order);
+      else await (await import('./action.ts')).run(id, order);
+    });
+}
+
+function addReplyOptions(command: Command): Command {
+  return command
+    .option(
+      '--patience <time>',
+      'timeout for the reply (default: 5s, or 30s over a serial radio)',
+      duration('10s or 1min'),
+    )
+    .option('--json', 'print the result as JSON');
 }
 
 function reasonText(given: string): string {

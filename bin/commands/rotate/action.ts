@@ -1,7 +1,12 @@
 /** `roost rotate`: distributes a new key to a running swarm over its radio. */
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { findMember, loadSwarm, shownPath } from '../../../firmware/config/index.ts';
+import {
+  findMember,
+  loadSwarm,
+  resolveMemberId,
+  shownPath,
+} from '../../../firmware/config/index.ts';
 import {
   controllerOf,
   type MemberIndex,
@@ -51,10 +56,14 @@ export async function run(options: RotateOptions): Promise<void> {
 
 /** Rotates the key. The members in `revoke` do not get the new one. */
 export async function changeKey(options: RotateOptions, revoke: readonly string[]): Promise<void> {
-  const config = loadSwarm(options.config, { set: options.set, member: revoke[0] });
+  const idOf = (typed: string): string => resolveMemberId(options.config, typed, options.set);
+  const config = loadSwarm(options.config, {
+    set: options.set,
+    member: revoke[0] && idOf(revoke[0]),
+  });
   requirePerMemberKeys(config, [0]);
-  const revoked = revoke.map((id) => findMember(config, id));
-  const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, id)));
+  const revoked = revoke.map((id) => findMember(config, idOf(id)));
+  const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, idOf(id))));
   const administrator = openAdministrator(config, options.master ?? null);
   await withKeyFileLock(administrator, async () => {
     await planNextKey(administrator, config, revoked, options);

@@ -9,6 +9,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { lengthOf, middleOf, panSpan, type Span, zoomSpan } from '../../../viewer/span.ts';
 import { dayAndTime, localOffsetMs } from '../../../viewer/times.ts';
+import { namesOf } from '../../view/members.ts';
 import type { Store } from '../store.ts';
 import { HistoryBegins } from '../timeline/history-begins.tsx';
 import { endingAt, rounded, withinHistory } from '../timeline/span.ts';
@@ -113,12 +114,15 @@ export function ChartsView({ store }: ViewProps) {
         name="battery"
         title="Batteries"
         members={batteries.members}
-        plotOf={(columns) => batteryPlot(columns, batteries.spread, note)}
+        plotOf={(columns) =>
+          batteryPlot(columns, batteries.spread, note, namesOf(store.view.peek()))
+        }
         key={`battery ${batteries.spread}`}
       >
         {robots.length > MAX_LINES && (
           <RobotPicker
             robots={robots}
+            nameOf={namesOf(store.view.peek())}
             chosen={chosen}
             lowest={() => lowestOf(store.view.peek())}
             onChoose={setChosen}

@@ -2,6 +2,7 @@
 
 import { GROUPS, groupOf } from '../../../viewer/kinds.ts';
 import { duration } from '../../../viewer/times.ts';
+import type { NameOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import { type Columns, groupedBy, spreadOf, stacked, type Values } from './columns.ts';
 
@@ -42,14 +43,20 @@ const TIME_STEPS_MS: readonly number[] = [
   ...[1, 2, 5, 10, 20, 30, 60, 120, 360, 720, 1440].map((minutes) => minutes * 60_000),
 ];
 
-export function batteryPlot(columns: Columns, spread: boolean, note: string): Plot {
+export function batteryPlot(columns: Columns, spread: boolean, note: string, nameOf: NameOf): Plot {
   const shown = spread ? spreadOf(columns) : columns;
   const ids = spread ? ['highest', 'median', 'lowest'] : Object.keys(shown.series).sort(compareIds);
   const colours = spread ? [3, 1, 2] : ids.map((_, index) => 1 + (index % COLOURS));
   return {
     ...basis('battery', 'Batteries', note, shown.atMs),
     lines: ids.map((id, index) =>
-      lineOf(id, id, `series-${colours[index]}`, shown.series[id] ?? [], index),
+      lineOf(
+        id,
+        spread ? id : nameOf(id),
+        `series-${colours[index]}`,
+        shown.series[id] ?? [],
+        index,
+      ),
     ),
     areas: spread ? [[0, 2]] : [],
     yMax: 100,

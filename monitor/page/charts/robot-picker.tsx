@@ -1,20 +1,23 @@
 /** Selects the robots whose batteries get their own lines, when there are too many to draw all. */
 import { useState } from 'preact/hooks';
+import type { NameOf } from '../../view/members.ts';
 import { MAX_LINES } from './robots.ts';
 
 interface Props {
   readonly robots: readonly string[];
   /** Empty selects the spread of all robots. */
   readonly chosen: readonly string[];
+  readonly nameOf: NameOf;
   lowest(): readonly string[];
   onChoose(chosen: readonly string[]): void;
 }
 
-export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
+export function RobotPicker({ robots, chosen, nameOf, lowest, onChoose }: Props) {
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
   const add = () => {
-    const id = text.trim();
+    const typed = text.trim();
+    const id = robots.find((one) => nameOf(one) === typed) ?? typed;
     if (!robots.includes(id)) setProblem(id === '' ? '' : `Unknown robot ${id}`);
     else if (chosen.length >= MAX_LINES && !chosen.includes(id)) {
       setProblem(`The chart shows at most ${MAX_LINES} robots. Remove one first.`);
@@ -50,7 +53,7 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
       </label>
       <datalist id="ch-robots">
         {robots.slice(0, 500).map((id) => (
-          <option key={id} value={id} />
+          <option key={id} value={nameOf(id)} />
         ))}
       </datalist>
       <button type="submit">Add</button>
@@ -58,11 +61,11 @@ export function RobotPicker({ robots, chosen, lowest, onChoose }: Props) {
         <button
           key={id}
           type="button"
-          aria-label={`Remove ${id}`}
-          title={`Remove ${id}`}
+          aria-label={`Remove ${nameOf(id)}`}
+          title={`Remove ${nameOf(id)}`}
           onClick={() => onChoose(chosen.filter((each) => each !== id))}
         >
-          {id} ×
+          {nameOf(id)} ×
         </button>
       ))}
       <span role="status" class="tl-problem">

@@ -2,13 +2,14 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { formatDuration } from '../../view/format.ts';
+import { namesOf } from '../../view/members.ts';
 import type {
   CommandsAnswer,
   HistoryAlarm,
   HistoryCommand,
   TimelineAnswer,
 } from '../../view/wire.ts';
-import { memberHash } from '../route.ts';
+import { MemberLink } from '../member-name.tsx';
 import { moment } from '../times.ts';
 import type { ViewProps } from '../view-props.ts';
 import './history.css';
@@ -69,8 +70,8 @@ export function HistoryView({ store }: ViewProps) {
       </p>
       {value.state === 'there' && (
         <>
-          <Commands commands={value.commands} nowMs={value.atMs} />
-          <AlarmsOfTheDay alarms={value.alarms} nowMs={value.atMs} />
+          <Commands store={store} commands={value.commands} nowMs={value.atMs} />
+          <AlarmsOfTheDay store={store} alarms={value.alarms} nowMs={value.atMs} />
           {value.truncated && (
             <p class="notice">
               This list may be incomplete. Select a shorter range on the timeline to see everything.
@@ -96,9 +97,10 @@ const OUTCOMES: Readonly<Record<HistoryCommand['outcome'], string>> = {
 };
 
 function Commands({
+  store,
   commands,
   nowMs,
-}: {
+}: ViewProps & {
   readonly commands: readonly HistoryCommand[];
   readonly nowMs: number;
 }) {
@@ -128,7 +130,7 @@ function Commands({
                   <td>{command.by}</td>
                   <td>{command.verb === 'looked' ? 'acknowledge' : command.verb}</td>
                   <td>
-                    <a href={memberHash(command.member)}>{command.member}</a>
+                    <MemberLink store={store} id={command.member} />
                   </td>
                   <td class="told">{command.reason ?? <span class="unknown">none</span>}</td>
                   <td data-outcome={command.outcome}>
@@ -146,9 +148,10 @@ function Commands({
 }
 
 function AlarmsOfTheDay({
+  store,
   alarms,
   nowMs,
-}: {
+}: ViewProps & {
   readonly alarms: readonly HistoryAlarm[];
   readonly nowMs: number;
 }) {
@@ -189,7 +192,11 @@ function AlarmsOfTheDay({
                   </td>
                   <td class="told">{alarm.text}</td>
                   <td>
-                    {[...new Set([alarm.member, alarm.pad, alarm.zone])].filter(Boolean).join(', ')}
+                    {[...new Set([alarm.member, alarm.pad])]
+                      .map((id) => id && namesOf(store.view.peek())(id))
+                      .concat(alarm.zone)
+                      .filter(Boolean)
+                      .join(', ')}
                   </td>
                   <td>
                     <a href={aroundHash(alarm.sinceMs)}>

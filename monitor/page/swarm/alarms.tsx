@@ -4,7 +4,7 @@ import { type AlarmGroup, groupAlarms } from '../../view/alarm-groups.ts';
 import { plural } from '../../view/format.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
 import { NO_BROKER } from '../live.ts';
-import { memberHash } from '../route.ts';
+import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { hasUnlistedCauses } from '../tab-title.ts';
 import { useView } from '../use-view.ts';
@@ -127,9 +127,7 @@ function Where({ alarm, store }: { readonly alarm: AlarmView; readonly store: St
   return (
     <span class="alarm-where">
       {ids.map((id) => (
-        <a key={id} href={memberHash(id)}>
-          {id}
-        </a>
+        <MemberLink key={id} store={store} id={id} />
       ))}
       {ids.length === 0 && manyZones && alarm.zone !== null && ` zone ${alarm.zone}`}
     </span>
@@ -150,7 +148,9 @@ export function Summary({ store }: { readonly store: Store }) {
 /** Counts causes only, and omits them while the page is not live, since they are unknown then. */
 function summaryOf(view: SwarmView, isLive: boolean): string {
   const robots = Object.values(view.robots).filter(({ member }) => member).length;
-  const pads = Object.values(view.pads).filter(({ corridor }) => !corridor).length;
+  const pads = Object.values(view.pads).filter(
+    ({ corridor, retired }) => !corridor && !retired,
+  ).length;
   const size = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}.`;
   if (!isLive) return size;
   const groups = groupAlarms(view.alarms);

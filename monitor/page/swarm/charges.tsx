@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ChargeCounts, ChargesAnswer, HistoryCharge } from '../../view/charges.ts';
 import { exitText, formatDuration } from '../../view/format.ts';
-import { memberHash } from '../route.ts';
+import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Moment } from './ages.tsx';
@@ -54,7 +54,7 @@ export function ChargeList({ store, answer: { charges, truncated }, partner }: L
         {(isWhole ? charges : charges.slice(0, SHOWN)).map((charge) => (
           <li key={`${charge.fromMs} ${charge[partner]}`} data-result={charge.outcome}>
             <Moment store={store} atMs={charge.fromMs} />
-            <a href={memberHash(charge[partner])}>{charge[partner]}</a>
+            <MemberLink store={store} id={charge[partner]} />
             <span class="number">{levelsOf(charge)}</span>
             <span class="number">
               {charge.untilMs !== null && formatDuration(charge.untilMs - charge.fromMs)}

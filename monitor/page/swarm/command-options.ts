@@ -1,4 +1,6 @@
 /** The commands available for each member, with the texts shown before the user confirms one. */
+
+import { isRemoved, type NameOf } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
@@ -17,74 +19,77 @@ export const SHORTEST_REASON = 3;
 export const LONGEST_REASON = 200;
 
 /** The commands that apply in a member's current state. An offline one can only be acknowledged. */
-export function commandsTo(member: RobotView | PadView): readonly CommandOption[] {
+export function commandsTo(member: RobotView | PadView, nameOf: NameOf): readonly CommandOption[] {
   const isPad = 'queue' in member;
   if (member.online === false || member.unknown !== undefined)
-    return member.looked ? [] : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
-  return isPad ? padCommands(member) : robotCommands(member.id);
+    return member.looked || isRemoved(member)
+      ? []
+      : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
+  if (isPad) return member.retired ? [] : padCommands(member, nameOf);
+  return robotCommands(nameOf(member.id));
 }
 
-function acknowledgeCommand({ id }: RobotView): CommandOption {
-  const does = `Clears the alarm that ${id} is not reporting, for all users. First check that ${id} is not on a pad, where another robot could collide with it.`;
-  return ['looked', { title: 'Acknowledge', button: `Acknowledge ${id}`, does }];
+function acknowledgeCommand({ id, name = id }: RobotView): CommandOption {
+  const does = `Clears the alarm that ${name} is not reporting, for all users. First check that ${name} is not on a pad, where another robot could collide with it.`;
+  return ['looked', { title: 'Acknowledge', button: `Acknowledge ${name}`, does }];
 }
 
-function dismissCommand({ id }: PadView): CommandOption {
-  const does = `Clears the alarm that ${id} is not reporting, for all users. Monitoring resumes automatically when ${id} reports again.`;
-  return ['looked', { title: 'Dismiss', button: `Dismiss ${id}`, does }];
+function dismissCommand({ id, name = id }: PadView): CommandOption {
+  const does = `Clears the alarm that ${name} is not reporting, for all users. Monitoring resumes automatically when ${name} reports again.`;
+  return ['looked', { title: 'Dismiss', button: `Dismiss ${name}`, does }];
 }
 
-function robotCommands(id: string): readonly CommandOption[] {
+function robotCommands(name: string): readonly CommandOption[] {
   return [
     [
       'charge',
       {
         title: 'Charge',
-        button: `Send ${id} to charge`,
-        does: `${id} requests a pad now, even if its battery is not low, and docks when it is its turn.`,
+        button: `Send ${name} to charge`,
+        does: `${name} requests a pad now, even if its battery is not low, and docks when it is its turn.`,
       },
     ],
     [
       'release',
       {
         title: 'Release',
-        button: `Send ${id} off the pad`,
-        does: `${id} leaves its pad now, even if it has not finished charging. It refuses if it is not at a pad.`,
+        button: `Send ${name} off the pad`,
+        does: `${name} leaves its pad now, even if it has not finished charging. It refuses if it is not at a pad.`,
       },
     ],
     [
       'hold',
       {
         title: 'Hold',
-        button: `Put ${id} on hold`,
-        does: `${id} stops requesting pads until you resume it. It parks when its battery is nearly empty.`,
+        button: `Put ${name} on hold`,
+        does: `${name} stops requesting pads until you resume it, even after a restart. It parks when its battery is nearly empty.`,
       },
     ],
     [
       'resume',
       {
         title: 'Resume',
-        button: `Resume ${id}`,
-        does: `Ends a hold and acknowledges a fault, so that ${id} requests a pad when it needs one.`,
+        button: `Resume ${name}`,
+        does: `Ends a hold and acknowledges a fault, so that ${name} requests a pad when it needs one.`,
       },
     ],
     [
       'lead',
       {
         title: 'Make leader',
-        button: `Make ${id} the leader`,
-        does: `${id} starts an election to become the leader. Robots elect a leader automatically, so this is only needed for tests.`,
+        button: `Make ${name} the leader`,
+        does: `${name} starts an election to become the leader. Robots elect a leader automatically, so this is only needed for tests.`,
       },
     ],
   ];
 }
 
-function padCommands(pad: PadView): readonly CommandOption[] {
-  const { id, service } = pad;
-  const power = powerCommands(pad);
+function padCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
+  const { id, name = id, service } = pad;
+  const power = powerCommands(pad, nameOf);
   if (service !== 'open') {
-    const does = `${id} admits robots again.`;
-    return [...power, ['resume', { title: 'Resume', button: `Return ${id} to service`, does }]];
+    const does = `${name} admits robots again.`;
+    return [...power, ['resume', { title: 'Resume', button: `Return ${name} to service`, does }]];
   }
   return [
     ...power,
@@ -92,39 +97,45 @@ function padCommands(pad: PadView): readonly CommandOption[] {
       'hold',
       {
         title: 'Hold',
-        button: `Take ${id} out of service`,
-        does: `${id} admits no robots until you resume it, even after a restart. A robot on it is told to leave now: check that it has left before you work on the pad.`,
+        button: `Take ${name} out of service`,
+        does: `${name} admits no robots until you resume it, even after a restart. A robot on it is told to leave now: check that it has left before you work on the pad.`,
       },
     ],
     [
       'drain',
       {
         title: 'Drain',
-        button: `Drain ${id}`,
-        does: `${id} serves its occupant and the robots in its queue, but accepts no new requests. It then goes out of service.`,
+        button: `Drain ${name}`,
+        does: `${name} serves its occupant and the robots in its queue, but accepts no new requests. It then goes out of service.`,
       },
     ],
   ];
 }
 
 /** The command that switches the pad's power off or on, if one applies now. */
-function powerCommands(pad: PadView): readonly CommandOption[] {
-  const { id, occupant, waking, guard, corridor, service } = pad;
-  if (occupant) return [['release', releaseText(pad, occupant.robot)]];
+function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
+  const { id, name = id, occupant, waking, guard, corridor, service } = pad;
+  if (occupant) return [['release', releaseText(pad, nameOf(occupant.robot))]];
   if (waking) {
-    const does = `Switches ${id} off, so that it can admit the next robot. First check that the pad is clear.`;
-    return [['release', { title: 'Stop waking', button: `Switch ${id} off`, does }]];
+    const does = `Switches ${name} off, so that it can admit the next robot. First check that the pad is clear.`;
+    return [['release', { title: 'Stop waking', button: `Switch ${name} off`, does }]];
   }
-  if (guard !== 'controller' || corridor || service === 'held') return [];
-  const does = `Put the robot on the contacts of ${id} first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts.`;
-  return [['charge', { title: 'Wake a robot', button: `Switch ${id} on`, does }]];
+  const release = pad.leftBehind === undefined ? [] : [clearCommand(pad, nameOf)];
+  if (guard !== 'controller' || corridor || service === 'held') return release;
+  const does = `Put the robot on the contacts of ${name} first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts.`;
+  return [...release, ['charge', { title: 'Wake a robot', button: `Switch ${name} on`, does }]];
 }
 
-function releaseText({ id, guard, corridor }: PadView, robot: string): CommandText {
+function clearCommand({ id, name = id, leftBehind }: PadView, nameOf: NameOf): CommandOption {
+  const does = `Confirms that ${name} is clear. First move ${leftBehind ? nameOf(leftBehind) : 'the robot'} out of the way, or the next robot could collide with it.`;
+  return ['release', { title: 'Release', button: `Release ${name}`, does, needsReason: true }];
+}
+
+function releaseText({ id, name = id, guard, corridor }: PadView, robot: string): CommandText {
   const power = guard === 'controller' && !corridor ? ' and switches the power off' : '';
   return {
     title: 'Release',
-    button: `Release ${id} from ${robot}`,
+    button: `Release ${name} from ${robot}`,
     does: `Stops renewing the lease of ${robot}${power}. The next robot is admitted when ${robot} has left or its lease has expired. First check that ${robot} is out of the way, or the next robot could collide with it.`,
     needsReason: true,
   };

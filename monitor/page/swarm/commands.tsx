@@ -3,6 +3,7 @@
  * shows the outcome.
  */
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { isRemoved, namesOf } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { TokenForm } from '../access-control.tsx';
@@ -43,7 +44,7 @@ export function Commands({ member, store, access }: Props) {
       askedLast.current = null;
     }
   }, [asking, busy]);
-  const choices = commandsTo(member);
+  const choices = commandsTo(member, namesOf(store.view.peek()));
   const chosen = choices.find(([verb]) => verb === asking) ?? null;
 
   const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
@@ -80,7 +81,9 @@ export function Commands({ member, store, access }: Props) {
   return (
     <section class="commands">
       <h3>Commands</h3>
-      {choices.length === 0 && <p class="muted">Commands are available when {id} reports again.</p>}
+      {choices.length === 0 && !isRemoved(member) && (
+        <p class="muted">Commands are available when {member.name ?? id} reports again.</p>
+      )}
       <p class="buttons" ref={buttons}>
         {choices.map(([verb, commandText]) => (
           <button

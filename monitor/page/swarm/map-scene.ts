@@ -6,6 +6,7 @@
  * reports no position is drawn at the pad.
  */
 
+import { type NameOf, namesOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { Position } from '../../view/telemetry.ts';
 import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
@@ -13,6 +14,7 @@ import { statusLabel, statusOf, vacancyLabel } from './status.ts';
 
 export interface MapItem {
   readonly id: string;
+  readonly name: string;
   readonly x: number;
   readonly y: number;
   readonly look: 'free' | 'taken' | 'robot' | 'lost';
@@ -48,7 +50,7 @@ const ROUND = [0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000, 100_000];
 export function sceneOf(view: SwarmView, zone: string | null): MapScene | null {
   const isHere = (one: PadView | RobotView) => zone === null || one.zone === zone;
   const allPads = Object.values(view.pads).filter(isHere);
-  const pads = allPads.filter(({ at }) => at !== null);
+  const pads = allPads.filter(({ at, retired }) => at !== null && !retired);
   const padSpots = new Map(pads.map(({ id, at }) => [id, at!]));
   const all = Object.values(view.robots).filter((robot) => isHere(robot) && robot.member);
   const robots = all
@@ -62,8 +64,8 @@ export function sceneOf(view: SwarmView, zone: string | null): MapScene | null {
   const metres = ROUND.findLast((one) => one * perMetre <= WIDTH / 4) ?? ROUND[0]!;
   return {
     height,
-    pads: pads.map((pad) => ({ ...project(pad.at!), ...padItem(pad, all) })),
-    robots: robots.map(({ robot, at }) => ({ ...project(at), ...robotItem(robot) })),
+    pads: pads.map((pad) => ({ ...project(pad.at!), ...padItem(pad, all, namesOf(view)) })),
+    robots: robots.map(({ robot, at }) => ({ ...project(at), ...robotItem(robot, namesOf(view)) })),
     ways: robots.flatMap(({ robot, at }) => {
       const to = robot.phase === 'approaching' ? padSpots.get(robot.pad ?? '') : undefined;
       if (to === undefined || robot.at === null) return [];
@@ -80,21 +82,27 @@ function padOf({ id, pad }: RobotView, pads: readonly PadView[]): string | null 
   return pad ?? pads.find(({ lost }) => lost.includes(id))?.id ?? null;
 }
 
-function padItem(pad: PadView, robots: readonly RobotView[]) {
+function padItem(pad: PadView, robots: readonly RobotView[], nameOf: NameOf) {
   const { id, occupant, lost, online } = pad;
   const look: MapItem['look'] =
     lost.length > 0 || online === false || pad.unknown ? 'lost' : occupant ? 'taken' : 'free';
   const who = occupant?.robot ?? lost[0];
-  return { id, look, text: `Pad ${id}: ${who ?? vacancyLabel(pad, robots)}` };
+  return {
+    id,
+    name: nameOf(id),
+    look,
+    text: `Pad ${nameOf(id)}: ${who ? nameOf(who) : vacancyLabel(pad, robots)}`,
+  };
 }
 
-function robotItem(robot: RobotView) {
+function robotItem(robot: RobotView, nameOf: NameOf) {
   const { id, pad } = robot;
   const look: MapItem['look'] = robot.online === false || robot.unknown ? 'lost' : 'robot';
   return {
     id,
     look,
-    text: `${id}: ${statusLabel(statusOf(robot))}${pad === null ? '' : ` at ${pad}`}`,
+    name: nameOf(id),
+    text: `${nameOf(id)}: ${statusLabel(statusOf(robot))}${pad === null ? '' : ` at ${nameOf(pad)}`}`,
   };
 }
 

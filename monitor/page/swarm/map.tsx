@@ -39,11 +39,11 @@ function Drawing({ scene }: { readonly scene: MapScene }) {
       {ways.map(({ robot, from, to }) => (
         <line key={robot} class="map-way" x1={from[0]} y1={from[1]} x2={to[0]} y2={to[1]} />
       ))}
-      {pads.map(({ id, x, y, look }) => (
+      {pads.map(({ id, name, x, y, look }) => (
         <g key={id} class="map-pad" data-look={look}>
           <rect x={x - 2} y={y - 2} width={4} height={4} rx={0.6} />
           <text x={x} y={y + 2} dy="1em">
-            {id}
+            {name}
           </text>
         </g>
       ))}
@@ -59,12 +59,12 @@ function Drawing({ scene }: { readonly scene: MapScene }) {
 }
 
 function Robot({ robot, isOnPad }: { readonly robot: MapItem; readonly isOnPad: boolean }) {
-  const { id, x, y, look } = robot;
+  const { name, x, y, look } = robot;
   return (
     <g class="map-robot" data-look={look}>
       <circle cx={x} cy={y} r={1.2} />
       <text x={x} y={y - (isOnPad ? 2 : 1.2)} dy="-0.35em">
-        {id}
+        {name}
       </text>
     </g>
   );

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { ChargesAnswer } from '../../view/charges.ts';
 import type { SeriesAnswer } from '../../view/wire.ts';
+import { useName } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { BatteryChart } from './battery-chart.tsx';
@@ -54,6 +55,7 @@ function Records({
   id,
   range: { name, lengthMs },
 }: Props & { readonly range: Range }) {
+  const memberName = useName(store, id);
   const member = encodeURIComponent(id);
   const charges = useRecent<ChargesAnswer>(store, `charges?${kind}=${member}`, lengthMs);
   const series = kind === 'robot' ? `series?name=battery&member=${member}` : null;
@@ -67,7 +69,7 @@ function Records({
     <>
       {levels.answer !== null && (
         <BatteryChart
-          robot={id}
+          robot={memberName}
           answer={levels.answer}
           lengthMs={Math.min(lengthMs, store.nowMs.peek() - sinceMs)}
           nowMs={store.nowMs.peek()}

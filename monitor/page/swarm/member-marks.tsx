@@ -1,6 +1,7 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
 import { phaseLabel } from '../../view/format.ts';
+import { isRemoved } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
@@ -13,7 +14,6 @@ interface Props {
 export function MemberMarks({ member, store }: Props) {
   const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, standing } = member;
   const isPad = 'queue' in member;
-  const isRemoved = !isPad && !member.member;
   // A pad without a controller never reports.
   const isUnheard = online === null && heardAtMs === null && !(isPad && member.guard === 'robots');
   // An offline member's alarm may have ended since.
@@ -23,7 +23,7 @@ export function MemberMarks({ member, store }: Props) {
   return (
     <span class="marks">
       {isAway && (
-        <span class={looked || isRemoved ? 'mark' : unknown ? 'mark warn' : 'mark bad'}>
+        <span class={looked || isRemoved(member) ? 'mark' : unknown ? 'mark warn' : 'mark bad'}>
           {unknown === 'gateway' ? 'Unknown: gateway offline' : unknown ? 'No data' : 'Offline'}
           {awaySinceMs !== null && (
             <>
@@ -34,7 +34,7 @@ export function MemberMarks({ member, store }: Props) {
           {looked && (isPad ? ', dismissed' : ', acknowledged')}
         </span>
       )}
-      {isRemoved && <span class="mark">Not a member</span>}
+      {isRemoved(member) && <span class="mark">Not a member</span>}
       {!isAway && stale && <span class="mark warn">Stale data</span>}
       {isUnheard && !stale && <span class="mark">No data yet</span>}
       {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
@@ -45,7 +45,7 @@ export function MemberMarks({ member, store }: Props) {
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
       {!isPad && member.held && <span class="mark">On hold</span>}
       {isPad && member.waking && <span class="mark warn">Waking a robot</span>}
-      {isPad && member.service !== 'open' && (
+      {isPad && !member.retired && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>
       )}
     </span>

@@ -6,7 +6,8 @@ import type { LinkReport } from '../../view/telemetry.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Access } from '../access.ts';
 import { lookup } from '../lookup.ts';
-import { memberHash, navigate } from '../route.ts';
+import { MemberLink, useNamed } from '../member-name.tsx';
+import { navigate } from '../route.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected, Heard, Moment } from './ages.tsx';
@@ -51,7 +52,7 @@ export function MemberPanel({ id, store, access }: Props) {
     >
       <header class="panel-head">
         <h2 id="panel-title">
-          {title} {id}
+          {title} {member?.name ?? id}
         </h2>
         <button type="button" class="quiet" onClick={leave}>
           Close
@@ -100,6 +101,8 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
   const { phaseSinceMs, battery, charging, waiting, heardAtMs, runSeconds, chargeSeconds } = robot;
   const wait = robot.online === false ? null : robot.wait;
   const reported = waiting && waitText(waiting);
+  const reason = useNamed(store, reported?.label ?? '');
+  const hint = useNamed(store, reported?.hint ?? '');
   return (
     <Facts>
       <Fact name="Status">
@@ -123,13 +126,13 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
       )}
       {(wait ?? waiting) !== null && (
         <Fact name="Queue">
-          <QueuePosition robot={robot} />
+          <QueuePosition store={store} robot={robot} />
         </Fact>
       )}
       {reported !== null && (
         <Fact name="Reason">
-          {reported.label}
-          {reported.hint !== null && <p class="muted">{reported.hint}</p>}
+          {reason}
+          {reported.hint !== null && <p class="muted">{hint}</p>}
         </Fact>
       )}
       {wait !== null && (
@@ -209,6 +212,7 @@ function MemberDetails({
       <Fact name="Last update">
         <Heard store={store} sinceMs={heardAtMs} />
       </Fact>
+      <Fact name="ID">{member.id}</Fact>
       <Fact name="Zone">{zone ?? 'unknown'}</Fact>
       <Fact name="Leader">
         {leader ?? 'unknown'}
@@ -218,7 +222,7 @@ function MemberDetails({
       <Fact name="Boot number">{boot ?? 'unknown'}</Fact>
       {via !== null && (
         <Fact name="Gateway">
-          <a href={memberHash(via)}>{via}</a>
+          <MemberLink store={store} id={via} />
         </Fact>
       )}
       <Fact name="Frames sent">{health.sent ?? 'not reported'}</Fact>

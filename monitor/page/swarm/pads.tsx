@@ -1,9 +1,11 @@
 /** One card per pad, with its occupant and its queue. */
 import { useSignal } from '@preact/signals';
 import type { ChargesAnswer } from '../../view/charges.ts';
+import { namesOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
+import { MemberLink, useName } from '../member-name.tsx';
 import { memberHash } from '../route.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
@@ -69,19 +71,24 @@ export function Pads({ store, zone, text }: Props) {
   );
 }
 
-/** The zone's pads whose id, occupant or queue matches the text. Dismissed pads come last. */
+/** The zone's pads whose name, occupant or queue matches the text. Dismissed and retired pads come last. */
 function padIds(view: SwarmView | null, zone: string | null, text: string): readonly string[] {
   const wanted = text.trim().toLowerCase();
+  const nameOf = namesOf(view);
   return Object.values(view?.pads ?? {})
     .filter((pad) => !pad.corridor && (zone === null || pad.zone === zone))
     .filter(
       (pad) =>
         wanted === '' ||
-        [pad.id, pad.occupant?.robot ?? '', ...pad.queue.map(({ robot }) => robot)].some((word) =>
-          word.toLowerCase().includes(wanted),
-        ),
+        [pad.id, pad.occupant?.robot ?? '', ...pad.queue.map(({ robot }) => robot)]
+          .flatMap((id) => [id, nameOf(id)])
+          .some((word) => word.toLowerCase().includes(wanted)),
     )
-    .sort((a, b) => Number(a.looked) - Number(b.looked) || compareIds(a.id, b.id))
+    .sort(
+      (a, b) =>
+        Number(a.retired ?? a.looked) - Number(b.retired ?? b.looked) ||
+        compareIds(nameOf(a.id), nameOf(b.id)),
+    )
     .map(({ id }) => id);
 }
 
@@ -102,7 +109,7 @@ function PadCard({ id, store, charges }: CardProps) {
     <li class="pad" data-silent={silent ? 'yes' : 'no'} data-occupied={pad.occupant ? 'yes' : 'no'}>
       <header>
         <h3>
-          <a href={memberHash(id)}>{id}</a>
+          <MemberLink store={store} id={id} />
         </h3>
         {manyZones && <span class="muted">{pad.zone}</span>}
         <MemberMarks member={pad} store={store} />
@@ -134,7 +141,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
       ) : (
         <p class="occupant">
           <span class="occupant-name">
-            <a href={memberHash(occupant.robot)}>{occupant.robot}</a>
+            <MemberLink store={store} id={occupant.robot} />
           </span>
           <RobotShort id={occupant.robot} store={store} />
           <span class="occupant-since">
@@ -145,7 +152,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
       {lost.map((id) => (
         <p key={id} class="occupant lost">
           <span class="occupant-name">
-            <a href={memberHash(id)}>{id}</a>
+            <MemberLink store={store} id={id} />
           </span>
           <strong class="bad">Not reporting, may still be on the pad</strong>
         </p>
@@ -181,7 +188,7 @@ interface QueueProps {
 export function Queue({ pad, store, shown }: QueueProps) {
   if (pad.queue.length === 0) {
     const isKnown = pad.guard === 'robots' || isCurrent(pad);
-    return isKnown && <p class="queue-empty">The queue is empty.</p>;
+    return isKnown && !pad.retired && <p class="queue-empty">The queue is empty.</p>;
   }
   const more = pad.queue.length - shown;
   return (
@@ -189,7 +196,7 @@ export function Queue({ pad, store, shown }: QueueProps) {
       <Obstacle pad={pad} store={store} />
       <div class="scroll">
         <table class="queue">
-          <caption class="visually-hidden">Queue of {pad.id}</caption>
+          <caption class="visually-hidden">Queue of {pad.name ?? pad.id}</caption>
           <thead>
             <tr>
               <th scope="col">Queue</th>
@@ -212,7 +219,7 @@ export function Queue({ pad, store, shown }: QueueProps) {
       {more > 0 && (
         <p class="queue-more">
           <a href={memberHash(pad.id)}>
-            and {more} more<span class="visually-hidden"> at {pad.id}</span>
+            and {more} more<span class="visually-hidden"> at {pad.name ?? pad.id}</span>
           </a>
         </p>
       )}
@@ -224,11 +231,12 @@ export function Queue({ pad, store, shown }: QueueProps) {
 function Obstacle({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
   const { robot } = pad.queue[0]!;
   const waiting = useView(store, (view) => lookup(view?.robots, robot)?.waiting ?? null, [robot]);
+  const name = useName(store, robot);
   if (waiting?.pad !== pad.id || waiting.reason === 'queue') return null;
   return (
     <p>
-      {robot} reports:
-      <WaitReason waiting={waiting} />
+      {name} reports:
+      <WaitReason store={store} waiting={waiting} />
     </p>
   );
 }
@@ -241,7 +249,7 @@ function QueueRow({ wait, store }: { readonly wait: WaitView; readonly store: St
   return (
     <tr>
       <th scope="row">
-        <a href={memberHash(robot)}>{robot}</a>
+        <MemberLink store={store} id={robot} />
         {(status === 'working' || isAbsent) && (
           <>
             {' '}

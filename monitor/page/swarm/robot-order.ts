@@ -5,6 +5,8 @@
  * 2,000. It therefore runs when a control changes and about once a second, not on every delta; that
  * also keeps rows from jumping. It returns ids, and each row looks up its own robot.
  */
+
+import { type NameOf, namesOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
 import { statusOf } from './status.ts';
@@ -34,7 +36,8 @@ export function orderRobots(
     (robot) =>
       (filter.zone === null || robot.zone === filter.zone) &&
       (filter.phase === null || (statusOf(robot) ?? 'unknown') === filter.phase) &&
-      (text === '' || searchTermsOf(robot).some((word) => word.toLowerCase().includes(text))),
+      (text === '' ||
+        searchTermsOf(robot, namesOf(view)).some((word) => word.toLowerCase().includes(text))),
   );
   const sign = sorting.descending ? -1 : 1;
   const rows = found.map((robot) => ({ id: robot.id, key: sortKey(robot, sorting.by) }));
@@ -53,16 +56,17 @@ export function orderRobots(
   return rows.map((row) => row.id);
 }
 
-function searchTermsOf(robot: RobotView): string[] {
+function searchTermsOf(robot: RobotView, nameOf: NameOf): string[] {
   const { id, pad, wait, fault, alarms = [], via } = robot;
   const reasons = alarms.map(({ reason }) => reason);
-  return [id, pad, wait?.pad, fault, ...reasons, via].filter((word) => typeof word === 'string');
+  const ids = [id, pad, wait?.pad, via].filter((word) => typeof word === 'string');
+  return [...ids, ...ids.map(nameOf), fault ?? '', ...reasons];
 }
 
 function sortKey(robot: RobotView, by: RobotColumn): number | string | null {
   switch (by) {
     case 'id':
-      return robot.id;
+      return robot.name ?? robot.id;
     case 'zone':
       return robot.zone;
     case 'phase':

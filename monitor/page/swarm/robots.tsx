@@ -9,7 +9,7 @@ import { plural } from '../../view/format.ts';
 import { queuePositionOf } from '../../view/order.ts';
 import type { RobotView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
-import { memberHash } from '../route.ts';
+import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected } from './ages.tsx';
@@ -154,7 +154,7 @@ function RobotRow({ id, store, zone }: RowProps) {
   return (
     <tr data-silent={silent ? 'yes' : 'no'}>
       <th scope="row">
-        <a href={memberHash(id)}>{id}</a> <MemberMarks member={robot} store={store} />
+        <MemberLink store={store} id={id} /> <MemberMarks member={robot} store={store} />
       </th>
       {zone && <td class="secondary">{robot.zone ?? <span class="unknown">unknown</span>}</td>}
       <td>
@@ -164,8 +164,8 @@ function RobotRow({ id, store, zone }: RowProps) {
         <Battery percent={robot.battery} />
       </td>
       <td>
-        <QueuePosition robot={robot} />
-        <WaitReason waiting={robot.waiting} />
+        <QueuePosition store={store} robot={robot} />
+        <WaitReason store={store} waiting={robot.waiting} />
       </td>
       <td class="numeric secondary">
         {wait !== null && <Age store={store} sinceMs={wait.sinceMs} />}
@@ -191,21 +191,27 @@ export function RobotStatus({
       {robot.pad !== null && (
         <>
           {' '}
-          at <a href={memberHash(robot.pad)}>{robot.pad}</a>
+          at <MemberLink store={store} id={robot.pad} />
         </>
       )}
     </>
   );
 }
 
-export function QueuePosition({ robot }: { readonly robot: RobotView }) {
+export function QueuePosition({
+  robot,
+  store,
+}: {
+  readonly robot: RobotView;
+  readonly store: Store;
+}) {
   const queued = queuePositionOf(robot);
   if (queued === null || robot.online === false) return null;
   const { place: position, pad } = queued;
   return (
     <>
       {position === null ? 'Request' : <span class="number">{ordinal(position)}</span>} for{' '}
-      <a href={memberHash(pad)}>{pad}</a>
+      <MemberLink store={store} id={pad} />
     </>
   );
 }

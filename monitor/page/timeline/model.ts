@@ -12,6 +12,7 @@ import { type Bar, type Lane, laneOf, type Model } from '../../../viewer/model.t
 import { rowsOf, type Span, spanAround } from '../../../viewer/span.ts';
 import { StringTable } from '../../../viewer/string-table.ts';
 import { duration } from '../../../viewer/times.ts';
+import { type NameOf, namesOf, withNames } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
 import type {
@@ -56,11 +57,13 @@ const FOCUS_MS = 60_000;
 
 export function modelOf(input: TimelineInput): Model {
   const { answer, close, selection, span, offsetMs } = input;
+  const nameOf = namesOf(input.view);
   const items: Item[] = [
     // At equal times the frame comes first, since it may have caused the event.
     ...(close === null
       ? [...answer.stays.map(stayItem), ...answer.marks.map(markItem)]
-      : [...close.frames.map(frameItem), ...close.events.map(eventItem)]),
+      : [...close.frames.map(frameItem), ...close.events.map(eventItem)]
+    ).map((item) => ({ ...item, text: withNames(item.text, nameOf) })),
     ...answer.alarms.map(alarmItem),
   ].sort((a, b) => a.atMs - b.atMs);
   const lines = new Map(items.map(({ of }, line) => [of, line]));
@@ -75,7 +78,7 @@ export function modelOf(input: TimelineInput): Model {
   const indexOf = (id: string | null) => (id === null ? -1 : (indices.get(id) ?? -1));
 
   const stays = Map.groupBy(answer.stays, ({ pad }) => pad);
-  const barOf = (stay: HistoryStay): Bar => stayBar(stay, input.nowMs, lineOf(stay));
+  const barOf = (stay: HistoryStay): Bar => stayBar(stay, input.nowMs, lineOf(stay), nameOf);
   const inside = answer.stays.filter(({ robot }) => indices.has(robot));
   return {
     ...(close ?? span),
@@ -87,15 +90,15 @@ export function modelOf(input: TimelineInput): Model {
       line: lineOf(alarm),
       focus: spanAround(alarm.sinceMs, FOCUS_MS),
     })),
-    members,
+    members: members.map((member) => ({ ...member, id: nameOf(member.id) })),
     lanes: [
       alarmLane(input, lineOf),
       ...leaderLanes(input),
       ...selection.pads.map((pad) =>
         laneOf({
           id: `pad ${pad}`,
-          title: `On ${pad}`,
-          help: `The robot admitted to ${pad}, and its fencing token.`,
+          title: `On ${nameOf(pad)}`,
+          help: `The robot admitted to ${nameOf(pad)}, and its fencing token.`,
           bars: (stays.get(pad) ?? []).map(barOf),
         }),
       ),
@@ -204,15 +207,15 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
         paint: 'epoch',
         index: epoch,
         strength: 1,
-        label: leader === null ? `epoch ${epoch}` : `${leader} epoch ${epoch}`,
-        words: `${leader ?? 'an unknown robot'} is the leader in epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
+        label: leader === null ? `epoch ${epoch}` : `${namesOf(view)(leader)} epoch ${epoch}`,
+        words: `${leader === null ? 'an unknown robot' : namesOf(view)(leader)} is the leader in epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
         line: -1,
       })),
     });
   });
 }
 
-function stayBar(stay: HistoryStay, nowMs: number, line: number): Bar {
+function stayBar(stay: HistoryStay, nowMs: number, line: number, nameOf: NameOf): Bar {
   const { robot, fromMs, untilMs, fence } = stay;
   return {
     ...lasting(fromMs, untilMs, nowMs),
@@ -220,8 +223,8 @@ function stayBar(stay: HistoryStay, nowMs: number, line: number): Bar {
     paint: 'robot',
     index: numberIn(robot),
     strength: 1,
-    label: fence === null ? robot : `${robot} (${fence.join()})`,
-    words: `${robot} ${describeStay(stay)}`,
+    label: fence === null ? nameOf(robot) : `${nameOf(robot)} (${fence.join()})`,
+    words: `${nameOf(robot)} ${withNames(describeStay(stay), nameOf)}`,
     line,
   };
 }

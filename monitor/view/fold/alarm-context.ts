@@ -21,6 +21,8 @@ export interface ZoneRules {
   readonly dockedLeaseMs: number;
   /** The member that publishes the telemetry of the others, or null. */
   readonly gateway: string | null;
+  /** The pads that admit no robot while another may still be on them. */
+  readonly waitUntilClear?: readonly string[];
   /** The pads that repeat frames. */
   readonly repeaters: readonly string[];
 }

@@ -5,7 +5,8 @@
  */
 import type { Condition } from './alarm-board.ts';
 import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
-import type { PadFacts, RobotFacts } from './facts.ts';
+import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
+import { leftBehind } from './left-behind.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
 import { overload } from './overload.ts';
@@ -21,6 +22,7 @@ const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [...MEMBER_CHECKS, criticalBa
 const PAD_CHECKS: readonly Check<PadFacts>[] = [
   ...MEMBER_CHECKS,
   overlap,
+  leftBehind,
   stalledQueue,
   longStay,
   outOfService,
@@ -49,9 +51,10 @@ export function conditionsOf(context: AlarmContext): Condition[] {
     checks: readonly Check<Member>[],
   ) => {
     for (const member of members) {
+      if (!member.member && isUnconfirmed(member)) continue;
       const analysis = analyses.get(member.zone) ?? noZone;
       if (member.alarms.length > 0) found.push(...ownAlarms(member, analysis));
-      for (const check of checks) {
+      for (const check of member.member ? checks : []) {
         const condition = check(member, analysis);
         if (condition) found.push(condition);
       }

@@ -3,7 +3,14 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
-import type { FrameCounts, LinkReport, MemberKind, PadReport, Position } from '../telemetry.ts';
+import type {
+  FrameCounts,
+  LinkReport,
+  MemberKind,
+  MemberState,
+  PadReport,
+  Position,
+} from '../telemetry.ts';
 import type { HealthView, OccupantView, ReportedAlarm, WaitingView, WaitView } from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
@@ -24,6 +31,13 @@ export interface MemberFacts {
   readonly id: string;
   /** Listed in the swarm file, and therefore never removed. */
   readonly expected: boolean;
+  /** It belongs to the swarm (membership.ts). */
+  member: boolean;
+  /** It was removed, deleted from the swarm file and switched off, so the view omits it. */
+  isGone: boolean;
+  /** What its own last state says about the swarm's members, and about itself. */
+  roster: NonNullable<MemberState['roster']> | null;
+  claimsMembership: boolean;
   zone: string | null;
   online: boolean | null;
   onlineSinceMs: number | null;
@@ -90,12 +104,13 @@ export interface RobotFacts extends MemberFacts {
   chargeSeconds?: number | undefined;
   /** It keeps working while it is in a queue. */
   working: boolean;
-  member: boolean;
   stay: Stay | null;
   /** The robot's last pad, until it reports being elsewhere. This outlasts any lease. */
   lastPad: string | null;
   /** Another robot has used `lastPad` while this one was down. */
   isDisplaced: boolean;
+  /** It stays docked while Roost restarts, as during an update. */
+  isRestarting: boolean;
   /** The corridors that it has entered and not left. */
   readonly corridors: Set<string>;
   ask: PendingRequest | null;
@@ -152,6 +167,8 @@ export interface PadFacts extends MemberFacts {
   readonly lastOn: Set<string>;
   /** Those of `lastOn` that are offline and not acknowledged. */
   lost: readonly string[];
+  /** The guard's report of a robot that never left (left-behind.ts). */
+  leftBehind: { readonly robot: string | null; readonly reporter: MemberFacts } | null;
   /** Robots that have requested the pad. */
   readonly askers: Set<string>;
   occupant: OccupantView | null;
@@ -190,7 +207,7 @@ export interface ZoneFacts {
   epoch: number;
   leaderSinceMs: number | null;
   online: number;
-  /** The zone's robots according to its leader; null if the roster was never changed. */
+  /** The zone's robots according to its members; null if the roster was never changed. */
   roster: ReadonlySet<string> | null;
 }
 
@@ -208,6 +225,10 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     kind,
     id,
     expected,
+    member: true,
+    isGone: false,
+    roster: null,
+    claimsMembership: true,
     zone: null,
     online: null,
     onlineSinceMs: null,
@@ -255,10 +276,10 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     held: false,
     standby: false,
     working: false,
-    member: true,
     stay: null,
     lastPad: null,
     isDisplaced: false,
+    isRestarting: false,
     corridors: new Set(),
     ask: null,
     wait: null,
@@ -284,6 +305,7 @@ export function newPad(id: string, expected: boolean): PadFacts {
     guests: new Set(),
     lastOn: new Set(),
     lost: [],
+    leftBehind: null,
     askers: new Set(),
     occupant: null,
     queue: [],

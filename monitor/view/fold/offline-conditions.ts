@@ -16,10 +16,12 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
-import type { ZoneAnalysis } from './zone-analysis.ts';
+import { leftBehindId, type ZoneAnalysis } from './zone-analysis.ts';
 
 /** A connection that drops and returns immediately raises no alarm. */
 const OFFLINE_GRACE_MS = 1000;
+/** A docked robot that announced a restart is back within this time, even on a slow board. */
+const RESTART_GRACE_MS = 60_000;
 /** A stopping broker sends all last wills just before its clients notice the disconnect. */
 const BROKER_ENDS_MS = 500;
 /** After a broker restart, clients retry at least every 5 s, and connecting may take as long. */
@@ -44,7 +46,7 @@ export function offlineCondition(
   const { id, backAtMs } = member;
   const isBack = backAtMs !== null && context.nowMs - backAtMs < RECOVERY_MS;
   if (!isDown(member) && !isBack) return null;
-  if (isAcknowledged(member) || (member.kind === 'robots' && !member.member)) return null;
+  if (isAcknowledged(member)) return null;
   const common = {
     ...subjectOf(member),
     id: `member-silent:${id}`,
@@ -76,8 +78,9 @@ export function offlineCondition(
   };
 }
 
-function graceOf(member: MemberFacts, isOnPad: boolean, context: AlarmContext): number {
+function graceOf(member: RobotFacts | PadFacts, isOnPad: boolean, context: AlarmContext): number {
   if (context.isSnapshot) return 0;
+  if (member.kind === 'robots' && member.isRestarting) return RESTART_GRACE_MS;
   // The member's last will may come first when its gateway has lost power.
   const gateway = member.stopped === null ? gatewayOf(member, context) : null;
   if (gateway && (gateway.signAtMs ?? 0) <= (downSinceMs(member) ?? 0)) return TOGETHER_MS;
@@ -119,8 +122,8 @@ function describe(member: MemberFacts): { readonly state: string; readonly fix: 
   return { state: 'has stopped sending data', fix: `${fix}${age}` };
 }
 
-function acknowledgeHint({ kind }: MemberFacts): string {
-  return `select ${kind === 'pads' ? 'Dismiss' : 'Acknowledge'} on the monitor page (needs --tokens)`;
+function acknowledgeHint({ id }: MemberFacts): string {
+  return `run "roost acknowledge ${id}"`;
 }
 
 function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]): Wording {
@@ -159,11 +162,13 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
     const hedge = zone.mayStillRun(robot)
       ? [`If ${id} has only lost the broker, it continues normally`]
       : [];
+    const release =
+      pad.leftBehind || mayWait(robot, pad, zone) ? `, run "roost release ${pad.id}",` : '';
     return {
       severity: 'critical',
       pad: pad.id,
       text: `${id} ${state} and may be blocking ${formatList(blocked.map(nameOf))}`,
-      mend: `${fix} If it does not come back, move it out of the way and ${acknowledgeHint(robot)}.`,
+      mend: `${fix} If it does not come back, move it out of the way${release} and ${acknowledgeHint(robot)}.`,
       effects: [
         ...zone.effectsOf(blocked, `while ${id} is in the way`, robot),
         ...leaseEffect(robot, pad, zone),
@@ -172,6 +177,9 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
     };
   }
   const mend = `${fix} If it is off on purpose, ${acknowledgeHint(robot)}.`;
+  const leftOn = zone.pads.find(({ leftBehind }) => leftBehind?.robot === id);
+  if (leftOn)
+    return { severity: 'warning', text: `${id} ${state}`, mend, causes: [leftBehindId(leftOn)] };
   if (robot.lastPad !== null)
     return {
       severity: 'critical',
@@ -193,9 +201,18 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
   };
 }
 
+/** Whether the pad will stay closed when the lease of this docked robot expires. */
+function mayWait({ id, phase }: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
+  const isDocked = pad.occupant?.robot === id && phase === 'charging';
+  return isDocked && pad.contact === null && zone.waitsUntilClear(pad);
+}
+
 /** Whether the pad still keeps other robots away. */
-function leaseEffect(robot: RobotFacts, pad: PadFacts, { rules }: ZoneAnalysis): string[] {
+function leaseEffect(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): string[] {
   const { id, phase, stopped } = robot;
+  const { rules } = zone;
+  if (mayWait(robot, pad, zone) || (pad.leftBehind && zone.waitsUntilClear(pad)))
+    return [`${pad.id} admits no other robot until ${id} reports or you release the pad`];
   if (pad.occupant?.robot === id) {
     const leaseMs = phase === 'charging' ? rules?.dockedLeaseMs : rules?.leaseMs;
     const when =
@@ -224,7 +241,9 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
     code: outage.isOrderly ? 'zone-shut-down' : 'zone-offline',
   } as const;
   const name = where === '' ? 'The swarm' : `Zone ${id}`;
-  const down = members.filter((member) => isDown(member) && !isAcknowledged(member));
+  const down = members.filter(
+    (member) => member.member && isDown(member) && !isAcknowledged(member),
+  );
   if (outage.endedAtMs !== null) {
     const names = formatList(down.map((member) => member.id).sort(compareIds));
     const effects = down.length === 0 ? [] : [`Still offline: ${names}`];

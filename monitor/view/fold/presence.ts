@@ -151,13 +151,13 @@ function hasFailedWith(member: MemberFacts, atMs: number, unknownMs = atMs): boo
 
 /** Tracks whether a whole zone is down. Members that failed much earlier are separate problems. */
 function updateOutage(zone: ZoneFacts, { nowMs }: AlarmContext): void {
-  for (const { online, isOverdue } of zone.members) {
-    if (online !== true || isOverdue) continue;
+  for (const { member, online, isOverdue } of zone.members) {
+    if (!member || online !== true || isOverdue) continue;
     if (zone.outage) zone.outage.endedAtMs ??= nowMs;
     if (nowMs - (zone.outage?.endedAtMs ?? 0) > RECOVERY_MS) zone.outage = null;
     return;
   }
-  const down = [...zone.members].filter(isDown);
+  const down = [...zone.members].filter((one) => one.member && isDown(one));
   const times = down.flatMap((member) => downSinceMs(member) ?? []);
   const lastMs = times.length > 0 ? Math.max(...times) : 0;
   const affected = down.filter((one) => one.stopped !== null || hasFailedWith(one, lastMs, 0));

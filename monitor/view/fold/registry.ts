@@ -14,10 +14,17 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
+import { Names } from './names.ts';
 
 /** Bounds memory if a publisher invents ids. */
 const MAX_OF_A_KIND = 10_000;
 const MAX_ZONES = 1000;
+
+export interface RegistryOptions {
+  /** The display names in the swarm file. */
+  readonly names?: readonly (readonly [id: string, name: string])[];
+  readonly deleted?: readonly string[];
+}
 
 export class Registry {
   readonly robots = new Map<string, RobotFacts>();
@@ -31,6 +38,14 @@ export class Registry {
   };
   readonly dirtyPads = new Set<PadFacts>();
   readonly dirtyZones = new Set<ZoneFacts>();
+  readonly names: Names;
+  /** The members whose lines were deleted from the swarm file. */
+  readonly deleted: ReadonlySet<string>;
+
+  constructor({ names, deleted }: RegistryOptions = {}) {
+    this.names = new Names(names);
+    this.deleted = new Set(deleted);
+  }
 
   find(kind: MemberKind, id: string): RobotFacts | PadFacts | null {
     return (kind === 'robots' ? this.robots.get(id) : this.pads.get(id)) ?? null;
@@ -80,6 +95,7 @@ export class Registry {
 
   forget(member: RobotFacts | PadFacts): void {
     this.leaveZone(member);
+    this.names.take(member.id, null);
     this.touch(member);
     if (member.kind === 'pads') this.forgetPad(member);
     else this.forgetRobot(member.id);

@@ -9,6 +9,8 @@ import {
   type PadFacts,
   type ZoneFacts,
 } from './facts.ts';
+import { settleLeftBehind } from './left-behind.ts';
+import { settleMembership } from './membership.ts';
 import type { Registry } from './registry.ts';
 import { lostOn, occupantOf } from './stays.ts';
 import { obstacleOf } from './waiting.ts';
@@ -18,8 +20,11 @@ import { queueOf } from './waits.ts';
 const NOTICEABLE_MS = 5000;
 
 export function settle(registry: Registry, nowMs: number): void {
-  for (const zone of registry.dirtyZones)
+  for (const zone of registry.dirtyZones) {
+    settleMembership(registry, zone);
     if (settleZone(registry, zone, nowMs)) registry.touched.zones.add(zone.id);
+    settleLeftBehind(registry, zone);
+  }
   registry.dirtyZones.clear();
   // Ending a stay marks its pad dirty again. One pass over a copy of the set is enough.
   const pads = [...registry.dirtyPads];

@@ -82,7 +82,9 @@ export function lostOn(registry: Registry, { lastOn, occupant, corridor }: PadFa
   // Two robots cannot be on the same contacts.
   if (next?.phase === 'charging' && isLive(next))
     for (const robot of down) robot.isDisplaced = true;
-  const lost = down.filter((robot) => !robot.isDisplaced && !isAcknowledged(robot));
+  const lost = down.filter(
+    (robot) => !robot.isDisplaced && !robot.isGone && !isAcknowledged(robot),
+  );
   return lost.map(({ id }) => id).sort();
 }
 

@@ -10,12 +10,13 @@ const EVENT_SHOWN_MS = 60_000;
 /** More than a member has codes for. Anyone who may publish can invent codes. */
 const MAX_ALARMS = 32;
 
-/** A lost link is reported for the whole zone, and a low battery together with its reason. */
 export const LINK_CODES = ['link-down', 'all-links-down'] as const;
-const SHOWN_ELSEWHERE: readonly string[] = [...LINK_CODES, 'battery-critical'];
+export const LEFT_ON_PAD: AlarmCode = 'robot-left-on-pad';
+/** These are reported for the whole zone, together with their reason, or for their pad. */
+const SHOWN_ELSEWHERE: readonly string[] = [...LINK_CODES, 'battery-critical', LEFT_ON_PAD];
 /** The robot's last turn ended without a charge. */
 export const FAILED_TURN_CODES = ['no-charge', 'dock-missed', 'approach-timeout'] as const;
-export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn'] as const;
+export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn', 'held-on-pad'] as const;
 
 /** The member's alarm with one of these codes, according to its state. */
 export function alarmOf(member: MemberFacts, ...codes: AlarmCode[]): ListedAlarm | undefined {
@@ -78,5 +79,7 @@ function wordingOf(id: string, { code, reason, pad }: ReportedAlarm) {
 
 /** Earlier releases repeat a fault's text as an alarm, without a code. */
 function isSame(one: ReportedAlarm, other: ReportedAlarm): boolean {
+  // A leader reports this for each pad that the robots guard.
+  if (one.code === LEFT_ON_PAD && one.pad !== other.pad) return false;
   return one.code === other.code || (one.code === 'other-alarm' && one.reason === other.reason);
 }

@@ -101,6 +101,9 @@ function takeRobotEvent(
       if (pad) return takeStay(registry, robot, pad, event, atMs);
       break;
     case 'exit':
+      // The robot keeps its place and its fence.
+      robot.isRestarting = event.reason === 'restart';
+      if (robot.isRestarting) break;
       if (pad) detectOverlap(registry, pad, atMs);
       if (pad) pad.released = fenceOf(event) ?? pad.released;
       if (robot.stay?.pad === pad?.id) endStay(registry, robot, atMs);
@@ -120,6 +123,7 @@ function restart(registry: Registry, member: RobotFacts | PadFacts, event: Trace
   setLeader(registry, member, null, 0, null);
   registry.touch(member);
   if (member.kind === 'pads') return;
+  if (event.event === 'boot') member.isRestarting = false;
   member.phaseMono = null;
   member.waitReport = null;
   endRequest(registry, member);
@@ -155,7 +159,7 @@ function takeStay(
   const goesOn = stay?.pad === pad.id && isSameFence(stay.fence, fence);
   const lease = { untilMs, leaseMs, confirmedAtMs: event.event === 'renew' ? atMs : null };
   if (stay && goesOn) Object.assign(stay, lease);
-  const isEntry = event.event === 'enter' && !(goesOn && stay?.isWhole);
+  const isEntry = event.event === 'enter' && !event.resumed && !(goesOn && stay?.isWhole);
   const isOver = fence !== null && pad.released !== null && isSameFence(pad.released, fence);
   if (!isOver && (!goesOn || isEntry)) {
     const since = { sinceMs: atMs, mono: event.mono, isWhole: isEntry };

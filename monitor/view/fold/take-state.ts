@@ -1,6 +1,6 @@
 /** Applies a member's availability and state messages to its record. */
 import type { MemberState, Telemetry } from '../telemetry.ts';
-import type { MemberFacts, PadFacts, RobotFacts, ZoneFacts } from './facts.ts';
+import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import type { Registry } from './registry.ts';
 import { placeByRetainedState, stayByState } from './stays.ts';
@@ -74,7 +74,6 @@ export function takeState(
   if (member.kind === 'pads') takePad(member, state);
   else takeRobot(member, state, mono, retained, atMs);
   applyPadReports(registry, member, before, atMs);
-  applyRoster(registry, member, state);
   if (member.kind === 'robots') {
     if (retained) placeByRetainedState(registry, member);
     else {
@@ -90,6 +89,7 @@ export function takeState(
 
 /** The robot restarted without a `boot` event. If its host rebooted, its monotonic clock reset. */
 function forgetClock(robot: RobotFacts): void {
+  robot.isRestarting = false;
   robot.phaseMono = null;
   if (robot.stay) robot.stay.mono = null;
   if (robot.ask) robot.ask.mono = null;
@@ -104,6 +104,9 @@ function takeCommon(
   const { boot = null, standing = null, fault = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
   Object.assign(member, { boot, standing, fault, via, at, links });
+  member.roster = state.roster ?? null;
+  member.claimsMembership = state.member ?? true;
+  registry.names.take(member.id, state.name ?? null);
   member.health = {
     ...member.health,
     retries: health?.retries ?? null,
@@ -180,32 +183,6 @@ function takeRobot(
 function isOlder({ phaseMono, phaseSinceMs }: RobotFacts, mono: number | null, atMs: number) {
   if (phaseMono === null) return false;
   return mayPrecede({ atMs, mono }, { atMs: phaseSinceMs ?? 0, mono: phaseMono });
-}
-
-/** Updates membership from the leader's roster and from each robot's own report. */
-function applyRoster(registry: Registry, member: RobotFacts | PadFacts, state: MemberState): void {
-  const zone = member.zone === null ? undefined : registry.zones.get(member.zone);
-  if (member.kind === 'robots') setMember(registry, member, state.member ?? belongs(zone, member));
-  const robots = state.roster?.robots;
-  const isNews = robots ? !zone?.roster || !member.stale : zone?.roster && !member.stale;
-  if (!zone || state.leader !== member.id || !isNews) return;
-  zone.roster = robots ? new Set(Object.keys(robots)) : null;
-  for (const { id } of zone.members) {
-    const robot = id === member.id ? undefined : registry.robots.get(id);
-    if (robot) setMember(registry, robot, belongs(zone, robot));
-  }
-}
-
-/** Visitors are in no roster, so only robots listed in the swarm file can be excluded by one. */
-function belongs(zone: ZoneFacts | undefined, { id, expected }: MemberFacts): boolean {
-  return !zone?.roster || !expected || zone.roster.has(id);
-}
-
-function setMember(registry: Registry, robot: RobotFacts, member: boolean): void {
-  if (robot.member === member) return;
-  robot.member = member;
-  registry.touch(robot);
-  markPadsDirty(registry, robot);
 }
 
 export function setPhase(

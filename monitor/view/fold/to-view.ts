@@ -1,4 +1,5 @@
 /** Converts the fold's internal records to the public views of view.ts. */
+import { type NameOf, withNames } from '../members.ts';
 import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
 import {
   isAcknowledged,
@@ -11,18 +12,22 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { wasHeard } from './presence.ts';
+import { LEFT_ON_PAD } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 
-function toMemberView(member: MemberFacts): MemberView {
+function toMemberView(member: MemberFacts, nameOf: NameOf): MemberView {
   const { id, zone, online, onlineSinceMs, heardAtMs, stale, boot, standing } = member;
   const { at, leader, epoch, fault, via, health, links, clock } = member;
   const faultCode = member.alarms.find(({ from }) => from === 'fault')?.code;
   const alarms = member.alarms
-    .filter(({ from }) => from === 'state')
+    // A leader only speaks for the pad.
+    .filter(
+      ({ from, code }) => from === 'state' && (code !== LEFT_ON_PAD || member.kind === 'pads'),
+    )
     .map(({ code, reason, text, pad }) => ({
       code,
       reason,
-      text,
+      text: withNames(text, nameOf),
       ...(pad !== undefined && { pad }),
     }));
   const [first] = alarms;
@@ -31,6 +36,7 @@ function toMemberView(member: MemberFacts): MemberView {
   const recentAtMs = isUp(member) ? member.recentAtMs : null;
   return {
     id,
+    ...(nameOf(id) !== id && { name: nameOf(id) }),
     zone,
     online: hasNoData ? null : online,
     ...(unknown && { unknown }),
@@ -55,11 +61,11 @@ function toMemberView(member: MemberFacts): MemberView {
   };
 }
 
-export function toRobotView(robot: RobotFacts): RobotView {
+export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
   const { phase, phaseSinceMs, battery, place, charging, held, member } = robot;
   const { stay, wait, waiting, entries } = robot;
   return {
-    ...toMemberView(robot),
+    ...toMemberView(robot, nameOf),
     phase,
     phaseSinceMs,
     battery,
@@ -78,11 +84,12 @@ export function toRobotView(robot: RobotFacts): RobotView {
   };
 }
 
-export function toPadView(pad: PadFacts): PadView {
+export function toPadView(pad: PadFacts, nameOf: NameOf): PadView {
   const { guard, corridor, phase, power, contact, waking, service } = pad;
   const { token, occupant, lost, queue, entries } = pad;
   return {
-    ...toMemberView(pad),
+    ...toMemberView(pad, nameOf),
+    ...(!pad.member && { retired: true }),
     guard,
     corridor,
     phase,
@@ -94,6 +101,7 @@ export function toPadView(pad: PadFacts): PadView {
     holder: token?.holder ?? null,
     occupant,
     lost,
+    ...(pad.leftBehind && { leftBehind: pad.leftBehind.robot }),
     queue,
     entries,
   };
@@ -107,5 +115,12 @@ export function toZoneView({
   online,
   members,
 }: ZoneFacts): ZoneView {
-  return { id, leader, epoch, leaderSinceMs, online, members: members.size };
+  return {
+    id,
+    leader,
+    epoch,
+    leaderSinceMs,
+    online,
+    members: [...members].filter(({ isGone }) => !isGone).length,
+  };
 }

@@ -26,7 +26,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   const { id, battery, phase } = robot;
   const isLow = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
   if (!isLow && !alarmOf(robot, 'battery-critical')) return null;
-  if (isDown(robot) || !robot.member || robot.fault !== null) return null;
+  if (isDown(robot) || robot.fault !== null) return null;
   const isServed = isBeingServed(robot);
   // Turns that keep failing must not clear and raise the alarm each time.
   if (isServed && !failedTurnOf(robot)) return null;

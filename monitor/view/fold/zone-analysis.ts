@@ -15,7 +15,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { downSinceMs } from './presence.ts';
-import { alarmOf, BLOCKING_CODES, faultOrAlarmIds } from './take-alarms.ts';
+import { alarmOf, BLOCKING_CODES, faultOrAlarmIds, LEFT_ON_PAD } from './take-alarms.ts';
 
 export interface Obstacle {
   /** The alarms that may report it. */
@@ -30,6 +30,10 @@ export interface Obstacle {
 
 /** Part of the id of the alarm about members without any link. */
 export const ALL_LINKS_DOWN = 'redundancy lost: all links are down';
+
+export function leftBehindId({ id }: PadFacts): string {
+  return `member-alarm:${id}:${LEFT_ON_PAD}`;
+}
 
 export class ZoneAnalysis {
   readonly context: AlarmContext;
@@ -52,7 +56,7 @@ export class ZoneAnalysis {
     return this.sorted().robots;
   }
 
-  /** Pads and corridors, by id. */
+  /** The pads and corridors that are not retired, by id. */
   get pads(): readonly PadFacts[] {
     return this.sorted().pads;
   }
@@ -111,6 +115,10 @@ export class ZoneAnalysis {
       `key-mismatch:${zone?.id}`,
       ...repeaters.map((id) => `member-silent:${id}`),
     ];
+  }
+
+  waitsUntilClear({ id }: PadFacts): boolean {
+    return this.rules?.waitUntilClear?.includes(id) ?? false;
   }
 
   rulesOf({ id }: RobotFacts): RobotRules {
@@ -230,6 +238,11 @@ export class ZoneAnalysis {
       const causes = [`member-silent:${robot.id}`, ...faultOrAlarmIds(robot, ...BLOCKING_CODES)];
       return { causes, text: `${robot.id} ${verb} blocking ${nameOf(pad)}`, robot };
     }
+    if (pad.leftBehind)
+      return {
+        causes: [leftBehindId(pad)],
+        text: `${pad.leftBehind.robot ?? 'a robot'} may be blocking ${nameOf(pad)}`,
+      };
     const missing = pad.guard === 'robots' ? this.missingVoters : [];
     if (missing.length > 0)
       return {
@@ -255,7 +268,7 @@ export class ZoneAnalysis {
     const all = [...(this.zone?.members ?? [])].sort((one, other) => compareIds(one.id, other.id));
     this.members = {
       robots: all.filter((one): one is RobotFacts => one.kind === 'robots' && one.member),
-      pads: all.filter((one): one is PadFacts => one.kind === 'pads'),
+      pads: all.filter((one): one is PadFacts => one.kind === 'pads' && one.member),
     };
     return this.members;
   }

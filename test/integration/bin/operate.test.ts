@@ -64,6 +64,16 @@ beforeAll(async () => {
 
 afterAll(() => stopSwarm());
 
+test('hold --all and resume --all reach the robots and pads of both zones', async () => {
+  const heldCount = ({ robots, pads }: SwarmView) =>
+    Object.values(robots).filter(({ held }) => held).length +
+    Object.values(pads).filter(({ service }) => service === 'held').length;
+  expect(await roost('hold', '--all', '--patience', '1min')).toMatchObject({ code: 0 });
+  await untilView('all are on hold', (view) => heldCount(view) === 4);
+  expect(await roost('resume', '--all', '--patience', '1min')).toMatchObject({ code: 0 });
+  await untilView('all have resumed', (view) => heldCount(view) === 0);
+});
+
 test.each([
   ['r1', 'r1', (view: SwarmView) => view.robots.r1!.held],
   ['p1', 'p1', (view: SwarmView) => view.pads.p1!.service === 'held'],

@@ -122,6 +122,20 @@ it('a charge has its robot, times and battery levels', () => {
 
 const ENDS: Record<string, readonly [outcome: string, end: (swarm: Swarm) => void]> = {
   'an exit with a fault': ['interrupted no-charge', (swarm) => swarm.leave('no-charge')],
+  'an update during which the robot stays docked': [
+    'completed done',
+    (swarm) => {
+      swarm.entry('exit', { reason: 'restart' });
+      swarm.offline();
+      swarm.boot += 1;
+      swarm.entry('enter', { resumed: true });
+      swarm.leave('done');
+    },
+  ],
+  'an update after which the charge does not resume': [
+    'interrupted restarted',
+    (swarm) => swarm.entry('exit', { reason: 'restart' }),
+  ],
   "an operator's release": ['interrupted released', (swarm) => swarm.leave('released')],
   "an exit that arrives after the pad's release": [
     'completed done',

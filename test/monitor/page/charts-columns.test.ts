@@ -130,7 +130,7 @@ describe('whose batteries', () => {
 
 describe('charts', () => {
   test('say their units', () => {
-    expect(batteryPlot(NOTHING, false, '').format(41.6)).toBe('42 %');
+    expect(batteryPlot(NOTHING, false, '', String).format(41.6)).toBe('42 %');
     expect(waitPlot(NOTHING).format(200_000)).toBe('3 min 20 s');
     expect(framesPlot(NOTHING).format(9.44)).toBe('9.4');
     expect(radioPlot(NOTHING).format(12.34)).toBe('12.3 %');
@@ -152,7 +152,7 @@ describe('charts', () => {
   test('lines have colours and dashes of their own', () => {
     const ids = Array.from({ length: MAX_LINES }, (_, i) => `r${i + 1}`);
     const series = Object.fromEntries(ids.map((id) => [id, [50]]));
-    const { lines } = batteryPlot({ atMs: [1], series }, false, '');
+    const { lines } = batteryPlot({ atMs: [1], series }, false, '', String);
     expect(new Set(lines.map(({ colour }) => colour)).size).toBe(MAX_LINES);
     expect(lines[0]!.dash).not.toEqual(lines[1]!.dash);
   });

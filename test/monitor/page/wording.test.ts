@@ -442,3 +442,17 @@ describe('the timeline', () => {
     );
   });
 });
+
+test('the swarm view and the panels show display names instead of IDs', async () => {
+  const view = swarmOf(2);
+  const page = await openMonitor(view);
+  const robots = {
+    r1: { ...view.robots.r1!, name: '<b>Rosie' },
+    r2: { ...view.robots.r2!, name: 'Max' },
+  };
+  await page.show({ ...view, robots, pads: { p1: { ...view.pads.p1!, name: 'Hall' } } });
+  expect(page.text('.robots')).toContain('<b>Rosie Charging at Hall');
+  expect(page.text('main')).not.toMatch(/\b[rp]\d\b/);
+  await page.goTo('#swarm/r2');
+  expect(page.text('.panel h2')).toBe('Robot Max');
+});

@@ -13,6 +13,8 @@ class Stage {
   readonly asked: string[] = [];
   readonly reported: string[] = [];
   nowMs = 0;
+  /** A robot of an earlier release. */
+  older: string | null = null;
   /** Overrides for members that have not gone offline. */
   readonly shown: Record<string, Partial<MemberView>> = {};
   private readonly offline = new Set<string>();
@@ -48,6 +50,7 @@ class Stage {
         command: async (verb, member) => {
           this.asked.push(`${verb} ${member}`);
           if (this.deaf.has(member)) return SILENT;
+          if (verb === 'quiesce' && member === this.older) return { ...SILENT, outcome: 'refused' };
           if (verb === 'release') this.clearAtMs = this.nowMs + 500;
           if (verb === 'stop') this.offline.add(member);
           return OK;
@@ -67,7 +70,7 @@ describe('a swarm is shut down', () => {
     const stage = new Stage();
     expect(await stage.run()).toEqual({ stopped: ['r1', 'r2', 'r3', 'p1'], absent: [], left: {} });
     expect(stage.asked).toEqual([
-      ...['hold r1', 'hold r2', 'hold r3', 'release r2'],
+      ...['quiesce r1', 'quiesce r2', 'quiesce r3', 'release r2'],
       ...['stop r1', 'stop r2', 'stop r3', 'stop p1'],
     ]);
     expect(stage.reported).toMatchInlineSnapshot(`
@@ -79,6 +82,13 @@ describe('a swarm is shut down', () => {
         "stopped: p1",
       ]
     `);
+  });
+
+  it('with hold for a robot that refuses quiesce, but not for one that is silent', async () => {
+    const stage = new Stage(['r3']);
+    stage.older = 'r1';
+    await stage.run();
+    expect(stage.asked.filter((line) => line.startsWith('hold'))).toEqual(['hold r1']);
   });
 
   it('without those that are not there', async () => {

@@ -93,7 +93,7 @@ async function confirm(): Promise<void> {
 async function choose(id: string, name: Verb): Promise<void> {
   await verb(name).click();
   const { robots, pads } = hub.view;
-  const { does } = new Map(commandsTo(robots[id] ?? pads[id]!)).get(name)!;
+  const { does } = new Map(commandsTo(robots[id] ?? pads[id]!, String)).get(name)!;
   expect(await textOf(form())).toContain(does);
 }
 

@@ -1,0 +1,129 @@
+/** `roost hold --all` and `roost resume --all`: one command to every robot and pad. */
+
+import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { onFile } from '../../../firmware/index.ts';
+import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
+import { isRemoved, memberOf } from '../../../monitor/view/members.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import { ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+import {
+  type CommandConnection,
+  defaultReplyTimeout,
+  openCommandConnection,
+} from './connection.ts';
+import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import { findTarget, type Target, targetsOf } from './targets.ts';
+
+interface Result extends Target, Reply {
+  /** Its absence is no failure: it is acknowledged, or a slot that no identical robot has drawn. */
+  readonly isExcused: boolean;
+}
+
+/** Per zone. A leader, which executes the commands for bare pads, accepts no more at once. */
+const MAX_CONCURRENT = 16;
+
+export async function run(without: readonly string[], command: OperatorCommand): Promise<void> {
+  const { verb } = command;
+  const zones = loadZones(command.config, { set: command.set });
+  const skipped = without.map((typed) => findTarget(zones, typed, command).id);
+  const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
+  const swarm = openCommandConnection(zones, verb, {
+    replyWithinMs: timeoutMs,
+    ignoresAlarms: false,
+  });
+  try {
+    const failure = await whyNotReady(swarm);
+    const before = swarm.view();
+    const recipients = failure ? [] : recipientsByZone(zones, before, skipped);
+    const sent = recipients.map((targets, at) =>
+      sendToZone(swarm, zones[at]!, targets, { ...command, timeoutMs }),
+    );
+    const results = (await Promise.all(sent)).flat();
+    const { outcome, error } = failure ?? summaryOf(results, command);
+    const members = results.map(({ id, outcome, error }) => ({ id, outcome, error }));
+    const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
+    if (command.json) process.stdout.write(`${JSON.stringify(document)}\n`);
+    else printResults(results, before, command);
+    if (error !== null) throw new ExitError(error, EXIT_CODES[outcome]);
+  } finally {
+    await swarm.close();
+  }
+}
+
+/** Corridors stay open, so that robots can leave their pads. A visitor is in one list only. */
+function recipientsByZone(
+  zones: readonly SwarmConfig[],
+  view: SwarmView,
+  skipped: readonly string[],
+): Target[][] {
+  const taken = new Set(skipped);
+  return zones.map((zone) => {
+    const targets = targetsOf(zone).filter(({ id }) => {
+      const member = memberOf(view, id);
+      if (member && (isRemoved(member) || ('corridor' in member && member.corridor))) return false;
+      return zone.boards.has(id) && !taken.has(id);
+    });
+    for (const { id } of targets) taken.add(id);
+    return targets;
+  });
+}
+
+/** Pads close last and open first, so that no robot asks for a closed pad. */
+async function sendToZone(
+  swarm: CommandConnection,
+  { anonymous }: SwarmConfig,
+  targets: readonly Target[],
+  command: OperatorCommand & { readonly timeoutMs: number },
+): Promise<Result[]> {
+  const send = async (target: Target): Promise<Result> => {
+    const reply = await deliver(swarm, target, command);
+    const member = memberOf(swarm.view(), target.id);
+    const isSpare = anonymous && target.kind === 'robot' && hasNoTrace(member);
+    return { ...target, ...reply, isExcused: isSpare || member?.looked === true };
+  };
+  const robots = targets.filter(({ kind }) => kind === 'robot');
+  const pads = targets.filter(({ kind }) => kind !== 'robot');
+  const results: Result[] = [];
+  for (const group of command.verb === 'hold' ? [robots, pads] : [pads, robots])
+    for (let from = 0; from < group.length; from += MAX_CONCURRENT)
+      results.push(...(await Promise.all(group.slice(from, from + MAX_CONCURRENT).map(send))));
+  return results;
+}
+
+function summaryOf(results: readonly Result[], { verb }: OperatorCommand): Reply {
+  const failed = results.filter(({ outcome, isExcused }) => outcome !== 'ok' && !isExcused);
+  const [worst] = failed.toSorted((a, b) => EXIT_CODES[b.outcome] - EXIT_CODES[a.outcome]);
+  if (!worst) return { outcome: 'ok', error: null };
+  return {
+    outcome: worst.outcome,
+    error: `${verb} was not confirmed by ${labelsOf(failed)}; run the command again later, or skip a member with --without`,
+  };
+}
+
+function printResults(
+  results: readonly Result[],
+  before: SwarmView,
+  { verb, config }: OperatorCommand,
+): void {
+  const done = results.filter(({ outcome }) => outcome === 'ok');
+  if (done.length > 0)
+    process.stdout.write(`${verb === 'hold' ? 'On hold' : 'Resumed'}: ${labelsOf(done)}\n`);
+  for (const { label, outcome, error, isExcused } of results) {
+    if (outcome === 'refused') say(`${label} refused: ${error}`);
+    else if (error !== null) say(isExcused ? `skipped ${label}, which is not running` : error);
+  }
+  // Such a robot may be on a workbench, and must not drive off with the others in the morning.
+  const held = done.filter(
+    ({ id }) => before.robots[id]?.held ?? (before.pads[id]?.service ?? 'open') !== 'open',
+  );
+  if (verb !== 'hold' || held.length === 0 || held.length === done.length) return;
+  const ids = held.map(({ id }) => id).join(',');
+  say(
+    `already on hold: ${labelsOf(held)}; to resume only the others, run: roost resume --all --without ${ids}${onFile(config)}`,
+  );
+}
+
+function labelsOf(targets: readonly Target[]): string {
+  return targets.map(({ label }) => label).join(', ');
+}

@@ -1,0 +1,101 @@
+/** Sends an operator's command to one member, unless the broker reports that it cannot arrive. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { onFile } from '../../../firmware/index.ts';
+import type { CommandResult } from '../../../monitor/hub/commander.ts';
+import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import type { OperatorVerb } from '../../../src/roles/index.ts';
+import { EXIT, type ExitCode } from '../../errors.ts';
+import type { CommandConnection } from './connection.ts';
+import type { Target } from './targets.ts';
+
+export interface OperatorCommand {
+  readonly verb: OperatorVerb;
+  readonly config: string;
+  readonly set: readonly string[];
+  readonly reason?: string | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly json?: boolean | undefined;
+}
+
+/** `unreachable`: the broker or the recipient is offline, or the recipient has never connected. */
+type Outcome = Exclude<CommandResult['outcome'], 'unknown'> | 'unreachable';
+
+export interface Reply {
+  readonly outcome: Outcome;
+  readonly error: string | null;
+}
+
+export const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
+  ok: EXIT.done,
+  refused: EXIT.config,
+  unreachable: EXIT.unreachable,
+  'no-answer': EXIT.timeout,
+};
+
+const POLL_MS = 100;
+
+/** Waits for the broker. Returns the failure, or null. */
+export function whyNotReady({ ready }: Pick<CommandConnection, 'ready'>): Promise<Reply | null> {
+  return ready().then(
+    () => null,
+    ({ message }: Error) => ({ outcome: 'unreachable', error: message }),
+  );
+}
+
+/** The connection must be ready. */
+export async function deliver(
+  swarm: CommandConnection,
+  { id, kind }: Target,
+  { verb, reason, config, timeoutMs }: OperatorCommand & { readonly timeoutMs: number },
+): Promise<Reply> {
+  const untilMs = performance.now() + timeoutMs;
+  // The broker's retained states may name no leader, or one that has just stopped.
+  while (kind === 'bare pad' && isElecting(swarm.view(), id) && performance.now() < untilMs)
+    await sleep(POLL_MS);
+  const offline = whyOffline(swarm.view(), kind, id);
+  if (offline !== null) {
+    const error = `${offline}, so the command was not sent; to see which members are running, use: roost top${onFile(config)}`;
+    return { outcome: 'unreachable', error };
+  }
+  const { outcome, error } = await swarm.send({ verb, member: id, reason: reason || null });
+  const { robots, pads } = swarm.view();
+  if (outcome === 'no-answer' && kind !== 'bare pad' && hasNoTrace(robots[id] ?? pads[id]))
+    return {
+      outcome: 'unreachable',
+      error: `${id} did not respond, and the broker has no status for it; it has probably never connected`,
+    };
+  return { outcome: outcome === 'unknown' ? 'unreachable' : outcome, error };
+}
+
+/** The robots of the pad's zone that have connected, and are not known to be offline. */
+function onlineRobots({ robots, pads }: SwarmView, pad: string): string[] {
+  return Object.values(robots)
+    .filter(
+      (robot) => robot.online !== false && !hasNoTrace(robot) && robot.zone === pads[pad]?.zone,
+    )
+    .map(({ id }) => id);
+}
+
+/** Whether the pad's zone has running robots, but none of them leads. */
+function isElecting(view: SwarmView, pad: string): boolean {
+  const online = onlineRobots(view, pad);
+  const leader = view.zones[view.pads[pad]?.zone ?? '']?.leader;
+  return online.length > 0 && !online.some((id) => id === leader);
+}
+
+/** Null unless the broker reports the command's recipient as offline. */
+function whyOffline(view: SwarmView, kind: Target['kind'], id: string): string | null {
+  if (kind === 'bare pad') {
+    const subject = `commands for ${id} are handled by the leader, but`;
+    if (isElecting(view, id)) return `${subject} its zone has no leader`;
+    return onlineRobots(view, id).length > 0
+      ? null
+      : `${subject} no robot in its zone is known to be online`;
+  }
+  const { online = null, via = null } = view.robots[id] ?? view.pads[id] ?? {};
+  if (via !== null && (view.robots[via] ?? view.pads[via])?.online === false)
+    return `${id} is reached through the gateway ${via}, which is offline`;
+  return online === false ? `${id} is offline` : null;
+}

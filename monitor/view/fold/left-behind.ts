@@ -1,0 +1,54 @@
+/**
+ * A robot that stopped responding on a pad, as the pad's controller or the leader reports it. The
+ * alarm belongs to the pad, so it stays the same when the leader changes.
+ */
+import type { Condition } from './alarm-board.ts';
+import { isAcknowledged, isDown, isUnconfirmed, type PadFacts, type ZoneFacts } from './facts.ts';
+import type { Registry } from './registry.ts';
+import { LEFT_ON_PAD } from './take-alarms.ts';
+import { leftBehindId, type ZoneAnalysis } from './zone-analysis.ts';
+
+export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFacts): void {
+  for (const pad of members) {
+    if (pad.kind !== 'pads') continue;
+    // Without a leader, the last report stands.
+    const reporter = pad.guard === 'robots' ? registry.robots.get(leader ?? '') : pad;
+    if (!reporter) continue;
+    const alarm = reporter.alarms.find(
+      ({ code, from, pad: about = reporter.id }) =>
+        code === LEFT_ON_PAD && from === 'state' && about === pad.id,
+    );
+    const report = alarm ? { robot: alarm.robot ?? null, reporter } : null;
+    if (report?.robot !== pad.leftBehind?.robot) registry.touch(pad);
+    pad.leftBehind = report;
+  }
+}
+
+export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  if (pad.leftBehind === null || (isDown(pad) && isAcknowledged(pad))) return null;
+  const { id } = pad;
+  const { robot, reporter } = pad.leftBehind;
+  // The robot's own alarm came first, and already names the pad.
+  const isKnown = robot !== null && pad.lost.includes(robot);
+  return {
+    id: leftBehindId(pad),
+    kind: 'member-alarm',
+    code: LEFT_ON_PAD,
+    severity: 'critical',
+    zone: pad.zone,
+    member: null,
+    pad: id,
+    text: `${robot ?? 'A robot'} never reported leaving pad ${id}, and may still be on it`,
+    mend: `Switch ${robot ?? 'that robot'} on, or move it off the pad and run "roost release ${id}".`,
+    effects: zone.waitsUntilClear(pad)
+      ? zone.effectsOf([pad], 'until it is clear', zone.context.registry.robots.get(robot ?? ''))
+      : [`Robots prefer other pads, but may still be sent to ${id}`],
+    causes: [
+      ...(isKnown ? [`member-silent:${robot}`] : []),
+      ...(isDown(pad) ? [`member-silent:${id}`] : []),
+    ],
+    mode: isUnconfirmed(reporter) ? 'unconfirmed' : undefined,
+    graceMs: 0,
+    holdMs: 2000,
+  };
+}

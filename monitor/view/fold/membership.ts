@@ -1,0 +1,44 @@
+/** Decides which robots and pads belong to a zone, from the rosters that its members publish. */
+import { isDown, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
+import type { Registry } from './registry.ts';
+import { markPadsDirty } from './take-state.ts';
+
+type Roster = MemberFacts['roster'];
+
+export function settleMembership(registry: Registry, zone: ZoneFacts): void {
+  const roster = newestRoster([...zone.members]);
+  zone.roster = roster?.robots ? new Set(Object.keys(roster.robots)) : null;
+  for (const one of zone.members) {
+    const isDeleted = registry.deleted.has(one.id) && !isUp(one);
+    // A robot counts in majorities until it is removed, but no robot uses a pad that is not listed.
+    const member = belongs(one, roster) && !(isDeleted && one.kind === 'pads');
+    const isGone = isDeleted && !member;
+    if (one.member === member && one.isGone === isGone) continue;
+    Object.assign(one, { member, isGone });
+    registry.names.markDirty();
+    registry.touch(one);
+    registry.touched.zones.add(zone.id);
+    markPadsDirty(registry, one);
+  }
+}
+
+/** Running members decide, because a retained roster may be that of an earlier swarm. */
+function newestRoster(members: readonly MemberFacts[]): Roster {
+  const reporters = members.filter(({ stale, heardAtMs }) => stale || heardAtMs !== null);
+  const running = reporters.filter((one) => !isUnconfirmed(one));
+  let newest: Roster = null;
+  for (const { roster } of running.length > 0 ? running : reporters)
+    if (roster && (!newest || (roster.version ?? 0) > (newest.version ?? 0))) newest = roster;
+  return newest;
+}
+
+function belongs(one: MemberFacts, roster: Roster): boolean {
+  const { id, kind, expected, claimsMembership } = one;
+  const { robots, removed = [], retired = [] } = roster ?? {};
+  if (removed.includes(id) || retired.includes(id)) return false;
+  if (!robots) return claimsMembership;
+  // A member that was taken back while it was off has not learned that yet.
+  if (kind === 'pads' || Object.hasOwn(robots, id)) return claimsMembership || isDown(one);
+  // Visitors are in no roster.
+  return !expected && claimsMembership;
+}
