@@ -29,6 +29,7 @@ const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   refuse: 'admission',
   exit: 'admission',
   present: 'admission',
+  docking: 'admission',
   election: 'election',
   answer: 'election',
   claim: 'election',

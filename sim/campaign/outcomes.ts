@@ -58,7 +58,7 @@ const CAUSES: Readonly<Record<Interruption, string>> = {
   fault: 'the robot could not drive',
   'gauge-lost': 'the battery sensor failed',
   shutdown: 'the robot left to shut down',
-  restart: 'Roost restarted for an update',
+  restart: 'the charge could not continue after an update',
   stopped: 'the robot was stopped on the pad',
   'robot-down': 'the robot crashed or lost power on the pad',
   misjudged: 'the robot took its battery for full',

@@ -10,6 +10,7 @@ import { DurableVotes } from './durable-votes.ts';
 import { EpochUniqueness } from './epoch-uniqueness.ts';
 import { EventualAdmission } from './eventual-admission.ts';
 import { FirstCharge } from './first-charge.ts';
+import { LeftRobots } from './left-robots.ts';
 import { MonotonicFences } from './monotonic-fences.ts';
 import { MutualExclusion } from './mutual-exclusion.ts';
 import { OccupiedPads } from './occupied-pads.ts';
@@ -65,6 +66,8 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
     new PadUtilization(swarm, checks.exclusion),
   );
+  if (options.clocksWithinBound && swarm.roster.pads.some((pad) => pad.waitUntilClear))
+    swarm.observers.push(new LeftRobots(swarm));
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)

@@ -35,6 +35,7 @@ import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
 import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
 import { UNTOLERATED_FAULTS } from './untolerated.ts';
+import { UPDATE_EVENTS, UPDATE_FAULTS } from './updates.ts';
 
 /** The faults that a storm mixes. Seeds draw by position, so the order must not change. */
 const ALL = {
@@ -52,6 +53,7 @@ const ALL = {
   ...CHARGING_RULE_FAULTS,
   ...BATTERY_FAULTS,
   ...DISK_FAULTS,
+  ...UPDATE_FAULTS,
 };
 
 export type FaultName = keyof typeof ALL;
@@ -86,6 +88,7 @@ const EVENTS = {
   ...DISK_EVENTS,
   ...BODY_EVENTS,
   ...OPERATOR_EVENTS,
+  ...UPDATE_EVENTS,
   ...MEMBERSHIP_EVENTS,
   ...SITE_EVENTS,
   ...IMPERFECT_EVENTS,

@@ -2,8 +2,10 @@
  * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
  * Commands can be lost, so the operator repeats essential ones until they take effect.
  */
+import { memberOf } from '../../src/protocol/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
+import { hearEachOther } from './servable.ts';
 
 /** Interval between two checks of a condition. */
 const POLL_BEATS = 1;
@@ -17,6 +19,27 @@ export class Operator {
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
+    swarm.observers.push({
+      onEvent: (host, event) => {
+        if (event.event === 'alarm' && event.code === 'robot-left-on-pad')
+          this.inspect(host, event.pad!);
+      },
+    });
+  }
+
+  /** While the alarm lasts, releases the pad if it is empty and the robot cannot report that. */
+  private inspect(reporter: Host, pad: number): void {
+    const { swarm } = this;
+    const { id } = swarm.roster.pads[pad]!;
+    this.later(() => {
+      const alarm = reporter.role?.describe().alarms?.find((one) => one.robot && one.pad === id);
+      if (!alarm) return;
+      const robot = swarm.memberAt(memberOf(swarm.roster, alarm.robot!)!);
+      const mayReport = robot && hearEachOther(swarm, reporter, robot) && !robot.disk.hasFailed;
+      if (!mayReport && swarm.robots.every(({ body }) => body?.onPad !== pad))
+        reporter.command('release', pad);
+      this.inspect(reporter, pad);
+    });
   }
 
   /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
@@ -48,8 +71,18 @@ export class Operator {
 
   /** Sends the robot to another zone. Returns the function that brings it back. */
   send(robot: Host): () => void {
-    const { incarnation } = robot;
     robot.stop('travels to another zone');
+    return this.starterOf(robot);
+  }
+
+  /** Stops the robot for an update. Returns the function that starts it again. */
+  update(robot: Host): () => void {
+    robot.stop('update', true);
+    return this.starterOf(robot);
+  }
+
+  private starterOf(robot: Host): () => void {
+    const { incarnation } = robot;
     const isBack = () => robot.dead || robot.incarnation !== incarnation;
     return () => this.repeatUntil(isBack, () => robot.start());
   }

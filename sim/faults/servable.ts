@@ -109,7 +109,7 @@ export function isFit(swarm: Swarm, { alive, index, role, disk }: Host): boolean
   return alive && !disk.hasFailed && service === 'open' && swarm.padReport(index).fault === null;
 }
 
-function hearEachOther({ network }: Swarm, one: Host, other: Host): boolean {
+export function hearEachOther({ network }: Swarm, one: Host, other: Host): boolean {
   if (!one.alive || !other.alive) return false;
   const [a, b] = [one.station, other.station];
   return a === b || (network.reaches(a, b) && network.reaches(b, a));

@@ -107,6 +107,14 @@ const settings = {
         'Whether a pad controller or the robots grant access to each pad. With corridors, this applies to the corridors, and every pad has a controller. Default: controller.',
       examples: ['controller'],
     }),
+  waitUntilClear: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'Whether pads admit no other robot while one that went down there may still be on them. Default: false.',
+      examples: [true],
+    }),
   anonymous: z
     .boolean()
     .optional()

@@ -79,6 +79,7 @@ export function makeZone(
     roster: scenario.roster,
     corridors: scenario.corridors,
     guard: scenario.guard,
+    waitUntilClear: scenario.waitUntilClear,
     anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],

@@ -53,6 +53,7 @@ function settings(scenario: Scenario): string[] {
     `pads: ${scenario.pads}`,
     ...(scenario.corridors === 0 ? [] : [`corridors: ${scenario.corridors}`]),
     `guard: ${scenario.guard}`,
+    ...(scenario.waitUntilClear ? ['waitUntilClear: true'] : []),
     `anonymous: ${scenario.anonymous}`,
     `radio: ${scenario.radio}`,
     ...(scenario.links === undefined ? [] : [`links: ${listText(scenario.links)}`]),

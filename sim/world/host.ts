@@ -442,9 +442,11 @@ export class Host implements BodyOwner, SlotHost {
     this.stop('the swarm is shut down');
   }
 
-  /** Stops the member gracefully: a robot leaves the pad first. */
-  stop(reason: string): void {
-    this.act(this.incarnation, () => this.driver?.feed({ type: 'stop', reason, now: false }));
+  /** Stops the member gracefully: a robot leaves the pad first, unless it `keepsCharge`. */
+  stop(reason: string, keepsCharge?: true): void {
+    this.act(this.incarnation, () =>
+      this.driver?.feed({ type: 'stop', reason, now: false, ...(keepsCharge && { keepsCharge }) }),
+    );
   }
 
   /** After a graceful stop, the process lingers until its last frames and saves are complete. */

@@ -66,6 +66,8 @@ export class OutcomeCounter implements Observer {
   private readonly interruptions: Partial<Record<Interruption, number>> = {};
   /** Robots whose charge has begun and not ended. */
   private readonly charging = new Set<Host>();
+  /** Those of them that have stopped for an update, and have yet to continue. */
+  private readonly restarting = new Set<Host>();
   /** By pad: who has asked for it since its last turn. An occupant does not hear of a withdrawal. */
   private readonly requests = new Map<number, readonly Host[]>();
   private readonly swarm: CountedSwarm;
@@ -90,7 +92,14 @@ export class OutcomeCounter implements Observer {
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'request')
       this.requests.set(event.pad, [...(this.requests.get(event.pad) ?? []), host]);
+    if (event.event === 'enter' && event.resumed) this.restarting.delete(host);
+    if (event.event === 'body' && event.phase !== 'parked' && this.restarting.delete(host))
+      this.end(host, 'restart');
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
+    if (event.reason === 'restart') {
+      this.restarting.add(host);
+      return;
+    }
     const wasWanted = this.requests.get(event.pad)?.some((other) => other !== host);
     this.requests.delete(event.pad);
     this.end(host, event.reason === 'done' ? null : event.reason, wasWanted);
@@ -98,6 +107,8 @@ export class OutcomeCounter implements Observer {
 
   onDown(host: Host, reason: DownReason): void {
     if (reason === 'battery empty') this.ranEmpty += 1;
+    if (reason === 'stopped' && this.restarting.has(host)) return;
+    this.restarting.delete(host);
     this.end(host, 'robot-down');
   }
 

@@ -33,6 +33,10 @@ export function makeRoster(
   };
 }
 
+export function withWaitingPads(roster: Roster): Roster {
+  return { ...roster, pads: roster.pads.map((pad) => ({ ...pad, waitUntilClear: true })) };
+}
+
 /** The pads form a ring: each is reached through its own corridor and the next one. */
 function corridorsOf(pad: number, corridors: number): string[] {
   const ids = [pad, pad + 1].map((index) => `w${(index % corridors) + 1}`);

@@ -36,7 +36,7 @@ import { type FaultNote, type Interruption, type Observer, ObserverIndex } from 
 import { OutcomeCounter } from './outcomes.ts';
 import { bodyOptionsOf, undockMsOf, withSettleTime } from './pace.ts';
 import { PadRelay } from './relay.ts';
-import { appendRobots, makeRoster, spareSlots } from './rosters.ts';
+import { appendRobots, makeRoster, spareSlots, withWaitingPads } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
 import { ScheduleFeed } from './schedule-feed.ts';
 import type { SwarmOptions } from './swarm-options.ts';
@@ -100,7 +100,8 @@ export class Swarm implements HostEnvironment {
     this.crypto = crypto;
     const { seed, robots, pads, guard, timing, drift, maxOvertakes, speed } = options;
     const { corridors = 0, late = 0, visitors = 0 } = options;
-    const settled = makeRoster(robots - late - visitors, pads, guard, corridors);
+    const plain = makeRoster(robots - late - visitors, pads, guard, corridors);
+    const settled = options.waitUntilClear ? withWaitingPads(plain) : plain;
     const first = options.roster ?? appendRobots(settled, visitors, 'visitor');
     this.roster = options.roster ?? appendRobots(first, late, 'out');
     this.frames = this.framesFor(this.roster);

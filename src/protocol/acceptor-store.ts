@@ -3,7 +3,14 @@
  * leases that may outlive a restart (S1). An ADMIT is sent only after the save that covers it.
  */
 import type { Context } from './context.ts';
-import type { AcceptorRecord, DockedRecord } from './durable.ts';
+import {
+  type AcceptorRecord,
+  type DockedRecord,
+  type Docking,
+  type Durable,
+  notesOf,
+  withNotes,
+} from './durable.ts';
 import { type Fence, isNewer, isSame, NO_FENCE } from './fence.ts';
 import type { PadIndex } from './roster.ts';
 
@@ -18,6 +25,8 @@ interface Commitments {
   readonly fence: Fence;
   readonly leaseMs: number;
   readonly docked: Omit<DockedRecord, 'savedInBoot'> | null;
+  /** Saved together with the lease, so that it costs no extra write. Null changes nothing. */
+  readonly docking: Docking | null;
 }
 
 export class AcceptorStore {
@@ -43,20 +52,43 @@ export class AcceptorStore {
     return docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null;
   }
 
+  get docking(): Docking | null {
+    return notesOf(this.context.durable).dockings?.[this.pad] ?? null;
+  }
+
+  setDocking(docking: Docking): void {
+    const change = this.changeFor(docking);
+    if (change) this.context.persist(change);
+  }
+
+  /** Null if the stored docking already says the same. */
+  private changeFor(docking: Docking | null): Pick<Durable, 'notes'> | null {
+    const { context, pad, docking: before } = this;
+    if (!docking || (before?.hasLeft === docking.hasLeft && isSame(before.fence, docking.fence)))
+      return null;
+    return withNotes(context.durable, {
+      dockings: { ...notesOf(context.durable).dockings, [pad]: docking },
+    });
+  }
+
   /** Saves only if the stored record does not already cover these commitments. */
-  commit({ fence, leaseMs, docked }: Commitments): void {
+  commit({ fence, leaseMs, docked, docking }: Commitments): void {
     const { docked: before, ...record } = this.record;
     const savedInBoot = this.context.durable.boot;
     const raises = isNewer(fence, record.ceiling);
     const hasDocked = docked
       ? before?.savedInBoot === savedInBoot && isSame(before.fence, docked.fence)
       : !before;
-    if (!raises && leaseMs === record.leaseMs && hasDocked) return;
+    const notes = this.changeFor(docking);
+    if (!raises && leaseMs === record.leaseMs && hasDocked && !notes) return;
     const ceiling = raises
       ? { epoch: fence.epoch, counter: fence.counter + CEILING_STEP }
       : record.ceiling;
     const lease = docked && { robot: docked.robot, boot: docked.boot, fence: docked.fence };
-    this.save({ ...record, ceiling, leaseMs, ...(lease && { docked: { ...lease, savedInBoot } }) });
+    this.save(
+      { ...record, ceiling, leaseMs, ...(lease && { docked: { ...lease, savedInBoot } }) },
+      notes,
+    );
   }
 
   /** Admits only epochs from `floorEpoch` on. 0 admits none until a new floor is set. */
@@ -64,8 +96,8 @@ export class AcceptorStore {
     this.save({ ...this.record, floorEpoch });
   }
 
-  private save(record: AcceptorRecord): void {
+  private save(record: AcceptorRecord, notes: Pick<Durable, 'notes'> | null = null): void {
     const { context } = this;
-    context.persist({ acceptors: { ...context.durable.acceptors, [this.pad]: record } });
+    context.persist({ acceptors: { ...context.durable.acceptors, [this.pad]: record }, ...notes });
   }
 }

@@ -12,6 +12,7 @@
 import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
 import type { Context } from './context.ts';
+import type { Docking } from './durable.ts';
 import {
   compareFences,
   type Fence,
@@ -21,6 +22,7 @@ import {
   NO_FENCE,
   newest,
 } from './fence.ts';
+import { LastDocking } from './last-docking.ts';
 import {
   type Admit,
   DOCKED_ATTEMPTS,
@@ -64,9 +66,16 @@ interface SharedLayers {
   readonly presence: Presence;
 }
 
+function dockingOf({ robot, boot, fence, docked }: Lease, hasLeft: boolean): Docking | null {
+  return docked ? { robot, boot, fence, hasLeft } : null;
+}
+
 export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
+  readonly lastDocking: LastDocking;
+  /** A sensor shows that nothing is on the pad. */
+  private isClear = false;
   /** The reading of the pad's contact sensor; null without a sensor. */
   private contact: boolean | null = null;
   /** The pad is not safe to use. */
@@ -102,6 +111,7 @@ export class Acceptor {
     this.answers = new AdmissionAnswers(context, pad);
     this.revocation = new Revocation(context, pad, view);
     this.store = new AcceptorStore(context, pad);
+    this.lastDocking = new LastDocking(context, pad, this.store);
     const { timing, now } = context;
     const { record, restoredDocked, isEmpty } = this.store;
     this.highest = record.ceiling;
@@ -153,9 +163,17 @@ export class Acceptor {
     context.setTimer('epoch', context.now + passTimeoutMs(context), pad);
   }
 
-  noteSensors(contact: boolean | null, faulty: boolean): void {
+  noteSensors(contact: boolean | null, faulty: boolean, isClear = false): void {
     this.contact = contact;
     this.faulty = faulty;
+    this.isClear = isClear;
+    if (isClear && this.leftBehind) this.lastDocking.close();
+  }
+
+  /** The docking of a robot that no longer has a lease, and is not known to have left. */
+  get leftBehind(): Docking | null {
+    const { open } = this.lastDocking;
+    return open && open.robot !== this.lease?.robot ? open : null;
   }
 
   get quarantineUntilMs(): number {
@@ -175,6 +193,7 @@ export class Acceptor {
     if (!this.isRobot && !this.mayAdmit)
       context.setTimer('epoch', context.now + context.timing.beatMs, pad);
     if (this.lease) this.outputLease();
+    if (this.leftBehind) this.lastDocking.hurry();
     this.trackQuarantine();
   }
 
@@ -194,8 +213,16 @@ export class Acceptor {
     const { lease, pad } = this;
     if (lease?.unconfirmed && lease.robot === robot && report && !report.pads.includes(pad))
       this.endLease('released');
+    if (report && !report.pads.includes(pad)) this.noteAway(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
+  }
+
+  /** A robot reports that it has no lease for the pad, and is not on it. */
+  noteAway(robot: MemberIndex): void {
+    // Earlier releases report only their leases, and announce separately that they are stuck.
+    if (this.leftBehind?.robot === robot && !this.presence.isOn(this.pad, robot))
+      this.lastDocking.close();
   }
 
   /**
@@ -264,7 +291,7 @@ export class Acceptor {
     this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false };
     this.highest = newest(this.highest, fence);
     context.setTimer('lease', untilMs, pad);
-    this.commit(fence);
+    this.commit(fence, dockingOf(this.lease, false));
     const isNew = !before || before.unconfirmed;
     if (isNew) this.grantSave = saves.newestSave;
     if (isNew || lengthMs > before.lengthMs) this.lengthSave = saves.newestSave;
@@ -310,8 +337,16 @@ export class Acceptor {
     // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
     const { presence, pad, contact } = this;
-    const isBlocked = presence.blocks(pad, from) || (contact && presence.occupantOf(pad) !== from);
+    const isTaken = contact || this.waitsForOther(from, enter);
+    const isBlocked = presence.blocks(pad, from) || (isTaken && presence.occupantOf(pad) !== from);
     return isBlocked ? { reason: 'contact', waitMs: timing.beatMs } : null;
+  }
+
+  /** A robot that is already docked proves that the remembered one has left. */
+  private waitsForOther(from: MemberIndex, { attempt }: Enter): boolean {
+    const { leftBehind, context, pad } = this;
+    if (!leftBehind || !context.roster.pads[pad]!.waitUntilClear) return false;
+    return leftBehind.robot !== from && attempt < DOCKED_ATTEMPTS;
   }
 
   /**
@@ -344,12 +379,13 @@ export class Acceptor {
   }
 
   /** Saves the leases that may be live, and raises the stored ceiling to cover `fence`. */
-  private commit(fence: Fence = NO_FENCE): void {
+  private commit(fence: Fence = NO_FENCE, docking: Docking | null = null): void {
     const { lease, longLease, quarantine, context } = this;
     this.store.commit({
       fence,
       leaseMs: Math.max(context.timing.leaseMs, lease?.lengthMs ?? 0, quarantine.pendingLeaseMs),
       docked: lease?.revoked ? null : longLease,
+      docking,
     });
   }
 
@@ -372,19 +408,25 @@ export class Acceptor {
     const own = lease?.robot === from && lease.fence.epoch === fence.epoch;
     if (lease && (isSame(lease.fence, fence) || (own && isNewer(fence, lease.fence))))
       this.endLease('released');
+    if (this.leftBehind && isSame(this.leftBehind.fence, fence)) this.lastDocking.close();
     this.highest = newest(this.highest, fence);
   }
 
   /** Ends the lease of a robot that has restarted and reports that it is off the pad. */
   releaseOldIncarnation(robot: MemberIndex, boot: number): void {
     if (this.lease?.robot === robot && this.lease.boot < boot) this.endLease('restarted');
+    if (this.leftBehind?.robot === robot && this.leftBehind.boot < boot) this.lastDocking.close();
   }
 
   endLease(reason: ReleaseReason): void {
     const { context, pad, lease, longLease } = this;
     if (!lease) return;
     this.lease = null;
-    if (longLease) this.commit();
+    const hasLeft = reason !== 'lease-over' || this.isClear;
+    // Only a lease that an earlier release has saved has no record of its docking yet.
+    const docking = hasLeft || !this.store.docking ? dockingOf(lease, hasLeft) : null;
+    if (longLease || docking) this.commit(NO_FENCE, docking);
+    if (this.leftBehind) this.lastDocking.hurry();
     context.cancelAnswer('admit', pad);
     this.highest = newest(this.highest, lease.fence);
     context.clearTimer('lease', pad);
@@ -430,6 +472,18 @@ export class Acceptor {
     if (!this.isRobot || lease?.docked || inside === null || holder === null) return lease;
     if (lease && compareFences(lease.fence, inside) >= 0) return lease;
     return { robot: holder, fence: inside };
+  }
+
+  /**
+   * An operator releases the pad. A robot that still renews its lease is sent off. For one that does
+   * not, the command confirms that it has been removed.
+   */
+  releasePad(): void {
+    const { lease, leftBehind, context, pad } = this;
+    if (!leftBehind) this.revoke();
+    const silentMs = lease ? lease.lengthMs - (lease.untilMs - context.now) : 0;
+    const isOverdue = lease && silentMs > OVERDUE_AFTER * context.renewAfterMs(lease.lengthMs, pad);
+    if (leftBehind || isOverdue) this.lastDocking.close();
   }
 
   /**

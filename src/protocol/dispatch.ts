@@ -128,6 +128,8 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
   if (ELECTION_KINDS.has(message.kind)) election.noteVoter(from);
   switch (message.kind) {
     case 'hello':
+      for (const { acceptor } of pads)
+        if (acceptor?.leftBehind?.robot === from) acceptor.lastDocking.hurry();
       leader.beatNow();
       if (!message.offPad) break;
       presence.forgetOldIncarnation(from, boot);

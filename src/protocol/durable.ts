@@ -81,12 +81,21 @@ export interface KeptCharge {
   readonly batteryPercent: number | null;
 }
 
+/** The last entry whose robot docked on a pad (last-docking.ts). */
+export interface Docking {
+  readonly robot: MemberIndex;
+  readonly boot: number;
+  readonly fence: Fence;
+  readonly hasLeft: boolean;
+}
+
 /** State that older releases preserve without updating it, so that it is void once one has run. */
 export interface Notes {
   /** An operator has put this robot on hold. */
   readonly held?: true | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
+  readonly dockings?: Readonly<Record<PadIndex, Docking>> | undefined;
 }
 
 const NO_NOTES: Notes = {};

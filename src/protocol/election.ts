@@ -363,6 +363,11 @@ export class Election {
     if (votes >= majority(robotCount(context.roster))) context.cancelAnswer('vote');
   }
 
+  /** Too few robots are reachable to elect a leader. */
+  get lacksMajority(): boolean {
+    return this.majorityTracker.lacksMajority;
+  }
+
   get hasMajority(): boolean {
     const { roster, durable, self } = this.context;
     return this.mayWin && this.votes.has(self) && isQuorum(roster, durable.agreed, this.votes);

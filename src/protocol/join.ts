@@ -252,13 +252,13 @@ export class Join {
     return isNew;
   }
 
-  /** Announces this member's disk number without requesting answers. */
-  introduce(): void {
+  /** Announces this member's disk number, and requests answers only from `asks`. */
+  introduce(asks: readonly MemberIndex[] = []): void {
     const { disk } = this.context.durable;
-    this.send({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks: [] });
+    this.send({ kind: 'hello', nonce: this.nonce, disk, offPad: false, asks });
   }
 
-  /** Sends the queued answers. `leased` lists the pads for which this robot holds a lease. */
+  /** Sends the queued answers. `leased` lists the pads that this robot leases or is on. */
   onWelcomeTimer(leased: readonly PadIndex[]): void {
     const { context, pendingAnswers } = this;
     const { roster, self, version } = context;

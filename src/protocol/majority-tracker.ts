@@ -26,7 +26,7 @@ export function maxBackOffMs({ timing, answersMs }: Context): number {
 
 export class MajorityTracker {
   /** No majority is reachable, and the alarm has been raised. */
-  private lacksMajority = false;
+  lacksMajority = false;
   /** When tracking began; null while elections succeed. */
   private sinceMs: number | null = null;
   private claimedAtMs = 0;

@@ -64,7 +64,7 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   },
   introduce: ({ join }) => join.introduce(),
   welcome: ({ join, pads }) =>
-    join.onWelcomeTimer(pads.filter(({ turn }) => turn.entry?.untilMs).map(({ index }) => index)),
+    join.onWelcomeTimer(pads.filter((pad) => pad.isInOwnUse).map(({ index }) => index)),
   forgotten: (layers) => {
     if (layers.join.onForgottenTimer()) renewRequests(layers);
   },
@@ -190,7 +190,22 @@ export class Member {
 
   /** The pad is blocked, recently reported that it is unusable, or did not answer this robot. */
   isOutOfOrder(pad: PadIndex): boolean {
+    const { context, pads } = this.layers;
+    if (context.roster.pads[pad]?.waitUntilClear && pads[pad]!.leftRobot !== null) return true;
     return this.layers.pads[pad]?.view.isOutOfOrder || this.isOccupied(pad);
+  }
+
+  /**
+   * The silent robot that this member must report as left on the pad, or null. For a passive pad,
+   * the leader reports it, or every robot if there can be no leader.
+   */
+  robotToReport(pad: PadIndex): MemberIndex | null {
+    const { context, pads, election, presence } = this.layers;
+    const { acceptor, leftRobot, view } = pads[pad]!;
+    if (!acceptor || leftRobot === null || view.docked || presence.isOn(pad, leftRobot))
+      return null;
+    const isController = !isRobot(context.roster, context.self);
+    return isController || election.isLeading || election.lacksMajority ? leftRobot : null;
   }
 
   /** Another robot may stand on the pad without a lease. */
@@ -270,10 +285,10 @@ export class Member {
         this.layers.presence.announce(input.pads);
         break;
       case 'contact':
-        pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty);
+        pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.isClear);
         break;
       case 'release':
-        pads[input.pad]?.acceptor?.revoke();
+        pads[input.pad]?.acceptor?.releasePad();
         break;
       case 'change':
         membership.propose(input.change);
@@ -393,7 +408,7 @@ export class Member {
   }
 
   private fireTimers(): void {
-    const { context, leader, pads } = this.layers;
+    const { context, join, leader, pads } = this.layers;
     for (let fired = 0; fired < MAX_TIMERS_A_STEP; fired += 1) {
       const key = context.timers.takeDue(context.now);
       if (key === null) return;
@@ -410,6 +425,11 @@ export class Member {
       const pad = pads[parsed.pad]!;
       if (parsed.timer === 'holder') {
         leader.onHolderTimer(pad);
+        continue;
+      }
+      if (parsed.timer === 'docking') {
+        const robot = pad.onDockingTimer(join.offPad);
+        if (robot !== null) join.introduce([robot]);
         continue;
       }
       const needs = pad.onTimer(parsed.timer);

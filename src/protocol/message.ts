@@ -5,6 +5,7 @@
  * (docs/inside/wire.md).
  */
 import type { RosterChange } from './changes.ts';
+import type { Docking } from './durable.ts';
 import type { Fence } from './fence.ts';
 import type { Queue, RequestNumber, Urgency } from './queue.ts';
 import type { MemberIndex, PadIndex } from './roster.ts';
@@ -177,6 +178,12 @@ interface Exit {
   readonly fence: Fence;
 }
 
+/** An acceptor reports a robot that may be on the pad although its lease expired, or has left it. */
+interface DockingNotice extends Docking {
+  readonly kind: 'docking';
+  readonly pad: PadIndex;
+}
+
 export interface Election {
   readonly kind: 'election';
   readonly epoch: number;
@@ -293,7 +300,8 @@ export type PadMessage =
   | Enter
   | Admit
   | Refuse
-  | Exit;
+  | Exit
+  | DockingNotice;
 
 export type ZoneMessage =
   | Hello

@@ -7,9 +7,18 @@
 import { Acceptor } from './acceptor.ts';
 import type { RosterChange } from './changes.ts';
 import type { Context } from './context.ts';
+import type { Docking } from './durable.ts';
 import { compareFences, type Fence, isControllerFence } from './fence.ts';
+import { dockingIntervalMs } from './last-docking.ts';
 import { LastResort } from './last-resort.ts';
-import type { Hold, PadMessage, Refuse, Stuck, TokenPass } from './message.ts';
+import {
+  DOCKED_ATTEMPTS,
+  type Hold,
+  type PadMessage,
+  type Refuse,
+  type Stuck,
+  type TokenPass,
+} from './message.ts';
 import type { Presence } from './presence.ts';
 import { requestNumber } from './queue.ts';
 import { controllerOf, isAcceptor, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
@@ -21,6 +30,9 @@ import { View } from './view.ts';
 
 /** A holder that leaves this many REQUESTs of a robot unanswered may not hear that robot. */
 const UNHEARD_REQUESTS = 3;
+
+/** A robot that is no acceptor forgets a DOCKING after this many announcements have not come. */
+const MISSED_DOCKINGS = 3.5;
 
 /** Why the pad needs a new token. */
 type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
@@ -34,7 +46,9 @@ export interface PadFacts {
   /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
   /** The current lease and occupant; null unless this member is one of the pad's acceptors. */
-  readonly acceptor: Readonly<Pick<Acceptor, 'lease' | 'occupant'>> | null;
+  readonly acceptor: Readonly<Pick<Acceptor, 'lease' | 'occupant' | 'leftBehind'>> | null;
+  /** Another robot that may still be on the pad, although its docked lease has expired. */
+  readonly leftRobot: MemberIndex | null;
 }
 
 export class Pad implements PadFacts {
@@ -45,6 +59,8 @@ export class Pad implements PadFacts {
   acceptor: Acceptor | null = null;
   /** The end of the lease that this member granted before the last roster change. */
   private formerRosterUntilMs = 0;
+  /** For a robot that is no acceptor: the robot that the acceptors have announced. */
+  private announced: MemberIndex | null = null;
   /** Null unless this member is the pad's controller. */
   private readonly lastResort: LastResort | null;
   private readonly context: Context;
@@ -67,7 +83,7 @@ export class Pad implements PadFacts {
    */
   maySend(from: MemberIndex, message: PadMessage): boolean {
     const { roster } = this.context;
-    if (message.kind === 'admit' || message.kind === 'refuse')
+    if (message.kind === 'admit' || message.kind === 'refuse' || message.kind === 'docking')
       return isAcceptor(roster, from, this.index);
     if (message.kind === 'stuck' && message.disk !== 0)
       return from === controllerOf(roster, this.index);
@@ -103,10 +119,14 @@ export class Pad implements PadFacts {
     const { token } = turn;
     this.noteEpoch(epochOf(message));
     switch (message.kind) {
+      case 'docking':
+        this.handleDocking(message);
+        return null;
       case 'request':
         view.noteRequest(from, requestNumber(boot, message.n), message.urgency);
         turn.proceed();
         turn.handleRequest(from);
+        if (acceptor?.leftBehind) acceptor.lastDocking.hurry();
         if (acceptor) this.services.turnAway(this.index, from);
         if (view.requestCountOf(from) >= UNHEARD_REQUESTS) this.endStandby(from);
         return null;
@@ -145,6 +165,7 @@ export class Pad implements PadFacts {
         return null;
       case 'admit':
         view.noteAdmit(message);
+        if (message.attempt >= DOCKED_ATTEMPTS) this.announced = null;
         token.noteArrival(message.robot, message.fence);
         acceptor?.overhear(from, message);
         turn.requests.noteAnswer();
@@ -191,6 +212,44 @@ export class Pad implements PadFacts {
     const robot = acceptor?.lease?.robot;
     if (robot === undefined || robot === context.self || view.use !== 'standby') return;
     if (robot !== asking || service === 'draining') services.dismiss(index, robot);
+  }
+
+  private handleDocking(docking: Docking): void {
+    const { acceptor, context, index } = this;
+    context.news += 1;
+    if (docking.hasLeft) this.view.noteCleared();
+    if (acceptor) acceptor.lastDocking.merge(docking);
+    else if (isRobot(context.roster, context.self)) {
+      this.announced = docking.hasLeft ? null : docking.robot;
+      context.setTimer(
+        'docking',
+        context.now + MISSED_DOCKINGS * dockingIntervalMs(context, index),
+        index,
+      );
+    }
+  }
+
+  /**
+   * Announces a robot that never left, and returns it so that it is asked where it is. `isOffPad`:
+   * this member's body has been clear of the pads since its start.
+   */
+  onDockingTimer(isOffPad: boolean): MemberIndex | null {
+    const { acceptor, context } = this;
+    this.announced = null;
+    context.news += 1;
+    if (isOffPad && !this.isInOwnUse) acceptor?.noteAway(context.self);
+    acceptor?.lastDocking.announce(acceptor.leftBehind !== null);
+    return this.leftRobot;
+  }
+
+  get leftRobot(): MemberIndex | null {
+    const robot = this.acceptor?.leftBehind?.robot ?? this.announced;
+    return robot === this.context.self ? null : robot;
+  }
+
+  /** This robot has a lease for the pad, or is on it without one. */
+  get isInOwnUse(): boolean {
+    return !!this.turn.entry?.untilMs || this.presence.isOn(this.index, this.context.self);
   }
 
   /** Handles a revocation: the entry's request counts as served, and its token is void. */
@@ -258,7 +317,7 @@ export class Pad implements PadFacts {
    * Handles one of this pad's timers; `holder` belongs to the leader. Returns any problem that the
    * member must act on.
    */
-  onTimer(timer: Exclude<PadTimer, 'holder'>): TokenLoss | 'no-answer' | null {
+  onTimer(timer: Exclude<PadTimer, 'holder' | 'docking'>): TokenLoss | 'no-answer' | null {
     const { turn, acceptor } = this;
     switch (timer) {
       case 'request':

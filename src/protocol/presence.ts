@@ -118,6 +118,14 @@ export class Presence {
     return this.on(pad, dockedLeaseOf(timing)).some(({ robot }) => robot !== asker);
   }
 
+  /** Whether `robot`, which may be this one, has recently announced that it may be on the pad. */
+  isOn(pad: PadIndex, robot: MemberIndex): boolean {
+    if (robot === this.context.self) return this.own?.pads.includes(pad) ?? false;
+    return this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs).some(
+      (seen) => seen.robot === robot,
+    );
+  }
+
   /** For a robot: whether another robot has recently announced that it may be on the pad. */
   isOccupied(pad: PadIndex): boolean {
     return this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs).length > 0;

@@ -63,6 +63,8 @@ export type MemberInput =
       readonly contact: boolean | null;
       /** The pad is not safe to use, so no new lease is granted. */
       readonly faulty: boolean;
+      /** A sensor that would detect a switched-off robot detects nothing. */
+      readonly isClear?: boolean;
     }
   /** An operator revokes the pad's current entry. */
   | { readonly type: 'release'; readonly pad: PadIndex }

@@ -46,6 +46,7 @@ export type PadTimer =
   | 'quarantine'
   | 'overdue'
   | 'revoke'
+  | 'docking'
   | 'epoch'
   // leader.ts
   | 'holder';

@@ -4,6 +4,7 @@ import {
   type AlarmCode,
   alarmText,
   type DiskReport,
+  type Member,
   type MemberConfig,
   memberId,
   type PadIndex,
@@ -11,11 +12,12 @@ import {
 import { type Problems, problemFields, withCode } from './body.ts';
 import type { RoleOutput } from './role.ts';
 
-/** What an alarm can be about, most severe first. Each topic has at most one alarm. */
+/** What an alarm can be about, most severe first. Only `left` can have several alarms. */
 const TOPICS = [
   'fault',
   'disk',
   'pad',
+  'left',
   'body',
   'battery',
   'charge',
@@ -34,6 +36,11 @@ const SLOW_SAVES = { count: 3, ms: 2000 } as const;
 
 export class ActiveAlarms {
   private readonly active = new Map<Topic, Alarm & { readonly pad?: PadIndex }>();
+  /** By pad: the robot that was left on it. */
+  private readonly left = new Map<
+    PadIndex,
+    Alarm & { readonly pad: PadIndex; readonly robot: string }
+  >();
   private slowSaves = { count: 0, last: 0 };
   private readonly config: MemberConfig;
   private readonly emit: (output: RoleOutput) => void;
@@ -74,6 +81,22 @@ export class ActiveAlarms {
     this.set('body', alarm == null ? null : alarmCode, null, alarm);
   }
 
+  noteLeftRobots(member: Member): void {
+    for (const { index: pad } of member.pads) {
+      const index = member.robotToReport(pad);
+      if (index === null) {
+        this.left.delete(pad);
+        continue;
+      }
+      const robot = memberId(member.facts.roster, index);
+      if (this.left.get(pad)?.robot === robot) continue;
+      const reason = `${robot} stopped responding while docked, and may still be on pad ${this.padId(pad)}`;
+      const alarm = { code: 'robot-left-on-pad', reason, pad } as const;
+      this.left.set(pad, { ...alarm, robot });
+      this.emit({ do: 'event', event: { event: 'alarm', ...alarm } });
+    }
+  }
+
   noteDisk({ error, saveMs, saved }: DiskReport): void {
     const reason = `${alarmText('disk-failed', this.id)}: ${error}`;
     this.set('disk', error === null ? null : 'disk-failed', null, reason);
@@ -94,7 +117,9 @@ export class ActiveAlarms {
   /** The fields of the state topic. */
   describe({ fault, faultCode = 'other-fault' }: Problems) {
     const alarms = TOPICS.slice(1)
-      .flatMap((topic) => this.active.get(topic) ?? [])
+      .flatMap((topic) =>
+        topic === 'left' ? [...this.left.values()] : (this.active.get(topic) ?? []),
+      )
       .filter(({ reason, code }) => code !== faultCode || reason !== fault)
       .map(({ pad, ...alarm }) => ({ ...alarm, ...(pad != null && { pad: this.padId(pad)! }) }));
     const [first = null] = alarms;

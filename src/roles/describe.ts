@@ -31,7 +31,7 @@ interface PadStatus {
 
 export interface MemberStatus extends Record<string, unknown> {
   readonly pads: readonly PadStatus[];
-  readonly alarms?: readonly (Alarm & { readonly pad?: string })[];
+  readonly alarms?: readonly (Alarm & { readonly pad?: string; readonly robot?: string })[];
 }
 
 export function describeMember(

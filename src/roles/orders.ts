@@ -179,7 +179,8 @@ function takePad(member: Member, pad: PadIndex): Answer {
 export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
   if (reason !== null) return reason;
-  return member.pads[pad]!.acceptor?.occupant ? null : `${member.padId(pad)} is already free`;
+  const { acceptor } = member.pads[pad]!;
+  return acceptor?.occupant || acceptor?.leftBehind ? null : `${member.padId(pad)} is already free`;
 }
 
 function setService(service: Service, member: Member, pad: PadIndex): Answer {

@@ -66,8 +66,17 @@ export class PadChoice {
   /** A pad that has failed has the shortest queue, so it must not be chosen while another works. */
   private avoids(pad: PadIndex, nowMs: number): boolean {
     const { planner } = this;
-    if (planner.isBackingOff(pad, nowMs)) return true;
+    if (planner.isBackingOff(pad, nowMs) || this.isRisky(pad, nowMs)) return true;
     return planner.isSuspect(pad, nowMs) && this.hasWorking(nowMs);
+  }
+
+  /** A robot may have been left on the pad, and there is a pad without that risk. */
+  isRisky(pad: PadIndex, nowMs: number): boolean {
+    return !this.seemsClear(pad) && this.usable(nowMs).some((other) => this.seemsClear(other));
+  }
+
+  private seemsClear(pad: PadIndex): boolean {
+    return this.member.pads[pad]!.leftRobot === null;
   }
 
   /** Whether a pad other than `pad` may charge the robot. */
@@ -126,7 +135,10 @@ export class PadChoice {
     const pads = this.fitting.filter((pad) => !avoids(pad) && !member.isTurnedAway(pad));
     if (pads.length <= 1) return pads[0] ?? null;
     const working = pads.filter((pad) => !member.isOutOfOrder(pad));
-    const offers = (working.length > 0 ? working : pads).map((pad) => this.offer(pad));
+    const clear = working.filter((pad) => this.seemsClear(pad));
+    const offers = [clear, working, pads]
+      .find(({ length }) => length > 0)!
+      .map((pad) => this.offer(pad));
     return choosePad(offers, this.planner.visitMs);
   }
 
@@ -159,7 +171,7 @@ export class PadChoice {
   /** Whether to give up on `pad`: it refuses this robot, or it is faulty and another pad works. */
   shouldMove(pad: PadIndex, nowMs: number): boolean {
     const { member } = this;
-    if (member.isTurnedAway(pad)) return true;
+    if (member.isTurnedAway(pad) || this.isRisky(pad, nowMs)) return true;
     if (!member.isOutOfOrder(pad)) return false;
     const other = this.bestNow(nowMs);
     return other !== null && !member.isOutOfOrder(other);

@@ -249,9 +249,17 @@ export class PadController implements Role {
 
   /** A robot that is being woken blocks the pad, whether or not a sensor detects it. */
   private submitContact(): void {
-    const { contact, fault } = this.report;
+    const { contact, fault, byPower } = this.report;
+    // A switched-off robot may draw no power, and a faulty board may read nothing.
+    const isClear = contact === false && !byPower && fault === null;
     const isBlocked = this.wakeUntilMs !== null || contact;
-    this.submit({ type: 'contact', pad: this.pad, contact: isBlocked, faulty: fault !== null });
+    this.submit({
+      type: 'contact',
+      pad: this.pad,
+      contact: isBlocked,
+      faulty: fault !== null,
+      isClear,
+    });
   }
 
   private handleOutput(output: Output): void {
@@ -306,5 +314,6 @@ export class PadController implements Role {
     else this.awaitContact(lease.robot);
     const isMissed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
     alarms.set('pad', contact && !lease ? 'pad-blocked' : isMissed ? 'robot-not-docked' : null);
+    alarms.noteLeftRobots(this.member);
   }
 }

@@ -144,7 +144,9 @@ export class RequestAdvisor {
     const { choice } = this;
     const better = second === null ? choice.better(pad, nowMs) : null;
     if (better !== null || !battery.hasWaitedTooLong) return better;
-    const usable = choice.usable(nowMs);
+    const usable = choice
+      .usable(nowMs)
+      .filter((other) => battery.isCritical || !choice.isRisky(other, nowMs));
     const awaited = second !== null && usable.includes(second) ? [pad, second] : [pad];
     // A pad that looks free may still be broken, which is not worth a place in a second queue.
     const mayProbe = awaited.length === 1 || battery.isCritical;

@@ -63,6 +63,9 @@ export const DURABLE: Shape = fields({
     fields({
       savedInBoot: WHOLE,
       held: maybe(oneOf(true)),
+      dockings: maybe(
+        byIndex(fields({ robot: WHOLE, boot: WHOLE, fence: FENCE, hasLeft: oneOf(true, false) })),
+      ),
       charge: maybe(
         fields({
           pad: WHOLE,

@@ -44,12 +44,12 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'occupant-silent': (pad) => ({
     label: `robot on ${pad} not responding`,
-    hint: `The robot on ${pad} no longer renews its lease. The next robot is admitted when that lease has expired and the pad is clear.`,
+    hint: `The robot on ${pad} no longer renews its lease. No robot is admitted before that lease expires. Check whether the robot is still on the pad.`,
     needsAction: false,
   }),
   'pad-blocked': (pad) => ({
     label: `${pad} blocked`,
-    hint: `Something is on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken.`,
+    hint: `Something may be on ${pad} without a lease. Remove it, unless it is a robot with an empty battery that is being woken. If ${pad} has no contact sensor, then run "roost release ${pad}".`,
     needsAction: true,
   }),
   'pad-fault': (pad) => ({

@@ -319,6 +319,18 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m) => [packMembers(m.pads)],
     read: (f) => ({ kind: 'present', pads: unpackMembers(f.bytes(), MAX_PADS) }),
   },
+  docking: {
+    number: 35,
+    write: (m) => [m.robot, m.boot, ...fenceFields(m.fence), m.hasLeft ? 1 : 0],
+    read: (f, bounds, pad) => ({
+      kind: 'docking',
+      pad,
+      robot: f.index(bounds.robots),
+      boot: f.uint(MAX_BOOT),
+      fence: f.fence(),
+      hasLeft: f.flag(),
+    }),
+  },
   forecast: {
     number: 34,
     write: (m) => [m.charging ? 1 : 0, m.lastsMs, m.needsMs],

@@ -98,6 +98,10 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
     ]),
   ),
   exit: [HEADER, { kind: 'exit', pad: 0, fence }],
+  docking: [
+    HEADER,
+    { kind: 'docking', pad: 0, robot: 1, boot: 2, fence: { epoch: 3, counter: 4 }, hasLeft: false },
+  ],
   present: [HEADER, { kind: 'present', pads: [1] }],
   forecast: [HEADER, { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 }],
   election: [HEADER, { kind: 'election', epoch: 8 }],

@@ -134,8 +134,8 @@ export const ADMISSION: readonly Mutant[] = [
     rule: '5: a pad that is physically occupied after the lease has ended stays refused',
     endangers: 'S1',
     file: 'src/protocol/acceptor.ts',
-    find: '(contact && presence.occupantOf(pad) !== from)',
-    replace: '(contact && now < 0)',
+    find: '(isTaken && presence.occupantOf(pad) !== from)',
+    replace: '(isTaken && now < 0)',
     hunt: within(10, { ...only('dead-on-pad', 'crash'), speed: 600 }),
   },
   {

@@ -172,6 +172,14 @@ describe('words', () => {
     },
     have: { kind: 'have', version: 1, agreed: 4 },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
+    docking: {
+      kind: 'docking',
+      pad: 0,
+      robot: 1,
+      boot: 2,
+      fence: { epoch: 3, counter: 4 },
+      hasLeft: false,
+    },
     present: { kind: 'present', pads: [0] },
   };
 

@@ -178,6 +178,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   have: of('have', { version: uint(), agreed: uint() }),
   closed: of('closed', { at: fence, held: somePads, draining: somePads }),
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
+  docking: of('docking', { pad, robot, boot: uint(0xffff), fence, hasLeft: fc.boolean() }),
   present: of('present', { pads: somePads }),
 };
 

@@ -87,6 +87,14 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
   have: { kind: 'have', version: 3, agreed: 5 },
   closed: { kind: 'closed', at: fence, held: [0], draining: [1] },
   forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
+  docking: {
+    kind: 'docking',
+    pad: 0,
+    robot: 1,
+    boot: 2,
+    fence: { epoch: 3, counter: 4 },
+    hasLeft: false,
+  },
   present: { kind: 'present', pads: [1] },
 };
 
@@ -113,6 +121,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   change: [U, U, 1, 3, 63, 0xffff, U],
   have: [U, U],
   closed: [U, U, null, null],
+  docking: [63, 0xffff, U, U, 1],
   present: [null],
   forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };

@@ -1,0 +1,73 @@
+/** Three robots in real time with the default leases, which charge only on command. */
+import { expect } from 'vitest';
+import { robotBodyOf } from '../../sim/world/body.ts';
+import type { Host } from '../../sim/world/host.ts';
+import { makeStage, type StageOptions } from './stage.ts';
+
+export const GUARDS = ['controller', 'robots'] as const;
+/** The docked lease, and some time to act on its end. */
+export const EXPIRY_MS = 190_000;
+/** Longer than the drive to a pad. */
+export const DRIVE_MS = 60_000;
+
+export function makeLab({
+  hasSensor = false,
+  ...options
+}: StageOptions & { hasSensor?: boolean } = {}) {
+  const stage = makeStage({ robots: 3, speed: 1, ...options });
+  const { swarm } = stage;
+  if (!hasSensor) for (const { index } of swarm.padControllers) swarm.sensorless.add(index);
+  const [r1, r2, r3] = swarm.robots as [Host, Host, Host];
+  /** The commands to approach or leave, such as `r1 leave`. */
+  const moves: string[] = [];
+  /** The codes of all alarms so far. */
+  const raised: string[] = [];
+  swarm.observers.push({
+    onDrive({ name }, command) {
+      if (command.do === 'approach' || command.do === 'leave') moves.push(`${name} ${command.do}`);
+    },
+    onEvent(_, event) {
+      if (event.event === 'alarm') raised.push(event.code);
+    },
+  });
+  const run = (forMs: number): void => {
+    stage.run(forMs);
+    expect(swarm.failure).toBeNull();
+  };
+  const carryAway = (robot: Host, percent = 60): void => robotBodyOf(robot)!.carryAway(percent);
+  run(10);
+  for (const robot of swarm.robots) carryAway(robot);
+  run(10_000);
+  return {
+    swarm,
+    r1,
+    r2,
+    r3,
+    moves,
+    raised,
+    run,
+    carryAway,
+    alarms: () => swarm.processes.flatMap(({ role }) => role?.describe().alarms ?? []),
+    dock(robot: Host): void {
+      robot.command('charge');
+      run(DRIVE_MS);
+      expect(phaseOf(robot)).toBe('charging');
+      moves.length = 0;
+    },
+    /** Cuts the power of these members, and switches them on again. */
+    reboot(...hosts: Host[]): void {
+      run(100);
+      for (const host of hosts) host.crash('fault', false);
+      run(1000);
+      for (const host of hosts) host.start();
+      run(20_000);
+    },
+    release(pad = 0): void {
+      for (const host of swarm.processes) host.command('release', pad);
+    },
+  };
+}
+
+export function phaseOf({ role }: Host): unknown {
+  return role!.describe().phase;
+}

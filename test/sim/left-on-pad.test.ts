@@ -1,0 +1,139 @@
+/** A robot is switched off while it is docked. */
+import { describe, expect, test } from 'vitest';
+import { CALM } from '../../sim/air/weather.ts';
+import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
+
+const ALARM = { code: 'robot-left-on-pad', robot: 'r1', pad: 'p1' };
+
+function switchOff(options: Parameters<typeof makeLab>[0]) {
+  const lab = makeLab({ waitUntilClear: true, ...options });
+  lab.dock(lab.r1);
+  lab.r1.crash('fault', false);
+  return { ...lab, others: lab.swarm.processes.filter(({ alive }) => alive) };
+}
+
+describe.each(GUARDS)('guard %s', (guard) => {
+  test('others wait through power cuts, until an operator releases the pad', () => {
+    const lab = switchOff({ guard });
+    for (const waitMs of [EXPIRY_MS, DRIVE_MS]) {
+      lab.reboot(...lab.others);
+      lab.r2.command('charge');
+      lab.run(waitMs);
+      expect(lab.alarms()).toMatchObject([ALARM]);
+      expect(lab.r2.role!.describe().waiting).toMatchObject({ reason: 'pad-blocked' });
+    }
+    lab.carryAway(lab.r1);
+    lab.release();
+    lab.reboot(...lab.others);
+    expect(lab.alarms()).toEqual([]);
+    lab.dock(lab.r2);
+  });
+
+  test.each([
+    ['is still docked', false, false],
+    ['was carried away', true, false],
+    ['was carried away and has a new card', true, true],
+  ])('the pad is free again after a start of the robot that %s', (_, isCarried, hasNewCard) => {
+    const lab = switchOff({ guard });
+    lab.run(EXPIRY_MS);
+    if (isCarried) lab.carryAway(lab.r1);
+    if (hasNewCard) lab.r1.loseDisk();
+    lab.r1.start();
+    lab.r1.command('quiesce');
+    lab.run(15_000);
+    expect(lab.alarms().map(({ code }) => code)).toEqual(hasNewCard ? ['state-lost'] : []);
+    lab.dock(lab.r2);
+  });
+
+  test('the pad asks a robot that left during an outage, and needs no operator', () => {
+    const lab = makeLab({ guard, waitUntilClear: true });
+    lab.dock(lab.r1);
+    lab.r1.command('hold');
+    lab.swarm.air.weather = { ...CALM, loss: 1 };
+    lab.run(EXPIRY_MS + DRIVE_MS);
+    lab.swarm.air.weather = { ...CALM };
+    lab.run(15_000);
+    expect(lab.alarms()).toEqual([]);
+    lab.dock(lab.r2);
+  });
+
+  test.each([
+    [0, [ALARM]],
+    [30_000, []],
+  ])(
+    'a release counts as removal only if the robot is overdue (after %i ms)',
+    (afterMs, alarms) => {
+      const lab = switchOff({ guard });
+      lab.run(afterMs);
+      lab.release();
+      lab.reboot(...lab.others);
+      lab.run(EXPIRY_MS);
+      expect(lab.alarms()).toMatchObject(alarms);
+    },
+  );
+
+  test('without waitUntilClear, the only pad is used, and a docking clears the alarm', () => {
+    const lab = switchOff({ guard, waitUntilClear: false });
+    lab.run(EXPIRY_MS);
+    expect(lab.alarms()).toMatchObject([ALARM]);
+    lab.carryAway(lab.r1);
+    lab.dock(lab.r2);
+    expect(lab.alarms()).toEqual([]);
+  });
+
+  test.each([true, false])('robots prefer a busy pad (waitUntilClear %s)', (waitUntilClear) => {
+    const lab = switchOff({ guard, pads: 2, waitUntilClear });
+    lab.run(EXPIRY_MS);
+    lab.dock(lab.r2);
+    lab.r3.command('charge');
+    lab.run(DRIVE_MS);
+    expect(lab.moves).toEqual([]);
+    expect(lab.r3.role!.describe().waiting).toMatchObject({ pad: `p${2 - lab.r1.body!.onPad!}` });
+  });
+});
+
+test('a contact sensor clears the alarm when the robot is removed', () => {
+  const lab = switchOff({ hasSensor: true });
+  lab.run(EXPIRY_MS);
+  expect(lab.alarms()).toMatchObject([{ code: 'pad-blocked' }, ALARM]);
+  lab.carryAway(lab.r1);
+  expect(lab.alarms()).toEqual([]);
+  lab.dock(lab.r2);
+});
+
+test('a contact sensor that shows a clear pad at the expiry prevents the alarm', () => {
+  const lab = switchOff({ hasSensor: true });
+  lab.carryAway(lab.r1);
+  lab.r2.command('charge');
+  lab.run(EXPIRY_MS + DRIVE_MS);
+  expect(phaseOf(lab.r2)).toBe('charging');
+  expect(lab.raised).not.toContain(ALARM.code);
+});
+
+test('a plug that measures no load does not show that the pad is clear', () => {
+  const lab = switchOff({});
+  const report = { contact: false, byPower: true, fault: null, alarm: null };
+  lab.swarm.padControllers[0]!.driver!.feed({ type: 'pad-body', report });
+  lab.run(EXPIRY_MS);
+  expect(lab.alarms()).toMatchObject([ALARM]);
+});
+
+test('a robot that missed the release of a passive pad learns of it', () => {
+  const lab = switchOff({ guard: 'robots', robots: 5 });
+  const highest = lab.swarm.robots.at(-1)!;
+  lab.run(EXPIRY_MS);
+  highest.crash('fault', false);
+  lab.run(20_000);
+  expect(lab.alarms()).toMatchObject([ALARM]);
+  lab.release();
+  lab.reboot(highest);
+  expect(highest.role!.describe().leader).toBe(highest.name);
+  expect(lab.alarms()).toEqual([]);
+});
+
+test('a robot without a majority reports the passive pad itself', () => {
+  const lab = switchOff({ guard: 'robots', robots: 2 });
+  lab.reboot(lab.r2);
+  lab.run(EXPIRY_MS);
+  expect(lab.alarms()).toMatchObject([ALARM]);
+});
