@@ -39,7 +39,8 @@ export class SettledEpochs implements Check {
     if (this.order.restartsOrder(host, event) && 'pad' in event) this.entered[event.pad] = null;
     if (event.event !== 'enter') return;
     const last = this.entered[event.pad];
-    if (last && compareFences(event.fence, last) <= 0)
+    // After an update, a robot continues the newest entry.
+    if (last && compareFences(event.fence, last) < (event.resumed ? 0 : 1))
       this.swarm.fail(
         'S4',
         `${host.name} was admitted with fencing token ${formatFence(event.fence)} after ${formatFence(last)} had already been used`,

@@ -226,6 +226,7 @@ const PAD = {
     text: 'A robot stopped responding while docked, and may still be on {pad}',
     details: 'For a pad without a controller, the leader reports this.',
     fix: 'Switch that robot on. Or move it off {pad}, and run `roost release` with the ID of the pad.',
+    see: 'run/supervision.md#a-robot-that-never-left',
   },
   'robot-not-docked': {
     ...WARNING,

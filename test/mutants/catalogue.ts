@@ -11,6 +11,7 @@ import { DOCKED } from './catalogue/docked.ts';
 import { FEW_ROBOTS } from './catalogue/few-robots.ts';
 import { LASTING } from './catalogue/lasting.ts';
 import { LEAD } from './catalogue/lead.ts';
+import { MAINTENANCE } from './catalogue/maintenance.ts';
 import { MEMBERS } from './catalogue/members.ts';
 import { MEMORY } from './catalogue/memory.ts';
 import { ORDER } from './catalogue/order.ts';
@@ -29,6 +30,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...LEAD,
   ...LASTING,
   ...MEMORY,
+  ...MAINTENANCE,
   ...BODY,
   ...POWER,
   ...WAY,

@@ -1,0 +1,47 @@
+/** Mutants of what a swarm remembers through updates and power cuts. */
+import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
+
+const LEFT = 'test/sim/left-on-pad.test.ts';
+const RESTARTS = 'test/sim/maintenance.test.ts';
+
+export const MAINTENANCE: readonly Mutant[] = [
+  {
+    name: 'left-robot-ignored',
+    rule: 'with waitUntilClear, a pad admits no robot while another may still be on it',
+    endangers: 'S8',
+    file: 'src/protocol/acceptor.ts',
+    find: 'contact || this.waitsForOther(from, enter)',
+    replace: 'contact',
+    hunt: within(10, { ...PASSIVE, ...only('dead-on-pad'), speed: 60, waitUntilClear: true }),
+  },
+  {
+    name: 'left-robot-not-asked',
+    rule: 'an acceptor asks a robot whose docked lease has expired where it is',
+    endangers: 'L1',
+    file: 'src/protocol/member.ts',
+    find: 'join.introduce([robot])',
+    replace: 'join.introduce()',
+    hunt: null,
+    test: [LEFT, 'the pad asks a robot that left during an outage'],
+  },
+  {
+    name: 'kept-charge-reused',
+    rule: 'only the next incarnation continues a kept charge',
+    endangers: 'S1',
+    file: 'src/protocol/durable.ts',
+    find: '{ charge: undefined }',
+    replace: '{}',
+    hunt: null,
+    test: [RESTARTS, 'a later crash does not reuse the kept lease'],
+  },
+  {
+    name: 'kept-token-not-replaced',
+    rule: 'a robot that continues a charge reports the loss of its token',
+    endangers: 'L3',
+    file: 'src/protocol/turn.ts',
+    find: 'if (!lost || isNewer(this.view.fence, lost.fence)) return false;',
+    replace: 'if (lost) return false;',
+    hunt: null,
+    test: [RESTARTS, 'a lone robot replaces the token that it lost'],
+  },
+];

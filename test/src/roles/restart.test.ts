@@ -1,0 +1,64 @@
+/** A robot starts with what its previous incarnation has stored. */
+import { expect, test } from 'vitest';
+import { DockStateTracker } from '../../../hardware/program/dock-state-tracker.ts';
+import type { Notes } from '../../../src/protocol/durable.ts';
+import { DOCKED_ATTEMPTS } from '../../../src/protocol/index.ts';
+import type { BodyReport } from '../../../src/roles/body.ts';
+import { Robot } from '../../../src/roles/robot.ts';
+import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
+import { AWAY, RoleActor } from './stage.ts';
+
+const DOCKED: BodyReport = { ...AWAY, place: 'docked' };
+const STARTING: BodyReport = { ...DOCKED, batteryPercent: null, fault: 'no program yet' };
+const ENTRY = { pad: 0, fence: fence(5, 11), attempt: DOCKED_ATTEMPTS + 7 };
+const charge = { ...ENTRY, isTopUp: false, isCommanded: false, batteryPercent: 80 };
+const LEAVE = /^body .*leave/;
+
+function start(notes: Notes, report: BodyReport, savedInBoot = 4): RoleActor<Robot> {
+  const roster = rosterOf({});
+  const timing = { ...LAN, dockedLeaseMs: 180_000 };
+  const config = { roster, timing, self: 0, maxOvertakes: 4, undockMs: 200 };
+  const durable = { ...settled(roster), boot: 4, notes: { ...notes, savedInBoot } };
+  const levels = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
+  return new RoleActor(new Robot(config, durable, 42, levels, report), false);
+}
+
+test('a charge continues once a slow program reports, and only with a new attempt', () => {
+  const robot = start({ charge }, STARTING)
+    .wait(8000)
+    .step({ type: 'body', report: DOCKED })
+    .wait(4000);
+  const admit = { ...ENTRY, kind: 'admit', robot: 0, leaseMs: 180_000 } as const;
+  robot.hear(3, admit).hear(3, { ...admit, attempt: DOCKED_ATTEMPTS + 1 });
+  expect(robot.role.describe().phase).toBe('parked');
+  robot.hear(3, { ...admit, attempt: ENTRY.attempt + 1 });
+  expect(robot.role.describe().phase).toBe('charging');
+  expect(robot.take(LEAVE)).toEqual([]);
+});
+
+test('a robot leaves if its pad does not answer within the docked lease', () => {
+  const robot = start({ charge }, DOCKED);
+  expect(robot.wait(179_000).take(LEAVE)).toEqual([]);
+  expect(robot.wait(1100).take(LEAVE)).toHaveLength(1);
+});
+
+test('a held robot stays when its program starts late', () => {
+  const robot = start({ held: true }, STARTING).step({ type: 'body', report: DOCKED });
+  expect(robot.wait(60_000).take(LEAVE)).toEqual([]);
+  expect(robot.role.describe().alarmCode).toBe('held-on-pad');
+});
+
+test('a hold and a charge are void after an earlier release has run', () => {
+  const robot = start({ held: true, charge }, DOCKED, 3);
+  expect(robot.role.describe().held).toBe(false);
+  expect(robot.take(LEAVE)).toHaveLength(1);
+});
+
+test('a program that restarts with a kept charge is away only after a command to leave', () => {
+  const tracker = new DockStateTracker(true, 0, true);
+  tracker.hear('away');
+  expect(tracker.place).toBe('docked');
+  tracker.leave(0);
+  tracker.hear('away');
+  expect(tracker.place).toBe('away');
+});
