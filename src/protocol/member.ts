@@ -33,6 +33,7 @@ import { isAcceptor, isRobot, type MemberIndex, outranks, type PadIndex } from '
 import { Services } from './service.ts';
 import type { MemberInput, Output } from './step.ts';
 import { parseTimerKey, type ZoneTimer } from './timers.ts';
+import { dockedLeaseOf } from './timing.ts';
 import { passTimeoutMs } from './token.ts';
 import { WaitingLines } from './waiting-lines.ts';
 
@@ -204,8 +205,12 @@ export class Member {
     const { acceptor, leftRobot, view } = pads[pad]!;
     if (!acceptor || leftRobot === null || view.docked || presence.isOn(pad, leftRobot))
       return null;
+    // The lease may still be live, although it was not restored.
+    if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
+    // A leader that claims a new epoch keeps reporting.
+    const leads = election.leader?.member === context.self;
     const isController = !isRobot(context.roster, context.self);
-    return isController || election.isLeading || election.lacksMajority ? leftRobot : null;
+    return isController || leads || election.lacksMajority ? leftRobot : null;
   }
 
   /** Another robot may stand on the pad without a lease. */

@@ -81,6 +81,26 @@ describe.each(GUARDS)('guard %s', (guard) => {
     expect(lab.alarms()).toEqual([]);
   });
 
+  test('the alarm is raised once while the leader replaces the token', () => {
+    const lab = switchOff({ guard });
+    lab.r3.command('charge');
+    lab.run(EXPIRY_MS + DRIVE_MS);
+    expect(lab.raised).toEqual([ALARM.code]);
+  });
+
+  test('a robot that already waits for the pad moves to another one', () => {
+    const lab = switchOff({ guard, pads: 2, waitUntilClear: false });
+    const other = 1 - lab.r1.body!.onPad!;
+    lab.dock(lab.r2);
+    for (const host of lab.others) host.command('drain', other);
+    lab.r3.command('charge');
+    lab.run(10_000);
+    for (const host of lab.others) host.command('resume', other);
+    expect(lab.r3.role!.describe().waiting).toMatchObject({ pad: `p${2 - other}` });
+    lab.run(EXPIRY_MS);
+    expect(lab.moves).toEqual([]);
+  });
+
   test.each([true, false])('robots prefer a busy pad (waitUntilClear %s)', (waitUntilClear) => {
     const lab = switchOff({ guard, pads: 2, waitUntilClear });
     lab.run(EXPIRY_MS);

@@ -230,14 +230,17 @@ export function alarms(
   const ledMs = ordered.findLast(({ event }) => event === 'leader')?.mono ?? 0;
   const states = new Map<string, MemberState>();
   const unexplained: string[] = [];
+  const expiredPads = new Set<string | undefined>();
   for (const line of ordered) {
     const { event, from, mono, reason = '' } = line;
     if (event === 'boot' || !states.has(from)) states.set(from, {});
     const state = states.get(from)!;
     if (event === 'body') state.phase = line.phase;
     if (event === 'admit' || typeof line.battery === 'number') state.hasBodyReported = true;
+    if (event === 'release' && reason === 'lease-over') expiredPads.add(line.pad);
     if (event !== 'alarm') continue;
     const code = codeOf(line);
+    if (code === 'robot-left-on-pad' && expiredPads.has(line.pad)) continue;
     if (expected.some((one) => (one instanceof RegExp ? one.test(reason) : one === code))) continue;
     // A missing majority is correct until the next election succeeds.
     if (isCausedByLoad(code, state) || (code === 'no-majority' && mono < ledMs)) continue;

@@ -105,7 +105,7 @@ expect: S1
       storm.yaml:23:24: invalid value for script.5.freeze: 'robot2'; use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)
       storm.yaml:23:41: unknown setting 'torn' in script.5; use one of: at, freeze, for
       storm.yaml:24:5: script.6 must be a mapping, but is the string 'crash r2'; use the form - { at: 10s, crash: r2, for: 3s }
-      storm.yaml:25:5: script.7 has no event name; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, drift, step, exhaust, slow-disk, slow-disks, read-only-disk, full-disk, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, ignore-leave, ignore-stop, misalign, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, heal, settle, link-down, link-freeze, step-wall-clock, dead-charger, weak-charger, block-approach, set-batteries, lose, double, delay, flip, cut, merge
+      storm.yaml:25:5: script.7 has no event name; add one of: crash, lose-disk, freeze, deafen, mute, slow-air, partition, weather, replay, slow, drift, step, exhaust, slow-disk, slow-disks, read-only-disk, full-disk, break-pad, lose-gauge, miss-dock, die-on-pad, release-pad, hold-pad, drain-pad, lead, shut-down, update, change-members, travel, router-restart, pad-coverage, switch-off, remove-sensor, back-up, restore, stick, ignore-leave, ignore-stop, misalign, self-dock, put-on-pad, drive-off, flicker-dock, flicker-charging, offset-gauge, jump-gauge, freeze-gauge, blank-gauge, pause-charge, drive-fault, heal, settle, link-down, link-freeze, step-wall-clock, dead-charger, weak-charger, block-approach, set-batteries, lose, double, delay, flip, cut, merge
       storm.yaml:26:13: invalid value for script.8.lose: 'r2/3'; use a frame name from a trace: sender/boot/sequence, for example r2/3/17
       storm.yaml:27:7: script.9.at is not allowed, because a frame fault occurs when the frame is sent; remove it
       storm.yaml:27:33: invalid value for script.9.to: 'all'; use the ID of a robot (r1, r2, ...), a pad (p1, p2, ...) or a corridor (w1, w2, ...)
@@ -155,7 +155,7 @@ script:
       storm.yaml:11:5: this gain has no effect, because hidden puts r1 and r3 out of range of each other; remove one of the two entries
       storm.yaml:12:19: r3 is listed twice; list each member only once
       storm.yaml:12:29: hidden.1.1 refers to robot r9, which does not exist; use one of r1 to r3, or set robots: 9
-      storm.yaml:13:1: unknown setting 'colour'; use one of: seed, robots, late, visitors, pads, corridors, guard, anonymous, radio, links, stalls, copiesPerSecond, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, battery, padRates, rescue, fleet, queue, faults, gains, hidden, expect, script
+      storm.yaml:13:1: unknown setting 'colour'; use one of: seed, robots, late, visitors, pads, corridors, guard, waitUntilClear, anonymous, radio, links, stalls, copiesPerSecond, timing, zones, for, speed, bodies, drift, charging, starts, leave, jobs, battery, padRates, rescue, fleet, queue, faults, gains, hidden, expect, script
       storm.yaml:15:22: script.0.crash refers to p1, which is guarded by the robots and has no controller; use a robot ID, or set guard: controller
     "
   `);

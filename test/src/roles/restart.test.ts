@@ -1,8 +1,7 @@
 /** A robot starts with what its previous incarnation has stored. */
 import { expect, test } from 'vitest';
 import { DockStateTracker } from '../../../hardware/program/dock-state-tracker.ts';
-import type { Notes } from '../../../src/protocol/durable.ts';
-import { DOCKED_ATTEMPTS } from '../../../src/protocol/index.ts';
+import { DOCKED_ATTEMPTS, type notesOf } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import { Robot } from '../../../src/roles/robot.ts';
 import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
@@ -14,7 +13,11 @@ const ENTRY = { pad: 0, fence: fence(5, 11), attempt: DOCKED_ATTEMPTS + 7 };
 const charge = { ...ENTRY, isTopUp: false, isCommanded: false, batteryPercent: 80 };
 const LEAVE = /^body .*leave/;
 
-function start(notes: Notes, report: BodyReport, savedInBoot = 4): RoleActor<Robot> {
+function start(
+  notes: ReturnType<typeof notesOf>,
+  report: BodyReport,
+  savedInBoot = 4,
+): RoleActor<Robot> {
   const roster = rosterOf({});
   const timing = { ...LAN, dockedLeaseMs: 180_000 };
   const config = { roster, timing, self: 0, maxOvertakes: 4, undockMs: 200 };
