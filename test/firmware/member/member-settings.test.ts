@@ -71,6 +71,27 @@ test.each([true, false])(
   },
 );
 
+test('a charge continues while the robot and then its pad are updated', async () => {
+  vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await withSwarm({ batteries: [34, 34] }, async (swarm) => {
+    await swarm.startAll();
+    const { from } = await swarm.nextCharge();
+    for (const id of swarm.members) {
+      await swarm.run(MINUTE_MS / 4);
+      swarm.machine(id).files.set('/run/roost-updating', Buffer.alloc(0));
+      swarm.stop(id, 'SIGTERM');
+      await swarm.stopped(id);
+      await swarm.run(MINUTE_MS / 6);
+      await swarm.start(id);
+    }
+    expect(await swarm.line({ event: 'body', phase: 'leaving' }, 0)).toMatchObject({
+      from,
+      battery: 90,
+    });
+  });
+});
+
 describe('settings from MQTT', () => {
   function board() {
     const folder = mkdtempSync(join(scratch, 'board-'));

@@ -232,9 +232,18 @@ test('starts a swarm that was shut down', async () => {
   await chargeAndVote('r3', 'r4');
 });
 
-test('--monitor prints an address that another machine can open', async () => {
-  const said = await run('flash', 'p1', '--ssh', 'root@p1', '--monitor');
-  const url = `http://${boards.get('p1')!.address}:8080`;
+test('a docked robot keeps its charge while --monitor restarts it', async () => {
+  edit('speed: 1500, battery: 40', 'speed: 1, battery: 20');
+  await flash();
+  const charging = () => ['r3', 'r4'].find((id) => states.get(id)?.phase === 'charging');
+  await poll('a robot charges', () => charging() !== undefined);
+  const id = charging()!;
+  events.length = 0;
+  const said = await run('flash', id, '--ssh', 'root@%id', '--monitor');
+  await poll('a robot is admitted', () => events.some(({ event }) => event === 'enter'));
+  expect(events.find(({ event }) => event === 'enter')).toMatchObject({ from: id, resumed: true });
+
+  const url = `http://${boards.get(id)!.address}:8080`;
   expect(said).toContain(url);
   await poll('the page loads', async () => (await fetch(url).catch(() => null))?.ok === true);
 });
