@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectAsync, type MqttClient } from 'mqtt';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';
@@ -64,6 +64,14 @@ beforeAll(async () => {
   await createKeys();
 });
 
+afterEach(async ({ task }) => {
+  if (task.result?.state !== 'fail') return;
+  for (const [id, board] of boards) {
+    const { stdout } = await board.exec("journalctl -q -n 25 -u 'roost-*'");
+    console.log(`${id}: ${JSON.stringify(states.get(id))}\n${stdout}`);
+  }
+});
+
 afterAll(async () => {
   for (const { server, client } of brokers) {
     await client.endAsync(true);
@@ -107,6 +115,7 @@ async function run(...argv: string[]): Promise<string> {
   const env = { ROOST_SSH: join(scratch, 'ssh') };
   const { code, stderr } = await roost(argv, { command, cwd: lab, env });
   expect(code, stderr).toBe(0);
+  expect(stderr).not.toContain('warning:');
   return stderr;
 }
 
