@@ -159,6 +159,9 @@ interface GutterProps {
   onFold(id: string): void;
 }
 
+/** In a lower lane, the second line of a title would be cut in half. */
+const TWO_LINES_PX = 34;
+
 function Gutter({ data, strips, lines, onFold }: GutterProps) {
   return (
     <div class="v-gutter">
@@ -168,7 +171,11 @@ function Gutter({ data, strips, lines, onFold }: GutterProps) {
           type="button"
           class={sort === 'members' ? 'v-lane v-lines' : 'v-lane'}
           title={help}
-          style={{ top: `${topPx}px`, height: sort === 'members' ? 'auto' : `${heightPx}px` }}
+          style={{
+            top: `${topPx}px`,
+            height: sort === 'members' ? 'auto' : `${heightPx}px`,
+            whiteSpace: heightPx < TWO_LINES_PX ? 'nowrap' : 'normal',
+          }}
           aria-expanded={!folded}
           onClick={() => onFold(id)}
         >
