@@ -716,7 +716,7 @@ export class RobotStateMachine {
     const mayCharge = turn?.lease === 'live' && reason === 'fault' && this.stopping === null;
     if (isOnItsPad && mayCharge) this.arrive(turn);
     else if (motion.isClear(this.nowMs)) this.resumeWork(state);
-    else if (this.stay) this.change({ name: 'parked' });
+    else if (this.stay) this.change({ name: 'working' });
     else {
       this.change({ ...state, name: 'leaving' });
       motion.vacate();

@@ -45,6 +45,11 @@ test('a robot leaves if its pad does not answer within the docked lease', () => 
   expect(robot.wait(1100).take(LEAVE)).toHaveLength(1);
 });
 
+test('a robot leaves if its program reports only after the lease', () => {
+  const robot = start({ charge }, STARTING).wait(181_000).step({ type: 'body', report: DOCKED });
+  expect(robot.take(LEAVE)).toHaveLength(1);
+});
+
 test('a held robot stays when its program starts late', () => {
   const robot = start({ held: true }, STARTING).step({ type: 'body', report: DOCKED });
   expect(robot.wait(60_000).take(LEAVE)).toEqual([]);
