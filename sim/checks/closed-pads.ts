@@ -1,7 +1,7 @@
 /**
  * S6, second part: a pad on hold admits no robot until it is resumed, even across a power failure.
  */
-import { type Message, serviceOn } from '../../src/protocol/index.ts';
+import { isRetired, type Message, rosterAfter, serviceOn } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -23,7 +23,9 @@ export class ClosedPads implements Check {
     if (event.event === 'service') {
       const name = this.nameOf(host, event.pad);
       this.announced.delete(name);
-      if (event.service === 'held') this.holding.add(name);
+      // A pad without a line is closed only for as long as the member has that swarm file.
+      if (event.service === 'held' && !isRetired(host.config.roster, event.pad))
+        this.holding.add(name);
       else this.holding.delete(name);
     }
     if (event.event === 'admit' && this.holding.has(this.nameOf(host, event.pad)))
@@ -47,7 +49,9 @@ export class ClosedPads implements Check {
     const { disk, name } = host;
     const durable = disk.stored(this.swarm.crypto);
     if (durable === null || disk.lost) return;
+    const roster = rosterAfter(host.config.roster, durable.changes ?? []);
     this.swarm.roster.pads.forEach(({ id }, pad) => {
+      if (isRetired(roster, pad)) return;
       if (this.announced.has(this.nameOf(host, pad)) && serviceOn(durable, pad) !== 'held')
         this.swarm.fail('S6', `${name} restarted and forgot that ${id} is on hold`);
     });

@@ -1,8 +1,8 @@
 /**
  * S7: the roster changes one step at a time, and all members agree on each version. A version is
- * committed only when majorities of both the old and the new roster have saved their agreement. A
- * member that has missed a version leads no later epoch. Once there is a further version, it enters
- * no passive pad either.
+ * committed only when majorities of both the old and the new roster have saved their agreement, or
+ * as a repair. A member that has missed a version leads no later epoch. Once there is a further
+ * version, it enters no passive pad either.
  */
 import {
   type MemberIndex,
@@ -47,7 +47,7 @@ export class RosterAgreement implements Check {
     const known = this.made[version];
     if (known === undefined) {
       this.made[version] = text;
-      this.checkMajorities(host, version, change);
+      if (!message.forced) this.checkMajorities(host, version, change);
     } else if (known !== text)
       this.swarm.fail(
         'S7',

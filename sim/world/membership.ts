@@ -19,6 +19,7 @@ interface RosterVersion {
   readonly roster: Roster;
   readonly change: RosterChange | null;
   readonly epoch: number;
+  readonly forced?: true | undefined;
 }
 
 export class Membership implements Observer {
@@ -50,9 +51,9 @@ export class Membership implements Observer {
 
   onSay(_host: Host, message: Message): void {
     if (message.kind !== 'change' || !message.made || message.version <= this.version) return;
-    const { change, epoch } = message;
+    const { change, epoch, forced } = message;
     const roster = applyChange(this.versions[this.version]!.roster, change);
-    this.versions.push({ roster, change, epoch });
+    this.versions.push({ roster, change, epoch, forced });
     this.present = this.hosts.filter(({ index }) => isRobotMember(roster, index));
     const host = this.hosts[change.place];
     // The change names the disk that the robot had when it was last heard, which may be gone.

@@ -298,6 +298,10 @@ export class Member {
       case 'change':
         membership.propose(input.change);
         break;
+      case 'introduce':
+        join.introduce();
+        membership.sendHave();
+        break;
       case 'repair':
         membership.repair(input.change);
         break;

@@ -19,7 +19,6 @@ import {
   type CommittedChange,
   isQuorum,
   type RosterChange,
-  rosterAfter,
   validateChange,
 } from './changes.ts';
 import type { Context } from './context.ts';
@@ -69,9 +68,7 @@ export class Membership {
   private readonly agreeing = new Set<MemberIndex>();
   /** The members known to have stored the current version. */
   private readonly having = new Set<MemberIndex>();
-  /**
-   * When majorities of the current and previous rosters were known to have stored it; else null.
-   */
+  /** When a majority was known to have stored it; else null. */
   private settledAtMs: number | null = null;
   /** A version that a peer lacks. This member sends it unless another member does so first. */
   private catchUpVersion: number | null = null;
@@ -130,6 +127,7 @@ export class Membership {
     context.setTimer('roster', context.now + context.timing.beatMs + context.answersMs);
     if (!agreed) {
       if (this.hasFormerLease) return;
+      this.noteHaving(context.self);
       const waitMs = this.settlesInMs();
       if (waitMs === null) {
         // Members answer with HAVE, which shows when the last change has settled.
@@ -199,18 +197,19 @@ export class Membership {
     this.leader.replaceInNewEpoch(guarded, 'roster');
   }
 
-  /** Records that `from` has stored the current version. */
-  private noteHaving(from: MemberIndex): void {
+  /**
+   * Records that `from` has stored the current version. A majority of it includes a robot of every
+   * majority of the previous one, so a removed robot need not answer. Returns true once it is complete.
+   */
+  private noteHaving(from: MemberIndex): boolean {
     const { having, context } = this;
-    const { config, version, durable, roster, self } = context;
-    if (version === 0 || this.settledAtMs !== null) return;
+    const { version, roster, self } = context;
+    if (version === 0 || this.settledAtMs !== null) return false;
     // Counting ourselves before our save completes is safe: a crash would also lose this set.
     having.add(self).add(from);
-    const before = rosterAfter(config.roster, durable.changes!.slice(0, -1));
-    const hasLeftBefore = durable.changes!.at(-1)!.forced || isMajority(before, having);
-    if (!isMajority(roster, having) || !hasLeftBefore) return;
+    if (!isMajority(roster, having)) return false;
     this.settledAtMs = context.now;
-    this.advanceChange();
+    return true;
   }
 
   /** Applies a committed change and switches to the new roster version. */
@@ -316,7 +315,7 @@ export class Membership {
     this.sendHave();
   }
 
-  private sendHave(): void {
+  sendHave(): void {
     const { context } = this;
     const { agreed, epoch } = context.durable;
     const have: Have = {
@@ -334,7 +333,7 @@ export class Membership {
       this.noteVersion(have.version);
       return;
     }
-    this.noteHaving(from);
+    if (this.noteHaving(from)) this.advanceChange();
     const { agreed } = context.durable;
     if (have.agreed === 0 && agreed?.change.place === from) this.sendProposal();
     if (have.agreed !== 0 && have.agreed === this.election.leader?.epoch) this.noteAgreed(from);

@@ -33,6 +33,8 @@ export function recordPeer(
       record = { ...record, bootDisk: disk, otherBoot: known.boot };
     // Another frame of this boot arrived before its HELLO, so the boot's disk was still unknown.
     else if (boot === known.boot && known.bootDisk === 0) record = { ...record, bootDisk: disk };
+    else if (boot === known.boot && known.hello?.boot !== boot && disk !== known.bootDisk)
+      record = { ...record, bootDisk: disk, otherBoot: known.boot };
     if (boot === record.boot && disk === record.bootDisk && known.hello?.boot !== boot)
       record.hello = { boot, nonce };
   }

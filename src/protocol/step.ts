@@ -70,6 +70,8 @@ export type MemberInput =
   | { readonly type: 'release'; readonly pad: PadIndex }
   /** An operator changes the roster. Only the leader acts on this (membership.ts). */
   | { readonly type: 'change' | 'repair'; readonly change: RosterChange }
+  /** Announces this member's disk and roster version, so that its peers are ready for a change. */
+  | { readonly type: 'introduce' }
   /** An operator takes the pad out of service or returns it to service. */
   | { readonly type: 'service'; readonly pad: PadIndex; readonly service: Service }
   /** An operator appoints this robot as leader. */

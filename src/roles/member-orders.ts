@@ -15,7 +15,7 @@ export type MemberOrder = {
   readonly repairs?: number | undefined;
 } /** `place` is the roster index of the robot. */ & (
   | { readonly how: 'add'; readonly place: MemberIndex; readonly rank: number }
-  /** `probe` changes nothing. A robot that accepts it is running, and understands repairs. */
+  /** On `probe`, a robot announces its disk. Its answer shows that it understands repairs. */
   | { readonly how: 'remove' | 'replace' | 'probe' }
   | { readonly how: 'rank'; readonly rank: number }
 );

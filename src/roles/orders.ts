@@ -195,7 +195,7 @@ function drain(member: Member, pad: PadIndex): Answer {
 
 function changeMembers({ member }: OrderedRobot, order: MemberOrder | undefined): Answer {
   if (order === undefined) return 'a membership change and a robot ID are required';
-  if (order.how === 'probe') return null;
+  if (order.how === 'probe') return { type: 'introduce' };
   return (order.repairs === undefined && whyNotLeading(member)) || changeInput(member, order);
 }
 

@@ -173,9 +173,16 @@ function entryFor(
 ): Entry {
   const board = given === undefined ? sibling.board : parseBoard(given);
   if (role === 'pad') {
-    const { guard, through } = sibling;
+    const { guard, through, waitUntilClear } = sibling;
     const addedAfter = memberIds(roster).at(-1);
-    return { id, addedAfter, board, ...(guard ? { guard } : {}), ...(through ? { through } : {}) };
+    return {
+      id,
+      addedAfter,
+      board,
+      ...(guard ? { guard } : {}),
+      ...(through ? { through } : {}),
+      ...(waitUntilClear ? { waitUntilClear } : {}),
+    };
   }
   // A robot of the same kind has the same battery and fits the same pads.
   const { charging, pads } = sibling;

@@ -11,12 +11,17 @@ export async function adoptPlans(
 ): Promise<void> {
   for (const line of planLines(plans)) say(line);
   const removed = plans.flatMap((plan) => plan.removed);
+  const hasPad = plans.some(({ lock }) =>
+    lock.members.some(({ id, kind }) => kind === 'pad' && removed.includes(id)),
+  );
   const ids = removed.join(', ');
   const isConfirmed =
     removed.length === 0 ||
     (await confirm(`the swarm file no longer lists ${ids}, which will be removed from the swarm`));
   if (!isConfirmed)
-    say(`warning: not removing ${ids}; confirm with --yes, or restore the deleted lines`);
+    say(
+      `warning: not removing ${ids}${hasPad ? ', but robots use only the pads in the file' : ''}; confirm with --yes, or restore the deleted lines`,
+    );
   for (const { config, lock } of plans) {
     const members = lock.members.map((one) =>
       isConfirmed || !removed.includes(one.id) ? one : { ...one, unlisted: undefined },

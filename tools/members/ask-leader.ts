@@ -28,6 +28,8 @@ type Outcome =
   | { readonly done: false; readonly why: string };
 
 export const POLL_INTERVAL_MS = 100;
+/** A robot logs each refusal. */
+const RETRY_MS = 400;
 /** The states of all running robots arrive within this time. */
 export const GATHER_MS = 1500;
 /** Transient errors, which another leader or a retry can resolve. */
@@ -47,6 +49,7 @@ export async function changeMembers(
   let why =
     'no robot in the zone reports a leader; check that the robots are running with telemetry enabled';
   let whyNotRepaired: string | null = null;
+  let isAnnounced = false;
   let askedLeader: string | null = null;
   /** The roster version when a robot first accepted the command. */
   let askedAt: number | null = null;
@@ -77,8 +80,14 @@ export async function changeMembers(
     }
     const leader = leaderOf(states);
     if (leader === null || leader === askedLeader) continue;
-    // A leader that is off would only delay the repair.
-    if (repair?.absent.includes(leader)) continue;
+    // If a repair is not confirmed, the leader may still find its majority later.
+    if (repair && (repair.absent.includes(leader) || answers.get(repair.condition))) continue;
+    // The leader may have missed the frames that announced the robot's disk.
+    if ((order.how === 'add' || order.how === 'replace') && states.has(order.id) && !isAnnounced) {
+      isAnnounced = true;
+      await zone.ask(order.id, memberOrderText({ how: 'probe', id: order.id }));
+      continue;
+    }
     const answer = await zone.ask(leader, memberOrderText(order));
     if (answer === null) why = `the leader ${leader} is not responding`;
     else if (answer.error === null) {
@@ -87,7 +96,10 @@ export async function changeMembers(
       why = `a majority of the robots has not agreed yet; the leader ${leader} will keep trying`;
     } else if (askedAt === null && !TRANSIENT_ERROR.test(answer.error))
       return { done: false, why: answer.error };
-    else why = answer.error;
+    else {
+      why = answer.error;
+      await sleep(RETRY_MS);
+    }
   }
   return { done: false, why: whyNotRepaired ?? why };
 }
@@ -95,7 +107,6 @@ export async function changeMembers(
 /** Retained states may be outdated, so every robot is asked first. Returns an obstacle, or null. */
 async function force({ states, ask }: ZoneClient, repair: Repair): Promise<string | null> {
   const { by, order, absent } = repair;
-  if (by === null) return 'the running robots do not all hear each other; check their links';
   const obstacles = await Promise.all(
     [...states.keys(), ...absent].map(async (id) => {
       const answer = await ask(id, memberOrderText({ how: 'probe', id }));
@@ -106,6 +117,7 @@ async function force({ states, ask }: ZoneClient, repair: Repair): Promise<strin
   );
   const obstacle = obstacles.find((text) => text !== null);
   if (obstacle !== undefined) return obstacle;
+  if (by === null) return 'the running robots do not all hear each other; check their links';
   const answer = await ask(by, memberOrderText(order));
   return answer === null ? `${by} is not responding` : answer.error;
 }
