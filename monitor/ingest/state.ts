@@ -42,7 +42,8 @@ const waiting = read.fields<WaitReport>(
 );
 
 const alarm = read.fields<NonNullable<MemberState['alarms']>[number]>(
-  { code: read.word, reason: read.text, pad: read.id, robot: read.id },
+  // A pad with an older swarm file may know a robot only by its number, such as `#4`.
+  { code: read.word, reason: read.text, pad: read.id, robot: (value) => read.id(value) ?? null },
   ['code'],
 );
 

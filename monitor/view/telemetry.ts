@@ -75,7 +75,7 @@ export interface MemberState {
     readonly code: string;
     readonly reason?: string;
     readonly pad?: string;
-    readonly robot?: string;
+    readonly robot?: string | null;
   }[];
   readonly held?: boolean;
   readonly standby?: boolean;

@@ -247,7 +247,7 @@ export interface ReportedAlarm {
   /** The pad that the alarm is about. */
   readonly pad?: string | undefined;
   /** The robot that a pad's alarm is about. */
-  readonly robot?: string | undefined;
+  readonly robot?: string | null | undefined;
 }
 
 export interface AlarmView {

@@ -29,7 +29,7 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
   const { id } = pad;
   const { robot, reporter } = pad.leftBehind;
   // The robot's own alarm came first, and already names the pad.
-  const isKnown = robot !== null && pad.lost.includes(robot);
+  const isKnown = robot !== null && pad.lastOn.has(robot);
   return {
     id: leftBehindId(pad),
     kind: 'member-alarm',

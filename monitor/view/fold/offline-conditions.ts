@@ -178,7 +178,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
   }
   const mend = `${fix} If it is off on purpose, ${acknowledgeHint(robot)}.`;
   const leftOn = zone.pads.find(({ leftBehind }) => leftBehind?.robot === id);
-  if (leftOn)
+  if (leftOn && leftOn.id !== robot.lastPad)
     return { severity: 'warning', text: `${id} ${state}`, mend, causes: [leftBehindId(leftOn)] };
   if (robot.lastPad !== null)
     return {

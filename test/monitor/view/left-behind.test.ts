@@ -1,6 +1,7 @@
 /** A robot that stays on a pad without responding is one problem, with one root alarm. */
 
 import { expect, test } from 'vitest';
+import { readState } from '../../../monitor/ingest/state.ts';
 import { isKnownOver } from '../../../monitor/notify/evidence.ts';
 import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
@@ -106,5 +107,14 @@ test('a docked robot that restarts raises an alarm only if it does not return', 
   expect(back.view.pads.p1).toMatchObject({ occupant: { robot: 'r1' }, entries: 1 });
   expect(roots(restarting().at(65))).toMatchObject([
     { member: 'r1', pad: 'p1', severity: 'critical' },
+  ]);
+});
+
+test('the alarm is raised even if the pad knows the robot only by its number', () => {
+  const stage = running()
+    .state('p1', readState(left({ p1: '#4' }))!)
+    .at(1);
+  expect(stage.view.alarms).toMatchObject([
+    { code: CODE, text: expect.stringMatching(/^A robot/) },
   ]);
 });

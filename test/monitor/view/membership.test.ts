@@ -77,3 +77,10 @@ test("an earlier swarm's retained roster retires no pad", () => {
   const stage = running().offline('r1').state('r1', { roster: REDUCED }, true).at(1);
   expect(stage.view.pads.p2).not.toHaveProperty('retired');
 });
+
+test('a running robot that was never added has a critical alarm', () => {
+  const state = { zone: 'east', member: false, alarm: 'new', alarms: [{ code: 'not-a-member' }] };
+  expect(running().state('r4', state).at(1).view.alarms).toMatchObject([
+    { code: 'not-a-member', severity: 'critical' },
+  ]);
+});
