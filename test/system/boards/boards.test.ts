@@ -7,6 +7,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
+import type { BoardLine } from '../../integration/processes/boards.ts';
 import type { TraceLine } from '../../integration/processes/judge.ts';
 import {
   charges,
@@ -38,6 +39,8 @@ const OPTIONS = {
   waitTimeoutMs: 90_000,
   timeoutMs: 585_000,
 };
+/** Below `requestBelow`, so that the start is the same on a fast and a slow machine. */
+const LOW_AT_START = { speed: SPEED, battery: 33 };
 /** From a command to the contacts of the relay, over a serial line on a busy machine; without one the dead-man takes longer. */
 const SLACK_MS = 1000;
 /** The dead-man of the firmware, and the delay of the relay together. */
@@ -51,6 +54,19 @@ const TEST_MS = 600_000;
 const SLOW_BOARDS = ['board-unavailable', 'input-unreported', 'gauge-silent'] as const;
 
 const open = ({ untilMs }: Span) => untilMs === Number.POSITIVE_INFINITY;
+
+/** A robot that starts with a low battery first backs off, in case it stands halfway onto a pad. */
+function drivesAfterStart(seen: readonly BoardLine[], traced: readonly TraceLine[]): Span[] {
+  return drives(seen).filter(({ who, fromMs, untilMs }) => {
+    const first = seen.find(
+      ({ event, board, left, right }) => event === 'motors' && board === who && (left || right),
+    )!;
+    const isBackward = first.left! + first.right! < 0;
+    const next = visits(traced).find((visit) => visit.who === who)!;
+    const isShort = Math.min(untilMs, next.fromMs) - fromMs < SLACK_MS;
+    return !(first.mono === fromMs && isBackward && isShort);
+  });
+}
 
 /** What is wrong at the pins, by the traces of the members. */
 function atThePins(swarm: Swarm): string[] {
@@ -68,7 +84,7 @@ function atThePins(swarm: Swarm): string[] {
     ...outside('a closed relay', closures(seen), held, anyRobot),
     ...outside('a charge', charges(seen), closures(seen), { ...anyRobot, slackMs: 0 }),
     ...outside('a charge', charges(seen), held, sameRobot),
-    ...outside('turning motors', drives(seen), visits(traced), sameRobot),
+    ...outside('turning motors', drivesAfterStart(seen, traced), visits(traced), sameRobot),
   ];
 }
 
@@ -208,7 +224,7 @@ describe('three robots and a pad on virtual Arduinos', () => {
   test(
     'robots take turns, one without its board leaves the queue, and one that misses the pad retries',
     () =>
-      withSwarm({ ...OPTIONS, name: 'boards-share' }, async (swarm) => {
+      withSwarm({ ...OPTIONS, boards: LOW_AT_START, name: 'boards-share' }, async (swarm) => {
         const { boards } = swarm;
         swarm.startAll();
         await goesOn(swarm);
