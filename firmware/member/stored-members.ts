@@ -121,7 +121,7 @@ function contradictionOf(config: Swarm, durable: Durable, states: States): Contr
   if (index === null)
     return {
       what: `${id} is missing`,
-      fix: `restore the line for ${id} in its original position, or flash the latest swarm file; a member keeps its line even after it leaves`,
+      fix: `restore the line for ${id} in its original position, or apply the edit with roost flash --all or roost up`,
     };
   const what = `${id} is member ${member + 1} of the swarm, but member ${index + 1} in the file`;
   return { what, fix: fixFor(roster, moved, known, durable) };

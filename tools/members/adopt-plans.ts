@@ -22,10 +22,8 @@ export async function adoptPlans(
     say(
       `warning: not removing ${ids}${hasPad ? ', but robots use only the pads in the file' : ''}; confirm with --yes, or restore the deleted lines`,
     );
-  for (const { config, lock } of plans) {
-    const members = lock.members.map((one) =>
-      isConfirmed || !removed.includes(one.id) ? one : { ...one, unlisted: undefined },
-    );
+  for (const { config, lock, unconfirmed } of plans) {
+    const members = isConfirmed ? lock.members : unconfirmed;
     try {
       saveLock({ config, lock: { ...lock, members } });
     } catch (error) {

@@ -54,11 +54,14 @@ export async function changeMembers(
   /** The roster version when a robot first accepted the command. */
   let askedAt: number | null = null;
   const answers = new Map<string | null, boolean>([[null, true]]);
-  for (; performance.now() < endMs; await sleep(POLL_INTERVAL_MS)) {
+  /** Even a short timeout allows one attempt at a repair. */
+  let isRepairDue = true;
+  for (; performance.now() < endMs || isRepairDue; await sleep(POLL_INTERVAL_MS)) {
     const { version, robots } = newestRoster(states, zone.roster);
     if (askedAt !== null && version > askedAt && isAsWanted(zone, order))
       return { done: true, version, robots: Object.keys(robots) };
     const repair = repairFor(order, states, zone.roster);
+    isRepairDue &&= repair !== null && performance.now() < repairAtMs;
     if (repair === null) {
       repairAtMs = performance.now() + GATHER_MS;
       whyNotRepaired = null;

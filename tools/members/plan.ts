@@ -4,6 +4,7 @@ import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
   hashOfFile,
+  isDriven,
   lockKey,
   lockPath,
   lockText,
@@ -17,6 +18,7 @@ import {
   shownPath,
   type ZoneLock,
 } from '../../firmware/config/index.ts';
+import { storedStates } from '../../firmware/member/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
 import { storedNumbering } from './stored-numbering.ts';
 
@@ -34,6 +36,8 @@ export interface MembersPlan {
   /** The members whose lines are gone, and whose removal has yet to be confirmed. */
   readonly removed: readonly string[];
   readonly lock: ZoneLock;
+  /** The numbering to record if the owner does not confirm the removals. */
+  readonly unconfirmed: Numbering;
 }
 
 const REMEMBERED_FILES = 50;
@@ -85,7 +89,16 @@ function planFrom(
   deploys: boolean,
 ): MembersPlan {
   const { fileRoster = config.roster, file, anonymous } = config;
-  const renumbered = before && !anonymous ? renumber(fileRoster, before.members) : null;
+  // Such a robot could never be added, whereas it charges if all members follow the file's order.
+  const unmarked = fileRoster.robots.find(
+    ({ id }) => !before?.members.some((one) => one.id === id),
+  );
+  const obstacle =
+    unmarked && deploys && config.telemetry === null
+      ? `${unmarked.id} is new in a swarm without telemetry`
+      : null;
+  const renumbered =
+    before && !anonymous ? (obstacle ?? renumber(fileRoster, before.members)) : null;
   const continues = renumbered !== null && typeof renumbered !== 'string';
   const members = numberingOf(continues ? renumbered : fileRoster);
   const known = continues ? before!.members : members;
@@ -111,6 +124,10 @@ function planFrom(
     ],
     warnings,
     removed: removed.map(({ id }) => id),
+    unconfirmed:
+      !deploys && needsFileOrder(config, members, removed)
+        ? numberingOf(fileRoster)
+        : members.map((one) => (removed.includes(one) ? { ...one, unlisted: undefined } : one)),
     lock: {
       members,
       files: [...files.filter((other) => other !== hash), hash].slice(-REMEMBERED_FILES),
@@ -118,6 +135,22 @@ function planFrom(
       ...(returning.length > 0 && { returning: returning.map(({ id }) => id) }),
     },
   };
+}
+
+/**
+ * Unconfirmed members keep counting, so the others may be too few to guard a pad. If only the last
+ * robots were deleted, and they ran on this machine, the file's own order still lets robots charge.
+ */
+function needsFileOrder(config: SwarmConfig, members: Numbering, removed: Numbering): boolean {
+  const file = numberingOf(config.fileRoster ?? config.roster);
+  const robots = file.filter(isDriven);
+  const ids = removed.filter(isDriven).map(({ id }) => id);
+  return (
+    file.some(({ guard }) => guard === 'robots') &&
+    ids.length >= robots.length &&
+    isCompatible(robots, members) &&
+    storedStates(config, undefined, ids).size === ids.length
+  );
 }
 
 /** Records the numbering on this machine. A configuration that is loaded afterward uses it. */

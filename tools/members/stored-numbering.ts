@@ -24,7 +24,7 @@ export function storedNumbering(config: SwarmConfig, locked: Numbering): Numberi
     const pad = members.filter((one) => !isDriven(one)).length;
     const member =
       [...locked, ...inFile].find((one) => one.id === id) ??
-      (id === undefined ? null : deletedMember(id, states.get(id), own, pad));
+      deletedMember(id, states.get(id), own, pad);
     if (member === null) return current;
     const isAdded = members.at(-1)?.added || (isDriven(member) ? pad > 0 : member.added);
     members.push({ ...member, added: isAdded || undefined });
@@ -40,12 +40,12 @@ function idsWithState(folder: string): string[] {
   }
 }
 
-/** The ids by roster index; undefined where no state knows one. */
+/** The ids by roster index. */
 function storedIds(
   own: readonly Durable[],
   states: ReadonlyMap<string, Durable>,
   inFile: Numbering,
-): (string | undefined)[] {
+): string[] {
   const [longest] = own.map(({ listed = [] }) => listed).sort((a, b) => b.length - a.length);
   if (longest!.length > 0) return longest!.map(({ id }) => id);
   const known = new Map(own.flatMap((durable) => knownMembers(durable, states)));
@@ -54,7 +54,10 @@ function storedIds(
   // Passive pads send no frames, so the state of a release without the list omits them.
   const passive = inFile.filter(({ guard }) => guard === 'robots').map(({ id }) => id);
   const length = Math.max(known.size + passive.length, Math.max(...known.keys()) + 1);
-  return Array.from({ length }, (_, member) => known.get(member) ?? passive.shift());
+  return Array.from(
+    { length },
+    (_, member) => known.get(member) ?? passive.shift() ?? `former-${member}`,
+  );
 }
 
 /** Tells from the state what a deleted line described. `pad` is the next pad index. */

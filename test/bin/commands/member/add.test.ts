@@ -67,7 +67,7 @@ describe('roost member add with a new id', () => {
       1. Flash r4, which also installs its key, or start it on this machine.
             roost flash r4 --ssh pi@r4.local
          or roost robot r4
-      2. When r4 is running, add it to the running swarm. It cannot charge until then.
+      2. Only if you started r4 without roost flash or roost up, add it to the running swarm.
             roost member add r4
 
       The other members can keep running. They get the new swarm file with their next update.

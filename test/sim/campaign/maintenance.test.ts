@@ -1,0 +1,20 @@
+/** Mutual exclusion holds through repairs and removals, and every robot charges and votes afterward. */
+import { expect, test } from 'vitest';
+import { isCampaign, sample, seedsUpTo } from '../../support/campaign.ts';
+import { Maintenance } from './maintenance.ts';
+
+test('a swarm is reconciled after it loses cards, robots and a pad', { timeout: 1_800_000 }, () => {
+  const runs = sample(seedsUpTo(100), 2).map((seed) => {
+    const run = new Maintenance(seed);
+    const failure = run.run();
+    const { guard, repairs, oldCards, returns } = run;
+    return { seed, guard, failure, repairs, oldCards, returns };
+  });
+  expect(runs.filter(({ failure }) => failure !== null)).toEqual([]);
+  if (!isCampaign()) return;
+  for (const guard of ['controller', 'robots'])
+    for (const event of ['repairs', 'oldCards', 'returns'] as const) {
+      const reached = runs.filter((run) => run.guard === guard && run[event] > 0);
+      expect(reached.length, `${event} with ${guard}`).toBeGreaterThan(5);
+    }
+});

@@ -1,0 +1,72 @@
+/** Forced roster changes and retired pads (docs/protocol.md, "Repair"). */
+import { expect, test } from 'vitest';
+import type { RosterChange } from '../../../src/protocol/changes.ts';
+import { Cluster } from './cluster.ts';
+import { Actor, fence, LAN } from './stage.ts';
+
+const DOCKED_MS = 180_000;
+const PASSIVE = { guard: 'robots', timing: { ...LAN, dockedLeaseMs: DOCKED_MS } } as const;
+const REMOVE: RosterChange = { do: 'remove', place: 2 };
+const FENCE = fence(5000, 1);
+const made = (change: RosterChange, version = 1) =>
+  ({ kind: 'change', version, epoch: 1005, made: true, change }) as const;
+
+function admits(acceptor: Actor, at = FENCE, robot = 1): boolean {
+  const roster = acceptor.state.context.version;
+  acceptor.hear(robot, { kind: 'enter', pad: 0, fence: at, attempt: 1, released: null, roster });
+  return acceptor.state.pads[0]!.acceptor?.lease?.robot === robot;
+}
+
+test('a robot waits out a docked lease after a forced removal, even if it restarts', () => {
+  const robot = Actor.ready(0, PASSIVE).hear(1, { ...made(REMOVE), forced: true });
+  const restarted = new Actor(0, { ...PASSIVE, durable: robot.disk });
+  for (const acceptor of [robot, restarted]) {
+    expect(admits(acceptor.wait(DOCKED_MS - 1))).toBe(false);
+    expect(admits(acceptor.wait(1000))).toBe(true);
+  }
+  expect(admits(Actor.ready(0, PASSIVE).hear(1, made(REMOVE)))).toBe(true);
+});
+
+test('a new card waits out a docked lease that the old card may have granted', () => {
+  const robot = new Actor(0, { ...PASSIVE, durable: { standing: 'outsider', disk: 9 } });
+  robot.hear(1, made({ do: 'replace', place: 0, disk: 9 }));
+  expect(admits(robot.wait(DOCKED_MS - 1))).toBe(false);
+  expect(admits(robot.wait(1000))).toBe(true);
+});
+
+test('after a repair, only the robot that holds a lease can end it', () => {
+  const pad = Actor.ready(3).hear(1, { ...made(REMOVE), forced: true });
+  const exit = { kind: 'exit', pad: 0, fence: FENCE } as const;
+  expect(admits(pad)).toBe(true);
+  expect(admits(pad.hear(0, exit), fence(5000, 2), 0)).toBe(false);
+  expect(admits(pad.hear(1, exit), fence(5000, 3), 0)).toBe(true);
+});
+
+test('a repair completes a pending change instead of replacing it', () => {
+  const robot = Actor.ready(0, { durable: { agreed: { epoch: 1, change: REMOVE } } });
+  robot.step({ type: 'repair', change: { do: 'remove', place: 1 } });
+  expect(robot.disk.changes).toMatchObject([{ change: REMOVE, forced: true }]);
+});
+
+test('the last robot leads and makes changes without the removed one', () => {
+  const swarm = new Cluster({ robots: 2 }).wait(1000);
+  swarm.away.add(1).add(2);
+  swarm.actors[0]!.step({ type: 'repair', change: { do: 'remove', place: 1 } });
+  swarm.wait(5000).actors[0]!.step({ type: 'change', change: { do: 'rank', place: 0, rank: 7 } });
+  expect(swarm.wait(1000).versions[0]).toBe(2);
+});
+
+test('a member records a new disk whose HELLO was overtaken by another frame', () => {
+  const hello = (disk: number) => ({ kind: 'hello', nonce: disk, disk, offPad: false }) as const;
+  const robot = Actor.ready(0).hear(1, hello(7), 2);
+  robot.hear(1, { kind: 'have', version: 0, agreed: 0 }, 3).hear(1, hello(8), 3);
+  expect(robot.disk.peers[1]?.bootDisk).toBe(8);
+});
+
+test('a retired pad is avoided and admits no robot until it returns', () => {
+  const retire = made({ do: 'remove', place: 3 });
+  expect(Actor.ready(0).hear(1, retire).member.isTurnedAway(0)).toBe(true);
+  const pad = Actor.ready(3).hear(1, retire);
+  expect(admits(pad)).toBe(false);
+  expect(admits(pad.hear(1, made({ do: 'replace', place: 3, disk: 0 }, 2)))).toBe(true);
+});

@@ -1,0 +1,59 @@
+/** When a change is forced, and what the owner must confirm. */
+import { expect, test } from 'vitest';
+import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/member-order.ts';
+import { makeRoster } from '../../../sim/world/rosters.ts';
+import { changeMembers } from '../../../tools/members/ask-leader.ts';
+import { differences } from '../../../tools/members/differences.ts';
+import { repairFor } from '../../../tools/members/repair.ts';
+import type { ShownState } from '../../../tools/members/zone-states.ts';
+
+/** One letter per robot: it votes (v), has a new card (c), or is off (-). */
+function statesOf(robots: string, more: Partial<ShownState> = {}) {
+  const states = new Map<string, ShownState>();
+  for (const [index, letter] of [...robots].entries()) {
+    const standing = letter === 'v' ? 'member' : 'outsider';
+    if (letter !== '-') states.set(`r${index + 1}`, { leader: null, epoch: 0, standing, ...more });
+  }
+  return states;
+}
+
+test.each([
+  ['cvv', 'replace', 'robots', 'a vote'],
+  ['-vv', 'remove', 'robots', 'a vote'],
+  ['cv', 'replace', 'robots', 'no condition'],
+  ['-v', 'remove', 'robots', 'no condition'],
+  ['ccv', 'replace', 'controller', 'no condition'],
+  ['ccc', 'replace', 'controller', 'no condition'],
+  ['ccv', 'replace', 'robots', 'the old SD card of r1, the old SD card of r2'],
+  ['c-v', 'replace', 'controller', 'r2 must be switched off'],
+  ['v-v', 'remove', 'controller', 'r2 must be switched off'],
+  ['--v', 'remove', 'robots', 'never run 2 of these together'],
+] as const)('with robots %s, to %s r1 under guard %s takes: %s', (robots, how, guard, takes) => {
+  const roster = makeRoster(robots.length, 1, guard);
+  const repair = repairFor({ how, id: 'r1' }, statesOf(robots), roster);
+  expect(repair ? (repair.condition ?? 'no condition') : 'a vote').toContain(takes);
+  if (repair) expect(memberOrderOf(memberOrderText(repair.order))).toEqual(repair.order);
+});
+
+test.concurrent.each([
+  ['the owner does not confirm', false, { r3: { error: null } }, '--yes'],
+  ['a missing robot answers', true, { r2: { error: null }, r3: { error: null } }, 'r2 is still'],
+  ['a robot runs an older release', true, { r3: { error: 'invalid' } }, 'update it'],
+])('nothing is forced if %s', async (_, yes, answers, why) => {
+  const asked: string[] = [];
+  const ask = async (id: string, change: string) => {
+    asked.push(change);
+    return new Map<string, { error: string | null }>(Object.entries(answers)).get(id) ?? null;
+  };
+  const zone = { roster: makeRoster(3, 1, 'robots'), states: statesOf('--v'), ask };
+  const outcome = await changeMembers(zone, { how: 'remove', id: 'r1' }, 0, async () => yes);
+  expect(outcome).toEqual({ done: false, why: expect.stringContaining(why) });
+  expect(asked.filter((change) => change.startsWith('repair'))).toEqual([]);
+});
+
+test('a removed robot that kept its line stays out, unless its line came back', () => {
+  const states = statesOf('vv', { roster: { version: 1, robots: { r1: 1 }, removed: ['r2'] } });
+  const wanted = { roster: makeRoster(2, 1, 'controller'), leaving: [], returning: [] };
+  expect(differences(wanted, states)).toEqual([]);
+  expect(differences({ ...wanted, returning: ['r2'] }, states)).toMatchObject([{ how: 'add' }]);
+});
