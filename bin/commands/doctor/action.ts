@@ -6,7 +6,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { loadSwarm, serialLink, shownPath } from '../../../firmware/config/index.ts';
+import {
+  loadSwarm,
+  resolveMemberId,
+  serialLink,
+  shownPath,
+} from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { installedMember, runningMember } from '../../../tools/doctor/board/installed.ts';
 import { boardRows, queryProgram } from '../../../tools/doctor/board/rows.ts';
@@ -50,7 +55,7 @@ const INSTALLED_STATE = '/var/lib/roost';
 export async function run({ config: given, set, as, json }: Options): Promise<void> {
   const file = given ?? fileHere(set);
   const here = file === INSTALLED_FILE ? installedMember(ROOT) : null;
-  const id = as ?? here?.id ?? null;
+  const id = (as && file ? resolveMemberId(file, as, set) : as) ?? here?.id ?? null;
   const onSwarm: SwarmRows =
     file === null
       ? { settings: null, config: [noFile()], links: [] }
