@@ -189,6 +189,7 @@ test("a card holds the program, and no other member's secrets", async () => {
     'broker/passwords/r1.password',
     'drive.py',
     'member.env',
+    'members.lock',
     'motors.py',
     'program.list',
     'roost-access.list',
