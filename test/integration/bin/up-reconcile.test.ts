@@ -1,8 +1,10 @@
 /** `roost up` makes a swarm that an earlier release set up match its edited file. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { connectAsync } from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadSwarm } from '../../../firmware/config/index.ts';
 import { storedStates } from '../../../firmware/member/index.ts';
@@ -22,10 +24,11 @@ test.each(RELEASES)(
     const cwd = mkdtempSync(join(scratch, 'lab-'));
     const file = join(cwd, 'swarm.yaml');
     cpSync(join(release.folder, 'at-rest'), join(cwd, 'state'), { recursive: true });
+    const broker = `127.0.0.1:${await freePort()}`;
     // r5 takes the line of r1. In the stored swarm, r4 has a new card and p2 is on hold.
     const text = release
       .text('swarm.yaml')
-      .replaceAll('localhost:1883', `127.0.0.1:${await freePort()}`)
+      .replaceAll('localhost:1883', broker)
       .replace('id: r1, rank: 1', 'id: r5, rank: 5');
     writeFileSync(file, text);
     for (const name of ['swarm.key', 'swarm.master'])
@@ -55,12 +58,15 @@ test.each(RELEASES)(
       return robots.every((id) => now.get(id)?.changes?.length === 5);
     };
     await until('all robots have stored three more changes', isDone, 300_000);
-    output = '';
-    await until(
-      'every robot uses the pad',
-      () => robots.every((id) => new RegExp(`${id} admitted .*p1`).test(output)),
-      240_000,
-    );
+    const uncharged = new Set(robots);
+    const client = await connectAsync(`mqtt://${broker}`);
+    onTestFinished(() => client.endAsync(true));
+    client.subscribe('roost/orchard/robots/+/state').on('message', (_, payload) => {
+      const { id, phase } = JSON.parse(String(payload));
+      if (phase === 'charging') uncharged.delete(id);
+    });
+    await until('every robot charges', () => uncharged.size === 0, 240_000);
+    await client.endAsync();
     child.kill('SIGTERM');
     expect((await ended)[0]).toBe(0);
 
