@@ -61,8 +61,16 @@ export function describeMember(
   };
 }
 
-/** The roster after a membership change: the rank of each robot, by id. */
-function describeRoster(roster: Roster, changes: readonly CommittedChange[]): object {
+/** The roster after a membership change. */
+export interface RosterStatus {
+  readonly version: number;
+  /** Ranks by id. */
+  readonly robots: Readonly<Record<string, number>>;
+  readonly removed?: readonly string[];
+  readonly retired?: readonly string[];
+}
+
+function describeRoster(roster: Roster, changes: readonly CommittedChange[]): RosterStatus {
   const robots = robotMembers(roster).map((robot) => robotAt(roster, robot)!);
   const removed = [...new Set(changes.map(({ change }) => change.place))]
     .filter((member) => robotAt(roster, member)?.out)

@@ -4,7 +4,7 @@
  */
 export * from './body.ts';
 export type { Learned } from './charging/estimator.ts';
-export type { MemberStatus } from './describe.ts';
+export type { MemberStatus, RosterStatus } from './describe.ts';
 export type { MemberOrder } from './member-orders.ts';
 export * from './orders.ts';
 export { PadController, WAKE_MS } from './pad.ts';

@@ -295,7 +295,7 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       version: f.uint(),
       epoch: f.uint(),
       made: f.flag(),
-      change: unpackChange(f, Math.max(bounds.robots, bounds.members)),
+      change: unpackChange(f, bounds.members),
       ...(f.left > 0 && f.flag() && { forced: true }),
     }),
   },

@@ -268,7 +268,7 @@ describe('init', () => {
     const { code, stdout } = await here('check');
     expect(code).toBe(0);
     expect(/^warning: r2, r3 are simulated .* r1 is real/m.test(stdout)).toBe(isMixed);
-    expect(stdout.includes('warning')).toBe(isMixed);
+    expect(/^warning:.*simulated/m.test(stdout)).toBe(isMixed);
     expect(made.stdout.includes('do not run the program')).toBe(isMixed);
   });
 

@@ -1,5 +1,7 @@
 /** What the published states of a zone's robots say about its members. */
+
 import type { Roster, Standing } from '../../src/protocol/index.ts';
+import type { RosterStatus } from '../../src/roles/index.ts';
 
 /** The part of a robot's published state that is needed here (src/roles/describe.ts). */
 export interface ShownState {
@@ -8,15 +10,7 @@ export interface ShownState {
   readonly standing?: Standing;
   readonly pendingChange?: number;
   /** Absent while the roster has never changed. */
-  readonly roster?: ShownRoster;
-}
-
-export interface ShownRoster {
-  readonly version: number;
-  /** Ranks by id. */
-  readonly robots: Readonly<Record<string, number>>;
-  readonly removed?: readonly string[];
-  readonly retired?: readonly string[];
+  readonly roster?: RosterStatus;
 }
 
 /** By id, for the robots that are not known to be offline. */
@@ -28,7 +22,7 @@ export function leaderOf(states: ZoneStates): string | null {
 }
 
 /** `first` is the configured roster. */
-export function newestRoster(states: ZoneStates, first: Roster): ShownRoster {
+export function newestRoster(states: ZoneStates, first: Roster): RosterStatus {
   const known = [...states.values()].flatMap(({ roster }) => roster ?? []);
   const robots = Object.fromEntries(first.robots.map(({ id, rank }) => [id, rank]));
   return known.toSorted((a, b) => b.version - a.version)[0] ?? { version: 0, robots };

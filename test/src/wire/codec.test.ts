@@ -118,7 +118,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   vote: [U, 63, U, U, 64, 1, null, U, U, 64, 1, null],
   coordinator: [U, U],
   beat: [U, 3, U, U, 64, U, U, 64],
-  change: [U, U, 1, 3, 63, 0xffff, U],
+  change: [U, U, 1, 3, BOUNDS.members - 1, 0xffff, U],
   have: [U, U],
   closed: [U, U, null, null],
   docking: [63, 0xffff, U, U, 1],

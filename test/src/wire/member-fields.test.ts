@@ -30,6 +30,11 @@ describe('a roster change that adds a robot', () => {
     expect(received('r-4')).toEqual(adding('r-4'));
   });
 
+  it('keeps the mark of a repair', () => {
+    const forced: Change = { ...adding('r4'), forced: true };
+    expect(decodeBody('change', encodeBody(forced), 0, BOUNDS)).toEqual(forced);
+  });
+
   // The empty id marks a vacant slot in a roster.
   it.each(['', 'r/4', 'r'.repeat(33)])('is malformed with the id "%s"', (id) => {
     expect(received(id)).toBeNull();
