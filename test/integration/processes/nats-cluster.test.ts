@@ -110,7 +110,9 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     const isRetained = async () =>
       (await command('clean', '--all', '--dry-run')).includes('roost/processes/robots/r1/state');
     await swarm.until('clean lists the state of r1', isRetained);
-    await command('clean', '--all');
+    // With a node down, NATS may still retain `online` for members that have exited.
+    await Promise.all(swarm.members.map((id) => swarm.process(id).ended));
+    await command('clean', '--all', '--force');
     expect(await isRetained()).toBe(false);
     expect(swarm.lines().filter(({ reason }) => reason === 'lease-over')).toEqual([]);
     expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
