@@ -130,6 +130,6 @@ function isAsWanted({ states, roster }: ZoneClient, order: MemberOrder): boolean
   const { robots, retired = [] } = newestRoster(states, roster);
   if (roster.pads.some((pad) => pad.id === id)) return retired.includes(id) === (how === 'remove');
   if (!Object.hasOwn(robots, id)) return how === 'remove';
-  if ('rank' in order) return robots[id] === order.rank;
+  if ('rank' in order) return how === 'add' || robots[id] === order.rank;
   return how === 'replace' && states.get(id)?.standing !== 'outsider';
 }

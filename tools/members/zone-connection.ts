@@ -17,11 +17,14 @@ export interface ZoneConnection extends ZoneClient {
 const BACKLOG_BYTES = 64 * 1024;
 const ANSWER_MS = 5000;
 const IDS = maybe(list(TEXT));
+/** A gateway reports a rank above 32 bits, such as a derived one, as null. */
 const STATE = fields({
   leader: orNull(TEXT),
   epoch: WHOLE,
   pendingChange: maybe(WHOLE),
-  roster: maybe(fields({ version: WHOLE, robots: byName(WHOLE), removed: IDS, retired: IDS })),
+  roster: maybe(
+    fields({ version: WHOLE, robots: byName(orNull(WHOLE)), removed: IDS, retired: IDS }),
+  ),
 });
 
 export function openZoneConnection(config: SwarmConfig): ZoneConnection {

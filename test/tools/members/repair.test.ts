@@ -1,7 +1,9 @@
 /** When a change is forced, and what the owner must confirm. */
+
 import { expect, test } from 'vitest';
 import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/member-order.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
+import { plainOf } from '../../../src/wire/report.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';
 import { differences } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
@@ -56,4 +58,17 @@ test('a removed robot that kept its line stays out, unless its line came back', 
   const wanted = { roster: makeRoster(2, 1, 'controller'), leaving: [], returning: [] };
   expect(differences(wanted, states)).toEqual([]);
   expect(differences({ ...wanted, returning: ['r2'] }, states)).toMatchObject([{ how: 'add' }]);
+});
+
+test('an addition is recognized behind a gateway, which drops derived ranks', async () => {
+  const states = statesOf('vv', { leader: 'r1' });
+  const rank = 2 ** 40;
+  const ask = async () => {
+    const roster = { version: 1, robots: { r1: 1, r2: 2, r3: rank } };
+    states.set('r1', plainOf({ ...states.get('r1'), roster }) as unknown as ShownState);
+    return { error: null };
+  };
+  const zone = { roster: makeRoster(2, 1, 'controller'), states, ask };
+  const outcome = await changeMembers(zone, { how: 'add', id: 'r3', place: 3, rank }, 20_000);
+  expect(outcome).toMatchObject({ done: true });
 });
