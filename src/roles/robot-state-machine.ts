@@ -154,6 +154,7 @@ export class RobotStateMachine {
   get dueMs(): number | null {
     const { state, nowMs } = this;
     const { motion, battery } = this.parts;
+    if (this.isFinished) return null;
     if (state.name === 'stray') return state.untilMs;
     if (state.name === 'charging') return battery.planner.verdictDueMs;
     if (isFree(state)) return this.advisor.dueMs(nowMs);

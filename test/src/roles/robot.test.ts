@@ -394,3 +394,10 @@ describe('a restart on the pad', () => {
     expect(new RobotActor().take(/hello/)).toEqual([expect.stringContaining('offPad=true')]);
   });
 });
+
+// Reduced from seed 55055 of `--faults all,updates`.
+it('a robot that stopped for an update leaves no deadline due while it saves', () => {
+  const robot = RobotActor.charging({ charging: false });
+  robot.step({ type: 'stop', reason: 'update', now: false, keepsCharge: true }).wait(120_000);
+  expect(robot.role.nextDeadlineMs() ?? Number.POSITIVE_INFINITY).toBeGreaterThan(robot.now);
+});
