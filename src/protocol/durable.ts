@@ -76,6 +76,9 @@ export interface KeptCharge {
   readonly fence: Fence;
   /** The entry's last attempt. No number is reused, so an old ADMIT cannot count (S1). */
   readonly attempt: number;
+  /** When the robot stopped, and when it must leave without a renewal, on the machine's clock. */
+  readonly stoppedAtMs: number;
+  readonly leaveAtMs: number;
   readonly isTopUp: boolean;
   readonly isCommanded: boolean;
   readonly batteryPercent: number | null;

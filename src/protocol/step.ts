@@ -47,7 +47,10 @@ export type MemberInput =
       readonly resumes?: boolean;
     }
   /** Precedes `stop`: the body stays docked, and the next incarnation continues the entry. */
-  | { readonly type: 'keep'; readonly charge: Omit<KeptCharge, 'fence' | 'attempt'> }
+  | {
+      readonly type: 'keep';
+      readonly charge: Omit<KeptCharge, 'fence' | 'attempt' | 'stoppedAtMs' | 'leaveAtMs'>;
+    }
   /** Asks to renew the lease that the previous incarnation kept. `cancel` withdraws this. */
   | { readonly type: 'continue'; readonly charge: KeptCharge }
   /** Stores whether the robot is on hold. */

@@ -187,10 +187,18 @@ export class Turn {
   }
 
   /** Leaves the docked entry to the next incarnation. */
-  keep(charge: Omit<KeptCharge, 'fence' | 'attempt'>): void {
+  keep(charge: Omit<KeptCharge, 'fence' | 'attempt' | 'stoppedAtMs' | 'leaveAtMs'>): void {
     const { entry, context } = this;
     if (!entry?.docked) return;
-    const kept = { ...charge, fence: entry.fence, attempt: entry.lastAttempt };
+    const { now, config, timing } = context;
+    const leaveAtMs = Math.max(now, (entry.untilMs ?? now) - config.undockMs - timing.slotMs);
+    const kept = {
+      ...charge,
+      fence: entry.fence,
+      attempt: entry.lastAttempt,
+      stoppedAtMs: now,
+      leaveAtMs,
+    };
     this.abandon('restart');
     context.persist(withNotes(context.durable, { charge: kept }));
   }

@@ -610,7 +610,8 @@ export class RobotStateMachine {
 
   /** `charge` is what the previous incarnation has kept for this one. */
   onStart(charge: KeptCharge | null): void {
-    const untilMs = this.nowMs + dockedLeaseOf(this.parts.member.facts.timing);
+    // The clock continues across processes. If it went back, the machine was off for an unknown time.
+    const untilMs = charge && this.nowMs >= charge.stoppedAtMs ? charge.leaveAtMs : this.nowMs;
     if (charge || this.isHeld) this.stay = { charge, untilMs, hasAsked: false };
     if (this.report.fault) this.onFault();
     else if (!this.stay) this.leaveAfterStart();
@@ -781,7 +782,10 @@ export class RobotStateMachine {
     const { state, isTopUp } = this;
     const { battery, submit } = this.parts;
     this.stopping = reason;
-    const keeps = keepsCharge && state.name === 'charging';
+    const keeps =
+      keepsCharge &&
+      state.name === 'charging' &&
+      !this.parts.member.isRenewalOverdue(state.turn.pad);
     if (keeps) {
       const isCommanded = this.demand.command !== null;
       const batteryPercent = battery.percent && Math.max(0, Math.round(battery.percent));

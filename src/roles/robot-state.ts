@@ -98,7 +98,7 @@ export function leasedTurnOf(state: RobotState): Turn | null {
 export interface Stay {
   /** Null once the charge cannot continue. */
   readonly charge: KeptCharge | null;
-  /** The lease of that charge has expired by this time. */
+  /** Unless the lease of that charge is renewed, the robot leaves at this time. */
   readonly untilMs: number;
   readonly hasAsked: boolean;
 }

@@ -71,6 +71,8 @@ export const DURABLE: Shape = fields({
           pad: WHOLE,
           fence: FENCE,
           attempt: WHOLE,
+          stoppedAtMs: DURATION,
+          leaveAtMs: DURATION,
           isTopUp: oneOf(true, false),
           isCommanded: oneOf(true, false),
           batteryPercent: orNull(WHOLE),

@@ -59,6 +59,17 @@ describe.each(GUARDS)('an update of a docked robot, with guard %s', (guard) => {
     expect(lab.moves).toEqual(['r1 leave', 'r2 approach']);
   });
 
+  // Reduced from seed 55135 of `--faults all,updates`.
+  test('a robot that restarts out of range leaves before its previous lease ends', () => {
+    const lab = makeLab({ guard });
+    lab.dock(lab.r1);
+    lab.r2.command('charge');
+    for (const { index } of lab.swarm.processes.slice(1)) lab.swarm.air.setLink(0, index, false);
+    update(lab, lab.r1, 100_000);
+    lab.run(EXPIRY_MS);
+    expect(lab.moves.slice(0, 2)).toEqual(['r1 leave', 'r2 approach']);
+  });
+
   test('a later crash does not reuse the kept lease', () => {
     const lab = makeLab({ guard });
     lab.dock(lab.r1);

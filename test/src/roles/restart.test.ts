@@ -10,7 +10,14 @@ import { AWAY, RoleActor } from './stage.ts';
 const DOCKED: BodyReport = { ...AWAY, place: 'docked' };
 const STARTING: BodyReport = { ...DOCKED, batteryPercent: null, fault: 'no program yet' };
 const ENTRY = { pad: 0, fence: fence(5, 11), attempt: DOCKED_ATTEMPTS + 7 };
-const charge = { ...ENTRY, isTopUp: false, isCommanded: false, batteryPercent: 80 };
+const charge = {
+  ...ENTRY,
+  stoppedAtMs: 0,
+  leaveAtMs: 181_000,
+  isTopUp: false,
+  isCommanded: false,
+  batteryPercent: 80,
+};
 const LEAVE = /^body .*leave/;
 
 function start(
@@ -69,4 +76,11 @@ test('a program that restarts with a kept charge is away only after a command to
   tracker.leave(0);
   tracker.hear('away');
   expect(tracker.place).toBe('away');
+});
+
+test.each([
+  ['its lease ended while it was stopped', { leaveAtMs: 900 }],
+  ['the machine has rebooted', { stoppedAtMs: 5000 }],
+])('a robot leaves at once if %s', (_, times) => {
+  expect(start({ charge: { ...charge, ...times } }, DOCKED).take(LEAVE)).toHaveLength(1);
 });
