@@ -3,6 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
+  asListed,
   hashOfFile,
   isDriven,
   lockKey,
@@ -142,7 +143,7 @@ function planFrom(
  * robots were deleted, and they ran on this machine, the file's own order still lets robots charge.
  */
 function needsFileOrder(config: SwarmConfig, members: Numbering, removed: Numbering): boolean {
-  const file = numberingOf(config.fileRoster ?? config.roster);
+  const file = numberingOf(asListed(config).roster);
   const robots = file.filter(isDriven);
   const ids = removed.filter(isDriven).map(({ id }) => id);
   return (

@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import {
+  asListed,
   isDriven,
   isWellFormed,
   type NumberedMember,
@@ -17,7 +18,7 @@ export function storedNumbering(config: SwarmConfig, locked: Numbering): Numberi
   const own = [...storedStates(config).values()];
   if (own.length === 0) return null;
   const states = storedStates(config, undefined, idsWithState(config.state));
-  const inFile = numberingOf(config.fileRoster ?? config.roster);
+  const inFile = numberingOf(asListed(config).roster);
   const members: NumberedMember[] = [];
   const current = locked.length > 0 ? locked : inFile;
   for (const id of storedIds(own, states, inFile)) {
