@@ -171,11 +171,11 @@ function ownTelemetry(
     log,
     moment: () => ({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),
     onCommand(command) {
-      log.warn(`telemetry: ${describeCommand(command)}`);
       return new Promise((resolve) => {
-        commands.run(command, (error) =>
-          resolve(error === null ? { status: 'ok' } : { status: 'error', error }),
-        );
+        commands.run(command, (error) => {
+          log.warn(describeCommand(command, error));
+          resolve(error === null ? { status: 'ok' } : { status: 'error', error });
+        });
       });
     },
   });

@@ -32,7 +32,7 @@ import { isUpdating } from '../update/flashed.ts';
 import { withLevels } from '../update/live-settings.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
-import { assertionLogger, reportEvents } from './report-events.ts';
+import { assertionLogger, EventLog } from './report-events.ts';
 import {
   type MemberResources,
   openResources,
@@ -113,6 +113,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private readonly options: MemberOptions;
   private readonly resources: MemberResources;
   private readonly timers: Timers;
+  private readonly eventLog: EventLog;
   private readonly role: Role;
   private readonly driver: Driver;
   private readonly health: Health;
@@ -162,6 +163,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.options = options;
     this.resources = resources;
     this.timers = timers;
+    this.eventLog = new EventLog(log, roster);
     const incarnation = incarnationOf(options, resources);
     this.undockMs = incarnation.config.undockMs;
     this.role = createRole(incarnation);
@@ -389,7 +391,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   private onEvent(event: TraceEvent): void {
-    const { config, log } = this.options;
+    const { config } = this.options;
     const { platform, trace, service } = this.resources;
     const { clock, wallMs } = platform;
     this.events += 1;
@@ -400,7 +402,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     const record = traceRecord(roster, this.options.self, event, stamp, (atMs) => atMs - sleptMs);
     trace?.write(record);
     if (isRecord(event.event)) return;
-    reportEvents(log, record, roster);
+    this.eventLog.take(record);
     this.telemetry.note(record);
     service.changed();
   }

@@ -1,6 +1,7 @@
-/** Logs the member events that matter to an operator. */
+/** Logs the member events that matter to an owner. Epochs and fences appear only in traces. */
 
 import type { Roster } from '../../src/protocol/index.ts';
+import { chargeText, NOTABLE_WAIT_MS, waitedText } from '../../src/runtime/logbook-text.ts';
 import { exitText, readWait, waitSentence, waitText } from '../../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { Log } from '../platform/log.ts';
@@ -13,29 +14,88 @@ const SERVICES: Readonly<Record<string, string>> = {
 
 const PLANNED_EXITS: ReadonlySet<string> = new Set(['done', 'released', 'shutdown', 'restart']);
 
-/** The reasons for a new token that occur in a healthy swarm. A lost disk has a separate alarm. */
-const ROUTINE_MINTS: Readonly<Record<string, string>> = {
-  'last-resort': 'issued by the pad controller because no robot passed one on',
-  'first-token': 'it is the first one',
-  'pad-lost-disk': "the pad's controller is new",
-  'holder-restarted': 'its holder has restarted',
-  roster: 'the members have changed',
+const RELEASES: Readonly<Record<string, string>> = {
+  released: 'it has left',
+  'lease-over': 'it stopped responding',
+  restarted: 'it restarted',
 };
 
-export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): void {
-  const { event, pad, fence, reason } = record;
-  const isCorridor = pads.some(({ id, corridor }) => corridor && id === pad);
-  const padKind = isCorridor ? 'corridor' : 'pad';
-  const at = `${padKind} ${pad}, fence ${JSON.stringify(fence)}`;
+/** The other reasons for a new token occur in a healthy swarm, or have a separate alarm. */
+const RECOVERIES: Readonly<Record<string, string>> = {
+  'holder-silent': 'a robot stopped responding',
+  'token-stuck': 'the turn could not be passed on',
+};
+
+interface Turn {
+  readonly fromMs: number;
+  before: number | null;
+  after: number | null;
+}
+
+/** Remembers how the current wait and turn began, to summarize each when it ends. */
+export class EventLog {
+  private readonly log: Log;
+  private readonly roster: Roster;
+  private wait: TraceRecord | null = null;
+  private turn: Turn | null = null;
+
+  constructor(log: Log, roster: Roster) {
+    this.log = log;
+    this.roster = roster;
+  }
+
+  take(record: TraceRecord): void {
+    const { event, pad, mono } = record;
+    const isCorridor = this.roster.pads.some(({ id, corridor }) => corridor && id === pad);
+    this.trackWait(record);
+    if (event === 'body') this.trackBattery(record);
+    if (event === 'enter' && !isCorridor) this.turn = { fromMs: mono, before: null, after: null };
+    if (event === 'exit' && !isCorridor && this.turn) this.endTurn(this.turn, record);
+    else reportEvent(this.log, record, `${isCorridor ? 'corridor' : 'pad'} ${pad}`);
+  }
+
+  private trackWait(record: TraceRecord): void {
+    const { wait } = this;
+    const { event, pad, reason, phase } = record;
+    const isNewCause = event === 'waiting' && (pad !== wait?.pad || reason !== wait?.reason);
+    const hasLeftQueue = event === 'body' && phase !== 'waiting' && phase !== 'requesting';
+    if (!isNewCause && !hasLeftQueue && event !== 'enter') return;
+    this.wait = isNewCause ? record : null;
+    if (wait && record.mono - wait.mono >= NOTABLE_WAIT_MS)
+      this.log.info(waitedText(String(wait.pad), String(wait.reason), record.mono - wait.mono));
+  }
+
+  private trackBattery({ phase, battery }: TraceRecord): void {
+    const { turn } = this;
+    if (turn === null || typeof battery !== 'number') return;
+    if (phase === 'charging') turn.before ??= battery;
+    if (phase === 'leaving') turn.after = battery;
+  }
+
+  private endTurn({ fromMs, before, after }: Turn, record: TraceRecord): void {
+    this.turn = null;
+    const [pad, reason] = [String(record.pad), String(record.reason)];
+    const lengthMs = record.mono - fromMs;
+    // A robot that never docked has gained nothing.
+    logExit(
+      this.log,
+      chargeText({ pad, before: before ?? after, after, lengthMs, reason }),
+      reason,
+    );
+  }
+}
+
+function reportEvent(log: Log, record: TraceRecord, at: string): void {
+  const { event, pad } = record;
+  const reason = String(record.reason);
   switch (event) {
     case 'leader':
-      log.info(`${record.leader} is the leader (epoch ${record.epoch})`);
+      log.info(`${record.leader} is the leader`);
       break;
-    case 'mint': {
-      const routine = ROUTINE_MINTS[String(reason)];
-      log[routine ? 'info' : 'warn'](`new token for ${at}: ${routine ?? reason}`);
+    case 'mint':
+      if (RECOVERIES[reason]) log.warn(`restarted the queue for ${at}: ${RECOVERIES[reason]}`);
+      else log.debug(`new token for ${at}: ${reason}`);
       break;
-    }
     case 'waiting':
       logWait(log, record);
       break;
@@ -43,14 +103,13 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
       log.info(`admitted to ${at}`);
       break;
     case 'exit':
-      if (isCorridor && reason === 'done') log.info(`left ${at}: done`);
-      else logExit(log, `left ${at}`, String(reason));
+      logExit(log, `left ${at}${reason === 'done' ? '' : ` because ${exitText(reason)}`}`, reason);
       break;
     case 'admit':
       log.info(`admitted ${record.robot} to ${at}`);
       break;
     case 'readmit':
-      log.info(`renewed the lease that ${record.robot} held before the restart: ${at}`);
+      log.info(`${record.robot} keeps the turn on ${at} that it had before the restart`);
       break;
     case 'wake':
       if (record.seconds === 0) log.info(`stopped waking the robot on pad ${pad}`);
@@ -60,7 +119,7 @@ export function reportEvents(log: Log, record: TraceRecord, { pads }: Roster): v
         );
       break;
     case 'release':
-      log.info(`lease of ${record.robot} ended: ${at}: ${reason}`);
+      log.info(`the turn of ${record.robot} on ${at} ended because ${RELEASES[reason] ?? reason}`);
       break;
     case 'refuse':
       log.debug(`refused ${record.robot}: ${at}: ${reason}`);
@@ -99,6 +158,8 @@ function logWait(log: Log, record: TraceRecord): void {
   if (wait) log[waitText(wait).needsAction ? 'warn' : 'info'](waitSentence(wait));
 }
 
-function logExit(log: Log, where: string, reason: string): void {
-  log[PLANNED_EXITS.has(reason) ? 'info' : 'warn'](`${where}: ${reason} (${exitText(reason)})`);
+function logExit(log: Log, text: string, reason: string): void {
+  log[PLANNED_EXITS.has(reason) ? 'info' : 'warn'](
+    reason === 'done' ? text : `${text} [${reason}]`,
+  );
 }

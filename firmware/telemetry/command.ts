@@ -4,6 +4,7 @@
  */
 
 import { ORDER_NAMES, ORDERS, type OrderName, PAD_ORDERS } from '../../src/roles/index.ts';
+import { commandText } from '../../src/runtime/logbook-text.ts';
 import { isPrintable } from '../../src/runtime/plain-text.ts';
 import { cleanText } from '../config/text/clean-text.ts';
 import { MEMBER_FORM } from './member-order.ts';
@@ -133,12 +134,12 @@ function isOrder(text: string): text is OrderName {
   return (ORDER_NAMES as readonly string[]).includes(text);
 }
 
-/** For the log: `received the command "release p1" from alice: "stuck"`. */
-export function describeCommand({ verb, pad, change, zone, by, reason }: Command): string {
-  const what = [verb, pad ?? change ?? zone ?? ''].join(' ').trim();
-  const who = by === null ? '' : ` from ${by}`;
-  const why = reason === null ? '' : `: ${JSON.stringify(reason)}`;
-  return `received the command "${what}"${who}${why}`;
+/** For the log: `p1: released by alice: stuck`. `error` is null if the command was accepted. */
+export function describeCommand(command: Command, error: string | null): string {
+  const { pad, change, zone } = command;
+  const failure = error === null ? null : `failed: ${error}`;
+  const text = commandText({ ...command, argument: change ?? zone }, failure);
+  return pad === null ? text : `${pad}: ${text}`;
 }
 
 export function replyOf(outcome: CommandOutcome, transaction: string | null): CommandReply {

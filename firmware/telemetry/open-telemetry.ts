@@ -3,8 +3,11 @@
  * and the VDA 5050 feed. Used by a member for itself, and by a gateway for each proxied member.
  */
 
+import type { OrderName } from '../../src/roles/index.ts';
+import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
+import { type CommandOutcome, replyOf } from './command.ts';
 import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 import { type Discovery, discoveryOf } from './home-assistant/discovery.ts';
 import { PublishedNames } from './published-names.ts';
@@ -14,6 +17,7 @@ import {
   type TelemetryExtension,
   type TelemetryOptions,
 } from './telemetry.ts';
+import { commandTopic } from './topics.ts';
 import { createVdaFeed } from './vda5050/feed.ts';
 
 interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
@@ -27,20 +31,53 @@ interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
   readonly updates?: TelemetryExtension | undefined;
 }
 
+type Publish = Parameters<TelemetryExtension['onUp']>[0];
+
 export function openTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Telemetry {
-  const own = namedTelemetry(config, options);
+  const replies = new FleetReplies(options);
+  const own = namedTelemetry(config, options, replies);
   const version = config.telemetry?.vda5050 ?? null;
   // VDA 5050 covers only vehicles, so pads have no feed.
   if (version === null || options.kind !== 'robots') return own;
-  const nobody = { pad: null, reason: null, by: null, transaction: null };
+  const sender = { pad: null, reason: null, by: FLEET_MANAGER, transaction: null };
   const feed = createVdaFeed({
     ...options,
     version,
     serialTemplate: config.telemetry?.vda5050SerialNumber,
-    onCommand: (verb) => options.onCommand({ ...nobody, verb }),
+    async onCommand(verb) {
+      const outcome = await options.onCommand({ ...sender, verb });
+      replies.send(verb, outcome);
+      return outcome;
+    },
     wallMs: options.platform?.wallMs ?? Date.now,
   });
   return together([own, feed]);
+}
+
+/** Repeats the result of a VDA 5050 action on the reply topic, because monitors cannot read the feed. */
+class FleetReplies implements TelemetryExtension {
+  readonly topics = [];
+  private readonly owner: OpenTelemetryOptions;
+  private publish: Publish | null = null;
+
+  constructor(owner: OpenTelemetryOptions) {
+    this.owner = owner;
+  }
+
+  send(verb: OrderName, outcome: CommandOutcome): void {
+    const reply = JSON.stringify(replyOf(outcome, FLEET_MANAGER));
+    this.publish?.(`${commandTopic(this.owner, verb)}/reply`, reply, false);
+  }
+
+  onUp(publish: Publish): void {
+    this.publish = publish;
+  }
+
+  onMessage(): void {}
+
+  close(): void {
+    this.publish = null;
+  }
 }
 
 function together(all: readonly Telemetry[]): Telemetry {
@@ -58,7 +95,11 @@ function together(all: readonly Telemetry[]): Telemetry {
 }
 
 /** Roost's own topics and Home Assistant discovery, which both follow the display name. */
-function namedTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Telemetry {
+function namedTelemetry(
+  config: SwarmConfig,
+  options: OpenTelemetryOptions,
+  replies: FleetReplies,
+): Telemetry {
   const { id, version = null, platform, expiryMs, updates } = options;
   const { names = new PublishedNames(config.names) } = options;
   const { gateway = null, homeAssistant = false } = config.telemetry ?? {};
@@ -72,7 +113,7 @@ function namedTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Tel
         timers: platform?.timers,
       })
     : undefined;
-  const companions = [announcer, updates].filter((companion) => companion !== undefined);
+  const companions = [announcer, updates, replies].filter((companion) => companion !== undefined);
   const telemetry = createTelemetry({ ...options, companions });
   let newest: object | null = null;
   const state = (next: object): void => {

@@ -1,24 +1,9 @@
 /** Short formats for durations, counts and phases, shared by the page and the terminal. */
 
 // The page may not import `src` itself.
-export { errorMessage, plural } from '../../src/runtime/format.ts';
+export { errorMessage, formatDuration, plural } from '../../src/runtime/format.ts';
+export { chargeText } from '../../src/runtime/logbook-text.ts';
 export { exitText, waitText } from '../../src/runtime/reason-text.ts';
-
-/** `45 s`, `3 min 20 s`, `12 min`, `2 h 05 min`, `3 d 4 h`. */
-export function formatDuration(ms: number): string {
-  const seconds = Math.max(0, Math.round(ms / 1000));
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 10 && seconds % 60 > 0) return `${minutes} min ${two(seconds % 60)} s`;
-  if (minutes < 60) return `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 48) return `${hours} h ${two(minutes % 60)} min`;
-  return `${Math.floor(hours / 24)} d ${hours % 24} h`;
-}
-
-function two(value: number): string {
-  return String(value).padStart(2, '0');
-}
 
 const PHASES: Readonly<Record<string, string>> = {
   working: 'Working',

@@ -15,6 +15,22 @@ export function formatSeconds(ms: number, decimals: number): string {
   return `${(ms / 1000).toFixed(decimals)} s`;
 }
 
+/** `45 s`, `3 min 20 s`, `12 min`, `2 h 05 min`, `3 d 4 h`. */
+export function formatDuration(ms: number): string {
+  const seconds = Math.max(0, Math.round(ms / 1000));
+  if (seconds < 60) return `${seconds} s`;
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 10 && seconds % 60 > 0) return `${minutes} min ${two(seconds % 60)} s`;
+  if (minutes < 60) return `${minutes} min`;
+  const hours = Math.floor(minutes / 60);
+  if (hours < 48) return `${hours} h ${two(minutes % 60)} min`;
+  return `${Math.floor(hours / 24)} d ${hours % 24} h`;
+}
+
+function two(value: number): string {
+  return String(value).padStart(2, '0');
+}
+
 /** `42 %` for a share of 0.42, with at most `decimals` decimals. */
 export function formatPercent(share: number, decimals: number = 0): string {
   return `${Number((share * 100).toFixed(decimals))} %`;

@@ -207,10 +207,12 @@ export class Gateway {
           expiryMs: times.silenceMs,
           // No `mono`: it would order a relayed state after events that are newer.
           moment: () => ({ t: clock.wallMs() }),
-          onCommand: (command) => {
+          onCommand: async (command) => {
+            const outcome = await this.pendingCommands.ask(from, id, command);
+            const error = outcome.status === 'ok' ? null : outcome.error;
             // Sender and reason are too long for the radio, so the gateway logs them.
-            log.warn(`gateway: ${id}: ${describeCommand(command)}`);
-            return this.pendingCommands.ask(from, id, command);
+            log.warn(`gateway: ${id}: ${describeCommand(command, error)}`);
+            return outcome;
           },
           log: {
             info: () => {

@@ -1,6 +1,6 @@
 /** What a member's log says about waiting, leaving, and what a controller does by itself. */
 import { expect, test } from 'vitest';
-import { assertionLogger, reportEvents } from '../../../firmware/member/report-events.ts';
+import { assertionLogger, EventLog } from '../../../firmware/member/report-events.ts';
 import { createLog } from '../../../firmware/platform/log.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
 import { record } from '../telemetry/reports/stage.ts';
@@ -14,16 +14,49 @@ const ROSTER: Roster = {
 };
 
 /** At the default level. */
-function logged(event: string, fields: Record<string, unknown>): string {
+function loggedAll(...events: [event: string, fields: Record<string, unknown>][]): string {
   const lines: string[] = [];
   const write = (line: string) => {
     const { level, msg } = JSON.parse(line);
     lines.push(`${level} ${msg}`);
   };
-  const log = createLog({ pretty: false, write });
-  reportEvents(log, record(event, { pad: 'p1', fence: [2, 3], ...fields }), ROSTER);
+  const log = new EventLog(createLog({ pretty: false, write }), ROSTER);
+  for (const [event, fields] of events)
+    log.take(record(event, { pad: 'p1', fence: [2, 3], ...fields }));
   return lines.join('\n');
 }
+
+function logged(event: string, fields: Record<string, unknown>): string {
+  return loggedAll([event, fields]);
+}
+
+test('a robot summarizes each wait and each turn when it ends', () => {
+  const at = (minutes: number) => ({ mono: minutes * 60_000 });
+  const log = loggedAll(
+    ['waiting', { ...at(0), reason: 'pad-out-of-service', position: 2 }],
+    ['waiting', { ...at(5), reason: 'pad-out-of-service', position: 1 }],
+    ['enter', at(35)],
+    ['enter', { ...at(35.5), pad: 'way' }],
+    ['exit', { ...at(36), pad: 'way', reason: 'done' }],
+    ['body', { ...at(36), phase: 'charging', battery: 41.2 }],
+    ['body', { ...at(56), phase: 'leaving', battery: 90 }],
+    ['exit', { ...at(57), reason: 'done' }],
+    ['enter', at(100)],
+    ['body', { ...at(101), phase: 'leaving', battery: 30 }],
+    ['exit', { ...at(102), reason: 'missed-dock' }],
+  );
+  expect(log.split('\n').slice(2)).toMatchInlineSnapshot(`
+    [
+      "info waited 35 min because p1 is on hold",
+      "info admitted to pad p1",
+      "info admitted to corridor way",
+      "info left corridor way",
+      "info charged from 41 to 90 % in 22 min on p1",
+      "info admitted to pad p1",
+      "warn did not charge in 2 min on p1 (battery 30 %); the turn ended because it missed the contacts [missed-dock]",
+    ]
+  `);
+});
 
 test.each([
   ['queue', 'info'],
@@ -67,20 +100,20 @@ test.each([
 
 test('a robot that leaves a corridor has not charged', () => {
   expect(logged('exit', { pad: 'way', reason: 'done' })).toMatchInlineSnapshot(
-    `"info left corridor way, fence [2,3]: done"`,
+    `"info left corridor way"`,
   );
 });
 
 test("a controller's token is normal, a replaced token is a warning", () => {
-  expect(logged('mint', { reason: 'last-resort' })).toMatchInlineSnapshot(
-    `"info new token for pad p1, fence [2,3]: issued by the pad controller because no robot passed one on"`,
+  expect(logged('mint', { reason: 'last-resort' })).toMatchInlineSnapshot(`""`);
+  expect(logged('mint', { reason: 'holder-silent' })).toMatchInlineSnapshot(
+    `"warn restarted the queue for pad p1: a robot stopped responding"`,
   );
-  expect(logged('mint', { reason: 'holder-silent' })).toMatch(/^warn .*holder-silent$/);
 });
 
 test('a lease that outlives a restart, and a flat robot that is woken', () => {
   expect(logged('readmit', { robot: 'r1' })).toMatchInlineSnapshot(
-    `"info renewed the lease that r1 held before the restart: pad p1, fence [2,3]"`,
+    `"info r1 keeps the turn on pad p1 that it had before the restart"`,
   );
   expect(logged('wake', { seconds: 600 })).toMatchInlineSnapshot(
     `"warn waking a robot with an empty battery: pad p1 is powered for up to 600 s"`,

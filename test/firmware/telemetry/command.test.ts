@@ -84,12 +84,12 @@ test('no payload makes it throw, and none but the right form passes', () => {
 test('who asks for what and why is told in one line', () => {
   const reported = (verb: string, payload: object) => {
     const parsed = parseCommand(verb, utf8(JSON.stringify(payload)));
-    return 'error' in parsed ? parsed.error : describeCommand(parsed);
+    return 'error' in parsed ? parsed.error : describeCommand(parsed, null);
   };
-  expect(reported('hold', {})).toMatchInlineSnapshot(`"received the command "hold""`);
+  expect(reported('hold', {})).toMatchInlineSnapshot(`"put on hold"`);
   expect(
     reported('release', { pad: 'p1', by: 'alice', reason: 'it "hangs"' }),
-  ).toMatchInlineSnapshot(`"received the command "release p1" from alice: "it \\"hangs\\"""`);
+  ).toMatchInlineSnapshot(`"p1: released by alice: it "hangs""`);
 });
 
 test('replies have one form', () => {

@@ -98,7 +98,10 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     for (const { id, health } of membersOf(await view()))
       expect(health.dropped, id).not.toHaveProperty('replayed');
     // No command is executed twice.
-    const hold = describeCommand({ verb: 'hold', by: null, reason: null } as Command);
+    const hold = describeCommand(
+      { verb: 'hold', pad: null, by: null, reason: null } as Command,
+      null,
+    );
     const holds = logMessages(swarm.process('r3').log()).filter((text) =>
       text.includes(hold),
     ).length;

@@ -69,7 +69,7 @@ test('an instant action becomes a command without a sender', async () => {
   await tool.act({ a1: 'startCharging' });
   await until('it has come', () => robot.commands.length > 0);
   expect(robot.commands).toEqual([
-    { verb: 'charge', pad: null, reason: null, by: null, transaction: null },
+    { verb: 'charge', pad: null, reason: null, by: 'VDA 5050', transaction: null },
   ]);
   await robot.close();
   await until('it is offline', () => tool.connectionStates.at(-1) === 'OFFLINE');
