@@ -40,9 +40,9 @@ export function notifierFile(
 }
 
 function write(path: string, state: NotifierState): void {
-  const { reported, stops, outboxes } = state;
+  const { reported, stops, removed = [], outboxes } = state;
   const isDelivered = outboxes.every(({ queue, lost }) => queue.length + lost === 0);
-  if (isDelivered && reported.length + stops.length === 0) {
+  if (isDelivered && reported.length + stops.length + removed.length === 0) {
     rmSync(path, { force: true });
     return;
   }

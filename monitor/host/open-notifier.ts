@@ -7,6 +7,7 @@ import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
 import type { NotifierPort } from '../hub/ports.ts';
 import { Notifier } from '../notify/notifier.ts';
+import { foldOptions } from './new-fold.ts';
 import { notifierFile } from './notifier-file.ts';
 import type { OpenedTarget } from './notify-targets.ts';
 import { openProblemSensor, type ProblemSensor } from './problem-sensor.ts';
@@ -36,6 +37,7 @@ export function openNotifier(options: OpenNotifierOptions): OpenedNotifier {
     ...(targets.length > 0 || sensor !== null
       ? notifierFile(zones, targets, (text) => log.warn(text))
       : { saved: null, save() {} }),
+    listed: foldOptions(zones, Date.now()).expected.map(({ id }) => id),
     nowMs: () => clock.nowMs(),
     onActive: (groups) => sensor?.show(groups),
   });

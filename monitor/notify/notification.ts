@@ -51,7 +51,7 @@ const MAX_LISTED = 5;
 
 export function createNotification(facts: NotificationFacts): Notification {
   const { id, event, swarm, atMs, note } = facts;
-  const groups = bySeverity(facts.groups);
+  const groups = inTurns(bySeverity(facts.groups));
   const severity = groups[0]?.cause.severity ?? null;
   const alarms = firstThatFit(groups);
   const title = clip(`${swarm}: ${headline(event, groups)}`, MAX_TITLE_BYTES);
@@ -78,6 +78,13 @@ export function withDelay(notification: Notification, delayMs: number): Notifica
 export function bySeverity(groups: readonly AlarmGroup[]): AlarmGroup[] {
   const rank = ({ cause }: AlarmGroup) => (cause.severity === 'critical' ? 0 : 1);
   return groups.toSorted((one, other) => rank(one) - rank(other));
+}
+
+/** A list that will be cut starts with one alarm per member, so that none crowds out another. */
+function inTurns(groups: readonly AlarmGroup[]): AlarmGroup[] {
+  if (groups.length <= MAX_LISTED) return [...groups];
+  const lists = [...Map.groupBy(groups, ({ cause }) => cause.member ?? cause.code).values()];
+  return [...lists.map(([first]) => first!), ...lists.flatMap((list) => list.slice(1))];
 }
 
 function headline(event: Notification['event'], groups: readonly AlarmGroup[]): string {

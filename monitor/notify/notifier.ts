@@ -5,16 +5,19 @@
 
 import { plural } from '../../src/runtime/format.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
-import { memberOf, namesOf } from '../view/members.ts';
-import type { AlarmView, SwarmView } from '../view/view.ts';
+import { isRemoved, memberOf, namesOf } from '../view/members.ts';
+import type { AlarmView, MemberView, SwarmView } from '../view/view.ts';
 import { AlarmTracker, type Report } from './alarm-tracker.ts';
 import { createNotification, type Notification, type NotificationFacts } from './notification.ts';
 import { Outbox, type SavedOutbox, type Target } from './outbox.ts';
 import { PlannedStops, type SavedStop } from './planned-stops.ts';
+import { Removals } from './removals.ts';
 
 export interface NotifierState {
   readonly reported: readonly AlarmGroup[];
   readonly stops: readonly SavedStop[];
+  /** The members whose removal was reported. Earlier releases do not save this. */
+  readonly removed?: readonly string[];
   /** One for each target, in order. */
   readonly outboxes: readonly SavedOutbox[];
 }
@@ -22,6 +25,8 @@ export interface NotifierState {
 export interface NotifierOptions {
   readonly swarm: string;
   readonly targets: readonly Target[];
+  /** The IDs of the members in the swarm file. */
+  readonly listed?: readonly string[];
   /** The state that an earlier run with the same targets saved. */
   readonly saved: NotifierState | null;
   readonly log: { info(text: string): void; warn(text: string): void };
@@ -38,6 +43,7 @@ export class Notifier {
   private readonly options: NotifierOptions;
   private readonly tracker: AlarmTracker;
   private readonly stops: PlannedStops;
+  private readonly removals: Removals;
   private readonly outboxes: readonly Outbox[];
 
   constructor(options: NotifierOptions) {
@@ -45,6 +51,7 @@ export class Notifier {
     this.options = options;
     this.tracker = new AlarmTracker(log, saved?.reported);
     this.stops = new PlannedStops(saved?.stops ?? [], nowMs());
+    this.removals = new Removals(options.listed ?? [], saved?.removed ?? [], nowMs());
     this.outboxes = targets.map(
       (target, index) =>
         new Outbox({
@@ -64,15 +71,24 @@ export class Notifier {
   /** Call once a second. `alarms` is the uncapped list. */
   update(alarms: readonly AlarmView[], view: SwarmView): void {
     const nowMs = this.options.nowMs();
-    const haveStopsChanged = this.stops.update(view, nowMs);
+    const reported = this.tracker.reported.flatMap((one) => [one.cause, ...one.consequences]);
+    const haveStopsChanged = this.stops.update(view, nowMs, [...alarms, ...reported]);
     const isPlanned = (alarm: AlarmView) => this.stops.explains(alarm);
-    const reports = this.tracker.update({ alarms, view, isPlanned }, nowMs);
+    const reports = this.tracker.update(
+      { alarms: this.stops.uncover(alarms), view, isPlanned },
+      nowMs,
+    );
+    const removedBefore = this.removals.reported.length;
+    const notices = this.removals.update(alarms, view, nowMs);
+    for (const { cause } of notices) this.options.log.warn(cause.text);
+    if (notices.length > 0) reports.push({ event: 'raised', groups: notices });
     for (const report of reports) {
       const notification = this.create({ ...report, note: this.noteFor(report, view) });
       for (const outbox of this.outboxes) outbox.add(notification);
     }
     if (reports.length > 0) this.options.onActive(this.tracker.reported);
-    if (reports.length > 0 || haveStopsChanged) this.save();
+    const hasReturned = this.removals.reported.length < removedBefore;
+    if (reports.length > 0 || haveStopsChanged || hasReturned) this.save();
     for (const outbox of this.outboxes) outbox.tick();
   }
 
@@ -83,12 +99,20 @@ export class Notifier {
   /** Keeps a cleared alarm from reading as better news than it is. */
   private noteFor({ event, groups }: Report, view: SwarmView): string {
     if (event !== 'cleared') return '';
-    const acknowledged = groups.filter(({ cause }) => memberOf(view, cause.member)?.looked);
-    const ids = [...new Set(acknowledged.map(({ cause }) => cause.member!))];
-    const who = ids.length > 3 ? `${ids.length} members` : ids.map(namesOf(view)).join(', ');
+    const ids = new Set(groups.map(({ cause }) => cause.member ?? cause.pad));
+    const members = [...ids].flatMap((id) => memberOf(view, id) ?? []);
+    const line = (label: string, some: readonly MemberView[]): string[] => {
+      const names = some.map(({ id }) => id).map(namesOf(view));
+      const who = names.length > 3 ? `${names.length} members` : names.join(', ');
+      return names.length > 0 ? [`${label}: ${who}.`] : [];
+    };
     const active = this.tracker.reported.length;
     return [
-      ...(ids.length > 0 ? [`Acknowledged by an operator, and still offline: ${who}.`] : []),
+      ...line(
+        'Acknowledged by an operator, and still offline',
+        members.filter(({ looked }) => looked),
+      ),
+      ...line('Removed from the swarm, and no longer monitored', members.filter(isRemoved)),
       ...(active > 0 ? [`Still active: ${plural(active, 'other alarm')}.`] : []),
     ].join('\n');
   }
@@ -107,6 +131,7 @@ export class Notifier {
     this.options.save({
       reported: this.tracker.reported,
       stops: this.stops.saved,
+      removed: this.removals.reported,
       outboxes: this.outboxes.map(({ saved }) => saved),
     });
   }

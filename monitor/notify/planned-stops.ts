@@ -1,8 +1,9 @@
 /**
  * Tracks the members that `roost shutdown` has stopped, whose alarms must not wake anyone.
  *
- * A zone stays quiet for as long as all its members are stopped. Otherwise a stop expires, so that
- * an unfinished shutdown, or a member that fails to start again, is still reported.
+ * Any member can claim to have stopped, so a stop excuses only that member. A zone stays quiet for
+ * as long as none of its members runs. Otherwise a stop expires, so that an unfinished shutdown, or
+ * a member that fails to start again, is still reported.
  */
 
 import { memberOf } from '../view/members.ts';
@@ -30,6 +31,8 @@ export class PlannedStops {
   private readonly accepted = new Set<string>();
   private stoppedZones: ReadonlySet<string | null> = new Set();
   private isSwarmStopped = false;
+  /** The pads for which robots are waiting. A shutdown empties the queues first. */
+  private wantedPads: ReadonlySet<string | null> = new Set();
 
   constructor(saved: readonly SavedStop[], nowMs: number) {
     for (const [id, boot] of saved)
@@ -44,11 +47,10 @@ export class PlannedStops {
     this.accepted.add(id);
   }
 
-  /** Returns whether `saved` has changed. */
-  update(view: SwarmView, nowMs: number): boolean {
+  /** `known` are the alarms that are raised or reported. Returns whether `saved` has changed. */
+  update(view: SwarmView, nowMs: number, known: readonly AlarmView[] = []): boolean {
     if (this.stops.size === 0 && this.accepted.size === 0) return false;
-    const members = membersOf(view);
-    let hasChanged = this.addAccepted(view, members, nowMs);
+    let hasChanged = this.addAccepted(view, nowMs);
     for (const [id, stop] of this.stops) {
       const member = memberOf(view, id);
       if (nowMs < stop.expiresMs && !(member && isRunningAgain(member, stop, view, nowMs)))
@@ -56,10 +58,19 @@ export class PlannedStops {
       this.stops.delete(id);
       hasChanged = true;
     }
-    const zones = [...Map.groupBy(members, ({ zone }) => zone)];
-    const stopped = zones.filter(([, all]) => all.every(({ id }) => this.stops.has(id)));
-    for (const { id } of stopped.flatMap(([, all]) => all))
+    const missed = new Set(
+      known.flatMap(({ kind, member }) => (kind === 'member-silent' ? member : [])),
+    );
+    const hasStopped = ({ id }: MemberView) => this.stops.has(id);
+    const zones = [...Map.groupBy(membersOf(view), ({ zone }) => zone)];
+    const stopped = zones.filter(
+      ([, all]) =>
+        all.some(hasStopped) && all.every((one) => hasStopped(one) || isAccountedFor(one, missed)),
+    );
+    for (const { id } of stopped.flatMap(([, all]) => all).filter(hasStopped))
       this.stops.get(id)!.expiresMs = nowMs + EXPIRE_MS;
+    const wanted = Object.values(view.robots).filter(({ online, wait }) => online && wait);
+    this.wantedPads = new Set(wanted.map(({ wait }) => wait!.pad));
     this.stoppedZones = new Set(stopped.map(([zone]) => zone));
     this.isSwarmStopped =
       stopped.length > 0 && zones.every(([zone]) => zone === null || this.stoppedZones.has(zone));
@@ -67,24 +78,39 @@ export class PlannedStops {
   }
 
   /** Includes the loss of the broker, which may end with the swarm, as that of `roost up` does. */
-  explains({ kind, zone, member }: AlarmView): boolean {
+  explains({ kind, zone, member, pad }: AlarmView): boolean {
+    if (member !== null && !this.stops.has(member)) return false;
     if (this.isSwarmStopped || (zone !== null && this.stoppedZones.has(zone))) return true;
-    return kind === 'member-silent' && member !== null && this.stops.has(member);
+    const isInTheWay = pad !== member && this.wantedPads.has(pad);
+    return kind === 'member-silent' && member !== null && !isInTheWay;
   }
 
-  private addAccepted(view: SwarmView, members: readonly MemberView[], nowMs: number): boolean {
+  /** Separates other members' alarms from a planned cause, under which they would go unreported. */
+  uncover(alarms: readonly AlarmView[]): readonly AlarmView[] {
+    if (this.stops.size === 0) return alarms;
+    const planned = new Set(alarms.filter((alarm) => this.explains(alarm)).map(({ id }) => id));
+    return alarms.map((alarm) => {
+      const { causedBy = '', ...uncovered } = alarm;
+      // Every robot that starts before the others reports that they are missing.
+      const isOwn = alarm.member !== null && alarm.code !== 'no-majority';
+      return isOwn && planned.has(causedBy) && !this.stops.has(alarm.member!) ? uncovered : alarm;
+    });
+  }
+
+  private addAccepted(view: SwarmView, nowMs: number): boolean {
     const stopping = [...this.accepted].flatMap((id) => memberOf(view, id) ?? []);
     this.accepted.clear();
-    const expiresMs = nowMs + EXPIRE_MS;
     for (const { id, boot } of stopping)
-      this.stops.set(id, { boot, exitsByMs: nowMs + EXIT_MS, expiresMs });
-    // A member that is already off does not answer, but is part of the shutdown.
-    const zones = new Set(stopping.map(({ zone }) => zone));
-    for (const { id, zone, online, boot } of members)
-      if (zones.has(zone) && online !== true && !this.stops.has(id))
-        this.stops.set(id, { boot, exitsByMs: nowMs, expiresMs });
+      this.stops.set(id, { boot, exitsByMs: nowMs + EXIT_MS, expiresMs: nowMs + EXPIRE_MS });
     return stopping.length > 0;
   }
+}
+
+/** Whether a member that accepted no stop is off, and needs no alarm of its zone to report that. */
+function isAccountedFor(member: MemberView, missed: ReadonlySet<string | null>): boolean {
+  const { id, online, looked, unknown } = member;
+  const isUnseen = unknown === 'gateway' || (online === null && unknown === undefined);
+  return isUnseen || looked || (online !== true && missed.has(id));
 }
 
 function isRunningAgain(member: MemberView, stop: Stop, view: SwarmView, nowMs: number): boolean {

@@ -220,6 +220,7 @@ export const MONITOR_CODES = [
   'member-stopped',
   'member-no-data',
   'member-never-connected',
+  'member-removed',
   'zone-offline',
   'zone-shut-down',
   'pad-not-charging',

@@ -28,7 +28,7 @@ test('every code is a keyword that the monitor accepts', () => {
 
 test('every code is raised somewhere', () => {
   const members = sources('{src,hardware,firmware/member}/**/*.ts');
-  const monitor = sources('monitor/view/fold/*.ts');
+  const monitor = sources('monitor/{view/fold,notify}/*.ts');
   expect(ALARM_CODES.filter((code) => !members.includes(`'${code}'`))).toEqual([]);
   expect(MONITOR_CODES.filter((code) => !monitor.includes(`'${code}'`))).toEqual([]);
 });

@@ -3,7 +3,16 @@
  * alarm belongs to the pad, so it stays the same when the leader changes.
  */
 import type { Condition } from './alarm-board.ts';
-import { isAcknowledged, isDown, isUnconfirmed, type PadFacts, type ZoneFacts } from './facts.ts';
+import {
+  isAcknowledged,
+  isDown,
+  isLive,
+  isUnconfirmed,
+  type ListedAlarm,
+  type MemberFacts,
+  type PadFacts,
+  type ZoneFacts,
+} from './facts.ts';
 import type { Registry } from './registry.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
 import { leftBehindId, type ZoneAnalysis } from './zone-analysis.ts';
@@ -12,16 +21,24 @@ export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFa
   for (const pad of members) {
     if (pad.kind !== 'pads') continue;
     // Without a leader, the last report stands.
-    const reporter = pad.guard === 'robots' ? registry.robots.get(leader ?? '') : pad;
-    if (!reporter) continue;
-    const alarm = reporter.alarms.find(
-      ({ code, from, pad: about = reporter.id }) =>
-        code === LEFT_ON_PAD && from === 'state' && about === pad.id,
-    );
+    const speaker = pad.guard === 'robots' ? registry.robots.get(leader ?? '') : pad;
+    if (!speaker) continue;
+    // A robot that names another leader must not silence the one that is still leading.
+    const rivals =
+      speaker === pad ? [] : [...members].filter((one) => one.leader === one.id && isLive(one));
+    const reporter = [speaker, ...rivals].find((one) => reportOf(one, pad)) ?? speaker;
+    const alarm = reportOf(reporter, pad);
     const report = alarm ? { robot: alarm.robot ?? null, reporter } : null;
     if (report?.robot !== pad.leftBehind?.robot) registry.touch(pad);
     pad.leftBehind = report;
   }
+}
+
+function reportOf({ id, alarms }: MemberFacts, pad: PadFacts): ListedAlarm | undefined {
+  return alarms.find(
+    ({ code, from, pad: about = id }) =>
+      code === LEFT_ON_PAD && from === 'state' && about === pad.id,
+  );
 }
 
 export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null {

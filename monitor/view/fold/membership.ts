@@ -1,17 +1,23 @@
 /** Decides which robots and pads belong to a zone, from the rosters that its members publish. */
-import { isDown, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
+import { isDown, isLive, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { markPadsDirty } from './take-state.ts';
 
 type Roster = MemberFacts['roster'];
 
 export function settleMembership(registry: Registry, zone: ZoneFacts): void {
-  const roster = newestRoster([...zone.members]);
-  zone.roster = roster?.robots ? new Set(Object.keys(roster.robots)) : null;
+  const witnesses = witnessesOf([...zone.members]);
+  const roster = newestRoster(witnesses);
+  const voters = roster?.robots ? new Set(Object.keys(roster.robots)) : null;
+  zone.roster = voters;
   for (const one of zone.members) {
     const isDeleted = registry.deleted.has(one.id) && !isUp(one);
+    const isListed = belongs(one, roster);
+    const isDisputed =
+      !isListed && !registry.deleted.has(one.id) && !isConfirmedOut(one, witnesses);
+    if (isDisputed && one.kind === 'robots') voters?.add(one.id);
     // A robot counts in majorities until it is removed, but no robot uses a pad that is not listed.
-    const member = belongs(one, roster) && !(isDeleted && one.kind === 'pads');
+    const member = (isListed || isDisputed) && !(isDeleted && one.kind === 'pads');
     const isGone = isDeleted && !member;
     if (one.member === member && one.isGone === isGone) continue;
     Object.assign(one, { member, isGone });
@@ -23,11 +29,25 @@ export function settleMembership(registry: Registry, zone: ZoneFacts): void {
 }
 
 /** Running members decide, because a retained roster may be that of an earlier swarm. */
-function newestRoster(members: readonly MemberFacts[]): Roster {
+function witnessesOf(members: readonly MemberFacts[]): MemberFacts[] {
   const reporters = members.filter(({ stale, heardAtMs }) => stale || heardAtMs !== null);
   const running = reporters.filter((one) => !isUnconfirmed(one));
+  return running.length > 0 ? running : reporters;
+}
+
+/** One member's roster removes another only if there is no second witness to ask. */
+function isConfirmedOut(one: MemberFacts, witnesses: readonly MemberFacts[]): boolean {
+  if (!one.claimsMembership) return true;
+  // A gateway publishes the states of the members behind it, so they are no separate witnesses.
+  const asked = witnesses.filter(
+    (other) => (other.via ?? other.id) === other.id && (other !== one || isLive(one)),
+  );
+  return asked.length < 2 || asked.filter(({ roster }) => !belongs(one, roster)).length >= 2;
+}
+
+function newestRoster(witnesses: readonly MemberFacts[]): Roster {
   let newest: Roster = null;
-  for (const { roster } of running.length > 0 ? running : reporters)
+  for (const { roster } of witnesses)
     if (roster && (!newest || (roster.version ?? 0) > (newest.version ?? 0))) newest = roster;
   return newest;
 }

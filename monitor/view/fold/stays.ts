@@ -165,7 +165,7 @@ function padsByState({ id, phase, place, pads }: RobotFacts) {
 }
 
 /** The robot that the acceptors have admitted, or null. Undefined if their grants are unknown. */
-function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
+export function admitted(registry: Registry, pad: PadFacts): string | null | undefined {
   if (pad.guard !== 'robots') return isLive(pad) ? pad.grants.get(pad.id) : undefined;
   const counts = new Map<string, number>();
   let voters = 0;

@@ -8,6 +8,7 @@ import { withReleasedCode } from '../released-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
 import type { Registry } from './registry.ts';
 import {
+  admitted,
   beginStay,
   detectOverlap,
   endStay,
@@ -18,7 +19,7 @@ import {
 } from './stays.ts';
 import { takeAlarmEvent } from './take-alarms.ts';
 import { markPadsDirty, setLeader, setPhase } from './take-state.ts';
-import { applyTokenReport, setGrant } from './token.ts';
+import { applyTokenReport, isGuard, setGrant } from './token.ts';
 import { beginRequest, endRequest, endRequestByPhase } from './waits.ts';
 
 /** A robot's entry onto a pad, for the statistics. */
@@ -193,9 +194,13 @@ function takeRelease(
   const fence = fenceOf(event);
   if (acceptor.id === pad.id) pad.released = fence;
   const robot = typeof event.robot === 'string' ? registry.robots.get(event.robot) : undefined;
-  // On a robot-guarded pad, the lease may expire at one acceptor only. Any other reason proves that
-  // the robot has left.
-  const isSure = acceptor.id === pad.id || acceptor === robot || event.reason !== 'lease-over';
+  // On a robot-guarded pad, the lease may expire at one guard only, and the majority outvotes one.
+  const isSure =
+    acceptor === pad ||
+    acceptor === robot ||
+    (isGuard(acceptor, pad) &&
+      event.reason !== 'lease-over' &&
+      admitted(registry, pad) !== event.robot);
   if (!robot?.stay || !isSure || robot.stay.pad !== pad.id) return;
   if (fence && robot.stay.fence && compareFences(robot.stay.fence, fence) > 0) return;
   endStay(registry, robot, event.reason === 'released' ? atMs : null);

@@ -6,7 +6,14 @@
  * from one), the token is recomputed from all members' reports.
  */
 import type { PadReport } from '../telemetry.ts';
-import { compareFences, type FencePair, isLive, type MemberFacts, type PadFacts } from './facts.ts';
+import {
+  compareFences,
+  type FencePair,
+  isLive,
+  isUnconfirmed,
+  type MemberFacts,
+  type PadFacts,
+} from './facts.ts';
 import type { Registry } from './registry.ts';
 
 /** Applies the pads in a member's new state. `before` holds those of its previous state. */
@@ -43,15 +50,34 @@ function applyLeaseReport(
   member: MemberFacts,
   heard: PadReport,
 ): void {
-  if (heard.lease === undefined) return;
+  if (heard.lease === undefined || !isGuard(member, pad)) return;
   const { service = 'open' } = heard;
-  if (pad.service !== service) registry.touch(pad);
-  pad.service = service;
+  if (pad.service !== service && (member === pad || !isOutvoted(registry, pad, service))) {
+    pad.service = service;
+    registry.touch(pad);
+  }
   if (member.kind === 'robots' && pad.guard === null) {
     pad.guard = 'robots';
     registry.touch(pad);
   }
   setGrant(registry, pad, member.id, heard.lease);
+}
+
+/** Only a pad's guards speak for it: its controller, or else the robots of its zone. */
+export function isGuard(member: MemberFacts, pad: PadFacts): boolean {
+  if (member.kind === 'pads') return member === pad;
+  return pad.guard !== 'controller' && member.zone === pad.zone;
+}
+
+/** Whether more guards report the pad's current service than this one. A tie keeps it closed. */
+function isOutvoted(registry: Registry, pad: PadFacts, service: string): boolean {
+  const reports = [...(registry.zones.get(pad.zone ?? '')?.members ?? [])]
+    .filter((member) => isGuard(member, pad) && !isUnconfirmed(member))
+    .flatMap(({ pads }) => pads.find((one) => one.pad === pad.id && one.lease !== undefined) ?? []);
+  const votes = (value: string) =>
+    reports.filter((one) => (one.service ?? 'open') === value).length;
+  const lead = votes(pad.service) - votes(service);
+  return lead > 0 || (lead === 0 && service === 'open');
 }
 
 export function setGrant(

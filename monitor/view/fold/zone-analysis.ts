@@ -14,7 +14,7 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
-import { downSinceMs } from './presence.ts';
+import { downSinceMs, wasHeard } from './presence.ts';
 import { alarmOf, BLOCKING_CODES, faultOrAlarmIds, LEFT_ON_PAD } from './take-alarms.ts';
 
 export interface Obstacle {
@@ -132,7 +132,12 @@ export class ZoneAnalysis {
   /** The pads at which the configuration lets the robot charge. */
   padsOf(robot: RobotFacts): PadFacts[] {
     const allowed = this.rulesOf(robot).pads;
-    return this.pads.filter(({ id, corridor }) => !corridor && (allowed?.includes(id) ?? true));
+    // A pad that only other members mention may not exist.
+    const exists = (pad: PadFacts) =>
+      pad.expected || wasHeard(pad) || robot.pads.some((own) => own.pad === pad.id);
+    return this.pads.filter(
+      (pad) => !pad.corridor && (allowed?.includes(pad.id) ?? true) && exists(pad),
+    );
   }
 
   /** The obstacles at the robot's pads if it can use none of them. Otherwise empty. */

@@ -37,7 +37,7 @@ describe('a robot that asks waits', () => {
     expect(stage.view.pads.p1?.occupant?.robot).toBe('r1');
   });
 
-  test('until it is taken out of the swarm, by its own word or that of the leader', () => {
+  test('until it is taken out of the swarm, by its own word or that of two members', () => {
     const stage = calm();
     for (const id of ['r1', 'r2']) {
       stage.event(id, 'body', { phase: 'waiting', battery: 5 });
@@ -47,6 +47,8 @@ describe('a robot that asks waits', () => {
     expect(stage.view.pads.p1?.queue.map(({ robot }) => robot)).toEqual(['r2']);
     stage.offline('r2').state('r3', { leader: 'r3', epoch: 2, roster: { robots: { r3: 3 } } });
     expect(stage.view.pads.p1?.queue).toEqual([]);
+    expect(stage.view.robots.r2?.member).toBe(true);
+    stage.state('p1', { leader: 'r3', epoch: 2, roster: { robots: { r3: 3 } } });
     expect(stage.view.robots.r2?.member).toBe(false);
     stage.offline('r1').at(60);
     expect(texts(stage)).toEqual([]);

@@ -1,0 +1,195 @@
+/** Whatever r1 publishes on its own topics, the owner hears about the other members. */
+
+import { describe, expect, test } from 'vitest';
+import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.ts';
+import type { MemberState } from '../../../monitor/view/telemetry.ts';
+import { Stage, THREE_AND_A_PAD } from '../view/stage.ts';
+import { FakeTarget } from './stage.ts';
+
+const LED = { zone: 'east', leader: 'r3', epoch: 1, boot: 1 };
+const WITHOUT_R2 = { roster: { version: 1, robots: { r1: 1, r3: 3 } } };
+const HELD = { pads: [{ pad: 'p1', lease: null, service: 'held' }] };
+const FLAT = { battery: 5, phase: 'parked' };
+
+/** The real fold and notifier. Each running member publishes its state once a second. */
+class Yard {
+  readonly stage: Stage;
+  readonly target = new FakeTarget();
+  readonly running = new Map<string, MemberState>();
+  private seconds = 0;
+  private saved: NotifierState | null = null;
+  notifier = this.open();
+
+  constructor(guard: 'controller' | 'robots' = 'controller') {
+    this.stage = new Stage({ expected: THREE_AND_A_PAD.map((one) => ({ ...one, guard })) });
+    for (const id of ['r1', 'r2', 'r3', ...(guard === 'robots' ? [] : ['p1'])]) this.set({}, id);
+  }
+
+  open(): Notifier {
+    return new Notifier({
+      swarm: 'orchard',
+      targets: [this.target],
+      listed: THREE_AND_A_PAD.map(({ id }) => id),
+      saved: this.saved,
+      save: (state) => {
+        this.saved = state;
+      },
+      log: { info() {}, warn() {} },
+      onActive() {},
+      nowMs: () => this.seconds * 1000,
+      wallMs: () => this.seconds * 1000,
+      newId: () => 'id',
+    });
+  }
+
+  set(state: MemberState, ...ids: string[]): this {
+    for (const id of ids) {
+      this.running.set(id, state);
+      this.stage.state(id, { ...LED, ...state });
+    }
+    return this;
+  }
+
+  kill(...ids: string[]): this {
+    for (const id of ids) {
+      this.running.delete(id);
+      this.stage.offline(id);
+    }
+    return this;
+  }
+
+  stop(...ids: string[]): this {
+    for (const id of ids) {
+      this.notifier.onStopAccepted(id);
+      this.stage.event(id, 'stop', { reason: 'command' });
+    }
+    return this.kill(...ids);
+  }
+
+  /** Returns all that the owner was sent so far, as `EVENT CODE SUBJECT`. */
+  async run(seconds: number, act: (yard: Yard) => unknown = () => {}): Promise<string[]> {
+    for (let second = 0; second < seconds; second += 1) {
+      for (const [id, state] of this.running) this.set(state, id);
+      act(this);
+      this.seconds += 1;
+      const { fold, view } = this.stage.at(this.seconds);
+      this.notifier.update(fold.allAlarms(), view);
+      await new Promise(setImmediate);
+    }
+    return this.target.received.flatMap(({ event, alarms }) =>
+      alarms
+        .flatMap((cause) => [cause, ...cause.consequences])
+        .map(({ code, member, pad, zone }) => `${event} ${code} ${member ?? pad ?? zone}`),
+    );
+  }
+}
+
+const MANY = Array.from({ length: 32 }, (_, n) => ({ code: `a${n}`, reason: '€'.repeat(300) }));
+const CLAIMS: Record<string, (yard: Yard) => unknown> = {
+  'accepts stop and keeps running': (yard) => yard.notifier.onStopAccepted('r1'),
+  stops: (yard) => yard.stop('r1'),
+  'omits the other robots': (yard) => yard.set({ roster: { version: 9, robots: { r1: 1 } } }, 'r1'),
+  'removes the others': (yard) => yard.set({ roster: { removed: ['r2'], retired: ['p1'] } }, 'r1'),
+  'opens the pad': (yard) => yard.set({ pads: [{ pad: 'p1', lease: null }] }, 'r1'),
+  'invents a pad': (yard) => yard.set({ pads: [{ pad: 'p9' }] }, 'r1'),
+  'names another leader': (yard) => yard.set({ leader: 'r2', epoch: 9 }, 'r1'),
+  'releases r2': ({ stage }) => stage.event('r1', 'release', { pad: 'p1', robot: 'r2' }),
+  'raises many alarms': (yard) => yard.set({ alarm: 'many', alarms: MANY }, 'r1'),
+  'clears its topics': ({ stage }) => stage.feed({ what: 'cleared', kind: 'robots', id: 'r1' }),
+};
+
+const LEFT = { alarm: 'left', alarms: [{ code: 'robot-left-on-pad', pad: 'p1' }] };
+const PROBLEMS: [alarm: string, guard: 'controller' | 'robots', cause: (yard: Yard) => unknown][] =
+  [
+    ['member-offline p1', 'controller', (yard) => yard.kill('p1')],
+    ['member-offline r2', 'controller', (yard) => yard.kill('r2')],
+    ['other-fault r2', 'controller', (yard) => yard.set({ fault: 'stalled' }, 'r2')],
+    ['battery-critical r2', 'controller', (yard) => yard.set(FLAT, 'r2')],
+    ['pad-out-of-service p1', 'controller', (yard) => yard.set(HELD, 'p1').set(FLAT, 'r2')],
+    ['pad-out-of-service p1', 'robots', (yard) => yard.set({ ...HELD, ...FLAT }, 'r2', 'r3')],
+    ['robot-left-on-pad p1', 'robots', (yard) => yard.set(LEFT, 'r3')],
+    [
+      'two-on-a-pad p1',
+      'controller',
+      ({ stage }) => stage.enter('r2', 'p1', [1, 1], 9).enter('r3', 'p1', [1, 2], 9),
+    ],
+  ];
+
+describe.each(PROBLEMS)('%s (guard: %s) is notified', (alarm, guard, cause) => {
+  test.each(Object.entries(CLAIMS))('although r1 %s', async (_, claim) => {
+    const yard = new Yard(guard);
+    cause(yard);
+    const sent = await yard.run(30, claim);
+    expect(sent).toContain(`raised ${alarm}`);
+    expect(sent).not.toContain(`cleared ${alarm}`);
+  });
+});
+
+describe('a stop', () => {
+  test('of the pad does not hide a robot that is running flat', async () => {
+    expect(await new Yard().stop('p1').set(FLAT, 'r2').run(30)).toEqual([
+      'raised battery-critical r2',
+    ]);
+  });
+
+  test('of a robot is notified if it blocks a waiting robot', async () => {
+    const yard = new Yard().set({ phase: 'waiting', pads: [{ pad: 'p1' }] }, 'r2');
+    yard.stage.enter('r1', 'p1', [1, 1]);
+    expect(await yard.stop('r1').run(30)).toEqual(['raised member-stopped r1']);
+  });
+
+  test('of the last robot does not hide that all others have just failed', async () => {
+    expect(await new Yard().kill('r2', 'r3', 'p1').stop('r1').run(30)).toEqual([
+      'raised zone-offline east',
+    ]);
+  });
+
+  test.each([3, 60])(
+    'of all members leaves only the one that died %i s earlier',
+    async (seconds) => {
+      const yard = new Yard().kill('r2');
+      await yard.run(seconds);
+      expect(await yard.stop('r1', 'r3', 'p1').run(900)).toEqual(['raised member-offline r2']);
+    },
+  );
+});
+
+describe('a removal', () => {
+  test('is notified once, even after a restart, and explains the cleared alarm', async () => {
+    const yard = new Yard().kill('r2');
+    await yard.run(20);
+    await yard.set(WITHOUT_R2, 'r1', 'r3').run(20);
+    yard.notifier = yard.open();
+    expect(await yard.run(900)).toEqual([
+      'raised member-offline r2',
+      'cleared member-offline r2',
+      'raised member-removed r2',
+    ]);
+    expect(yard.target.received[1]!.message).toContain('no longer monitored: r2.');
+  });
+
+  test('is notified again after the member was back', async () => {
+    const yard = new Yard();
+    await yard.set(WITHOUT_R2, 'r1', 'r3').run(20);
+    await yard.set({}, 'r1', 'r3').run(610);
+    yard.notifier = yard.open();
+    expect(await yard.set(WITHOUT_R2, 'r1', 'r3').run(20)).toEqual(
+      Array(2).fill('raised member-removed r2'),
+    );
+  });
+
+  test('by the only running member is notified', async () => {
+    const roster = { robots: { r1: 1 }, retired: ['p1'] };
+    const yard = new Yard().kill('r2', 'r3', 'p1').set({ roster, leader: 'r1' }, 'r1');
+    expect(await yard.run(20)).toEqual(
+      ['r2', 'r3', 'p1'].map((id) => `raised member-removed ${id}`),
+    );
+  });
+
+  test('of an unlisted robot whose topics are cleared is notified', async () => {
+    const yard = new Yard().set({}, 'r4');
+    await yard.run(2);
+    yard.kill('r4').stage.feed({ what: 'cleared', kind: 'robots', id: 'r4' });
+    expect(await yard.run(20)).toEqual(['raised member-removed r4']);
+  });
+});
