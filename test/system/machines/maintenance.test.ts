@@ -97,7 +97,8 @@ async function startBroker(): Promise<string> {
   const { host } = boards.get('p1')!;
   const port = await freePort();
   const server = await startMosquitto({ lines: [`listener ${port} ${host}`] });
-  const client = await connectAsync(server.url, { reconnectPeriod: 0 });
+  // Replacing a card blocks this process, and the broker would drop a client that misses its ping.
+  const client = await connectAsync(server.url, { reconnectPeriod: 0, keepalive: 0 });
   client.on('message', (topic, payload) => {
     const [, , , id, kind] = topic.split('/');
     if (payload.length === 0) return;
