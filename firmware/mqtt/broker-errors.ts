@@ -2,6 +2,7 @@
 
 import { shownPath } from '../config/shown-path.ts';
 import type { BrokerAddress } from './broker-url.ts';
+import { lookup } from './host-lookup.ts';
 
 /** CONNACK return codes of MQTT 3.1.1, section 3.2.2.3. */
 const REFUSALS: Readonly<Record<number, string>> = {
@@ -64,14 +65,19 @@ export function describeBrokerError(
   if (code !== undefined && NOT_TRUSTED.includes(code)) return notTrusted(at, caFile);
   const known = code === undefined ? undefined : CODES[code];
   if (known !== undefined) return known(at);
-  if (message === 'connack timeout') {
-    return `${at.shown} is not responding; check the network connection, and that this address is an MQTT broker`;
-  }
+  if (message === 'connack timeout') return describeTimeout(at);
   if (message.startsWith('Unexpected server response')) {
     const status = message.replace(/^\D*/, '');
     return `${at.shown} is not an MQTT WebSocket endpoint (HTTP ${status}); check the port and the path`;
   }
   return `the connection to ${at.shown} failed: ${message}`;
+}
+
+/** Why an attempt to connect has timed out. */
+export function describeTimeout({ host, shown }: BrokerAddress): string {
+  return lookup.isResolving(host)
+    ? `the lookup of the hostname ${host} is taking too long; check the name and this machine's DNS server, or use the broker's IP address`
+    : `${shown} is not responding; check the network connection, and that this address is an MQTT broker`;
 }
 
 /** Whether the message from `describeBrokerError` is about a broker that runs, but is not ready. */

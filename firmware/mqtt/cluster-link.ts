@@ -7,7 +7,7 @@
  */
 
 import { systemTimers, type Timers } from '../platform/timer.ts';
-import { isBrokerBusy } from './broker-errors.ts';
+import { describeTimeout, isBrokerBusy } from './broker-errors.ts';
 import {
   type BrokerLink,
   type BrokerLinkOptions,
@@ -18,7 +18,7 @@ import {
   openBrokerLink,
   SETTLED_MS,
 } from './broker-link.ts';
-import { shownUrl } from './broker-url.ts';
+import { parseBrokerUrl, shownUrl } from './broker-url.ts';
 import { Refusals } from './refusals.ts';
 
 /** The URL of a broker, or the URLs of a cluster's nodes in order of preference. */
@@ -149,10 +149,8 @@ class MovingLink implements ClusterLink {
     let isUp = false;
     this.setTimer(timeoutMs, () => {
       if (timeoutMs < fullTimeoutMs) this.attempts.push({ node, timeoutMs: fullTimeoutMs });
-      this.onFailed(
-        node,
-        `${shown} is not responding; check the network connection, and that this address is an MQTT broker`,
-      );
+      const at = parseBrokerUrl(url);
+      this.onFailed(node, typeof at === 'string' ? at : describeTimeout(at));
     });
     this.link = this.openLink({
       ...options,

@@ -6,7 +6,8 @@
  */
 
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
-import type { LookupFunction } from 'node:net';
+import { isIP, type LookupFunction } from 'node:net';
+import { lookUpMdns } from '../platform/mdns.ts';
 
 type Answer = Parameters<Parameters<LookupFunction>[2]>;
 type Resolver = (
@@ -23,17 +24,37 @@ type Resolver = (
 const SLOW_LOOKUP_MS = 500;
 
 /** Reads `dns.lookup` at each call, as Node's own sockets do, so that a program can replace it. */
-const systemLookup: Resolver = (name, options, done) => dns.lookup(name, options, done);
+const systemLookup: Resolver = (name, options, done) => {
+  const answer = (address: string | null): void => {
+    if (address === null) dns.lookup(name, options, done);
+    else if (options.all) done(null, [{ address, family: isIP(address) }]);
+    else done(null, address, isIP(address));
+  };
+  const mdns = lookUpMdns(name);
+  if (mdns) void mdns.then(answer);
+  else answer(null);
+};
 
-export function sharedLookup(resolver: Resolver = systemLookup): LookupFunction {
+interface SharedLookup extends LookupFunction {
+  /** Whether a connection is still waiting for the address of this host. */
+  isResolving(name: string): boolean;
+}
+
+/** Shared by all connections of the process. */
+export const lookup = sharedLookup();
+
+export function sharedLookup(resolver: Resolver = systemLookup): SharedLookup {
   const waiting = new Map<string, Set<(...answer: Answer) => void>>();
   const known = new Map<string, Answer>();
 
-  return (name, given, done) => {
+  const isResolving = (name: string): boolean =>
+    [...waiting].some(([key, callers]) => key.startsWith(`${name} `) && callers.size > 0);
+
+  const lookUp: LookupFunction = (name, given, done) => {
     // With Node's default hints, the system omits an address family that no network interface has.
     // An interface that still waits for its IPv4 address would then hide a broker on this machine.
     const options = name === 'localhost' ? { ...given, hints: 0 } : given;
-    const key = JSON.stringify([name, options]);
+    const key = `${name} ${JSON.stringify(options)}`;
     const isRunning = waiting.has(key);
     const callers = waiting.get(key) ?? new Set();
     const previous = known.get(key);
@@ -53,4 +74,5 @@ export function sharedLookup(resolver: Resolver = systemLookup): LookupFunction 
       for (const caller of callers) caller(...result);
     });
   };
+  return Object.assign(lookUp, { isResolving });
 }

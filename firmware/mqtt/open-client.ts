@@ -12,7 +12,7 @@ import { connect as connectTcp, isIP, type Socket } from 'node:net';
 import type { IClientOptions, MqttClient } from 'mqtt';
 import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
 import { Client } from './client-class.ts';
-import { sharedLookup } from './host-lookup.ts';
+import { lookup } from './host-lookup.ts';
 
 export interface ClientConnection {
   readonly client: MqttClient;
@@ -36,9 +36,6 @@ type ClientFactory = (
   ca: Buffer | null,
   openSocket: () => Socket,
 ) => MqttClient;
-
-/** Shared by all connections of the process. */
-const lookup = sharedLookup();
 
 /** Returns a promise only if code has to be loaded for the address's scheme. */
 export function clientOpener(at: BrokerAddress): OpenClient | Promise<OpenClient> {

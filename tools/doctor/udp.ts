@@ -184,7 +184,7 @@ function peerFindings(withResult: (result: Probe) => readonly Member[]): Finding
   return [
     ...finding('unresolved', (members) => ({
       text: `cannot resolve ${listed(members, 'host')}`,
-      fix: 'turn those boards on, and check their hostnames (.local names require avahi-daemon and libnss-mdns)',
+      fix: 'turn those boards on, and check their hostnames (.local names require avahi-daemon)',
     })),
     ...finding('no-route', (members) => ({
       text: `no route to ${listed(members)}`,

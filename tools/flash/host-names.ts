@@ -12,11 +12,7 @@ export interface UdpHost {
   readonly udp: { readonly host: string; readonly usesMdns: boolean } | null;
 }
 
-const SCRIPT = [
-  'uname -n',
-  '[ -S /run/avahi-daemon/socket ] || echo avahi-daemon',
-  'grep -Eqs "^hosts:.*mdns" /etc/nsswitch.conf || echo libnss-mdns',
-].join('\n');
+const SCRIPT = 'uname -n; [ -S /run/avahi-daemon/socket ] || echo avahi-daemon';
 
 /** The hostname that makes a board answer to `name`. Null if `name` is not an mDNS name. */
 export function mdnsHostname(name: string | undefined): string | null {
@@ -37,7 +33,7 @@ export async function warnOfHostNames(
   if (!etc.udp?.usesMdns) return;
   const { code, stdout } = await shell.run(SCRIPT);
   if (code !== 0) return;
-  const [hostname = '', ...missing] = stdout.trim().split('\n');
+  const [hostname = '', missing] = stdout.trim().split('\n');
   const problem = hostnameProblem(etc, hostname);
   if (problem !== null) {
     const rename = `sudo hostnamectl set-hostname ${mdnsHostname(etc.udp.host)}`;
@@ -45,9 +41,9 @@ export async function warnOfHostNames(
       `${problem}; change radio.udp, or run ${shell.manualCommand(rename)} and reboot the board`,
     );
   }
-  if (missing.length > 0)
+  if (missing !== undefined)
     warn(
-      `${shell.shown} has no working ${missing.join(' or ')}, which is required for the .local names in radio.udp; ` +
-        `run ${shell.manualCommand('sudo apt install avahi-daemon libnss-mdns')}, or use IP addresses`,
+      `${shell.shown} has no working ${missing}, which is required for the .local names in radio.udp; ` +
+        `run ${shell.manualCommand('sudo apt install avahi-daemon')}, or use IP addresses`,
     );
 }

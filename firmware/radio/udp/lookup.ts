@@ -1,5 +1,5 @@
 /**
- * Looks up host names with the system's resolver, so that hosts files and mDNS work.
+ * Looks up host names with Avahi and the system's resolver. An answer from Avahi wins.
  *
  * `dns.lookup` runs at most two lookups at once, on the thread pool that also writes files. An absent
  * `.local` name takes 5 s there, cannot be cancelled, and delays the exit of the process. `getent`
@@ -8,8 +8,8 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { lookup } from 'node:dns/promises';
-import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { lookUpMdns, withInterfaceName } from '../../platform/mdns.ts';
 import { unicastIp } from './address.ts';
 
 /**
@@ -44,8 +44,19 @@ export function lookUpHosts(
   const pending = new Set(names);
   let child: ChildProcess | null = null;
 
-  function report(name: string, words: readonly string[]): void {
+  const mdnsLookups = new Map(
+    names.map((name) => [name, lookUpMdns(name)?.then((ip) => ip && finish(name, [ip]))]),
+  );
+
+  function finish(name: string, words: readonly string[]): void {
     if (pending.delete(name)) onResult(name, usableIps(words));
+    if (pending.size === 0) stop();
+  }
+
+  function report(name: string, words: readonly string[]): void {
+    const mdns = mdnsLookups.get(name);
+    if (mdns) void mdns.then(() => finish(name, words));
+    else finish(name, words);
   }
 
   function stop(): void {
@@ -102,19 +113,4 @@ export function lookUpHosts(
 function usableIps(words: readonly string[]): string[] {
   const ips = new Set(words.flatMap((word) => unicastIp(withInterfaceName(word)) ?? []));
   return [...ips].sort((a, b) => Number(a.includes(':')) - Number(b.includes(':')));
-}
-
-/** getent prints the interface of a link-local address as a number. */
-function withInterfaceName(word: string): string {
-  return word.replace(/%(\d+)$/, (numbered, index: string) => {
-    try {
-      // os.networkInterfaces() needs netlink, which the systemd units do not allow.
-      const rows = readFileSync('/proc/net/if_inet6', 'utf8').split('\n');
-      const fields = rows.map((row) => row.split(/ +/));
-      const found = fields.find(([, hex = '']) => Number.parseInt(hex, 16) === Number(index));
-      return found === undefined ? numbered : `%${found.at(-1)}`;
-    } catch {
-      return numbered;
-    }
-  });
 }

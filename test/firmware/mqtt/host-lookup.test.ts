@@ -1,4 +1,6 @@
-import { expect, test, vi } from 'vitest';
+import dns from 'node:dns';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { sharedLookup } from '../../../firmware/mqtt/host-lookup.ts';
 import { countTimers } from '../../support/timers.ts';
 
@@ -60,4 +62,22 @@ test.each([
   ask('hub');
   vi.advanceTimersByTime(60_000);
   expect(answers).toEqual(['127.0.0.1', code, ...fallback]);
+});
+
+test('a timeout during the lookup blames the lookup, not the broker', async () => {
+  const hanging = vi.spyOn(dns, 'lookup').mockImplementation(() => {});
+  onTestFinished(() => hanging.mockRestore());
+  const { promise, resolve } = Promise.withResolvers<string>();
+  const link = openBrokerLink({
+    ...{
+      url: 'mqtt://hanging.test',
+      clientName: 'r1',
+      topics: [],
+      backlogBytes: 1024,
+      timing: { connectTimeoutMs: 20 },
+    },
+    ...{ onUp() {}, onMessage() {}, onDown: resolve },
+  });
+  onTestFinished(() => link.close());
+  expect(await promise).toMatch(/^the lookup of the hostname hanging.test is taking too long/);
 });

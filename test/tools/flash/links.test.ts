@@ -90,10 +90,10 @@ describe('host names', () => {
 
   test('a board must have its name, and mDNS', async () => {
     expect(await warnings([HUB, UDP], 'R1.lan\n')).toEqual([]);
-    expect(await warnings([HUB, UDP], 'raspberrypi\nlibnss-mdns\n')).toMatchInlineSnapshot(`
+    expect(await warnings([HUB, UDP], 'raspberrypi\navahi-daemon\n')).toMatchInlineSnapshot(`
       [
         "other members expect r1 at r1.local, but its board has the hostname raspberrypi; change radio.udp, or run sudo hostnamectl set-hostname r1 and reboot the board",
-        "the board has no working libnss-mdns, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon libnss-mdns, or use IP addresses",
+        "the board has no working avahi-daemon, which is required for the .local names in radio.udp; run sudo apt install avahi-daemon, or use IP addresses",
       ]
     `);
   });
