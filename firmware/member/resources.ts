@@ -27,7 +27,7 @@ import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { loadDurable } from './durable.ts';
 import { MemberSettings } from './member-settings.ts';
 import { type Platform, systemPlatform } from './platform.ts';
-import { followSchedule } from './schedule-clock.ts';
+import { awaitsTimeServer, followSchedule } from './schedule-clock.ts';
 import { checkStoredMembers, storedStates, withListedMembers } from './stored-members.ts';
 import type { Trace } from './trace.ts';
 
@@ -190,7 +190,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
         const follow = (): (() => void) =>
           followSchedule(
             settings.current,
-            { wallMs: platform.wallMs, timers, log, onLevels },
+            { wallMs: platform.wallMs, awaitsTimeServer, timers, log, onLevels },
             levels,
           );
         let stop = follow();

@@ -3,6 +3,7 @@
  * waiting for the next window, so jumps and daylight saving time need no special handling.
  */
 
+import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import {
@@ -18,8 +19,17 @@ import type { Timers } from '../platform/timer.ts';
 const MINUTE_MS = 60_000;
 /** A board without a real-time clock starts in 1970 or 2000, until it reaches a time server. */
 const EARLIEST_PLAUSIBLE_MS = Date.UTC(2020, 0);
+/** After a boot, the network needs time to reach a time server. */
+const MINUTES_TO_SYNCHRONIZE = 5;
+/** systemd-timesyncd reports here. The sandbox forbids asking the kernel. */
+const TIMESYNC = '/run/systemd/timesync';
+
+export function awaitsTimeServer(): boolean {
+  return existsSync(TIMESYNC) && !existsSync(`${TIMESYNC}/synchronized`);
+}
 
 interface SchedulePorts {
+  awaitsTimeServer(): boolean;
   /** Milliseconds since 1970. */
   wallMs(): number;
   readonly timers: Timers;
@@ -31,13 +41,14 @@ interface SchedulePorts {
 /** Returns a function that stops following the schedule. `before` is what another schedule left in effect. */
 export function followSchedule(
   { schedule = [], timeZone }: Pick<ChargingConfig, 'schedule' | 'timeZone'>,
-  { wallMs, timers, log, onLevels }: SchedulePorts,
+  { wallMs, awaitsTimeServer, timers, log, onLevels }: SchedulePorts,
   before: LevelOverrides | null = null,
 ): () => void {
   if (schedule.length === 0 && before === null) return () => {};
   const format = localTimeFormat(timeZone, log);
   let levels = before;
   let wasClockSet = true;
+  let minutes = 0;
   let timer: unknown;
   const update = (): void => {
     const nowMs = wallMs();
@@ -49,6 +60,11 @@ export function followSchedule(
         `schedule: ignored until the system clock is set (it shows the year ${new Date(nowMs).getUTCFullYear()})`,
       );
     wasClockSet = isClockSet;
+    // A Raspberry Pi resumes from the time at which it was switched off, which looks plausible.
+    if (minutes++ === MINUTES_TO_SYNCHRONIZE && isClockSet && awaitsTimeServer())
+      log.warn(
+        `schedule: the clock is not synchronized, and shows ${format.format(nowMs)}; if that is wrong, give this board a time server or a clock battery`,
+      );
     const next = isClockSet ? overridesAt(schedule, minuteOfWeek(format, nowMs)) : null;
     if (isDeepStrictEqual(next, levels)) return;
     levels = next;

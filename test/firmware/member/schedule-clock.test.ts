@@ -10,7 +10,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 const EARLY: ScheduleWindow = { from: '04:00', to: '06:00', chargeTo: 100 };
 
 /** A board whose wall clock starts at `start`. `changes` has the UTC time and the new `chargeTo`. */
-function board(start: string, schedule: ScheduleWindow[], timeZone?: string) {
+function board(start: string, schedule: ScheduleWindow[], timeZone?: string, syncsInMs = 0) {
   let wallMs = Date.parse(start);
   let pending: { callback: () => void; inMs: number } | null = null;
   const timers: Timers = {
@@ -27,6 +27,7 @@ function board(start: string, schedule: ScheduleWindow[], timeZone?: string) {
     { schedule, timeZone },
     {
       ...{ wallMs: () => wallMs, timers },
+      awaitsTimeServer: () => wallMs < Date.parse(start) + syncsInMs && syncsInMs > 0,
       log: { info() {}, warn: (text) => void warnings.push(text) },
       onLevels: (levels) =>
         changes.push(`${new Date(wallMs).toISOString().slice(5, 19)} ${levels?.chargeTo ?? 'off'}`),
@@ -126,4 +127,14 @@ test('there is no timer without a schedule, or after stopping', () => {
   expect(hasTimer()).toBe(true);
   stop();
   expect(hasTimer()).toBe(false);
+});
+
+test.each([
+  [2 * MINUTE_MS, 0],
+  [24 * HOUR_MS, 1],
+])('a clock that is synchronized after %i ms causes %i warnings', (syncsInMs, count) => {
+  const { warnings, changes, pass } = board('2026-03-02T03:00:00Z', [EARLY], 'UTC', syncsInMs);
+  pass(2 * HOUR_MS);
+  expect(warnings).toEqual(Array(count).fill(expect.stringContaining('not synchronized')));
+  expect(changes).toEqual(['03-02T04:00:00 100']);
 });
