@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { calibratedRatio } from '../../hardware/drivers/battery-calibration.ts';
 import { percentOfVolts, voltsOfPercent } from '../../hardware/drivers/battery-curve.ts';
 import { timer } from '../../scripts/wiring/parts.ts';
+import { sensorRules } from '../../tools/flash/sd/system-setup.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
@@ -70,9 +71,7 @@ test('the pin of the divider stays below 5 V', () => {
   expect(wiring).toContain(`up to ${5 * ratio} V stay within the pin's 5 V limit`);
 });
 
-test('the overlay tells the kernel of the shunt that the module has', () => {
-  const page = read('docs/reference/boards.md');
-  const [, microOhms] = /shunt-resistor = <(\d+)>/.exec(page)!;
-  expect(Number(microOhms)).toBe(0.1 * 1e6);
-  expect(page).toContain(`echo ${microOhms} | sudo tee`);
+test("the manual's sensor rules are those of a card, with a shunt of 0.1 Ω", () => {
+  expect(read('docs/reference/boards.md')).toContain(sensorRules('ina219'));
+  expect(sensorRules('ina219')).toContain(`{shunt_resistor}="${0.1 * 1e6}"`);
 });

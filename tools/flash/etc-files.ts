@@ -41,6 +41,7 @@ import {
 } from './named-files.ts';
 import type { SecretSources } from './program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from './program-files.ts';
+import { type SystemNeeds, systemNeedsOf } from './system-needs.ts';
 
 const MEMBER_ENV = 'member.env';
 export const SWARM_FILE = 'swarm.yaml';
@@ -65,6 +66,7 @@ export interface Etc extends UdpHost {
   readonly fixedDigest: string;
   /** The device files that the member needs on its board: serial ports and pins. */
   readonly devices: readonly string[];
+  readonly needs: SystemNeeds;
 }
 
 interface EtcRequest extends NamedFilesRequest, SecretSources {
@@ -111,6 +113,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const program =
     request.program ?? (request.isInspection ? NO_PROGRAM : programOf(config, id, request));
   assertSeparate(config, all, program);
+  const devices = [...new Set(configs.flatMap((one) => devicesOf(one, id)))];
   return {
     id,
     role,
@@ -129,7 +132,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
     moved: changes.map(movedText),
     digest,
     fixedDigest,
-    devices: [...new Set(configs.flatMap((one) => devicesOf(one, id)))],
+    devices,
+    needs: systemNeedsOf(boardToFlash(config, id), devices),
     udp: udpOf(config, id),
   };
 }

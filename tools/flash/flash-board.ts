@@ -32,6 +32,7 @@ import { Guard, type GuardFiles } from './guard.ts';
 import { warnOfHostNames } from './host-names.ts';
 import { leakWarning } from './program/notes.ts';
 import { describeProgram, planProgram } from './program/transfer.ts';
+import { warnOfSystem } from './system-needs.ts';
 import { etcTarStream, releaseTar } from './tar-stream.ts';
 import { runTrial } from './trial.ts';
 import { wireNotice } from './wire-notice.ts';
@@ -126,6 +127,7 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   const settings = { ...kept.settings, ROOST_FLASHED: randomBytes(6).toString('hex') };
   const etc = request.etcFor({ ...kept, settings });
   await warnOfDevices(request, etc.devices, facts.groups);
+  await warnOfSystem(request, etc.needs);
   await warnOfHostNames(request, etc);
   const release = await request.release(facts.arch as Manifest['arch']);
   const before = facts.current?.release ?? null;

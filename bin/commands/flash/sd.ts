@@ -29,6 +29,7 @@ import {
   type CardSettings,
   checkHost,
   checkUser,
+  ownTimeZone,
   readSshKeys,
 } from '../../../tools/flash/sd/settings.ts';
 import { checkSsid, countryOf, type Wifi, wifiOf } from '../../../tools/flash/sd/wifi.ts';
@@ -69,6 +70,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   const request: CardRequest = {
     id,
     settings,
+    needs: etc.needs,
     package: await cardPackage(command, reporter),
     etcTar: etcTar([...etc.files, ...program.files]),
     job: `roost-${id}-${randomBytes(4).toString('hex')}`,
@@ -89,6 +91,8 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
     const size = formatBytes(bytesOf(plan));
     reporter.log(`wrote and verified ${plan.files.length} files (${size})`);
+    const config = plan.files.find(({ path }) => path === 'config.txt');
+    if (config) reporter.log(`${config.path} now ${config.what}`);
     if (command.monitor)
       for (const line of monitorLines(null, NEW_MONITOR_OPTIONS)) reporter.log(line);
   }
@@ -128,6 +132,7 @@ async function settingsOf(command: FlashCommand, { id, udp }: Etc): Promise<Card
     user: checkUser(command.user ?? 'roost-admin'),
     sshKeys: readSshKeys(command.sshKey ?? null),
     wifi: await wifiFrom(command),
+    timeZone: ownTimeZone(),
   };
 }
 

@@ -54,14 +54,20 @@ export async function flashCard(
 ): Promise<Flashed> {
   fakeCard(folder, kind);
   const card = readCard(folder, 'auto');
-  const { files } = etcFilesOf({ config: swarm, set: [], id: 'r3' });
+  const { files, needs } = etcFilesOf({ config: swarm, set: [], id: 'r3' });
   const key = files
     .find(({ path }) => path === 'swarm.key')!
     .content.toString()
     .trim();
-  const settings = { host: 'r3', user: 'roost-admin', sshKeys: [SSH_KEY], wifi: WIFI };
+  const settings = {
+    host: 'r3',
+    user: 'roost-admin',
+    sshKeys: [SSH_KEY],
+    wifi: WIFI,
+    timeZone: 'UTC',
+  };
   const request = { id: 'r3', settings, package: deb, etcTar: etcTar(files), waitMs: 60_000 };
-  const plan = planCard(card, { ...request, job: 'roost-r3-5eed5eed' }, false);
+  const plan = planCard(card, { ...request, needs, job: 'roost-r3-5eed5eed' }, false);
   await writeCard(card, plan, { onBytes: () => {}, signal: new AbortController().signal });
   // FAT has no modes; Linux shows all its files as programs.
   for (const path of ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })])

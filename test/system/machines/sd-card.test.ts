@@ -15,7 +15,7 @@ import { thrownBy } from '../../support/messages.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { CMDLINES, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
+import { CMDLINES, type fakeRequest, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
 import { type Machine, makeMachine } from './machine.ts';
 import { poll, TIMEOUT_MS } from './poll.ts';
 import { BOARD, CLOUD_BOARD } from './root.ts';
@@ -97,6 +97,9 @@ async function expectRobot(board: Machine, card: Flashed): Promise<void> {
   expect(await board.run('getent shadow roost-admin | cut -d: -f2')).toMatch(/^!/);
   expect(await board.run('su roost-admin -c "sudo -n id -u"')).toBe('0');
   expect(await board.run('systemctl is-enabled ssh')).toBe('enabled');
+  expect(await board.run('systemd-analyze cat-config systemd/system.conf')).toMatch(
+    /^RuntimeWatchdogSec=15$/m,
+  );
   expect(readdirSync(card.folder)).not.toContain('roost');
   expect(await board.run('systemctl list-unit-files roost-first-boot.service || true')).toMatch(
     /0 unit files/,
@@ -139,12 +142,13 @@ describe('Trixie', () => {
       put(`wifi-${index}`, networkConfig({ ...WIFI, ssid }));
     put('wifi-open', networkConfig({ ...WIFI, key: null }));
     const sshKeys = ['"', "'; reboot #", ': {'].map((comment) => `${SSH_KEY} ${comment}`);
-    const settings = { host: 'r3', user: 'roost-admin', sshKeys, wifi: null };
+    const settings = { host: 'r3', user: 'roost-admin', sshKeys, wifi: null, timeZone: 'UTC' };
     const request = {
       id: 'r3',
       settings,
       package: deb,
       etcTar: Buffer.from(''),
+      needs: fakeRequest().needs,
       job: 'x',
       waitMs: 1,
     };

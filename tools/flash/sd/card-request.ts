@@ -2,6 +2,7 @@
  * What to write to an SD card, and the interface of the writers for each Raspberry Pi OS release.
  */
 
+import type { SystemNeeds } from '../system-needs.ts';
 import type { Card } from './card.ts';
 import type { CardSettings } from './settings.ts';
 
@@ -18,6 +19,7 @@ export interface CardPackage {
 export interface CardRequest {
   readonly id: string;
   readonly settings: CardSettings;
+  readonly needs: SystemNeeds;
   readonly package: CardPackage;
   /** The member's configuration, including keys, in the format of the guard's `deploy --etc`. */
   readonly etcTar: Uint8Array;

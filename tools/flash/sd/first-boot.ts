@@ -14,6 +14,7 @@ import { shellWord } from '../../../firmware/index.ts';
 import { sha256 } from '../../../firmware/update/index.ts';
 import type { CardRequest } from './card-request.ts';
 import { BOARD_MOUNT, MARK, PAYLOAD_FOLDER, REPORT_NAME, SCRIPT_NAME } from './paths.ts';
+import { systemScript } from './system-setup.ts';
 import { WIPE } from './wipe.ts';
 
 const STATE_FOLDER = '/var/lib/roost-first-boot';
@@ -72,7 +73,7 @@ matches() {
   [ -f "$2" ] && [ "$(sha256sum <"$2" | cut -d' ' -f1)" = "$1" ]
 }
 
-${WIPE}${ARM}${RUN}
+${WIPE}${ARM}${systemScript(request)}${RUN}
 case \${1:-} in
   arm) arm "\${2:-}" ;;
   run) run ;;
@@ -146,6 +147,7 @@ run() {
   say "setting up this board as $ID with release $RELEASE"
   if [ ! -f "$STATE/done" ]; then
     wifi_on
+    set_up_system
     install_package
     deploy
     say "$ID is set up; its key was removed from the boot partition"

@@ -10,6 +10,7 @@ import { cloudInit } from './cloud-init.ts';
 import { firstBootScript } from './first-boot.ts';
 import { firstRun } from './first-run.ts';
 import { PAYLOAD_FOLDER, SCRIPT_NAME } from './paths.ts';
+import { configFile, withFreeUart } from './system-setup.ts';
 
 export interface CardPlan {
   readonly os: CardOs;
@@ -32,9 +33,20 @@ export function planCard(card: Card, request: CardRequest, force: boolean): Card
       'rewrite it with Raspberry Pi Imager and skip OS customization, or use --force to back up these files ' +
         'as NAME.before-roost and replace them',
     );
+  const cmdline = withFreeUart(card.cmdline, request.needs);
+  const setup = writer.files({ ...card, cmdline }, request);
+  if (cmdline !== card.cmdline && !setup.some(({ path }) => path === 'cmdline.txt')) {
+    const what = 'kernel command line without the serial console';
+    setup.unshift({
+      path: 'cmdline.txt',
+      content: Buffer.from(`${cmdline}\n`),
+      isSecret: false,
+      what,
+    });
+  }
   return {
     os: card.os,
-    files: [...payload(request), ...writer.files(card, request)],
+    files: [...payload(request), ...configFile(card, request.needs), ...setup],
     kept: foreign
       .filter((path) => path !== 'cmdline.txt')
       .map((path) => ({ path, as: `${path}.before-roost` })),

@@ -1,6 +1,6 @@
 /** Validates the system settings of a new board: hostname, login user and ssh keys. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import {
@@ -22,6 +22,16 @@ export interface CardSettings {
   readonly sshKeys: readonly string[];
   /** Null means Ethernet only, or the card's existing Wi-Fi settings. */
   readonly wifi: Wifi | null;
+  readonly timeZone: string;
+}
+
+/** Prefers the system's name, because Intl uses old ones such as Asia/Calcutta, which Trixie lacks. */
+export function ownTimeZone(): string {
+  const file =
+    !process.env.TZ && existsSync('/etc/localtime') ? realpathSync('/etc/localtime') : '';
+  return (
+    /zoneinfo\/(.+)/.exec(file)?.[1] ?? Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC'
+  );
 }
 
 /** User names reserved by Raspberry Pi OS or by Roost. */
