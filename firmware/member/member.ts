@@ -30,6 +30,7 @@ import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
 import { isUpdating } from '../update/flashed.ts';
 import { withLevels } from '../update/live-settings.ts';
+import { AlarmLimit } from './alarm-limit.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
 import { assertionLogger, EventLog } from './report-events.ts';
@@ -130,6 +131,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private readonly metricsOpen: Promise<void> | null;
   /** The longest time that the body needs to clear a pad. */
   private readonly undockMs: number;
+  private readonly alarmLimit = new AlarmLimit();
   /** The number of events traced so far. */
   private events = 0;
   private begun = false;
@@ -391,9 +393,13 @@ class MemberProcess implements RunningMember, ResourceListener {
   }
 
   private onEvent(event: TraceEvent): void {
-    const { config } = this.options;
+    const { config, log, traceFrames } = this.options;
     const { platform, trace, service } = this.resources;
     const { clock, wallMs } = platform;
+    const isLimited = event.event === 'alarm' && !this.alarmLimit.allows(event, clock.nowMs(), log);
+    if (isLimited) this.telemetry.changed();
+    // A skipped number would count as a lost event, but a replay needs every event in the trace.
+    if (isLimited && !traceFrames) return;
     this.events += 1;
     const mono = clock.monoMs();
     const sleptMs = clock.nowMs() - mono;
@@ -401,7 +407,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     const { roster } = config;
     const record = traceRecord(roster, this.options.self, event, stamp, (atMs) => atMs - sleptMs);
     trace?.write(record);
-    if (isRecord(event.event)) return;
+    if (isLimited || isRecord(event.event)) return;
     this.eventLog.take(record);
     this.telemetry.note(record);
     service.changed();
