@@ -16,6 +16,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
+import { isElsewhere } from './stays.ts';
 import { leftBehindId, type ZoneAnalysis } from './zone-analysis.ts';
 
 /** A connection that drops and returns immediately raises no alarm. */
@@ -178,7 +179,9 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
   }
   const mend = `${fix} If it is off on purpose, ${acknowledgeHint(robot)}.`;
   const leftOn = zone.pads.find(({ leftBehind }) => leftBehind?.robot === id);
-  if (leftOn && leftOn.id !== robot.lastPad)
+  // Another member's report does not explain a robot that the monitor last heard elsewhere.
+  const wasElsewhere = robot.heardAtMs !== null && isElsewhere(robot.phase);
+  if (leftOn && leftOn.id !== robot.lastPad && !wasElsewhere)
     return { severity: 'warning', text: `${id} ${state}`, mend, causes: [leftBehindId(leftOn)] };
   if (robot.lastPad !== null)
     return {

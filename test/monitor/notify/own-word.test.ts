@@ -125,6 +125,13 @@ describe.each(PROBLEMS)('%s (guard: %s) is notified', (alarm, guard, cause) => {
   });
 });
 
+test("a pad's claim that a working robot never left it does not hide the robot's failure", async () => {
+  const alarms = [{ code: 'robot-left-on-pad', pad: 'p1', robot: 'r2' }];
+  const yard = new Yard().set({ alarm: 'left', alarms }, 'p1').set({ phase: 'working' }, 'r2');
+  await yard.run(30);
+  expect(await yard.kill('r2').run(30)).toContain('raised member-offline r2');
+});
+
 describe('a stop', () => {
   test('of the pad does not hide a robot that is running flat', async () => {
     expect(await new Yard().stop('p1').set(FLAT, 'r2').run(30)).toEqual([
