@@ -72,8 +72,8 @@ function withAccess(
   access: ClientAccess,
 ): IClientOptions {
   const all: IClientOptions = {
-    ...options,
     protocolVersion: 4,
+    ...options,
     clean: true,
     queueQoSZero: false,
     reconnectPeriod: 0,

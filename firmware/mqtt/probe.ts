@@ -73,8 +73,12 @@ export class Probe {
     });
   }
 
-  /** Never rejects. Resolves to the reason if there is no connection. */
-  static async open({ url, credentials }: ProbeTarget, will?: ClientWill): Promise<Probe | string> {
+  /** Never rejects. Resolves to the reason if there is no connection. With MQTT 5, a probe can only connect. */
+  static async open(
+    { url, credentials }: ProbeTarget,
+    will?: ClientWill,
+    protocolVersion: 4 | 5 = 4,
+  ): Promise<Probe | string> {
     const at = parseBrokerUrl(url);
     if (typeof at === 'string') return at;
     const ca = readAuthority(isSecure(at) ? credentials.caFile : null);
@@ -83,6 +87,7 @@ export class Probe {
     const options: IClientOptions = {
       clientId: `roost-probe-${randomBytes(4).toString('hex')}`,
       connectTimeout: TIMEOUT_MS,
+      protocolVersion,
       ...(will === undefined ? {} : { will }),
     };
     const probe = new Probe(open(options, { ...credentials, ca }));

@@ -68,6 +68,17 @@ export function testQos(target: ProbeTarget, topic: string): Promise<boolean> {
   return acceptsWill(target, { ...emptyWill(topic, false), qos: 1 });
 }
 
+/** Brokers refuse a version in many ways, so a refusal counts only if MQTT 3.1.1 then connects. */
+export async function testMqtt5(target: ProbeTarget): Promise<boolean | null> {
+  for (const version of [5, 4] as const) {
+    const probe = await Probe.open(target, undefined, version);
+    if (typeof probe === 'string') continue;
+    await probe.close();
+    return version === 5;
+  }
+  return null;
+}
+
 /** What becomes of a topic that contains a dot. */
 export function testDot(
   target: ProbeTarget,

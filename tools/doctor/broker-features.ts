@@ -16,7 +16,7 @@ import { discoveryOf, serialNumber } from '../../firmware/telemetry/index.ts';
 import { CHUNK_BYTES, CHUNK_OVERHEAD_BYTES } from '../../firmware/update/index.ts';
 import { listedRobots } from '../../src/protocol/index.ts';
 import { MAX_COBS_BYTES } from '../../src/wire/cobs.ts';
-import { testDot, testQos, testRetained, testWill } from '../broker/features.ts';
+import { testDot, testMqtt5, testQos, testRetained, testWill } from '../broker/features.ts';
 import type { BrokerLogin } from './broker.ts';
 import { type Row, warn } from './row.ts';
 
@@ -60,7 +60,9 @@ export async function testFeatures(
     shown: shownUrl(url),
     newTopic: () => newProbeTopic(swarm, id),
   };
-  const tests = uses.telemetry ? [retainedAndWills(broker), vda5050(broker, config)] : [];
+  const tests = uses.telemetry
+    ? [retainedAndWills(broker), vda5050(broker, config), homeAssistant(broker, config)]
+    : [];
   const findings = (await Promise.all([...tests, messageSize(broker, config, uses)])).flat();
   return {
     passed: findings.filter((finding) => typeof finding === 'string'),
@@ -107,6 +109,20 @@ async function retainedAndWills({ target, shown, newTopic }: Broker): Promise<Fi
     );
   else if (will !== null) findings.push('last wills');
   return findings;
+}
+
+async function homeAssistant({ target }: Broker, { telemetry }: SwarmConfig): Promise<Finding[]> {
+  return telemetry?.homeAssistant ? [await mqtt5Finding(target)] : [];
+}
+
+export async function mqtt5Finding(target: ProbeTarget): Promise<Finding> {
+  const isAccepted = await testMqtt5(target);
+  if (isAccepted !== false) return isAccepted && 'MQTT 5';
+  return warn(
+    'telemetry',
+    `${shownUrl(target.url)} refuses MQTT 5, which Home Assistant requires from its release 2027.1`,
+    'use a broker with MQTT 5, such as Mosquitto 2; roost init --mosquitto DIR writes its configuration',
+  );
 }
 
 async function vda5050(

@@ -9,6 +9,7 @@ import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../firmware/radio/index.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
 import { brokerRow } from '../doctor/broker.ts';
+import { mqtt5Finding } from '../doctor/broker-features.ts';
 import { type OwnBroker, startBroker } from './broker.ts';
 
 interface Broker {
@@ -59,7 +60,16 @@ export async function readyBrokers(
   const groups = Map.groupBy(toStart, (broker) => (isNode(broker) ? 'cluster' : broker.url));
   const started: OwnBroker[] = [];
   for (const group of groups.values()) started.push(await startAt(group, report));
+  const nodes = tested.filter((broker) => isNode(broker) && !down.includes(broker));
+  if (zones.some(({ telemetry }) => telemetry?.homeAssistant))
+    await Promise.all(nodes.map(({ url }) => warnWithoutMqtt5(url, zones[0]!, report)));
   return started;
+}
+
+async function warnWithoutMqtt5(url: string, config: SwarmConfig, report: Report): Promise<void> {
+  const finding = await mqtt5Finding({ url, credentials: brokerCredentials(config, MONITOR_USER) });
+  if (finding !== null && typeof finding !== 'string')
+    report(`warning: ${finding.detail}; ${finding.mend}`);
 }
 
 /** One broker serves all the addresses. */

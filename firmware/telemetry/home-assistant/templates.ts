@@ -24,8 +24,11 @@ export const CHARGING =
 /** ON if there is a fault or an alarm. */
 export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('alarm') else 'OFF' }}`;
 
+/** Home Assistant shows a longer state as unknown. */
+const MAX_STATE_LENGTH = 255;
+
 /** The fault or alarm text. Null means that there is none, not that it is unknown. */
-export const ALARM = `{{ value_json.get('fault') or value_json.get('alarm') or 'none' }}`;
+export const ALARM = `{{ (value_json.get('fault') or value_json.get('alarm') or 'none')[:${MAX_STATE_LENGTH}] }}`;
 
 export const ALARM_LIST = `{{ {'alarms': value_json.get('alarms', [])} | tojson }}`;
 

@@ -49,6 +49,7 @@ test.each([
   await until('states arrive', () => states.every((topic) => topics.has(topic)), TIMEOUT_MS);
   const { code, stdout } = await swarm.roost('doctor', '--json');
   expect(code).toBe(0);
+  expect(stdout).toMatch(/passed: [^"]*MQTT 5/);
   expect(brokerRows(stdout)).toContainEqual(
     expect.objectContaining({ status: 'warn', mend: expect.stringContaining(setting) }),
   );

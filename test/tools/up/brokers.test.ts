@@ -29,6 +29,20 @@ test('each missing local broker of a list is started', async () => {
   expect(await ready(urls.map((mqtt) => ({ mqtt })))).toEqual({ urls, warnings: [] });
 });
 
+test.each([true, false])(
+  'with homeAssistant: %s, up and doctor agree on a warning about MQTT 5',
+  async (homeAssistant) => {
+    const mqtt = await absentBroker();
+    const swarm = linkSwarm(scratch, { mqtt }, { telemetry: { mqtt, homeAssistant } });
+    const lines: string[] = [];
+    const [broker] = await readyBrokers([swarm.config()], new Set(), (line) => lines.push(line));
+    onTestFinished(() => broker!.close());
+    const outputs = [lines.join(), (await swarm.roost('doctor', '--json')).stdout];
+    for (const output of outputs)
+      expect(/refuses MQTT 5.*Mosquitto/s.test(output)).toBe(homeAssistant);
+  },
+);
+
 test('UDP alone needs no broker, not even that of its telemetry', async () => {
   const { link } = await loopbackUdp();
   expect(await ready(link, [], true)).toEqual({ urls: [], warnings: [] });
