@@ -14,3 +14,4 @@ export {
 export { DEFAULT_PROFILE, MAX_BODY_SPEED, scaledTimingText } from './defaults.ts';
 export { suggestion } from './nearest.ts';
 export { inline, withoutSecrets } from './path.ts';
+export { NOTIFY_FORMATS } from './webhook-url.ts';

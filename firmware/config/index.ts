@@ -99,5 +99,5 @@ export {
 export { validateTimes } from './validate.ts';
 export { chargingFractions, validateCharging } from './validate-charging.ts';
 export { misleadingValues } from './warnings.ts';
-export { parseWebhookUrl } from './webhook-url.ts';
+export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
 export { readZones } from './zones.ts';

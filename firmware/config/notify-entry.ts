@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { type Path, valueAt } from './path.ts';
 import type { NotifyTarget } from './swarm-config.ts';
-import { parseWebhookUrl } from './webhook-url.ts';
+import { NOTIFY_FORMATS, parseWebhookUrl } from './webhook-url.ts';
 
 const EXAMPLE_FILE = './notify.url';
 
@@ -45,14 +45,34 @@ const command = secretText((text) => {
   examples: ['./on-alarm.sh'],
 });
 
+const format = z.enum(NOTIFY_FORMATS).meta({
+  description:
+    'The service that the URL belongs to. The default is json, and slack also fits Mattermost.',
+  examples: ['slack'],
+});
+
 const mapping = z
-  .strictObject({ url: url.optional(), urlFile: urlFile.optional(), command: command.optional() })
-  .refine((target) => Object.keys(target).length === 1, {
+  .strictObject({
+    url: url.optional(),
+    urlFile: urlFile.optional(),
+    command: command.optional(),
+    format: format.optional(),
+  })
+  .refine(({ format: _, ...target }) => Object.keys(target).length === 1, {
     error:
       'a target must have exactly one of url, urlFile and command; use a list for multiple targets',
     when: ({ issues }) => issues.length === 0,
   })
-  .meta({ examples: [{ urlFile: EXAMPLE_FILE }], minProperties: 1, maxProperties: 1 });
+  .check(({ value: { url, command, format = 'json' }, issues }) => {
+    if (issues.length > 0 || format === 'json') return;
+    const message =
+      command === undefined
+        ? url && parseWebhookUrl(url, format)
+        : 'a command always receives JSON; remove format';
+    if (typeof message === 'string')
+      issues.push({ code: 'custom', input: '', message, continue: true });
+  })
+  .meta({ examples: [{ urlFile: EXAMPLE_FILE }], minProperties: 1, maxProperties: 2 });
 
 export const notifySchema = z
   .union([url, mapping, z.array(z.union([url, mapping]))])
@@ -72,9 +92,10 @@ export function resolveNotify(
 ): NotifyTarget[] {
   return [written ?? []].flat().map((target) => {
     if (typeof target === 'string') return { url: target };
-    if (target.urlFile !== undefined) return { urlFile: find(target.urlFile) };
+    const chosen = target.format && { format: target.format };
+    if (target.urlFile !== undefined) return { urlFile: find(target.urlFile), ...chosen };
     return target.command === undefined
-      ? { url: target.url! }
+      ? { url: target.url!, ...chosen }
       : { command: target.command, folder };
   });
 }

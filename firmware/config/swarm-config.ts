@@ -7,6 +7,7 @@ import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { SerialConfig } from '../radio/serial/config.ts';
 import type { ChargingConfig } from './charging-config.ts';
+import type { NotifyFormat } from './webhook-url.ts';
 
 /**
  * The resolved boards, by the name of their body. The record of a new body adds its own entry with
@@ -202,8 +203,8 @@ interface UpdateConfig {
 
 /** Where the monitor sends alarms. Paths are absolute. A URL or a command may contain a secret. */
 export type NotifyTarget =
-  | { readonly url: string }
-  | { readonly urlFile: string }
+  | { readonly url: string; readonly format?: NotifyFormat }
+  | { readonly urlFile: string; readonly format?: NotifyFormat }
   | { readonly command: string; readonly folder: string };
 
 export interface SwarmConfig {

@@ -2,8 +2,24 @@
 
 const FORM = 'use the form https://HOST/PATH';
 
+export const NOTIFY_FORMATS = [
+  'json',
+  'slack',
+  'discord',
+  'gotify',
+  'pushover',
+  'telegram',
+] as const;
+export type NotifyFormat = (typeof NOTIFY_FORMATS)[number];
+
+/** The query parameters without which a service does not know the recipient. */
+const REQUIRED_QUERY: Partial<Record<NotifyFormat, readonly string[]>> = {
+  pushover: ['token', 'user'],
+  telegram: ['chat_id'],
+};
+
 /** Returns the URL, or `problem; fix`. */
-export function parseWebhookUrl(text: string): URL | string {
+export function parseWebhookUrl(text: string, format: NotifyFormat = 'json'): URL | string {
   const trimmed = text.trim();
   if (trimmed === '') return `the URL is empty; ${FORM}`;
   if (!/^https?:\/\/[^/]/i.test(trimmed))
@@ -23,5 +39,9 @@ export function parseWebhookUrl(text: string): URL | string {
   } catch {
     return 'the username or password contains %; encode it as %25';
   }
-  return url;
+  const required = REQUIRED_QUERY[format] ?? [];
+  const missing = required.find((name) => !url.searchParams.get(name));
+  if (missing === undefined) return url;
+  const query = required.map((name) => `${name}=${name.toUpperCase()}`).join('&');
+  return `the format ${format} needs ${missing} in the URL; end the URL with ?${query}`;
 }

@@ -2,6 +2,7 @@
 
 import {
   configError,
+  type NotifyFormat,
   type NotifyTarget,
   parseWebhookUrl,
   readableText,
@@ -50,18 +51,21 @@ function openTarget(target: NotifyTarget, number: number, env: NodeJS.ProcessEnv
     const label = `target ${number} (command)`;
     return { ...commandTarget(command, { label, folder, env }), secretId: command };
   }
-  const url = 'url' in target ? new URL(target.url.trim()) : readUrl(target.urlFile);
+  const { format = 'json' } = target;
+  const url = 'url' in target ? new URL(target.url.trim()) : readUrl(target.urlFile, format);
   const label = `target ${number} (${url.origin})`;
-  return { ...webhookTarget(url, { label, userAgent: `Roost/${version}` }), secretId: url.href };
+  // The ID names the state file, which must stay the same for a target of an earlier release.
+  const secretId = format === 'json' ? url.href : `${format} ${url.href}`;
+  return { ...webhookTarget(url, { label, format, userAgent: `Roost/${version}` }), secretId };
 }
 
-function readUrl(path: string): URL {
+function readUrl(path: string, format: NotifyFormat): URL {
   const bytes = readSecret(path, {
     what: 'the file with the notification URL',
     missing: 'create it with the URL as its content, and set its mode to 0600',
     folder: 'set urlFile to a file that contains the URL',
   });
-  const url = parseWebhookUrl(readableText(bytes));
+  const url = parseWebhookUrl(readableText(bytes), format);
   if (typeof url !== 'string') return url;
   const [what, ...hint] = url.split('; ');
   throw configError(shownPath(path), what!, hint.join('; '));

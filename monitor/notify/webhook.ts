@@ -5,11 +5,14 @@
 
 import { request as httpRequest, type IncomingMessage, STATUS_CODES } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import type { NotifyFormat } from '../../firmware/config/index.ts';
+import { FORMATS } from './formats.ts';
 import type { Failure, Target } from './outbox.ts';
 
 interface WebhookOptions {
   readonly label: string;
   readonly userAgent: string;
+  readonly format?: NotifyFormat;
   readonly timeoutMs?: number;
 }
 
@@ -28,12 +31,15 @@ const NETWORK_ERRORS: Readonly<Record<string, string>> = {
 
 /** A user name and password in `url` are sent as basic authentication. */
 export function webhookTarget(url: URL, options: WebhookOptions): Target {
-  const { label, userAgent, timeoutMs = TIMEOUT_MS } = options;
+  const { label, userAgent, format = 'json', timeoutMs = TIMEOUT_MS } = options;
+  const query = Object.fromEntries(url.searchParams);
+  const endpoint = new URL(url);
+  if (FORMATS[format].takesQuery) endpoint.search = '';
   const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
   return {
     label,
     send(notification, signal) {
-      const body = Buffer.from(JSON.stringify(notification));
+      const body = Buffer.from(JSON.stringify(FORMATS[format].body(notification, query)));
       const headers = {
         'content-type': 'application/json',
         'content-length': body.length,
@@ -41,7 +47,7 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
         connection: 'close',
       };
       const outcome = Promise.withResolvers<Failure | null>();
-      const post = request(url, { method: 'POST', headers, signal });
+      const post = request(endpoint, { method: 'POST', headers, signal });
       const finish = (failure: Failure | null): void => {
         clearTimeout(timer);
         outcome.resolve(failure);
@@ -50,7 +56,14 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
       };
       const reason = `no reply within ${timeoutMs / 1000} s`;
       const timer = setTimeout(() => finish({ kind: 'unavailable', reason }), timeoutMs);
-      post.on('response', (response) => finish(failureOf(response.on('error', () => {}))));
+      post.on('response', (response) =>
+        finish(
+          failureOf(
+            response.on('error', () => {}),
+            format,
+          ),
+        ),
+      );
       post.on('error', (error) => finish({ kind: 'unavailable', reason: describeError(error) }));
       post.end(body);
       return outcome.promise;
@@ -58,19 +71,29 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
   };
 }
 
-function failureOf({ statusCode: status = 0, headers }: IncomingMessage): Failure | null {
+function failureOf(
+  { statusCode: status = 0, headers }: IncomingMessage,
+  format: NotifyFormat,
+): Failure | null {
   if (status >= 200 && status < 300) return null;
   const reason = `HTTP ${status} ${STATUS_CODES[status] ?? ''}`.trim();
   if (status >= 500 || status === 408 || status === 425 || status === 429)
     return { kind: 'unavailable', reason, retryAfterMs: retryAfterMs(headers['retry-after']) };
   if (status === 400 || status === 413 || status === 415 || status === 422)
-    return { kind: 'rejected', reason: `${reason}; check that the URL accepts JSON` };
+    return { kind: 'rejected', reason: `${reason}; ${rejectionHint(format)}` };
   // A redirect could lead to a login page that answers 200, or hand the alarm to another host.
   const hint =
     status < 400
       ? 'redirects are not followed, so use the final URL'
       : 'check the URL and its credentials';
   return { kind: 'misconfigured', reason: `${reason}; ${hint}` };
+}
+
+function rejectionHint(format: NotifyFormat): string {
+  if (format !== 'json')
+    return `check the URL's credentials and recipient, and that the service uses the format ${format}`;
+  const others = Object.keys(FORMATS).filter((name) => name !== format);
+  return `the service may need its own format (${others.join(', ')}); set format for the target, or use --notify-format`;
 }
 
 /** The header holds seconds or a date. */

@@ -31,12 +31,17 @@ interface MonitorCommand {
   readonly metrics?: boolean | undefined;
   readonly notify: readonly string[];
   readonly notifyCommand: readonly string[];
+  readonly notifyFormat?: readonly string[] | undefined;
   readonly notifyTest?: boolean | undefined;
   readonly logLevel: LogLevel;
 }
 
 export async function run(command: MonitorCommand): Promise<void> {
-  const extraTargets = targetsOfOptions(command.notify, command.notifyCommand);
+  const extraTargets = targetsOfOptions(
+    command.notify,
+    command.notifyCommand,
+    command.notifyFormat,
+  );
   const zones = loadZones(command.config, { set: command.set });
   const notifyTargets = openTargets(zones, extraTargets);
   if (command.notifyTest) return sendTest(zones[0]!.swarm, notifyTargets);

@@ -1,6 +1,7 @@
 /** The notification options of `roost monitor`. */
 
 import { randomUUID } from 'node:crypto';
+import { NOTIFY_FORMATS } from '../../../firmware/config/choices.ts';
 import { type NotifyTarget, parseWebhookUrl } from '../../../firmware/config/index.ts';
 import { createNotification } from '../../../monitor/notify/notification.ts';
 import type { Target } from '../../../monitor/notify/outbox.ts';
@@ -12,20 +13,32 @@ import { say } from '../../terminal/say.ts';
 export function targetsOfOptions(
   urls: readonly string[],
   commands: readonly string[],
+  formats: readonly string[] = [],
 ): NotifyTarget[] {
-  for (const url of urls) {
-    const parsed = parseWebhookUrl(url);
-    if (typeof parsed === 'string') throw new ExitError(`--notify: ${parsed}`, EXIT.usage);
-  }
+  if (formats.length > Math.min(urls.length, 1) && formats.length !== urls.length)
+    throw new ExitError(
+      'specify --notify-format once for all --notify URLs, or once for each; for a target in the swarm file, set its format there',
+      EXIT.usage,
+    );
+  const webhooks = urls.map((url, index) => webhookOf(url, formats[index] ?? formats[0] ?? 'json'));
   if (commands.some((command) => /^\s*(?:$|https?:\/\/)/i.test(command)))
     throw new ExitError(
       '--notify-command requires a shell command, such as ./on-alarm.sh; for a URL, use --notify',
       EXIT.usage,
     );
-  return [
-    ...urls.map((url) => ({ url })),
-    ...commands.map((command) => ({ command, folder: process.cwd() })),
-  ];
+  return [...webhooks, ...commands.map((command) => ({ command, folder: process.cwd() }))];
+}
+
+function webhookOf(url: string, formatName: string): NotifyTarget {
+  const format = NOTIFY_FORMATS.find((name) => name === formatName);
+  if (format === undefined)
+    throw new ExitError(
+      `--notify-format must be one of ${NOTIFY_FORMATS.join(', ')}; for Mattermost, use slack`,
+      EXIT.usage,
+    );
+  const parsed = parseWebhookUrl(url, format);
+  if (typeof parsed === 'string') throw new ExitError(`--notify: ${parsed}`, EXIT.usage);
+  return { url, format };
 }
 
 /** Makes one attempt for each target. Throws an ExitError unless all succeed. */

@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost monitor`. */
 
 import { type Command, Option } from 'commander';
+import { NOTIFY_FORMATS } from '../../../firmware/config/choices.ts';
 import { LOG_LEVELS } from '../../../firmware/index.ts';
 import { collect, duration, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
@@ -46,6 +47,11 @@ export function addMonitorCommand(program: Command): void {
     .option('--tokens <file>', 'file with NAME TOKEN lines; without it the page is read-only')
     .option('--metrics', 'serve Prometheus metrics at /metrics')
     .option('--notify <url>', 'POST raised and cleared alarms to this URL (repeatable)', collect)
+    .option(
+      '--notify-format <format>',
+      `format for all --notify URLs, or repeated for each: ${NOTIFY_FORMATS.join(', ')}`,
+      collect,
+    )
     .option(
       '--notify-command <command>',
       'run this shell command for raised and cleared alarms, with JSON on stdin (repeatable)',

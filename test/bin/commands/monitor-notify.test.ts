@@ -51,6 +51,28 @@ test('--notify-test reaches each target of the file and the options once', async
   expect(JSON.parse((await roost(folder, ['check', '--json'])).stdout).notify).toHaveLength(3);
 });
 
+test('each target gets the format that the file or the options chose', async () => {
+  const { url, requests, received } = await startWebhook();
+  const folder = swarmWith(
+    `notify:\n- { urlFile: ./notify.url, format: telegram }\n- { url: "${url}/b", format: gotify }`,
+  );
+  writeFileSync(join(folder, 'notify.url'), `${url}/a?chat_id=SECRET`, { mode: 0o600 });
+  const options = ['slack', 'discord'].flatMap((name) => [
+    '--notify',
+    `${url}/${name}`,
+    '--notify-format',
+    name,
+  ]);
+  expect((await roost(folder, [...TEST, ...options])).code).toBe(0);
+  expect(requests.map(({ url }) => url).sort()).toEqual(['/a', '/b', '/discord', '/slack']);
+  expect(received.map((body) => Object.keys(body)[0]).sort()).toEqual([
+    'chat_id',
+    'content',
+    'text',
+    'title',
+  ]);
+});
+
 test('--notify-test exits with 4 if any target fails', async () => {
   const { url, received } = await startWebhook();
   const dead = `http://SECRET:SECRET@127.0.0.1:${await freePort()}/SECRET?SECRET`;
@@ -67,6 +89,9 @@ test.each([
   [['--notify', `${URL},${URL}`], 2],
   [['--notify', 'http://SECRET:1/2@127.0.0.1/'], 2],
   [['--notify-command', URL], 2],
+  [['--notify', URL, '--notify-format', URL], 2],
+  [['--notify', `${URL}?token=SECRET`, '--notify-format', 'pushover'], 2],
+  [['--set', `notify=${URL}`, '--notify-format', 'slack'], 2],
   [['--set', 'notify=host/SECRET'], 3],
   [['--set', `notfy=${URL}`], 3],
   [['--set', 'notify.urlFile=missing'], 3],
@@ -77,6 +102,10 @@ test.each([
 
 test.each([
   'notify: host/SECRET',
+  'notify: { format: slack }',
+  'notify: { command: SECRET, format: slack }',
+  `notify: { url: "${URL}", format: telegram }`,
+  `notify: { url: "${URL}", format: "${URL}" }`,
   `notify: { ${URL} }`,
   'notify: { host/SECRET }',
   `notify: { urlFile: "${URL}" }`,
