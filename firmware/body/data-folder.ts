@@ -1,8 +1,15 @@
-/** The folder in which a user's program keeps its own files. It is named by `ROOST_DATA`. */
+/** The folders in which a user's program may write. */
 
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { SwarmConfig } from '../config/swarm-config.ts';
+
+export function programFolders(
+  config: Pick<SwarmConfig, 'state'>,
+  id: string,
+): { readonly dataFolder: string; readonly mirrorFolder: string } {
+  return { dataFolder: dataFolder(config, id), mirrorFolder: resolve(config.state, 'work', id) };
+}
 
 /** Creates the folder if possible. On a board, the member's unit has set `ROOST_DATA`. */
 export function dataFolder(

@@ -2,6 +2,6 @@
 
 export type { AllowConfig, DeviceName } from '../config/swarm-config.ts';
 export { bodyOf } from './bodies.ts';
-export { dataFolder } from './data-folder.ts';
+export { dataFolder, programFolders } from './data-folder.ts';
 export { connectionOf, GPIO_DEVICE } from './johnny-five.ts';
 export { withKeysHidden } from './key-variables.ts';

@@ -22,7 +22,7 @@ import { BoardError } from '../platform/board-error.ts';
 import { UserError } from '../platform/user-error.ts';
 import { allowSchema, groupSchema, resolveAllow } from './allow.ts';
 import { type BodyContext, ownRobotPorts, portsOf } from './context.ts';
-import { dataFolder } from './data-folder.ts';
+import { programFolders } from './data-folder.ts';
 import type { BodyKind, ResolveContext } from './kind.ts';
 import {
   commandSchema,
@@ -213,10 +213,7 @@ async function programConnection(
 ) {
   if (board.kind === 'socket') return board;
   const { withKeysHidden } = await import('./key-variables.ts');
-  return withKeysHidden(
-    { ...board, dataFolder: dataFolder(config, sharedId(config, self)) },
-    config,
-  );
+  return withKeysHidden({ ...board, ...programFolders(config, sharedId(config, self)) }, config);
 }
 
 /** Marks a failure to open as permanent: restarting the member would not help. */

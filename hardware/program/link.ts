@@ -12,6 +12,8 @@ export type ProgramConnection =
       readonly hiddenVariables?: readonly string[];
       /** The value of `ROOST_DATA`. */
       readonly dataFolder?: string;
+      /** Where to provide a writable mirror of `folder`, if that is read-only. */
+      readonly mirrorFolder?: string;
     }
   /** The path of a Unix socket, and the group whose members may connect to it. */
   | { readonly kind: 'socket'; readonly path: string; readonly group?: string };

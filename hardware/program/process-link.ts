@@ -6,10 +6,10 @@
  * tells the program that Roost has exited.
  */
 
-import { type ChildProcessByStdio, spawn } from 'node:child_process';
-import type { Readable, Writable } from 'node:stream';
+import type { ChildProcessWithoutNullStreams as Child } from 'node:child_process';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Retry } from '../link/retry.ts';
+import { launch } from './launch.ts';
 import { MAX_UNREAD_BYTES } from './line-reader.ts';
 import type {
   ProgramConnection,
@@ -24,8 +24,6 @@ const RETRY_POLICY = { maxDelayMs: 60_000, settledMs: 10_000 };
 const END_WITHIN_MS = 2000;
 /** A program that waits for a stalled SD card recovers. Its member has a fault meanwhile. */
 const KILL_AFTER_MS = 8000;
-
-type Child = ChildProcessByStdio<Writable, Readable, Readable>;
 
 export class ProcessLink implements ProgramLink {
   readonly waitsFor: string;
@@ -95,14 +93,7 @@ export class ProcessLink implements ProgramLink {
   }
 
   private start(): void {
-    const { program, folder, hiddenVariables = [], dataFolder } = this.command;
-    const [file, ...args] = program;
-    const child = spawn(file!, args, {
-      cwd: folder,
-      env: { ...environment(hiddenVariables), ...(dataFolder && { ROOST_DATA: dataFolder }) },
-      stdio: ['pipe', 'pipe', 'pipe'],
-      detached: true,
-    });
+    const child = launch(this.command);
     this.child = child;
     this.hasHung = false;
     const log = this.stderr.newReader();
@@ -157,13 +148,4 @@ function killGroup({ pid }: Child): void {
   } catch {
     // The whole group has already exited.
   }
-}
-
-/** Omits Roost's secrets and systemd variables, and turns off Python's output buffering. */
-function environment(hidden: readonly string[]): NodeJS.ProcessEnv {
-  const own = /^(?:ROOST_|NOTIFY_SOCKET$|WATCHDOG_)/;
-  const others = Object.entries(process.env).filter(
-    ([name]) => !own.test(name) && !hidden.includes(name),
-  );
-  return { PYTHONUNBUFFERED: '1', ...Object.fromEntries(others) };
 }

@@ -1,6 +1,6 @@
 /** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
-import { dataFolder, withKeysHidden } from '../../../firmware/body/index.ts';
+import { programFolders, withKeysHidden } from '../../../firmware/body/index.ts';
 import {
   type OwnBoardConfig,
   type ProgramBoardConfig,
@@ -98,7 +98,6 @@ async function lineConnection(
   board: ProgramBoardConfig | SocketBoardConfig,
   { id, config }: Options,
 ): Promise<Pick<HarnessOptions, 'connection'>> {
-  const connection =
-    board.kind === 'program' ? { ...board, dataFolder: dataFolder(config, id) } : board;
+  const connection = board.kind === 'program' ? { ...board, ...programFolders(config, id) } : board;
   return { connection: await withKeysHidden(connection, config) };
 }

@@ -96,7 +96,11 @@ grant() {
     group | optional-group) ;;
     # The member hands its socket to the group.
     socket-group) add_directive 'SystemCallFilter=@chown' ;;
-    body) [ "$2" != own ] || start_own_program ;;
+    body)
+      # Without capabilities, these calls can only lower a priority or pick a core.
+      [ "$2" = socket ] || add_directive 'SystemCallFilter=setpriority ioprio_set sched_setaffinity sched_setscheduler sched_setattr'
+      [ "$2" != own ] || start_own_program
+      ;;
     class)
       require_form "$1" "$2" '[0-9]{2,3}|\*?[a-z][a-z0-9_]*\*?'
       add_directive "DeviceAllow=char-$2 rw"

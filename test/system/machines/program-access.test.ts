@@ -135,6 +135,32 @@ test('grants switch with their deployment, and the data directory is kept', asyn
   expect(await rightsAfter(() => cutPower().then(() => board.boot()))).toBe('netlink folder -');
 });
 
+/** Its second line does what importing lgpio does (lgUtil.c and lgNotify.c). */
+const ORDINARY = `set -e; score=$(cat /proc/self/oom_score_adj)
+cd "\${LG_WD:-.}"; rm -f .lgd-nfy0; mkfifo .lgd-nfy0
+renice -n 7 -p $$ >/dev/null; ionice -c 3 true; chrt --batch 0 true
+taskset "$(taskset -p $$ | sed 's/.* //')" true
+touch ~/.cache-probe /tmp/probe /dev/shm/probe
+echo "$score $(cat maps/floor) $(nice -n -20 nice 2>/dev/null)" >>"$ROOST_DATA/starts"
+while read -r _; do echo '{"place":"away","battery":80}'; done
+`;
+
+test('a program can use lgpio, relative paths and a lower priority, and is killed first', async () => {
+  const files = {
+    'drive.sh': `read -r _; nice >"$ROOST_DATA/nice"\n${ORDINARY}`,
+    'maps/floor': 'barn',
+  };
+  expect(await deploy('board: { program: [sh, ./drive.sh] }', files, '--need store=ok')).toEqual(
+    GOOD,
+  );
+  expect((await starts()).at(-1)).toBe('1000 barn 7');
+  expect(await board.run('cat /var/lib/roost-data/nice')).toBe('1');
+  const member = `/proc/${await show('MainPID')}`;
+  expect(await board.run(`cut -d ' ' -f 19 ${member}/stat`)).toBe('-5');
+  expect(Number(await board.run(`cat ${member}/oom_score_adj`))).toBeLessThan(1000);
+  expect(await show('OOMPolicy')).toBe('continue');
+});
+
 test("socket: another user's service connects, and the body is lost without it", async () => {
   const settings = recipe('socket:');
   const files = { 'drive.mjs': CLIENT };
