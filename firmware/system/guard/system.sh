@@ -4,6 +4,7 @@
 MEMBER_UNITS='roost-robot.service roost-pad.service roost-monitor.service'
 # These belong to the guard, and so to the release that proved itself last.
 GUARD_UNITS='roost-trial.service roost-rollback.service roost-update.path roost-update.service'
+WIFI_UNIT=roost-wifi.service
 # Who may open serial ports, pins and buses, as far as a system has such groups.
 DEVICE_GROUPS='dialout gpio i2c spi'
 GUARD=$OPT/guard
@@ -35,6 +36,7 @@ make_places() {
   for unit in $GUARD_UNITS; do link_own "$UNITS/$unit" "/opt/roost/guard/$unit"; done
   for unit in roost-trial.service roost-update.path; do link_own "$WANTS/$unit" "../$unit"; done
   restore_access
+  run_setup_wifi
   settle
 }
 
@@ -69,6 +71,26 @@ take_guard() {
   settle
   point "$GUARD" "guards/$name"
   for folder in "$GUARDS"/*; do [ "${folder##*/}" = "$name" ] || rm -rf "$folder"; done
+}
+
+# Runs the Wi-Fi service if the board has NetworkManager, and removes it if the guard in use is too old to have it.
+# A failure to start or stop it must not fail an update.
+run_setup_wifi() {
+  if [ ! -f "$GUARD/$WIFI_UNIT" ] || [ ! -x "$ROOT/usr/bin/nmcli" ]; then
+    remove_wifi
+    return
+  fi
+  # The owner may have masked or replaced the unit.
+  [ -e "$UNITS/$WIFI_UNIT" ] || point "$UNITS/$WIFI_UNIT" "/opt/roost/guard/$WIFI_UNIT"
+  link_own "$WANTS/$WIFI_UNIT" "../$WIFI_UNIT"
+  ! has_systemd || systemctl_ start --no-block "$WIFI_UNIT" || true
+}
+
+remove_wifi() {
+  unlink_own "$WANTS/$WIFI_UNIT"
+  [ "$(readlink "$UNITS/$WIFI_UNIT")" = "/opt/roost/guard/$WIFI_UNIT" ] || return 0
+  ! has_systemd || systemctl_ stop "$WIFI_UNIT" || true
+  rm -f "$UNITS/$WIFI_UNIT"
 }
 
 # Which of the units a board starts depends on whom it runs.
@@ -122,6 +144,7 @@ run_remove() {
   fi
   rm -f "$TRIAL"
   for unit in $MEMBER_UNITS $GUARD_UNITS; do unlink_own "$UNITS/$unit"; unlink_own "$WANTS/$unit"; done
+  remove_wifi
   unlink_access
   unlink_own "$ROOT/etc/roost"
   unlink_own "$ROOT/usr/bin/roost"

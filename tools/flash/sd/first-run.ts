@@ -60,7 +60,10 @@ function keyfile(wifi: Wifi): PlannedFile {
   };
 }
 
-/** A NetworkManager keyfile. NetworkManager ignores it unless only root can read it. */
+/**
+ * A NetworkManager keyfile, which is ignored unless only root can read it. `powersave=2` turns power
+ * saving off. The guard's wifi.sh recognizes the connection by its id.
+ */
 export function keyfileText({ ssid, key }: Wifi): string {
   const security = key === null ? '' : `\n[wifi-security]\nkey-mgmt=wpa-psk\npsk=${key}\n`;
   return `# ${MARK}
@@ -71,6 +74,7 @@ autoconnect=true
 
 [wifi]
 mode=infrastructure
+powersave=2
 ssid=${keyfileBytes(ssid)}
 ${security}
 [ipv4]
