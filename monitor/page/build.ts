@@ -19,7 +19,7 @@ const SHIPPED = join(BUILDS, 'shipped');
 /** Old builds are kept this long, because a hub may still serve one. */
 const KEPT_MS = 24 * 60 * 60 * 1000;
 
-/** The folder of the built page: `index.html`, and files with hashed names in `assets/`. */
+/** The folder of the built page: `index.html`, `manual/`, and files with hashed names in `assets/`. */
 export async function pageFolder(
   log: (text: string) => void = (text) => process.stderr.write(text),
 ): Promise<string> {
@@ -83,6 +83,7 @@ async function build(outDir: string): Promise<string[]> {
     },
   });
   if ('on' in built) throw new Error('vite unexpectedly started in watch mode');
+  (await import('../manual/build.ts')).buildManual(join(outDir, 'manual'));
   const chunks = [built].flat().flatMap(({ output }) => output);
   const modules = chunks.flatMap((chunk) => (chunk.type === 'chunk' ? chunk.moduleIds : []));
   const folders = modules.map((id) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(id)?.[0]);
@@ -97,7 +98,9 @@ function isForbidden(error: unknown): boolean {
 /** A hash of the page's sources. */
 async function fingerprint(): Promise<string> {
   const hash = createHash('sha256');
-  const folders = ['.', '../view', '../../viewer', '../../src'].map((path) => join(PAGE, path));
+  const folders = ['.', '../view', '../manual', '../../viewer', '../../src', '../../docs'].map(
+    (path) => join(PAGE, path),
+  );
   const files = (await Promise.all(folders.map(filesOf))).flat();
   // The lock file covers the dependencies' versions.
   files.push(join(PAGE, '../../package-lock.json'));
@@ -115,7 +118,7 @@ async function filesOf(folder: string): Promise<string[]> {
     const path = join(folder, entry.name);
     if (path === BUILDS) continue;
     if (entry.isDirectory()) found.push(...(await filesOf(path)));
-    else if (/\.(?:tsx?|css|html|svg)$/.test(entry.name)) found.push(path);
+    else if (/\.(?:tsx?|css|html|svg|md|png|json|yaml)$/.test(entry.name)) found.push(path);
   }
   return found;
 }

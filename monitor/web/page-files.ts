@@ -6,14 +6,14 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { extname, join, relative, sep } from 'node:path';
+import { basename, extname, join, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { takesGzip } from './response.ts';
 
 interface PageFile {
   readonly bytes: Buffer;
-  /** Null if compression saves too little. */
-  readonly compressed: Buffer | null;
+  /** Set by the first request. Null if compression saves too little. */
+  compressed?: Buffer | null;
   readonly type: string;
   readonly tag: string;
   /** The file name contains a content hash. */
@@ -25,6 +25,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
   '.json': 'application/json',
+  '.yaml': 'text/plain; charset=utf-8',
   '.svg': 'image/svg+xml',
   '.png': 'image/png',
   '.ico': 'image/x-icon',
@@ -47,9 +48,19 @@ export class PageFiles {
 
   /** False when there is no such file. */
   serve(path: string, request: IncomingMessage, response: ServerResponse): boolean {
-    const file = this.files.get(path === '/' ? '/index.html' : path);
-    if (file === undefined) return false;
+    const file = this.files.get(path.endsWith('/') ? `${path}index.html` : path);
+    if (file === undefined) {
+      const isFolder = this.files.has(`${path}/index.html`);
+      if (isFolder) response.writeHead(301, { location: `${basename(path)}/` }).end();
+      return isFolder;
+    }
     const { tag, immutable, type } = file;
+    // The manual's drawings contain their own styles.
+    if (path.startsWith('/manual/pictures/'))
+      response.setHeader(
+        'content-security-policy',
+        "default-src 'none'; style-src 'unsafe-inline'",
+      );
     response.setHeader('etag', tag);
     response.setHeader('vary', 'accept-encoding');
     response.setHeader(
@@ -60,6 +71,7 @@ export class PageFiles {
       response.writeHead(304).end();
       return true;
     }
+    if (file.compressed === undefined) file.compressed = compress(file.bytes);
     const packed = file.compressed !== null && takesGzip(request);
     if (packed) response.setHeader('content-encoding', 'gzip');
     const body = packed ? file.compressed! : file.bytes;
@@ -69,12 +81,15 @@ export class PageFiles {
   }
 }
 
+function compress(bytes: Buffer): Buffer | null {
+  const compressed = gzipSync(bytes, { level: 9 });
+  return compressed.length < bytes.length * 0.9 ? compressed : null;
+}
+
 function read(file: string, path: string): PageFile {
   const bytes = readFileSync(file);
-  const compressed = gzipSync(bytes, { level: 9 });
   return {
     bytes,
-    compressed: compressed.length < bytes.length * 0.9 ? compressed : null,
     type: TYPES[extname(file)] ?? 'application/octet-stream',
     tag: `"${createHash('sha256').update(bytes).digest('base64url').slice(0, 16)}"`,
     immutable: path.startsWith('/assets/') && /-[\w-]{8}\.\w+$/.test(path),

@@ -71,7 +71,8 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   // Runs in a browser, and gets all its data from the hub.
   'monitor/page': { ...part, packages: PAGE_PACKAGES, imports: ['monitor/view', 'viewer'] },
   // Builds the page in Node.js. The page may not import it.
-  'monitor/page/build.ts': { ...part, imports: [] },
+  'monitor/page/build.ts': { ...part, imports: ['monitor/manual'] },
+  'monitor/manual': { ...part, imports: [] },
   // Connects the monitor to a broker, files and keys.
   'monitor/host': { ...part, imports: PARTS },
   monitor: { ...part, imports: [...SRC, 'monitor/view'] },

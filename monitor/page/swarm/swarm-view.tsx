@@ -42,7 +42,7 @@ export function SwarmView({ store, access, member }: Props) {
       <Robots store={store} zone={zone.value} text={text.value} phase={phase.value} />
       <Statistics store={store} />
       <p class="foot">
-        <a href="#protocol">Protocol diagnostics</a>
+        <a href="manual/">Manual</a> · <a href="#protocol">Protocol diagnostics</a>
       </p>
       {member !== null && <MemberPanel key={member} id={member} store={store} access={access} />}
     </>

@@ -18,6 +18,7 @@ import addFormats from 'ajv-formats';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { diskFullText } from '../../../bin/commands/build/action.ts';
 import { run as absentCommand } from '../../../tools/flash/build/absent.ts';
+import { PAGE_FOLDER } from '../../../tools/flash/build/assets.ts';
 import { damagedError } from '../../../tools/flash/build/build-release.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
@@ -239,6 +240,10 @@ describe('unpacked, without the checkout', () => {
     expect(existsSync(join(unpacked, 'share/hardware/arduino/roost-firmata.hex'))).toBe(true);
   });
 
+  test('its monitor has the manual', () => {
+    expect(existsSync(join(unpacked, PAGE_FOLDER, 'manual/run/alarms.html'))).toBe(true);
+  });
+
   test('it has the library', () => {
     const program = `import { joinSwarm } from '${unpacked}/lib/index.mjs'; await joinSwarm();`;
     const { stderr } = spawnSync(
@@ -297,6 +302,7 @@ describe('the installed npm package', () => {
       .replaceAll('\\\n', '')
       .match(/(?<![\w/])docs\/[\w/-]+\.md/g)!;
     expect(cited).toContain('docs/run/keys.md');
+    expect(existsSync(join(installed, 'dist', PAGE_FOLDER, 'manual/run/keys.html'))).toBe(true);
     expect(cited.filter((path) => !existsSync(join(installed, path)))).toEqual([]);
   });
 

@@ -47,7 +47,7 @@ export async function bundle(kind: BundleKind): Promise<Bundle> {
     outdir: 'lib',
     outExtension: { '.js': '.mjs' },
     // Needed only to build the monitor page, which ships prebuilt.
-    external: ['vite'],
+    external: ['vite', '../manual/build.ts'],
     plugins: [
       replacePlugin(kind.replaced),
       leanPlugin(),

@@ -11,6 +11,7 @@ export const CHECKOUT = join(import.meta.dirname, '../../..');
 /** The inputs of a release. */
 const SOURCES = [
   'bin',
+  'docs',
   'examples',
   'firmware',
   'hardware',
