@@ -23,6 +23,7 @@ import { addFlashCommand } from './commands/flash/options.ts';
 import { addInitCommand } from './commands/init/options.ts';
 import { addJoinCommand } from './commands/join/options.ts';
 import { addKeygenCommand } from './commands/keygen/options.ts';
+import { addLogsCommand } from './commands/logs/options.ts';
 import { addMemberCommand } from './commands/member/options.ts';
 import { addMonitorCommand } from './commands/monitor/options.ts';
 import { addOperatorCommands } from './commands/operate/options.ts';
@@ -55,6 +56,7 @@ const COMMANDS: readonly ((program: Command) => void)[] = [
   addPadCommand,
   addMonitorCommand,
   addTopCommand,
+  addLogsCommand,
   addOperatorCommands,
   addShutdownCommand,
   addMemberCommand,

@@ -139,7 +139,7 @@ export class HistoryClock {
       const move = period.move ?? { offsetMs, doneIds: period.afterIds };
       const byMs = move.offsetMs - period.offsetMs;
       const progress = statements.transaction(() => {
-        const doneIds = { ...move.doneIds };
+        const doneIds = { ...NO_IDS, ...move.doneIds };
         for (const table of TABLES)
           doneIds[table] = moveRows(statements, table, byMs, doneIds[table], period.lastIds[table]);
         const isDone = TABLES.every((table) => doneIds[table] >= period.lastIds[table]);

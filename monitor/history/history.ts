@@ -6,7 +6,13 @@
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { MemberState } from '../view/telemetry.ts';
 import type { AlarmView, FiguresView } from '../view/view.ts';
-import type { HistoryCommand, HistoryEvent, HistoryFrame, HistoryMark } from '../view/wire.ts';
+import type {
+  Delta,
+  HistoryCommand,
+  HistoryEvent,
+  HistoryFrame,
+  HistoryMark,
+} from '../view/wire.ts';
 import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
 import {
@@ -20,6 +26,7 @@ import {
 import { Queries } from './queries.ts';
 import { RowQueue, Statements } from './rows.ts';
 import { TABLES, type Table } from './schema.ts';
+import { SpellRecorder } from './spells.ts';
 import { StayRecorder } from './stays.ts';
 import { expireStep, firstId, oldestMs, shrinkStep, usedBytes, vacuumStep } from './trim.ts';
 
@@ -63,7 +70,7 @@ const INSERTS = {
   marks: insertInto('marks', 'zone, what, member, pad, epoch, text'),
   samples: insertInto('samples', 'member, battery'),
   figures: insertInto('figures', 'wait_p50_ms, wait_p99_ms, frames_per_entry, radio_share'),
-  commands: insertInto('commands', 'asked_by, verb, member, reason, outcome, error'),
+  commands: insertInto('commands', 'asked_by, verb, member, reason, outcome, error, argument'),
 };
 
 function insertInto(table: Table, columns: string): string {
@@ -77,6 +84,7 @@ export class History {
   private readonly stays: StayRecorder;
   private readonly samples = new SampleThrottle();
   private readonly alarms: AlarmRecorder;
+  private readonly spells: SpellRecorder;
   private file!: OpenedFile['database'];
   private statements!: Statements;
   private writeError: string | null = null;
@@ -92,6 +100,7 @@ export class History {
     this.clock = new HistoryClock(this.rows, wallMs, monoMs);
     this.stays = new StayRecorder(this.rows, corridors);
     this.alarms = new AlarmRecorder(this.rows, this.clock);
+    this.spells = new SpellRecorder(this.rows, this.clock);
     try {
       this.open();
     } catch (error) {
@@ -141,13 +150,29 @@ export class History {
     this.alarms.take(alarms, atMs);
   }
 
+  /** Takes the members whose views have changed. */
+  updateMembers({ robots, pads, atMs }: Pick<Delta, 'robots' | 'pads' | 'atMs'>): void {
+    for (const members of [robots, pads])
+      for (const id in members) this.spells.take(id, members[id] ?? null, atMs);
+  }
+
   figures({ waitP50Ms, waitP99Ms, framesPerEntry, radioShare }: FiguresView, atMs: number): void {
     this.insert('figures', atMs, waitP50Ms, waitP99Ms, framesPerEntry, JSON.stringify(radioShare));
   }
 
   /** Returns the command's number, with which its outcome is recorded later. */
-  command({ atMs, by, verb, member, reason, outcome, error }: HistoryCommand): number {
-    return this.insert('commands', atMs, by, verb, member, reason, outcome, error);
+  command({ atMs, by, verb, member, reason, outcome, error, argument }: HistoryCommand): number {
+    return this.insert(
+      'commands',
+      atMs,
+      by,
+      verb,
+      member,
+      reason,
+      outcome,
+      error,
+      argument ?? null,
+    );
   }
 
   commandEnded(number: number, outcome: HistoryCommand['outcome'], error: string | null): void {
@@ -251,10 +276,12 @@ export class History {
     const { wallMs, corridors = new Set() } = this.options;
     this.queries = new Queries(statements, {
       ...{ wallMs, corridors, floorMs: () => this.floorMs() },
+      ongoingSpells: (member) => this.spells.ongoing(member),
       ongoing: () => stays.ongoing(clock.read()),
     });
     this.rows.continueAfter(clock.begin(database));
     this.alarms.begin(statements);
+    this.spells.begin(statements);
     stays.begin(statements, wallMs(), clock.read());
   }
 
@@ -299,9 +326,7 @@ function markOf({ event, from, atMs, pad, what }: HistoryEvent): HistoryMark | n
     case 'election':
       return mark('election', `${from} starts an election`);
     case 'leader':
-      return what.leader === from
-        ? mark('leader', `${from} becomes the leader in epoch ${epoch ?? '?'}`)
-        : null;
+      return what.leader === from ? mark('leader', `${from} becomes the leader`) : null;
     case 'mint': {
       const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';
       return mark('mint', `${from} issues a new token for ${pad ?? 'a pad'}${why}`);

@@ -4,6 +4,8 @@
  */
 
 import type { ChargesAnswer } from '../view/charges.ts';
+import type { LogbookAnswer } from '../view/logbook.ts';
+import type { SwarmView } from '../view/view.ts';
 import type {
   AroundAnswer,
   CommandsAnswer,
@@ -18,6 +20,7 @@ import type {
   TimelineAnswer,
 } from '../view/wire.ts';
 import { type ChargeFilter, charges } from './charges.ts';
+import { logbook } from './logbook.ts';
 import type { Statements } from './rows.ts';
 import { series } from './series.ts';
 import { oldestMs } from './trim.ts';
@@ -49,6 +52,7 @@ interface QueryContext {
   floorMs(): number;
   /** The row ids of the charges in progress. */
   ongoing(): readonly number[];
+  ongoingSpells(member: string): readonly number[];
 }
 
 export interface DetailAnswer extends AroundAnswer {
@@ -126,6 +130,21 @@ export class Queries {
     return { schemaVersion: 1, fromMs, toMs, ...found };
   }
 
+  /** `view` provides the members' names and zones. */
+  logbook({ fromMs, toMs }: Span, member: string, view: SwarmView): LogbookAnswer {
+    const { statements, context } = this;
+    const found = logbook({
+      statements,
+      member,
+      view,
+      fromMs: this.kept(fromMs),
+      toMs,
+      ongoingStays: context.ongoing(),
+      ongoingSpells: context.ongoingSpells(member),
+    });
+    return { schemaVersion: 1, member, fromMs, toMs, ...found };
+  }
+
   /** The newest first. */
   commands({ fromMs, toMs }: Span): CommandsAnswer {
     const rows = this.all(
@@ -168,7 +187,7 @@ export class Queries {
 const inZone = 'AND (? IS NULL OR zone = ?)';
 
 function stayOf(row: Row, nowMs: number): HistoryStay {
-  const { pad, robot, epoch, counter } = row;
+  const { pad, robot, epoch, counter, battery_before: before, battery_after: after } = row;
   const [until, lease] = [row.until_ms as number | null, row.lease_ms as number | null];
   const over = until ?? (lease !== null && lease < nowMs ? lease : null);
   return {
@@ -177,6 +196,7 @@ function stayOf(row: Row, nowMs: number): HistoryStay {
     fromMs: row.at_ms as number,
     untilMs: over,
     fence: epoch === null || counter === null ? null : [epoch as number, counter as number],
+    ...(typeof before === 'number' && typeof after === 'number' && { battery: [before, after] }),
   };
 }
 
@@ -204,7 +224,7 @@ function frameOf({ at_ms, zone, member, kind, receiver, pad, bytes }: Row): Hist
 }
 
 function commandOf(row: Row): HistoryCommand {
-  const { at_ms, asked_by, verb, member, reason, outcome, error } = row;
-  const asked = { verb, member, reason };
+  const { at_ms, asked_by, verb, member, reason, outcome, error, argument } = row;
+  const asked = { verb, member, reason, ...(argument !== null && { argument }) };
   return { ...asked, atMs: at_ms, by: asked_by, outcome, error } as unknown as HistoryCommand;
 }

@@ -49,11 +49,21 @@ CREATE TABLE IF NOT EXISTS alarms (
   severity TEXT NOT NULL DEFAULT '', zone TEXT, member TEXT, pad TEXT, text TEXT NOT NULL DEFAULT '', mend TEXT NOT NULL DEFAULT '',
   code TEXT);
 CREATE INDEX IF NOT EXISTS alarms_at ON alarms (at_ms);
+CREATE INDEX IF NOT EXISTS alarms_member ON alarms (member);
+CREATE INDEX IF NOT EXISTS alarms_pad ON alarms (pad) WHERE pad IS NOT NULL;
+
+-- Times in which a member waited, or was on hold, parked or offline. battery: the level at the start.
+CREATE TABLE IF NOT EXISTS spells (
+  id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, member TEXT NOT NULL DEFAULT '',
+  kind TEXT NOT NULL DEFAULT '', pad TEXT, reason TEXT, battery INTEGER);
+CREATE INDEX IF NOT EXISTS spells_at ON spells (at_ms);
+CREATE INDEX IF NOT EXISTS spells_member ON spells (member, at_ms);
 
 CREATE TABLE IF NOT EXISTS commands (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, asked_by TEXT NOT NULL DEFAULT '', verb TEXT NOT NULL DEFAULT '',
-  member TEXT NOT NULL DEFAULT '', reason TEXT, outcome TEXT NOT NULL DEFAULT '', error TEXT);
+  member TEXT NOT NULL DEFAULT '', reason TEXT, outcome TEXT NOT NULL DEFAULT '', error TEXT, argument TEXT);
 CREATE INDEX IF NOT EXISTS commands_at ON commands (at_ms);
+CREATE INDEX IF NOT EXISTS commands_member ON commands (member, at_ms);
 
 CREATE TABLE IF NOT EXISTS samples (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, member TEXT NOT NULL DEFAULT '', battery INTEGER NOT NULL DEFAULT 0);
@@ -96,6 +106,7 @@ export const TABLES = [
   'passages',
   'marks',
   'alarms',
+  'spells',
   'commands',
   'samples',
   'figures',
@@ -110,6 +121,7 @@ const END_COLUMNS: Partial<Record<Table, readonly string[]>> = {
   stays: ['until_ms', 'lease_ms', 'seen_ms'],
   passages: ['until_ms', 'lease_ms'],
   alarms: ['until_ms'],
+  spells: ['until_ms'],
 };
 
 export function timeColumnsOf(table: Table): readonly string[] {
@@ -130,7 +142,7 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
 
 /** What the files of earlier releases lack. Adding these is routine, and is not reported. */
 const ADDED_LATER =
-  /^(?:passages|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after))$/;
+  /^(?:passages|spells|commands\.argument|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after))$/;
 
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {

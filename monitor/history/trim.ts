@@ -19,7 +19,7 @@ const PAGES_A_STEP = 100;
  * share, and only then the records, so these can fill about three quarters of the file.
  */
 const DETAIL = { frames: 0.02, events: 0.08, passages: 0.02, samples: 0.08, figures: 0.04 };
-const RECORDS = { stays: 0.5, alarms: 0.19, marks: 0.05, commands: 0.02 };
+const RECORDS = { stays: 0.5, alarms: 0.15, spells: 0.06, marks: 0.03, commands: 0.02 };
 const SHARES: Readonly<Record<Table, number>> = { ...DETAIL, ...RECORDS };
 
 /** The text columns that determine the size of a row. Those that are indexed count twice. */
@@ -30,9 +30,10 @@ const TEXTS: Readonly<Record<Table, string>> = {
   samples: 'member, member',
   figures: 'radio_share',
   stays: 'zone, pad, pad, robot, robot, reason',
-  alarms: 'alarm, kind, severity, zone, member, pad, text, mend, code',
+  alarms: 'alarm, kind, severity, zone, member, member, pad, pad, text, mend, code',
+  spells: 'member, member, kind, pad, reason',
   marks: 'zone, what, member, pad, text',
-  commands: 'asked_by, verb, member, reason, outcome, error',
+  commands: 'asked_by, verb, member, member, reason, outcome, error, argument',
 };
 /** A row's numbers, headers and index entries. */
 const FIXED_BYTES = 45;

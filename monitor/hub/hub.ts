@@ -13,9 +13,16 @@ import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import { acknowledge } from './acknowledge.ts';
 import { boundedState } from './bounded-state.ts';
+import { CommandLog, requestText } from './command-log.ts';
 import { Commander, type CommandResult } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
+import {
+  type LogbookReply,
+  logbookReplyTopic,
+  logbookRequestTopic,
+  readLogbookRequest,
+} from './logbook-requests.ts';
 import type {
   FoldPort,
   FrameDecoder,
@@ -63,6 +70,8 @@ const SECOND_MS = 1000;
 const TRIM_MS = 5000;
 const TRIM_AGAIN_MS = 50;
 const FIGURES_MS = 10_000;
+/** Clients repeat a request that exceeds this limit. */
+const LOGBOOKS_A_SECOND = 10;
 const REPUBLISH_STATE_MS = 30_000;
 /** In a larger swarm, messages are handled in batches, and the view is updated less often. */
 const LARGE_SWARM_MEMBERS = 500;
@@ -78,6 +87,9 @@ export class Hub {
   private readonly live: LiveBroadcaster;
   private readonly recorder: Recorder;
   private readonly commander: Commander;
+  private readonly commandLog: CommandLog | null;
+  private readonly logbookTopic: string;
+  private logbooksThisSecond = 0;
   private readonly meter: UsageMeter;
   private readonly lost: LostEvents;
   private readonly stops: (() => void)[] = [];
@@ -108,11 +120,22 @@ export class Hub {
       swarm,
       ports,
       replyWithinMs: options.replyWithinMs,
-      publish: (topic, payload) => this.publish(topic, utf8.encode(payload), false),
+      publish: (topic, payload) => this.publishCommand(topic, utf8.encode(payload), false),
       onStopAccepted: (id) => options.notifier?.onStopAccepted(id),
     });
+    this.commandLog =
+      history &&
+      new CommandLog({
+        swarm,
+        history,
+        replyWithinMs: options.replyWithinMs,
+        wallMs: () => ports.wallMs(),
+        zoneOf: (id) => this.recorder.zoneOf(id),
+      });
+    this.logbookTopic = logbookRequestTopic(swarm);
+    const forHistory = this.commandLog ? [...this.commandLog.topics, this.logbookTopic] : [];
     this.link = ports.openLink({
-      topics: [...ingest.topics, ...this.commander.topics, ...this.radios.keys()],
+      topics: [...ingest.topics, ...this.commander.topics, ...forHistory, ...this.radios.keys()],
       ...(this.isLarge && { batchMs: LARGE_BATCH_MS }),
       will: { topic: this.topic('health'), payload: this.offline() },
       onUp: (node) => this.onUp(node ?? null),
@@ -164,19 +187,11 @@ export class Hub {
 
   async command(request: CommandRequest, by: string): Promise<CommandResult> {
     const { history, log } = this.options;
-    const { verb, member, reason } = request;
+    const { verb, member } = request;
     const atMs = this.wallMs();
-    const why = reason === null ? '' : `: ${reason}`;
-    const done =
-      verb === 'looked' ? `acknowledged ${member}` : `sent the command "${verb} ${member}"`;
-    const text = `${by} ${done}${why}`;
-    log.info(text);
+    log.info(requestText({ ...request, by }));
     const view = this.view();
-    const asked = { ...request, atMs, by, outcome: 'sent', error: null } as const;
-    const number = history?.command(asked);
-    const pad = Object.hasOwn(view.pads, member) ? member : null;
-    const zone = this.recorder.zoneOf(member);
-    history?.mark({ atMs, what: 'command', from: member, pad, epoch: null, text }, zone);
+    const row = this.commandLog?.begin({ ...request, by }, Object.hasOwn(view.pads, member));
     history?.flush();
     const result =
       verb === 'looked'
@@ -184,11 +199,14 @@ export class Hub {
             view,
             member,
             { atMs, by, stateT: this.recorder.stateTimeOf(member) },
-            this.link,
+            {
+              publish: (topic, payload) =>
+                this.publishCommand(Buffer.from(topic).toString(), payload, true),
+            },
           )
         : await this.commander.send(request, by, view);
     const outcome = result.outcome === 'unknown' ? 'refused' : result.outcome;
-    if (number !== undefined) history?.commandEnded(number, outcome, result.error);
+    if (row !== undefined) this.commandLog?.end(row, { outcome, error: result.error });
     // The client may query the history immediately after the reply.
     history?.flush();
     if (!result.ok) log.warn(`the command "${verb} ${member}" from ${by} failed: ${result.error}`);
@@ -213,17 +231,47 @@ export class Hub {
       this.frame(payload, radio);
       return;
     }
+    if (topic === this.logbookTopic) {
+      if (!retained) this.sendLogbook(payload);
+      return;
+    }
+    if (this.commandLog?.take(topic, payload, retained)) return;
     if (this.commander.takes(topic)) {
       if (!this.commander.take(topic, payload, retained)) this.count('strange-reply');
       return;
     }
     const telemetry = ingest.take(topic, payload, retained);
     if (telemetry === null) return;
+    if (telemetry.what === 'looked' && !retained)
+      this.commandLog?.takeAcknowledgment(topic, payload);
     this.lost.take(telemetry);
     const atMs = this.wallMs();
     fold.take(telemetry, atMs);
     this.recorder.take(telemetry, atMs);
     watcher?.onTelemetry(telemetry, atMs);
+  }
+
+  private sendLogbook(payload: Uint8Array): void {
+    const { history, swarm, name: hub, log } = this.options;
+    const request = readLogbookRequest(payload);
+    if (history === null || request === null || (request.hub ?? hub) !== hub) return;
+    this.logbooksThisSecond += 1;
+    if (this.logbooksThisSecond > LOGBOOKS_A_SECOND) return;
+    this.publishChanges();
+    history.flush();
+    const toMs = this.wallMs();
+    const span = { fromMs: toMs - request.lengthMs, toMs };
+    try {
+      const answer = history.queries.logbook(span, request.member, this.view());
+      const reply: LogbookReply = { ...answer, hub, sinceMs: history.status().sinceMs };
+      this.publish(
+        logbookReplyTopic(swarm, request.client),
+        utf8.encode(JSON.stringify(reply)),
+        false,
+      );
+    } catch (error) {
+      log.warn(`cannot read the logbook of ${request.member}: ${String(error)}`);
+    }
   }
 
   private count(reason: 'strange-frame' | 'strange-reply'): void {
@@ -252,7 +300,7 @@ export class Hub {
     this.live.flushEvents();
   }
 
-  /** Sends the fold's changes to the pages and to the alarm history. */
+  /** Sends the fold's changes to the pages and to the history. */
   private publishChanges(): void {
     const { fold, history } = this.options;
     const changes = fold.changes();
@@ -260,6 +308,7 @@ export class Hub {
     const { atMs, hub: _, ...ofSwarm } = changes;
     if (Object.keys(ofSwarm).length > 0) this.isStateDirty = true;
     if (changes.alarms) history?.updateAlarms(fold.allAlarms(), atMs);
+    history?.updateMembers(changes);
     this.live.changed(changes);
   }
 
@@ -267,6 +316,8 @@ export class Hub {
     const nowMs = this.wallMs();
     const { fold, notifier } = this.options;
     this.lost.tick();
+    this.commandLog?.tick(SECOND_MS);
+    this.logbooksThisSecond = 0;
     const counts = { messages: this.messages, dropped: { ...this.dropped }, lost: this.lost.total };
     fold.setHub(counts);
     this.meter.sample();
@@ -332,6 +383,11 @@ export class Hub {
 
   private topic(what: 'state' | 'health'): string {
     return `roost/${this.options.swarm}/hub/${what}`;
+  }
+
+  private publishCommand(topic: string, payload: Uint8Array, retain: boolean): boolean {
+    this.commandLog?.ignore(topic, payload);
+    return this.publish(topic, payload, retain);
   }
 
   private publish(topic: string, payload: Uint8Array, retain: boolean): boolean {

@@ -3,7 +3,7 @@
 // The page may not import `src` itself.
 export { errorMessage, formatDuration, plural } from '../../src/runtime/format.ts';
 export { chargeText } from '../../src/runtime/logbook-text.ts';
-export { exitText, waitText } from '../../src/runtime/reason-text.ts';
+export { waitText } from '../../src/runtime/reason-text.ts';
 
 const PHASES: Readonly<Record<string, string>> = {
   working: 'Working',

@@ -4,7 +4,7 @@
  * The WebSocket (/api/live) carries a snapshot and then deltas, at most ten a second. The hub sends
  * something at least once a second, so silence means that the page is not live.
  */
-import type { OperatorVerb } from '../../src/roles/index.ts';
+import type { OperatorVerb, OrderName } from '../../src/roles/index.ts';
 import type {
   AlarmView,
   BrokerView,
@@ -86,6 +86,8 @@ export interface HistoryStay {
   readonly fromMs: number;
   readonly untilMs: number | null;
   readonly fence: readonly [number, number] | null;
+  /** The levels before and after a charge, if both are known. */
+  readonly battery?: readonly [before: number, after: number];
 }
 
 /** An instantaneous event on the timeline. */
@@ -149,9 +151,12 @@ export interface CommandsAnswer {
   readonly commands: readonly HistoryCommand[];
 }
 
-export interface HistoryCommand extends CommandRequest {
+export interface HistoryCommand extends Omit<CommandRequest, 'verb'> {
+  readonly verb: OrderName | 'looked';
+  /** The zone of `travel`, or the change of `member`. */
+  readonly argument?: string;
   readonly atMs: number;
-  /** The name of the token's owner. */
+  /** The token's owner, or the unverified name that another client gave. Empty if it gave none. */
   readonly by: string;
   /** `sent` until a reply arrives. */
   readonly outcome: 'sent' | 'ok' | 'refused' | 'no-answer';

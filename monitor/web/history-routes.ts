@@ -3,9 +3,11 @@
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import type { Queries, Span } from '../history/queries.ts';
+import type { WebHub } from './hub-port.ts';
 import {
   filterOf,
   membersOf,
+  ParameterError,
   rejectUnknownParameters,
   seriesNameOf,
   spanOf,
@@ -18,8 +20,9 @@ export function answerHistory(
   queries: Queries,
   path: string,
   query: URLSearchParams,
-  nowMs: number,
+  hub: Pick<WebHub, 'wallMs' | 'view'>,
 ): HttpResponse | null {
+  const nowMs = hub.wallMs();
   switch (path) {
     case '/api/history/timeline':
       rejectUnknownParameters(query, ['from', 'to', 'zone']);
@@ -34,6 +37,13 @@ export function answerHistory(
       rejectUnknownParameters(query, ['from', 'to', 'pad', 'robot']);
       const filter = { pad: filterOf(query, 'pad'), robot: filterOf(query, 'robot') };
       return json(queries.charges(spanOf(query, nowMs), filter));
+    }
+    case '/api/history/logbook': {
+      rejectUnknownParameters(query, ['from', 'to', 'member']);
+      const [member, ...more] = membersOf(query);
+      if (member === undefined || more.length > 0)
+        throw new ParameterError('member is required: the ID of one robot or pad');
+      return json(queries.logbook(spanOf(query, nowMs), member, hub.view()));
     }
     case '/api/history/commands':
       rejectUnknownParameters(query, ['from', 'to']);

@@ -101,7 +101,7 @@ export async function startWeb(options: WebOptions): Promise<Web> {
     if (path === '/api/history/trace') return trace(query, request, response);
     if (path.startsWith('/api/history/')) {
       const { queries } = hub;
-      const answer = queries && answerHistory(queries, path, query, hub.wallMs());
+      const answer = queries && answerHistory(queries, path, query, hub);
       if (queries === null) return send(request, response, noHistory());
       if (answer !== null) return send(request, response, answer);
     }

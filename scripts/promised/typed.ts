@@ -25,6 +25,7 @@ const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string
   ['around answer', 'monitor/view/wire.ts', 'AroundAnswer'],
   ['series answer', 'monitor/view/wire.ts', 'SeriesAnswer'],
   ['charges answer', 'monitor/view/charges.ts', 'ChargesAnswer'],
+  ['logbook answer', 'monitor/view/logbook.ts', 'LogbookAnswer'],
   ['commands answer', 'monitor/view/wire.ts', 'CommandsAnswer'],
   ['command request', 'monitor/view/wire.ts', 'CommandRequest'],
   ['command answer', 'monitor/view/wire.ts', 'CommandAnswer'],

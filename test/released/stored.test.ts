@@ -11,6 +11,7 @@ import { decodeDurable, encodeDurable } from '../../src/runtime/durable-file.ts'
 import { decodeSlotLedger, encodeSlotLedger } from '../../src/runtime/slots-file.ts';
 import { kekOf, loadMaster } from '../../tools/keys/master.ts';
 import { makeStage } from '../sim/stage.ts';
+import { fakeSwarm } from '../support/fake-swarm.ts';
 import { scratchFolder } from '../support/scratch.ts';
 import { copySecret, RELEASES } from './releases.ts';
 
@@ -89,10 +90,10 @@ describe.each(RELEASES)('of release $name', (release) => {
     expect(problems).toEqual([]);
     const span = { fromMs, toMs };
     const { queries } = history;
-    // What still lasted then has ended since.
+    // What still lasted then has ended since, and `battery` was added in 0.4.0.
     const begun = ({ stays, alarms, marks }: TimelineAnswer) => ({
       marks,
-      stays: stays.map(({ untilMs: _, ...stay }) => stay),
+      stays: stays.map(({ untilMs: _, battery: __, ...stay }) => stay),
       alarms: alarms.map(({ untilMs: _, ...alarm }) => alarm),
     });
     // Those releases recorded no alarm codes.
@@ -100,6 +101,9 @@ describe.each(RELEASES)('of release $name', (release) => {
     expect(begun(queries.timeline(span, null))).toEqual(begun({ ...answers.timeline, alarms }));
     expect(answers.timeline.stays.length).toBeGreaterThan(3);
     expect(queries.commands(span)).toEqual(answers.commands);
+    const { robot } = answers.timeline.stays[0];
+    const { entries } = queries.logbook(span, robot, fakeSwarm({ robots: 3 }));
+    expect(entries.map(({ kind }) => kind)).toContain('charge');
     expect(answers.commands.commands.length).toBeGreaterThan(0);
     for (const name of ['battery', 'radio-share'] satisfies SeriesName[])
       expect(queries.series(span, name, [])).toEqual(answers[`series&name=${name}`]);

@@ -13,6 +13,7 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { pageFolder } from '../../monitor/page/build.ts';
 import { applyDelta } from '../../monitor/view/apply.ts';
 import type { ChargesAnswer } from '../../monitor/view/charges.ts';
+import type { LogbookAnswer } from '../../monitor/view/logbook.ts';
 import type { SwarmView } from '../../monitor/view/view.ts';
 import type {
   CommandAnswer,
@@ -223,10 +224,13 @@ export async function openFakeHub(options: FakeHubOptions): Promise<FakeHub> {
 export function emptyHistory({
   pathname,
   searchParams,
-}: URL): ChargesAnswer | SeriesAnswer | undefined {
+}: URL): ChargesAnswer | LogbookAnswer | SeriesAnswer | undefined {
   const [fromMs, toMs] = [Number(searchParams.get('from')), Number(searchParams.get('to'))];
   if (pathname.endsWith('/charges'))
     return { schemaVersion: 1, fromMs, toMs, pads: {}, charges: [], truncated: false };
+  const member = searchParams.get('member')!;
+  if (pathname.endsWith('/logbook'))
+    return { schemaVersion: 1, member, fromMs, toMs, entries: [], truncated: false };
   if (pathname.endsWith('/series'))
     return { schemaVersion: 1, name: 'battery', atMs: [], series: {} };
   return undefined;

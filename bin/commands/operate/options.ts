@@ -39,7 +39,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
   const command = addSwarmOptions(program.command(verb))
     .description(help!)
     .argument(takesAll ? '[id]' : '<id>', `ID or name of a ${Object.keys(result!).join(' or ')}`)
-    .option('--reason <text>', "reason to record in the member's log", reasonText);
+    .option('--reason <text>', 'reason to record in the logbook', reasonText);
   if (takesAll)
     command
       .option('--all', `${verb} every robot and pad`)

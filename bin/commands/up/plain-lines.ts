@@ -63,7 +63,7 @@ function lineOf(atMs: number, text: string): string {
   return `${new Date(atMs).toISOString().slice(11, 21)}  ${text}\n`;
 }
 
-function messageOf({ epoch, event, from, leader, reason, seconds }: TraceRecord): string | null {
+function messageOf({ event, from, leader, reason, seconds }: TraceRecord): string | null {
   switch (event) {
     case 'enter':
       return 'is cleared to charge';
@@ -78,7 +78,7 @@ function messageOf({ epoch, event, from, leader, reason, seconds }: TraceRecord)
     case 'mint':
       return `created a token: ${MINT_CAUSES.get(String(reason)) ?? reason}`;
     case 'leader':
-      return leader === from ? `is the leader (epoch ${epoch})` : null;
+      return leader === from ? 'is the leader' : null;
     default:
       return null;
   }

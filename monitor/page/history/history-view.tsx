@@ -9,6 +9,7 @@ import type {
   HistoryCommand,
   TimelineAnswer,
 } from '../../view/wire.ts';
+import { AlarmHelp } from '../manual-link.tsx';
 import { MemberLink } from '../member-name.tsx';
 import { moment } from '../times.ts';
 import type { ViewProps } from '../view-props.ts';
@@ -127,8 +128,11 @@ function Commands({
               {commands.map((command) => (
                 <tr key={`${command.atMs} ${command.member} ${command.verb} ${command.by}`}>
                   <td class="when">{moment(command.atMs, nowMs)}</td>
-                  <td>{command.by}</td>
-                  <td>{command.verb === 'looked' ? 'acknowledge' : command.verb}</td>
+                  <td>{command.by || <span class="unknown">unknown</span>}</td>
+                  <td>
+                    {command.verb === 'looked' ? 'acknowledge' : command.verb}
+                    {command.argument && ` ${command.argument}`}
+                  </td>
                   <td>
                     <MemberLink store={store} id={command.member} />
                   </td>
@@ -190,7 +194,9 @@ function AlarmsOfTheDay({
                   <td class={alarm.severity === 'critical' ? 'bad' : 'warn'}>
                     {alarm.severity === 'critical' ? 'critical' : 'warning'}
                   </td>
-                  <td class="told">{alarm.text}</td>
+                  <td class="told">
+                    {alarm.text} {alarm.code !== null && <AlarmHelp code={alarm.code} />}
+                  </td>
                   <td>
                     {[...new Set([alarm.member, alarm.pad])]
                       .map((id) => id && namesOf(store.view.peek())(id))

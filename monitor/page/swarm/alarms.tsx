@@ -4,6 +4,7 @@ import { type AlarmGroup, groupAlarms } from '../../view/alarm-groups.ts';
 import { plural } from '../../view/format.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
 import { NO_BROKER } from '../live.ts';
+import { AlarmHelp, Fix } from '../manual-link.tsx';
 import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { hasUnlistedCauses } from '../tab-title.ts';
@@ -83,10 +84,7 @@ function Alarm({ group, store }: GroupProps) {
         </p>
         <Consequences group={group} />
         <p class="alarm-mend">
-          <strong>What to do:</strong> {/* Browsers would break a line inside an option's name. */}
-          {mend
-            .split(/(--[a-z-]+)/)
-            .map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
+          <strong>What to do:</strong> <Fix text={mend} /> <AlarmHelp code={code} />
         </p>
       </div>
       <p class="alarm-when">
@@ -100,9 +98,12 @@ function Alarm({ group, store }: GroupProps) {
 function Consequences({ group: { cause, consequences } }: { readonly group: AlarmGroup }) {
   const items = [
     ...(cause.effects ?? []).map((effect) => <li key={effect}>{effect}</li>),
-    ...consequences.map(({ id, text, mend, severity }) => (
+    ...consequences.map(({ id, code, text, mend, severity }) => (
       // A critical consequence, such as a nearly empty battery, may not wait for the main fix.
-      <li key={id}>{severity === 'critical' ? `${text}. ${mend}` : text}</li>
+      <li key={id}>
+        {text}
+        {severity === 'critical' && <Fix text={`. ${mend}`} />} <AlarmHelp code={code} />
+      </li>
     )),
   ];
   if (items.length === 0) return null;

@@ -1,12 +1,14 @@
-/** The history in a member's panel: a robot's battery levels, and the charges of a robot or pad. */
+/** The history in a member's panel: its logbook, battery levels and number of charges. */
 import { useState } from 'preact/hooks';
 import type { ChargesAnswer } from '../../view/charges.ts';
+import type { LogbookAnswer } from '../../view/logbook.ts';
 import type { SeriesAnswer } from '../../view/wire.ts';
 import { useName } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { BatteryChart } from './battery-chart.tsx';
-import { ChargeCount, ChargeList } from './charges.tsx';
+import { ChargeCount } from './charges.tsx';
+import { Logbook } from './logbook.tsx';
 import { DAY_MS, useRecent } from './use-recent.ts';
 import './member-history.css';
 
@@ -29,7 +31,7 @@ export function MemberHistory(props: Props) {
   return (
     <section class="member-history" aria-labelledby="member-history-title">
       <div class="section-head">
-        <h3 id="member-history-title">History</h3>
+        <h3 id="member-history-title">Logbook</h3>
         <p class="buttons">
           {RANGES.map((one) => (
             <button
@@ -57,16 +59,18 @@ function Records({
 }: Props & { readonly range: Range }) {
   const memberName = useName(store, id);
   const member = encodeURIComponent(id);
+  const logbook = useRecent<LogbookAnswer>(store, `logbook?member=${member}`, lengthMs);
   const charges = useRecent<ChargesAnswer>(store, `charges?${kind}=${member}`, lengthMs);
   const series = kind === 'robot' ? `series?name=battery&member=${member}` : null;
   const sinceMs = useView(store, (view) => view?.hub.historySinceMs ?? 0);
   const levels = useRecent<SeriesAnswer>(store, series, lengthMs, sinceMs);
-  const problem = charges.problem ?? levels.problem;
+  const problem = logbook.problem ?? charges.problem ?? levels.problem;
   if (problem !== null) return <p class="muted">Not available: {problem}.</p>;
-  if (charges.answer === null) return <p class="muted">Loading...</p>;
+  if (logbook.answer === null || charges.answer === null) return <p class="muted">Loading...</p>;
   const { pads, fromMs } = charges.answer;
   return (
     <>
+      <Logbook store={store} answer={logbook.answer} />
       {levels.answer !== null && (
         <BatteryChart
           robot={memberName}
@@ -76,11 +80,6 @@ function Records({
         />
       )}
       <ChargeCount store={store} counts={Object.values(pads)} fromMs={fromMs} period={name} />
-      <ChargeList
-        store={store}
-        answer={charges.answer}
-        partner={kind === 'pad' ? 'robot' : 'pad'}
-      />
     </>
   );
 }

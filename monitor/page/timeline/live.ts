@@ -84,8 +84,7 @@ function markOf({ atMs, from, event, pad, what }: HistoryEvent): HistoryMark | n
   if (event === 'leader') {
     // Every member reports the new leader. Only the leader's own report becomes a mark.
     if (what.leader !== from) return null;
-    const of = epoch === null ? '' : ` in epoch ${epoch}`;
-    return { ...base, what: 'leader', text: `${from} becomes the leader${of}` };
+    return { ...base, what: 'leader', text: `${from} becomes the leader` };
   }
   if (event === 'mint') {
     const why = typeof what.reason === 'string' ? `: ${what.reason}` : '';

@@ -12,6 +12,7 @@ import { type Bar, type Lane, laneOf, type Model } from '../../../viewer/model.t
 import { rowsOf, type Span, spanAround } from '../../../viewer/span.ts';
 import { StringTable } from '../../../viewer/string-table.ts';
 import { duration } from '../../../viewer/times.ts';
+import { chargeText } from '../../view/format.ts';
 import { type NameOf, namesOf, withNames } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { SwarmView } from '../../view/view.ts';
@@ -98,7 +99,7 @@ export function modelOf(input: TimelineInput): Model {
         laneOf({
           id: `pad ${pad}`,
           title: `On ${nameOf(pad)}`,
-          help: `The robot admitted to ${nameOf(pad)}, and its fencing token.`,
+          help: `The robot admitted to ${nameOf(pad)}.`,
           bars: (stays.get(pad) ?? []).map(barOf),
         }),
       ),
@@ -200,15 +201,15 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
     return laneOf({
       id: `leaders ${zone}`,
       title: selection.allZones.length > 1 ? `Leaders, ${zone}` : 'Leaders',
-      help: 'The leader of each epoch. Each epoch has a different color.',
+      help: 'The robot that leads the zone. The color changes with each election.',
       bars: epochs.map(({ epoch, leader, fromMs, untilMs }) => ({
         ...lasting(fromMs, untilMs, nowMs),
         row: 0,
         paint: 'epoch',
         index: epoch,
         strength: 1,
-        label: leader === null ? `epoch ${epoch}` : `${namesOf(view)(leader)} epoch ${epoch}`,
-        words: `${leader === null ? 'an unknown robot' : namesOf(view)(leader)} is the leader in epoch ${epoch} (${formatLength(fromMs, untilMs)})`,
+        label: leader === null ? 'unknown' : namesOf(view)(leader),
+        words: `${leader === null ? 'an unknown robot' : namesOf(view)(leader)} is the leader (${formatLength(fromMs, untilMs)})`,
         line: -1,
       })),
     });
@@ -216,14 +217,14 @@ function leaderLanes({ answer, view, selection, span, nowMs }: TimelineInput): L
 }
 
 function stayBar(stay: HistoryStay, nowMs: number, line: number, nameOf: NameOf): Bar {
-  const { robot, fromMs, untilMs, fence } = stay;
+  const { robot, fromMs, untilMs } = stay;
   return {
     ...lasting(fromMs, untilMs, nowMs),
     row: 0,
     paint: 'robot',
     index: numberIn(robot),
     strength: 1,
-    label: fence === null ? nameOf(robot) : `${nameOf(robot)} (${fence.join()})`,
+    label: nameOf(robot),
     words: `${nameOf(robot)} ${withNames(describeStay(stay), nameOf)}`,
     line,
   };
@@ -237,9 +238,10 @@ function formatLength(fromMs: number, untilMs: number | null): string {
   return untilMs === null ? 'ongoing' : duration(untilMs - fromMs);
 }
 
-function describeStay({ pad, fence, fromMs, untilMs }: HistoryStay): string {
-  const stay = untilMs === null ? `still on ${pad}` : `on ${pad} for ${duration(untilMs - fromMs)}`;
-  return `${stay}${fence === null ? '' : `, fencing token (${fence.join()})`}`;
+function describeStay({ pad, battery, fromMs, untilMs }: HistoryStay): string {
+  if (untilMs === null) return `still on ${pad}`;
+  const [before = null, after = null] = battery ?? [];
+  return chargeText({ pad, before, after, lengthMs: untilMs - fromMs, reason: null });
 }
 
 function stayItem(stay: HistoryStay): Item {

@@ -234,3 +234,39 @@ it('exits with 4 if its port is in use', async () => {
   expect(await monitor.ended).toBe(4);
   expect(monitor.stderr).toContain(`127.0.0.1:${broker.port}`);
 });
+
+it('roost logs needs a monitor, and then prints and follows the commands of any client', async () => {
+  const path = swarmIn('logs', broker.url);
+  const logs = (...options: string[]) => {
+    const child = spawn(ROOST, ['logs', 'r1', ...options], { cwd: path });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const run = { text: '', ended: new Promise((resolve) => child.once('close', resolve)) };
+    child.stdout.on('data', (chunk) => {
+      run.text += chunk;
+    });
+    return run;
+  };
+  const hold = async (reason: string) => {
+    const topic = 'roost/orchard/robots/r1/cmd/hold';
+    await members.publishAsync(topic, JSON.stringify({ by: 'bob', reason }));
+    await members.publishAsync(`${topic}/reply`, '{"status":"ok"}', { qos: 1 });
+  };
+  expect(await logs('--patience', '200ms').ended).toBe(4);
+  const monitor = await new Monitor(path).ready();
+  await monitor.shows('the broker', (view) => view.broker.up);
+  await hold('painting');
+  const follower = logs('--follow', '--patience', '1min');
+  await until('the past command', () => follower.text.includes('painting'), BUSY_MS);
+  await hold('drying');
+  await until('the new command', () => follower.text.includes('bob: drying'), BUSY_MS);
+  expect(follower.text.match(/painting/g)).toHaveLength(1);
+  const once = logs('--json', '--patience', '1min');
+  expect(await once.ended).toBe(0);
+  const overHttp = await (await fetch(`${monitor.url}api/history/logbook?member=r1`)).text();
+  for (const text of [once.text, overHttp])
+    expect(
+      JSON.parse(text).entries.filter(({ code }: { code: string }) => code === 'hold'),
+    ).toHaveLength(2);
+  const manual = await fetch(`${monitor.url}manual`);
+  expect([manual.status, manual.url]).toEqual([200, `${monitor.url}manual/`]);
+});

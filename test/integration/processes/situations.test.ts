@@ -99,7 +99,7 @@ async function completedCharge(page: Page): Promise<void> {
   await page.locator('.occupant:has([data-phase=charging])', { hasText: /r[23]/ }).waitFor();
   await page.evaluate("location.hash = '#swarm/r1'");
   await page
-    .locator('.charges li[data-result=completed]', { hasText: /p1.*3\d → (9\d|100) %/ })
+    .locator('.logbook [data-kind=charge][data-level=info]', { hasText: /3\d\D+(9\d|100) %.*p1/ })
     .waitFor();
   await page.locator('.battery-chart').waitFor();
   await page.keyboard.press('Escape');

@@ -167,7 +167,7 @@ describe("the monitor's timeline", () => {
 
   test('follows the present, and adds live events', async () => {
     const { page } = opened;
-    await line(page, '(7,1)').waitFor();
+    await line(page, /r1.* 3 min.*p1/).waitFor();
     expect(lastSpan()).toBeGreaterThanOrEqual(10 * MINUTE_MS);
     hub.emitEvents([
       {
@@ -175,7 +175,7 @@ describe("the monitor's timeline", () => {
         what: { fence: [7, 44] },
       },
     ]);
-    await line(page, /r4.*p2.*\(7,44\)/).waitFor();
+    await line(page, /r4.*still.*p2/).waitFor();
     await page.getByRole('button', { name: '1 h', exact: true }).click();
     await until('a question for an hour', () => lastSpan() >= 60 * MINUTE_MS);
     await look(page, 'timeline');
@@ -184,7 +184,7 @@ describe("the monitor's timeline", () => {
   test('zooms to the frames around a line, and its link restores that view', async () => {
     const { page } = opened;
     await page.evaluate(STILL);
-    await line(page, '(7,1)').click();
+    await line(page, /r1.* 3 min.*p1/).click();
     await page.locator('.v-tools [aria-keyshortcuts="Enter"]').click();
     await line(page, /TOKEN.*r1.*p1/).waitFor();
     const follow = page.locator('.tl-tools [aria-pressed]').last();

@@ -105,7 +105,7 @@ describe('marks, alarms and commands', () => {
     expect(marks.map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "r1 starts an election",
-        "r2 becomes the leader in epoch 4",
+        "r2 becomes the leader",
         "r2 issues a new token for p1: lost",
       ]
     `);

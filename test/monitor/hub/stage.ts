@@ -23,7 +23,7 @@ interface Published {
 }
 
 export class HubStage {
-  nowMs = START_MS;
+  nowMs: number;
   link!: HubLinkOptions;
   linkTakes = true;
   linkClosed = false;
@@ -35,7 +35,8 @@ export class HubStage {
   private timers: Timer[] = [];
   private transactions = 0;
 
-  constructor(options: Partial<HubOptions> = {}) {
+  constructor(options: Partial<HubOptions> = {}, startMs = START_MS) {
+    this.nowMs = startMs;
     this.history = new History({
       ...{ path: ':memory:', keepMs: 86_400_000, maxBytes: 64e6 },
       wallMs: () => this.nowMs,
@@ -52,7 +53,7 @@ export class HubStage {
       ...{ swarm: 'orchard', version: '1.2.3', name: 'here:1', ports: this.ports() },
       ingest: new Ingest({ swarm: 'orchard' }),
       fold: new SwarmFold({
-        ...{ swarm: 'orchard', version: '1.2.3', startedAtMs: START_MS, expected },
+        ...{ swarm: 'orchard', version: '1.2.3', startedAtMs: startMs, expected },
         ...{ criticalBelow: 10, silentAfterMs: 105_000, tokenBoundMs: 30_000, driftBoundPpm: 200 },
       }),
       history: this.history,

@@ -1,6 +1,7 @@
 /** Data for the page's tests, with and without a browser. */
 
-import type { ChargesAnswer, HistoryCharge } from '../../../monitor/view/charges.ts';
+import type { ChargesAnswer } from '../../../monitor/view/charges.ts';
+import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import type { CommandsAnswer, TimelineAnswer } from '../../../monitor/view/wire.ts';
 
@@ -22,21 +23,28 @@ export function alarmOf(change: Partial<AlarmView>): AlarmView {
   };
 }
 
-/** Answers history requests with ten charges of r1 on p1, and battery levels with a gap. */
+/** Answers history requests with ten logbook entries, and battery levels with a gap. */
 export function chargeHistory(nowMs: number): (url: URL) => unknown {
-  const charge = (index: number, change: Partial<HistoryCharge> = {}): HistoryCharge => ({
-    pad: 'p1',
-    robot: 'r1',
-    batteryBefore: 20,
-    batteryAfter: 90,
-    fromMs: nowMs - (index + 1) * 30 * MINUTE_MS,
+  const entry = (index: number, change: Partial<LogbookEntry> = {}): LogbookEntry => ({
+    id: `charge:${index}`,
+    kind: 'charge',
+    atMs: nowMs - (index + 1) * 30 * MINUTE_MS,
     untilMs: nowMs - (index * 30 + 5) * MINUTE_MS,
-    outcome: 'completed',
-    reason: 'done',
+    severity: 'info',
+    code: 'done',
+    other: 'r1',
+    text: 'charged from 20 to 44 % in 25 min',
     ...change,
   });
+  const entries = [
+    entry(0, { kind: 'hold', untilMs: null, other: null, text: 'on hold (by <b>eve</b>)' }),
+    entry(1),
+    entry(2, { kind: 'alarm', severity: 'warning', code: 'no-charge', text: 'r1 got no charge' }),
+    ...[3, 4, 5, 6, 7, 8, 9].map((index) => entry(index)),
+  ];
 
   return ({ pathname, searchParams }) => {
+    if (pathname.endsWith('/logbook')) return { schemaVersion: 1, entries, truncated: true };
     if (pathname.endsWith('/series')) {
       const atMs = [50, 49, 48, 10, 9].map((minutes) => nowMs - minutes * MINUTE_MS);
       return { schemaVersion: 1, name: 'battery', atMs, series: { r1: [40, 30, 20, 85, 90] } };
@@ -46,13 +54,7 @@ export function chargeHistory(nowMs: number): (url: URL) => unknown {
       fromMs: Number(searchParams.get('from')),
       toMs: Number(searchParams.get('to')),
       pads: { p1: { completed: 300, interrupted: 2, unknown: 1, ongoing: 1 } },
-      charges: [
-        charge(0, { outcome: 'ongoing', reason: null, untilMs: null, batteryAfter: 61 }),
-        charge(1, { outcome: 'interrupted', reason: 'offline', batteryAfter: 44 }),
-        charge(2, { outcome: 'interrupted', reason: 'no-charge', batteryAfter: 20 }),
-        charge(3, { outcome: 'unknown', reason: null, batteryAfter: null }),
-        ...[4, 5, 6, 7, 8, 9].map((index) => charge(index)),
-      ],
+      charges: [],
       truncated: true,
     } satisfies ChargesAnswer;
   };

@@ -69,20 +69,20 @@ describe('the picture of a swarm', () => {
         "On p2",
       ]
     `);
-    expect(lanes[3]?.bars.map(({ label }) => label)).toEqual(['r1 (7,1)', 'r3 (7,2)']);
+    expect(lanes[3]?.bars.map(({ label }) => label)).toEqual(['r1', 'r3']);
     expect(lines.filter((line) => /^11:5(2:00|3:30|6:00|7:00) /.test(line))).toMatchInlineSnapshot(`
       [
-        "11:52:00  r1 on p1 for 3 min, fencing token (7,1)",
+        "11:52:00  r1 had a turn of 3 min on p1",
         "11:53:30  alarm: r4 has not said anything for 40 s (40 s)",
         "11:56:00  r5 mints a token for p1: lost",
-        "11:57:00  r3 still on p1, fencing token (7,2)",
+        "11:57:00  r3 still on p1",
       ]
     `);
     // Bars lead to their lines.
     for (const { bars, id } of lanes)
       for (const { line, fromMs } of bars)
         if (!id.startsWith('leaders')) expect(data.atMs[line]).toBe(fromMs);
-    expect(lanes[1]?.bars.at(-1)?.label).toBe('r5 epoch 7');
+    expect(lanes[1]?.bars.at(-1)?.label).toBe('r5');
   });
 
   test('leads to the gravest alarm', () => {
@@ -212,7 +212,7 @@ describe('live events', () => {
         ],
         [
           "leader",
-          "r1 becomes the leader in epoch 3",
+          "r1 becomes the leader",
         ],
         [
           "mint",

@@ -51,7 +51,7 @@ describe('the swarm view shows', () => {
     const alarms = [cause, ...consequences, ...warnings];
     const page = await openMonitor({ ...swarmOf(2), alarms, omittedAlarms: 3 });
     expect(page.text('.alarm')).toMatchInlineSnapshot(
-      `"Alarm: r1 went offline on p1 r2 is waiting for p1 consequence 0. Charge it. consequence 1 consequence 2 consequence 3 2 more consequences consequence 4 consequence 5 What to do: Check where it is. Since <time> r1 p1"`,
+      `"Alarm: r1 went offline on p1 r2 is waiting for p1 consequence 0. Charge it. Help for member-offline consequence 1 Help for member-offline consequence 2 Help for member-offline consequence 3 Help for member-offline 2 more consequences consequence 4 Help for member-offline consequence 5 Help for member-offline What to do: Check where it is. Help for member-offline Since <time> r1 p1"`,
     );
     expect([page.text('.summary'), page.text('.alarms .muted')]).toMatchInlineSnapshot(`
       [
@@ -297,13 +297,11 @@ describe('the history', () => {
       ]
     `);
     await page.goTo('#swarm/p1');
-    expect(page.texts('.charges li').slice(0, 5)).toMatchInlineSnapshot(`
+    expect(page.texts('.logbook li').slice(0, 3)).toMatchInlineSnapshot(`
       [
-        "<time> r1 20 → 61 % In progress",
-        "<time> r1 20 → 44 % 25 min Interrupted: the robot went offline",
-        "<time> r1 20 → 20 % 25 min Interrupted: the robot's battery gained no charge",
-        "<time> r1 20 → ? % 25 min Unknown: the monitor missed the end",
-        "<time> r1 20 → 90 % 25 min Completed",
+        "Now, for 30 min on hold (by <b>eve</b>)",
+        "<time> charged from 20 to 44 % in 25 min r1",
+        "<time> r1 got no charge r1 Help for no-charge",
       ]
     `);
     const more = '.member-history button';
@@ -330,7 +328,7 @@ describe('the history', () => {
         "Time User Command Target Reason Result",
         "<time> alice release p1 r1 hangs <b>there</b> refused: p1 is free",
         "Started Duration Severity Message Source Timeline",
-        "<time> 2 min critical nobody leads zone east east Show on the timeline: nobody leads zone east",
+        "<time> 2 min critical nobody leads zone east Help for no-leader east Show on the timeline: nobody leads zone east",
       ]
     `);
   });

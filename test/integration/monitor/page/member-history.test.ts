@@ -1,6 +1,6 @@
 /** The battery history and the charges in pad cards and panels, in Chromium. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { chargeHistory } from '../../../monitor/page/sample.ts';
+import { alarmOf, chargeHistory } from '../../../monitor/page/sample.ts';
 import {
   axeFindings,
   chromiumForFile,
@@ -36,7 +36,7 @@ afterAll(async () => {
 async function openPanel(id: string) {
   await opened.page.evaluate(`location.hash = '#swarm/${id}'`);
   const panel = opened.page.getByRole('dialog', { name: id });
-  await panel.locator('.charges').waitFor();
+  await panel.locator('.logbook').waitFor();
   return panel;
 }
 
@@ -51,11 +51,11 @@ test('each pad card counts its own charges', async () => {
 test("a pad's panel lists its charges, and claims no more time than the history covers", async () => {
   const panel = await openPanel('p1');
   expect(hub.asked.some(({ searchParams }) => searchParams.get('pad') === 'p1')).toBe(true);
-  const rows = panel.locator('.charges li');
-  expect(await dataOf(rows.nth(1))).toMatch(/r1 20 44 25$/);
+  const rows = panel.locator('.logbook li');
+  expect(await dataOf(rows.nth(1))).toMatch(/20 44 25 r1$/);
   expect(await rows.count()).toBe(8);
-  await panel.locator('.charges + button').click();
-  expect(await dataOf(panel.locator('.charges + .muted'))).toBe('10');
+  await panel.locator('.logbook + button').click();
+  expect(await dataOf(panel.locator('.logbook + .muted'))).toBe('10');
   expect(await rows.count()).toBe(10);
   await panel.getByRole('button', { name: '7 d' }).click();
   // The start of the history replaces the length of the range.
@@ -84,4 +84,20 @@ test('without a history, no pad claims zero charges, and a panel gives the reaso
   onTestFinished(close);
   await page.getByText('there is no such history').waitFor();
   expect(await page.locator('.charge-count, .battery-chart').count()).toBe(0);
+});
+
+test('an alarm opens its row of the manual, and its fix opens the section that it cites', async () => {
+  const alarms = [alarmOf({ code: 'no-charge', mend: 'See docs/run/history.md#retention.' })];
+  const alarmed = await openFakeHub({ view: { ...fakeSwarm({ robots: 2 }), alarms } });
+  onTestFinished(() => alarmed.close());
+  const { page, problems, close } = await openPage(browser(), alarmed.url, { width: 390 });
+  onTestFinished(close);
+  for (const [index, id] of ['retention', 'no-charge'].entries()) {
+    await page.goto(alarmed.url);
+    await page.locator('.alarm-mend a').nth(index).click();
+    expect(await page.locator(':target').getAttribute('id')).toBe(id);
+    await page.waitForLoadState();
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  }
+  expect(problems).toEqual([]);
 });

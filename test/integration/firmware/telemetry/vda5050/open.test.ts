@@ -62,7 +62,7 @@ test('robots publish the configured VDA 5050 version, and pads publish none', as
   expect(states.sort()).toEqual(expected.sort());
 });
 
-test('an instant action becomes a command without a sender', async () => {
+test('an instant action becomes a command, and its result is published for the monitor', async () => {
   const tool = await FleetTool.start(broker.url, '3.0', 'orchard', 'r1');
   const robot = open('robots', 'r1', '3.0');
   await until('its state', () => tool.states.length > 0);
@@ -71,6 +71,7 @@ test('an instant action becomes a command without a sender', async () => {
   expect(robot.commands).toEqual([
     { verb: 'charge', pad: null, reason: null, by: 'VDA 5050', transaction: null },
   ]);
+  await until('the reply', () => topics.has('roost/orchard/robots/r1/cmd/charge/reply'));
   await robot.close();
   await until('it is offline', () => tool.connectionStates.at(-1) === 'OFFLINE');
   expect(tool.problems).toEqual([]);

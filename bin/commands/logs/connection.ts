@@ -1,0 +1,84 @@
+/** Asks the swarm's monitors for a logbook, through the broker. */
+
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { onFile } from '../../../firmware/index.ts';
+import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../../firmware/mqtt/index.ts';
+import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
+import {
+  type LogbookReply,
+  type LogbookRequest,
+  logbookReplyTopic,
+  logbookRequestTopic,
+  readLogbookReply,
+} from '../../../monitor/hub/logbook-requests.ts';
+
+export interface LogbookConnection {
+  /** Resolves with the reply, or with the reason why there is none. */
+  ask(member: string, lengthMs: number): Promise<LogbookReply | string>;
+  close(): Promise<void>;
+}
+
+/** Also the time in which the replies of several monitors are compared. */
+const POLL_MS = 200;
+const POLLS_PER_REQUEST = 10;
+
+/** Throws UserError if the swarm has no telemetry. */
+export function openLogbookConnection(
+  zones: readonly SwarmConfig[],
+  { config, timeoutMs }: { readonly config: string; readonly timeoutMs: number },
+): LogbookConnection {
+  const { swarm } = zones[0]!;
+  const client = `c${randomBytes(8).toString('hex')}`;
+  const replies: LogbookReply[] = [];
+  const firstAttempt = Promise.withResolvers<void>();
+  let downReason: string | null = null;
+  /** Monitors number their entries differently, so the same one is asked for as long as it replies. */
+  let hub: string | undefined;
+  const link = openClusterLink({
+    url: telemetryUrls(zones),
+    credentials: brokerCredentials(zones[0]!, MONITOR_USER),
+    clientName: `roost-${swarm}-logs`,
+    topics: [logbookReplyTopic(swarm, client)],
+    backlogBytes: 64 * 1024,
+    onUp() {
+      downReason = null;
+      firstAttempt.resolve();
+    },
+    onDown(reason) {
+      downReason = reason;
+      firstAttempt.resolve();
+    },
+    onMessage(_topic, payload) {
+      const reply = readLogbookReply(payload);
+      if (reply && reply.hub === (hub ?? reply.hub)) replies.push(reply);
+    },
+  });
+  const send = (request: LogbookRequest): boolean =>
+    link.publish(
+      Buffer.from(logbookRequestTopic(swarm)),
+      Buffer.from(JSON.stringify(request)),
+      false,
+    );
+  return {
+    async ask(member, lengthMs) {
+      await firstAttempt.promise;
+      await link.triedAllNodes();
+      replies.length = 0;
+      for (let poll = 0; replies.length === 0 && poll * POLL_MS < timeoutMs; poll += 1) {
+        if (downReason !== null) return downReason;
+        if (poll % POLLS_PER_REQUEST === 0) send({ client, member, lengthMs, hub });
+        await sleep(POLL_MS);
+      }
+      const start = ({ sinceMs }: LogbookReply): number => sinceMs ?? Number.MAX_SAFE_INTEGER;
+      const [longest] = replies.sort((a, b) => start(a) - start(b));
+      hub = longest?.hub;
+      return (
+        longest ??
+        `no monitor replied. The logbook needs a running monitor of version 0.4.0 or later, without --history none; to start one, run: roost monitor${onFile(config)}`
+      );
+    },
+    close: () => link.close(),
+  };
+}

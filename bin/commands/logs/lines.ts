@@ -1,0 +1,39 @@
+/** Selects and formats the entries that `roost logs` prints. */
+
+import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
+import { plainLine } from '../../../src/runtime/plain-text.ts';
+
+const MARKS: Readonly<Record<LogbookEntry['severity'], string>> = {
+  critical: '!!',
+  warning: '! ',
+  info: '  ',
+};
+
+/** The entries that have begun or ended since the previous reply, oldest first. */
+export function newEntries(
+  entries: readonly LogbookEntry[],
+  previous: readonly LogbookEntry[],
+): LogbookEntry[] {
+  const known = new Set(previous.map(keyOf));
+  return entries
+    .filter((entry) => !known.has(keyOf(entry)))
+    .reverse()
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+/** The text of an ongoing alarm changes with each percent of battery, which is not news. */
+function keyOf({ id, untilMs, text }: LogbookEntry): string {
+  return untilMs === null ? id : `${id} ${text}`;
+}
+
+/** `2026-03-04 14:02:07 !  waited 35 min because p2 is on hold`, in local time. */
+export function lineOf(
+  { kind, severity, code, untilMs, text }: LogbookEntry,
+  atMs: number,
+): string {
+  const local = new Date(atMs - 60_000 * new Date(atMs).getTimezoneOffset());
+  const time = local.toISOString().slice(0, 19).replace('T', ' ');
+  const hasCode = code !== null && (kind === 'alarm' || (kind === 'charge' && code !== 'done'));
+  const suffix = `${hasCode ? ` [${code}]` : ''}${untilMs === null ? ' (ongoing)' : ''}`;
+  return plainLine(`${time} ${MARKS[severity] ?? MARKS.info} ${text}${suffix}`);
+}

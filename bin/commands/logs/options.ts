@@ -1,0 +1,31 @@
+/** Arguments, options and help of `roost logs`. */
+
+import type { Command } from 'commander';
+import { duration } from '../../arguments.ts';
+import { addSwarmOptions } from '../../shared-options.ts';
+
+const DAY_MS = 86_400_000;
+const PATIENCE_MS = 5000;
+
+const HELP = `
+The logbook comes from a running roost monitor, on any computer that uses the same broker.
+
+Exit codes:
+  3  the ID is unknown
+  4  the broker is unreachable, or no monitor replied`;
+
+export function addLogsCommand(program: Command): void {
+  addSwarmOptions(program.command('logs'))
+    .description('show the charges, waits, commands and alarms of a robot or pad')
+    .argument('<id>', 'ID or name of a robot or pad')
+    .option('--since <time>', 'how far back to start (default: 24h)', duration('2h or 7d'))
+    .option('-f, --follow', 'keep printing new entries')
+    .option('--patience <time>', 'timeout for the reply (default: 5s)', duration('10s or 1min'))
+    .option('--json', 'print the logbook as JSON; with --follow, one line for each update')
+    .addHelpText('after', HELP)
+    .action(
+      async (id, { since: lengthMs = DAY_MS, patience: timeoutMs = PATIENCE_MS, ...options }) => {
+        await (await import('./action.ts')).run(id, { set: [], ...options, lengthMs, timeoutMs });
+      },
+    );
+}

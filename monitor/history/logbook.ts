@@ -1,0 +1,249 @@
+/**
+ * A member's logbook: its charges, spells, commands and alarms in one list. The texts are built for
+ * each query, so they cost nothing per message and use the current names.
+ */
+
+import { formatDuration } from '../../src/runtime/format.ts';
+import {
+  chargeText,
+  commandText,
+  NOTABLE_WAIT_MS,
+  waitedText,
+} from '../../src/runtime/logbook-text.ts';
+import { waitText } from '../../src/runtime/reason-text.ts';
+import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
+import { memberOf, namesOf } from '../view/members.ts';
+import type { Severity, SwarmView } from '../view/view.ts';
+import type { HistoryCommand } from '../view/wire.ts';
+import type { Statements } from './rows.ts';
+import type { SpellKind } from './spells.ts';
+
+interface LogbookQuery {
+  readonly statements: Statements;
+  readonly member: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly view: SwarmView;
+  /** The row ids of the charges and spells in progress. */
+  readonly ongoingStays: readonly number[];
+  readonly ongoingSpells: readonly number[];
+}
+
+interface Row {
+  readonly id: number;
+  readonly at_ms: number;
+  readonly until_ms: number | null;
+}
+
+interface StayRow extends Row {
+  readonly seen_ms: number | null;
+  readonly robot: string;
+  readonly pad: string;
+  readonly reason: string | null;
+  readonly standby: number | null;
+  readonly battery_before: number | null;
+  readonly battery_after: number | null;
+}
+
+interface SpellRow extends Row {
+  readonly kind: SpellKind;
+  readonly pad: string | null;
+  readonly reason: string | null;
+  readonly battery: number | null;
+}
+
+interface CommandRow extends Row, Omit<HistoryCommand, 'by' | 'atMs'> {
+  readonly asked_by: string;
+}
+
+interface AlarmRow extends Row {
+  readonly alarm: string;
+  readonly severity: Severity;
+  readonly code: string | null;
+  readonly member: string | null;
+  readonly pad: string | null;
+  readonly text: string;
+}
+
+const MAX_ENTRIES = 300;
+/** How long before the range a stay may have begun. It bounds the search on a busy pad. */
+const LONGEST_STAY_MS = 31 * 86_400_000;
+/** Over a slow radio, the state follows a command this much later at most. */
+const EFFECT_WITHIN_MS = 300_000;
+const OVERLAPS = 'at_ms <= :toMs AND coalesce(until_ms, :toMs) >= :fromMs';
+const ONGOING_FIRST = 'ORDER BY until_ms IS NULL DESC, at_ms DESC';
+
+export function logbook(query: LogbookQuery): Pick<LogbookAnswer, 'entries' | 'truncated'> {
+  // A command precedes its effects, also within one millisecond.
+  const entries = [...alarms(query), ...charges(query), ...spells(query), ...commands(query)].sort(
+    (a, b) => Number(b.untilMs === null) - Number(a.untilMs === null) || b.atMs - a.atMs,
+  );
+  return { entries: entries.slice(0, MAX_ENTRIES), truncated: entries.length > MAX_ENTRIES };
+}
+
+function select<Found>(
+  { statements, member, fromMs, toMs }: LogbookQuery,
+  from: string,
+  values: Record<string, string | null> = {},
+): Found[] {
+  return statements
+    .of(`SELECT * FROM ${from}, id DESC LIMIT ${MAX_ENTRIES + 1}`)
+    .all({ member, fromMs, toMs, ...values }) as Found[];
+}
+
+function charges(query: LogbookQuery): LogbookEntry[] {
+  const { member, view } = query;
+  const nameOf = namesOf(view);
+  const rows = ['robot', 'pad'].flatMap((column) =>
+    select<StayRow>(
+      query,
+      `stays WHERE ${column} = :member AND at_ms BETWEEN :fromMs - ${LONGEST_STAY_MS} AND :toMs
+       AND coalesce(until_ms, lease_ms, at_ms) >= :fromMs AND reason IS NOT 'called-off'
+       ORDER BY at_ms DESC`,
+    ),
+  );
+  // Earlier releases stored the stays in corridors with the charges.
+  const onPads = rows.filter(({ pad }) => !view.pads[pad]?.corridor);
+  return onPads.map((row) => {
+    const { id, at_ms: atMs, robot, pad, reason, standby } = row;
+    const untilMs = query.ongoingStays.includes(id) ? null : (row.seen_ms ?? row.until_ms ?? atMs);
+    const text = stayText(row, nameOf(pad), untilMs);
+    return {
+      id: `charge:${id}`,
+      kind: 'charge',
+      atMs,
+      untilMs,
+      severity: reason === null || reason === 'done' || standby ? 'info' : 'warning',
+      code: reason,
+      other: robot === member ? pad : robot,
+      text: robot === member ? text : `${nameOf(robot)} ${text}`,
+    };
+  });
+}
+
+function stayText(row: StayRow, pad: string, untilMs: number | null): string {
+  const { battery_before: before, battery_after: after, reason } = row;
+  if (untilMs === null) return `started a turn on ${pad}${batteryText(before)}`;
+  const lengthMs = untilMs - row.at_ms;
+  const text = chargeText({ pad, before, after, lengthMs, reason, isStandby: row.standby === 1 });
+  return reason === null ? `${text}; the monitor missed the end` : text;
+}
+
+function spells(query: LogbookQuery): LogbookEntry[] {
+  const rows = select<SpellRow>(
+    query,
+    `spells WHERE member = :member AND ${OVERLAPS}
+     AND (kind IN ('hold', 'offline') OR coalesce(until_ms, :toMs) - at_ms >= ${NOTABLE_WAIT_MS})
+     ${ONGOING_FIRST}`,
+  );
+  // A spell whose end could not be written has no known length.
+  const known = rows.filter((row) => row.until_ms !== null || query.ongoingSpells.includes(row.id));
+  return known.map((row) => {
+    const { id, at_ms: atMs, until_ms: untilMs, kind, pad, reason } = row;
+    const isRoutine = pad && reason && !waitText({ pad, reason, position: 1 }).needsAction;
+    return {
+      id: `${kind}:${id}`,
+      kind,
+      atMs,
+      untilMs,
+      severity: isRoutine ? 'info' : 'warning',
+      code: reason,
+      other: pad,
+      text: spellText(query, row),
+    };
+  });
+}
+
+function spellText(query: LogbookQuery, row: SpellRow): string {
+  const { kind, pad, reason, battery } = row;
+  const lengthMs = row.until_ms === null ? null : row.until_ms - row.at_ms;
+  const length = lengthMs === null ? '' : ` for ${formatDuration(lengthMs)}`;
+  switch (kind) {
+    case 'wait': {
+      const text = waitedText(namesOf(query.view)(pad!), reason!, lengthMs);
+      return reason === 'pad-out-of-service' ? text + holderText(query, pad!, row) : text;
+    }
+    case 'hold':
+      if (lengthMs !== null) return `was on hold${length}${holderText(query, query.member, row)}`;
+      return `on hold${holderText(query, query.member, row)}, so it ${
+        Object.hasOwn(query.view.pads, query.member) ? 'accepts no requests' : 'requests no pad'
+      }`;
+    case 'parked':
+      return `parked${length}${battery === null ? '' : `, starting${batteryText(battery)}`}`;
+    case 'offline':
+      return `offline${length}${battery === null ? '' : `, last seen${batteryText(battery)}`}`;
+  }
+}
+
+/** Who ordered the member's hold that overlaps the spell, and why. Empty if no command was seen. */
+function holderText({ statements, toMs }: LogbookQuery, member: string, spell: Row): string {
+  const command = statements
+    .of(
+      `SELECT verb, asked_by, reason FROM commands, (
+         SELECT at_ms AS since_ms FROM spells WHERE member = :member AND kind = 'hold' AND ${OVERLAPS}
+         ORDER BY at_ms DESC LIMIT 1)
+       WHERE member = :member AND verb IN ('hold', 'drain', 'quiesce', 'resume') AND outcome != 'refused'
+         AND at_ms BETWEEN since_ms - ${EFFECT_WITHIN_MS} AND since_ms ORDER BY at_ms DESC LIMIT 1`,
+    )
+    .get({ member, fromMs: spell.at_ms, toMs: spell.until_ms ?? toMs });
+  if (command === undefined || command.verb === 'resume') return '';
+  const reason = command.verb === 'quiesce' ? 'shutdown' : command.reason;
+  const parts = [command.asked_by && `by ${command.asked_by}`, reason].filter(Boolean);
+  return parts.length === 0 ? '' : ` (${parts.join(': ')})`;
+}
+
+function batteryText(percent: number | null): string {
+  return percent === null ? '' : ` with ${percent} % battery`;
+}
+
+function commands(query: LogbookQuery): LogbookEntry[] {
+  const from =
+    'commands WHERE member = :member AND at_ms BETWEEN :fromMs AND :toMs ORDER BY at_ms DESC';
+  return select<CommandRow>(query, from).map((row) => {
+    const { id, at_ms: atMs, asked_by: by, verb, outcome, error } = row;
+    const failure = {
+      ok: null,
+      sent: 'was sent',
+      refused: `was refused: ${error}`,
+      'no-answer': 'got no reply',
+    }[outcome];
+    return {
+      id: `command:${id}`,
+      kind: 'command',
+      atMs,
+      untilMs: atMs,
+      severity: outcome === 'ok' || outcome === 'sent' ? 'info' : 'warning',
+      code: verb,
+      other: null,
+      text: commandText({ ...row, by }, failure),
+    };
+  });
+}
+
+/** Includes the alarms about the member's whole zone or swarm, such as too few pads. */
+function alarms(query: LogbookQuery): LogbookEntry[] {
+  const { member, view } = query;
+  const rows = select<AlarmRow>(
+    query,
+    `alarms WHERE (member = :member OR pad = :member
+       OR member IS NULL AND +pad IS NULL AND (zone IS NULL OR zone = :zone))
+     AND +${OVERLAPS} ${ONGOING_FIRST}`,
+    { zone: memberOf(view, member)?.zone ?? null },
+  );
+  return rows.map((row) => {
+    const { id, at_ms: atMs, until_ms: untilMs, severity, code, text } = row;
+    return {
+      id: `alarm:${id}`,
+      kind: 'alarm',
+      atMs,
+      untilMs,
+      severity,
+      code,
+      other: [row.member, row.pad].find((one) => one !== null && one !== member) ?? null,
+      text:
+        untilMs === null
+          ? (view.alarms.find((live) => live.id === row.alarm)?.text ?? text)
+          : `${text} (lasted ${formatDuration(untilMs - atMs)})`,
+    };
+  });
+}

@@ -1,0 +1,176 @@
+/**
+ * Records every command in the history. Those of other clients are read from the broker, so this
+ * also works for members of earlier releases, and for commands that never arrive.
+ */
+
+import { ORDER_NAMES } from '../../src/roles/index.ts';
+import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
+import type { History } from '../history/history.ts';
+import * as read from '../ingest/fields.ts';
+import { type JsonBounds, type JsonFields, readJson } from '../ingest/json.ts';
+import { acknowledgedMember, isId } from '../ingest/topic.ts';
+import type { HistoryCommand } from '../view/wire.ts';
+
+type Request = Omit<HistoryCommand, 'atMs' | 'outcome' | 'error'>;
+type Result = Pick<HistoryCommand, 'outcome' | 'error'>;
+
+interface CommandLogOptions {
+  readonly swarm: string;
+  readonly history: History;
+  readonly replyWithinMs: number;
+  wallMs(): number;
+  zoneOf(id: string): string | null;
+}
+
+/** What has been seen under one topic and transaction. */
+interface Exchange {
+  ageMs: number;
+  /** The rows that await a reply, oldest first. Only requests without a transaction share a key. */
+  readonly rows: number[];
+  /** A cluster may deliver a reply before its request. */
+  earlyResult?: Result | undefined;
+}
+
+const TOPIC = /^roost\/[^/]+\/(robots|pads)\/([^/]+)\/cmd\/([^/]+)(\/reply)?$/;
+const BOUNDS: JsonBounds = { bytes: 8192, depth: 4, values: 64 };
+/** The subject of a membership change (firmware/telemetry/member-order.ts). */
+const CHANGE = /^\s*(?:repair\s+\d+\s+)?(\w+)\s+(\S+)/;
+/** Enough for two commands to each member of the largest swarm. */
+const MAX_EXCHANGES = 20_000;
+const MAX_OWN = 256;
+const LATE_REPLY_MS = 120_000;
+const ACCEPTED: Result = { outcome: 'ok', error: null };
+
+/** `alice sent the command "hold r1": open day` */
+export function requestText({ verb, member, by, reason }: Request): string {
+  const done =
+    verb === 'looked' ? `acknowledged ${member}` : `sent the command "${verb} ${member}"`;
+  return `${by || 'a client'} ${done}${reason === null ? '' : `: ${reason}`}`;
+}
+
+export class CommandLog {
+  /** The request topics. The hub subscribes to the replies in any case. */
+  readonly topics: readonly string[];
+  private readonly options: CommandLogOptions;
+  private readonly exchanges = new Map<string, Exchange>();
+  /** The hub's own messages that the broker has yet to send back. */
+  private readonly own = new Set<string>();
+
+  constructor(options: CommandLogOptions) {
+    this.options = options;
+    this.topics = ['robots', 'pads'].map((kind) => `roost/${options.swarm}/${kind}/+/cmd/+`);
+  }
+
+  /** Returns the row, for `end`. */
+  begin(request: Request, isPad: boolean): number {
+    const { history, wallMs, zoneOf } = this.options;
+    const { member } = request;
+    const [atMs, text, pad] = [wallMs(), requestText(request), isPad ? member : null];
+    history.mark({ atMs, what: 'command', from: member, pad, epoch: null, text }, zoneOf(member));
+    return history.command({ ...request, atMs, outcome: 'sent', error: null });
+  }
+
+  end(row: number, { outcome, error }: Result): void {
+    this.options.history.commandEnded(row, outcome, error);
+  }
+
+  /** The hub has recorded this message itself. */
+  ignore(topic: string, payload: Uint8Array): void {
+    this.own.add(topic + Buffer.from(payload));
+    if (this.own.size > MAX_OWN) this.own.delete(this.own.values().next().value!);
+  }
+
+  /** Takes any message. Returns true for a request, which no other part of the hub reads. */
+  take(topic: string, payload: Uint8Array, retained: boolean): boolean {
+    const match = topic.includes('/cmd/') ? TOPIC.exec(topic) : null;
+    if (match === null) return false;
+    const [, kind, id, name, reply] = match;
+    const verb = ORDER_NAMES.find((one) => one === name);
+    // Members ignore retained commands.
+    if (verb === undefined || !isId(id) || retained || this.isOwn(topic, payload)) return !reply;
+    const fields = fieldsOf(payload);
+    const key = `${kind}/${id}/${verb}/${read.text(fields.transaction) ?? ''}`;
+    if (!reply) this.takeRequest(key, { verb, member: id }, fields, kind === 'pads');
+    else this.takeReply(key, { verb, member: id }, fields);
+    return !reply;
+  }
+
+  /** Takes a valid acknowledgment that was not retained. */
+  takeAcknowledgment(topic: string, payload: Uint8Array): void {
+    const member = acknowledgedMember(this.options.swarm, topic);
+    if (member === null || this.isOwn(topic, payload)) return;
+    const by = read.text(fieldsOf(payload).by) ?? '';
+    this.end(this.begin({ verb: 'looked', member, by, reason: null }, false), ACCEPTED);
+  }
+
+  tick(elapsedMs: number): void {
+    const { replyWithinMs } = this.options;
+    for (const [key, exchange] of this.exchanges) {
+      const wasOverdue = exchange.ageMs > replyWithinMs;
+      exchange.ageMs += elapsedMs;
+      if (!wasOverdue && exchange.ageMs > replyWithinMs)
+        for (const row of exchange.rows) this.end(row, { outcome: 'no-answer', error: null });
+      if (exchange.ageMs > LATE_REPLY_MS) this.exchanges.delete(key);
+    }
+  }
+
+  private takeRequest(
+    key: string,
+    { verb, member: recipient }: Pick<Request, 'verb' | 'member'>,
+    fields: JsonFields,
+    isPad: boolean,
+  ): void {
+    const argument = read.text(fields.change ?? fields.zone);
+    const [, how, subject] = (verb === 'member' && CHANGE.exec(argument ?? '')) || [];
+    // A probe only asks whether a robot is running.
+    if (how === 'probe') return;
+    // A leader receives the commands about other members.
+    const pad = read.id(read.text(fields.pad)?.trim());
+    const member = pad ?? read.id(subject) ?? recipient;
+    const [by, reason] = [read.text(fields.by) ?? '', read.text(fields.reason) || null];
+    const request = { verb, member, by, reason, ...(argument && { argument }) };
+    const row = this.begin(request, isPad || pad !== undefined);
+    // A new request takes over the key from those that are overdue.
+    const known = this.exchanges.get(key);
+    const recent = known && known.ageMs <= this.options.replyWithinMs ? known : undefined;
+    if (recent?.earlyResult) {
+      this.end(row, recent.earlyResult);
+      this.exchanges.delete(key);
+    } else if (recent) recent.rows.push(row);
+    else this.remember(key, { ageMs: 0, rows: [row] });
+  }
+
+  private takeReply(
+    key: string,
+    recipient: Pick<Request, 'verb' | 'member'>,
+    { status, error, transaction }: JsonFields,
+  ): void {
+    if (status !== 'ok' && status !== 'error') return;
+    const refusal: Result = { outcome: 'refused', error: read.text(error) ?? 'no reason given' };
+    const result = status === 'ok' ? ACCEPTED : refusal;
+    const rows = this.exchanges.get(key)?.rows ?? [];
+    const row = rows.shift();
+    if (rows.length === 0) this.exchanges.delete(key);
+    if (row !== undefined) this.end(row, result);
+    else if (transaction === FLEET_MANAGER)
+      this.end(this.begin({ ...recipient, by: FLEET_MANAGER, reason: null }, false), result);
+    else if (transaction) this.remember(key, { ageMs: 0, rows, earlyResult: result });
+  }
+
+  private remember(key: string, exchange: Exchange): void {
+    this.exchanges.set(key, exchange);
+    if (this.exchanges.size > MAX_EXCHANGES)
+      this.exchanges.delete(this.exchanges.keys().next().value!);
+  }
+
+  private isOwn(topic: string, payload: Uint8Array): boolean {
+    return payload.length <= BOUNDS.bytes && this.own.delete(topic + Buffer.from(payload));
+  }
+}
+
+/** Empty for an invalid payload, whose refusal is still worth recording. */
+function fieldsOf(payload: Uint8Array): JsonFields {
+  // Members accept a byte order mark, which some Windows tools add.
+  const fields = readJson(payload[0] === 0xef ? payload.subarray(3) : payload, BOUNDS);
+  return typeof fields === 'string' ? {} : fields;
+}

@@ -1,0 +1,60 @@
+/**
+ * The messages with which `roost logs` asks a hub for a logbook. They go through the broker, because
+ * the hub locks its history file, and its page may listen only on another computer's loopback.
+ */
+
+import * as read from '../ingest/fields.ts';
+import { readJson } from '../ingest/json.ts';
+import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
+
+export interface LogbookRequest {
+  /** The last level of the reply's topic. */
+  readonly client: string;
+  readonly member: string;
+  /** The range ends now. It is a length, so that the two computers' clocks need not agree. */
+  readonly lengthMs: number;
+  /** If set, only the hub with this name replies. */
+  readonly hub?: string | undefined;
+}
+
+export interface LogbookReply extends Pick<LogbookAnswer, 'entries' | 'truncated'> {
+  readonly hub: string;
+  /** Where the hub's history begins. Of several hubs, the one with the longest history is used. */
+  readonly sinceMs: number | null;
+}
+
+export function logbookRequestTopic(swarm: string): string {
+  return `roost/${swarm}/hub/logbook`;
+}
+
+export function logbookReplyTopic(swarm: string, client: string): string {
+  return `${logbookRequestTopic(swarm)}/${client}`;
+}
+
+/** Null if the request is invalid. */
+export function readLogbookRequest(payload: Uint8Array): LogbookRequest | null {
+  const fields = readJson(payload, { bytes: 1024, depth: 1, values: 16 });
+  if (typeof fields === 'string') return null;
+  const [client, member] = [read.id(fields.client), read.id(fields.member)];
+  const lengthMs = read.time(fields.lengthMs);
+  if (client === undefined || member === undefined || lengthMs === undefined) return null;
+  return { client, member, lengthMs, hub: read.text(fields.hub) };
+}
+
+/** Null if the reply is invalid. Its texts still need escaping for a terminal. */
+export function readLogbookReply(payload: Uint8Array): LogbookReply | null {
+  const fields = readJson(payload, { bytes: 1024 * 1024, depth: 4, values: 20_000 });
+  if (typeof fields === 'string') return null;
+  const { hub, entries, truncated, sinceMs } = fields;
+  if (typeof hub !== 'string' || !Array.isArray(entries) || !entries.every(isEntry)) return null;
+  return { hub, entries, truncated: truncated === true, sinceMs: read.time(sinceMs) ?? null };
+}
+
+function isEntry(value: unknown): value is LogbookEntry {
+  const { id, kind, severity, text, code, atMs, untilMs } = (value ?? {}) as LogbookEntry;
+  return (
+    [id, kind, severity, text, code ?? ''].every((field) => typeof field === 'string') &&
+    read.time(atMs) !== undefined &&
+    (untilMs === null || read.time(untilMs) !== undefined)
+  );
+}

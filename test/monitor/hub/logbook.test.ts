@@ -1,0 +1,255 @@
+/** The logbook, from the messages on the broker to the reply that `roost logs` receives. */
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { History } from '../../../monitor/history/history.ts';
+import { readLogbookReply } from '../../../monitor/hub/logbook-requests.ts';
+import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { SEED } from '../../support/seed.ts';
+import { HubStage, START_MS } from './stage.ts';
+
+const MINUTE_MS = 60_000;
+const REPLIES = 'roost/orchard/hub/logbook/c1';
+const OK = { status: 'ok', transaction: null };
+const scratch = scratchFolder();
+
+function connected(stage = new HubStage()): HubStage {
+  stage.link.onUp();
+  return stage;
+}
+
+function entries(stage: HubStage, member: string, lengthMs = 1e8): readonly LogbookEntry[] {
+  stage.hear('hub/logbook', { client: 'c1', member, lengthMs });
+  return readLogbookReply(Buffer.from(stage.publishedOn(REPLIES).at(-1)!.text))!.entries;
+}
+
+/** Without the alarms, whose wording is tested elsewhere. */
+function texts(stage: HubStage, member: string, lengthMs?: number): string[] {
+  return entries(stage, member, lengthMs)
+    .filter(({ kind }) => kind !== 'alarm')
+    .map(({ text }) => text);
+}
+
+function send(stage: HubStage, path: string, payload: object | string, reply: object = OK): void {
+  stage.hear(path, payload);
+  stage.hear(`${path}/reply`, reply);
+}
+
+/** r1 reports this state every minute. */
+async function remain(stage: HubStage, minutes: number, state: object): Promise<void> {
+  for (let minute = 0; minute < minutes; minute += 1) {
+    stage.state('r1', state);
+    await stage.wait(MINUTE_MS);
+  }
+}
+
+describe('commands', () => {
+  test('the hub subscribes to the commands of other clients', () => {
+    expect(connected().link.topics).toEqual(
+      expect.arrayContaining(['robots', 'pads'].map((kind) => `roost/orchard/${kind}/+/cmd/+`)),
+    );
+  });
+
+  test('each is recorded for the member that it is about, with its result', async () => {
+    const stage = connected();
+    send(stage, 'robots/r1/cmd/hold', '\ufeff{"by":"alice","reason":"open day"}');
+    send(stage, 'robots/r1/cmd/resume', {});
+    send(stage, 'robots/r1/cmd/charge', 'now', { status: 'error', error: 'not JSON' });
+    send(stage, 'robots/r1/cmd/travel', { zone: 'west', by: 'eve\u001b[2J' });
+    send(stage, 'robots/r2/cmd/member', { change: 'probe r1' });
+    send(stage, 'robots/r2/cmd/member', { change: 'repair 2 remove r1' });
+    send(stage, 'robots/r2/cmd/drain', { pad: 'p2', by: 'bob' });
+    stage.hear('robots/r1/cmd/release/reply', { ...OK, transaction: 'VDA 5050' });
+    stage.hear('hub/looked/r1', { atMs: stage.nowMs, by: 'bob' });
+    stage.hear('robots/r1/cmd/stop', { by: 'bob', reason: 'night' });
+    await stage.wait(7000);
+    expect(texts(stage, 'r1').reverse()).toMatchInlineSnapshot(`
+      [
+        "put on hold by alice: open day",
+        "resumed",
+        "the command "charge" was refused: not JSON",
+        "sent to another zone (west) by eve\\u{1b}[2J",
+        "membership change requested (repair 2 remove r1)",
+        "released by VDA 5050",
+        "acknowledged as offline by bob",
+        "the command "stop" from bob (night) got no reply",
+      ]
+    `);
+    expect(texts(stage, 'p2')).toMatchInlineSnapshot(`
+      [
+        "set to drain by bob",
+      ]
+    `);
+    expect(texts(stage, 'r2')).toEqual([]);
+    expect(stage.hub.dropped).toEqual({});
+  });
+
+  test("retained messages and the echoes of the hub's own commands are not recorded", async () => {
+    const stage = connected();
+    stage.hear('robots/r1/cmd/hold', {}, true);
+    stage.hear('hub/looked/r1', { atMs: stage.nowMs, by: 'bob' }, true);
+    for (const verb of ['charge', 'looked'] as const) {
+      void stage.hub.command({ verb, member: 'r1', reason: null }, 'alice');
+      const { topic, text } = stage.published.at(-1)!;
+      await stage.wait(6000);
+      stage.link.onMessage(topic, Buffer.from(text), false);
+    }
+    const commands = entries(stage, 'r1').filter(({ kind }) => kind === 'command');
+    expect(commands.map(({ code }) => code)).toEqual(['looked', 'charge']);
+  });
+
+  test('a reply settles only its own request, even if it is early or late', async () => {
+    const stage = connected();
+    const hold = 'robots/r1/cmd/hold';
+    stage.hear(`${hold}/reply`, { ...OK, transaction: 'early' });
+    for (const by of ['early', 'late', 'other']) stage.hear(hold, { by, transaction: by });
+    stage.hear(hold, { by: 'lost' });
+    stage.hear('robots/r2/cmd/hold/reply', { ...OK, transaction: 'other' });
+    await stage.wait(20_000);
+    stage.hear(`${hold}/reply`, { ...OK, transaction: 'late' });
+    send(stage, hold, { by: 'repeated' });
+    await stage.wait(10_000);
+    const { commands } = stage.history.queries.commands({ fromMs: START_MS, toMs: stage.nowMs });
+    expect(Object.fromEntries(commands.map(({ by, outcome }) => [by, outcome]))).toEqual({
+      early: 'ok',
+      late: 'ok',
+      other: 'no-answer',
+      lost: 'no-answer',
+      repeated: 'ok',
+    });
+  });
+});
+
+test('a wait names its cause and who held the pad, and a charge gives its levels', async () => {
+  const stage = connected();
+  const pad = (phase: string, service: string) =>
+    stage.hear('pads/p1/state', {
+      v: 1,
+      name: 'Dock',
+      phase,
+      pads: [{ pad: 'p1', lease: null, service }],
+    });
+  send(stage, 'pads/p1/cmd/hold', { by: 'bob', reason: 'p1 is wet' });
+  pad('held', 'held');
+  const waiting = { pad: 'p1', reason: 'pad-out-of-service', position: 1 };
+  await remain(stage, 35, { phase: 'waiting', battery: 41, waiting });
+  expect(texts(stage, 'r1')).toMatchInlineSnapshot(`
+    [
+      "waiting because Dock is on hold (by bob: p1 is wet)",
+    ]
+  `);
+  pad('free', 'open');
+  stage.event('r1', 'enter', { pad: 'p1', fence: [2, 2], until: 60 * MINUTE_MS });
+  await remain(stage, 22, { phase: 'charging', battery: 41 });
+  expect(texts(stage, 'r1', MINUTE_MS)).toMatchInlineSnapshot(`
+    [
+      "started a turn on Dock with 41 % battery",
+    ]
+  `);
+  stage.state('r1', { phase: 'leaving', battery: 90 });
+  stage.event('r1', 'exit', { pad: 'p1', fence: [2, 2], reason: 'done' });
+  await remain(stage, 2, { phase: 'parked', battery: 3 });
+  stage.hear('robots/r1/availability', 'offline');
+  await stage.wait(MINUTE_MS);
+  expect(texts(stage, 'r1')).toMatchInlineSnapshot(`
+    [
+      "offline, last seen with 3 % battery",
+      "parked for 2 min, starting with 3 % battery",
+      "charged from 41 to 90 % in 22 min on Dock",
+      "waited 35 min because Dock is on hold (by bob: p1 is wet)",
+    ]
+  `);
+  const { stays } = stage.history.queries.timeline({ fromMs: START_MS, toMs: stage.nowMs }, null);
+  expect(stays.map(({ battery }) => battery)).toEqual([[41, 90]]);
+  expect(texts(stage, 'p1')).toMatchInlineSnapshot(`
+    [
+      "r1 charged from 41 to 90 % in 22 min on Dock",
+      "was on hold for 35 min (by bob: p1 is wet)",
+      "put on hold by bob: p1 is wet",
+    ]
+  `);
+});
+
+test("a logbook has the member's alarms and the swarm's, but not another member's", async () => {
+  const stage = connected();
+  stage.state('r1', { phase: 'working', alarm: 'hot', alarmCode: 'program-alarm' });
+  await stage.wait(2000);
+  stage.link.onDown('lost');
+  await stage.wait(3000);
+  const codes = (id: string) => entries(stage, id).map(({ code }) => code);
+  expect([codes('r1'), codes('r2')]).toEqual([['broker-down', 'program-alarm'], ['broker-down']]);
+});
+
+test('a hold keeps its start and its sender across a restart, and beyond the range', async () => {
+  const start = (atMs: number): HubStage => {
+    let stage: HubStage | null = null;
+    const now = () => stage?.nowMs ?? atMs;
+    const file = { path: join(scratch, 'hold.sqlite'), keepMs: null, maxBytes: 64e6 };
+    const history = new History({ ...file, wallMs: now, monoMs: now, onWarning() {} });
+    stage = new HubStage({ history }, atMs);
+    return connected(stage);
+  };
+  const held = { phase: 'working', held: true };
+  const first = start(START_MS);
+  send(first, 'robots/r1/cmd/hold', { by: 'alice', reason: 'open day' });
+  await remain(first, 1, { ...held, phase: 'parked' });
+  await first.hub.close();
+  const second = start(START_MS + 3 * 86_400_000);
+  await second.wait(2000);
+  await remain(second, 1, held);
+  expect(texts(second, 'r1', MINUTE_MS)).toMatchInlineSnapshot(`
+    [
+      "on hold (by alice: open day), so it requests no pad",
+    ]
+  `);
+  // The monitor misses the command of a later hold, and must not blame alice.
+  await remain(second, 1, { ...held, held: false });
+  await remain(second, 1, held);
+  expect(texts(second, 'r1')).toMatchInlineSnapshot(`
+    [
+      "on hold, so it requests no pad",
+      "was on hold for 3 d 0 h (by alice: open day)",
+    ]
+  `);
+  await second.hub.close();
+});
+
+test('a long logbook is truncated, but keeps what is ongoing', async () => {
+  const stage = connected();
+  await remain(stage, 1, { phase: 'working', held: true });
+  for (let count = 0; count < 400; count += 1) send(stage, 'robots/r1/cmd/lead', {});
+  const kinds = entries(stage, 'r1').map(({ kind }) => kind);
+  expect([kinds.length, kinds.includes('hold')]).toEqual([300, true]);
+});
+
+test('the hub answers ten requests a second, and none that names another hub', () => {
+  const stage = connected();
+  stage.hear('hub/logbook', { client: 'c1', member: 'r1', lengthMs: 1, hub: 'there:2' });
+  expect(stage.publishedOn(REPLIES)).toEqual([]);
+  for (let count = 0; count < 50; count += 1) entries(stage, 'r1');
+  expect(stage.publishedOn(REPLIES)).toHaveLength(10);
+});
+
+test('no command, reply or request breaks the hub or its history', () => {
+  const stage = connected();
+  const keys =
+    'by reason pad change zone transaction status error client member lengthMs hub entries';
+  const value = fc.oneof(fc.jsonValue(), fc.constantFrom('ok', 'error', 'r1', '#', 5, [null]));
+  const payload = fc.oneof(fc.string(), fc.dictionary(fc.constantFrom(...keys.split(' ')), value));
+  const topic = fc.constantFrom(
+    'hub/logbook',
+    'robots/r1/cmd/member',
+    'robots/r1/cmd/member/reply',
+  );
+  fc.assert(
+    fc.property(topic, payload, (path, content) => {
+      stage.hear(path, content);
+      stage.history.flush();
+      readLogbookReply(Buffer.from(JSON.stringify(content)));
+    }),
+    { seed: SEED, numRuns: 500 },
+  );
+  expect(stage.history.status()).toMatchObject({ trouble: null, lost: 0 });
+  expect(texts(stage, 'r1').length).toBeGreaterThan(100);
+});
