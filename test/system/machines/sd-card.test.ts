@@ -15,7 +15,7 @@ import { thrownBy } from '../../support/messages.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { CMDLINES, type fakeRequest, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
+import { CMDLINES, fakeRequest, SSH_KEY } from '../../tools/flash/sd/fake-card.ts';
 import { type Machine, makeMachine } from './machine.ts';
 import { poll, TIMEOUT_MS } from './poll.ts';
 import { BOARD, CLOUD_BOARD } from './root.ts';
