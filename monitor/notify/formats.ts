@@ -3,8 +3,9 @@
  * so each gets only those that it documents. Alarm text must never become markup or a mention.
  */
 
-import type { NotifyFormat } from '../../firmware/config/index.ts';
 import type { Notification } from './notification.ts';
+
+export type FormatName = 'json' | 'slack' | 'discord' | 'gotify' | 'pushover' | 'telegram';
 
 interface Format {
   /** The service expects its address in the body, so the URL's query moves there. */
@@ -15,7 +16,7 @@ interface Format {
 const DISCORD_NO_EMBEDS = 1 << 2;
 const DISCORD_SILENT = 1 << 12;
 
-export const FORMATS: Readonly<Record<NotifyFormat, Format>> = {
+export const FORMATS: Readonly<Record<FormatName, Format>> = {
   json: { body: (notification) => notification },
   slack: {
     body: ({ text }) => ({

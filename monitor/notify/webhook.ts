@@ -5,14 +5,13 @@
 
 import { request as httpRequest, type IncomingMessage, STATUS_CODES } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import type { NotifyFormat } from '../../firmware/config/index.ts';
-import { FORMATS } from './formats.ts';
+import { FORMATS, type FormatName } from './formats.ts';
 import type { Failure, Target } from './outbox.ts';
 
 interface WebhookOptions {
   readonly label: string;
   readonly userAgent: string;
-  readonly format?: NotifyFormat;
+  readonly format?: FormatName;
   readonly timeoutMs?: number;
 }
 
@@ -73,7 +72,7 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
 
 function failureOf(
   { statusCode: status = 0, headers }: IncomingMessage,
-  format: NotifyFormat,
+  format: FormatName,
 ): Failure | null {
   if (status >= 200 && status < 300) return null;
   const reason = `HTTP ${status} ${STATUS_CODES[status] ?? ''}`.trim();
@@ -89,7 +88,7 @@ function failureOf(
   return { kind: 'misconfigured', reason: `${reason}; ${hint}` };
 }
 
-function rejectionHint(format: NotifyFormat): string {
+function rejectionHint(format: FormatName): string {
   if (format !== 'json')
     return `check the URL's credentials and recipient, and that the service uses the format ${format}`;
   const others = Object.keys(FORMATS).filter((name) => name !== format);

@@ -132,6 +132,13 @@ test("a pad's claim that a working robot never left it does not hide the robot's
   expect(await yard.kill('r2').run(30)).toContain('raised member-offline r2');
 });
 
+test("many alarms of one member leave room in the message for another's", async () => {
+  const yard = new Yard().set({ alarm: 'many', alarms: MANY }, 'r1');
+  await yard.run(2);
+  await yard.kill('r2').run(30);
+  expect(yard.target.received[0]!.message).toContain('r2 is offline');
+});
+
 describe('a stop', () => {
   test('of the pad does not hide a robot that is running flat', async () => {
     expect(await new Yard().stop('p1').set(FLAT, 'r2').run(30)).toEqual([
