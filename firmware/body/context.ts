@@ -4,9 +4,15 @@ import type { BodyPorts } from '../../hardware/link/connection.ts';
 import type { ProgramLinkPorts } from '../../hardware/program/link.ts';
 import type { Spot } from '../../hardware/program/messages.ts';
 import type { PadMemory } from '../../hardware/program/own-robot.ts';
-import { type KeptCharge, type MemberIndex, memberId } from '../../src/protocol/index.ts';
+import {
+  isCorridor,
+  type KeptCharge,
+  type MemberIndex,
+  memberId,
+} from '../../src/protocol/index.ts';
 import type { BodyReport } from '../../src/roles/index.ts';
 import type { Clock } from '../../src/runtime/ports.ts';
+import { robotCharging } from '../config/defaults.ts';
 import type { BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
 import { clockTimer, type Timers } from '../platform/timer.ts';
 
@@ -35,6 +41,15 @@ const NO_MEMORY: PadMemory = { remembered: null, store: { save: async () => {} }
 
 export function boardOf({ config, self }: BodyContext): BoardConfig {
   return config.boards.get(memberId(config.roster, self))!;
+}
+
+/** The ids of the pads on which a robot may charge. */
+export function usablePads(config: SwarmConfig, id: string): string[] {
+  const { roster } = config;
+  const fitting = robotCharging(config, id).pads;
+  return roster.pads
+    .filter((_, pad) => fitting?.includes(pad) ?? !isCorridor(roster, pad))
+    .map((pad) => pad.id);
 }
 
 export function portsOf<Report>(

@@ -17,8 +17,8 @@ interface PadMemoryFile {
 export function openPadMemory(
   config: SwarmConfig,
   self: MemberIndex,
-  log: Log,
-  { disk, timers }: Pick<Platform, 'disk' | 'timers'>,
+  log: Pick<Log, 'info' | 'warn' | 'error'>,
+  { disk, timers }: Partial<Pick<Platform, 'disk' | 'timers'>>,
   onError: (message: string | null) => void,
 ): PadMemoryFile | null {
   if (!isRobot(config.roster, self)) return null;

@@ -1,11 +1,12 @@
-/** The body `board: { ros2: URL }`: Nav2's docking server drives the robot, through rosbridge. */
+/** The body `board: { ros2: URL }`: Nav2 drives the robot, through rosbridge. */
 
 import { CLEARANCE_METERS, defaultRos2LeaveMs } from '../../hardware/ros2/board.ts';
+import { memberId } from '../../src/protocol/index.ts';
 import type { Finding } from '../config/finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
 import type { Ros2BoardConfig } from '../config/swarm-config.ts';
-import { ownRobotPorts } from './context.ts';
+import { ownRobotPorts, usablePads } from './context.ts';
 import type { BodyKind, EntryOf } from './kind.ts';
 import { leaveMsSchema } from './user-program.ts';
 
@@ -40,7 +41,8 @@ function schema(kit: SchemaKit) {
       })
       .optional()
       .meta({
-        description: "The URL of rosbridge, through which Roost controls Nav2's docking server.",
+        description:
+          "The URL of rosbridge, through which Roost controls Nav2 and the robot's docking.",
         examples: ['ws://localhost:9090'],
       }),
     ...leaveMsSchema(kit, 'robot'),
@@ -88,7 +90,7 @@ function schema(kit: SchemaKit) {
       .optional()
       .meta({
         description:
-          "The dock pose for each pad that is not in the database of Nav2's docking server.",
+          "The dock pose for each pad that is not in the database of Nav2's docking server. A TurtleBot 4 needs one for every pad.",
         examples: [{ p1: { x: 2.5, y: -1, yaw: 1.57 } }],
       }),
     dockType: z
@@ -152,9 +154,13 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
   describe: ({ url }) => `Nav2 through ${url}`,
   label: () => 'ROS 2',
   async openRobot(board, context, onReport) {
+    const { config, self } = context;
     context.onBoard?.(false);
     const { openRos2Body } = await import('../../hardware/ros2/ros2-body.ts');
-    return openRos2Body(board, ownRobotPorts(context, onReport));
+    return openRos2Body(board, {
+      ...ownRobotPorts(context, onReport),
+      usablePads: usablePads(config, memberId(config.roster, self)),
+    });
   },
 };
 

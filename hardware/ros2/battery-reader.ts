@@ -24,13 +24,15 @@ export class BatteryReader {
   /** Drivers that never report DISCHARGING use NOT_CHARGING for it, also on a pad without power. */
   private reportsDischarging = false;
 
-  read(message: unknown): BatteryReading {
+  /** With `trustsCurrent`, the sign of the current replaces a status, which a Create 3 omits. */
+  read(message: unknown, trustsCurrent = false): BatteryReading {
     const state: Readonly<Record<string, unknown>> = Object(message);
-    const { power_supply_status: status, power_supply_health: health } = state;
+    const { power_supply_status: status, power_supply_health: health, current } = state;
     if (status === DISCHARGING) this.reportsDischarging = true;
     const batteryPercent = this.percentOf(state);
     const isIdle = status === DISCHARGING || status === NOT_CHARGING || status === FULL;
-    const charging = status === CHARGING ? true : isIdle ? false : null;
+    const byCurrent = trustsCurrent && typeof current === 'number' ? current > 0 : null;
+    const charging = status === CHARGING ? true : isIdle ? false : byCurrent;
     const declinesPower =
       status === NOT_CHARGING &&
       this.reportsDischarging &&
@@ -66,25 +68,29 @@ function wholePercent(share: number): number {
 
 /** Longer than a spike from braking, or one bad message. */
 const STEADY_MS = 2000;
+/** A battery that loses this much is not charging, whatever its driver reports. */
+const REFUTING_DROP_PERCENT = 5;
 
-/** Notices that a charge has begun, which shows that the robot is on a pad. */
+/** Notices that a charge has begun, which shows that the robot is on a pad or a cable. */
 export class ChargeDetector {
-  private sinceMs: number | null = null;
+  private start: { readonly atMs: number; readonly percent: number } | null = null;
   private isStale = false;
 
   /** Called on undocking. A lagging or stuck "charging" counts only after a "not charging". */
   reset(): void {
-    this.sinceMs = null;
+    this.start = null;
     this.isStale = true;
   }
 
-  update(charging: boolean | null, nowMs: number): 'no' | 'started' | 'steady' {
+  update({ charging, batteryPercent }: BatteryReading, nowMs: number): 'no' | 'started' | 'steady' {
+    if (this.start && this.start.percent - (batteryPercent ?? 100) >= REFUTING_DROP_PERCENT)
+      this.reset();
     if (charging === false) this.isStale = false;
     if (charging !== true || this.isStale) {
-      this.sinceMs = null;
+      this.start = null;
       return 'no';
     }
-    this.sinceMs ??= nowMs;
-    return nowMs - this.sinceMs >= STEADY_MS ? 'steady' : 'started';
+    this.start ??= { atMs: nowMs, percent: batteryPercent ?? 0 };
+    return nowMs - this.start.atMs >= STEADY_MS ? 'steady' : 'started';
   }
 }

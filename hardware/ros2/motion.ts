@@ -2,17 +2,21 @@
  * Translates the role's commands into Nav2 goals, one at a time, and tracks where the robot is.
  *
  * A new command cancels a goal that contradicts it, and takes effect when that goal has ended. A
- * failed departure is an alarm; the role decides when to try again. Nav2 forgets a docking when it
- * restarts, so Roost remembers that the robot may be in a dock, and backs it out if Nav2 refuses.
+ * failed departure is an alarm. Nav2 forgets a docking when it restarts, so Roost remembers that the
+ * robot may be in a dock, and backs it out if Nav2 refuses.
  *
- * The class is pure. Its inputs are commands, Nav2's answers and the time; its outputs are
- * requests, `place`, `fault` and `alarm`.
+ * The class is pure. Its inputs are commands, Nav2's answers, the robot's state and the time; its
+ * outputs are requests, `place`, `fault` and `alarm`.
  */
 
-import type { AlarmCode } from '../../src/protocol/index.ts';
-import type { BodyCommand, DockState } from '../../src/roles/index.ts';
+import type { Alarm } from '../../src/protocol/index.ts';
+import { type BodyCommand, type DockState, withCode } from '../../src/roles/index.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
+import { type DockingInterface, NO_INTERFACE } from './docking-interfaces.ts';
+import type { Evidence } from './locator.ts';
 import {
+  BASE_CANNOT_DOCK,
+  BASE_CANNOT_UNDOCK,
   type DockingStage,
   type Drive,
   type Failure,
@@ -38,10 +42,20 @@ export type Request =
   | { readonly do: 'abandon' }
   /** Cancels the goals of every client, including those of an earlier process. */
   | { readonly do: 'cancel-all'; readonly scope: 'docking' | 'driving' }
+  /** Checks that the docking server exists, without disturbing a docking. */
+  | { readonly do: 'probe' }
   | { readonly do: 'remember'; readonly zone: Exclude<Zone, 'unknown'> };
 
-/** The state of the rosbridge connection. */
-interface LinkState {
+/** What is currently known about the robot and the connection to it. */
+export interface RobotState {
+  readonly docking: DockingInterface;
+  readonly server: 'present' | 'missing' | 'in-doubt' | 'unknown';
+  readonly evidence: Evidence;
+  readonly isChargeSteady: boolean;
+  /** The robot may be a base that is still starting: it has reported nothing yet. */
+  readonly mayBeBooting: boolean;
+  /** The latest reading of the dock sensor; null without one. */
+  readonly contact: boolean | null;
   /** A new goal can be sent: no cancellation that could hit it is in flight. */
   readonly isReady: boolean;
   /** Nav2 has confirmed that it is not running the cancelled goal. */
@@ -50,7 +64,10 @@ interface LinkState {
 
 interface ActiveGoal {
   readonly drive: Drive;
+  readonly docking: DockingInterface;
   isCancelled: boolean;
+  /** When the goal was sent, or the robot last moved. */
+  movedAtMs: number;
   /** rosbridge waits forever for a result, so Roost has to notice that Nav2 has died. */
   answerByMs: number;
   /** The docking has passed the staging pose. */
@@ -60,12 +77,40 @@ interface ActiveGoal {
 }
 
 const ANSWER_TIMEOUT_MS = 10_000;
+/** ROS may drop feedback, so a docking whose server responds may stand still for this long. */
+const STANDSTILL_MS = 60_000;
+const PROBE_EVERY_MS = 4000;
+const RETRY_MS = 10_000;
+/** The role pauses for as long as a failed turn took, so an instant failure would flood the swarm. */
+const FAILURE_PAUSE_MS = 2000;
+const ON_CABLE =
+  'the robot is charging away from every dock, so Roost does not drive it: unplug its cable, or correct its localization or dockPoses';
+const UNLOCATED =
+  'the robot is charging, but amcl_pose does not show it at a dock, so Roost does not drive it: set its initial pose, or take it off the charger';
 const SILENT =
   'Nav2 is not responding: check that its servers are running, and that rosbridge_suite is 2.0 or later';
+
+/** Where a robot without saved state is. Otherwise, an undocking has to show it. */
+const FIRST_ZONES: Partial<Record<Evidence, Zone>> = {
+  docked: 'inside',
+  charging: 'inside',
+  'at-dock': 'perhaps',
+  slipped: 'clear',
+  outside: 'clear',
+  far: 'clear',
+  cable: 'clear',
+};
 
 export class Nav2Motion {
   private readonly board: Ros2Board;
   private wish: 'stay' | 'dock' | 'clear' = 'stay';
+  private readonly robot: () => RobotState;
+  private lastCommand: BodyCommand['do'] | null = null;
+  /** The current approach has reached the staging pose. */
+  private isStaged = false;
+  private probeAtMs: number | null = null;
+  /** When to leave after a failed docking or departure. */
+  private leaveAtMs: number | null = null;
   private goal: ActiveGoal | null = null;
   private where: DockState;
   private zone: Zone;
@@ -82,7 +127,8 @@ export class Nav2Motion {
   private dockingAlarm: string | null = null;
   private leavingAlarm: string | null = null;
 
-  constructor(board: Ros2Board, zone: Zone) {
+  constructor(board: Ros2Board, zone: Zone, robot: () => RobotState) {
+    this.robot = robot;
     this.board = board;
     this.zone = zone;
     this.savedZone = zone;
@@ -100,13 +146,20 @@ export class Nav2Motion {
     return this.linkFault;
   }
 
-  get alarm(): string | null {
-    return this.leavingAlarm ?? this.dockingAlarm;
+  /** Nothing shows that the robot is on a pad, so it must not block one. */
+  get isPlaceGuessed(): boolean {
+    return this.zone === 'unknown' && !this.mayBeOnCable;
   }
 
-  /** The code of `alarm`. */
-  get alarmCode(): AlarmCode {
-    return this.leavingAlarm === null ? 'docking-failed' : 'undocking-failed';
+  get alarm(): Alarm | null {
+    const { evidence, isChargeSteady, server } = this.robot();
+    if (this.mayBeOnCable && isChargeSteady)
+      return withCode('charging-off-dock', evidence === 'cable' ? ON_CABLE : UNLOCATED);
+    if (server === 'missing') return withCode('docking-unavailable', NO_INTERFACE);
+    return (
+      withCode('undocking-failed', this.leavingAlarm) ??
+      withCode('docking-failed', this.dockingAlarm)
+    );
   }
 
   up(): void {
@@ -118,14 +171,23 @@ export class Nav2Motion {
   down(reason: string): void {
     this.linkFault = reason;
     this.wish = 'stay';
+    this.leaveAtMs = null;
+    this.probeAtMs = null;
     if (this.goal !== null) this.loseGoal(false);
   }
 
   command(command: BodyCommand['do']): void {
     if (this.linkFault !== null) return;
+    this.lastCommand = command;
     switch (command) {
       case 'approach':
         if (this.where === 'docked' || this.where === 'leaving') return;
+        if (this.wish !== 'dock') {
+          this.isStaged = false;
+          this.leaveAtMs = null;
+          // The answer shows whether the server is back.
+          if (this.isServerLost) this.cancelScope ??= 'docking';
+        }
         this.where = 'approaching';
         this.wish = 'dock';
         break;
@@ -134,6 +196,7 @@ export class Nav2Motion {
         break;
       case 'stop':
         this.wish = 'stay';
+        this.leaveAtMs = null;
         this.cancelScope = 'driving';
         break;
       case 'work':
@@ -149,12 +212,9 @@ export class Nav2Motion {
     this.savesInFlight -= 1;
   }
 
-  /** The battery is charging. `isSteady`: for long enough to rule out a single bad reading. */
-  charging(isSteady: boolean): void {
-    if (this.zone === 'unknown') this.zone = 'inside';
-    const isOutside = this.zone === 'clear' || this.zone === 'staging';
-    if (isSteady && this.wish !== 'dock' && (isOutside || this.where === 'approaching'))
-      this.arriveDocked();
+  /** The robot's pose has changed. */
+  moved(nowMs: number): void {
+    if (this.goal !== null) this.goal.movedAtMs = nowMs;
   }
 
   dockingFeedback(stage: DockingStage, nowMs: number): void {
@@ -169,60 +229,125 @@ export class Nav2Motion {
 
   navigationFeedback(position: Point | null, nowMs: number): void {
     this.expectAnswer(nowMs);
-    if (this.goal === null || position === null || this.wish !== 'clear') return;
+    if (this.goal?.drive === 'to-staging-pose') this.hasMoved = true;
+    if (this.goal?.drive !== 'to-waiting-pose' || position === null || this.wish !== 'clear')
+      return;
     this.goal.from ??= position;
     if (this.zone === 'staging' && metersBetween(this.goal.from, position) >= CLEARANCE_METERS)
       this.arriveAway();
   }
 
-  ended(outcome: Outcome): void {
+  /** With `resend`, the goal never reached the robot, and another interface may take it. */
+  ended(outcome: Outcome | 'resend', nowMs: number): void {
     const { goal } = this;
     this.goal = null;
-    if (goal === null) return;
+    if (goal === null || outcome === 'resend') return;
     if (outcome === 'done') this.succeed(goal.drive);
     else if (outcome === 'idle') this.notInDock();
     else {
       if (goal.drive === 'undock' && outcome.code !== null) this.suspectDock();
-      if (!goal.isCancelled) this.fail(goal.drive, outcome);
+      if (!goal.isCancelled) this.fail(goal.drive, outcome, nowMs);
     }
   }
 
   /** The next request, or null. The caller repeats this until it gets null. */
-  next(nowMs: number, link: LinkState): Request | null {
+  next(nowMs: number): Request | null {
     if (this.linkFault !== null) return null;
     const scope = this.cancelScope;
     this.cancelScope = null;
     if (scope !== null) return { do: 'cancel-all', scope };
-    const request = this.goal === null ? null : this.supervise(this.goal, nowMs, link);
+    const robot = this.robot();
+    this.locate(robot);
+    if (nowMs >= (this.leaveAtMs ?? Number.POSITIVE_INFINITY)) this.leave();
+    const request = (this.goal && this.supervise(this.goal, nowMs, robot)) ?? this.probe(nowMs);
     if (request !== null) return request;
-    if (this.goal !== null || !link.isReady) return this.remember();
+    if (this.goal !== null || !robot.isReady || this.mayBeOnCable) return this.remember();
     if (this.wish === 'clear' && this.mustCancelDockings) {
       this.mustCancelDockings = false;
       return { do: 'cancel-all', scope: 'docking' };
     }
+    if (this.wish === 'clear' && !robot.docking.declinesUndocking) this.assumeClear();
     if (this.wish === 'clear' && !this.isInTheWay) this.arriveAway();
-    return this.remember() ?? this.startGoal(nowMs);
+    return this.remember() ?? this.startGoal(nowMs, robot);
   }
 
   /** When `next` is due without new input; null for never. */
   nextMs(): number | null {
-    return this.goal?.answerByMs ?? null;
+    const times = [this.goal?.answerByMs ?? null, this.probeAtMs, this.leaveAtMs].filter(
+      (ms) => ms !== null,
+    );
+    return times.length === 0 ? null : Math.min(...times);
+  }
+
+  private get isServerLost(): boolean {
+    const { server } = this.robot();
+    return server === 'missing' || server === 'in-doubt';
+  }
+
+  private get mayBeOnCable(): boolean {
+    const { evidence } = this.robot();
+    // A docking may reach the contacts before the pose shows it.
+    if (this.goal?.drive === 'dock' && this.zone !== 'clear') return false;
+    return evidence === 'cable' || (evidence === 'unlocated' && this.zone === 'unknown');
+  }
+
+  /** Corrects the remembered position with what the robot reports. */
+  private locate({ evidence, isChargeSteady, contact, isReady }: RobotState): void {
+    if (this.zone === 'unknown' && this.goal === null)
+      this.zone = FIRST_ZONES[evidence] ?? 'unknown';
+    const isOutside = this.zone === 'clear' || this.zone === 'staging';
+    const isAtRest = this.goal === null && this.wish !== 'dock' && isReady;
+    if (evidence === 'docked') {
+      // A docking server reports its own result. A base would reject the goal.
+      const isDocking =
+        this.wish === 'dock' || (this.where === 'approaching' && this.leaveAtMs !== null);
+      const awaitsResult = contact ? this.goal?.drive === 'dock' : isDocking;
+      if (!awaitsResult && (isOutside || this.where === 'approaching')) this.arriveDocked();
+    } else if (evidence === 'cable' && this.mayBeOnCable) {
+      if (isChargeSteady) this.wish = 'stay';
+      if (this.goal === null && this.wish !== 'dock' && isReady) this.arriveAway();
+    } else if (isAtRest && (evidence === 'far' || this.zone === 'clear')) {
+      // A stopped approach keeps its place, and a departure first cancels other dockings.
+      this.zone = 'clear';
+      if (this.wish === 'stay' && (this.where === 'docked' || this.where === 'leaving'))
+        this.arriveAway();
+    } else if (evidence === 'slipped' && this.where === 'docked') {
+      if (this.lastCommand === 'approach') this.leave();
+      else this.where = 'leaving';
+    }
+  }
+
+  /** Watches the server during a docking, and while it is missing. */
+  private probe(nowMs: number): Request | null {
+    const { goal } = this;
+    const isNeeded = goal === null ? this.isServerLost : goal.drive === 'dock';
+    this.probeAtMs = isNeeded ? (this.probeAtMs ?? nowMs + PROBE_EVERY_MS) : null;
+    if (this.probeAtMs === null || nowMs < this.probeAtMs) return null;
+    this.probeAtMs = null;
+    return { do: 'probe' };
   }
 
   private get isInTheWay(): boolean {
     return this.zone === 'staging' ? this.board.waitingPose !== undefined : this.zone !== 'clear';
   }
 
-  private supervise(goal: ActiveGoal, nowMs: number, link: LinkState): Request | null {
+  private supervise(goal: ActiveGoal, nowMs: number, robot: RobotState): Request | null {
+    const isDocking = goal.drive === 'dock' && !goal.isCancelled;
+    if (isDocking && robot.server === 'missing') goal.answerByMs = nowMs;
+    else if (isDocking && nowMs >= goal.answerByMs && !goal.hasEntered) {
+      const allowedMs = robot.server === 'present' ? STANDSTILL_MS : ANSWER_TIMEOUT_MS;
+      goal.answerByMs = goal.movedAtMs + allowedMs;
+    }
     const isLate = nowMs >= goal.answerByMs;
     if (goal.isCancelled) {
       if (!isLate) return null;
-      if (goal.drive === 'dock') this.dockingAlarm = SILENT;
-      this.loseGoal(link.isGoalGone);
+      if (goal.drive === 'dock' && this.where !== 'docked') this.dockingAlarm = silenceOf(goal);
+      this.loseGoal(robot.isGoalGone);
       return { do: 'abandon' };
     }
-    if (isLate) this.fail(goal.drive, { message: SILENT, code: null });
-    if (!isLate && this.wish === (goal.drive === 'dock' ? 'dock' : 'clear')) return null;
+    if (isLate) this.fail(goal.drive, { message: silenceOf(goal), code: null }, nowMs);
+    const isWanted = this.wish === (isApproach(goal.drive) ? 'dock' : 'clear');
+    if (!isLate && isWanted && goal.docking === robot.docking) return null;
     goal.isCancelled = true;
     goal.answerByMs = nowMs + ANSWER_TIMEOUT_MS;
     return { do: 'cancel' };
@@ -238,19 +363,36 @@ export class Nav2Motion {
     return { do: 'remember', zone };
   }
 
-  private startGoal(nowMs: number): Request | null {
-    const drive = this.nextDrive();
+  private startGoal(nowMs: number, robot: RobotState): Request | null {
+    const drive = this.nextDrive(robot);
     if (drive === null) return null;
-    const hasFeedback = drive === 'dock' || drive === 'to-waiting-pose';
-    const allowedMs = hasFeedback ? 0 : undockingTimeoutMs(this.board);
-    this.goal = { drive, isCancelled: false, answerByMs: nowMs + allowedMs + ANSWER_TIMEOUT_MS };
+    if (isApproach(drive) && robot.server === 'missing') {
+      this.giveUpDocking(nowMs);
+      return null;
+    }
+    // A base does not report how far it has come.
+    if (drive === 'dock' && this.isStaged) this.zone = 'perhaps';
+    const hasFeedback = isApproach(drive) || drive === 'to-waiting-pose';
+    const answerByMs =
+      nowMs + (hasFeedback ? 0 : undockingTimeoutMs(this.board)) + ANSWER_TIMEOUT_MS;
+    this.goal = { drive, docking: robot.docking, isCancelled: false, movedAtMs: nowMs, answerByMs };
     return { do: 'drive', drive };
   }
 
-  private nextDrive(): Drive | null {
+  private nextDrive({ docking, contact, evidence, mayBeBooting }: RobotState): Drive | null {
+    const isBase = docking.stagingMeters !== undefined;
     if (this.wish === 'stay') return null;
-    if (this.wish === 'dock') return this.savesInFlight === 0 ? 'dock' : null;
-    return this.zone === 'clear' || this.zone === 'staging' ? 'to-waiting-pose' : this.exit;
+    if (this.wish === 'dock') {
+      if (this.savesInFlight > 0 || contact) return null;
+      return isBase && !this.isStaged ? 'to-staging-pose' : 'dock';
+    }
+    if (this.zone === 'clear' || this.zone === 'staging') return 'to-waiting-pose';
+    const awaitsEvidence = evidence === 'none' && this.board.dockPoses !== undefined;
+    if (this.zone === 'unknown' && (awaitsEvidence || !docking.declinesUndocking)) return null;
+    // A base boots more slowly than Nav2, and only its topics show how it leaves a dock.
+    if (mayBeBooting) return null;
+    if (isBase) return contact === false ? 'back-out' : 'undock';
+    return this.exit;
   }
 
   private expectAnswer(fromMs: number): void {
@@ -261,11 +403,13 @@ export class Nav2Motion {
     this.where = 'leaving';
     this.wish = 'clear';
     this.exit = 'undock';
+    this.leaveAtMs = null;
     this.mustCancelDockings = true;
   }
 
   private arriveDocked(): void {
     this.where = 'docked';
+    this.leaveAtMs = null;
     this.zone = 'inside';
     this.wish = 'stay';
     this.dockingAlarm = null;
@@ -275,6 +419,7 @@ export class Nav2Motion {
   /** The drive to the waiting pose continues after the pad is free. */
   private arriveAway(): void {
     this.where = 'away';
+    this.leaveAtMs = null;
     this.zone = 'clear';
     this.leavingAlarm = null;
     if (!this.hasMoved || this.board.waitingPose === undefined) this.wish = 'stay';
@@ -286,6 +431,10 @@ export class Nav2Motion {
       case 'dock':
         this.zone = 'inside';
         if (this.where === 'approaching') this.arriveDocked();
+        break;
+      case 'to-staging-pose':
+        this.zone = 'staging';
+        this.isStaged = true;
         break;
       case 'nudge':
         this.exit = 'back-out';
@@ -299,15 +448,38 @@ export class Nav2Motion {
   }
 
   private notInDock(): void {
-    if (this.zone === 'unknown') this.zone = 'clear';
+    if (this.zone === 'unknown') this.zone = FIRST_ZONES[this.robot().evidence] ?? 'clear';
     this.exit = 'back-out';
     this.mustCancelDockings = this.zone !== 'clear';
   }
 
-  private fail(drive: Drive, failure: Failure): void {
-    if (drive === 'dock') {
+  /** No server can tell where the robot is, and its battery shows no charger. */
+  private assumeClear(): void {
+    if (this.zone === 'unknown' && this.robot().evidence === 'discharging') this.zone = 'clear';
+  }
+
+  private fail(drive: Drive, failure: Failure, nowMs: number): void {
+    if (!isApproach(drive)) this.failToLeave(drive, failure, nowMs);
+    else if (this.robot().contact) this.succeed('dock');
+    else {
       this.dockingAlarm = failure.message;
-      this.leave();
+      this.giveUpDocking(nowMs);
+    }
+  }
+
+  private giveUpDocking(nowMs: number): void {
+    if (this.wish !== 'dock') return;
+    this.wish = 'stay';
+    this.leaveAtMs = nowMs + FAILURE_PAUSE_MS;
+  }
+
+  private failToLeave(drive: Drive, failure: Failure, nowMs: number): void {
+    const { docking } = this.robot();
+    if (drive === 'undock' && failure.code === null) this.assumeClear();
+    if (failure.isUnavailable && this.zone !== 'unknown' && docking.stagingMeters === undefined) {
+      // A missing server has its own alarm, which ends when the server is back.
+      if (this.robot().server === 'present') this.dockingAlarm = failure.message;
+      this.exit = 'back-out';
       return;
     }
     if (drive === 'to-waiting-pose') {
@@ -322,7 +494,12 @@ export class Nav2Motion {
       // The dock may touch the footprint. Changing the zone allows only one nudge per docking.
       this.zone = 'perhaps';
       this.exit = 'nudge';
-    } else if (this.wish === 'clear') this.wish = 'stay';
+    } else if (this.wish === 'clear') {
+      this.wish = 'stay';
+      // The role repeats only its own `leave`, and cannot know when a server is back.
+      const mustRetry = this.lastCommand !== 'leave' || failure.code === null;
+      if (mustRetry && this.where === 'leaving') this.leaveAtMs = nowMs + RETRY_MS;
+    }
   }
 
   /** The current goal will get no result. Unless it `isGone`, Nav2 may still be running it. */
@@ -339,4 +516,13 @@ export class Nav2Motion {
   private suspectDock(): void {
     if (this.zone === 'unknown') this.zone = 'perhaps';
   }
+}
+
+function isApproach(drive: Drive): boolean {
+  return drive === 'dock' || drive === 'to-staging-pose';
+}
+
+function silenceOf({ drive, docking }: ActiveGoal): string {
+  if (docking.stagingMeters === undefined) return SILENT;
+  return drive === 'dock' ? BASE_CANNOT_DOCK : drive === 'undock' ? BASE_CANNOT_UNDOCK : SILENT;
 }

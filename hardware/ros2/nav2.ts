@@ -1,15 +1,24 @@
-/** The goals that Roost sends to Nav2, and what their feedback and results mean. */
+/** The goals that Roost sends to Nav2 and the base, and what their feedback and results mean. */
 
 import type { Pose, Ros2Board } from './board.ts';
+import { type DockingInterface, NO_INTERFACE } from './docking-interfaces.ts';
 import type { Goal, GoalEnd } from './rosbridge.ts';
 
 /** `nudge`: the first centimeters out of a dock, without collision checks. */
-export type Drive = 'dock' | 'undock' | 'back-out' | 'nudge' | 'to-waiting-pose';
+export type Drive =
+  | 'to-staging-pose'
+  | 'dock'
+  | 'undock'
+  | 'back-out'
+  | 'nudge'
+  | 'to-waiting-pose';
 
 export interface Failure {
   readonly message: string;
   /** Nav2's error code: 0 for a cancelled or preempted goal, null if Nav2 did not take the goal. */
   readonly code: number | null;
+  /** The robot does not offer the action. */
+  readonly isUnavailable?: boolean;
 }
 
 /** `idle`: Nav2 does not consider the robot docked, and has not moved it. */
@@ -23,7 +32,7 @@ export interface Point {
   readonly y: number;
 }
 
-export const DOCK_ACTION = 'dock_robot';
+export const NAVIGATE_ACTION = 'navigate_to_pose';
 const MAP_FRAME = 'map';
 /** Nav2's default. The role's approach deadline normally ends a docking much earlier. */
 export const MAX_STAGING_MS = 1_000_000;
@@ -37,6 +46,7 @@ const CANCELED = 5;
 const INITIAL_PERCEPTION = 2;
 const CONTROLLING = 3;
 const DOCK_NOT_VALID = 902;
+const FAILED_TO_STAGE = 903;
 /** Nav2's default distance from a dock to its staging pose. */
 const BACK_OUT = { meters: 0.7, speed: 0.15 } as const;
 const NUDGE = { meters: 0.1, speed: 0.05 } as const;
@@ -60,9 +70,14 @@ const FAILURES: Readonly<Record<number, string>> = {
   906: "Nav2 detects no charging at the dock: check the contacts and the pad's power. For a weak or slow charger, adjust the docking server's charging_threshold and wait_charge_timeout",
 };
 
-/** Every action that Roost may use on this robot. */
-export function actionsOf(board: Ros2Board): string[] {
-  return [DOCK_ACTION, 'undock_robot', straightAction(board).action, 'navigate_to_pose'];
+export const BASE_CANNOT_DOCK =
+  'the base could not dock: check that the base is running, that the dock has power, and that dockPoses has the pose of the docked robot';
+export const BASE_CANNOT_UNDOCK =
+  'the base could not undock: check that it is running and not stuck';
+
+/** The actions that Roost may use on this robot, besides docking and undocking. */
+export function drivingActionsOf(board: Ros2Board): string[] {
+  return [straightAction(board).action, NAVIGATE_ACTION];
 }
 
 /** The time after which Nav2 aborts an undocking. */
@@ -70,8 +85,31 @@ export function undockingTimeoutMs(board: Ros2Board): number {
   return Math.max(MIN_UNDOCKING_MS, board.leaveMs);
 }
 
-/** `pad` is the id of the pad to dock at. */
-export function goalOf(drive: Drive, board: Ros2Board, pad: string): Goal {
+/** `pad` is the id of the pad to dock at or to leave. */
+export function goalOf(
+  drive: Drive,
+  docking: DockingInterface,
+  board: Ros2Board,
+  pad: string,
+): Goal | Failure {
+  if (drive === 'to-waiting-pose') return navigateTo(board.waitingPose!);
+  const { stagingMeters } = docking;
+  if (stagingMeters === undefined) return serverGoal(drive, docking, board, pad);
+  if (drive === 'dock' || drive === 'undock') return { ...docking[drive], args: {} };
+  const pose = board.dockPoses?.[pad];
+  if (pose === undefined) {
+    const message = `${docking.name} finds its dock only from nearby: add the pose of ${pad} to dockPoses`;
+    return { message, code: null };
+  }
+  // The base also navigates out of a dock: it limits reversing, and may already have turned around.
+  return navigateTo({
+    x: pose.x - stagingMeters * Math.cos(pose.yaw),
+    y: pose.y - stagingMeters * Math.sin(pose.yaw),
+    yaw: drive === 'to-staging-pose' ? pose.yaw : pose.yaw + Math.PI,
+  });
+}
+
+function serverGoal(drive: Drive, docking: DockingInterface, board: Ros2Board, pad: string): Goal {
   const dockType = board.dockType === undefined ? {} : { dock_type: board.dockType };
   const seconds = Math.ceil(undockingTimeoutMs(board) / 1000);
   switch (drive) {
@@ -82,19 +120,16 @@ export function goalOf(drive: Drive, board: Ros2Board, pad: string): Goal {
           ? { use_dock_id: true, dock_id: board.docks[pad] ?? pad }
           : { use_dock_id: false, dock_pose: poseStamped(pose), ...dockType };
       return {
-        action: DOCK_ACTION,
-        type: 'nav2_msgs/action/DockRobot',
+        ...docking.dock,
         args: { ...dock, navigate_to_staging_pose: true, max_staging_time: MAX_STAGING_MS / 1000 },
       };
     }
     case 'undock':
       return {
-        action: 'undock_robot',
-        type: 'nav2_msgs/action/UndockRobot',
+        ...docking.undock,
         args: { ...dockType, max_undocking_time: seconds },
       };
-    case 'back-out':
-    case 'nudge': {
+    default: {
       const { meters, speed } = drive === 'nudge' ? NUDGE : BACK_OUT;
       const args = {
         target: { x: meters, y: 0, z: 0 },
@@ -105,13 +140,15 @@ export function goalOf(drive: Drive, board: Ros2Board, pad: string): Goal {
       };
       return { ...straightAction(board), args };
     }
-    case 'to-waiting-pose':
-      return {
-        action: 'navigate_to_pose',
-        type: 'nav2_msgs/action/NavigateToPose',
-        args: { pose: poseStamped(board.waitingPose!) },
-      };
   }
+}
+
+function navigateTo(pose: Pose): Goal {
+  return {
+    action: NAVIGATE_ACTION,
+    type: 'nav2_msgs/action/NavigateToPose',
+    args: { pose: poseStamped(pose) },
+  };
 }
 
 function straightAction({ backwards }: Ros2Board): Omit<Goal, 'args'> {
@@ -146,7 +183,26 @@ export function isCollision({ code }: Failure): boolean {
   return COLLISION_CODES.includes(code);
 }
 
-export function outcomeOf(drive: Drive, end: GoalEnd): Outcome {
+export function outcomeOf(drive: Drive, docking: DockingInterface, end: GoalEnd): Outcome {
+  if (drive === 'dock' || drive === 'undock') {
+    if ('failure' in end && end.lacks)
+      return { message: NO_INTERFACE, code: null, isUnavailable: true };
+    if (docking.stagingMeters !== undefined) return baseOutcome(drive, end);
+  }
+  const outcome = nav2Outcome(drive, end);
+  if (drive !== 'to-staging-pose' || 'failure' in end || outcome === 'done') return outcome;
+  return { message: FAILURES[FAILED_TO_STAGE]!, code: FAILED_TO_STAGE };
+}
+
+/** A base gives no reason for a rejected or aborted goal. */
+function baseOutcome(drive: 'dock' | 'undock', end: GoalEnd): Outcome {
+  const message = drive === 'dock' ? BASE_CANNOT_DOCK : BASE_CANNOT_UNDOCK;
+  if ('failure' in end) return { message, code: null };
+  const isUnchanged = Object(end.values).is_docked === (drive === 'undock');
+  return end.status === SUCCEEDED && !isUnchanged ? 'done' : { message, code: 0 };
+}
+
+function nav2Outcome(drive: Drive, end: GoalEnd): Outcome {
   if ('failure' in end) return { message: end.failure, code: null };
   if (end.status === SUCCEEDED) return 'done';
   const { success, error_code: given, error_msg: text } = Object(end.values);

@@ -11,22 +11,22 @@ import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
 import type { RobotOrder, Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';
 import { ReportQueue } from '../report-queue.ts';
-import { BatteryReader, type BatteryReading, ChargeDetector, UNREAD } from './battery-reader.ts';
+import { BatteryReader, type BatteryReading, UNREAD } from './battery-reader.ts';
 import type { Ros2Board } from './board.ts';
+import { CREATE3, DOCK_STATUS, InterfaceDetector, NAV2 } from './docking-interfaces.ts';
 import { JOB_TOPICS, JobState } from './job-state.ts';
-import { Nav2Motion, type Request, type Zone } from './motion.ts';
+import { Locator } from './locator.ts';
+import { Nav2Motion, type Request, type RobotState, type Zone } from './motion.ts';
 import {
-  actionsOf,
-  DOCK_ACTION,
   type Drive,
   dockingStageOf,
+  drivingActionsOf,
   goalOf,
-  metersBetween,
+  NAVIGATE_ACTION,
   outcomeOf,
-  type Point,
   positionOf,
 } from './nav2.ts';
-import { type OpenSocket, Rosbridge, type Subscription } from './rosbridge.ts';
+import { type GoalEnd, type OpenSocket, Rosbridge, type Subscription } from './rosbridge.ts';
 import { openWebSocket } from './web-socket.ts';
 
 interface Ros2Ports {
@@ -42,22 +42,25 @@ interface Ros2Ports {
   readonly onNotice?: ((text: string) => void) | undefined;
   /** The ids of the pads, in the order of the roster. */
   readonly pads: readonly string[];
+  /** The pads that this robot may charge on. Defaults to all. */
+  readonly usablePads?: readonly string[];
   /** Whether the robot may be in a dock. */
   readonly memory: PadMemory;
   /** Replaces the WebSocket in tests. */
   readonly openSocket?: OpenSocket;
 }
 
-/** A running robot publishes its battery state within this time. */
-const FIRST_BATTERY_TIMEOUT_MS = 4000;
+/** A running robot publishes its battery state, pose and dock status within this time. */
+const FIRST_MESSAGES_MS = 4000;
+/** A Create 3 publishes its battery state up to 10 s apart. */
+const FIRST_BASE_BATTERY_MS = 12_000;
+const RESUBSCRIBE_EVERY_MS = 15_000;
 /** Most drivers publish the battery state every second, and the slowest every minute. */
 const BATTERY_SILENT_MS = 90_000;
 /** Time for Nav2 to stop the robot when this process ends. */
 const STOP_MS = 1000;
 /** The saved byte is the index. Earlier releases read every value but 0 as "in a dock". */
 const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging'] as const;
-/** Less than the distance to the staging pose, from where a person may have carried the robot. */
-const AT_DOCK_METERS = 0.5;
 const BATTERY_STATE = 'sensor_msgs/msg/BatteryState';
 /** The robot's pose on its map, from Nav2's localization. */
 const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceStamped' } as const;
@@ -85,18 +88,22 @@ class Ros2Body implements Body {
   private readonly motion: Nav2Motion;
   private readonly bridge: Rosbridge;
   private readonly batteryReader = new BatteryReader();
-  private readonly chargeDetector = new ChargeDetector();
+  private readonly detector: InterfaceDetector;
+  private readonly locator: Locator;
   private readonly job: JobState;
   private readonly updateTimer: Timer;
   private readonly reportTimer: Timer;
   private readonly batteryTimer: Timer;
   private readonly stopTimer: Timer;
+  private readonly listenTimer: Timer;
+  /** The first messages of this connection are overdue. */
+  private hasWaited = false;
   private battery: BatteryReading = UNREAD;
   private isBatterySilent = false;
-  private drive: Drive = 'dock';
+  /** The most recent goal. */
+  private sent = { drive: 'dock' as Drive, docking: NAV2, action: '' };
   /** The id of the pad to approach. */
-  private target = '';
-  private position: Point | null = null;
+  private target: string;
   /** The pad that the robot has docked at without a command, if its position shows that. */
   private foundOn: number | null = null;
   /** Null until the first report is known. */
@@ -111,7 +118,12 @@ class Ros2Body implements Body {
     this.board = board;
     this.ports = ports;
     this.undockMs = board.leaveMs;
-    this.motion = new Nav2Motion(board, zoneOf(memory.remembered));
+    const { usablePads = ports.pads } = ports;
+    this.target = usablePads[0] ?? '';
+    this.detector = new InterfaceDetector(board);
+    this.locator = new Locator(board, usablePads);
+    this.motion = new Nav2Motion(board, zoneOf(memory.remembered), () => this.robotState());
+    this.listenTimer = makeTimer(() => this.missMessages());
     this.job = new JobState(ports, () => this.update());
     this.updateTimer = makeTimer(() => this.update());
     this.reportTimer = makeTimer(() => this.reports?.deliver((report) => ports.onReport(report)));
@@ -120,13 +132,17 @@ class Ros2Body implements Body {
     this.ready = new Promise((resolve) => {
       this.resolveReady = resolve;
     });
-    this.batteryTimer.set(clock.nowMs() + FIRST_BATTERY_TIMEOUT_MS);
+    this.batteryTimer.set(clock.nowMs() + FIRST_MESSAGES_MS);
     const hear = (message: unknown) => this.handleBattery(message);
     this.bridge = new Rosbridge({
       ...{ url: board.url, clock, makeTimer, openSocket },
       topics: new Map<string, Subscription>([
         [this.named(board.battery), { type: BATTERY_STATE, hear }],
         [this.named(POSE.topic), { type: POSE.type, hear: (message) => this.handlePose(message) }],
+        [
+          this.named(DOCK_STATUS.topic),
+          { type: DOCK_STATUS.type, hear: (message) => this.handleDockStatus(message) },
+        ],
         ...JOB_TOPICS.map(({ key, topic, type }) => {
           const name = this.named(topic);
           const hear = (message: unknown): void => {
@@ -137,32 +153,27 @@ class Ros2Body implements Body {
         }),
       ]),
       publishedTopics: new Map([[this.named(COMMAND_TOPIC.topic), COMMAND_TOPIC.type]]),
+      nested: { outer: this.named(NAV2.dock.action), inner: this.named(NAVIGATE_ACTION) },
       onUp: () => this.up(),
       onDown: (reason) => this.down(reason),
       onReady: () => this.update(),
       onFeedback: (values) => this.handleFeedback(values),
-      onEnd: (end) => {
-        this.nowStopped?.();
-        const outcome = outcomeOf(this.drive, end);
-        const leavesDock = this.drive === 'undock' || this.drive === 'back-out';
-        if (leavesDock && outcome === 'done') this.chargeDetector.reset();
-        this.motion.ended(outcome);
-        this.update();
-      },
+      onEnd: (end) => this.handleEnd(end),
     });
   }
 
   report(): BodyReport {
-    const { place, fault, alarm, alarmCode } = this.motion;
+    const { place, fault, alarm, isPlaceGuessed } = this.motion;
     const { batteryPercent, charging, paused } = this.battery;
     const silent = this.isBatterySilent && fault === null ? this.silence() : null;
     const report = {
       place,
+      ...(isPlaceGuessed && { isPlaceGuessed }),
       batteryPercent,
       charging,
       ...problemFields(
         withCode('rosbridge-unavailable', fault),
-        withCode(alarmCode, alarm) ?? withCode('gauge-silent', silent),
+        alarm ?? withCode('gauge-silent', silent),
       ),
       ...this.job.report(),
     };
@@ -178,13 +189,16 @@ class Ros2Body implements Body {
     if (order.do === 'approach') this.target = order.pad;
     this.bridge.publish(this.named(COMMAND_TOPIC.topic), { data: JSON.stringify(order) });
     this.motion.command(command.do);
+    // The role must see an approach begin, even if it fails immediately.
+    this.reports?.add(this.report());
     this.update();
   }
 
   async close(): Promise<void> {
     if (!this.isOpen) return;
     this.isOpen = false;
-    for (const timer of [this.updateTimer, this.reportTimer, this.batteryTimer]) timer.set(null);
+    for (const timer of [this.updateTimer, this.reportTimer, this.batteryTimer, this.listenTimer])
+      timer.set(null);
     this.job.reset();
     this.markReady();
     if (this.bridge.isBusy) {
@@ -202,6 +216,7 @@ class Ros2Body implements Body {
 
   private up(): void {
     this.ports.onBoard?.(true);
+    this.awaitMessages();
     this.motion.up();
     this.update();
   }
@@ -209,60 +224,133 @@ class Ros2Body implements Body {
   private down(reason: string): void {
     this.nowStopped?.();
     this.ports.onBoard?.(false);
+    const hadBattery = this.battery !== UNREAD;
     this.battery = UNREAD;
     this.job.reset();
+    this.listenTimer.set(null);
+    this.locator.disconnect();
+    if (this.resolveReady !== null && hadBattery) this.batteryTimer.set(this.ports.clock.nowMs());
     this.motion.down(reason);
     this.update();
   }
 
   private handleBattery(message: unknown): void {
     if (!this.isOpen) return;
-    this.battery = this.batteryReader.read(message);
+    const nowMs = this.ports.clock.nowMs();
+    // The dock status of a base that has just started may follow.
+    if (this.isBatterySilent && !this.hasHeard(DOCK_STATUS.topic)) this.awaitMessages();
+    this.battery = this.batteryReader.read(message, this.detector.current === CREATE3);
     this.isBatterySilent = false;
-    if (this.board.detectDocking !== false) this.detectDocking();
-    this.batteryTimer.set(this.ports.clock.nowMs() + BATTERY_SILENT_MS);
-    this.markReady();
+    this.locator.noteBattery(this.battery, nowMs);
+    this.batteryTimer.set(nowMs + BATTERY_SILENT_MS);
     this.update();
   }
 
-  private detectDocking(): void {
-    const charge = this.chargeDetector.update(this.battery.charging, this.ports.clock.nowMs());
-    if (charge === 'no') return;
-    // Away from a dock, the robot may be charging on a cable, and must not drive off.
-    const isElsewhere = this.motion.place === 'away' && this.padAtPosition() === null;
-    if (isElsewhere && !this.board.detectDocking) return;
-    const before = this.motion.place;
-    this.motion.charging(charge === 'steady');
-    if (this.motion.place !== before) this.foundOn = this.padAtPosition();
-  }
-
-  private padAtPosition(): number | null {
-    const { position } = this;
-    const near = this.ports.pads.flatMap((id, pad) => {
-      const pose = this.board.dockPoses?.[id];
-      return position && pose && metersBetween(position, pose) <= AT_DOCK_METERS ? [pad] : [];
-    });
-    return near.length === 1 ? near[0]! : null;
-  }
-
   private handlePose(message: unknown): void {
-    this.position = positionOf(Object(message).pose);
-    if (this.position !== null) this.ports.onSpot?.([this.position.x, this.position.y]);
+    const position = positionOf(Object(message).pose);
+    if (this.locator.notePosition(position)) this.motion.moved(this.ports.clock.nowMs());
+    if (position !== null) this.ports.onSpot?.([position.x, position.y]);
+    this.update();
+  }
+
+  private handleDockStatus(message: unknown): void {
+    const { is_docked: isDocked, dock_visible: seesDock } = Object(message);
+    if (!this.isOpen || typeof isDocked !== 'boolean') return;
+    const nowMs = this.ports.clock.nowMs();
+    const before = this.detector.current;
+    this.detector.noteDockStatus(!this.bridge.missesOf(this.named(NAV2.dock.action)));
+    if (this.detector.current !== before && this.battery === UNREAD)
+      this.batteryTimer.set(nowMs + FIRST_BASE_BATTERY_MS);
+    this.locator.noteDockStatus(isDocked, seesDock === true, nowMs);
+    this.update();
   }
 
   private handleFeedback(values: unknown): void {
     const nowMs = this.ports.clock.nowMs();
-    if (this.drive === 'dock') this.motion.dockingFeedback(dockingStageOf(values), nowMs);
-    if (this.drive === 'to-waiting-pose')
+    if (this.sent.action === NAV2.dock.action) {
+      const stage = dockingStageOf(values);
+      if (stage === 'entering') this.locator.noteEntering();
+      this.motion.dockingFeedback(stage, nowMs);
+    } else if (this.sent.action === NAVIGATE_ACTION)
       this.motion.navigationFeedback(positionOf(Object(values).current_pose), nowMs);
+    else this.motion.moved(nowMs);
+    this.update();
+  }
+
+  private handleEnd(end: GoalEnd): void {
+    this.nowStopped?.();
+    const nowMs = this.ports.clock.nowMs();
+    const { drive, docking } = this.sent;
+    const usesInterface = drive === 'dock' || drive === 'undock';
+    const isUnknownType = usesInterface && 'failure' in end && end.lacks === 'type';
+    const outcome =
+      isUnknownType && this.detector.noteUnknownType() ? 'resend' : outcomeOf(drive, docking, end);
+    if (outcome === 'done' && (usesInterface || drive === 'back-out'))
+      this.locator.noteResult(drive === 'dock', nowMs);
+    this.motion.ended(outcome, nowMs);
     this.update();
   }
 
   private missBattery(): void {
     this.battery = UNREAD;
     this.isBatterySilent = true;
-    this.markReady();
+    this.hasWaited ||= this.resolveReady !== null;
     this.update();
+  }
+
+  private awaitMessages(): void {
+    this.hasWaited = false;
+    this.listenTimer.set(this.ports.clock.nowMs() + FIRST_MESSAGES_MS);
+  }
+
+  private missMessages(): void {
+    if (!this.hasHeard(this.board.battery)) {
+      for (const topic of [this.board.battery, DOCK_STATUS.topic])
+        if (!this.hasHeard(topic)) this.bridge.resubscribe(this.named(topic));
+      this.listenTimer.set(this.ports.clock.nowMs() + RESUBSCRIBE_EVERY_MS);
+    }
+    this.hasWaited = true;
+    this.update();
+  }
+
+  private hasHeard(topic: string): boolean {
+    return this.bridge.hasHeard(this.named(topic));
+  }
+
+  /** After connecting, no decision rests on whichever message happens to arrive first. */
+  private get isInformed(): boolean {
+    if (this.hasWaited) return true;
+    if (!this.hasHeard(this.board.battery)) return false;
+    if (this.board.dockPoses === undefined) return true;
+    const [base, server] = this.misses;
+    const mayBeBase = !base || Boolean(server);
+    return this.hasHeard(POSE.topic) && (this.hasHeard(DOCK_STATUS.topic) || !mayBeBase);
+  }
+
+  /** How often the base and the docking server were found missing. */
+  private get misses(): (number | null)[] {
+    return [CREATE3, NAV2].map(({ undock }) => this.bridge.missesOf(this.named(undock.action)));
+  }
+
+  private get mayBeBooting(): boolean {
+    if (this.hasHeard(this.board.battery) || this.hasHeard(DOCK_STATUS.topic)) return false;
+    const [base, server] = this.misses;
+    return base === 0 || Boolean(server);
+  }
+
+  private robotState(): RobotState {
+    const { bridge, locator, isInformed } = this;
+    const docking = this.detector.current;
+    return {
+      docking,
+      server: serverOf(bridge.missesOf(this.named(docking.undock.action))),
+      evidence: isInformed ? locator.evidence : 'none',
+      isChargeSteady: locator.isChargeSteady,
+      contact: locator.contact,
+      mayBeBooting: this.mayBeBooting,
+      isReady: bridge.isReady && isInformed,
+      isGoalGone: bridge.isGoalGone,
+    };
   }
 
   /** Resolves a relative name in the robot's namespace. */
@@ -279,12 +367,18 @@ class Ros2Body implements Body {
   private update(): void {
     if (!this.isOpen) return;
     const { clock } = this.ports;
+    const wasDocked = this.motion.place === 'docked' && this.reports !== null;
     for (;;) {
-      const request = this.motion.next(clock.nowMs(), this.bridge);
+      const request = this.motion.next(clock.nowMs());
       if (request === null) break;
       this.execute(request);
     }
     if (this.motion.place !== 'docked') this.foundOn = null;
+    else if (!wasDocked && this.locator.pad !== null)
+      this.foundOn = this.ports.pads.indexOf(this.locator.pad);
+    const isKnown =
+      this.battery !== UNREAD && this.isInformed && (this.bridge.isReady || this.hasWaited);
+    if (isKnown || this.isBatterySilent) this.markReady();
     this.updateTimer.set(this.motion.nextMs());
     this.reports?.add(this.report());
     // Deferred, so that the role receives the report as a separate input.
@@ -300,8 +394,11 @@ class Ros2Body implements Body {
         this.bridge.abandon();
         break;
       case 'cancel-all':
-        for (const action of request.scope === 'docking' ? [DOCK_ACTION] : actionsOf(this.board))
+        for (const action of this.actionsOf(request.scope))
           this.bridge.cancelAll(this.named(action));
+        break;
+      case 'probe':
+        this.probe();
         break;
       case 'remember':
         this.ports.memory.store.save(Uint8Array.of(SAVED_ZONES.indexOf(request.zone))).then(
@@ -312,13 +409,33 @@ class Ros2Body implements Body {
           () => {},
         );
         break;
-      case 'drive': {
-        this.drive = request.drive;
-        const goal = goalOf(request.drive, this.board, this.target);
-        this.bridge.send({ ...goal, action: this.named(goal.action) });
+      case 'drive':
+        this.drive(request.drive);
         break;
-      }
     }
+  }
+
+  /** Includes both kinds of docking, because an earlier process may have detected the other one. */
+  private actionsOf(scope: 'docking' | 'driving'): string[] {
+    const docking = [NAV2, CREATE3].flatMap(({ dock, undock }) => [dock.action, undock.action]);
+    return scope === 'docking' ? docking : [...docking, ...drivingActionsOf(this.board)];
+  }
+
+  /** One node serves docking and undocking, and no undocking is running now. */
+  private probe(): void {
+    this.bridge.cancelAll(this.named(this.detector.current.undock.action));
+  }
+
+  private drive(drive: Drive): void {
+    const docking = this.detector.current;
+    const pad = drive === 'back-out' ? (this.locator.nearestPad ?? this.target) : this.target;
+    const goal = goalOf(drive, docking, this.board, pad);
+    if ('message' in goal) {
+      this.motion.ended(goal, this.ports.clock.nowMs());
+      return;
+    }
+    this.sent = { drive, docking, action: goal.action };
+    this.bridge.send({ ...goal, action: this.named(goal.action) });
   }
 
   private markReady(): void {
@@ -331,4 +448,10 @@ class Ros2Body implements Body {
 
 function zoneOf(remembered: Uint8Array | null): Zone {
   return remembered === null ? 'unknown' : (SAVED_ZONES[remembered[0]!] ?? 'perhaps');
+}
+
+/** Discovery can lose a server briefly, so a single miss proves nothing. */
+function serverOf(misses: number | null): RobotState['server'] {
+  if (misses === null) return 'unknown';
+  return misses === 0 ? 'present' : misses === 1 ? 'in-doubt' : 'missing';
 }

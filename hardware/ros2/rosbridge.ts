@@ -34,7 +34,7 @@ export interface Goal {
 /** `failure` is a user-facing reason why there is no result. */
 export type GoalEnd =
   | { readonly status: number; readonly values: unknown }
-  | { readonly failure: string };
+  | { readonly failure: string; readonly lacks?: 'type' | 'server' | undefined };
 
 export interface Subscription {
   readonly type: string;
@@ -52,6 +52,11 @@ interface RosbridgeOptions {
   readonly topics: ReadonlyMap<string, Subscription>;
   /** The type of each topic to publish, by name. These topics are latched. */
   readonly publishedTopics: ReadonlyMap<string, string>;
+  /**
+   * The server of `outer` sends goals to `inner`. On Humble, it ignores a cancellation until such a
+   * goal and its one retry have ended.
+   */
+  readonly nested: { readonly outer: string; readonly inner: string };
   onUp(): void;
   /** Also called for each failed attempt to connect. `reason` is a user-facing message. */
   onDown(reason: string): void;
@@ -67,6 +72,15 @@ interface Connection {
   isOpen: boolean;
 }
 
+interface SentGoal {
+  readonly id: string;
+  readonly action: string;
+  isGone: boolean;
+  /** The message, while it waits for proof that its server is back. */
+  withheld: object | null;
+  isCancelled: boolean;
+}
+
 type Message = Readonly<Record<string, unknown>>;
 
 const THROTTLE_MS = 1000;
@@ -76,6 +90,7 @@ const CANCEL_EVERY_MS = 500;
 const SERVICE_TIMEOUT_SECONDS = 1;
 /** rosbridge never answers a call that its `services_glob` excludes. */
 const RESPONSE_TIMEOUT_MS = 2000;
+const INNER_CANCELS = { count: 5, everyMs: 200 } as const;
 
 export class Rosbridge {
   private readonly options: RosbridgeOptions;
@@ -84,15 +99,24 @@ export class Rosbridge {
   private readonly responseTimer: Timer;
   private connections: { readonly talk: Connection; goals: Connection } | null = null;
   private isConnected = false;
-  private goal: { readonly id: string; readonly action: string; isGone: boolean } | null = null;
-  /** The action of each unanswered call of a cancel service, by the id of the call. */
-  private readonly calls = new Map<string, string>();
+  private goal: SentGoal | null = null;
+  /** The unanswered calls of cancel services, by id. `isOwn`: it is aimed at this client's goal. */
+  private readonly calls = new Map<string, { action: string; isOwn: boolean }>();
+  /** By action, how many consecutive calls have found no server. Absent while that is unknown. */
+  private readonly misses = new Map<string, number>();
+  private readonly heardTopics = new Set<string>();
+  private readonly innerTimer: Timer;
+  private innerCancelsLeft = 0;
 
   constructor(options: RosbridgeOptions) {
     this.options = options;
     const { clock, makeTimer } = options;
     this.retry = new Retry(clock, makeTimer, () => this.connect());
     this.cancelTimer = makeTimer(() => this.cancel());
+    this.innerTimer = makeTimer(() => {
+      this.cancelOnce(options.nested.inner);
+      this.cancelInner(this.innerCancelsLeft - 1);
+    });
     this.responseTimer = makeTimer(() => {
       this.calls.clear();
       options.onReady();
@@ -107,12 +131,28 @@ export class Rosbridge {
 
   /** A goal can be sent. Calls run in parallel, so a pending `cancelAll` could hit a new goal. */
   get isReady(): boolean {
-    return this.isConnected && this.connections!.goals.isOpen && this.calls.size === 0;
+    const isCancelling = this.calls.size > 0 || this.innerCancelsLeft > 0;
+    return this.isConnected && this.connections!.goals.isOpen && !isCancelling;
   }
 
   /** The server of the cancelled goal does not exist, or has nothing left to cancel. */
   get isGoalGone(): boolean {
     return this.goal?.isGone ?? false;
+  }
+
+  /** How many consecutive `cancelAll` calls have found no server; null if the last one timed out. */
+  missesOf(action: string): number | null {
+    return this.misses.get(action) ?? null;
+  }
+
+  hasHeard(topic: string): boolean {
+    return this.heardTopics.has(topic);
+  }
+
+  /** rosbridge picks a subscription's QoS once, so it may never hear a publisher that starts later. */
+  resubscribe(topic: string): void {
+    this.sendMessage({ op: 'unsubscribe', id: topic, topic });
+    this.subscribe(topic);
   }
 
   publish(topic: string, message: unknown): void {
@@ -122,9 +162,12 @@ export class Rosbridge {
   /** The caller sends one goal at a time, and only while `isReady`. */
   send({ action, type, args }: Goal): void {
     const id = newId();
-    this.goal = { id, action, isGone: false };
     const goal = { op: 'send_action_goal', id, action, action_type: type, args, feedback: true };
-    this.sendMessage(goal, 'goals');
+    // Older releases never answer a goal for a missing server, and keep a thread busy with it.
+    const withheld = this.missesOf(action) ? goal : null;
+    this.goal = { id, action, isGone: false, withheld, isCancelled: false };
+    if (withheld) this.cancelAll(action);
+    else this.sendMessage(goal, 'goals');
   }
 
   /**
@@ -135,7 +178,9 @@ export class Rosbridge {
   cancel(): void {
     if (this.goal === null) return;
     const { id, action } = this.goal;
-    if (![...this.calls.values()].includes(action)) this.cancelAll(action);
+    this.goal.isCancelled = true;
+    this.cancelOnce(action);
+    if (action === this.options.nested.outer) this.cancelInner(INNER_CANCELS.count);
     this.sendMessage({ op: 'cancel_action_goal', id, action }, 'talk');
     this.sendMessage({ op: 'cancel_action_goal', id, action }, 'goals');
     this.cancelTimer.set(this.options.clock.nowMs() + CANCEL_EVERY_MS);
@@ -144,7 +189,7 @@ export class Rosbridge {
   /** An empty action_msgs/srv/CancelGoal request cancels the goals of every client. */
   cancelAll(action: string): void {
     const id = newId();
-    this.calls.set(id, action);
+    this.calls.set(id, { action, isOwn: this.goal?.action === action });
     const service = `${action}/_action/cancel_goal`;
     this.sendMessage({
       op: 'call_service',
@@ -168,6 +213,21 @@ export class Rosbridge {
   close(): void {
     this.retry.stop();
     this.disconnect();
+  }
+
+  private cancelOnce(action: string): void {
+    if (![...this.calls.values()].some((call) => call.action === action)) this.cancelAll(action);
+  }
+
+  private cancelInner(times: number): void {
+    this.innerCancelsLeft = times;
+    this.innerTimer.set(times > 0 ? this.options.clock.nowMs() + INNER_CANCELS.everyMs : null);
+  }
+
+  private subscribe(topic: string): void {
+    const { type, isUnthrottled } = this.options.topics.get(topic)!;
+    const throttleMs = isUnthrottled ? 0 : THROTTLE_MS;
+    this.sendMessage({ op: 'subscribe', id: topic, topic, type, throttle_rate: throttleMs });
   }
 
   private sendMessage(message: object, over: 'talk' | 'goals' = 'talk'): void {
@@ -209,10 +269,7 @@ export class Rosbridge {
     }
     this.isConnected = true;
     this.retry.succeeded();
-    for (const [topic, { type, isUnthrottled }] of this.options.topics) {
-      const throttleMs = isUnthrottled ? 0 : THROTTLE_MS;
-      this.sendMessage({ op: 'subscribe', id: topic, topic, type, throttle_rate: throttleMs });
-    }
+    for (const topic of this.options.topics.keys()) this.subscribe(topic);
     for (const [topic, type] of this.options.publishedTopics)
       this.sendMessage({ op: 'advertise', id: topic, topic, type, latch: true });
     this.options.onUp();
@@ -224,6 +281,8 @@ export class Rosbridge {
     this.isConnected = false;
     this.forgetGoal();
     this.calls.clear();
+    this.misses.clear();
+    this.heardTopics.clear();
     this.responseTimer.set(null);
     connections?.talk.socket.close();
     connections?.goals.socket.close();
@@ -232,35 +291,65 @@ export class Rosbridge {
   private forgetGoal(): void {
     this.goal = null;
     this.cancelTimer.set(null);
+    this.cancelInner(0);
   }
 
   private hear(message: Message): void {
-    const { op, id, result, status, values } = message;
-    if (op === 'publish') this.options.topics.get(String(message.topic))?.hear(message.msg);
+    const { op, id, result, status, values, topic } = message;
+    if (op === 'publish' && typeof topic === 'string' && this.options.topics.has(topic)) {
+      this.heardTopics.add(topic);
+      this.options.topics.get(topic)!.hear(message.msg);
+    }
     if (op === 'service_response') this.hearResponse(message);
     if (this.goal === null || id !== this.goal.id) return;
     if (op === 'action_feedback') this.options.onFeedback(values);
     if (op !== 'action_result') return;
-    this.forgetGoal();
-    this.options.onEnd(
-      result === false || typeof status !== 'number'
-        ? { failure: `rosbridge cannot forward the goal to Nav2: ${String(values)}` }
-        : { status, values },
+    this.end(
+      result === false || typeof status !== 'number' ? refusal(textOf(values)) : { status, values },
     );
   }
 
+  private end(end: GoalEnd): void {
+    this.forgetGoal();
+    this.options.onEnd(end);
+  }
+
   private hearResponse({ id, result, values }: Message): void {
-    const action = this.calls.get(String(id));
-    if (action === undefined) return;
-    this.calls.delete(String(id));
-    if (this.goal?.action === action)
-      this.goal.isGone = result
-        ? Object(values).goals_canceling?.length === 0
-        : String(values).endsWith('does not exist');
+    const call = this.calls.get(textOf(id));
+    if (call === undefined) return;
+    this.calls.delete(textOf(id));
+    const { action, isOwn } = call;
+    const isMissing = !result && textOf(values).endsWith('does not exist');
+    const cancelled = result ? Object(values).goals_canceling?.length : undefined;
+    if (result || isMissing) this.misses.set(action, result ? 0 : (this.missesOf(action) ?? 0) + 1);
+    else this.misses.delete(action);
+    if (cancelled > 0 && !isOwn && action === this.options.nested.outer)
+      this.cancelInner(INNER_CANCELS.count);
+    const { goal } = this;
+    if (goal?.action === action) {
+      const { withheld } = goal;
+      goal.withheld = null;
+      if (withheld === null) goal.isGone = isMissing || cancelled === 0;
+      else if (isMissing || goal.isCancelled) this.end(refusal(`${NO_SERVER} for ${action}`));
+      else this.sendMessage(withheld, 'goals');
+    }
     if (this.calls.size > 0) return;
     this.responseTimer.set(null);
     this.options.onReady();
   }
+}
+
+const NO_SERVER = 'No action server available';
+
+/** rosbridge has no error codes, only the text of a Python exception. */
+function refusal(text: string): GoalEnd {
+  const failure = `rosbridge cannot forward the goal to Nav2: ${text}`;
+  if (text.includes('Unable to import')) return { failure, lacks: 'type' };
+  return text.includes(NO_SERVER) ? { failure, lacks: 'server' } : { failure };
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : JSON.stringify(value ?? null);
 }
 
 /** Random, because robots that share a rosbridge may share its list of goals. */

@@ -371,6 +371,18 @@ const DRIVER = {
     fix: 'Check that rosbridge is running at the configured address.',
     see: 'start/ros2.md',
   },
+  'docking-unavailable': {
+    ...DETAILED_WARNING,
+    text: 'A ROS 2 robot has no docking server',
+    fix: 'Start the docking server or the base of {id}.',
+    see: 'start/ros2.md#requirements',
+  },
+  'charging-off-dock': {
+    ...DETAILED_WARNING,
+    text: 'A ROS 2 robot may be charging by cable, so Roost does not drive it',
+    fix: 'Unplug {id}, or correct its localization.',
+    see: 'start/ros2.md#where-the-robot-is',
+  },
   'docking-failed': { ...DETAILED_WARNING, text: 'Nav2 could not dock the robot', fix: CHECK_LOG },
   'undocking-failed': {
     ...DETAILED_WARNING,

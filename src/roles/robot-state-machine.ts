@@ -147,6 +147,8 @@ export class RobotStateMachine {
 
   /** The robot must neither request nor wait for a pad. */
   private get mustKeepOff(): boolean {
+    const { alarmCode } = this.report;
+    if (alarmCode === 'charging-off-dock' || alarmCode === 'docking-unavailable') return true;
     return (this.isHeld && this.demand.command !== 'standing') || this.stopping !== null;
   }
 

@@ -1,6 +1,13 @@
 /** The situations of the supervision contract, and the one table of those that a body cannot express. */
 
-export type BodyKind = 'virtual' | 'Arduino' | 'program' | 'library' | 'ROS 2';
+export type BodyKind =
+  | 'virtual'
+  | 'Arduino'
+  | 'program'
+  | 'library'
+  | 'ROS 2'
+  | 'ROS 2 Humble'
+  | 'TurtleBot 4';
 
 export type Situation =
   | 'fault'
@@ -29,6 +36,18 @@ export type Situation =
 
 const NOT_PARSED = 'Its reports are typed objects that no adapter parses.';
 
+const ROS2 = {
+  'fault while driving': 'Its only fault is a lost rosbridge, and Nav2 then drives on.',
+  'senses the pad during a fault': 'Without rosbridge no report arrives.',
+  'states its travel time': 'The adapter asks Nav2 for no estimate.',
+  'pause with an alarm': 'BatteryState has no alarm text, and its health field announces a pause.',
+};
+const DOCKING_SERVER = {
+  ...ROS2,
+  'senses a pad without power': 'The adapter detects a pad only by the charge that flows.',
+  'dock signal': 'The docking server publishes no dock state.',
+};
+
 /** A test runs for a body unless it needs a situation that is listed here. */
 export const CANNOT_EXPRESS: Readonly<Record<BodyKind, Partial<Record<Situation, string>>>> = {
   virtual: {
@@ -55,13 +74,7 @@ export const CANNOT_EXPRESS: Readonly<Record<BodyKind, Partial<Record<Situation,
   library: {
     garbage: 'The program shares the process with Roost, and report() throws.',
   },
-  'ROS 2': {
-    'fault while driving': 'Its only fault is a lost rosbridge, and Nav2 then drives on.',
-    'senses the pad during a fault': 'Without rosbridge no report arrives.',
-    'states its travel time': 'The adapter asks Nav2 for no estimate.',
-    'senses a pad without power': 'The adapter detects a pad only by the charge that flows.',
-    'dock signal': 'The docking server publishes no dock state.',
-    'pause with an alarm':
-      'BatteryState has no alarm text, and its health field announces a pause.',
-  },
+  'ROS 2': DOCKING_SERVER,
+  'ROS 2 Humble': DOCKING_SERVER,
+  'TurtleBot 4': { ...ROS2, 'announced pause': 'The base reports neither a status nor a health.' },
 };

@@ -94,13 +94,13 @@ describe.each(ROSBRIDGE_VERSIONS)('rosbridge %s', (rosbridge) => {
     await approachFor(on, 500);
     on.robot.breakNav2('crashed');
     await leave(on);
-    expect(on.body.report().alarm).toContain('Nav2 is not responding');
+    expect(on.body.report().alarmCode).toBe('docking-unavailable');
     on.robot.restartNav2();
     await dock(on);
     expect(on.body.report().alarm).toBeNull();
   });
 
-  test('the pad is kept when Nav2 crashes inside the dock, until a repeated leave succeeds', async () => {
+  test('the pad is kept when Nav2 crashes inside the dock, and the robot leaves when Nav2 is back', async () => {
     const on = await openStage({ rosbridge });
     await approachFor(on, TO_DOCK_MS + 500);
     on.robot.breakNav2('crashed');
@@ -108,7 +108,7 @@ describe.each(ROSBRIDGE_VERSIONS)('rosbridge %s', (rosbridge) => {
     expect(on.body.report()).toMatchObject({ place: 'leaving', alarm: expect.any(String) });
     await on.pass(60_000);
     on.robot.restartNav2();
-    await leave(on);
+    await reach(on, 'away');
     expect(on.robot.where).toBe('away');
   });
 
@@ -147,13 +147,13 @@ test('a hung Nav2 may still dock, so the robot is not away until Nav2 has moved 
   expect(actions(on).at(-1)).toBe('/backup');
 });
 
-test('a crash during staging is noticed without a command once max_staging_time is over', async () => {
+test('a hang during staging is noticed without a command once max_staging_time is over', async () => {
   const on = await openStage({ prepare: (robot) => (robot.batteryFields = null) });
   await approachFor(on, 500);
-  on.robot.breakNav2('crashed');
+  on.robot.breakNav2('hung');
   await on.pass(on.robot.goals[0]!.args.max_staging_time! * 1000 - 1000);
   expect(on.body.report().place).toBe('approaching');
-  await reach(on, 'away');
+  await reach(on, 'leaving');
 });
 
 test('a running docking is cancelled on connecting, even if the saved state is lost', async () => {

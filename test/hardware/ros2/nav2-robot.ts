@@ -1,6 +1,6 @@
 /**
  * A Nav2 robot behind rosbridge, modelled on the sources of Nav2's docking server, its behaviors
- * and the definitions in nav2_msgs and sensor_msgs.
+ * and the definitions in nav2_msgs and sensor_msgs. On Humble, the server is opennav_docking 0.0.2.
  */
 
 import type { OpenSocket } from '../../../hardware/ros2/rosbridge.ts';
@@ -22,7 +22,7 @@ export interface Nav2RobotOptions extends RosbridgeSettings {
   /** The `percentage` of a full battery. */
   readonly whole?: number;
   readonly namespace?: string;
-  readonly distro?: 'jazzy' | 'kilted';
+  readonly distro?: 'humble' | 'jazzy' | 'kilted';
 }
 
 type Motors = 'off' | 'forward' | 'backward';
@@ -34,8 +34,11 @@ interface Run {
   readonly timer: Timer;
   motors: Motors;
   isStaging: boolean;
+  /** On Humble: a cancellation is waiting for the end of the staging. */
+  isCancelling?: boolean;
+  hasRetriedStaging?: boolean;
 }
-type Script = Generator<readonly [Motors, number], number | 'no result'>;
+export type Script = Generator<readonly [Motors, number], number | 'no result'>;
 
 const [SUCCEEDED, CANCELED, ABORTED] = [4, 5, 6];
 /** The default values of the results of DockRobot and UndockRobot. */
@@ -60,7 +63,6 @@ const FEEDBACK_EVERY_MS = 500;
 const WAIT_FOR_CHARGE_MS = 5000;
 const MAX_RETRIES = 3;
 const CHARGING_THRESHOLD_AMPERES = 0.5;
-const BATTERY_EVERY_MS = 250;
 const PERCENT_PER_MS = { charging: 1 / 1000, working: -0.5 / 1000 };
 
 export class Nav2Robot implements RosGraph {
@@ -69,6 +71,14 @@ export class Nav2Robot implements RosGraph {
   /** On the map. A docking begins, and an undocking ends, here. */
   readonly staging = { x: 3.25, y: -1 };
   position = { x: 3.25, y: -1 };
+  yaw = 0;
+  /** AMCL publishes nothing before it has an initial pose. */
+  isLocalized = true;
+  hasDockingServer = true;
+  /** The feedback on the way to the staging pose is lost. */
+  losesFeedback = false;
+  stagingMs = TO_DOCK_MS;
+  batteryEveryMs = 250;
   /** The pad that the robot stands on gives power. */
   hasPower = true;
   chargingAmperes = 2;
@@ -78,6 +88,8 @@ export class Nav2Robot implements RosGraph {
   failure: number | null = null;
   /** The wheels turn, and the robot does not move. */
   isStuck = false;
+  /** Navigation keeps looking for a path, and never arrives. */
+  isBlocked = false;
   /** What the costmap shows: the dock within the footprint, or an obstacle on the way out. */
   obstacle: 'dock' | 'behind' | null = null;
   /** Distance driven without collision checks. */
@@ -86,10 +98,10 @@ export class Nav2Robot implements RosGraph {
   readonly heard: Map<string, string[]>;
   /** In place of a WebSocket. */
   readonly openSocket: OpenSocket;
-  private readonly options: Nav2RobotOptions;
-  private readonly bridge: RosbridgeDouble;
+  protected readonly options: Nav2RobotOptions;
+  protected readonly bridge: RosbridgeDouble;
   private readonly batteryTimer: Timer;
-  private runs: Run[] = [];
+  protected runs: Run[] = [];
   private nav2: 'up' | 'crashed' | 'hung' = 'up';
   /** Nav2 remembers the dock that it detected, and the type that it docked at, until it restarts. */
   private knowsDock = false;
@@ -124,7 +136,7 @@ export class Nav2Robot implements RosGraph {
   /** Nav2's goals get no result. The servers of a hung Nav2 are still listed. */
   breakNav2(how: 'crashed' | 'hung'): void {
     this.nav2 = how;
-    for (const { timer } of this.runs.splice(0)) timer.set(null);
+    this.dropRuns((goal) => this.isNav2Goal(goal));
   }
 
   restartNav2(): void {
@@ -136,13 +148,13 @@ export class Nav2Robot implements RosGraph {
 
   /** Another ROS node sends a goal, for example the program that drives the robot at work. */
   sendGoal(action: string, args: GoalHandle['args']): void {
-    this.start({ action: this.named(action), args, feedback() {}, finish() {} });
+    this.start({ action: this.named(action), args, feedback() {}, reject() {}, finish() {} });
   }
 
   moveTo(position: { x: number; y: number }): void {
     this.position = position;
     const msg = { header: { frame_id: 'map' }, pose: { pose: { position } } };
-    this.bridge.publish(this.named('amcl_pose'), msg);
+    if (this.isLocalized) this.bridge.publish(this.named('amcl_pose'), msg);
   }
 
   /** The work program publishes one message on each of the given topics. */
@@ -156,13 +168,17 @@ export class Nav2Robot implements RosGraph {
     this.batteryTimer.set(null);
   }
 
-  fieldsOf(type: string): readonly string[] {
-    const fields = FIELDS[type]!;
+  fieldsOf(type: string): readonly string[] | undefined {
+    const isRenamed = this.isHumble && type.endsWith('ockRobot');
+    if (isRenamed && !(this.hasDockingServer && type.startsWith('opennav_docking_msgs/')))
+      return undefined;
+    const fields = FIELDS[isRenamed ? type.replace('opennav_docking', 'nav2') : type];
     const isNewer = fields === BEHAVIOR_FIELDS && this.options.distro === 'kilted';
     return isNewer ? [...fields, 'disable_collision_checks'] : fields;
   }
 
   hasServer(action: string): boolean {
+    if (action.endsWith('dock_robot') && !this.hasDockingServer) return false;
     return this.nav2 !== 'crashed' && ACTIONS.some((name) => this.named(name) === action);
   }
 
@@ -175,7 +191,10 @@ export class Nav2Robot implements RosGraph {
 
   /** A goal preempts one of the same action. Docking and undocking wait for each other. */
   start(goal: GoalHandle): void {
-    if (this.nav2 !== 'up') return;
+    if (this.nav2 === 'up') this.run(goal);
+  }
+
+  protected run(goal: GoalHandle): void {
     const preempted = this.runs.find((run) => run.goal.action === goal.action);
     if (preempted !== undefined) this.finish(preempted, ABORTED, RESULT);
     const timer = this.options.makeTimer(() => this.advance(run));
@@ -187,17 +206,60 @@ export class Nav2Robot implements RosGraph {
 
   cancel(matches: (goal: GoalHandle) => boolean): number | null {
     if (this.nav2 === 'hung') return null;
-    const cancelled = this.runs.filter(({ goal }) => matches(goal));
-    for (const run of cancelled)
-      this.finish(run, CANCELED, { success: false, error_code: run.isStaging ? 903 : 0 });
+    const staging = this.isHumble ? this.runs.find(({ isStaging }) => isStaging) : undefined;
+    // Humble's server blocks on its navigation goal, and retries that goal once.
+    if (staging && matches({ ...staging.goal, action: this.named('navigate_to_pose') })) {
+      if (staging.hasRetriedStaging)
+        this.finish(staging, staging.isCancelling ? CANCELED : ABORTED, {
+          success: false,
+          error_code: 903,
+        });
+      staging.hasRetriedStaging = true;
+      return 1;
+    }
+    const cancelled = this.runs.filter(({ goal, isCancelling }) => !isCancelling && matches(goal));
+    for (const run of cancelled) {
+      if (run === staging) run.isCancelling = true;
+      else this.finish(run, CANCELED, { success: false, error_code: run.isStaging ? 903 : 0 });
+    }
     return cancelled.length;
   }
 
-  private named(name: string): string {
+  private get isHumble(): boolean {
+    return this.options.distro === 'humble';
+  }
+
+  protected get canMove(): boolean {
+    return !this.isStuck;
+  }
+
+  protected isNav2Goal(_goal: GoalHandle): boolean {
+    return true;
+  }
+
+  /** Humble's navigation and behaviors have no error codes. */
+  protected resultOf({ action }: GoalHandle, values: object): object {
+    return this.isHumble && !action.endsWith('dock_robot') ? {} : values;
+  }
+
+  protected navigated(): void {
+    if (this.where !== 'away') throw new Error('navigation starts inside the dock');
+  }
+
+  protected batteryMessage(percentage: number): object | null {
+    return { percentage, power_supply_status: this.isCharging ? 1 : 2 };
+  }
+
+  protected dropRuns(matches: (goal: GoalHandle) => boolean): void {
+    for (const { goal, timer } of this.runs) if (matches(goal)) timer.set(null);
+    this.runs = this.runs.filter(({ goal }) => !matches(goal));
+  }
+
+  protected named(name: string): string {
     return `${this.options.namespace ?? ''}/${name}`;
   }
 
-  private scriptOf(goal: GoalHandle): Script {
+  protected scriptOf(goal: GoalHandle): Script {
     if (goal.action === this.named('dock_robot')) return this.dock(goal);
     if (goal.action === this.named('undock_robot')) return this.undock(goal);
     if (goal.action === this.named('navigate_to_pose')) return this.navigate(goal);
@@ -205,6 +267,10 @@ export class Nav2Robot implements RosGraph {
   }
 
   private advance(run: Run): void {
+    if (run.isCancelling) {
+      this.finish(run, CANCELED, { success: false, error_code: 0 });
+      return;
+    }
     const step = run.script.next();
     if (!step.done) {
       run.motors = step.value[0];
@@ -218,7 +284,7 @@ export class Nav2Robot implements RosGraph {
     const hadServer = this.runs.find(usesDockingServer) === run;
     this.runs = this.runs.filter((other) => other !== run);
     run.timer.set(null);
-    run.goal.finish(status, values);
+    run.goal.finish(status, this.resultOf(run.goal, values));
     const queued = this.runs.find(usesDockingServer);
     if (hadServer && queued !== undefined) this.advance(queued);
   }
@@ -243,7 +309,7 @@ export class Nav2Robot implements RosGraph {
     if (byId && !docks.includes(id)) return 901;
     if (!this.hasPlugin(type)) return 902;
     if (!byId && goal.args.dock_pose?.header.frame_id !== 'map') return 999;
-    if (this.seesDock) return 0;
+    if (this.seesDock && !this.isHumble) return 0;
     if (!(yield* this.stage(goal))) return this.takeFailure() ?? 903;
     goal.feedback({ state: 2 });
     if (this.failure === 904) return this.takeFailure()!;
@@ -266,10 +332,12 @@ export class Nav2Robot implements RosGraph {
   /** Nav2 sends a single feedback message for the whole way to the staging pose. */
   private *stage(goal: GoalHandle): Generator<readonly [Motors, number], boolean> {
     const run = this.runs.find((one) => one.goal === goal)!;
-    goal.feedback({ state: 1 });
+    const preempted = this.runs.find((one) => one.goal.action === this.named('navigate_to_pose'));
+    if (preempted !== undefined) this.finish(preempted, ABORTED, RESULT);
+    if (!this.losesFeedback) goal.feedback({ state: 1 });
     run.isStaging = true;
     const { isStuck } = this;
-    yield ['forward', isStuck ? (goal.args.max_staging_time ?? 1000) * 1000 : TO_DOCK_MS];
+    yield ['forward', isStuck ? (goal.args.max_staging_time ?? 1000) * 1000 : this.stagingMs];
     run.isStaging = false;
     if (isStuck || this.failure === 903) return false;
     this.position = this.staging;
@@ -289,7 +357,7 @@ export class Nav2Robot implements RosGraph {
     }
   }
 
-  private takeFailure(): number | null {
+  protected takeFailure(): number | null {
     const { failure } = this;
     this.failure = null;
     return failure;
@@ -298,7 +366,8 @@ export class Nav2Robot implements RosGraph {
   private *undock({ args }: GoalHandle): Script {
     if (!this.hasPlugin(args.dock_type || this.dockedType)) return 902;
     // The docking server returns early, and the goal is aborted with a default result.
-    if (!this.seesDock) return 'no result';
+    // Humble's does not check, and reverses from anywhere.
+    if (!this.seesDock && !this.isHumble) return 'no result';
     const allowedMs = (args.max_undocking_time ?? 30) * 1000;
     const code = yield* this.moveOut(OUT_OF_DOCK_MS, allowedMs, 905);
     if (code === 0) this.dockedType = '';
@@ -335,23 +404,28 @@ export class Nav2Robot implements RosGraph {
   }
 
   private *navigate({ args, feedback }: GoalHandle): Script {
-    if (this.where !== 'away') throw new Error('navigation starts inside the dock');
-    const target = args.pose!.pose.position;
+    const { position: target, orientation } = args.pose!.pose;
     const step = (NAVIGATION_METERS_PER_SECOND * FEEDBACK_EVERY_MS) / 1000;
     for (;;) {
       const { x, y } = this.position;
       feedback({ current_pose: { header: { frame_id: 'map' }, pose: { position: { x, y } } } });
       const left = Math.hypot(target.x - x, target.y - y);
-      if (left < 0.001) return 0;
+      if (left < 0.001) {
+        this.yaw = 2 * Math.atan2(orientation.z, orientation.w);
+        this.navigated();
+        return 0;
+      }
       yield ['forward', FEEDBACK_EVERY_MS];
+      if (this.isBlocked) continue;
       // FAILED_TO_MAKE_PROGRESS of the controller server.
-      if (this.isStuck) return 105;
+      if (!this.canMove) return 105;
       const share = Math.min(1, step / left);
       this.position = { x: x + (target.x - x) * share, y: y + (target.y - y) * share };
+      this.navigated();
     }
   }
 
-  private setWhere(where: Nav2Robot['where']): void {
+  protected setWhere(where: Nav2Robot['where']): void {
     this.flow();
     this.where = where;
   }
@@ -363,20 +437,19 @@ export class Nav2Robot implements RosGraph {
     this.sinceMs = nowMs;
   }
 
-  private get isCharging(): boolean {
+  protected get isCharging(): boolean {
     return this.where === 'docked' && this.hasPower;
   }
 
   private publishBattery(): void {
     this.flow();
     const { clock, whole = 1 } = this.options;
-    const msg = {
-      percentage: (this.percent / 100) * whole,
-      power_supply_status: this.isCharging ? 1 : 2,
-      ...this.batteryFields,
-    };
-    if (this.batteryFields === null || this.bridge.publish(this.named('battery_state'), msg))
-      this.batteryTimer.set(clock.nowMs() + BATTERY_EVERY_MS);
+    const msg = this.batteryFields && this.batteryMessage((this.percent / 100) * whole);
+    if (
+      msg === null ||
+      this.bridge.publish(this.named('battery_state'), { ...msg, ...this.batteryFields })
+    )
+      this.batteryTimer.set(clock.nowMs() + this.batteryEveryMs);
   }
 }
 

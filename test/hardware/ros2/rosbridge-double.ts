@@ -5,7 +5,8 @@ import type { Clock, Timer } from '../../../src/runtime/ports.ts';
 
 /**
  * `threads`: a running goal does not block its connection. `sharedGoals`: any connection can cancel
- * a goal by its id. `reportsMissing`: a goal for a missing action server gets an answer.
+ * a goal by its id. `reportsMissing`: a goal that is rejected or has no server gets an answer.
+ * Humble has the 2.0 releases.
  */
 const RELEASES = {
   '2.0.8': { threads: false, sharedGoals: false, reportsMissing: false },
@@ -66,12 +67,14 @@ export interface GoalHandle {
   readonly action: string;
   readonly args: GoalArgs;
   feedback(values: object): void;
+  reject(): void;
   finish(status: number, values: object): void;
 }
 
 /** The ROS 2 nodes behind rosbridge. */
 export interface RosGraph {
-  fieldsOf(type: string): readonly string[];
+  /** Undefined if the type is not installed. */
+  fieldsOf(type: string): readonly string[] | undefined;
   hasServer(action: string): boolean;
   start(goal: GoalHandle): void;
   /** Returns how many goals were cancelled, or null if the server hangs. */
@@ -144,6 +147,9 @@ export class RosbridgeDouble {
         from.topics.add(message.topic);
         this.graph.subscribed(message.topic, message.type);
         break;
+      case 'unsubscribe':
+        from.topics.delete(message.topic);
+        break;
       case 'advertise':
         this.heard.set(message.topic, []);
         break;
@@ -182,12 +188,17 @@ export class RosbridgeDouble {
       for (const text of from.unread.splice(0)) this.receive(text, from);
     };
     const refuse = (values: string): void => answer({ result: false, status: 0, values });
-    const unknown = Object.keys(args).find((key) => !this.graph.fieldsOf(type).includes(key));
-    if (unknown !== undefined) refuse(`Message type ${type} does not have a field ${unknown}`);
+    const fields = this.graph.fieldsOf(type);
+    const [module, , name] = type.split('/');
+    const unknown = Object.keys(args).find((key) => !fields?.includes(key));
+    if (fields === undefined)
+      refuse(`Unable to import action class ${name} from package ${module}`);
+    else if (unknown !== undefined) refuse(`Message type ${type} does not have a field ${unknown}`);
     else if (this.graph.hasServer(action)) {
       const goal: GoalHandle = {
         ...{ action, args },
         feedback: (values) => this.send(from, { op: 'action_feedback', id, action, values }),
+        reject: () => this.release.reportsMissing && refuse('Action goal was rejected'),
         finish: (status, values) => answer({ result: true, status, values }),
       };
       this.handles.set(id, { from, goal });

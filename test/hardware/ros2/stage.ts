@@ -8,8 +8,11 @@ import type { BodyReport, DockState } from '../../../src/roles/body.ts';
 import type { BodyUnderTest } from '../../contracts/body.ts';
 import { HandTime } from '../hand-time.ts';
 import { Nav2Robot, type Nav2RobotOptions } from './nav2-robot.ts';
+import { TurtleBot4 } from './turtlebot4.ts';
 
 export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | 'makeTimer'>> {
+  readonly usablePads?: readonly string[];
+  readonly Robot?: typeof Nav2Robot;
   readonly board?: Partial<Ros2Board>;
   /** What Roost has saved in an earlier life. */
   readonly remembered?: Uint8Array | null;
@@ -42,18 +45,34 @@ export const BOARD: Ros2Board = {
   leaveMs: 20_000,
 };
 
+export const DOCK_POSE = { x: 4, y: -1, yaw: 0 };
+
+/** One dock with a known pose, and otherwise the default settings. */
+const ONE_DOCK = {
+  usablePads: ['p1'],
+  board: { dockPoses: { p1: DOCK_POSE }, detectDocking: undefined },
+};
+
+export const MODELS = {
+  Jazzy: ONE_DOCK,
+  Humble: { ...ONE_DOCK, distro: 'humble', rosbridge: '2.0.8' },
+  'TurtleBot 4 on Jazzy': { ...ONE_DOCK, Robot: TurtleBot4 },
+  'TurtleBot 4 on Humble': { ...ONE_DOCK, Robot: TurtleBot4, distro: 'humble', rosbridge: '2.0.8' },
+} as const satisfies Record<string, StageOptions>;
+
 export async function robotOnStage({
   board,
   remembered = Uint8Array.of(0),
   prepare,
   after,
   isDiskStuck,
+  usablePads = ['p1', 'p2'],
+  Robot = Nav2Robot,
   ...of
 }: StageOptions = {}): Promise<Stage> {
   const time = after?.time ?? HandTime.withoutIo();
   const { makeTimer } = time;
-  const robot =
-    after?.robot ?? new Nav2Robot({ clock: time, makeTimer, batteryPercent: 50, ...of });
+  const robot = after?.robot ?? new Robot({ clock: time, makeTimer, batteryPercent: 50, ...of });
   prepare?.(robot);
   const reports: BodyReport[] = [];
   const saved: number[] = [];
@@ -69,6 +88,7 @@ export async function robotOnStage({
       onSpot: (spot) => spots.push(spot),
       onNotice: (text) => notices.push(text),
       pads: ['p1', 'p2'],
+      usablePads,
       memory: {
         remembered,
         store: {

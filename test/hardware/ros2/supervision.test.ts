@@ -1,4 +1,6 @@
 import { supervisionContract } from '../../contracts/supervision/suite.ts';
-import { openRos2World } from '../../contracts/supervision/worlds/ros2.ts';
+import { ros2World } from '../../contracts/supervision/worlds/ros2.ts';
 
-supervisionContract('ROS 2', openRos2World);
+supervisionContract('ROS 2', ros2World('jazzy'));
+supervisionContract('ROS 2 Humble', ros2World('humble'));
+supervisionContract('TurtleBot 4', ros2World('turtlebot4'));

@@ -86,10 +86,10 @@ test('a first undocking that was stopped halfway is completed', async () => {
 
 test('a first start before Nav2 is running does not move the robot', async () => {
   const on = await openStage({ remembered: null, prepare: (robot) => robot.breakNav2('crashed') });
-  await failToLeave(on);
-  on.robot.restartNav2();
   await leave(on);
-  expect(actions(on)).toEqual(['/undock_robot', '/undock_robot']);
+  on.robot.restartNav2();
+  await on.pass(30_000);
+  expect(actions(on)).toEqual([]);
 });
 
 describe.each([false, true])('backing out, backwards: %s', (backwards) => {

@@ -1,4 +1,4 @@
-/** The ROS 2 body against the Nav2 double. This world replaces the double's fast battery with a real-life one. */
+/** The ROS 2 body against a robot double. This world replaces the double's fast battery with a real-life one. */
 
 import { defaultRos2LeaveMs, type Pose, type Ros2Board } from '../../../../hardware/ros2/board.ts';
 import { openRos2Body } from '../../../../hardware/ros2/ros2-body.ts';
@@ -7,6 +7,7 @@ import type { PadIndex } from '../../../../src/protocol/index.ts';
 import type { Body, Timer } from '../../../../src/runtime/ports.ts';
 import { Nav2Robot } from '../../../hardware/ros2/nav2-robot.ts';
 import { BOARD } from '../../../hardware/ros2/stage.ts';
+import { TurtleBot4 } from '../../../hardware/ros2/turtlebot4.ts';
 import { SECOND_MS } from '../time.ts';
 import {
   type Defects,
@@ -27,13 +28,18 @@ const HEALTH = { good: 1, overheat: 2 };
 /** DockRobot's FAILED_TO_CONTROL. */
 const MISSED = 905;
 
-const poseOf = (pad: PadIndex): Pose => ({ x: 10 * pad, y: 5, yaw: 0 });
+const poseOf = (pad: PadIndex): Pose => ({ x: 0, y: 5 + 2 * pad, yaw: 0 });
+const AT_WORK = { x: -2.5, y: 5 };
 
-export const openRos2World: OpenWorld = async (options) => {
-  const world = new Ros2World(options);
-  await world.open();
-  return world;
-};
+type Model = 'jazzy' | 'humble' | 'turtlebot4';
+
+export function ros2World(model: Model): OpenWorld {
+  return async (options) => {
+    const world = new Ros2World(model, options);
+    await world.open();
+    return world;
+  };
+}
 
 class Ros2World implements World {
   body!: Body;
@@ -54,7 +60,7 @@ class Ros2World implements World {
       JSON.parse(this.robot.heard.get('/roost')?.at(-1) ?? '{}').ready,
   };
 
-  constructor(options: WorldOptions) {
+  constructor(model: Model, options: WorldOptions) {
     const { time, percent, pads } = options;
     this.options = options;
     this.battery = new Battery(time, percent);
@@ -64,7 +70,20 @@ class Ros2World implements World {
         this.update();
         fire();
       });
-    this.robot = new Nav2Robot({ clock: time, makeTimer, batteryPercent: percent, docks: pads });
+    const settings = { clock: time, makeTimer, batteryPercent: percent, docks: pads };
+    if (model === 'turtlebot4') {
+      const robot = new TurtleBot4(settings);
+      robot.dockPoses = pads.map((_, pad) => poseOf(pad));
+      robot.position = AT_WORK;
+      // The scenarios' glitches must not fall between two messages.
+      robot.batteryEveryMs = 500;
+      this.robot = robot;
+    } else
+      this.robot = new Nav2Robot({
+        ...settings,
+        distro: model,
+        rosbridge: model === 'humble' ? '2.0.8' : '2.7.1',
+      });
     this.jobTimer = makeTimer(() => {
       this.robot.publishJob({ activity: this.job?.activity ?? '', need: this.job?.need ?? 0 });
       this.jobTimer.set(time.nowMs() + SECOND_MS);
@@ -78,7 +97,9 @@ class Ros2World implements World {
     const dockPoses = Object.fromEntries(pads.map((id, pad) => [id, poseOf(pad)]));
     const board: Ros2Board = {
       ...{ ...BOARD, detectDocking: true, leaveMs: defaultRos2LeaveMs(false) },
-      ...(situations.includes('names its pad') && { dockPoses }),
+      ...((situations.includes('names its pad') || this.robot instanceof TurtleBot4) && {
+        dockPoses,
+      }),
     };
     const ports = { clock: time, makeTimer: time.makeAsyncTimer, onReport, pads };
     const body = await time.resolve(
@@ -105,7 +126,8 @@ class Ros2World implements World {
   }
 
   setPower(on: boolean): void {
-    this.robot.hasPower = on;
+    // A TurtleBot 4 needs its factory dock to have power at all times.
+    this.robot.hasPower = on || this.robot instanceof TurtleBot4;
   }
 
   setDefects(defects: Defects): void {
@@ -118,12 +140,19 @@ class Ros2World implements World {
   carry(pad: PadIndex | null): void {
     this.target = pad ?? this.target;
     this.robot.where = pad === null ? 'away' : 'docked';
-    this.robot.moveTo(pad === null ? this.robot.staging : poseOf(pad));
+    this.robot.yaw = 0;
+    // The localization may not notice that the robot was carried.
+    if (pad !== null && !this.options.situations.includes('names its pad'))
+      this.robot.position = poseOf(pad);
+    else this.robot.moveTo(pad === null ? AT_WORK : poseOf(pad));
   }
 
   driveTo(pad: PadIndex): void {
     this.target = pad;
-    this.robot.sendGoal('dock_robot', { dock_id: this.options.pads[pad]! });
+    if (this.robot instanceof TurtleBot4) {
+      this.robot.moveTo({ ...poseOf(pad), x: -0.6 });
+      this.robot.sendGoal('dock', {});
+    } else this.robot.sendGoal('dock_robot', { dock_id: this.options.pads[pad]! });
   }
 
   close(): Promise<void> {
@@ -158,12 +187,19 @@ class Ros2World implements World {
     const level = gaugeReading(battery.percent, isCharging, defects);
     const idle = isPaused ? STATUS.notCharging : STATUS.discharging;
     const status = isCharging && !defects.isChargingSignalOff ? STATUS.charging : idle;
+    let fields: object = {
+      power_supply_status: defects.hasBadField ? 'perhaps' : status,
+      power_supply_health: isPaused ? HEALTH.overheat : HEALTH.good,
+    };
+    if (robot instanceof TurtleBot4) {
+      robot.isBlocked = robot.where === 'away' && defects.isBlocked;
+      robot.dockSignal = defects.dockSignal === 'position' ? null : defects.dockSignal;
+      fields = {
+        current: defects.hasBadField ? 'perhaps' : status === STATUS.charging ? 0.9 : -0.7,
+      };
+    }
     robot.batteryFields = defects.isGaugeSilent
       ? null
-      : {
-          percentage: level === null ? null : level / 100,
-          power_supply_status: defects.hasBadField ? 'perhaps' : status,
-          power_supply_health: isPaused ? HEALTH.overheat : HEALTH.good,
-        };
+      : { percentage: level === null ? null : level / 100, ...fields };
   }
 }

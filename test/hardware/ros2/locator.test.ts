@@ -1,0 +1,124 @@
+// Where Roost takes a robot to be, from its pose, its battery and its saved state.
+
+import { describe, expect, test } from 'vitest';
+import type { Nav2Robot } from './nav2-robot.ts';
+import { actions, DOCK_POSE, dock, leave, MODELS, openStage, reach } from './stage.ts';
+
+const FAR = { x: 1, y: -1 };
+const SAVED = [
+  ['nothing', null],
+  ['clear', Uint8Array.of(0)],
+  ['perhaps docked', Uint8Array.of(1)],
+  ['docked', Uint8Array.of(2)],
+  ['staging', Uint8Array.of(3)],
+] as const;
+
+function plugIn(robot: Nav2Robot): void {
+  robot.moveTo(FAR);
+  robot.batteryFields = { power_supply_status: 1, percentage: 0.2 };
+}
+
+describe.each(Object.entries(MODELS))('%s', (_, model) => {
+  test.each(SAVED)(
+    'a robot that starts far from its dock is away (saved: %s)',
+    async (_, remembered) => {
+      const on = await openStage({ ...model, remembered, prepare: (robot) => robot.moveTo(FAR) });
+      expect(on.body.report()).toMatchObject({ place: 'away', alarm: null });
+      await leave(on);
+      await on.pass(1000);
+      expect(actions(on)).toEqual([]);
+    },
+  );
+
+  test.each([true, false])(
+    'a robot that first starts on its dock leaves it (power: %s)',
+    async (hasPower) => {
+      const prepare = (robot: Nav2Robot) =>
+        Object.assign(robot, { where: 'docked', position: DOCK_POSE, hasPower });
+      const on = await openStage({ ...model, remembered: null, prepare });
+      expect(on.body.report()).toMatchObject({ place: 'docked', pad: 0 });
+      expect(on.body.report().isPlaceGuessed).toBeUndefined();
+      await leave(on);
+      expect(on.robot.where).toBe('away');
+    },
+  );
+
+  test('a pose that jumps during a charge does not free the pad', async () => {
+    const on = await openStage(model);
+    await dock(on);
+    on.robot.moveTo(FAR);
+    await on.pass(20_000);
+    expect(on.body.report()).toMatchObject({ place: 'docked', alarm: null });
+  });
+
+  test('a robot that is carried far from its dock is away without driving', async () => {
+    const on = await openStage(model);
+    await dock(on);
+    const before = actions(on);
+    on.robot.where = 'away';
+    on.robot.moveTo(FAR);
+    await reach(on, 'away');
+    expect(actions(on)).toEqual(before);
+  });
+});
+
+describe('a robot on a cable', () => {
+  const options = {
+    ...MODELS.Jazzy,
+    board: { ...MODELS.Jazzy.board, waitingPose: { x: 0, y: 0, yaw: 0 } },
+    prepare: plugIn,
+  };
+
+  test.each(SAVED)('is not driven until it is unplugged (saved: %s)', async (_, remembered) => {
+    const on = await openStage({ ...options, remembered });
+    await leave(on);
+    on.body.command({ do: 'approach', pad: 0 });
+    await on.pass(20_000);
+    expect(on.body.report()).toMatchObject({ place: 'away', alarmCode: 'charging-off-dock' });
+    expect(actions(on)).toEqual([]);
+    on.robot.batteryFields = {};
+    await on.pass(1000);
+    await dock(on);
+    expect(on.body.report().alarm).toBeNull();
+  });
+
+  test('stops if it is plugged in on its way to the dock', async () => {
+    const on = await openStage({ ...options, prepare: (robot) => (robot.stagingMs = 60_000) });
+    on.body.command({ do: 'approach', pad: 0 });
+    await on.pass(1000);
+    plugIn(on.robot);
+    await on.pass(3000);
+    expect([on.robot.motors, on.body.report().place]).toEqual(['off', 'away']);
+  });
+
+  test('is not driven at its first start while it has no pose', async () => {
+    const prepare = (robot: Nav2Robot) => plugIn(Object.assign(robot, { isLocalized: false }));
+    const on = await openStage({ ...options, remembered: null, prepare });
+    on.body.command({ do: 'leave' });
+    await on.pass(20_000);
+    expect(on.body.report()).toMatchObject({ place: 'leaving', alarmCode: 'charging-off-dock' });
+    on.robot.isLocalized = true;
+    on.robot.moveTo(FAR);
+    await reach(on, 'away');
+    expect(actions(on)).toEqual([]);
+  });
+
+  test('is not assumed for a driver that reports charging while the level falls', async () => {
+    const on = await openStage(options);
+    await on.pass(5000);
+    on.robot.batteryFields = { power_supply_status: 1, percentage: 0.15 };
+    await on.pass(1000);
+    await dock(on);
+  });
+});
+
+test('a pose does not free the pad if the robot also uses a dock without a pose', async () => {
+  const on = await openStage({
+    ...MODELS.Jazzy,
+    usablePads: ['p1', 'p2'],
+    remembered: Uint8Array.of(2),
+    prepare: plugIn,
+  });
+  await on.pass(5000);
+  expect(on.body.report()).toMatchObject({ place: 'docked', alarm: null });
+});
