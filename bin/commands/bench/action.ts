@@ -32,6 +32,7 @@ import { isTerminal } from '../../terminal/full-screen.ts';
 import { onFile } from '../../terminal/shell.ts';
 import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
+import { benchRos2 } from './ros2.ts';
 
 interface BenchOptions {
   readonly id: string;
@@ -61,12 +62,13 @@ export async function run(given: BenchOptions): Promise<void> {
       `${id} uses its own robot program, which accepts commands only interactively; run ${commandFor('bench', id)}, then type ${line}`,
       EXIT.usage,
     );
-  if (options.check && !isProgram)
+  const checksRos2 = board.kind === 'ros2' && options.check && line === '';
+  if (options.check && !isProgram && board.kind !== 'ros2')
     throw new ExitError(
-      `--check applies only to robots with their own program; omit it for ${id}`,
+      `--check applies only to ROS 2 robots and robots with their own program; omit it for ${id}`,
       EXIT.usage,
     );
-  const wired = isProgram ? null : requireWiredBoard(config, id);
+  const wired = isProgram || checksRos2 ? null : requireWiredBoard(config, id);
   if (line !== '') validateCommand(line, role);
   const identity = await acquireIdentity(config.state, id).catch((error: unknown) => {
     throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
@@ -78,6 +80,7 @@ export async function run(given: BenchOptions): Promise<void> {
     if (wired === null) {
       const { set, check = false, json = false } = options;
       const onEnd = (close: () => unknown) => void closers.push(close);
+      if (checksRos2) return await benchRos2({ id, config, json, onEnd });
       return await benchProgram({
         id,
         config,
@@ -173,8 +176,13 @@ function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {
   const board = config.boards.get(id)!;
   if (isWired(board)) return board;
   const file = shownPath(config.file);
+  if (board.kind === 'ros2')
+    throw new ExitError(
+      `${id} is a ROS 2 robot, which has no manual commands; run roost bench ${id} --check${onFile(file)}`,
+      EXIT.config,
+    );
   if (board.kind !== 'virtual') {
-    const what = `cannot test ${id}: its board type in ${file} is ${board.kind}, and roost bench supports only Arduino boards, GPIO pins and robot programs`;
+    const what = `cannot test ${id}: its board type in ${file} is ${board.kind}, and roost bench supports only Arduino boards, GPIO pins, ROS 2 robots and robot programs`;
     throw new ExitError(what, EXIT.config);
   }
   throw new ExitError(

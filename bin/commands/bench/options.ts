@@ -30,7 +30,7 @@ export function addBenchCommand(program: Command): void {
       'do not ask before running the motors, closing the relay or changing the board file',
     )
     .option('--json', 'print the readings as JSON every second, or once with the read command')
-    .option('--check', "run automated checks on a robot's own program and report any problems")
+    .option('--check', "run automated checks on a ROS 2 robot or a robot's own program")
     .addHelpText('after', HELP)
     .action(async (id, args, options) => {
       await (await import('./action.ts')).run({ id, args, set: [], ...options });

@@ -1,17 +1,15 @@
 /** `roost bench` for a robot with its own program: manual commands, or the `--check` suite. */
 
-import { programFolders, withKeysHidden } from '../../../firmware/body/index.ts';
-import {
-  type OwnBoardConfig,
-  type ProgramBoardConfig,
-  robotCharging,
-  type SocketBoardConfig,
-  type SwarmConfig,
+import { programFolders, usablePads, withKeysHidden } from '../../../firmware/body/index.ts';
+import type {
+  OwnBoardConfig,
+  ProgramBoardConfig,
+  SocketBoardConfig,
+  SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { benchLink } from '../../../firmware/library/index.ts';
 import { SocketPathError } from '../../../hardware/program/socket-path.ts';
-import { isCorridor } from '../../../src/protocol/index.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import type { HarnessOptions } from '../../../tools/bench/trial/harness.ts';
 import { createBenchSocket, runLauncher } from '../../../tools/bench/trial/library-program.ts';
@@ -35,20 +33,17 @@ interface Options {
   onEnd(close: () => unknown): void;
 }
 
+const say = (text: string): void => void process.stdout.write(`${text}\n`);
+
 export async function benchProgram(options: Options): Promise<ExitCode> {
   const { id, config, board, check, json, onEnd } = options;
-  const { roster } = config;
-  const fitting = robotCharging(config, id).pads;
-  const pads = roster.pads
-    .filter((_, pad) => fitting?.includes(pad) ?? !isCorridor(roster, pad))
-    .map((pad) => pad.id);
+  const pads = usablePads(config, id);
   const clock = monotonicClock();
   const context = {
     ...(board.kind === 'own' ? libraryConnection(options) : await lineConnection(board, options)),
     ports: { clock, makeTimer: (fire: () => void) => clockTimer(clock, fire) },
     leaveMs: board.leaveMs ?? config.leaveMs,
   };
-  const say = (text: string): void => void process.stdout.write(`${text}\n`);
   const opened = <Result>(work: Promise<Result>): Promise<Result> =>
     work.catch((error: Error) => {
       const code = error instanceof SocketPathError ? EXIT.config : EXIT.unreachable;
@@ -65,15 +60,22 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
       onStderr: (line) => void process.stderr.write(`${id}: ${line}\n`),
     }),
   );
+  return printVerdict(id, `the program of ${id}`, mistakes, json);
+}
+
+export function printVerdict(
+  id: string,
+  subject: string,
+  mistakes: string[],
+  json: boolean,
+): ExitCode {
   if (json) say(JSON.stringify({ schemaVersion: 1, ok: mistakes.length === 0, id, mistakes }));
   else if (mistakes.length === 0) say(`${id} passed all checks`);
   else
     say(
-      [
-        '',
-        `Problems found in the program of ${id}:`,
-        ...mistakes.map((mistake) => `- ${mistake}`),
-      ].join('\n'),
+      ['', `Problems found in ${subject}:`, ...mistakes.map((mistake) => `- ${mistake}`)].join(
+        '\n',
+      ),
     );
   return mistakes.length === 0 ? EXIT.done : EXIT.timeout;
 }

@@ -1,0 +1,121 @@
+/** Drives a ROS 2 robot through one turn with the body that a member uses, and collects its problems. */
+
+import type { PadIndex } from '../../../src/protocol/index.ts';
+import type { BodyReport } from '../../../src/roles/index.ts';
+import type { Body, Clock } from '../../../src/runtime/ports.ts';
+
+interface Trial {
+  readonly body: Body;
+  readonly pad: PadIndex;
+  readonly clock: Clock;
+  sleep(ms: number): Promise<unknown>;
+  say(text: string): void;
+}
+
+interface Step {
+  readonly title: string;
+  /** The next step can run even if this one fails. */
+  readonly mayContinue?: true;
+  /** Returns a problem, or null. */
+  run(trial: Trial): Promise<string | null>;
+}
+
+const POLL_MS = 100;
+/** The slowest drivers publish their battery state once a minute. */
+const BATTERY_MS = 65_000;
+/** The body needs this long to confirm a missing server or a cable. */
+const DIAGNOSIS_MS = 5000;
+const DRIVE_MS = 600_000;
+/** A battery at this level may accept no charge. */
+const FULL_PERCENT = 95;
+
+const STEPS: readonly Step[] = [
+  {
+    title: 'reports its battery and offers docking',
+    async run(trial) {
+      await until(trial, BATTERY_MS, ({ batteryPercent }) => batteryPercent !== null);
+      const { fault, alarm, batteryPercent } = await until(
+        trial,
+        DIAGNOSIS_MS,
+        (report) => report.alarm !== null,
+      );
+      const noLevel = 'the battery state has no level: publish percentage, or charge and capacity';
+      return fault ?? alarm ?? (batteryPercent === null ? noLevel : null);
+    },
+  },
+  { title: 'starts clear of the pad', run: leave },
+  {
+    title: 'docks',
+    async run(trial) {
+      trial.body.command({ do: 'approach', pad: trial.pad });
+      const { place, fault, alarm } = await until(
+        trial,
+        DRIVE_MS,
+        (report) => report.place !== 'approaching',
+      );
+      if (place === 'docked') return null;
+      await leave(trial);
+      return (
+        fault ?? alarm ?? 'the robot did not reach the dock: check its path and its localization'
+      );
+    },
+  },
+  {
+    title: 'charges, if its battery reports that',
+    mayContinue: true,
+    async run(trial) {
+      const isPlausible = ({ charging, batteryPercent }: BodyReport): boolean =>
+        charging !== false || (batteryPercent ?? 0) >= FULL_PERCENT;
+      const report = await until(trial, BATTERY_MS, isPlausible);
+      if (isPlausible(report)) return report.fault;
+      return "the robot is docked but not charging: check the contacts and the pad's power";
+    },
+  },
+  {
+    title: 'clears the pad within leaveMs',
+    async run(trial) {
+      const { clock, body } = trial;
+      const fromMs = clock.nowMs();
+      const problem = await leave(trial);
+      const tookMs = Math.ceil(clock.nowMs() - fromMs);
+      if (problem !== null || tookMs <= body.undockMs) return problem;
+      return `the robot took ${tookMs} ms to clear the pad, but leaveMs is ${body.undockMs}: increase leaveMs in its board settings`;
+    },
+  },
+];
+
+export async function checkRos2Robot(trial: Trial): Promise<string[]> {
+  const problems = new Set<string>();
+  for (const [index, { title, run, mayContinue }] of STEPS.entries()) {
+    const problem = await run(trial);
+    trial.say(`${index + 1}/${STEPS.length} ${title}: ${problem === null ? 'ok' : 'FAILED'}`);
+    if (problem === null) continue;
+    problems.add(problem);
+    if (!mayContinue) break;
+  }
+  return [...problems];
+}
+
+async function leave(trial: Trial): Promise<string | null> {
+  trial.body.command({ do: 'leave' });
+  const hasEnded = ({ place, alarmCode = 'docking-failed' }: BodyReport): boolean =>
+    place === 'away' || alarmCode !== 'docking-failed';
+  const { place, fault, alarm } = await until(trial, DRIVE_MS, hasEnded);
+  return place === 'away'
+    ? fault
+    : (fault ?? alarm ?? 'the robot did not leave the pad: check its path');
+}
+
+/** Returns the first report that meets the condition or has a fault, or else the last one. */
+async function until(
+  { body, clock, sleep }: Trial,
+  withinMs: number,
+  holds: (report: BodyReport) => boolean,
+): Promise<BodyReport> {
+  const endMs = clock.nowMs() + withinMs;
+  for (;;) {
+    const report = body.report();
+    if (holds(report) || report.fault !== null || clock.nowMs() >= endMs) return report;
+    await sleep(POLL_MS);
+  }
+}
