@@ -8,7 +8,7 @@ import {
   secretWarnings,
 } from '../../firmware/config/index.ts';
 import { radioWarnings } from '../../firmware/radio/index.ts';
-import { memberIds } from '../../src/protocol/index.ts';
+import { isCorridor, listedRobots, memberIds } from '../../src/protocol/index.ts';
 import { checkKeys } from '../keys/check-keys.ts';
 import { boardWarnings } from './board-warnings.ts';
 
@@ -27,6 +27,7 @@ export function warningsOf(config: SwarmConfig): string[] {
     ...radioWarnings(config),
     ...boardWarnings(config),
     ...slotWarnings(config),
+    ...guardWarnings(config),
   ];
 }
 
@@ -39,5 +40,16 @@ function slotWarnings({ roster, anonymous }: SwarmConfig): string[] {
   return [
     `no pad has a controller, so never run more than ${roster.robots.length} robots with this swarm file: ` +
       'with more, two groups of robots could use the same pad without detecting each other',
+  ];
+}
+
+/** A majority of two robots is both of them. */
+export function guardWarnings({ roster }: SwarmConfig): string[] {
+  const pads = roster.pads.filter((_, pad) => !isCorridor(roster, pad));
+  const hasController = pads.some(({ guard }) => guard === 'controller');
+  if (listedRobots(roster).length !== 2 || pads.length === 0 || hasController) return [];
+  return [
+    `two robots guard ${pads.map(({ id }) => id).join(', ')}, so neither can charge while the other is switched off; ` +
+      `use guard: controller, and run roost pad ${pads[0]!.id} on any computer that is always on`,
   ];
 }

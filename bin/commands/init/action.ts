@@ -12,18 +12,21 @@ import {
   writeNewKey,
 } from '../../../firmware/config/index.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
+import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import {
   BOARD_ADDRESS,
+  hasBoardFiles,
   isOnOneMachine,
   LOCAL_BROKER,
   type NewSwarm,
   swarmFileText,
 } from './new-swarm.ts';
 import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
+import { turtlebotSteps } from './turtlebot4.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
   readonly folder: string;
@@ -103,6 +106,7 @@ function newSwarm(
   const config = loadSwarm(swarmFile, { env: {} });
   const ignored = ignoreSecrets(folder, options.board === 'typescript' ? ['node_modules/'] : []);
   say(`wrote ${[...files.map(([path]) => path), ...(ignored ? [ignored] : [])].join(', ')}`);
+  for (const warning of guardWarnings(config)) say(`warning: ${warning}`);
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
   process.stdout.write(
     own ? programSteps(swarmFile, own, options) : nextCommands(swarmFile, options),
@@ -113,7 +117,7 @@ function newSwarm(
  * A board file for each member, since each is calibrated separately, and the schemas for editors.
  */
 function boardFiles({ board, robots, pads, guard }: Plan) {
-  if (board === 'virtual' || ownProgramOf(board)) return [];
+  if (!hasBoardFiles(board)) return [];
   const copyOf = (name: string) => () => readFileSync(shippedBoardFile(name), 'utf8');
   const members = (letter: string, count: number, name: string) =>
     Array.from({ length: count }, (_, index): [string, () => string] => [
@@ -182,7 +186,7 @@ function nextCommands(swarmFile: string, plan: Plan): string {
         ];
   return withInvokedCommand(
     [
-      ...start,
+      ...(board === 'turtlebot4' ? turtlebotSteps(config, plan.guard === 'controller') : start),
       ...(isSlow
         ? [
             'The simulated robots run in real time. To see them charge within seconds, create the swarm with --speed 600.',

@@ -14,6 +14,7 @@ import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.t
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { ownProgramOf } from './own-program.ts';
+import { TURTLEBOT_CHARGING, TURTLEBOT_NOTE, turtlebotEntry } from './turtlebot4.ts';
 
 export interface NewSwarm {
   readonly swarm: string;
@@ -32,7 +33,15 @@ export interface NewSwarm {
   readonly speed?: number | undefined;
 }
 
-export const NEW_BOARDS = ['virtual', 'uno', 'uno-ina219', 'pi', 'program', 'typescript'] as const;
+export const NEW_BOARDS = [
+  'virtual',
+  'uno',
+  'uno-ina219',
+  'pi',
+  'program',
+  'typescript',
+  'turtlebot4',
+] as const;
 type NewBoard = (typeof NEW_BOARDS)[number];
 
 type NewRadio = 'mqtt' | 'udp' | ModuleName;
@@ -59,10 +68,14 @@ export function swarmFileText(plan: NewSwarm): string {
       return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS} }`;
     return speed === undefined ? boardText(board) : computed(speed);
   };
-  // Bare contacts have no board, and a program applies only to a robot.
-  const padBoard = boardText(guard === 'robots' || own ? 'virtual' : board);
+  // Bare contacts have no board, and a program or ROS 2 applies only to a robot.
+  const padBoard = boardText(guard === 'robots' || !hasBoardFiles(board) ? 'virtual' : board);
   const list = (count: number, line: (number: number) => string) =>
     Array.from({ length: count }, (_, index) => `  - { ${line(index + 1)} }`).join('\n');
+  const isTurtleBot = board === 'turtlebot4';
+  const robotLines = isTurtleBot
+    ? Array.from({ length: robots }, (_, index) => turtlebotEntry(index + 1, pads)).join('\n')
+    : list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard(number)}`);
   return `# yaml-language-server: $schema=./swarm.schema.json
 #
 # Roost swarm file. Every member (robot or pad controller) uses the same file and the same key.
@@ -85,7 +98,7 @@ ${timingLines(plan)}
 # To give a robot or pad a display name, add for example name: Rosie. Do not change its ID.
 ${boardsNote(board, speed)}
 robots:
-${list(robots, (number) => `id: r${number}, rank: ${number}, board: ${robotBoard(number)}`)}
+${robotLines}
 
 # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
 # or, for a pad that has no controller, a majority of the "robots".
@@ -98,8 +111,8 @@ ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, w
 #   requestBelow   the robot stops working and requests a pad
 #   topUpBelow     the robot may use a pad that no other robot needs
 #   chargeTo       the robot leaves the pad
-#   criticalBelow  the robot parks until its turn and raises an alarm
-charging: ${flowText(RECOMMENDED_CHARGING)}
+#   criticalBelow  the robot parks until its turn and raises an alarm${isTurtleBot ? '\n#   emptyAt        the robot switches itself off' : ''}
+charging: ${flowText(isTurtleBot ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING)}
 
 # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
 queue: { maxOvertakes: 4 }
@@ -121,6 +134,7 @@ function timingLines({ radio, board, speed, robots, guard }: NewSwarm): string {
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
   }
+  if (isNetwork(radio) && board === 'turtlebot4') return 'timing: wifi';
   if (isNetwork(radio) && board !== 'virtual') return `${WIFI}\ntiming: wifi`;
   return `timing: ${profileOf(radio)}`;
 }
@@ -133,6 +147,7 @@ const WIFI =
 function boardsNote(board: NewBoard, speed: number | undefined): string {
   const own = ownProgramOf(board);
   if (own) return programNote(own.main, speed);
+  if (board === 'turtlebot4') return TURTLEBOT_NOTE;
   if (board !== 'virtual') return REAL;
   return speed === undefined ? VIRTUAL : FAST;
 }
@@ -155,6 +170,11 @@ ${ARDUINO}`;
 
 const REAL = `# The files in ./boards describe each member's wiring. %id is replaced with the member's ID.
 # For a simulated robot, use board: virtual.`;
+
+/** Roost drives the pins of these boards. */
+export function hasBoardFiles(board: NewBoard): boolean {
+  return board !== 'virtual' && board !== 'turtlebot4' && ownProgramOf(board) === null;
+}
 
 function boardText(board: NewBoard): string {
   if (board === 'virtual') return 'virtual';

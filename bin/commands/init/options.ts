@@ -31,7 +31,7 @@ export function addInitCommand(program: Command): void {
     .addOption(
       new Option(
         '--board <kind>',
-        'hardware of the robots and pads: simulated (virtual), an Arduino, a Raspberry Pi, or your own robot program in Python (program) or TypeScript',
+        'hardware of the robots and pads: simulated (virtual), an Arduino, a Raspberry Pi, a TurtleBot 4, or your own robot program in Python (program) or TypeScript',
       )
         .choices(NEW_BOARDS)
         .default('virtual'),

@@ -9,10 +9,11 @@ import { expect, test } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../firmware/platform/timer.ts';
-import { ROOST } from '../../bin/run-roost.ts';
+import { ROOST, roost } from '../../bin/run-roost.ts';
 import { type PlugDouble, Shelly, Tasmota } from '../../hardware/plug/plug-double.ts';
 import { Nav2Robot } from '../../hardware/ros2/nav2-robot.ts';
 import { serveRobot } from '../../hardware/ros2/serve-robot.ts';
+import { TurtleBot4 } from '../../hardware/ros2/turtlebot4.ts';
 import { freePort } from '../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { startTcpProxy } from '../../support/tcp-proxy.ts';
@@ -25,6 +26,7 @@ const clock = monotonicClock();
 const time = { clock, makeTimer: (ring: () => void) => clockTimer(clock, ring) };
 
 interface Stage {
+  readonly file: string;
   readonly broker: Mosquitto;
   /** Releases what a test opens, after its members have stopped. */
   readonly cleanup: AsyncDisposableStack;
@@ -47,6 +49,7 @@ async function withSwarm(yaml: string, play: (stage: Stage) => Promise<void>): P
   await using cleanup = new AsyncDisposableStack();
   try {
     await play({
+      file,
       broker,
       cleanup,
       start(role, id, ...settings) {
@@ -153,6 +156,7 @@ test.concurrent('the two Nav2 robots of the manual share a factory dock without 
       'timing={ leaseMs: 21000 }',
       ...['r1', 'r2'].map((id) => `robots.${id}.board.leaveMs=10000`),
     ];
+    start('pad', 'p1', ...settings);
     const robots: Nav2Robot[] = [];
     for (const id of ['r1', 'r2']) {
       const port = await freePort();
@@ -177,5 +181,96 @@ test.concurrent('the two Nav2 robots of the manual share a factory dock without 
     expect(first.where).toBe('away');
     expect(first.metersFromStaging).toBeGreaterThanOrEqual(1);
     await until('the other robot docks', () => second.where === 'docked', TIMEOUT_MS);
+  });
+});
+
+/** The file of `roost init`, and a TurtleBot 4 for each of its robots. Only addresses are overridden. */
+async function withTurtleBots(
+  play: (stage: Stage, robots: [TurtleBot4, TurtleBot4], addresses: string[]) => Promise<void>,
+): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'roost-turtlebot-'));
+  await roost(['init', folder, '--board', 'turtlebot4', '--robots', '2']);
+  const yaml = readFileSync(join(folder, 'swarm.yaml'), 'utf8');
+  rmSync(folder, { recursive: true });
+  await withSwarm(yaml, async (stage) => {
+    const robots: [TurtleBot4, TurtleBot4] = [
+      new TurtleBot4({ ...time, batteryPercent: 95, distro: 'humble', rosbridge: '2.0.8' }),
+      new TurtleBot4({ ...time, batteryPercent: 95 }),
+    ];
+    const addresses = [`telemetry.mqtt=${stage.broker.url}`];
+    for (const [index, robot] of robots.entries()) {
+      robot.dockPoses = [{ x: 0, y: 0, yaw: 0 }];
+      robot.position = { x: -1.5, y: 0.5 };
+      robot.batteryFields = { percentage: 0.85 };
+      const port = await freePort();
+      const server = await serveRobot(robot, port);
+      stage.cleanup.defer(async () => {
+        await server.close();
+        robot.end();
+      });
+      addresses.push(`robots.r${index + 1}.board.ros2=ws://127.0.0.1:${port}`);
+    }
+    await play(stage, robots, addresses);
+  });
+}
+
+/** The default lease and the robots' drives pass in real time. */
+const TURTLEBOT_STEP_MS = 180_000;
+
+test.concurrent('two TurtleBot 4s share a dock despite a failed docking and a restart of a base', {
+  timeout: 3 * TURTLEBOT_STEP_MS,
+}, async () => {
+  await withTurtleBots(async ({ start, file, broker }, [r1, r2], addresses) => {
+    const reach = (what: string, holds: () => boolean) =>
+      until(
+        what,
+        () => {
+          expect([r1.where, r2.where]).toContain('away');
+          return holds();
+        },
+        TURTLEBOT_STEP_MS,
+      );
+    const dockings = ({ goals }: TurtleBot4) =>
+      goals.filter(({ action }) => action === '/dock').length;
+    r1.placeOnDock();
+    r1.batteryFields = { percentage: 0.95 };
+    r2.batteryFields = { percentage: 0.35 };
+    r2.failure = 1;
+    start('pad', 'p1', ...addresses);
+    start('robot', 'r1', ...addresses);
+    // No member can know that r1 is on the dock before r1 runs.
+    await reach('r1 begins to undock', () => r1.where !== 'docked');
+    start('robot', 'r2', ...addresses);
+    await reach('r2 is called', () => r2.goals.length > 0);
+    expect(r1.where).toBe('away');
+    await reach('r2 docks', () => r2.where === 'docked');
+    expect(dockings(r2)).toBe(2);
+    r1.batteryFields = { percentage: 0.35 };
+    const set = [`radio.mqtt=${broker.url}`, ...addresses].flatMap((one) => ['--set', one]);
+    for (const command of ['hold', 'release'])
+      expect(await roost([command, 'r2', '-c', file, ...set])).toMatchObject({ code: 0 });
+    await reach('r1 enters the dock', () => r1.where === 'half');
+    r1.stopBase();
+    await reach('r1 tries to get out', () => r1.goals.at(-1)!.action !== '/dock');
+    r1.startBase();
+    await reach('r1 docks', () => r1.where === 'docked');
+    expect([r1.rejections, r2.rejections]).toEqual([0, 0]);
+  });
+});
+
+test.concurrent('bench --check docks and undocks a TurtleBot 4', {
+  timeout: TURTLEBOT_STEP_MS,
+}, async () => {
+  await withTurtleBots(async ({ file }, [r1], addresses) => {
+    // A busy machine must not fail the check of the time to leave.
+    const set = [...addresses, 'robots.r1.board.leaveMs=60000'].flatMap((one) => ['--set', one]);
+    const { code, stdout } = await roost(['bench', 'r1', '--check', '--json', '-c', file, ...set]);
+    expect([code, JSON.parse(stdout)]).toMatchObject([0, { ok: true, mistakes: [] }]);
+    expect(r1.goals.map(({ action }) => action)).toEqual([
+      '/navigate_to_pose',
+      '/dock',
+      '/undock',
+      '/navigate_to_pose',
+    ]);
   });
 });
