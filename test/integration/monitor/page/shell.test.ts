@@ -369,7 +369,7 @@ describe('the history view', () => {
     expect((await cells(1)).slice(0, 4)).toEqual([
       '2 min',
       'critical',
-      'nobody leads zone east',
+      expect.stringMatching(/^nobody leads zone east .*no-leader$/s),
       'east',
     ]);
     const link = await rows.nth(1).getByRole('link').last().getAttribute('href');
