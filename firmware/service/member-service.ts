@@ -1,5 +1,6 @@
 /**
  * Reports a member's health to systemd (`ROOST_NOTIFY`) and to the health file (`ROOST_HEALTH`).
+ * With a health file, it also keeps the evidence file in `ROOST_STATE`.
  * Without these variables, as for a member started by hand, nothing is reported.
  *
  * Ready means that the state is loaded, the body is connected or being searched for, and the loop
@@ -9,6 +10,8 @@
 
 import type { Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import type { Log } from '../platform/log.ts';
+import { appendEvidence } from './evidence-file.ts';
+import { EvidenceRecorder, SAMPLE_EVERY_MS } from './evidence-recorder.ts';
 import { type HealthFile, openHealthFile, type ServiceHealth } from './health-file.ts';
 import { type Environment, type Notifier, openNotifier } from './notify.ts';
 import { statusLine } from './status.ts';
@@ -28,16 +31,21 @@ interface MemberServiceOptions {
 
 /** Changes within this time cause a single status update. */
 const STATUS_EVERY_MS = 1000;
+/** A stalled card delays a stop by at most this time. */
+const LAST_EVIDENCE_MS = 2000;
 
 export class MemberService {
   private readonly options: MemberServiceOptions;
   private readonly notifier: Notifier | null;
   private readonly file: HealthFile | null;
+  private readonly evidence: EvidenceRecorder | null = null;
+  private sampler: NodeJS.Timeout | undefined;
   private health: ServiceHealth;
   private loop: WatchedTimer | null = null;
   private isRunning = false;
   private stopFeeding: (() => void) | null = null;
   private statusTimer: NodeJS.Timeout | null = null;
+  private failedSaves = 0;
   private shown = '';
 
   constructor(options: MemberServiceOptions) {
@@ -52,6 +60,14 @@ export class MemberService {
       ...{ role, id, since: Math.floor(Date.now() / 1000) },
       ...{ radio: 'down', store: 'trouble', body: 'ok' },
     };
+    const state = env.ROOST_STATE;
+    if (!path || !state) return;
+    this.evidence = new EvidenceRecorder(`${role} ${id}, release ${this.health.release}`, {
+      root: env.ROOST_ROOT || '/',
+      clock: options.clock,
+      append: (text) => appendEvidence(state, text),
+      onError: ({ message }) => log.warn(`cannot write the evidence file: ${message}`),
+    });
   }
 
   /** Wraps the loop's timer. The watchdog is fed only while that timer keeps firing. */
@@ -64,7 +80,12 @@ export class MemberService {
   watchStore(store: Store): Store {
     return {
       save: async (bytes) => {
+        const { clock } = this.options;
+        const { failedSaves } = this;
+        const startMs = clock.nowMs();
         await store.save(bytes);
+        // The time spent on retries says nothing about the card's speed.
+        if (failedSaves === this.failedSaves) this.evidence?.saved(clock.nowMs() - startMs);
         this.note({ store: 'ok' });
       },
     };
@@ -72,17 +93,20 @@ export class MemberService {
 
   /** Marks the store as failing until the next successful save. */
   storeFails(): void {
+    this.failedSaves += 1;
     this.note({ store: 'trouble' });
   }
 
   /** The radio's first link came up, or its last link went down. */
   setLink(up: boolean): void {
     this.note({ radio: up ? 'up' : 'down' });
+    this.recordLinks();
   }
 
   /** Records which of several links are lost. */
   setLostLinks(names: readonly string[]): void {
     this.note({ lostLinks: names.join(',') });
+    this.recordLinks();
   }
 
   /** Records where the levels, schedule and names come from. */
@@ -92,7 +116,9 @@ export class MemberService {
 
   /** Another member was heard. */
   heard(): void {
-    if (this.health.radio !== 'joined') this.note({ radio: 'joined' });
+    if (this.health.radio === 'joined') return;
+    this.note({ radio: 'joined' });
+    this.recordLinks();
   }
 
   /** Records whether the board responds. */
@@ -116,7 +142,12 @@ export class MemberService {
     if (this.isRunning) return;
     this.isRunning = true;
     this.file?.write(this.health);
-    const { notifier } = this;
+    const { notifier, evidence } = this;
+    if (evidence)
+      this.sampler = setInterval(
+        () => evidence.sample(this.options.describe()),
+        SAMPLE_EVERY_MS,
+      ).unref();
     if (!notifier) return;
     notifier.ready();
     this.changed();
@@ -136,11 +167,22 @@ export class MemberService {
     this.notifier?.stopping(withinMs);
   }
 
-  close(): void {
+  async close(): Promise<void> {
+    const wasRunning = this.isRunning;
     this.isRunning = false;
     this.stopFeeding?.();
     if (this.statusTimer) clearTimeout(this.statusTimer);
     this.file?.close();
+    clearInterval(this.sampler);
+    if (!this.evidence || !wasRunning) return;
+    const overdue = new Promise((resolve) => setTimeout(resolve, LAST_EVIDENCE_MS).unref());
+    await Promise.race([this.evidence.close(), overdue]);
+  }
+
+  private recordLinks(): void {
+    const { radio, lostLinks } = this.health;
+    const lost = lostLinks ? lostLinks.split(',') : [];
+    this.evidence?.setLostLinks(radio === 'down' ? [...lost, 'all'] : lost);
   }
 
   private note(change: Partial<ServiceHealth>): void {
