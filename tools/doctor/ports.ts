@@ -37,7 +37,7 @@ function portsIn(devices: string): string[] {
   });
 }
 
-function realpath(path: string): string {
+export function realpath(path: string): string {
   try {
     return realpathSync(path);
   } catch {

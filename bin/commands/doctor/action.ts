@@ -13,7 +13,12 @@ import {
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
-import { installedMember, runningMember } from '../../../tools/doctor/board/installed.ts';
+import {
+  installation,
+  installedMember,
+  runningMember,
+} from '../../../tools/doctor/board/installed.ts';
+import { hardwareNeeds } from '../../../tools/doctor/board/needs.ts';
 import { boardRows, queryProgram } from '../../../tools/doctor/board/rows.ts';
 import { type LinkTest, linkRows, NO_MEMBERS } from '../../../tools/doctor/links.ts';
 import {
@@ -31,7 +36,7 @@ import { checkKeys } from '../../../tools/keys/check-keys.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 
-interface Options {
+export interface Options {
   readonly config?: string;
   readonly set: readonly string[];
   /** The id of the member whose broker credentials and radio are tested. */
@@ -43,32 +48,16 @@ interface Options {
 const FURTHER = 'If a robot still does not charge, see docs/run/troubleshooting.md\n';
 
 const DEFAULT_FILE = 'swarm.yaml';
-/** The locations of an installation on a board (docs/run/board.md). */
-const ROOT = '/';
-const INSTALLED_FILE = '/etc/roost/swarm.yaml';
-const INSTALLED_STATE = '/var/lib/roost';
 
 /**
  * Throws ExitError if a check fails, even that of a redundant link. A configuration error takes
  * precedence over an unreachable broker.
  */
-export async function run({ config: given, set, as, json }: Options): Promise<void> {
-  const file = given ?? fileHere(set);
-  const here = file === INSTALLED_FILE ? installedMember(ROOT) : null;
-  const id = (as && file ? resolveMemberId(file, as, set) : as) ?? here?.id ?? null;
-  const onSwarm: SwarmRows =
-    file === null
-      ? { settings: null, config: [noFile()], links: [] }
-      : await swarmRows(file, set, id);
-  const onMachine = machineRows(onSwarm.settings, id);
-  const rows = [...onMachine, ...onSwarm.config, ...onSwarm.links];
-
-  const isHealthy = rows.every(({ status }) => status !== 'fail');
-  if (json) {
-    process.stdout.write(`${JSON.stringify({ schemaVersion: 1, ok: isHealthy, rows }, null, 2)}\n`);
-  } else process.stdout.write(withInvokedCommand(rowsText(rows, process.stdout)));
-  if (isHealthy) {
-    if (!json && onSwarm.settings !== null) process.stdout.write(FURTHER);
+export async function run(options: Options): Promise<void> {
+  const { rows, onMachine, onSwarm } = await diagnose(options);
+  printRows(rows, options);
+  if (rows.every(({ status }) => status !== 'fail')) {
+    if (!options.json && onSwarm.settings !== null) process.stdout.write(FURTHER);
     return;
   }
   const failures = rows.filter(({ status }) => status === 'fail');
@@ -82,23 +71,56 @@ export async function run({ config: given, set, as, json }: Options): Promise<vo
   );
 }
 
-/** The swarm file in the working folder, or else the one installed on this board. */
-function fileHere(set: readonly string[]): string | null {
+interface Diagnosis {
+  readonly rows: readonly Row[];
+  readonly onMachine: readonly Row[];
+  readonly onSwarm: SwarmRows;
+  /** The state folder, which may not exist. */
+  readonly state: string;
+}
+
+export async function diagnose(options: Options): Promise<Diagnosis> {
+  const { set, as } = options;
+  const installed = installation();
+  const file = swarmFileOf(options);
+  const here = file === installed.swarmFile ? installedMember(installed.root) : null;
+  const id = (as && file ? resolveMemberId(file, as, set) : as) ?? here?.id ?? null;
+  const onSwarm: SwarmRows =
+    file === null
+      ? { settings: null, config: [noFile()], links: [] }
+      : await swarmRows(file, set, id);
+  const onMachine = machineRows(onSwarm.settings, id);
+  const rows = [...onMachine, ...onSwarm.config, ...onSwarm.links];
+  return { rows, onMachine, onSwarm, state: onSwarm.settings?.state ?? installed.state };
+}
+
+export function printRows(rows: readonly Row[], { json }: Options): void {
+  process.stdout.write(json ? rowsJson(rows) : withInvokedCommand(rowsText(rows, process.stdout)));
+}
+
+function rowsJson(rows: readonly Row[]): string {
+  const isHealthy = rows.every(({ status }) => status !== 'fail');
+  return `${JSON.stringify({ schemaVersion: 1, ok: isHealthy, rows }, null, 2)}\n`;
+}
+
+/** The given swarm file, the one in the working folder, or else the one installed on this board. */
+export function swarmFileOf({ config, set }: Options): string | null {
+  if (config !== undefined) return config;
   if (existsSync(DEFAULT_FILE)) return DEFAULT_FILE;
-  if (existsSync(INSTALLED_FILE)) return INSTALLED_FILE;
+  const { swarmFile } = installation();
+  if (existsSync(swarmFile)) return swarmFile;
   return set.length > 0 ? DEFAULT_FILE : null;
 }
 
 function machineRows(config: SwarmConfig | null, id: string | null): Row[] {
   const machine = thisMachine();
+  const { root, state } = installation();
   const board = boardRows({
-    root: ROOT,
+    root,
     ask: queryProgram,
     nowMs: Date.now(),
-    state: nearestExisting(
-      config?.state ?? (existsSync(INSTALLED_STATE) ? INSTALLED_STATE : resolve('.')),
-    ),
-    needsGpio: id !== null && config?.boards.get(id)?.kind === 'gpio',
+    state: nearestExisting(config?.state ?? (existsSync(state) ? state : resolve('.'))),
+    needs: hardwareNeeds(config, id),
   });
   return [nodeRow(machine), architectureRow(machine), clockRow(readClocks()), ...board, portsRow()];
 }
@@ -122,10 +144,11 @@ async function swarmRows(
   set: readonly string[],
   as: string | null,
 ): Promise<SwarmRows> {
+  const installed = installation();
   let config: SwarmConfig;
   try {
     const member = as === null || NO_MEMBERS.includes(as) ? undefined : as;
-    const state = file === INSTALLED_FILE ? { ROOST_STATE: INSTALLED_STATE } : {};
+    const state = file === installed.swarmFile ? { ROOST_STATE: installed.state } : {};
     config = loadSwarm(file, { set, env: { ...state, ...process.env }, member });
   } catch (error) {
     return { settings: null, config: [...problemRows('swarm', error)], links: [] };
@@ -134,7 +157,7 @@ async function swarmRows(
   const swarm = ok('swarm', `${shownPath(config.file)} is valid`);
   const rows = [swarm, ...keyRows(config), stateRow(config.state, slotMs)];
   try {
-    const test = { as, service: runningMember(ROOT) };
+    const test = { as, service: runningMember(installed.root) };
     announceListening(config, test);
     const { rows: links, isDegraded } = await linkRows(config, test);
     return { settings: config, config: rows, links, isDegraded };

@@ -11,7 +11,11 @@ export function addDoctorCommand(program: Command): void {
     .option('--set <path=value>', 'override a setting (repeatable)', collect)
     .option('--as <id>', 'test the broker login, radio module and UDP port of this member')
     .option('--json', 'print the result as JSON')
+    .option('--report <file>', 'write a .tar.gz archive for a bug report, without secrets')
+    .option('--ssh <user@host>', 'with --report: examine this board and its installed swarm file')
     .action(async (options) => {
-      await (await import('./action.ts')).run({ set: [], ...options });
+      const isReport = options.report !== undefined || options.ssh !== undefined;
+      const { run } = isReport ? await import('./report.ts') : await import('./action.ts');
+      await run({ set: [], ...options });
     });
 }

@@ -8,9 +8,9 @@ import type { FlashCommand } from './command.ts';
 
 /** Rejects with a FlashError. */
 export async function openShell(
-  { ssh }: FlashCommand,
+  { ssh }: Pick<FlashCommand, 'ssh'>,
   id: string,
-  signal: AbortSignal,
+  signal?: AbortSignal,
 ): Promise<BoardShell> {
   return openSshShell({
     address: boardAddress(ssh!, id),

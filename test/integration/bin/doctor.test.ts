@@ -38,7 +38,8 @@ describe('doctor', () => {
     const { code, stdout, stderr } = await doctor(...at(broker.url));
     expect([code, stderr]).toEqual([0, '']);
     // Which of these there are is up to the machine.
-    const onBoardsOnly = /^(board|release|member|power|temperature|root|gpio|i2c)$/;
+    const onBoardsOnly =
+      /^(board|release|member|power|temperature|memory|watchdog|wifi|root|gpio|i2c)$/;
     const checks = stdout
       .split('\n')
       .flatMap((line) => /^(?:ok|warn) +(\S+)/.exec(line)?.[1] ?? [])

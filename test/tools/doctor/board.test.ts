@@ -363,7 +363,10 @@ describe('what is installed', () => {
 });
 
 test('a machine that tells nothing gets the lines that always are', () => {
-  const context = { root: bare, ask: nobody, nowMs: 1.8e12, state: scratch, needsGpio: false };
+  const needs = { gpio: false, sensors: [], ports: [] };
+  const context = { root: bare, ask: nobody, nowMs: 1.8e12, state: scratch, needs };
   expect(boardRows(context).map(({ check }) => check)).toEqual(['time', 'disk']);
-  expect(boardRows({ ...context, needsGpio: true }).map(({ check }) => check)).toContain('gpio');
+  expect(
+    boardRows({ ...context, needs: { ...needs, gpio: true } }).map(({ check }) => check),
+  ).toContain('gpio');
 });

@@ -8,6 +8,22 @@ import { basename, join } from 'node:path';
 import { ok, type Row, warn } from '../row.ts';
 import { textOf } from './files.ts';
 
+interface Installation {
+  readonly root: string;
+  readonly swarmFile: string;
+  readonly state: string;
+}
+
+/** The locations on a flashed board. As for the guard, `ROOST_ROOT` moves them in tests. */
+export function installation(env: NodeJS.ProcessEnv = process.env): Installation {
+  const root = env.ROOST_ROOT || '/';
+  return {
+    root,
+    swarmFile: join(root, 'etc/roost/swarm.yaml'),
+    state: join(root, 'var/lib/roost'),
+  };
+}
+
 /** The member installed on this board, or null. */
 export function installedMember(
   root: string,

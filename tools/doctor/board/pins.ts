@@ -1,9 +1,9 @@
-/** Checks that a Raspberry Pi's GPIO pins and I2C buses exist and that this user may open them. */
+/** Checks that a Raspberry Pi's GPIO pins, I2C buses and sensors exist and can be opened. */
 
 import { join } from 'node:path';
 import { mayOpen as canOpen, type MayOpen } from '../may-open.ts';
 import { failed, ok, type Row, warn } from '../row.ts';
-import { namesIn, textOf } from './files.ts';
+import { namesIn, numberOf, textOf } from './files.ts';
 
 /**
  * Checks the GPIO chips. `needed` is true if a member on this machine uses the pins. Returns null
@@ -41,4 +41,30 @@ export function i2cRow(root: string, mayOpen: MayOpen = canOpen): Row | null {
     return ok('i2c', `${shown}${seen}`);
   const hint = 'run sudo usermod -aG i2c $USER, then log in again';
   return warn('i2c', `permission denied for ${shown}`, hint);
+}
+
+/** Checks a sensor that the board file names. A member runs without it, so this never fails. */
+export function sensorRow(root: string, chip: string): Row {
+  const folder = namesIn(root, 'sys/class/hwmon')
+    .map((name) => `sys/class/hwmon/${name}`)
+    .find((path) => textOf(root, `${path}/name`) === chip);
+  const see = 'docs/reference/boards.md#ina219-on-a-raspberry-pi';
+  if (folder !== undefined) {
+    const millivolts = numberOf(root, `${folder}/in1_input`);
+    return millivolts === null
+      ? warn('sensor', `${chip} does not respond`, 'check its power and its SDA and SCL wires')
+      : ok('sensor', `${chip} reads ${(millivolts / 1000).toFixed(2)} V`);
+  }
+  // Bus 1 is on the header. The buses of the HDMI ports exist even while it is off.
+  if (namesIn(root, 'sys/bus/i2c/devices').includes('i2c-1'))
+    return warn(
+      'sensor',
+      `the board file needs ${chip}, but the kernel has not found it`,
+      `check its wiring, enable its driver, and reboot; see ${see}`,
+    );
+  return warn(
+    'sensor',
+    `the board file needs ${chip}, but I2C is off`,
+    `run sudo raspi-config nonint do_i2c 0, and enable the sensor's driver; see ${see}`,
+  );
 }

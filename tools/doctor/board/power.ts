@@ -2,12 +2,13 @@
  * Checks a Raspberry Pi's supply voltage. A weak supply or cable is the usual cause of corrupted
  * cards and disappearing radios, and the board detects it.
  *
- * Source: Raspberry Pi documentation, `vcgencmd get_throttled`; drivers/hwmon/raspberrypi-hwmon.c
- * in Linux.
+ * Source: Raspberry Pi documentation, `vcgencmd get_throttled`.
  */
 
+import { bootId, findUndervoltageFlag } from '../../../firmware/service/index.ts';
 import { ok, type Row, warn } from '../row.ts';
-import { namesIn, numberOf, type QueryProgram, textOf } from './files.ts';
+import type { Evidence } from './evidence.ts';
+import type { QueryProgram } from './files.ts';
 
 /** Flags of get_throttled for the present. Shifted left by 16, they mean "since boot". */
 const UNDERVOLTAGE = 1 << 0;
@@ -18,14 +19,23 @@ const HINT =
   'use a stronger power supply (5.1 V at the board) and a short, thick cable, and power the motors separately';
 
 /** Null if the machine does not report its supply. */
-export function powerRow(root: string, ask: QueryProgram): Row | null {
+export function powerRow(root: string, ask: QueryProgram, evidence: Evidence = []): Row | null {
+  const boot = bootId(root);
+  const sinceBoot = evidence.filter((entry) => entry.boot === boot);
+  const recorded = sinceBoot.some(({ event }) => event === 'undervoltage')
+    ? UNDERVOLTAGE << SINCE_START
+    : 0;
   const flags = throttledFlags(ask);
-  if (flags !== null) return ofFlags(flags);
-  const alarm = hwmonAlarm(root);
-  if (alarm === null) return null;
-  return alarm
-    ? warn('power', 'undervoltage detected', HINT)
-    : ok('power', 'the supply voltage is normal');
+  if (flags !== null) return ofFlags(flags | recorded);
+  // vcgencmd needs the group video, which the member's user lacks.
+  const isLow = findUndervoltageFlag(root)?.() ?? null;
+  if (isLow || recorded) return ofFlags(isLow ? UNDERVOLTAGE : recorded);
+  if (isLow === null) return null;
+  const known = sinceBoot.length > 0 ? 'now or while the member ran' : 'now';
+  return ok(
+    'power',
+    `no undervoltage ${known}; the rest of this boot is unknown without sudo vcgencmd get_throttled`,
+  );
 }
 
 function ofFlags(flags: number): Row {
@@ -43,14 +53,4 @@ function ofFlags(flags: number): Row {
 function throttledFlags(ask: QueryProgram): number | null {
   const match = /^throttled=(0x[0-9a-f]+)/i.exec(ask('vcgencmd', ['get_throttled']) ?? '');
   return match ? Number(match[1]) : null;
-}
-
-function hwmonAlarm(root: string): boolean | null {
-  for (const name of namesIn(root, 'sys/class/hwmon')) {
-    const folder = `sys/class/hwmon/${name}`;
-    if (textOf(root, `${folder}/name`) !== 'rpi_volt') continue;
-    const alarm = numberOf(root, `${folder}/in0_lcrit_alarm`);
-    return alarm === null ? null : alarm !== 0;
-  }
-  return null;
 }

@@ -3,13 +3,17 @@
 import { execFileSync } from 'node:child_process';
 import type { Row } from '../row.ts';
 import { diskRow, rootRow } from './disk.ts';
+import { evidenceRow, readEvidence } from './evidence.ts';
 import type { QueryProgram } from './files.ts';
-import { releaseRow, runningRow } from './installed.ts';
+import { installedMember, releaseRow, runningRow } from './installed.ts';
+import { consoleRow, memoryRow, watchdogRow } from './kernel.ts';
 import { modelRow } from './model.ts';
-import { gpioRow, i2cRow } from './pins.ts';
+import type { HardwareNeeds } from './needs.ts';
+import { gpioRow, i2cRow, sensorRow } from './pins.ts';
 import { powerRow } from './power.ts';
 import { temperatureRow } from './temperature.ts';
 import { timeRow } from './time.ts';
+import { wifiRows } from './wifi.ts';
 
 interface BoardCheckContext {
   /** `/`, or another folder in tests. */
@@ -18,22 +22,31 @@ interface BoardCheckContext {
   readonly nowMs: number;
   /** The absolute path of the state folder, or of its nearest existing ancestor. */
   readonly state: string;
-  /** True if this machine's member uses the GPIO pins. */
-  readonly needsGpio: boolean;
+  readonly needs: HardwareNeeds;
 }
 
-export function boardRows({ root, ask, nowMs, state, needsGpio }: BoardCheckContext): Row[] {
+export function boardRows({ root, ask, nowMs, state, needs }: BoardCheckContext): Row[] {
+  const evidence = readEvidence(state);
+  const model = modelRow(root);
+  // An administrator's laptop needs no watchdog.
+  const isBoard = model !== null || installedMember(root) !== null;
   const rows = [
-    modelRow(root),
+    model,
     releaseRow(root),
     runningRow(root),
-    powerRow(root, ask),
+    evidenceRow(evidence, state),
+    powerRow(root, ask, evidence),
     temperatureRow(root),
+    memoryRow(root),
+    isBoard ? watchdogRow(root, ask) : null,
+    ...wifiRows(root, ask),
     timeRow(nowMs, ask),
     diskRow(root, state),
     rootRow(root, state),
-    gpioRow(root, needsGpio),
+    gpioRow(root, needs.gpio),
     i2cRow(root),
+    ...needs.sensors.map((chip) => sensorRow(root, chip)),
+    ...needs.ports.map((port) => consoleRow(root, port)),
   ];
   return rows.filter((row) => row !== null);
 }

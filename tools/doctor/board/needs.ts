@@ -1,0 +1,30 @@
+/** Lists the hardware that a member needs on its own machine. */
+
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { IDENTICAL_ID } from '../../../firmware/config/index.ts';
+import { radioDevice } from '../../../firmware/radio/index.ts';
+
+export interface HardwareNeeds {
+  readonly gpio: boolean;
+  /** The names of hwmon chips. */
+  readonly sensors: readonly string[];
+  /** The serial ports of the radio and the Arduino. */
+  readonly ports: readonly string[];
+}
+
+export function hardwareNeeds(config: SwarmConfig | null, id: string | null): HardwareNeeds {
+  if (config === null || id === null) return { gpio: false, sensors: [], ports: [] };
+  const { anonymous, boards, links, roster } = config;
+  const body = boards.get(anonymous && id === IDENTICAL_ID ? roster.robots[0]!.id : id);
+  const board = body?.kind === 'gpio' ? body.board : null;
+  const inputs =
+    board && 'battery' in board ? [board.battery.volts, board.battery.current] : [board?.current];
+  return {
+    gpio: boards.get(id)?.kind === 'gpio',
+    sensors: [...new Set(inputs.flatMap((input) => (input?.kind === 'hwmon' ? input.chip : [])))],
+    ports: [
+      ...links.flatMap((link) => radioDevice(link)?.path.replaceAll('%id', id) ?? []),
+      ...(body?.kind === 'firmata' ? [body.port] : []),
+    ],
+  };
+}
