@@ -11,6 +11,7 @@ import { connectionOf } from '../../../firmware/body/index.ts';
 import {
   asListed,
   findMember,
+  IDENTICAL_ID,
   isWired,
   loadSwarm,
   resolveMemberId,
@@ -33,6 +34,7 @@ import { onFile } from '../../terminal/shell.ts';
 import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
 import { benchRos2 } from './ros2.ts';
+import { adoptService, becomeServiceUser, pauseService } from './service.ts';
 
 interface BenchOptions {
   readonly id: string;
@@ -50,8 +52,10 @@ interface BenchOptions {
 const CLOSE_WITHIN_MS = 2000;
 
 export async function run(given: BenchOptions): Promise<void> {
-  const id = resolveMemberId(given.config, given.id, given.set);
-  const options = { ...given, id };
+  const service = adoptService(given.config);
+  const file = service?.swarmFile ?? given.config;
+  const id = resolveMemberId(file, given.id, given.set);
+  const options = { ...given, id, config: file };
   const config = asListed(loadSwarm(options.config, { set: options.set, member: id }));
   const role = isRobot(config.roster, findMember(config, id)) ? 'robot' : 'pad';
   const board = config.boards.get(id)!;
@@ -70,12 +74,15 @@ export async function run(given: BenchOptions): Promise<void> {
     );
   const wired = isProgram || checksRos2 ? null : requireWiredBoard(config, id);
   if (line !== '') validateCommand(line, role);
+  const isInstalled = service?.id === (config.anonymous && role === 'robot' ? IDENTICAL_ID : id);
+  const resumeService = isInstalled ? await pauseService(service) : () => {};
+  if (service && wired === null) becomeServiceUser(service);
   const identity = await acquireIdentity(config.state, id).catch((error: unknown) => {
     throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
   });
 
   const interrupted = watchForExit(line === '' ? EXIT.done : EXIT.timeout);
-  const closers: (() => unknown)[] = [() => identity.release()];
+  const closers: (() => unknown)[] = [resumeService, () => identity.release()];
   const work = async (): Promise<ExitCode> => {
     if (wired === null) {
       const { set, check = false, json = false } = options;
@@ -102,7 +109,7 @@ export async function run(given: BenchOptions): Promise<void> {
   const end = await Promise.race([work(), interrupted]).catch(
     (error: unknown) => ({ error }) as const,
   );
-  // Close in reverse order of opening: panel, board, identity lock.
+  // Close in reverse order of opening: panel, board, identity lock, service.
   for (const close of closers.reverse()) await Promise.race([close(), sleep(CLOSE_WITHIN_MS)]);
   if (typeof end === 'number') process.exit(end);
   const { error } = end;

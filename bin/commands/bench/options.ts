@@ -4,7 +4,8 @@ import type { Command } from 'commander';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
-Stop the robot or pad controller first, because only one process can use a board at a time.
+Only one process can use a board at a time. On a flashed board, sudo roost bench stops the
+service and restarts it afterwards. Elsewhere, stop the robot or pad controller first.
 All outputs are switched off when the command exits.
 
 For a robot with its own program, you type commands such as approach, leave and stop, and see
