@@ -410,6 +410,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     if (isLimited || isRecord(event.event)) return;
     this.eventLog.take(record);
     this.telemetry.note(record);
+    if (event.event === 'alarm') service.alarmRaised(event);
     service.changed();
   }
 

@@ -44,6 +44,7 @@ export class EvidenceRecorder {
   private readonly lastSeenMs = new Map<string, number>();
   /** In the order of their latest occurrence, so that the last line shows the final state. */
   private pending = new Map<string, Pending>();
+  private readonly sinceSample = new Map<string, Alarm>();
   private dueMs = Number.POSITIVE_INFINITY;
   /** When the token bucket will be full again. */
   private refilledMs = Number.NEGATIVE_INFINITY;
@@ -63,6 +64,11 @@ export class EvidenceRecorder {
     this.track('link-lost', new Map(names.map((name) => [name, name])));
   }
 
+  /** Some alarms are only events, or clear before the next sample. */
+  alarmRaised(alarm: Alarm): void {
+    this.sinceSample.set(alarm.code, alarm);
+  }
+
   saved(tookMs: number): void {
     const ms = Math.round(tookMs);
     if (ms <= this.slowestSaveMs) return;
@@ -75,9 +81,10 @@ export class EvidenceRecorder {
   /** Call every `SAMPLE_EVERY_MS` with the member's state. */
   sample({ alarms = [], battery }: Readonly<Record<string, unknown>>): void {
     const level = typeof battery === 'number' ? ` at battery ${Math.round(battery)} %` : '';
-    const raised = (alarms as readonly Alarm[]).map(
+    const raised = [...this.sinceSample.values(), ...(alarms as readonly Alarm[])].map(
       ({ code, reason }) => [code, `${code}${level}: ${reason}`] as const,
     );
+    this.sinceSample.clear();
     this.track('alarm', new Map(raised));
     if (this.readFlag === null && this.flagSearches++ < FLAG_SEARCHES)
       this.readFlag = findUndervoltageFlag(this.options.root);

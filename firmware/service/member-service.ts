@@ -8,6 +8,7 @@
  * without a radio must still be able to leave the pad.
  */
 
+import type { Alarm } from '../../src/protocol/index.ts';
 import type { Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import type { Log } from '../platform/log.ts';
 import { appendEvidence } from './evidence-file.ts';
@@ -126,6 +127,10 @@ export class MemberService {
     const { losses = 0 } = this.health;
     const isLoss = this.isRunning && !answers;
     this.note({ body: answers ? 'ok' : 'lost', losses: losses + Number(isLoss) });
+  }
+
+  alarmRaised(alarm: Alarm): void {
+    this.evidence?.alarmRaised(alarm);
   }
 
   /** Call when the member's state may have changed. */

@@ -144,6 +144,7 @@ test.each([true, false])('a member keeps evidence only as a service: %s', async 
   }
   service.setLostLinks(['udp']);
   service.setLink(true);
+  service.alarmRaised({ code: 'state-restored', reason: 'old file' });
   vi.advanceTimersByTime(SAMPLE_EVERY_MS);
   await service.close();
   const expected = [
@@ -152,6 +153,7 @@ test.each([true, false])('a member keeps evidence only as a service: %s', async 
     'link-lost udp',
     'link-lost all',
     'link-lost-cleared all',
+    'alarm state-restored at battery 3 %: old file',
     'alarm battery-critical at battery 3 %: nearly empty',
     'stop ',
   ];

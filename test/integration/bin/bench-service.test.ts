@@ -35,7 +35,7 @@ pads: [{ id: p1, board: { johnny-five: firmata, port: ${root}/unplugged } }]`,
   const child = spawn(ROOST, ['bench', ...args], {
     cwd: root,
     env: { ...cleanEnvironment(), ROOST_ROOT: root, ROOST_SYSTEMCTL: join(root, 'systemctl') },
-    stdio: ['pipe', 'ignore', 'inherit'],
+    stdio: ['pipe', 'ignore', 'ignore'],
   });
   onTestFinished(() => void child.kill('SIGKILL'));
   const words = (name: string): string[] =>

@@ -137,7 +137,7 @@ test("a member's needs come from its board and its radio", () => {
   const text = `swarm: farm
 zone: main
 key: { file: ./swarm.key }
-radio: { serial: { path: /dev/serial0, driver: transparent, profile: hc12 } }
+radio: { serial: { path: /dev/serial0, driver: transparent, module: hc12 } }
 robots: [{ id: r1, board: { johnny-five: gpio } }]
 pads: [{ id: p1, board: { johnny-five: firmata, port: /dev/ttyACM0 } }]`;
   const config = loadSwarm(join(machine({ 'swarm.yaml': text }), 'swarm.yaml'));

@@ -3,6 +3,7 @@
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { IDENTICAL_ID } from '../../../firmware/config/index.ts';
 import { radioDevice } from '../../../firmware/radio/index.ts';
+import { systemNeedsOf } from '../../flash/system-needs.ts';
 
 export interface HardwareNeeds {
   readonly gpio: boolean;
@@ -16,12 +17,10 @@ export function hardwareNeeds(config: SwarmConfig | null, id: string | null): Ha
   if (config === null || id === null) return { gpio: false, sensors: [], ports: [] };
   const { anonymous, boards, links, roster } = config;
   const body = boards.get(anonymous && id === IDENTICAL_ID ? roster.robots[0]!.id : id);
-  const board = body?.kind === 'gpio' ? body.board : null;
-  const inputs =
-    board && 'battery' in board ? [board.battery.volts, board.battery.current] : [board?.current];
+  const sensor = body && systemNeedsOf(body, []).sensor;
   return {
     gpio: boards.get(id)?.kind === 'gpio',
-    sensors: [...new Set(inputs.flatMap((input) => (input?.kind === 'hwmon' ? input.chip : [])))],
+    sensors: sensor ? [sensor] : [],
     ports: [
       ...links.flatMap((link) => radioDevice(link)?.path.replaceAll('%id', id) ?? []),
       ...(body?.kind === 'firmata' ? [body.port] : []),
