@@ -7,7 +7,7 @@ import type { RunScript } from './machine.ts';
 import type { ReportSource } from './report.ts';
 
 /** The checks run as the member's user, because root would pass every permission check. */
-const DOCTOR = `root=\${1%/} PATH=$PATH:/usr/sbin; shift; cd /
+const DOCTOR = `root=\${1%/} PATH=$PATH:/usr/sbin; shift; cd /usr
 as=; [ -n "$root" ] || as="runuser -u roost --"
 timeout 180 $as "$root/opt/roost/current/release/bin/roost" doctor --json "$@" 2>&1`;
 

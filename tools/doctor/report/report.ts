@@ -45,7 +45,7 @@ log() { ask journalctl --no-pager --no-hostname -o short-iso -n 2000 "$@"; }`;
 
 const SYSTEM = {
   'system.txt': `ask uname -srvm; ask uptime; ask df -h "$root/" "$state"
-    ask ls -l "$root/opt/roost/current/release" "$root/opt/roost/previous/release"
+    ask ls -ld "$root/opt/roost/current/release" "$root/opt/roost/previous/release"
     ask grep -E "${PUBLIC_VARIABLE.source}" "$root/etc/roost/member.env"
     ask systemctl show -p Id,ActiveState,Result,NRestarts,ExecMainStatus roost-robot roost-pad roost-monitor
     ask nmcli -f DEVICE,TYPE,STATE device
