@@ -13,7 +13,7 @@ const CONTENTS: Readonly<Record<Tier, string>> = {
   unit: 'needs nothing beyond npm ci',
   integration: 'Mosquitto, serial ports, SSH, a browser',
   system: 'containers, emulated chips, fault campaigns',
-  nightly: 'RabbitMQ',
+  nightly: 'RabbitMQ, a real kernel',
 };
 
 /** A vitest project: files of one tier that run with the same options. */

@@ -48,7 +48,7 @@ test('a run names the tiers that it left out', () => {
   expect(notRunNotice(['unit'])).toMatchInlineSnapshot(`
     "not run: the integration tier (Mosquitto, serial ports, SSH, a browser): npm test -- --integration
     not run: the system tier (containers, emulated chips, fault campaigns): npm test -- --system
-    not run: the nightly tier (RabbitMQ): npm test -- --nightly
+    not run: the nightly tier (RabbitMQ, a real kernel): npm test -- --nightly
     "
   `);
 });
