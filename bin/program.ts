@@ -41,40 +41,50 @@ import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
 import { manualFolder } from './manual.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
 
-/** In the order in which the help lists them. */
-const COMMANDS: readonly ((program: Command) => void)[] = [
-  addInitCommand,
-  addCheckCommand,
-  addDoctorCommand,
-  addSchemaCommand,
-  addCompletionCommand,
-  addUpCommand,
-  addEtherCommand,
-  addBoardCommand,
-  addDemoCommand,
-  addRobotCommand,
-  addPadCommand,
-  addMonitorCommand,
-  addTopCommand,
-  addLogsCommand,
-  addOperatorCommands,
-  addShutdownCommand,
-  addMemberCommand,
-  addKeygenCommand,
-  addJoinCommand,
-  addRotateCommand,
-  addRevokeCommand,
-  addCleanCommand,
-  addUpdateVerifyCommand,
-  addBuildCommand,
-  addFlashCommand,
-  addBenchCommand,
-  addPlanCommand,
-  addSimCommand,
-  addReplayCommand,
-  addExploreCommand,
-  addCompareCommand,
-];
+/** Grouped and ordered as the help lists them. */
+const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>> = {
+  'Everyday commands:': [
+    addTopCommand,
+    addLogsCommand,
+    addMonitorCommand,
+    addOperatorCommands,
+    addDoctorCommand,
+  ],
+  'Set up and update a swarm:': [
+    addInitCommand,
+    addCheckCommand,
+    addFlashCommand,
+    addBenchCommand,
+    addUpCommand,
+  ],
+  'Plan and simulate:': [
+    addDemoCommand,
+    addPlanCommand,
+    addSimCommand,
+    addEtherCommand,
+    addBoardCommand,
+  ],
+  'Keys and maintenance:': [
+    addKeygenCommand,
+    addJoinCommand,
+    addRotateCommand,
+    addRevokeCommand,
+    addMemberCommand,
+    addCleanCommand,
+    addShutdownCommand,
+  ],
+  'Advanced:': [
+    addRobotCommand,
+    addPadCommand,
+    addBuildCommand,
+    addUpdateVerifyCommand,
+    addSchemaCommand,
+    addCompletionCommand,
+    addReplayCommand,
+    addExploreCommand,
+    addCompareCommand,
+  ],
+};
 
 export function buildProgram(): Command {
   const program = new Command('roost')
@@ -86,7 +96,6 @@ export function buildProgram(): Command {
       process.exit();
     })
     .helpOption('-h, --help', 'print this help')
-    .helpCommand('help [command]', 'print help for a command')
     .addHelpText('after', helpFooter)
     .exitOverride()
     .configureOutput({
@@ -101,7 +110,11 @@ export function buildProgram(): Command {
           ),
         ),
     });
-  for (const addCommand of COMMANDS) addCommand(program);
+  for (const [heading, group] of Object.entries(COMMANDS)) {
+    program.commandsGroup(heading);
+    for (const addCommand of group) addCommand(program);
+  }
+  program.helpCommand('help [command]', 'print help for a command');
   for (const command of program.commands) {
     command.showHelpAfterError(`For usage, run: roost help ${command.name()}`);
   }

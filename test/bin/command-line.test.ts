@@ -70,6 +70,7 @@ describe('usage', () => {
     for (const name of ['demo', 'robot', 'pad', 'init', 'check', 'keygen', 'doctor', 'schema']) {
       expect(stdout).toMatch(new RegExp(`^  ${name}\\b`, 'm'));
     }
+    expect(stdout).toMatch(/^Everyday commands:\n {2}top\b/m);
     const ofCheck = await roostHere(['check', '--help']);
     expect([ofCheck.code, ofCheck.stderr]).toEqual([0, '']);
     expect(ofCheck.stdout).toContain('Usage: roost check [options]');
