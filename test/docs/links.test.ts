@@ -2,8 +2,9 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { anchorOf, anchorsOf, brokenLinks, prose } from '../support/links.ts';
 
 const root = join(import.meta.dirname, '../..');
 const pages = [
@@ -14,40 +15,14 @@ const pages = [
   ...globSync('docs/**/*.md', { cwd: root }),
 ];
 
-/** The text without code blocks, in which nothing is a link. */
-function prose(page: string): string {
-  return readFileSync(join(root, page), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
-}
-
-/** As GitHub makes them of headings. */
-function anchorOf(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N} _-]/gu, '')
-    .replaceAll(' ', '-');
-}
-
-function anchorsOf(page: string): string[] {
-  return [...prose(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(heading!));
-}
-
 test.each(pages)('links of %s', (page) => {
-  const broken = [...prose(page).matchAll(/\]\(([^)\s]+)\)/g)]
-    .map(([, target]) => target!)
-    .filter((target) => {
-      if (/^https?:/.test(target)) return false;
-      const [path = '', anchor] = target.split('#');
-      const file = path === '' ? page : join(dirname(page), path);
-      if (!existsSync(join(root, file))) return true;
-      return anchor !== undefined && !anchorsOf(file).includes(anchor);
-    });
-  expect(broken).toEqual([]);
+  expect(brokenLinks(join(root, page))).toEqual([]);
 });
 
 test.each(pages)('files that %s names', (page) => {
   const path =
     /`((?:src|firmware|hardware|tools|sim|monitor|viewer|bin|test|scripts|bench|docs)\/[\w./-]+)`/g;
-  const named = [...prose(page).matchAll(path)].map(([, file]) => file!);
+  const named = [...prose(join(root, page)).matchAll(path)].map(([, file]) => file!);
   expect(named.filter((file) => file !== 'bin/roost' && !existsSync(join(root, file)))).toEqual([]);
 });
 
@@ -76,7 +51,7 @@ test('pages and headings that the sources name', () => {
   expect(named.length).toBeGreaterThan(40);
   const dead = named.filter(({ page, heading }) => {
     if (!existsSync(join(root, page))) return true;
-    return heading !== undefined && !anchorsOf(page).includes(anchorOf(heading));
+    return heading !== undefined && !anchorsOf(join(root, page)).includes(anchorOf(heading));
   });
   expect(dead.map(({ file, text }) => `${file}: ${text}`)).toEqual([]);
 });

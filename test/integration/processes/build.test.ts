@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import {
   cpSync,
   existsSync,
+  globSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -23,6 +24,7 @@ import { damagedError } from '../../../tools/flash/build/build-release.ts';
 import { readRelease } from '../../../tools/flash/release/read-release.ts';
 import { freePort } from '../../support/free-port.ts';
 import { installPackage } from '../../support/installed-package.ts';
+import { brokenLinks } from '../../support/links.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { finalError } from './stable-text.ts';
 
@@ -43,6 +45,8 @@ const SOURCES = [
   'tools',
   'viewer',
   'CHANGELOG.md',
+  'CONTRIBUTING.md',
+  'SECURITY.md',
   'LICENSE',
   'README.md',
   'package.json',
@@ -295,6 +299,9 @@ describe('the installed npm package', () => {
 
   test('names its manual, which has every page that the program cites', () => {
     expect(run(['--help']).stdout).toContain(join(installed, 'docs'));
+    const pages = globSync(['*.md', '{docs,examples,hardware}/**/*.md'], { cwd: installed });
+    expect(pages).toContain('docs/README.md');
+    expect(pages.flatMap((page) => brokenLinks(join(installed, page)))).toEqual([]);
     const lib = join(installed, 'dist/lib');
     const code = readdirSync(lib).map((name) => readFileSync(join(lib, name), 'utf8'));
     const cited = code
