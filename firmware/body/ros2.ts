@@ -157,7 +157,10 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
     const { config, self } = context;
     context.onBoard?.(false);
     const { openRos2Body } = await import('../../hardware/ros2/ros2-body.ts');
+    const { openWebSocket } = await import('../../hardware/ros2/web-socket.ts');
+    const { lookup } = await import('../mqtt/host-lookup.ts');
     return openRos2Body(board, {
+      openSocket: (url, listener) => openWebSocket(url, listener, lookup),
       ...ownRobotPorts(context, onReport),
       usablePads: usablePads(config, memberId(config.roster, self)),
     });

@@ -17,6 +17,7 @@ export {
   type ClusterLink,
   openClusterLink,
 } from './cluster-link.ts';
+export { lookup } from './host-lookup.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';
 export {
   acceptsWill,

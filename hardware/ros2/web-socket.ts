@@ -1,5 +1,6 @@
 /** A WebSocket to rosbridge, with pings to detect a robot computer that is hung or unreachable. */
 
+import type { LookupFunction } from 'node:net';
 import { WebSocket } from 'ws';
 import type { OpenSocket } from './rosbridge.ts';
 
@@ -13,8 +14,16 @@ const CAUSES: Readonly<Record<string, string>> = {
   ENETUNREACH: 'host unreachable; check the network',
 };
 
-export const openWebSocket: OpenSocket = (url, listener) => {
-  const socket = new WebSocket(url, { handshakeTimeout: TIMEOUT_MS, perMessageDeflate: false });
+export function openWebSocket(
+  url: string,
+  listener: Parameters<OpenSocket>[1],
+  lookup?: LookupFunction,
+): ReturnType<OpenSocket> {
+  const socket = new WebSocket(url, {
+    handshakeTimeout: TIMEOUT_MS,
+    perMessageDeflate: false,
+    lookup,
+  });
   let cause: string | null = null;
   let answered = true;
   const watch = setInterval(() => {
@@ -46,4 +55,4 @@ export const openWebSocket: OpenSocket = (url, listener) => {
     },
     close: () => socket.close(),
   };
-};
+}
