@@ -1,6 +1,6 @@
 /**
  * The member's read-only view of the releases and the program on its board, and of the guard's
- * result for an update (docs/run/board.md).
+ * result for an update (docs/reference/deployment.md).
  */
 
 import { existsSync, statSync } from 'node:fs';

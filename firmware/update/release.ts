@@ -1,6 +1,6 @@
 /**
  * A release is the tree of files that runs on a board, identified by its content
- * (docs/run/board.md).
+ * (docs/reference/deployment.md).
  *
  * Its checksum list, SHA256SUMS, gives the hash of every other file. The list is therefore enough
  * to verify a tree, and a signature over the list covers the whole release.

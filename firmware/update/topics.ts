@@ -1,4 +1,4 @@
-/** The MQTT topics of an update, all under the member's topic (docs/run/update-over-mqtt.md). */
+/** The MQTT topics of an update, all under the member's topic (docs/reference/deployment.md). */
 
 import { memberTopic, type TopicOwner } from '../telemetry/topics.ts';
 

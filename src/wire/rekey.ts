@@ -1,5 +1,5 @@
 /**
- * A member's side of swarm key rotation (docs/run/keys.md).
+ * A member's side of swarm key rotation (docs/reference/networks.md).
  *
  * The administrator offers every member the next key. A member stores it, confirms, and keeps
  * sending with the old key. Once it hears any frame under the new key it switches, and accepts the

@@ -1,4 +1,4 @@
-/** Real NATS servers with MQTT: one, or a three-node cluster that is configured as docs/run/broker.md describes. */
+/** Real NATS servers with MQTT: one, or a three-node cluster that is configured as in docs/reference/networks.md. */
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,5 @@
 /**
- * A client for a board's guard, the `slots` program (docs/run/board.md). Parses its answers and
+ * A client for a board's guard, the `slots` program (docs/reference/deployment.md). Parses its answers and
  * turns its refusals into errors.
  *
  * A bare board has no guard. Read-only commands then pipe the script to `sh`, which leaves nothing

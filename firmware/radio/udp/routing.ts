@@ -1,5 +1,5 @@
 /**
- * Learns from incoming datagrams where the peers of a UDP link are (docs/run/udp.md).
+ * Learns from incoming datagrams where the peers of a UDP link are (docs/reference/networks.md).
  *
  * A fresh frame makes its source address a route to its sender (peer.ts). An authentic frame
  * that cannot be proved fresh, such as the first one after a restart, makes its source a guest. A

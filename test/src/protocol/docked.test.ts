@@ -112,7 +112,7 @@ describe('after a restart the acceptor', () => {
     expect(reasons(pad.hear(0, docked(3)))).toEqual(['quarantine']);
   });
 
-  // 0.2.0 never lowers the stored lease, so each of its restarts waits that long (docs/run/update.md).
+  // 0.2.0 never lowers the stored lease, so each of its restarts waits that long (docs/reference/deployment.md).
   it('lowers the long lease that an older release has kept, once it has expired', () => {
     const pad = restarted(granting(), 1).wait(DOCKED_MS);
     expect(pad.disk.acceptors[0]!.leaseMs).toBe(DOCKED_MS);

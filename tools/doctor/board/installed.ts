@@ -1,5 +1,5 @@
 /**
- * Checks the release installed on this board (docs/run/board.md) and the running member. The member
+ * Checks the release installed on this board (docs/reference/deployment.md) and the running member. The member
  * writes its health to a file, so the check does not need the member's radio.
  */
 
