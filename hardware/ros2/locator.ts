@@ -11,7 +11,7 @@ export type Evidence =
   | 'slipped'
   /** The robot is charging, and nothing contradicts a dock. */
   | 'charging'
-  /** The robot is charging, and its pose should tell a dock from a cable, but does not. */
+  /** The robot is charging, and the pose that would tell a dock from a cable may still arrive. */
   | 'unlocated'
   /** The robot is charging away from every dock. */
   | 'cable'
@@ -34,6 +34,8 @@ const FAR_METERS = 2;
 const CONFIRM_MS = 900;
 /** The dock status may lag this far behind the result of a goal. */
 const STATUS_LAG_MS = 3000;
+/** A robot that does not use AMCL never reports a pose, and must not block its dock forever. */
+const POSE_WAIT_MS = 60_000;
 
 export class Locator {
   position: Point | null = null;
@@ -43,6 +45,8 @@ export class Locator {
   private readonly knowsEveryDock: boolean;
   private readonly chargeDetector = new ChargeDetector();
   private charge: 'unread' | 'no' | 'started' | 'steady' = 'unread';
+  private firstReadingMs: number | null = null;
+  private awaitsPose = true;
   private status: { value: 'docked' | 'slipped' | null; fromMs: number } | null = null;
   private confirmed: 'docked' | 'slipped' | null = null;
   private ignoreStatusUntilMs = Number.NEGATIVE_INFINITY;
@@ -96,6 +100,8 @@ export class Locator {
 
   noteBattery(reading: BatteryReading, nowMs: number): void {
     this.charge = this.chargeDetector.update(reading, nowMs);
+    this.firstReadingMs ??= nowMs;
+    this.awaitsPose = nowMs < this.firstReadingMs + POSE_WAIT_MS;
     this.sinceDocking.hasStoppedCharging ||= reading.charging !== true;
   }
 
@@ -143,9 +149,8 @@ export class Locator {
     const { detectDocking, dockPoses } = this.board;
     if (detectDocking ?? this.pad !== null) return this.isChargeSteady ? 'docked' : 'charging';
     if (dockPoses === undefined) return 'charging';
-    if (meters === undefined) return 'unlocated';
-    if (meters <= OFF_DOCK_METERS) return 'charging';
-    return this.knowsEveryDock ? 'cable' : 'unlocated';
+    if (meters === undefined) return this.awaitsPose ? 'unlocated' : 'charging';
+    return meters > OFF_DOCK_METERS && this.knowsEveryDock ? 'cable' : 'charging';
   }
 
   /** The nearest first. Empty without a pose. */

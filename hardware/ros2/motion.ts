@@ -86,7 +86,7 @@ const FAILURE_PAUSE_MS = 2000;
 const ON_CABLE =
   'the robot is charging away from every dock, so Roost does not drive it: unplug its cable, or correct its localization or dockPoses';
 const UNLOCATED =
-  'the robot is charging, but amcl_pose does not show it at a dock, so Roost does not drive it: set its initial pose, or take it off the charger';
+  'the robot is charging, but has no amcl_pose, so Roost assumes within a minute that it is docked: if it is on a cable, unplug it or set its initial pose';
 const SILENT =
   'Nav2 is not responding: check that its servers are running, and that rosbridge_suite is 2.0 or later';
 

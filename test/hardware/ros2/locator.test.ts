@@ -103,6 +103,14 @@ describe('a robot on a cable', () => {
     expect(actions(on)).toEqual([]);
   });
 
+  test('is not assumed for long if the robot never reports a pose', async () => {
+    const prepare = (robot: Nav2Robot) => plugIn(Object.assign(robot, { isLocalized: false }));
+    const on = await openStage({ ...options, remembered: null, prepare });
+    on.body.command({ do: 'leave' });
+    await on.pass(120_000);
+    expect(on.body.report()).toMatchObject({ place: 'away', alarm: null });
+  });
+
   test('is not assumed for a driver that reports charging while the level falls', async () => {
     const on = await openStage(options);
     await on.pass(5000);
