@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { shownCommands } from '../../scripts/shown-commands.ts';
+import { excerpt, shownCommands } from '../../scripts/shown-commands.ts';
 import { EXPERIMENTS } from '../../sim/compare/experiments/experiments.ts';
 import { roostHere } from '../bin/roost-here.ts';
 import { sample } from '../support/campaign.ts';
@@ -20,6 +20,12 @@ test('the tour shows the command of every experiment', () => {
   expect(shown.map(({ line }) => line)).toEqual(expect.arrayContaining(experiments));
 });
 
+test('an excerpt omits only the marked paragraphs', () => {
+  const output = 'a\n\nb\n\nc\n\nd\n';
+  expect(excerpt(output, 'old\n')).toBe(output);
+  expect(excerpt(output, '...\n\nold\n\n...\n')).toBe('...\n\nb\n\n...\n');
+});
+
 const experiments = EXPERIMENTS.map(({ name }) => `compare ${name}`);
 
 test.each(WHOLE ? shown : sample(shown.filter(({ line }) => experiments.includes(line))))(
@@ -27,6 +33,6 @@ test.each(WHOLE ? shown : sample(shown.filter(({ line }) => experiments.includes
   async ({ line, output }) => {
     const { code, stdout, stderr } = await roostHere(line.split(' '));
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout).toBe(output);
+    expect(excerpt(stdout, output)).toBe(output);
   },
 );

@@ -90,3 +90,7 @@ describe('invalid arguments are refused with a fix', () => {
     expect(stderr).toMatchSnapshot();
   });
 });
+
+test('leases prints the timeline of each method', async () => {
+  expect((await roostHere(['compare', 'leases'])).stdout).toMatchSnapshot();
+});
