@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { buildProgram } from '../../bin/program.ts';
 import { ALARM_GROUPS, type AlarmRecord } from '../../src/protocol/index.ts';
 import { TRANSITIONS } from '../../src/roles/index.ts';
 
@@ -55,4 +56,15 @@ test('the tables of alarms show the record of each code', async () => {
     return [group, ['| Code | Severity | Meaning and fix |', '| --- | --- | --- |', ...rows]];
   });
   await expectGenerated('run/alarms.md', Object.fromEntries(tables));
+});
+
+test('the list of commands shows the description of each command', async () => {
+  const program = buildProgram();
+  const rows = program
+    .createHelp()
+    .visibleCommands(program)
+    .map((command) => `| \`${command.name()}\` | ${command.description()} |`);
+  await expectGenerated('reference/commands.md', {
+    commands: ['| Command | Use it to |', '| --- | --- |', ...rows.sort()],
+  });
 });
