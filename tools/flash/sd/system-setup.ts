@@ -38,9 +38,12 @@ export function withFreeUart(cmdline: string, { uart }: SystemNeeds): string {
   return uart ? withoutTokens(cmdline, /^console=(serial0|ttyAMA0|ttyS0)(,|$)/) : cmdline;
 }
 
-/** udev rules that bind the driver. Its default shunt of 0.01 Ω would read ten times too high. */
+/**
+ * udev rules that bind the hwmon driver. They load it first, or the IIO driver ina2xx_adc would take
+ * the chip. The default shunt of 0.01 Ω would read ten times too high.
+ */
 export function sensorRules(chip: string): string {
-  return `ACTION=="add", SUBSYSTEM=="i2c", KERNEL=="i2c-1", ATTR{new_device}="${chip} 0x40"
+  return `ACTION=="add", SUBSYSTEM=="i2c", KERNEL=="i2c-1", PROGRAM="/sbin/modprobe ina2xx", ATTR{new_device}="${chip} 0x40"
 ACTION=="add", SUBSYSTEM=="hwmon", KERNELS=="1-0040", ATTR{shunt_resistor}="100000"`;
 }
 
