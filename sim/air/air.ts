@@ -40,7 +40,7 @@ export class Air {
   private readonly copies: CopyDelivery;
   /** Null on a switched medium, where links are independent. */
   private readonly channel: Channel | null;
-  private readonly stalls: Stalls | null;
+  readonly stalls: Stalls | null;
   /** By station: when its latest frame arrives on a switched medium. */
   private readonly arrivalsMs: Float64Array;
   private sent = 0;

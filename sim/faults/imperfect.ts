@@ -79,6 +79,22 @@ export const IMPERFECT_EVENTS = {
     validate: (it, scriptState) => scriptState.begin(it, 'misaligned'),
     apply: (it, effects) => impair(effects, it, { missesDocks: true }),
   }),
+  'swap-pads': event({
+    target: target('The map of this robot has two pads swapped.'),
+    fields: {
+      pad: pad('One of the two pads.'),
+      with: { ...pad('The other pad.'), property: 'otherPad' as const },
+      named: onPad.named,
+      for: lasting,
+    },
+    describe: (it) => `${it.member} confuses ${it.pad} with ${it.otherPad}`,
+    validate: (it, scriptState) => scriptState.begin(it, 'confusing two pads'),
+    apply(it, effects) {
+      const { swarm } = effects;
+      const pads = [swarm.padIndexOf(it.pad), swarm.padIndexOf(it.otherPad)] as const;
+      impair(effects, it, { swap: { pads, named: it.named } });
+    },
+  }),
   'self-dock': event({
     target: target('This robot drives to a pad without a command.'),
     fields: onPad,

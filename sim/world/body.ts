@@ -213,7 +213,15 @@ export class RobotBody implements SimulatedBody {
   command(command: BodyCommand): void {
     this.listener?.onDrive(command);
     if (this.ignores(command)) this.isOutOfControl ||= this.currentDockState() !== 'away';
-    else this.obey(command);
+    else this.obey(command.do === 'approach' ? this.misdirect(command) : command);
+  }
+
+  private misdirect(command: BodyCommand & { do: 'approach' }): BodyCommand {
+    const { swap } = this.defects;
+    if (!swap?.pads.includes(command.pad)) return command;
+    this.namesPad = swap.named;
+    this.isOutOfControl = true;
+    return { ...command, pad: swap.pads[1 - swap.pads.indexOf(command.pad)]! };
   }
 
   private ignores(command: BodyCommand): boolean {

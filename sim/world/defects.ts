@@ -25,6 +25,8 @@ interface DriveDefects {
   readonly leavesToIgnore: number;
   readonly ignoresStop: boolean;
   readonly missesDocks: boolean;
+  /** Sent to one of these pads, the robot drives to the other. If `named`, it reports where it is. */
+  readonly swap: { readonly pads: readonly [number, number]; readonly named: boolean } | null;
   readonly driveFault: boolean;
   /** The battery takes no charge. */
   readonly pause: (typeof PAUSE_SIGNALS)[number] | null;
@@ -44,6 +46,7 @@ export const NO_DEFECTS: Defects = {
   leavesToIgnore: 0,
   ignoresStop: false,
   missesDocks: false,
+  swap: null,
   driveFault: false,
   pause: null,
 };

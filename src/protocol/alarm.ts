@@ -150,13 +150,20 @@ const ROBOT = {
   'gauge-not-rising': {
     ...WARNING,
     text: 'The battery level of {id} did not rise on {pad}, although current flowed',
-    fix: 'Check the battery gauge of {id}.',
+    fix: 'The charger of {pad} may deliver no more than {id} uses. If it is strong enough, check the battery gauge of {id}.',
   },
   'dock-missed': {
     ...WARNING,
     text: '{id} cannot dock at {pad}: it misses the contacts',
-    details: 'It missed in three turns of three attempts each, or docked at another pad.',
+    details: 'It missed in three turns of three attempts each.',
     fix: 'Check the docking aid and the dock contact of {id}. It retries automatically.',
+  },
+  'wrong-pad': {
+    ...DETAILED_WARNING,
+    text: '{id} was sent to {pad}, but docked at another pad',
+    details: 'The monitor also infers this from contact sensors.',
+    fix: 'Check that the two pads are not swapped in the map of {id}, and that each controller has the right ID.',
+    see: 'run/supervision.md#docking-out-of-turn',
   },
   'approach-timeout': {
     ...DETAILED_WARNING,

@@ -22,6 +22,7 @@ const TOPICS = [
   'battery',
   'charge',
   'member',
+  'map',
   'dock',
   'gauge',
   'signal',

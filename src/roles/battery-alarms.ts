@@ -18,6 +18,8 @@ export class BatteryAlarms {
   /** When the gauge will count as frozen unless it moves; infinite for never. */
   dueMs = Number.POSITIVE_INFINITY;
   private workingSinceMs = Number.POSITIVE_INFINITY;
+  /** The need for which `battery-worn` was raised; 0 without that alarm. */
+  private unmetPercent = 0;
   private readonly estimator: Estimator;
   private readonly alarms: ActiveAlarms;
   private readonly settleMs: number;
@@ -57,12 +59,17 @@ export class BatteryAlarms {
   /** The alarm stays between jobs, or every job would send a notification. */
   private updateWear(needPercent: number | undefined): void {
     const { alarms } = this;
-    const { limit, gauge, offset } = this.estimator;
-    if (limit !== null && needPercent === undefined) return;
+    const { limit, gauge, offset, percent } = this.estimator;
+    const need = Math.min(needPercent ?? this.unmetPercent, 100);
+    const lacking = need - gauge.step - SAME_LEVEL;
+    // One high reading drops the limit, but only a level near the need shows a better battery.
+    if (lacking <= (limit ?? percent ?? 0)) {
+      this.unmetPercent = 0;
+      alarms.set('wear', null);
+    }
     // A gauge that reads high on the charger also reads low under load.
-    const reach = (limit ?? 100) + gauge.step + SAME_LEVEL + (offset.points ?? 0);
-    if (Math.min(needPercent ?? 0, 100) <= reach) alarms.set('wear', null);
-    else if (!alarms.has('wear')) {
+    if (lacking > (limit ?? 100) + (offset.points ?? 0) && !alarms.has('wear')) {
+      this.unmetPercent = need;
       const reason = `the battery of ${alarms.id} is full at ${Math.round(limit!)} %, but its job needs ${needPercent} %`;
       alarms.set('wear', 'battery-worn', null, reason);
     }

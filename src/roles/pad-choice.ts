@@ -63,6 +63,15 @@ export class PadChoice {
     return (use === null || use === 'standby') && !this.avoids(pad, nowMs);
   }
 
+  /** Whether a robot that has docked at `pad` may give up its turn at `intended` to charge there. */
+  mayReplace(intended: PadIndex, pad: PadIndex): boolean {
+    const { member } = this;
+    // The robot holds the corridors of the intended pad, but may have driven through others.
+    if ([intended, pad].some((one) => member.facts.roster.pads[one]!.through?.length)) return false;
+    const isOpen = !member.isOutOfOrder(pad) && !member.isTurnedAway(pad);
+    return this.fits(pad) && isOpen && member.lines.ahead(pad) === 0;
+  }
+
   /** A pad that has failed has the shortest queue, so it must not be chosen while another works. */
   private avoids(pad: PadIndex, nowMs: number): boolean {
     const { planner } = this;

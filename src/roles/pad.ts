@@ -198,6 +198,8 @@ export class PadController implements Role {
   private noteReport(report: PadReport): void {
     const hasLeft = this.report.contact === true && report.contact !== true;
     this.report = report;
+    // The robot's EXIT may be lost. One that is still docked says so again when it renews.
+    if (hasLeft) this.dockedRobot = null;
     if (hasLeft || report.contact === false || report.fault !== null) this.setWake(null);
     this.submitContact();
   }

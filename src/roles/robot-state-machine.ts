@@ -69,6 +69,8 @@ export class RobotStateMachine {
   private state: RobotState = { name: 'working' };
   private demand: Demand = { reason: 'low', command: null, isUnfinished: false };
   private missedTurns = 0;
+  /** The pads that the alarm `wrong-pad` names. Reaching either of them as commanded clears it. */
+  private confusedPads: readonly PadIndex[] = [];
   isFinished = false;
   private readonly parts: Parts;
   private readonly advisor: RequestAdvisor;
@@ -332,7 +334,7 @@ export class RobotStateMachine {
     const { occupancy } = this.parts;
     if (this.stopping !== null) this.leave('shutdown');
     else if (this.report.place !== 'docked') this.superviseApproach(state);
-    else if (occupancy.pad !== state.turn.pad) this.giveUpDocking(state.turn.pad, true);
+    else if (occupancy.pad !== state.turn.pad) this.handleWrongPad(state);
     else if (state.name === 'approaching') this.arrive(state.turn);
     else this.charge(state);
   }
@@ -342,6 +344,7 @@ export class RobotStateMachine {
     this.assert(turn.lease === 'live', 'a robot charges only under a lease');
     alarms.set('pad', null);
     alarms.set('dock', null);
+    if (turn.approaches > 0 && this.confusedPads.includes(turn.pad)) alarms.set('map', null);
     battery.planner.docked(this.report, turn.pad, this.nowMs);
     motion.deadline.arrived(this.nowMs);
     this.missedTurns = 0;
@@ -524,6 +527,28 @@ export class RobotStateMachine {
   private retry(turn: Turn): void {
     if (turn.approaches < MAX_APPROACHES) this.approach(turn);
     else this.giveUpDocking(turn.pad, ++this.missedTurns >= MAX_MISSED_TURNS);
+  }
+
+  /** The body has docked, but not where it has its turn. It claims that pad instead, if it may. */
+  private handleWrongPad({ name, turn }: AtPad): void {
+    const { occupancy, alarms, member, battery, motion, graceMs, submit } = this.parts;
+    const { pad } = occupancy;
+    if (pad !== null) {
+      const reason = `${alarms.id} was sent to ${member.padId(turn.pad)}, but docked at ${member.padId(pad)}`;
+      alarms.set('map', 'wrong-pad', turn.pad, reason);
+      this.confusedPads = [turn.pad, pad];
+    }
+    if (pad === null || name === 'charging' || !this.advisor.choice.mayReplace(turn.pad, pad)) {
+      this.giveUpDocking(turn.pad, pad === null);
+      return;
+    }
+    battery.planner.noteFailedApproach(turn.pad, this.nowMs);
+    const during = { name: 'requesting', pad, second: null, urgency: this.urgency } as const;
+    this.change({ name: 'stray', during, isDocked: true, untilMs: this.nowMs + graceMs });
+    motion.stop();
+    motion.cleared();
+    submit({ type: 'leave', pad: turn.pad, reason: 'missed-dock' });
+    this.sendRequests({});
   }
 
   private giveUpDocking(pad: PadIndex, isAlarming: boolean): void {

@@ -56,7 +56,7 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
   parked: ['requesting', 'working', 'stray', 'fault'],
   requesting: ['waiting', 'approaching', 'working', 'parked', 'stray', 'fault'],
   waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
-  approaching: ['charging', 'leaving', 'fault'],
+  approaching: ['charging', 'leaving', 'stray', 'fault'],
   charging: ['leaving', 'approaching', 'fault'],
   leaving: ['working', 'parked', 'requesting', 'fault'],
   stray: [

@@ -171,8 +171,11 @@ function endOfStall(state: ChargeState, top: number): Ending {
   // Many gauges stop just below 100, where a pause could not withhold much either.
   if (mayBeFull && top >= goal - NEAR)
     return ['full', lacksCharge && top < 100 - SAME_LEVEL ? sureMs : guessMs];
-  if (!visit.hasGained && !mayBeFull && visit.flowedMs >= flatMs)
-    return ['gauge-not-rising', flows && !isWanted ? sureMs : guessMs];
+  if (!visit.hasGained && !mayBeFull && visit.flowedMs >= flatMs) {
+    // A gauge that has moved down is not stuck.
+    const verdict = percent < top - 2 * state.noise ? 'charger-weak' : 'gauge-not-rising';
+    return [verdict, flows && !isWanted ? sureMs : guessMs];
+  }
   if (lostPercent > FAR) return ['stalled', doubtMs];
   if (mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL)
     return ['limit', sureMs];

@@ -93,6 +93,7 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   const settledPercent = isSettling ? maxPercent : (visit.settledPercent ?? batteryPercent);
   const hasRisen = percent - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
   const known = batteryPercent ?? visit.percent;
+  const hasLost = !visit.hasGained && known !== null && known < firstPercent!;
   const isBlind = known !== null && (batteryPercent === null || isLifted);
   return {
     ...visit,
@@ -114,6 +115,8 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
     alarm,
     pausedAtPercent,
     isPaused,
+    // What the battery has lost during a pause is no evidence against the pad.
+    ...(hasResumed && hasLost && { firstPercent: known, maxPercent: known, settledPercent: known }),
   };
 }
 

@@ -51,7 +51,7 @@ describe('the happenings of the page', () => {
 
   test('can all be read', () => {
     const script = events.map((text) => `  - ${text}`).join('\n');
-    const scenario = parseScenario(`for: 20m\nscript:\n${spread(script)}`, 'page');
+    const scenario = parseScenario(`for: 20m\npads: 2\nscript:\n${spread(script)}`, 'page');
     expect(scenario.script).toHaveLength(events.length);
   });
 
