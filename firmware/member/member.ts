@@ -312,6 +312,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.begin();
     this.air.watch?.stop();
     this.stops += 1;
+    this.options.log.info(`stopping: ${reason}`);
     const leaveMs = this.undockMs + LEAVE_SLACK_MS;
     this.resources.service.stopping(leaveMs + this.lingerMs + END_MS);
     const { platform, body } = this.resources;
