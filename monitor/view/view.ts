@@ -229,6 +229,7 @@ export const MONITOR_CODES = [
   'long-stay',
   'pads-overloaded',
   'queue-stalled',
+  'radio-silent',
   'no-leader',
   'stale-leader',
   'two-on-a-pad',

@@ -26,6 +26,8 @@ const JUMP_MS = 1000;
 const JUMP_SPANS = 3;
 /** A shift this large is neither delay nor drift, but a new clock after a host restart. */
 const OTHER_CLOCK_MS = 60_000;
+/** The default of `timing.drift`. */
+const USUAL_DRIFT = 1e-3;
 
 export class ClockEstimator {
   /** The time and size of the last step of the monotonic clock; null if none was seen. */
@@ -95,7 +97,10 @@ export class ClockEstimator {
     const now = after.map(({ behindMs }) => behindMs);
     const up = Math.min(...now) - Math.max(...before);
     const down = Math.min(...before) - Math.max(...now);
-    if (Math.max(up, down) < JUMP_MS) return;
+    // Drift adds up between messages, above all while a member is offline.
+    const gapMs = after.at(-1)!.atMs - known.at(-2 * JUMP_SPANS)!.atMs;
+    const slopes = [known.slice(-2 * JUMP_SPANS, -JUMP_SPANS), after].map(leastSlopeOf);
+    if (Math.max(up, down) < JUMP_MS + gapMs * Math.max(USUAL_DRIFT, ...slopes)) return;
     this.jump = { atMs: after[0]!.atMs, byMs: Math.round(up >= JUMP_MS ? -up : down) };
     this.points = after;
   }
@@ -136,6 +141,14 @@ function driftOf(points: readonly Point[]): Drift | null {
     ({ atMs, behindMs }) => behindMs - from.behindMs - slope * (atMs - from.atMs),
   );
   return { ppm: -slope * 1e6, marginPpm: (Math.max(...scatterMs) / watchedMs) * 1e6 };
+}
+
+/** The rate at which the clocks move apart between all neighboring points. */
+function leastSlopeOf(points: readonly Point[]): number {
+  const slopes = points
+    .slice(1)
+    .map(({ atMs, behindMs }, at) => (behindMs - points[at]!.behindMs) / (atMs - points[at]!.atMs));
+  return Math.max(0, Math.min(...slopes), -Math.max(...slopes));
 }
 
 /** Rounds, and avoids -0, which JSON cannot represent. */

@@ -8,9 +8,11 @@ import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
 import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
+import { mixedUpPads } from './mixed-up-pads.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
 import { overload } from './overload.ts';
 import { longStay, noCharge, outOfService, overlap, stalledQueue } from './pad-conditions.ts';
+import { unansweredRobot, unansweringPad } from './radio-conditions.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
 import { zoneConditions } from './zone-conditions.ts';
@@ -18,7 +20,13 @@ import { zoneConditions } from './zone-conditions.ts';
 type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
 
 const MEMBER_CHECKS = [offlineCondition, clockDrift];
-const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [...MEMBER_CHECKS, criticalBattery, refusedWait];
+const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [
+  ...MEMBER_CHECKS,
+  criticalBattery,
+  refusedWait,
+  unansweredRobot,
+  mixedUpPads,
+];
 const PAD_CHECKS: readonly Check<PadFacts>[] = [
   ...MEMBER_CHECKS,
   overlap,
@@ -27,6 +35,7 @@ const PAD_CHECKS: readonly Check<PadFacts>[] = [
   longStay,
   outOfService,
   noCharge,
+  unansweringPad,
 ];
 
 export function conditionsOf(context: AlarmContext): Condition[] {

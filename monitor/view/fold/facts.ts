@@ -21,8 +21,9 @@ export interface ListedAlarm extends ReportedAlarm {
   readonly fix: string;
   /** Null if another condition reports this alarm. */
   readonly id: string | null;
-  readonly from: 'fault' | 'state' | 'event';
-  /** When an event is no longer shown. */
+  /** A `kept` alarm is about a pad that the robot has given up on (visits.ts). */
+  readonly from: 'fault' | 'state' | 'event' | 'kept';
+  /** When an event or a kept alarm is no longer shown. */
   readonly untilMs?: number;
 }
 
@@ -113,6 +114,12 @@ export interface RobotFacts extends MemberFacts {
   isRestarting: boolean;
   /** The corridors that it has entered and not left. */
   readonly corridors: Set<string>;
+  /** Where it last docked, and its level there once the gauge had settled. */
+  visit: { readonly pad: string; readonly fromPercent: number | null } | null;
+  /** The pads that it has confused, according to their contact sensors. */
+  mixUp: readonly [intended: string, reached: string] | null;
+  /** The first free pad that it requested during this wait, with the pad's `entries` then. */
+  firstChoice: { readonly pad: PadFacts; readonly entries: number } | null;
   ask: PendingRequest | null;
   wait: WaitView | null;
   /** The wait reason from the last state, and when its countdown began. */
@@ -154,6 +161,10 @@ export interface PadFacts extends MemberFacts {
   phase: string | null;
   power: boolean | null;
   contact: boolean | null;
+  /** When `contact` last changed; null if that was not seen. */
+  contactSinceMs: number | null;
+  /** When robots have requested this pad in vain and then used another, since its last use. */
+  passedOver: { readonly firstMs: number; readonly lastMs: number } | null;
   waking: boolean;
   service: string;
   token: TokenReport | null;
@@ -281,6 +292,9 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     isDisplaced: false,
     isRestarting: false,
     corridors: new Set(),
+    visit: null,
+    mixUp: null,
+    firstChoice: null,
     ask: null,
     wait: null,
     waitReport: null,
@@ -297,6 +311,8 @@ export function newPad(id: string, expected: boolean): PadFacts {
     phase: null,
     power: null,
     contact: null,
+    contactSinceMs: null,
+    passedOver: null,
     waking: false,
     service: 'open',
     token: null,

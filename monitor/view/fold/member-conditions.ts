@@ -13,7 +13,9 @@ import {
   type PadFacts,
   type RobotFacts,
 } from './facts.ts';
-import { FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
+import { mixUpId } from './mixed-up-pads.ts';
+import { radioId } from './radio-conditions.ts';
+import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** How long a clock step is shown. */
@@ -28,8 +30,8 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
   if (isDown(member) && (member.stopped !== null || isAcknowledged(member))) return [];
   return member.alarms.flatMap((alarm): Condition | [] => {
     const { id, code, from, untilMs = Number.POSITIVE_INFINITY } = alarm;
-    const hasLeader = code === 'no-majority' && from === 'event' && member.leader !== null;
-    if (id === null || hasLeader || zone.context.nowMs >= untilMs) return [];
+    const isOver = from === 'event' && isRefuted(code, member);
+    if (id === null || isOver || zone.context.nowMs >= untilMs) return [];
     const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';
     return {
       ...subjectOf(member),
@@ -43,6 +45,24 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
       ...wordingOf(member, alarm, zone),
     };
   });
+}
+
+/** An event has no end, but the member's state may show that its problem is over. */
+function isRefuted(code: string, member: RobotFacts | PadFacts): boolean {
+  if (code === 'no-majority') return member.leader !== null;
+  if (code !== 'pad-blocked' || member.kind !== 'pads') return false;
+  return member.contact === false || member.phase === 'leased';
+}
+
+/** The robot is on a pad, but not on one for which it has a lease. */
+function isOnUnknownPad({ place, phase, lastPad }: RobotFacts, { context }: ZoneAnalysis): boolean {
+  if (phase === 'charging') return context.registry.pads.get(lastPad ?? '')?.contact === false;
+  return place === 'docked' || place === 'leaving';
+}
+
+/** The alarms that say that the robot confuses two pads. */
+function wrongPadIds(robot: RobotFacts): string[] {
+  return [alarmOf(robot, 'wrong-pad')?.id ?? mixUpId(robot)];
 }
 
 function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Wording {
@@ -95,6 +115,7 @@ function padAlarm(
       mend: fix,
       severity: pad.queue.length > 0 ? 'critical' : 'warning',
       effects: zone.effectsOf([pad], 'until it is clear'),
+      causes: zone.robots.filter((robot) => isOnUnknownPad(robot, zone)).flatMap(wrongPadIds),
       graceMs: pad.lastOn.size > 0 && !zone.context.isSnapshot ? OCCUPANT_GRACE_MS : 0,
     };
   const robot = zone.context.registry.robots.get(pad.occupant?.robot ?? '');
@@ -103,7 +124,11 @@ function padAlarm(
     text: `${robot.id} was admitted to pad ${pad.id}, but has not docked`,
     mend: `Check whether ${robot.id} is stuck. If it is on the pad, check the contact sensor of ${pad.id}.`,
     effects: causes.length > 0 ? [] : zone.waitsAt(pad),
-    causes: [...causes, ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES, 'docking-failed')],
+    causes: [
+      ...causes,
+      ...wrongPadIds(robot),
+      ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES, 'docking-failed'),
+    ],
   };
 }
 
@@ -122,23 +147,24 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
         effects: zone.effectsOf(zone.blockedBy(robot), `while ${id} is in the way`, robot),
         causes: [
           ...faultOrAlarmIds(robot),
+          ...(alarm.code === 'docked-out-of-turn' ? wrongPadIds(robot) : []),
           ...((corridor?.corridor && zone.obstacleAt(corridor)?.causes) || []),
         ],
       };
     }
     case 'no-charge':
-      return { ...plain, causes: [`member-alarm:${alarm.pad}:no-charge`] };
+      return { ...plain, causes: [mixUpId(robot), `member-alarm:${alarm.pad}:no-charge`] };
     case 'dock-missed':
     case 'approach-timeout': {
       const pad = pads.get(alarm.pad ?? '');
       const obstacle = pad && zone.obstacleAt(pad);
       return {
         ...plain,
-        causes: obstacle?.robot && obstacle.robot !== robot ? obstacle.causes : [],
+        causes: obstacle?.robot && obstacle.robot !== robot ? obstacle.causes : wrongPadIds(robot),
       };
     }
     case 'no-majority':
-      return { ...plain, causes: [`no-leader:${robot.zone}`, ...zone.radioCauses] };
+      return { ...plain, causes: [`no-leader:${robot.zone}`, ...zone.radioCauses, radioId(robot)] };
     default:
       return plain;
   }
@@ -149,7 +175,9 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
   const { id, clock } = member;
   const { minDriftPpm: drift, jump } = clock;
   const isDrifting = Math.abs(drift) > driftBoundPpm;
-  if (!isDrifting && (!jump || nowMs - jump.atMs > JUMP_SHOWN_MS)) return null;
+  const hasJumped = jump !== null && nowMs - jump.atMs <= JUMP_SHOWN_MS;
+  const likelyPpm = clock.view?.driftPpm ?? 0;
+  if (!isDrifting && !hasJumped && Math.abs(likelyPpm) <= driftBoundPpm) return null;
   const common = {
     ...subjectOf(member),
     id: `clock-drift:${id}`,
@@ -158,11 +186,13 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
     graceMs: 0,
     holdMs: 60_000,
   } as const;
-  if (isDrifting || !jump)
+  if (isDrifting || !hasJumped)
     return {
       ...common,
       code: 'clock-drift',
-      text: `The clock of ${id} runs ${drift > 0 ? 'fast' : 'slow'} by more than ${Math.round(driftBoundPpm * 0.0864)} s a day`,
+      // A network stall makes the drift uncertain, which does not mean that it has ended.
+      mode: isDrifting ? undefined : 'unconfirmed',
+      text: `The clock of ${id} runs ${(drift || likelyPpm) > 0 ? 'fast' : 'slow'} by more than ${Math.round(driftBoundPpm * 0.0864)} s a day`,
       mend: `Leases are unsafe with this much drift. Stop ${id} and check its board, or increase timing.drift and restart the whole swarm.`,
     };
   const seconds = Math.abs(jump.byMs / 1000).toFixed(1);

@@ -4,7 +4,8 @@ import { formatDuration, formatList, waitText } from '../format.ts';
 import type { MonitorCode } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
-import { alarmOf } from './take-alarms.ts';
+import { radioId } from './radio-conditions.ts';
+import { deadPadOf } from './take-alarms.ts';
 import {
   causesOfSilence,
   isBeingServed,
@@ -47,22 +48,25 @@ export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   if (stalledSinceMs === null || pad.isBehindGateway) return null;
   // An obstacle has its own alarm, which lists the waiting robots. The queue recovers after it.
   if (zone.obstacleAt(pad)) pad.stalledSinceMs = nowMs;
-  const sinceMs = Math.max(pad.stalledSinceMs!, token?.sinceMs ?? 0, broker.sinceMs);
+  const [wait] = obstaclesAt(registry, pad);
+  // Robots that cannot reach the pad keep passing the token, which is no progress.
+  const movedAtMs = wait?.reason === 'pad-unreachable' ? 0 : (token?.sinceMs ?? 0);
+  const sinceMs = Math.max(pad.stalledSinceMs!, movedAtMs, broker.sinceMs);
   if (nowMs - sinceMs <= tokenBoundMs) return null;
   const effects = zone.waitsAt(pad);
   if (effects.length === 0) return null;
-  const [wait] = obstaclesAt(registry, pad);
   const reported = wait && waitText(wait);
+  const queued = pad.queue.flatMap(({ robot }) => registry.robots.get(robot) ?? []);
   const holder = token?.holder ?? null;
   const turn = holder === null ? 'no robot has the turn' : `${holder} has the turn`;
   return {
     ...about(pad, 'token-old', 'queue-stalled'),
     severity: 'warning',
-    member: holder,
+    member: reported ? null : holder,
     text: `The queue for ${nameOf(pad)} is not moving: ${reported?.label ?? turn}`,
     mend: (wait && waitAdvice(wait, zone)) ?? stallHint(pad),
     effects,
-    causes: causesOfSilence(wait?.reason, zone),
+    causes: [...causesOfSilence(wait?.reason, zone), ...[pad, ...queued].map(radioId)],
     graceMs: wait?.reason === 'pad-unreachable' ? KEEPALIVE_MS : 0,
     sinceMs,
   };
@@ -127,7 +131,7 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
 
 /** One robot that gets no charge may be at fault itself. Several point to the pad. */
 export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
-  const robots = zone.uncharged.filter((robot) => alarmOf(robot, 'no-charge')!.pad === pad.id);
+  const robots = zone.uncharged.filter((robot) => !robot.mixUp && deadPadOf(robot) === pad.id);
   if (robots.length < 2) return null;
   return {
     ...about(pad, 'member-alarm', 'pad-not-charging'),

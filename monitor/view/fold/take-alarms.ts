@@ -3,10 +3,12 @@ import { type AlarmCode, alarmFix, alarmRecord, alarmText } from '../../../src/p
 import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { ReportedAlarm } from '../view.ts';
-import type { ListedAlarm, MemberFacts } from './facts.ts';
+import type { ListedAlarm, MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 
 /** How long an alarm is shown that was sent as an event, and that no state has listed. */
 const EVENT_SHOWN_MS = 60_000;
+/** Robots try a failed pad again within half of this time, unless they no longer need it. */
+const KEPT_MS = 24 * 3_600_000;
 /** More than a member has codes for. Anyone who may publish can invent codes. */
 const MAX_ALARMS = 32;
 
@@ -14,8 +16,14 @@ export const LINK_CODES = ['link-down', 'all-links-down'] as const;
 export const LEFT_ON_PAD: AlarmCode = 'robot-left-on-pad';
 /** These are reported for the whole zone, together with their reason, or for their pad. */
 const SHOWN_ELSEWHERE: readonly string[] = [...LINK_CODES, 'battery-critical', LEFT_ON_PAD];
+export const UNREACHED_CODES = ['dock-missed', 'approach-timeout'] as const;
 /** The robot's last turn ended without a charge. */
-export const FAILED_TURN_CODES = ['no-charge', 'dock-missed', 'approach-timeout'] as const;
+export const FAILED_TURN_CODES = [
+  'no-charge',
+  'charger-weak',
+  'gauge-not-rising',
+  ...UNREACHED_CODES,
+] as const;
 export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn', 'held-on-pad'] as const;
 
 /** The member's alarm with one of these codes, according to its state. */
@@ -23,14 +31,21 @@ export function alarmOf(member: MemberFacts, ...codes: AlarmCode[]): ListedAlarm
   return member.alarms.find(({ code, from }) => from === 'state' && codes.includes(code as never));
 }
 
+/** The pad on which the robot got no charge, even if it has charged elsewhere since. */
+export function deadPadOf({ alarms }: MemberFacts): string | undefined {
+  return alarms.find(({ code, from }) => code === 'no-charge' && from !== 'event')?.pad;
+}
+
 /** The IDs of the member's fault and of its alarms with these codes. */
 export function faultOrAlarmIds(member: MemberFacts, ...codes: AlarmCode[]): string[] {
   return member.alarms
-    .filter(({ code, from }) => from === 'fault' || codes.includes(code as never))
+    .filter(
+      ({ code, from }) => from === 'fault' || (from !== 'kept' && codes.includes(code as never)),
+    )
     .flatMap(({ id }) => id ?? []);
 }
 
-export function takeAlarms(member: MemberFacts, state: MemberState, atMs: number): void {
+export function takeAlarms(member: RobotFacts | PadFacts, state: MemberState, atMs: number): void {
   const { alarms: before } = member;
   const { fault = null, faultCode: code } = state;
   if (before.length === 0 && fault === null && state.alarm == null) return;
@@ -38,8 +53,20 @@ export function takeAlarms(member: MemberFacts, state: MemberState, atMs: number
   list(member, atMs, [
     ...faults.map((alarm) => ({ ...alarm, from: 'fault' as const })),
     ...alarmsOf(member.id, state, before).map((alarm) => ({ ...alarm, from: 'state' as const })),
-    ...before.filter(({ from }) => from === 'event'),
+    ...before.filter(({ from }) => from === 'event' || from === 'kept'),
+    ...before
+      .filter((alarm) => member.kind === 'robots' && isAboutOtherPad(alarm, member))
+      .map((alarm) => ({ ...alarm, from: 'kept' as const, untilMs: atMs + KEPT_MS })),
   ]);
+}
+
+/** Whether a turn has failed at a pad other than the one that the robot has used since. */
+function isAboutOtherPad(
+  { from, code, pad }: ListedAlarm,
+  { lastPad, visit }: RobotFacts,
+): boolean {
+  const isFailure = from === 'state' && FAILED_TURN_CODES.includes(code as never);
+  return isFailure && pad !== undefined && pad !== (lastPad ?? visit?.pad ?? pad);
 }
 
 export function takeAlarmEvent(member: MemberFacts, alarm: ReportedAlarm, atMs: number): void {

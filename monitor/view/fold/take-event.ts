@@ -6,6 +6,7 @@
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { withReleasedCode } from '../released-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
+import { noteAdmission, noteRequest } from './radio-conditions.ts';
 import type { Registry } from './registry.ts';
 import {
   admitted,
@@ -88,6 +89,7 @@ function takeRobotEvent(
       break;
     case 'request': {
       const urgency = typeof event.urgency === 'number' ? event.urgency : null;
+      if (pad) noteRequest(robot, pad);
       if (pad)
         beginRequest(registry, robot, pad, {
           pad: pad.id,
@@ -172,6 +174,7 @@ function takeStay(
   endRequest(registry, robot);
   if (!pad.corridor) robot.entries += 1;
   pad.entries += 1;
+  noteAdmission(robot, atMs);
   if (fence)
     applyTokenReport(
       registry,

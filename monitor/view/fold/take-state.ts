@@ -7,8 +7,9 @@ import { placeByRetainedState, stayByState } from './stays.ts';
 import { takeAlarms } from './take-alarms.ts';
 import { mayPrecede } from './timestamp.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
+import { noteVisit } from './visits.ts';
 import { takeWaitReport } from './waiting.ts';
-import { endRequestByPhase } from './waits.ts';
+import { endRequestByPhase, isAsking } from './waits.ts';
 
 /** One minute of samples at ten states a second. */
 const MAX_HEARING = 600;
@@ -71,13 +72,15 @@ export function takeState(
   const growth = takeFrames(member, state, retained, atMs);
   const before = member.pads;
   member.pads = state.pads ?? [];
-  if (member.kind === 'pads') takePad(member, state);
+  if (member.kind === 'pads') takePad(member, state, retained ? null : atMs);
   else takeRobot(member, state, mono, retained, atMs);
   applyPadReports(registry, member, before, atMs);
   if (member.kind === 'robots') {
     if (retained) placeByRetainedState(registry, member);
     else {
       stayByState(registry, member, mono, atMs);
+      noteVisit(registry, member, atMs);
+      if (!isAsking(member)) member.firstChoice = null;
       const { ask } = member;
       const asked = ask && { atMs: ask.sinceMs, mono: ask.mono };
       if (asked && !mayPrecede({ atMs, mono }, asked)) endRequestByPhase(registry, member);
@@ -153,8 +156,9 @@ function takeFrames(
   return growth;
 }
 
-function takePad(pad: PadFacts, state: MemberState): void {
+function takePad(pad: PadFacts, state: MemberState, atMs: number | null): void {
   const { phase = null, power = null, contact = null, waking = false } = state;
+  if (contact !== pad.contact) pad.contactSinceMs = atMs;
   Object.assign(pad, { phase, power, contact, waking });
   pad.guard ??= 'controller';
 }

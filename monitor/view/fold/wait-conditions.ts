@@ -4,6 +4,7 @@ import type { WaitingView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
 import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
+import { radioId } from './radio-conditions.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
@@ -109,7 +110,8 @@ function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   const obstacles = [pad && zone.obstacleAt(pad), ...zone.obstaclesFor(robot)];
   return [
-    ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES),
+    ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES, 'wrong-pad', 'charge-paused'),
+    radioId(robot),
     ...obstacles.flatMap((obstacle) => obstacle?.causes ?? []),
     ...causesOfSilence(robot.waiting?.reason, zone),
     ...(pad ? [`token-old:${pad.id}`, `long-wait:${pad.id}`] : []),

@@ -15,7 +15,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
-import { alarmOf, BLOCKING_CODES, faultOrAlarmIds, LEFT_ON_PAD } from './take-alarms.ts';
+import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds, LEFT_ON_PAD } from './take-alarms.ts';
 
 export interface Obstacle {
   /** The alarms that may report it. */
@@ -72,12 +72,12 @@ export class ZoneAnalysis {
     return stopped === null && (hasOtherLink || id === this.rules?.gateway);
   }
 
-  /** The robots whose last turn gave them no charge. Cheap, because every evaluation needs it. */
+  /** The robots that got no charge on some pad. Cheap, because every evaluation needs it. */
   get uncharged(): readonly RobotFacts[] {
     if (this.unchargedRobots) return this.unchargedRobots;
     const found: RobotFacts[] = [];
     for (const one of this.zone?.members ?? [])
-      if (one.kind === 'robots' && alarmOf(one, 'no-charge')) found.push(one);
+      if (one.kind === 'robots' && deadPadOf(one)) found.push(one);
     this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
     return found;
   }
@@ -289,6 +289,9 @@ function blocks(robot: RobotFacts, pad: PadFacts): boolean {
   if (isDown(robot))
     return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
   const alarm = alarmOf(robot, ...BLOCKING_CODES);
+  // A robot that does not know which pad it is on keeps the others off all of them.
+  if (alarm && !alarm.pad && robot.lastPad === null && robot.place === 'docked')
+    return !pad.corridor;
   if (alarm) return isThere || alarm.pad === pad.id;
   return isThere && robot.fault !== null && robot.place !== 'away';
 }

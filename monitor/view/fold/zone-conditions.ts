@@ -14,6 +14,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
+import { radioId } from './radio-conditions.ts';
 import { alarmOf, LINK_CODES } from './take-alarms.ts';
 import { ALL_LINKS_DOWN, type ZoneAnalysis } from './zone-analysis.ts';
 
@@ -40,6 +41,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
     const inOneEpoch = one.epoch === other.epoch;
     found.push({
       ...about,
+      member: inOneEpoch ? null : one.id,
       id: `two-leaders:${zone.id}`,
       kind: 'two-leaders',
       code: inOneEpoch ? 'two-leaders' : 'stale-leader',
@@ -48,7 +50,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
       mend: inOneEpoch
         ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/operating.md, A new swarm).'
         : `${one.id} cannot hear the other robots. Check its radio. Pads are still used by one robot at a time.`,
-      causes: inOneEpoch ? [] : analysis.radioCauses,
+      causes: inOneEpoch ? [] : [...analysis.radioCauses, radioId(one)],
       graceMs: 0,
       holdMs: 10_000,
     });
@@ -179,7 +181,7 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
     code: 'key-mismatch',
     severity: 'warning',
     text: `${who} frames that were signed with a different key`,
-    mend: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Another swarm on the same radio channel has the same effect.`,
+    mend: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Heavy interference, or another swarm on the same radio channel, has the same effect.`,
     graceMs: 0,
     holdMs: 10_000,
   } as const;

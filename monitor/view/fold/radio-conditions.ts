@@ -1,0 +1,80 @@
+/** Alarm conditions of a member that reaches the monitor, but not the other members. */
+import type { Condition } from './alarm-board.ts';
+import { subjectOf } from './alarm-context.ts';
+import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
+import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
+
+/** Two states of each member, which carry its frame counters and queues. */
+const QUIET_MS = 60_000;
+/** Longer than the start of a pad, during which robots also choose other pads. */
+const PASSED_OVER_MS = 600_000;
+
+export function radioId({ id }: MemberFacts): string {
+  return `long-wait:${id}:radio`;
+}
+
+function about(member: MemberFacts, zone: ZoneAnalysis) {
+  return {
+    ...subjectOf(member),
+    id: radioId(member),
+    kind: 'long-wait',
+    code: 'radio-silent',
+    severity: 'warning',
+    causes: [...zone.radioCauses, `no-leader:${member.zone}`, `member-silent:${member.id}`],
+    holdMs: 3000,
+  } as const;
+}
+
+/** A robot is `requesting` until it hears that another member has heard it. */
+export function unansweredRobot(robot: RobotFacts, zone: ZoneAnalysis): Condition | null {
+  const { id, phase } = robot;
+  if (phase !== 'requesting' || !isUp(robot) || robot.via !== null) return null;
+  const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
+  return {
+    ...about(robot, zone),
+    text: `${id} is online, but its requests for a pad get no answer over the radio`,
+    mend: `Check the radio and the antenna of ${id}, and whether it is in range. Run "roost doctor" on ${id} and on another member.`,
+    mode: pad && isCutOff(robot, pad, zone) ? undefined : 'unconfirmed',
+    graceMs: Math.max(QUIET_MS, zone.context.tokenBoundMs),
+  };
+}
+
+/** The pad's guards hear other members, but they do not hear the robot, or it hears nothing. */
+function isCutOff(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
+  const hears = ({ hearing }: MemberFacts) =>
+    hearing.some(({ taken, atMs }) => taken > 0 && zone.context.nowMs - atMs < QUIET_MS);
+  const guards: readonly MemberFacts[] = pad.guard === 'robots' ? zone.robots : [pad];
+  const listeners = guards.filter((one) => one !== robot && isUp(one) && hears(one));
+  if (listeners.length === 0 || zone.obstacleAt(pad)) return false;
+  const isListed = listeners.some(({ pads }) =>
+    pads.some(({ queue, holder }) => holder === robot.id || queue?.includes(robot.id)),
+  );
+  return !isListed || !hears(robot);
+}
+
+/** Robots give up on a silent pad within seconds, so no wait shows that it has failed. */
+export function unansweringPad(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
+  if (pad.passedOver && (pad.guests.size > 0 || zone.obstacleAt(pad))) pad.passedOver = null;
+  const { id, passedOver } = pad;
+  if (!passedOver || passedOver.lastMs - passedOver.firstMs < PASSED_OVER_MS) return null;
+  return {
+    ...about(pad, zone),
+    text: `Pad ${id} is online and free, but robots get no answer from it over the radio`,
+    mend: `Check the radio and the antenna of ${id}, and run "roost doctor" on it.`,
+    effects: zone.effectsOf([pad], `while ${id} does not answer`),
+    graceMs: 0,
+  };
+}
+
+export function noteRequest(robot: RobotFacts, pad: PadFacts): void {
+  const isFree = pad.guard === 'controller' && !pad.corridor && pad.guests.size === 0;
+  if (isFree) robot.firstChoice ??= { pad, entries: pad.entries };
+}
+
+/** A robot that another pad has admitted has a working radio, so its first choice has none. */
+export function noteAdmission(robot: RobotFacts, atMs: number): void {
+  const { pad, entries } = robot.firstChoice ?? {};
+  if (pad && pad.entries === entries)
+    pad.passedOver = { firstMs: pad.passedOver?.firstMs ?? atMs, lastMs: atMs };
+  robot.firstChoice = null;
+}

@@ -1,0 +1,54 @@
+/** Alarms that relate several visits, or the reports of a robot and two pads. */
+import { expect, test } from 'vitest';
+import { Stage, THREE_AND_A_PAD } from './stage.ts';
+
+const BLOCKED = { phase: 'free', contact: true, ...alarm('pad-blocked') };
+
+function alarm(code: string, pad?: string) {
+  return { alarm: code, alarmCode: code, alarms: [{ code, reason: code, ...(pad && { pad }) }] };
+}
+
+function twoPads(): Stage {
+  const expected = [...THREE_AND_A_PAD, { kind: 'pads', id: 'p2', zone: 'east' } as const];
+  const stage = new Stage({ expected, silentAfterMs: 1e9, leaderGraceMs: 1e9 });
+  return stage.online('r1', 'r2', 'r3', 'p1', 'p2');
+}
+
+function dock(stage: Stage, id: string, pad: string, seconds: number): Stage {
+  stage.at(seconds).enter(id, pad, [1, seconds], 600).event(id, 'body', { phase: 'charging' });
+  return stage.at(seconds + 1).state(id, { phase: 'charging', place: 'docked', battery: 30 });
+}
+
+const causesOf = ({ view }: Stage) =>
+  view.alarms.flatMap(({ causedBy, code }) => (causedBy ? [] : code));
+
+test.each([
+  ['no-charge', ['no-charge']],
+  ['charger-weak', ['charger-weak']],
+  ['approach-timeout', []],
+])('%s stays until its own pad has worked', (code, afterDocking) => {
+  const stage = twoPads().state('r1', { phase: 'working', ...alarm(code, 'p1') });
+  dock(stage, 'r1', 'p2', 10).at(100).state('r1', { phase: 'charging', battery: 60 });
+  expect(causesOf(stage.at(110))).toEqual([code]);
+  // A gauge that follows the voltage jumps on any live contacts.
+  dock(stage, 'r2', 'p1', 120).at(125).state('r2', { phase: 'charging', battery: 45 });
+  expect(causesOf(stage.at(200))).toEqual(afterDocking);
+  stage.state('r2', { phase: 'charging', battery: 55 });
+  expect(causesOf(stage.at(210))).toEqual([]);
+});
+
+test.each([
+  ['as the robot docks', 59, false, 'wrong-pad'],
+  ['long before', 1, false, 'pad-blocked'],
+  ['while the first pad has contact too', 59, true, 'pad-blocked'],
+])('another pad gets contact %s', (_, seconds, contact, code) => {
+  const stage = twoPads().state('p1', { phase: 'leased', contact });
+  dock(stage.at(seconds).state('p2', BLOCKED), 'r1', 'p1', 60);
+  expect(causesOf(stage.at(90))).toEqual([code]);
+});
+
+test('a robot that charges on one pad does not explain an object on the other', () => {
+  const stage = dock(twoPads().state('p1', { phase: 'leased', contact: true }), 'r1', 'p1', 1);
+  stage.state('r1', { phase: 'charging', place: 'docked', ...alarm('wrong-pad', 'p2') });
+  expect(causesOf(stage.at(60).state('p2', BLOCKED).at(100))).toEqual(['wrong-pad', 'pad-blocked']);
+});
