@@ -1,0 +1,161 @@
+/** Every fault of the simulator, and what the owner must be told first. */
+import type { FaultName } from '../../../sim/faults/faults.ts';
+
+export interface Case {
+  /** A script event without its time and duration. */
+  readonly event: string;
+  /** The code and the member at fault, if any. Null if the swarm copes and must stay quiet. */
+  readonly first: string | null;
+  /** How long the fault lasts. Absent for an event without a duration. */
+  readonly minutes?: number;
+  /** When it begins. By default, r2 is charging then. At minute 25, it is working. */
+  readonly atMinute?: number;
+  /** The cause remains until an operator acts, so it must not be cleared. */
+  readonly stays?: true;
+  /** Telemetry has a separate network, which keeps working. */
+  readonly isRadioOnly?: true;
+  /** Further scenario settings, and script events that come before the fault. */
+  readonly settings?: string;
+  readonly before?: readonly string[];
+  /** Tells cases of one event apart in the manual. */
+  readonly note?: string;
+  /** The random faults that consist of this event, unless they have its name. */
+  readonly covers?: readonly FaultName[];
+}
+
+function row(event: string, first: string | null, more: Partial<Case> = {}): Case {
+  return { event, first, ...more };
+}
+
+const BRIEF = { minutes: 0.05, note: '3 s' };
+const SHORT = { minutes: 4 };
+/** Long enough for every robot to need another charge. */
+const LONG = { minutes: 60 };
+const RADIO = { ...LONG, isRadioOnly: true, note: 'radio only' } as const;
+const WORKING = { atMinute: 25 };
+const restart = (minute: number) => `at: ${minute}m, crash: r2, for: 1s`;
+
+export const CASES: readonly Case[] = [
+  row('crash: r2', 'member-offline r2', SHORT),
+  row('crash: p1', 'member-offline p1', LONG),
+  row('crash: r2', null, { ...BRIEF, before: [3, 4].map(restart), covers: ['restart-storm'] }),
+  row('crash: r2, torn: true', 'member-offline r2', { ...SHORT, covers: ['power-loss'] }),
+  row('freeze: r2', 'member-offline r2', SHORT),
+  row('switch-off: r2', 'member-offline r2', {
+    ...SHORT,
+    before: ['at: 5m, switch-off: r3, for: 4m'],
+    covers: ['majority-down', 'most-off'],
+  }),
+  row('die-on-pad: r2', 'member-offline r2', { covers: ['dead-on-pad'] }),
+  row('partition: [r2]', 'member-offline r2', SHORT),
+  row('partition: [r2]', null, { ...BRIEF, covers: ['flapping'] }),
+  row('deafen: r2', 'member-offline r2', { ...SHORT, covers: ['one-way'] }),
+  row('mute: p1', 'member-offline p1', SHORT),
+  row('link-down: 1, of: r2', 'member-offline r2', { ...SHORT, covers: ['links'] }),
+  row('travel: r2', 'member-stopped r2', SHORT),
+  row('update: r2', 'member-stopped r2', { ...SHORT, covers: ['updates'] }),
+  row('update: r2', null, { minutes: 0.5, note: '30 s' }),
+  row('router-restart: all', 'zone-offline', SHORT),
+  row('link-freeze: 1', 'zone-offline', SHORT),
+  row('deafen: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),
+  row('mute: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),
+  row('partition: [p1]', 'radio-silent p1', { ...RADIO, ...WORKING, minutes: 90 }),
+  row('partition: [p1]', 'queue-stalled p1', {
+    ...RADIO,
+    minutes: 15,
+    settings: 'pads: 1\ntiming: wifi',
+    note: 'radio of the only pad',
+  }),
+  row('pad-coverage: all', null, RADIO),
+  row('exhaust: r2', null, { covers: ['duty-cycle'], note: 'no limit on Wi-Fi' }),
+  row(
+    'weather: { loss: 0.1, duplication: 0.1, flips: 0.05, burst: { begin: 0.02, end: 0.3, loss: 0.9 } }',
+    null,
+    {
+      minutes: 15,
+      covers: ['loss', 'burst', 'corruption', 'duplication'],
+    },
+  ),
+  ...['lose', 'double', 'delay', 'flip', 'cut', 'merge'].map((name) =>
+    row(`${name}: r2/1/3, to: p1`, null),
+  ),
+  row('replay: r2, to: all, count: 20', null),
+  row('slow-air: all, by: 80ms', null, SHORT),
+  row('slow: r2, by: 200ms', null, { ...SHORT, covers: ['slow-member'] }),
+
+  row('lose-disk: r2', 'state-lost r2', { minutes: 0.05, stays: true, covers: ['lost-disk'] }),
+  row('restore: r2', 'state-restored r2', {
+    minutes: 0.05,
+    stays: true,
+    before: ['at: 2m, back-up: r2', restart(3), restart(4)],
+    covers: ['restored-backup'],
+  }),
+  row('read-only-disk: p1', 'disk-failed p1', { ...LONG, covers: ['disks'] }),
+  row('full-disk: p1', 'disk-failed p1', LONG),
+  row('slow-disk: p1, by: 3s', 'disk-slow p1', { ...LONG, settings: 'pads: 1' }),
+  row('slow-disks: all, by: 3s', 'disk-slow', { ...LONG, settings: 'pads: 1' }),
+  row('drift: r2, rate: -0.05', 'clock-drift r2', { stays: true, covers: ['drift-beyond'] }),
+  row('drift: r2, rate: 0.0009', null, { note: 'within the limit' }),
+  row('step: r2, by: 3s', 'clock-jump r2', { covers: ['clock-step'] }),
+  row('step-wall-clock: r2, by: -5h', null, { covers: ['charging-rules'] }),
+
+  row('break-pad: p1', 'other-fault p1', { ...SHORT, covers: ['pad-fault'] }),
+  row('drive-fault: r2', 'other-fault r2', SHORT),
+  row('dead-charger: p1', 'no-charge p1', LONG),
+  row('weak-charger: p1', 'charger-weak p1', {
+    ...WORKING,
+    ...LONG,
+    settings: 'battery: { sensor: true, rest: 0.5 }',
+  }),
+  row('block-approach: p1', 'approach-timeout p1', LONG),
+  row('remove-sensor: p1', null, { ...SHORT, covers: ['no-contact-sensor'] }),
+  row('hold-pad: p1', 'pad-out-of-service p1', {
+    minutes: 15,
+    settings: 'pads: 1',
+    note: 'the only pad',
+    covers: ['upkeep'],
+  }),
+  row('drain-pad: p1', 'pad-out-of-service p1', {
+    ...LONG,
+    settings: 'pads: 1',
+    note: 'the only pad',
+  }),
+
+  row('stick: r2', 'approach-timeout r2', { ...LONG, covers: ['bodies'] }),
+  row('stick: r2, both: true', 'blocking-pad r2', { minutes: 15, note: 'on the pad' }),
+  row('ignore-leave: r2, count: 8', 'blocking-pad r2'),
+  row('flicker-dock: r2', 'blocking-pad r2', { ...SHORT, ...WORKING }),
+  row('misalign: r2', 'dock-missed r2', { minutes: 45 }),
+  row('swap-pads: r2, pad: p1, with: p2, named: true', 'wrong-pad r2', LONG),
+  row('swap-pads: r2, pad: p1, with: p2', 'wrong-pad r2', {
+    minutes: 35,
+    note: 'pad not reported',
+  }),
+  row('miss-dock: r2', null, { atMinute: 1.1, covers: ['missed-dock'] }),
+  row('ignore-stop: r2', null),
+  row('self-dock: r2, pad: p1', null, WORKING),
+  row('put-on-pad: r2, pad: p1, named: true', null, WORKING),
+  row('drive-off: r2', null),
+  row('flicker-charging: r2', null, { ...BRIEF, settings: 'battery: { sensor: true }' }),
+
+  row('lose-gauge: r2', 'battery-sensor-failed r2', { ...SHORT, covers: ['sensor-loss'] }),
+  row('blank-gauge: r2', 'gauge-silent r2', SHORT),
+  row('freeze-gauge: r2', 'gauge-frozen r2', { ...WORKING, minutes: 22 }),
+  row('jump-gauge: r2, by: 45', 'gauge-biased r2', { ...WORKING, minutes: 30 }),
+  row('offset-gauge: r2, by: -15', null, LONG),
+  row('pause-charge: r2, how: silent', 'no-charge r2', { ...LONG, note: 'silent' }),
+  row('pause-charge: r2, how: alarm', 'other-alarm r2', { ...SHORT, note: 'alarm' }),
+  row('pause-charge: r2, how: paused', null, { ...WORKING, minutes: 40, note: 'reported' }),
+  row('set-batteries: all, to: 8', 'battery-critical', WORKING),
+
+  row('change-members: r2, how: remove', 'member-removed r2', { stays: true }),
+  row('release-pad: p1', null),
+  row('lead: r2', null),
+  row('shut-down: all', null, SHORT),
+  row('back-up: r2', null),
+  row('heal: all', null),
+  row('settle: all', null),
+];
+
+/** These combine the faults above, except for `batteries`, which the healthy days have. */
+export const NOT_SINGLE: readonly FaultName[] = ['ambush', 'lasting', 'batteries'];
