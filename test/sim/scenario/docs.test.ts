@@ -3,9 +3,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { EVENT_NAMES, FAULT_NAMES, FAULTS } from '../../../sim/faults/faults.ts';
+import { ALL_FAULTS, EVENT_NAMES, FAULT_NAMES, FAULTS } from '../../../sim/faults/faults.ts';
 import { parseScenario, readScenario } from '../../../sim/file/read.ts';
-import { scenarioShape } from '../../../sim/file/schema.ts';
+import { scenarioSchemaJson, scenarioShape } from '../../../sim/file/schema.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 
@@ -39,15 +39,23 @@ test('the defaults are those of the page', () => {
   for (const line of lines) expect(scenarioText(scenarioWith())).toContain(`${line}\n`);
 });
 
-test('every fault has its row, in its own words', () => {
-  const rows = rowsOf('Faults').map(([name, description]) => [unquoted(name!), description]);
-  expect(rows).toEqual(FAULT_NAMES.map((name) => [name, FAULTS[name].description]));
+test('the page lists every fault, with those of `all` in the first row', () => {
+  const rows = rowsOf('Faults').map(([names]) => unquoted(names!).split(', '));
+  expect(rows[0]).toEqual(ALL_FAULTS);
+  expect(rows.flat().toSorted()).toEqual(FAULT_NAMES.toSorted());
 });
 
-describe('the happenings of the page', () => {
-  const events = rowsOf('Script events')
-    .map(([event]) => unquoted(event!))
-    .filter((text) => text.startsWith('{'));
+test('the schema, to which the page refers, describes every fault', () => {
+  const { description } = JSON.parse(scenarioSchemaJson()).properties.faults;
+  for (const name of FAULT_NAMES)
+    expect(description).toContain(`\n${name}: ${FAULTS[name].description}`);
+});
+
+describe('the example events', () => {
+  const events = rowsOf('Script events').flatMap(([examples, subject]) => {
+    const time = subject!.includes('without `at`') ? '' : 'at: 10s, ';
+    return examples!.split('; ').map((example) => `{ ${time}${unquoted(example)} }`);
+  });
 
   test('can all be read', () => {
     const script = events.map((text) => `  - ${text}`).join('\n');
@@ -56,7 +64,7 @@ describe('the happenings of the page', () => {
   });
 
   test('have every verb', () => {
-    const shown = EVENT_NAMES.filter((verb) => events.some((text) => text.includes(`${verb}: `)));
+    const shown = EVENT_NAMES.filter((verb) => events.some((text) => text.includes(` ${verb}: `)));
     expect(shown).toEqual(EVENT_NAMES);
   });
 
@@ -73,7 +81,7 @@ describe('the happenings of the page', () => {
 const blocks = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, block]) => block!);
 
 test('blocks of YAML are scenarios', () => {
-  expect(blocks).toHaveLength(3);
+  expect(blocks).toHaveLength(2);
   for (const block of blocks) expect(parseScenario(block, 'block').script).not.toEqual([]);
 });
 
