@@ -1,4 +1,4 @@
-/** The JSON document that webhooks and commands receive (docs/run/notifications.md). */
+/** The JSON document that webhooks and commands receive (docs/reference/monitoring.md). */
 
 import { withoutJoiners } from '../../src/runtime/display-name.ts';
 import { plural } from '../../src/runtime/format.ts';

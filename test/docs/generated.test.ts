@@ -35,7 +35,7 @@ test('the state diagram shows the transition table', async () => {
       const before = states.filter(([, after]) => after.includes(state as never));
       return `| \`${state}\` | ${list(before.map(([name]) => name))} | ${list(next)} |`;
     });
-  await expectGenerated('run/supervision.md', {
+  await expectGenerated('reference/charging-rules.md', {
     states: [
       ...['```mermaid', 'stateDiagram-v2', '    [*] --> working', ...arrows, '```', ''],
       ...['| Other state | Can follow | Can lead to |', '| --- | --- | --- |', ...rows],

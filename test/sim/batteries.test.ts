@@ -50,7 +50,7 @@ test('a dead charger is detected with every gauge', () => {
     );
     return [...Object.values(kind), ...cells].join(' ');
   });
-  // These are the figures of docs/run/batteries.md.
+  // docs/reference/capacity.md summarizes these figures.
   expect(rows).toMatchInlineSnapshot(`
     [
       "smooth 2 3 21 6",
