@@ -125,7 +125,7 @@ const ROBOT = {
     ...WARNING,
     text: '{id} got no charge on {pad}',
     details:
-      'The robot saw neither current nor a gain. It avoids that pad for up to half an hour, and `roost charge` retries immediately.',
+      'The robot saw neither current nor a gain. It avoids that pad for up to half an hour, or 12 hours while another works. `roost charge` retries immediately.',
     fix: 'Check the contacts, fuse and charger of {pad}, and the contacts of {id}.',
     see: 'run/batteries.md#when-charging-stops',
   },
