@@ -39,7 +39,11 @@ export const CASES: readonly Case[] = [
   row('crash: r2', 'member-offline r2', SHORT),
   row('crash: p1', 'member-offline p1', LONG),
   row('crash: r2', null, { ...BRIEF, before: [3, 4].map(restart), covers: ['restart-storm'] }),
-  row('crash: r2, torn: true', 'member-offline r2', { ...SHORT, covers: ['power-loss'] }),
+  row('crash: r2, torn: true', 'member-offline r2', {
+    ...SHORT,
+    note: 'during a write',
+    covers: ['power-loss'],
+  }),
   row('freeze: r2', 'member-offline r2', SHORT),
   row('switch-off: r2', 'member-offline r2', {
     ...SHORT,
@@ -145,7 +149,12 @@ export const CASES: readonly Case[] = [
   row('offset-gauge: r2, by: -15', null, LONG),
   row('pause-charge: r2, how: silent', 'no-charge r2', { ...LONG, note: 'silent' }),
   row('pause-charge: r2, how: alarm', 'other-alarm r2', { ...SHORT, note: 'alarm' }),
-  row('pause-charge: r2, how: paused', null, { ...WORKING, minutes: 40, note: 'reported' }),
+  row('pause-charge: r2, how: paused', null, {
+    ...WORKING,
+    minutes: 35,
+    settings: 'battery: { rest: 0.3 }',
+    note: 'reported',
+  }),
   row('set-batteries: all, to: 8', 'battery-critical', WORKING),
 
   row('change-members: r2, how: remove', 'member-removed r2', { stays: true }),

@@ -52,3 +52,9 @@ test('a robot that charges on one pad does not explain an object on the other', 
   stage.state('r1', { phase: 'charging', place: 'docked', ...alarm('wrong-pad', 'p2') });
   expect(causesOf(stage.at(60).state('p2', BLOCKED).at(100))).toEqual(['wrong-pad', 'pad-blocked']);
 });
+
+test('a pad that has admitted the robot on its contacts is no longer blocked', () => {
+  const stage = twoPads().event('p1', 'alarm', { code: 'pad-blocked', reason: 'blocked' });
+  expect(causesOf(stage.at(1))).toEqual(['pad-blocked']);
+  expect(causesOf(stage.state('p1', { phase: 'leased', contact: true }).at(5))).toEqual([]);
+});

@@ -19,7 +19,7 @@ export const AWAY: BodyReport = {
   alarm: null,
 };
 
-function config(self: number, pads = 1) {
+export function config(self: number, pads = 1) {
   return { roster: rosterOf({ pads }), timing: LAN, self, maxOvertakes: 4, undockMs: UNDOCK_MS };
 }
 

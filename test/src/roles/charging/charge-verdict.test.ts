@@ -110,6 +110,7 @@ const CASES: Record<string, readonly Case[]> = {
     ['blames no pad for a top-up near full', [[0, 80]], { isTopUp: true, highest: 90 }, 'refused', 5],
     ['blames the gauge if current flows', [[0, 30, true]], {}, 'gauge-not-rising', 100],
     ['blames the charger if the level falls under current', [[0, 30, true], [1, 27, true]], {}, 'charger-weak', 5],
+    ['blames no gauge that has moved down', [[0, 30, true], [1, 29, true]], {}, 'charger-weak', 100],
     ['does not take noise for a fall', [[0, 30, true], [1, 25, true]], { noise: 3 }, 'gauge-not-rising', 100],
   ],
 };

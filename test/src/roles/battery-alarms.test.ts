@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { ActiveAlarms } from '../../../src/roles/active-alarms.ts';
+import { BatteryAlarms } from '../../../src/roles/battery-alarms.ts';
+import { Estimator } from '../../../src/roles/charging/estimator.ts';
+import { config, RobotActor } from './stage.ts';
+
+test('battery-worn outlasts a dropped limit, and clears when the level meets the need', () => {
+  const { report } = new RobotActor();
+  const alarms = new ActiveAlarms(config(0), () => {});
+  const estimator = new Estimator(75, 0);
+  const watch = new BatteryAlarms(estimator, alarms, 0);
+  const isWornFor = (needPercent: number) => {
+    watch.update({ ...report, needPercent }, false, 0);
+    return alarms.has('wear');
+  };
+  estimator.confirmLimit(75);
+  expect(isWornFor(90)).toBe(true);
+  estimator.limit = null;
+  expect([isWornFor(90), isWornFor(75)]).toEqual([true, false]);
+});
