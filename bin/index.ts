@@ -1,7 +1,7 @@
 /**
  * The public API of the package: functions that join a robot or pad to a swarm
  * (docs/start/own-robot.md), the version, and the types of the documents that Roost publishes and
- * prints (docs/start/install.md). The types are as stable as the documents.
+ * prints (docs/reference/program.md). The types are as stable as the documents.
  */
 
 import type {

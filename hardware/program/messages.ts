@@ -1,6 +1,6 @@
 /**
  * The messages between Roost and a user's program: one JSON object per line, in both directions
- * (docs/start/own-robot.md).
+ * (docs/reference/program.md).
  */
 
 import type { DockState } from '../../src/roles/index.ts';

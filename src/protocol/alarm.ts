@@ -359,7 +359,7 @@ const DRIVER = {
     text: "A value in your program's reports is invalid or missing",
     details: 'On a pad, this is a fault.',
     fix: 'Correct the program.',
-    see: 'start/own-robot.md#reports',
+    see: 'reference/program.md#reports',
   },
   'leave-time-too-long': {
     ...FAULT,

@@ -11,18 +11,18 @@ import { sensorRules } from '../../tools/flash/sd/system-setup.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
-const safety = read('docs/start/safety.md');
+const circuits = read('docs/reference/circuits.md');
 const calibration = read('docs/start/bench.md');
 const board = (name: string) => parse(read(`hardware/boards/${name}.yaml`));
 
 test('the timer of a Raspberry Pi outlasts the pulses and ends within 2.5 s, whichever chip it is', () => {
-  const [, kiloOhms, microFarads] = /R = (\d+) kΩ and C = ([\d.]+) µF/.exec(safety)!;
+  const [, kiloOhms, microFarads] = /R = (\d+) kΩ and C = ([\d.]+) µF/.exec(circuits)!;
   const seconds = Number(kiloOhms) * 1e3 * Number(microFarads) * 1e-6;
   for (const clear of ['CLR', null] as const) {
     expect(timer(clear).notes).toContain(`R ${kiloOhms} kΩ`);
     expect(timer(clear).notes).toContain(`C ${microFarads} µF`);
   }
-  const rows = [...safety.matchAll(/^\| *\w* \| ([\d.]+) \| ([\d.]+) s \| ([\d.]+) s \|$/gm)];
+  const rows = [...circuits.matchAll(/^\| *\w* \| ([\d.]+) \| ([\d.]+) s \| ([\d.]+) s \|$/gm)];
   expect(rows.map(([, k]) => Number(k))).toEqual([0.45, 0.55, 1]);
   const extremes = rows.map(([, k, typical, extreme]) => {
     const nominal = Number(k) * seconds;
@@ -51,11 +51,11 @@ test('what a step of the converter and a change of USB are, in percent of charge
   const { battery } = board('robot-uno');
   const perPercent = (voltsOfPercent(40, battery) - voltsOfPercent(30, battery)) / 10;
   const stepVolts = (5 / 1023) * battery.volts.divider.ratio;
-  const [, step] = /= 4\.9 mV at the pin, or \*\*(\d+) mV\*\*/.exec(calibration)!;
+  const [, step] = /= 4\.9 mV at the pin, or \*\*(\d+) mV\*\*/.exec(circuits)!;
   const [, rise, share] = /changes by ([\d.]+) mV per percent, so one step is ([\d.]+) %/.exec(
-    calibration,
+    circuits,
   )!;
-  const [, drift] = /148 mV, or \*\*(\d+) %\*\*/.exec(calibration)!;
+  const [, drift] = /148 mV, or \*\*(\d+) %\*\*/.exec(circuits)!;
   expect(stepVolts * 1000).toBeCloseTo(Number(step), 0);
   expect(perPercent * 1000).toBeCloseTo(Number(rise), 1);
   expect(stepVolts / perPercent).toBeCloseTo(Number(share), 1);

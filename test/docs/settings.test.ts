@@ -13,6 +13,7 @@ const pages = [
   'start/own-robot',
   'start/ros2',
   'start/smart-plugs',
+  'reference/plugs',
 ];
 
 function keysOf(schema: unknown): string[] {
