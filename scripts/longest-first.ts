@@ -24,6 +24,7 @@ const LONGEST = [
   'machines/gpio-arm64',
   'machines/sd-card',
   'machines/deploy-program',
+  'machines/first-charge',
   'campaign/campaign',
   'mutants/mutants',
   'mutants/named-tests',

@@ -23,31 +23,48 @@ export async function installPackage(
 ): Promise<string> {
   const staging = mkdtempSync(join(tmpdir(), 'roost-pack-'));
   try {
-    for (const path of ['package.json', 'README.md', 'LICENSE', ...manifest.files]) {
-      if (path !== 'dist/') cpSync(join(checkout, path), join(staging, path), { recursive: true });
-    }
-    const builder = JSON.stringify(join(checkout, 'scripts/package/write-program.ts'));
-    await run(
-      process.execPath,
-      [
-        '-e',
-        `import(${builder}).then((module) => module.writeDist(process.argv[1]))`,
-        join(staging, 'dist'),
-      ],
-      { env: buildEnv },
-    );
-    const options = ['--ignore-scripts', '--offline', `--cache=${join(staging, 'npm-cache')}`];
-    const { stdout } = await run('npm', ['pack', '--silent', ...options], { cwd: staging });
+    const archive = await packPackage(staging, { checkout, buildEnv });
     mkdirSync(project, { recursive: true });
     writeFileSync(join(project, 'package.json'), '{ "private": true, "type": "module" }\n');
-    const archive = join(staging, stdout.trim());
-    await run('npm', ['install', '--omit=optional', '--no-audit', ...options, archive], {
+    await run('npm', ['install', '--omit=optional', '--no-audit', ...offline(staging), archive], {
       cwd: project,
     });
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
-  const runtime = `node_modules/node-linux-${process.arch}`;
-  symlinkSync(join(checkout, runtime), join(project, runtime));
+  linkRuntime(project, checkout);
   return join(project, 'node_modules/.bin/roost');
+}
+
+/** Builds the package in the empty directory `staging`, and returns the path of its archive. */
+export async function packPackage(
+  staging: string,
+  { checkout = CHECKOUT, buildEnv = process.env } = {},
+): Promise<string> {
+  for (const path of ['package.json', 'README.md', 'LICENSE', ...manifest.files]) {
+    if (path !== 'dist/') cpSync(join(checkout, path), join(staging, path), { recursive: true });
+  }
+  const builder = JSON.stringify(join(checkout, 'scripts/package/write-program.ts'));
+  await run(
+    process.execPath,
+    [
+      '-e',
+      `import(${builder}).then((module) => module.writeDist(process.argv[1]))`,
+      join(staging, 'dist'),
+    ],
+    { env: buildEnv },
+  );
+  const { stdout } = await run('npm', ['pack', '--silent', ...offline(staging)], { cwd: staging });
+  return join(staging, stdout.trim());
+}
+
+/** Supplies the optional dependency that npm cannot download offline. */
+export function linkRuntime(project: string, checkout = CHECKOUT): void {
+  const runtime = `node_modules/node-linux-${process.arch}`;
+  mkdirSync(join(project, 'node_modules'), { recursive: true });
+  symlinkSync(join(checkout, runtime), join(project, runtime));
+}
+
+function offline(staging: string): string[] {
+  return ['--ignore-scripts', '--offline', `--cache=${join(staging, 'npm-cache')}`];
 }

@@ -40,6 +40,12 @@ export class Namespaces {
     return network;
   }
 
+  /** Moves one of this machine's interfaces, such as the link to a container, onto the bridge. */
+  attach(device: string): void {
+    execFileSync('ip', ['link', 'set', device, 'netns', `${this.holders.get('bridge')!.pid}`]);
+    this.sh('bridge', `ip link set ${device} master br0 up`);
+  }
+
   /** Prefixes a command so that it runs on the host. */
   on(host: string, command: readonly string[]): string[] {
     const { pid } = this.holders.get(host)!;

@@ -25,6 +25,9 @@ export const BOARD: Root = { suite: 'bookworm', arch: OWN_ARCH, packages: BOOTS 
 /** A board with Python, as Raspberry Pi OS has it. */
 export const PYTHON_BOARD: Root = { ...BOARD, packages: [...BOOTS, 'python3-venv'] };
 
+/** A board with Debian's Mosquitto, which a machine without internet access cannot download. */
+export const BROKER_BOARD: Root = { ...BOARD, packages: [...BOOTS, 'mosquitto'] };
+
 /** A board that is set up at its first boot by what lies on its boot partition. */
 export const CLOUD_BOARD: Root = {
   suite: 'trixie',
