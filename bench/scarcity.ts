@@ -56,7 +56,11 @@ export async function sites(): Promise<Figure[]> {
         SEEDS.map((seed) => ({ seed, robots, pads, guard, restShare })),
       );
       const cells = failures.map((failure) =>
-        cell(variants.map((site) => run(siteOf(site, failure)))),
+        cell(
+          variants.map((site) =>
+            run({ ...siteOf(site, failure), battery: { chemistry: 'li-ion' } }),
+          ),
+        ),
       );
       return [`${robots} on ${pads}`, restShare, ...cells];
     }),
