@@ -75,3 +75,13 @@ test.each([
 ])('a secret in the settings is left out: %s', (text) => {
   expect(new SettingsFilter(new Redactor()).filter(text) ?? '').not.toContain('hush');
 });
+
+test.each([
+  ['robots: [{ board: { program: [./drive, "%id", hush] } }]', './drive r1 hush exited'],
+  ['robots: [{ board: { program: [./drive, -p, hush, -v] } }]', 'wrong login hush'],
+  ['notify: { command: "curl -u me:hush hub" }', 'wrong login hush'],
+])('a short secret from %s is removed from the log', (settings, line) => {
+  const redactor = new Redactor();
+  new SettingsFilter(redactor).filter(settings);
+  expect(redactor.redact(line)).not.toContain('hush');
+});

@@ -8,6 +8,8 @@ import { boardSchemaJson, isMapping, schemaJson } from '../../../firmware/config
 import { isPlainArgument, REDACTED, type Redactor } from './redactor.ts';
 
 const INTERPRETER = /^(python[\d.]*|node|bash|sh|env|ros2)$/;
+/** As in `-p SECRET` and `-u user:SECRET`. */
+const PASSWORD_ARGUMENT = /(?:^|\s)(?:-[pP] |(?:-u|--user) [^\s:]+:)["']?([^\s"']{4,})/g;
 /** The keys of these mappings are IDs. */
 const KEYED_BY_ID = /^(udp|docks|dockPoses)$/;
 
@@ -61,8 +63,9 @@ export class SettingsFilter {
 
   private remember(text: string): void {
     // A short value is usually a small number or an ID, which logs are full of.
-    if (text.length > 3) this.redactor.add(text);
+    for (const part of text.split('%id')) if (part.trim().length > 3) this.redactor.add(part);
     this.redactor.addWords(text);
+    for (const [, password] of text.matchAll(PASSWORD_ARGUMENT)) this.redactor.add(password!);
   }
 
   private filterCommand(command: string): string {
