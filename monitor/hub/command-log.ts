@@ -29,6 +29,7 @@ interface Exchange {
   readonly rows: number[];
   /** A cluster may deliver a reply before its request. */
   earlyResult?: Result | undefined;
+  readonly fleetActions?: number;
 }
 
 const TOPIC = /^roost\/[^/]+\/(robots|pads)\/([^/]+)\/cmd\/([^/]+)(\/reply)?$/;
@@ -39,6 +40,8 @@ const CHANGE = /^\s*(?:repair\s+\d+\s+)?(\w+)\s+(\S+)/;
 const MAX_EXCHANGES = 20_000;
 const MAX_OWN = 256;
 const LATE_REPLY_MS = 120_000;
+/** Per robot, within `LATE_REPLY_MS`. */
+const MAX_FLEET_ACTIONS = 20;
 const ACCEPTED: Result = { outcome: 'ok', error: null };
 
 /** `alice sent the command "hold r1": open day` */
@@ -152,9 +155,18 @@ export class CommandLog {
     const row = rows.shift();
     if (rows.length === 0) this.exchanges.delete(key);
     if (row !== undefined) this.end(row, result);
-    else if (transaction === FLEET_MANAGER)
-      this.end(this.begin({ ...recipient, by: FLEET_MANAGER, reason: null }, false), result);
+    else if (transaction === FLEET_MANAGER) this.takeFleetAction(recipient, result);
     else if (transaction) this.remember(key, { ageMs: 0, rows, earlyResult: result });
+  }
+
+  /** The robot itself reports these, and must not push the other commands out of the history. */
+  private takeFleetAction(action: Pick<Request, 'verb' | 'member'>, result: Result): void {
+    const key = `${FLEET_MANAGER}/${action.member}`;
+    const recent = this.exchanges.get(key) ?? { ageMs: 0, rows: [] };
+    const fleetActions = (recent.fleetActions ?? 0) + 1;
+    if (fleetActions > MAX_FLEET_ACTIONS) return;
+    this.remember(key, { ...recent, fleetActions });
+    this.end(this.begin({ ...action, by: FLEET_MANAGER, reason: null }, false), result);
   }
 
   private remember(key: string, exchange: Exchange): void {

@@ -85,6 +85,16 @@ describe('commands', () => {
     expect(stage.hub.dropped).toEqual({});
   });
 
+  test('a robot cannot flood the history with actions of a fleet manager', async () => {
+    const stage = connected();
+    for (let count = 0; count < 100; count += 1) {
+      const reply = { status: 'error', error: `${count}`, transaction: 'VDA 5050' };
+      stage.hear('robots/r1/cmd/release/reply', reply);
+    }
+    await stage.wait(1000);
+    expect(texts(stage, 'r1')).toHaveLength(20);
+  });
+
   test("retained messages and the echoes of the hub's own commands are not recorded", async () => {
     const stage = connected();
     stage.hear('robots/r1/cmd/hold', {}, true);
