@@ -20,7 +20,8 @@ export function noteVisit(registry: Registry, robot: RobotFacts, atMs: number): 
     robot.visit = { pad: pad.id, fromPercent: battery };
   if (pad.contact === false) return;
   const hasGained = (battery ?? 0) - (robot.visit.fromPercent ?? 100) >= PROOF_PERCENT;
-  if (hasGained && robot.mixUp?.includes(pad.id)) robot.mixUp = null;
+  const isRight = battery === null ? pad.contact === true : hasGained;
+  if (isRight && robot.mixUp?.includes(pad.id)) robot.mixUp = null;
   for (const member of registry.zones.get(pad.zone ?? '')?.members ?? []) {
     if (member.alarms.length === 0) continue;
     member.alarms = member.alarms.filter(

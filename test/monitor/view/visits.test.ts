@@ -47,6 +47,17 @@ test.each([
   expect(causesOf(stage.at(90))).toEqual([code]);
 });
 
+test('a robot without a gauge clears wrong-pad when the right pad detects it', () => {
+  const stage = twoPads().state('p1', { phase: 'leased', contact: false });
+  dock(stage.at(59).state('p2', BLOCKED), 'r1', 'p1', 60);
+  expect(causesOf(stage.at(90))).toEqual(['wrong-pad']);
+  stage
+    .state('p2', { phase: 'free', contact: false })
+    .state('p1', { phase: 'leased', contact: true });
+  stage.state('r1', { phase: 'charging', place: 'docked', battery: null });
+  expect(causesOf(stage.at(120))).toEqual([]);
+});
+
 test('a robot that charges on one pad does not explain an object on the other', () => {
   const stage = dock(twoPads().state('p1', { phase: 'leased', contact: true }), 'r1', 'p1', 1);
   stage.state('r1', { phase: 'charging', place: 'docked', ...alarm('wrong-pad', 'p2') });
