@@ -76,7 +76,7 @@ export function openLogbookConnection(
       hub = longest?.hub;
       return (
         longest ??
-        `no monitor replied. The logbook needs a running monitor of version 0.4.0 or later, without --history none; to start one, run: roost monitor${onFile(config)}`
+        `no monitor replied. If the broker limits the message size, use a shorter --since. The logbook needs a running monitor of version 0.4.0 or later, without --history none; to start one, run: roost monitor${onFile(config)}`
       );
     },
     close: () => link.close(),
