@@ -17,6 +17,8 @@ export interface Case {
   /** Further scenario settings, and script events that come before the fault. */
   readonly settings?: string;
   readonly before?: readonly string[];
+  /** A long case whose alarm other tests cover. It runs only with `ROOST_WHOLE=1`. */
+  readonly isNightly?: true;
   /** Tells cases of one event apart in the manual. */
   readonly note?: string;
   /** The random faults that consist of this event, unless they have its name. */
@@ -26,6 +28,8 @@ export interface Case {
 function row(event: string, first: string | null, more: Partial<Case> = {}): Case {
   return { event, first, ...more };
 }
+
+const nightly: typeof row = (event, first, more) => row(event, first, { ...more, isNightly: true });
 
 const BRIEF = { minutes: 0.05, note: '3 s' };
 const SHORT = { minutes: 4 };
@@ -61,7 +65,7 @@ export const CASES: readonly Case[] = [
   row('update: r2', null, { minutes: 0.5, note: '30 s' }),
   row('router-restart: all', 'zone-offline', SHORT),
   row('link-freeze: 1', 'zone-offline', SHORT),
-  row('deafen: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),
+  nightly('deafen: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),
   row('mute: r2', 'radio-silent r2', { ...RADIO, ...WORKING }),
   row('partition: [p1]', 'radio-silent p1', { ...RADIO, ...WORKING, minutes: 90 }),
   row('partition: [p1]', 'queue-stalled p1', {
@@ -95,9 +99,9 @@ export const CASES: readonly Case[] = [
     covers: ['restored-backup'],
   }),
   row('read-only-disk: p1', 'disk-failed p1', { ...LONG, covers: ['disks'] }),
-  row('full-disk: p1', 'disk-failed p1', LONG),
-  row('slow-disk: p1, by: 3s', 'disk-slow p1', { ...LONG, settings: 'pads: 1' }),
-  row('slow-disks: all, by: 3s', 'disk-slow', { ...LONG, settings: 'pads: 1' }),
+  nightly('full-disk: p1', 'disk-failed p1', LONG),
+  nightly('slow-disk: p1, by: 3s', 'disk-slow p1', { ...LONG, settings: 'pads: 1' }),
+  nightly('slow-disks: all, by: 3s', 'disk-slow', { ...LONG, settings: 'pads: 1' }),
   row('drift: r2, rate: -0.05', 'clock-drift r2', { stays: true, covers: ['drift-beyond'] }),
   row('drift: r2, rate: 0.0009', null, { note: 'within the limit' }),
   row('step: r2, by: 3s', 'clock-jump r2', { covers: ['clock-step'] }),
@@ -106,7 +110,7 @@ export const CASES: readonly Case[] = [
   row('break-pad: p1', 'other-fault p1', { ...SHORT, covers: ['pad-fault'] }),
   row('drive-fault: r2', 'other-fault r2', SHORT),
   row('dead-charger: p1', 'no-charge p1', LONG),
-  row('weak-charger: p1', 'charger-weak p1', {
+  nightly('weak-charger: p1', 'charger-weak p1', {
     ...WORKING,
     ...LONG,
     settings: 'battery: { sensor: true, rest: 0.5 }',
@@ -119,18 +123,18 @@ export const CASES: readonly Case[] = [
     note: 'the only pad',
     covers: ['upkeep'],
   }),
-  row('drain-pad: p1', 'pad-out-of-service p1', {
+  nightly('drain-pad: p1', 'pad-out-of-service p1', {
     ...LONG,
     settings: 'pads: 1',
     note: 'the only pad',
   }),
 
-  row('stick: r2', 'approach-timeout r2', { ...LONG, covers: ['bodies'] }),
+  nightly('stick: r2', 'approach-timeout r2', { ...LONG, covers: ['bodies'] }),
   row('stick: r2, both: true', 'blocking-pad r2', { minutes: 15, note: 'on the pad' }),
   row('ignore-leave: r2, count: 8', 'blocking-pad r2'),
   row('flicker-dock: r2', 'blocking-pad r2', { ...SHORT, ...WORKING }),
-  row('misalign: r2', 'dock-missed r2', { minutes: 45 }),
-  row('swap-pads: r2, pad: p1, with: p2, named: true', 'wrong-pad r2', LONG),
+  nightly('misalign: r2', 'dock-missed r2', { minutes: 45 }),
+  nightly('swap-pads: r2, pad: p1, with: p2, named: true', 'wrong-pad r2', LONG),
   row('swap-pads: r2, pad: p1, with: p2', 'wrong-pad r2', {
     minutes: 35,
     note: 'pad not reported',
@@ -144,10 +148,10 @@ export const CASES: readonly Case[] = [
 
   row('lose-gauge: r2', 'battery-sensor-failed r2', { ...SHORT, covers: ['sensor-loss'] }),
   row('blank-gauge: r2', 'gauge-silent r2', SHORT),
-  row('freeze-gauge: r2', 'gauge-frozen r2', { ...WORKING, minutes: 22 }),
-  row('jump-gauge: r2, by: 45', 'gauge-biased r2', { ...WORKING, minutes: 30 }),
-  row('offset-gauge: r2, by: -15', null, LONG),
-  row('pause-charge: r2, how: silent', 'no-charge r2', { ...LONG, note: 'silent' }),
+  nightly('freeze-gauge: r2', 'gauge-frozen r2', { ...WORKING, minutes: 22 }),
+  nightly('jump-gauge: r2, by: 45', 'gauge-biased r2', { ...WORKING, minutes: 30 }),
+  nightly('offset-gauge: r2, by: -15', null, LONG),
+  nightly('pause-charge: r2, how: silent', 'no-charge r2', { ...LONG, note: 'silent' }),
   row('pause-charge: r2, how: alarm', 'other-alarm r2', { ...SHORT, note: 'alarm' }),
   row('pause-charge: r2, how: paused', null, {
     ...WORKING,

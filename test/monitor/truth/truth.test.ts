@@ -56,9 +56,10 @@ test('every event and every fault of the simulator has a case', () => {
   expect([...EVENT_NAMES, ...FAULT_NAMES].filter((name) => !covered.includes(name))).toEqual([]);
 });
 
+const cases = sample(CASES.filter(({ isNightly }) => WHOLE || !isNightly));
 const delaysMs = new Map<Case, number>();
 
-test.for(sample(CASES).map((one) => [one.event, one.first ?? 'nothing', one] as const))(
+test.for(cases.map((one) => [one.event, one.first ?? 'nothing', one] as const))(
   '%s notifies %s',
   { timeout: TIMEOUT_MS },
   async ([, , fault]) => {
@@ -130,7 +131,7 @@ test.for(seedsUpTo(WHOLE ? 10 : 1).map((day) => 100 * SEED + day))(
     // A battery that is too worn for its job deserves its alarm.
     const settings = `seed: ${seed}\nrobots: 4\npads: 2\nfaults: [batteries]\nbattery: { fullAt: 100 }`;
     const run = new MonitoredRun(parseScenario(`${SITE}\n${TIMING}\n${settings}`, 'day'));
-    await run.advance((WHOLE ? 24 : isCampaign() ? 4 : 1) * 60 * MINUTE_MS);
+    await run.advance((WHOLE ? 24 : isCampaign() ? 2 : 1) * 60 * MINUTE_MS);
     expect(run.notifications.map(lineOf)).toEqual([]);
     expect(run.fold.view().zones.z1!.online).toBe(6);
   },
