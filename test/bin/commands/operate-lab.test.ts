@@ -103,7 +103,7 @@ describe('--all', () => {
   test('succeeds without acknowledged and retired members', async () => {
     const { roost, report } = await openLab();
     for (const id of ['r1', 'p2']) report(id, 'offline');
-    report('r3', 'online', { roster: { retired: ['p2'] } });
+    for (const id of ['r2', 'r3']) report(id, 'online', { roster: { retired: ['p2'] } });
     await roost('acknowledge r1');
     expect(await roost('hold --all')).toMatchObject({
       code: 0,
