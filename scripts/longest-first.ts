@@ -21,6 +21,7 @@ const LONGEST = [
   'processes/nav2-and-plugs',
   'processes/monitor',
   'bin/bench-library',
+  'machines/maintenance',
   'machines/gpio-arm64',
   'machines/sd-card',
   'machines/deploy-program',
