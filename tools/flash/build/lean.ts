@@ -37,11 +37,11 @@ const STUBS: readonly Stub[] = [
     instead: 'module.exports = {};',
   },
   {
-    // Used for topic aliases, an MQTT 5 feature. Roost uses 3.1.1.
+    // Used for topic aliases, an MQTT 5 feature. Roost only tests that a broker accepts that version.
     name: 'lru-cache',
     by: ['mqtt'],
     instead: `exports.LRUCache = class {
-        constructor() { throw new Error('this bundle does not support MQTT 5'); }
+        set() { throw new Error('this bundle does not support topic aliases'); }
       };`,
   },
   {
