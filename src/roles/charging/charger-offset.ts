@@ -12,6 +12,8 @@ const ENDS_SETTLES = 10;
 /** A reading that stays closer than this to its last position is steady. */
 const MOVE = 2;
 const FULL = 100;
+/** Below this, the battery is simulated and so fast that a stall of the process looks like an offset. */
+const MIN_SETTLE_MS = 10;
 
 /** The readings since the charger came on. */
 interface Rise {
@@ -109,8 +111,7 @@ export class ChargerOffset {
   update(sample: OffsetSample, nowMs: number): void {
     const { rise, settleMs } = this;
     const { isDocked, level, raw } = sample;
-    // Without a settling time, every reading counts as it is.
-    if (settleMs === 0) return;
+    if (settleMs < MIN_SETTLE_MS) return;
     // The first step of a coarse gauge, up on the pad and down after it, looks like an offset.
     if (this.points && this.points <= sample.step) this.points = 0;
     const hasSunk = rise !== null && rise.peak - level >= Math.max(SUDDEN, rise.sudden / 2);
