@@ -34,7 +34,7 @@ describe('bash', () => {
   }
 
   test('commands', () => {
-    expect(offered('ch')).toEqual(['check', 'charge']);
+    expect(offered('ch')).toEqual(['charge', 'check']);
     expect(offered('')).toEqual(expect.arrayContaining(['demo', 'robot', 'doctor', 'help']));
   });
   test('options of a command', () => {

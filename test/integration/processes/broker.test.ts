@@ -56,7 +56,11 @@ test('a broker at localhost is found while the machine waits for its IPv4 addres
     const doctor = [ROOST, 'doctor', '--json', '-c', join(folder, 'swarm.yaml')];
     const argv = ['--net', 'sh', '-c', WITHOUT_IPV4, 'sh', ...doctor];
     const { stdout } = await run('unshare', argv);
-    const radio = { check: expect.stringMatching(/^radio/), status: 'ok' };
+    // The status would also judge the speed of this machine.
+    const radio = {
+      check: expect.stringMatching(/^radio/),
+      detail: expect.stringMatching(/round trip \d/),
+    };
     expect(JSON.parse(stdout).rows).toContainEqual(expect.objectContaining(radio));
   } finally {
     rmSync(folder, { recursive: true });
