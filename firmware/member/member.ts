@@ -469,6 +469,8 @@ function incarnationOf(
   const { durable, platform, body } = resources;
   const input = resources.report();
   const { undockMs = 0, staleMs } = body as Partial<Body>;
+  // After a stall of this process, a fast virtual battery would look like a voltage gauge.
+  const isGaugeExact = config.boards.get(memberId(roster, self))?.kind === 'virtual';
   const start = {
     roost: version,
     config: { roster, timing, self, maxOvertakes: queue.maxOvertakes, undockMs },
@@ -479,7 +481,11 @@ function incarnationOf(
     ? {
         ...start,
         role: 'robot',
-        charging: staleMs ? { ...charging, staleMs } : charging,
+        charging: {
+          ...charging,
+          ...(staleMs && { staleMs }),
+          ...(isGaugeExact && { isGaugeExact }),
+        },
         report: input.report,
         learned: resources.battery?.learned,
       }

@@ -12,8 +12,6 @@ const ENDS_SETTLES = 10;
 /** A reading that stays closer than this to its last position is steady. */
 const MOVE = 2;
 const FULL = 100;
-/** Below this, the battery is simulated and so fast that a stall of the process looks like an offset. */
-const MIN_SETTLE_MS = 10;
 
 /** The readings since the charger came on. */
 interface Rise {
@@ -111,7 +109,8 @@ export class ChargerOffset {
   update(sample: OffsetSample, nowMs: number): void {
     const { rise, settleMs } = this;
     const { isDocked, level, raw } = sample;
-    if (settleMs < MIN_SETTLE_MS) return;
+    // Without a settling time, every reading counts as it is.
+    if (settleMs === 0) return;
     // The first step of a coarse gauge, up on the pad and down after it, looks like an offset.
     if (this.points && this.points <= sample.step) this.points = 0;
     const hasSunk = rise !== null && rise.peak - level >= Math.max(SUDDEN, rise.sudden / 2);

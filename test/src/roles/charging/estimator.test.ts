@@ -256,3 +256,20 @@ describe('rates', () => {
     expect(bench.ramp(78, 79, MINUTE_MS).estimator.limit).toBeNull();
   });
 });
+
+test.each([
+  [false, 10],
+  [true, null],
+])(
+  'with an exact gauge (%s), a jump that partly falls back teaches the offset %s',
+  (isExact, points) => {
+    const { offset } = new Estimator(30, SETTLE_MS, undefined, isExact);
+    let before = 30;
+    for (const [at, level] of [60, 90, 80, 80].entries()) {
+      const motion = { isDocked: at < 2, isDriving: false, isCalled: false };
+      offset.update({ before, level, raw: level, step: 1, ...motion }, 3 * at * SETTLE_MS);
+      before = level;
+    }
+    expect(offset.points).toBe(points);
+  },
+);
