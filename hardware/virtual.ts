@@ -48,6 +48,8 @@ export function runVirtualBody(
   timer.set(clock.nowMs());
   return {
     undockMs: model.undockMs,
+    // After a stall of the process, a fast virtual battery would look like a voltage gauge.
+    isGaugeExact: true,
     report: () => lastReport,
     command(command) {
       model.command(command, clock.nowMs());

@@ -6,7 +6,8 @@ import type {
   ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
 
-export interface ChargingConfig extends Omit<ChargingSettings, 'pads' | 'staleMs'> {
+export interface ChargingConfig
+  extends Omit<ChargingSettings, 'pads' | 'staleMs' | 'isGaugeExact'> {
   readonly schedule?: readonly ScheduleWindow[] | undefined;
   /** The IANA time zone of the schedule. Absent means that each board uses its own. */
   readonly timeZone?: string | undefined;

@@ -468,9 +468,7 @@ function incarnationOf(
   );
   const { durable, platform, body } = resources;
   const input = resources.report();
-  const { undockMs = 0, staleMs } = body as Partial<Body>;
-  // After a stall of this process, a fast virtual battery would look like a voltage gauge.
-  const isGaugeExact = config.boards.get(memberId(roster, self))?.kind === 'virtual';
+  const { undockMs = 0, staleMs, isGaugeExact } = body as Partial<Body>;
   const start = {
     roost: version,
     config: { roster, timing, self, maxOvertakes: queue.maxOvertakes, undockMs },
