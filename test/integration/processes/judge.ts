@@ -201,6 +201,9 @@ function bootsThatFall(lines: readonly TraceLine[], lostDisks: readonly string[]
 /** An alarm's code. A pattern matches its text, and is only for causes that share a code. */
 type ExpectedAlarm = AlarmCode | RegExp;
 
+/** A shutdown holds the robots and then stops them. A fast battery can run down in between. */
+export const SHUTDOWN_ALARMS: readonly AlarmCode[] = ['battery-critical', 'no-majority'];
+
 /** Members of the first releases send an alarm's text without its code. */
 function codeOf({ code, reason = '' }: TraceLine): string {
   return withReleasedCode({ code, reason }, 'other-alarm').code;

@@ -7,6 +7,7 @@ import { type Command, describeCommand } from '../../../firmware/telemetry/comma
 import type { MemberView, SwarmView } from '../../../monitor/view/view.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type NatsNode, startNatsCluster } from '../../support/nats-cluster.ts';
+import { SHUTDOWN_ALARMS } from './judge.ts';
 import { startMonitor } from './monitored.ts';
 import { logMessages } from './stable-text.ts';
 import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
@@ -118,6 +119,6 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     await command('clean', '--all', '--force');
     expect(await isRetained()).toBe(false);
     expect(swarm.lines().filter(({ reason }) => reason === 'lease-over')).toEqual([]);
-    expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
+    expect(swarm.judge({ expectedAlarms: SHUTDOWN_ALARMS })).toEqual([]);
   });
 });
