@@ -19,7 +19,8 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 
 interface Waiting {
-  readonly sinceMs: number;
+  /** The robots that have been ahead of this one since it entered the queue. */
+  readonly ahead: Set<number>;
   overtaken: number;
   /** The token was passed to this robot. */
   served: boolean;
@@ -87,19 +88,23 @@ export class BoundedOvertaking implements Check {
     this.passed[pad] = fence;
     for (const { robot, life: incarnation } of queue) {
       const boot = this.boots[robot];
-      if (boot !== undefined && incarnationOf(boot) !== incarnation)
-        this.waiting[pad]!.delete(robot);
+      if (boot === undefined || incarnationOf(boot) === incarnation) continue;
+      const waiting = this.waiting[pad]!;
+      waiting.delete(robot);
+      // A holder must recognize the previous incarnation's entry. An older one looks like a newer one.
+      if (incarnationOf(boot - 1) === incarnation)
+        for (const { ahead } of waiting.values()) ahead.delete(robot);
     }
   }
 
   private pass(to: number, queue: readonly number[], waiting: Map<number, Waiting>): void {
-    for (const robot of [to, ...queue])
-      if (!waiting.has(robot))
-        waiting.set(robot, {
-          sinceMs: this.swarm.schedule.nowMs,
-          overtaken: 0,
-          served: false,
-        });
+    const order = [to, ...queue];
+    for (const [position, robot] of order.entries()) {
+      const before = new Set(order.slice(0, position));
+      const ahead = waiting.get(robot)?.ahead;
+      if (!ahead) waiting.set(robot, { ahead: before, overtaken: 0, served: false });
+      else for (const other of ahead) if (!before.has(other)) ahead.delete(other);
+    }
     waiting.get(to)!.served = true;
     // A robot that left the queue has given up, or was served by a token that got lost.
     for (const robot of waiting.keys())
@@ -107,10 +112,9 @@ export class BoundedOvertaking implements Check {
   }
 
   private enter(host: Host, waiting: Map<number, Waiting>): void {
-    const mine = waiting.get(host.index);
     waiting.delete(host.index);
     for (const [robot, other] of waiting) {
-      if (other.served || (mine && other.sinceMs >= mine.sinceMs)) continue;
+      if (other.served || other.ahead.delete(host.index)) continue;
       other.overtaken += 1;
       this.worst = Math.max(this.worst, other.overtaken);
       if (other.overtaken > this.swarm.options.maxOvertakes)

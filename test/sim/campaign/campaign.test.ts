@@ -42,7 +42,7 @@ test(`${SEEDS.length} seeds break no guarantee, and visit every rare state`, asy
   expect(missedStates(summary)).toEqual([]);
 });
 
-test('15 seeds with mixed charging rules break no guarantee', async () => {
+test('16 seeds with mixed charging rules break no guarantee', async () => {
   const commit = commitOf(ROOT);
   const summary = await runCampaign({
     task: {
@@ -51,11 +51,12 @@ test('15 seeds with mixed charging rules break no guarantee', async () => {
       commit,
       command: 'bin/roost sim --seeds {seed}..{seed} --faults all,charging-rules',
     },
-    seeds: SEEDS.slice(0, 15),
+    // In the last seed, a robot keeps its place in the queue through three restarts.
+    seeds: [...SEEDS.slice(0, 15), 62010],
     threads: 2,
     withinMs: null,
     onSeed: () => {},
   });
   expect(summary.failures.map((failure) => failureText(failure, commit))).toEqual([]);
-  expect(summary.seeds).toBe(15);
+  expect(summary.seeds).toBe(16);
 });

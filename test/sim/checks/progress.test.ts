@@ -164,7 +164,7 @@ describe('L2', () => {
     expect(scene.broken).toBeNull();
   });
 
-  test('what a former life has asked for, and a passer still names, is overtaken by nobody', () => {
+  test('ignores a queued request of an earlier incarnation', () => {
     const named = (incarnation: number) => {
       const scene = new Scene({ maxOvertakes: 0 });
       scene.say(scene.robot(2), { kind: 'welcome', answers: [] }, 5);
@@ -186,14 +186,40 @@ describe('L2', () => {
     expect(named(incarnationOf(5))).toBe('L2');
   });
 
-  test('a robot that the token is on its way to is overtaken by nobody', () => {
+  test('ignores a robot to which the token was already passed', () => {
     const scene = overtaken(2);
     scene.token(2, [], at(4));
     scene.visit(3, at(5));
     expect(scene.broken).toBeNull();
   });
 
-  test('who asked earlier overtakes nobody', () => {
+  test.each([
+    [1, 'L2'],
+    [2, null],
+    [3, null],
+  ])('a robot that keeps its place through %i restarts violates %s', (restarts, broken) => {
+    const scene = new Scene({ maxOvertakes: 0 });
+    const robot = scene.robot(3);
+    scene.say(robot, { kind: 'welcome', answers: [] }, 4 + restarts);
+    scene.token(1, [3, 2], at(1));
+    scene.say(scene.robot(4), {
+      ...{ kind: 'token', pad: 0, to: 0, toBoot: 1, fence: at(1), released: null, lastServed: [] },
+      queue: [{ robot: robot.index, life: incarnationOf(4), urgency: 0, overtaken: 0 }],
+    });
+    scene.token(3, [2], at(2));
+    scene.visit(3, at(3));
+    expect(scene.broken).toBe(broken);
+  });
+
+  test('is violated if two robots that were queued together swap places', () => {
+    const scene = new Scene({ maxOvertakes: 0 });
+    scene.token(1, [2, 3], at(1));
+    scene.token(3, [2], at(2));
+    scene.visit(3, at(3));
+    expect(scene.broken).toBe('L2');
+  });
+
+  test('a robot that asked earlier overtakes no other', () => {
     const scene = new Scene({ maxOvertakes: 0 });
     scene.token(1, [3], at(1));
     scene.stage.run(10);
