@@ -6,9 +6,21 @@ import { GROUPS } from './scripts/tiers.ts';
 // The tests start hundreds of programs, and the cache halves each start after the first.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'node_modules/.cache/compiled');
 
+/**
+ * Node.js loads these sources itself. Vitest turns each use of an import into a getter call, which
+ * slows simulations by a third. Tests can replace exports only in the other folders.
+ */
+const NATIVE = new RegExp(
+  `^${import.meta.dirname.replace(/\W/g, '\\$&')}/(src|sim(?!/compare)|firmware|hardware|monitor(?!/page)|tools)/`,
+);
+
 export default defineConfig({
   test: {
     pool: 'forks',
+    // Coverage needs the source maps of vitest's own loader.
+    server: { deps: { external: process.argv.includes('--coverage.enabled') ? [] : [NATIVE] } },
+    // Simulations allocate many short-lived objects.
+    execArgv: ['--min-semi-space-size=32'],
     sequence: { sequencer: LongestFirst },
     setupFiles: ['test/support/setup.ts'],
     // A failure is printed whole among the last lines of a run.

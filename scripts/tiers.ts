@@ -52,7 +52,8 @@ export const GROUPS: readonly Group[] = [
       testTimeout: 60_000,
       // Loading the modules again for each file would double the time of most files.
       isolate: false,
-      maxWorkers: 3,
+      // Each worker compiles the sources again.
+      maxWorkers: 2,
     },
   },
   {

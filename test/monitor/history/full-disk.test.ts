@@ -2,27 +2,21 @@
 
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { DatabaseSync } from 'node:sqlite';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { scratchFolder } from '../../support/scratch.ts';
 import { event, START_MS, stage } from './stage.ts';
 
-const disk = vi.hoisted(() => {
-  // Test files share what they load: the history that is tried here has to be loaded with this disk.
-  vi.resetModules();
-  return { isFull: false };
-});
-afterAll(() => void vi.resetModules());
+const disk = { isFull: false };
 
-vi.mock('../../../monitor/history/open.ts', async (load) => {
-  const real = await load<typeof import('../../../monitor/history/open.ts')>();
-  return {
-    ...real,
-    openFile(...given: Parameters<typeof real.openFile>) {
-      if (disk.isFull && given[0] !== real.IN_MEMORY)
-        throw Object.assign(new Error('database or disk is full'), { errcode: 13 });
-      return real.openFile(...given);
-    },
-  };
+beforeEach(() => {
+  const { exec } = DatabaseSync.prototype;
+  const spy = vi.spyOn(DatabaseSync.prototype, 'exec').mockImplementation(function (sql) {
+    if (disk.isFull && this.location() !== null)
+      throw Object.assign(new Error('database or disk is full'), { errcode: 13 });
+    exec.call(this, sql);
+  });
+  return () => spy.mockRestore();
 });
 
 const folder = scratchFolder();
