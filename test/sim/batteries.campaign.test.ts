@@ -1,7 +1,9 @@
 /** Days with random batteries, gauges and chargers (docs/run/batteries.md). */
 import { expect, test } from 'vitest';
+import { type Battery, GAUGES } from '../../sim/world/battery-kinds.ts';
 import { sumOutcomes } from '../../sim/world/outcomes.ts';
 import { batteryDay, HOUR_MS, PACK } from './battery-day.ts';
+import './batteries.test.ts';
 
 const DAY = { robots: 3, pads: 2, forMs: 24 * HOUR_MS, faults: ['batteries'] } as const;
 const RESTARTS = ['r1', 'r2', 'r3'].map((member, index) => {
@@ -66,4 +68,41 @@ test('a robot does not wait until it is critical while another pad is free', () 
   expect(batteryDay({ ...DAY, seed: 2043, guard: 'robots' }).alarms).not.toContain(
     'battery-critical',
   );
+});
+
+test('a dead charger is detected with every gauge', () => {
+  const gauges: Battery[] = [...GAUGES.map((gauge) => ({ gauge })), { gauge: 'stepped', step: 25 }];
+  const minutesUntilAlarm = (battery: Battery, goodCharges: number, seed: number): number => {
+    let dockings = 0;
+    const { all } = batteryDay({ battery, seed, forMs: 14 * HOUR_MS }, (swarm) => ({
+      onDock() {
+        if (dockings++ === goodCharges) swarm.setChargerDefect(0, 'dead');
+      },
+      onEvent(_, event) {
+        if (event.event === 'alarm' && event.code === 'no-charge') swarm.setChargerDefect(0, null);
+      },
+    }));
+    return all('alarm no-charge')[0]!.minute - all('dock')[goodCharges]!.minute;
+  };
+  const rows = gauges.map((kind) => {
+    const cells = [true, false].flatMap((sensor) =>
+      [0, 2].map((goodCharges) => {
+        const battery = { ...PACK, rest: 0.3, ...kind, sensor };
+        const times = [1, 2, 3].map((seed) => minutesUntilAlarm(battery, goodCharges, seed));
+        return Math.ceil(Math.max(...times));
+      }),
+    );
+    return [...Object.values(kind), ...cells].join(' ');
+  });
+  // docs/reference/capacity.md summarizes these figures.
+  expect(rows).toMatchInlineSnapshot(`
+    [
+      "smooth 2 3 21 6",
+      "stepped 2 2 93 46",
+      "voltage 2 6 53 87",
+      "noisy 2 4 133 34",
+      "intermittent 2 3 21 6",
+      "stepped 25 2 2 213 183",
+    ]
+  `);
 });

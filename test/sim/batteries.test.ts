@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { BATTERY_PRESETS, type Battery, GAUGES } from '../../sim/world/battery-kinds.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Swarm } from '../../sim/world/swarm.ts';
+import { sample } from '../support/campaign.ts';
 import { batteryDay, HOUR_MS, LEVELS, MINUTE_MS, PACK } from './battery-day.ts';
 
 const JOBS = { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, reports: true, needPercent: 85 };
@@ -10,7 +11,7 @@ const IDLE = { jobMs: 0, idleMs: MINUTE_MS, reports: true };
 const KINDS = GAUGES.flatMap((gauge) => [true, false].map((sensor) => ({ gauge, sensor })));
 const bodyOf = (swarm: Swarm) => robotBodyOf(swarm.robots[0]!)!;
 
-describe.each(KINDS)('a $gauge gauge (current sensor: $sensor)', (kind) => {
+describe.each(sample(KINDS))('a $gauge gauge (current sensor: $sensor)', (kind) => {
   test('needs one docking per charge after the first, and raises no alarm', () => {
     const { all, alarms } = batteryDay({ battery: { ...PACK, ...kind }, forMs: 16 * HOUR_MS });
     const levels = all('leave').map(({ percent }) => percent);
@@ -24,43 +25,6 @@ describe.each(KINDS)('a $gauge gauge (current sensor: $sensor)', (kind) => {
     expect(all('ready').length).toBeGreaterThan(1);
     expect(outcomes).toMatchObject({ falseReady: 0, falseAlarms: 0, ranEmpty: 0 });
   });
-});
-
-test('a dead charger is detected with every gauge', () => {
-  const gauges: Battery[] = [...GAUGES.map((gauge) => ({ gauge })), { gauge: 'stepped', step: 25 }];
-  const minutesUntilAlarm = (battery: Battery, goodCharges: number, seed: number): number => {
-    let dockings = 0;
-    const { all } = batteryDay({ battery, seed, forMs: 14 * HOUR_MS }, (swarm) => ({
-      onDock() {
-        if (dockings++ === goodCharges) swarm.setChargerDefect(0, 'dead');
-      },
-      onEvent(_, event) {
-        if (event.event === 'alarm' && event.code === 'no-charge') swarm.setChargerDefect(0, null);
-      },
-    }));
-    return all('alarm no-charge')[0]!.minute - all('dock')[goodCharges]!.minute;
-  };
-  const rows = gauges.map((kind) => {
-    const cells = [true, false].flatMap((sensor) =>
-      [0, 2].map((goodCharges) => {
-        const battery = { ...PACK, rest: 0.3, ...kind, sensor };
-        const times = [1, 2, 3].map((seed) => minutesUntilAlarm(battery, goodCharges, seed));
-        return Math.ceil(Math.max(...times));
-      }),
-    );
-    return [...Object.values(kind), ...cells].join(' ');
-  });
-  // docs/reference/capacity.md summarizes these figures.
-  expect(rows).toMatchInlineSnapshot(`
-    [
-      "smooth 2 3 21 6",
-      "stepped 2 2 93 46",
-      "voltage 2 6 53 87",
-      "noisy 2 4 133 34",
-      "intermittent 2 3 21 6",
-      "stepped 25 2 2 213 183",
-    ]
-  `);
 });
 
 test('a charger that is weaker than the robot is named, and the pad is not blamed', () => {
