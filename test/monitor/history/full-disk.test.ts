@@ -11,7 +11,10 @@ const disk = { isFull: false };
 
 beforeEach(() => {
   const { exec } = DatabaseSync.prototype;
-  const spy = vi.spyOn(DatabaseSync.prototype, 'exec').mockImplementation(function (sql) {
+  const spy = vi.spyOn(DatabaseSync.prototype, 'exec').mockImplementation(function (
+    this: DatabaseSync,
+    sql,
+  ) {
     if (disk.isFull && this.location() !== null)
       throw Object.assign(new Error('database or disk is full'), { errcode: 13 });
     exec.call(this, sql);
