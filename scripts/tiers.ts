@@ -52,8 +52,7 @@ export const GROUPS: readonly Group[] = [
       testTimeout: 60_000,
       // Loading the modules again for each file would double the time of most files.
       isolate: false,
-      // Each worker compiles the sources again.
-      maxWorkers: 2,
+      maxWorkers: 3,
     },
   },
   {
