@@ -502,5 +502,5 @@ export function stopOverdueText(leaveMs: number): string {
 }
 
 export function linkConnectedText(name: string): string {
-  return `radio: ${name} is connected`;
+  return `radio: connected to ${name}`;
 }

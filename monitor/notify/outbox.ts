@@ -192,5 +192,5 @@ async function send(
 }
 
 export function notifyFailureText(label: string, reason: string, waiting: number): string {
-  return `cannot notify ${label}: ${reason} (${plural(waiting, 'notification')} waiting)`;
+  return `cannot notify ${label}: ${reason} (${plural(waiting, 'notification')} queued)`;
 }

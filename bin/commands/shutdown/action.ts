@@ -160,5 +160,5 @@ function report(
 }
 
 export function stoppedText(members: number, tookMs: number): string {
-  return `stopped ${plural(members, 'member')} in ${formatSeconds(tookMs, 1)}`;
+  return `shut down ${plural(members, 'member')} in ${formatSeconds(tookMs, 1)}`;
 }

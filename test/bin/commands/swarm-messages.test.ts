@@ -54,5 +54,5 @@ test('roost monitor reports its connection', () => {
 });
 
 test('roost shutdown reports how many members have stopped', () => {
-  expect(stoppedText(4, 2500)).toMatchInlineSnapshot(`"stopped 4 members in 2.5 s"`);
+  expect(stoppedText(4, 2500)).toMatchInlineSnapshot(`"shut down 4 members in 2.5 s"`);
 });

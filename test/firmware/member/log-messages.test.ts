@@ -15,7 +15,7 @@ const swarmOf = (...ids: string[]) => {
 };
 
 test('a connected link is named', () => {
-  expect(linkConnectedText('udp')).toMatchInlineSnapshot(`"radio: udp is connected"`);
+  expect(linkConnectedText('udp')).toMatchInlineSnapshot(`"radio: connected to udp"`);
 });
 
 test('an overdue stop reports how long it has waited', () => {
