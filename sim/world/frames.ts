@@ -34,16 +34,18 @@ export class FrameCache {
       this.latest = index;
       return this.frames[index]!;
     }
-    const frame = this.codec.open(bytes);
-    if (typeof frame !== 'string') this.keep(bytes, frame);
-    return frame;
+    return this.openNew(bytes);
   }
 
-  private keep(bytes: Uint8Array, frame: Frame): void {
+  /** Like `open`, without the search, for a frame that was just sealed. */
+  openNew(bytes: Uint8Array): Frame | DropReason {
+    const frame = this.codec.open(bytes);
+    if (typeof frame === 'string') return frame;
     this.bytes[this.next] = bytes;
     this.frames[this.next] = frame;
     this.latest = this.next;
     this.next = (this.next + 1) & (CAPACITY - 1);
+    return frame;
   }
 }
 

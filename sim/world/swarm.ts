@@ -208,7 +208,7 @@ export class Swarm implements HostEnvironment {
 
   /** Sends a member's frame. */
   transmit(host: Host, bytes: Uint8Array): void {
-    const frame = this.frames.open(bytes);
+    const frame = this.frames.openNew(bytes);
     if (typeof frame === 'string') {
       this.fail('crash', `${host.name} sent a frame that cannot be decoded: ${frame}`);
       return;

@@ -42,6 +42,8 @@ export class ActiveAlarms {
     PadIndex,
     Alarm & { readonly pad: PadIndex; readonly robot: string }
   >();
+  /** By code and pad. A lasting alarm is set again at every step. */
+  private readonly defaultTexts = new Map<string, string>();
   private slowSaves = { count: 0, last: 0 };
   private readonly config: MemberConfig;
   private readonly emit: (output: RoleOutput) => void;
@@ -71,7 +73,7 @@ export class ActiveAlarms {
       this.active.delete(topic);
       return;
     }
-    const text = reason ?? alarmText(code, this.id, this.padId(pad));
+    const text = reason ?? this.defaultText(code, pad);
     const alarm = { code, reason: text, ...(pad !== null && { pad }) };
     this.active.set(topic, alarm);
     if (text !== before?.reason) this.emit({ do: 'event', event: { event: 'alarm', ...alarm } });
@@ -130,6 +132,13 @@ export class ActiveAlarms {
       ...about,
       ...(first && { alarms }),
     };
+  }
+
+  private defaultText(code: AlarmCode, pad: PadIndex | null): string {
+    const key = pad === null ? code : `${code}/${pad}`;
+    const text = this.defaultTexts.get(key) ?? alarmText(code, this.id, this.padId(pad));
+    this.defaultTexts.set(key, text);
+    return text;
   }
 
   private padId(pad: PadIndex | null): string | undefined {

@@ -87,6 +87,8 @@ export class Estimator {
   /** All time and points of each discharge so far. They bound a rate that is not learned yet. */
   private readonly used = { working: { ms: 0, points: 0 }, resting: { ms: 0, points: 0 } };
   private last: Mark | null = null;
+  /** Caches `tapersFrom` until the next sample of a charge. */
+  private taperStart: number | null = null;
   /** The gauge has been unreadable at work. */
   private hadGap = false;
   private readonly settleMs: number;
@@ -196,6 +198,7 @@ export class Estimator {
     const [from, to] = [before.from!, rate.from!];
     const sampleMs = (to.atMs - from.atMs) / (to.percent - from.percent);
     this.highest = Math.max(this.highest, to.percent);
+    this.taperStart = null;
     for (let decile = decileOf(from.percent); decile <= decileOf(to.percent - 1); decile += 1)
       // The geometric mean forgets a very different battery within a few samples.
       for (const key of [`charging/${decile}`, `charging/${decile}/${pad}`])
@@ -262,11 +265,8 @@ export class Estimator {
 
   /** The level from which charging is known to be much slower; 100 if there is none. */
   get tapersFrom(): number {
-    const deciles = decilesOf(this.pointMs);
-    const known = deciles.filter((ms) => ms !== undefined).sort((a, b) => a - b);
-    const slowMs = TAPER_FACTOR * (known[Math.floor(known.length / 3)] ?? 0);
-    const next = deciles.findLastIndex((ms) => ms !== undefined && ms < slowMs) + 1;
-    return deciles[next] === undefined ? 100 : 10 * next;
+    this.taperStart ??= taperStartOf(this.pointMs);
+    return this.taperStart;
   }
 
   hasChargedOn(pad: PadIndex): boolean {
@@ -378,6 +378,14 @@ const PAD_KEYS = Array.from({ length: MAX_PADS }, (_, pad) =>
 
 function decilesOf(pointMs: Learned['pointMs']): (number | undefined)[] {
   return DECILE_KEYS.map((key) => pointMs[key]);
+}
+
+function taperStartOf(pointMs: Learned['pointMs']): number {
+  const deciles = decilesOf(pointMs);
+  const known = deciles.filter((ms) => ms !== undefined).sort((a, b) => a - b);
+  const slowMs = TAPER_FACTOR * (known[Math.floor(known.length / 3)] ?? 0);
+  const next = deciles.findLastIndex((ms) => ms !== undefined && ms < slowMs) + 1;
+  return deciles[next] === undefined ? 100 : 10 * next;
 }
 
 /** Deciles without a sample count as the one below them, or else as the lowest known one. */
