@@ -1,6 +1,7 @@
 /** What is and is not written to an Arduino, and the errors. Each test has its own fake board and virtual time. */
 
 import { syncBuiltinESMExports } from 'node:module';
+import timers from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { FLASH_BYTES } from '../../../../hardware/board/intel-hex.ts';
 import { imageOf, PAGE_BYTES } from '../../../../tools/flash/arduino/image.ts';
@@ -18,13 +19,16 @@ import { FakeBoard, type FakeBoardOptions } from './fake-board.ts';
 const EMPTY = new Uint8Array(FLASH_BYTES).fill(0xff);
 const IMAGE = imageOf(hexOf(EMPTY.map((byte, at) => (at < 8 * PAGE_BYTES ? at % 251 : byte))));
 
-// The programmer also imports `node:timers/promises`, whose exports follow only after a sync.
+// Vitest does not fake `node:timers/promises`, and its exports follow a spy only after a sync.
 beforeEach(() => {
   vi.useFakeTimers().setTimerTickMode('nextTimerAsync');
+  vi.spyOn(timers, 'setTimeout').mockImplementation(
+    (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  );
   syncBuiltinESMExports();
 });
 afterEach(() => {
-  vi.useRealTimers();
+  vi.useRealTimers().restoreAllMocks();
   syncBuiltinESMExports();
 });
 
