@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import LongestFirst from './scripts/longest-first.ts';
 import { GROUPS } from './scripts/tiers.ts';
+import { V8_FLAGS } from './scripts/v8-flags.ts';
 
 // The tests start hundreds of programs, and the cache halves each start after the first.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'node_modules/.cache/compiled');
@@ -19,8 +20,6 @@ export default defineConfig({
     pool: 'forks',
     // Coverage needs the source maps of vitest's own loader.
     server: { deps: { external: process.argv.includes('--coverage.enabled') ? [] : [NATIVE] } },
-    // Simulations allocate many short-lived objects.
-    execArgv: ['--min-semi-space-size=32'],
     sequence: { sequencer: LongestFirst },
     setupFiles: ['test/support/setup.ts'],
     // A failure is printed whole among the last lines of a run.
@@ -28,7 +27,7 @@ export default defineConfig({
     hookTimeout: 60_000,
     projects: GROUPS.map(({ name, order, options }) => ({
       extends: true,
-      test: { name, ...options, sequence: { groupOrder: order } },
+      test: { name, execArgv: V8_FLAGS, ...options, sequence: { groupOrder: order } },
     })),
   },
 });

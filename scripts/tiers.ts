@@ -5,6 +5,7 @@ import { join, relative } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import { createVitest, parseCLI } from 'vitest/node';
 import { affectedTests, changedFiles } from './affected.ts';
+import { V8_FLAGS } from './v8-flags.ts';
 
 export const TIERS = ['unit', 'integration', 'system', 'nightly'] as const;
 export type Tier = (typeof TIERS)[number];
@@ -49,6 +50,8 @@ export const GROUPS: readonly Group[] = [
       include: ['test/**/*.test.ts'],
       exclude: ['test/{integration,system,nightly}/**', ...CAMPAIGNS],
       env: FROM_SOURCES,
+      // No unit test runs long enough for TurboFan, or has enough garbage for several threads.
+      execArgv: [...V8_FLAGS, '--max-opt=2', '--no-parallel-scavenge'],
       testTimeout: 60_000,
       // Loading the modules again for each file would double the time of most files.
       isolate: false,

@@ -9,6 +9,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { V8_FLAGS } from '../../scripts/v8-flags.ts';
 import { run as runScenario } from '../../sim/run/run.ts';
 import { run } from '../bin/run-roost.ts';
 import { WHOLE } from '../support/whole.ts';
@@ -38,7 +39,7 @@ function begin(): void {
 }
 
 async function hunt(name: string): Promise<Caught> {
-  const command = [process.execPath, PROGRAM, name, ...(WHOLE ? [] : ['find'])];
+  const command = [process.execPath, ...V8_FLAGS, PROGRAM, name, ...(WHOLE ? [] : ['find'])];
   const { code, stdout, stderr } = await run('sh', ['-c', LIMIT, 'sh', ...command]);
   if (code === 0) return JSON.parse(stdout) as Caught;
   const stuck = { seed: 0, promise: 'crash', atMs: 0, decisions: 0, length: 0, least: null };
