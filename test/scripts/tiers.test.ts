@@ -1,5 +1,5 @@
-import { globSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { findTests, notRunNotice, selectTests } from '../../scripts/tiers.ts';
 
@@ -12,6 +12,19 @@ const found = (await findTests(ROOT)).map(({ file, group }) => ({
 test('every test file belongs to exactly one group', () => {
   const files = globSync('test/**/*.test.{ts,tsx,js}', { cwd: ROOT });
   expect(found.map(({ file }) => file).sort()).toEqual(files.sort());
+});
+
+test('every unit test that samples its cases is imported by a campaign, which runs them all', () => {
+  const read = (file: string): string => readFileSync(join(ROOT, file), 'utf8');
+  const sampling = found
+    .filter(({ file, group }) => group === 'unit' && /support\/campaign\.ts'/.test(read(file)))
+    .map(({ file }) => file);
+  const hasCampaign = (file: string): boolean => {
+    const campaign = file.replace(/\.test\.ts$/, '.campaign.test.ts');
+    return existsSync(join(ROOT, campaign)) && read(campaign).includes(`'./${basename(file)}'`);
+  };
+  expect(sampling.length).toBeGreaterThan(0);
+  expect(sampling.filter((file) => !hasCampaign(file))).toEqual([]);
 });
 
 // These find their programs without the PATH, so the unit tier's short PATH does not stop them.
