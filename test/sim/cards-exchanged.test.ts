@@ -42,10 +42,12 @@ describe.each(
   );
 });
 
-test.each([
-  ['for the first time', 'controller'],
-  ['with a new card', 'robots'],
-] as const)(
+test.each(
+  sample([
+    ['for the first time', 'controller'],
+    ['with a new card', 'robots'],
+  ]),
+)(
   'a robot finishes joining when it starts %s after most original members are gone',
   (how, guard) => {
     const stage = makeStage({ robots: 5, late: 2, guard });

@@ -1,6 +1,8 @@
 /** A robot is switched off while it is docked. */
+
 import { describe, expect, test } from 'vitest';
 import { CALM } from '../../sim/air/weather.ts';
+import { sample } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
 
 const ALARM = { code: 'robot-left-on-pad', robot: 'r1', pad: 'p1' };
@@ -12,7 +14,7 @@ function switchOff(options: Parameters<typeof makeLab>[0]) {
   return { ...lab, others: lab.swarm.processes.filter(({ alive }) => alive) };
 }
 
-describe.each(GUARDS)('guard %s', (guard) => {
+describe.each(sample(GUARDS))('guard %s', (guard) => {
   test('others wait through power cuts, until an operator releases the pad', () => {
     const lab = switchOff({ guard });
     for (const waitMs of [EXPIRY_MS, DRIVE_MS]) {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
-import { sample } from '../support/campaign.ts';
+import { isCampaign, sample } from '../support/campaign.ts';
 import { makeStage, type Stage } from './stage.ts';
 
 const MINUTE_MS = 60_000;
@@ -40,20 +40,21 @@ describe('with another pad', () => {
     expect(flat).toEqual([]);
   });
 
-  test.each(sample([2, 3]))(
-    'no robot runs empty behind one that has broken down on a pad (seed %i)',
-    (seed) => {
-      const stage = makeStage({ seed, robots: 4, pads: 2, speed: SPEED });
-      const flat = flatOnes(stage);
-      const { swarm, run } = stage;
-      run((2 * HOUR_MS) / SPEED);
-      const onPad = () => swarm.robots.find(({ body }) => body?.onPad === 0);
-      while (!onPad()) run(1000);
-      die(onPad()!);
-      run((16 * HOUR_MS) / SPEED);
-      expect(flat).toEqual([]);
-    },
-  );
+  if (isCampaign())
+    test.each(sample([2, 3]))(
+      'no robot runs empty behind one that has broken down on a pad (seed %i)',
+      (seed) => {
+        const stage = makeStage({ seed, robots: 4, pads: 2, speed: SPEED });
+        const flat = flatOnes(stage);
+        const { swarm, run } = stage;
+        run((2 * HOUR_MS) / SPEED);
+        const onPad = () => swarm.robots.find(({ body }) => body?.onPad === 0);
+        while (!onPad()) run(1000);
+        die(onPad()!);
+        run((16 * HOUR_MS) / SPEED);
+        expect(flat).toEqual([]);
+      },
+    );
 });
 
 describe.each(sample(['hc12', 'lan', 'sik']))('on %s', (radio) => {

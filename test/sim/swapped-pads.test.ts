@@ -1,6 +1,8 @@
 /** A robot whose map has two pads swapped, and which reports the pad that it is on. */
+
 import { expect, test } from 'vitest';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { sample } from '../support/campaign.ts';
 import { batteryDay, HOUR_MS } from './battery-day.ts';
 
 function swapped(parts: Partial<Scenario>) {
@@ -32,7 +34,7 @@ test.each(['controller', 'robots'] as const)('charges at every docking, guard: %
   expect(alarms).not.toContain('dock-missed');
 });
 
-test.each([1, 2, 3])('shares the pads with other robots, seed %i', (seed) => {
+test.each(sample([1, 2, 3]))('shares the pads with other robots, seed %i', (seed) => {
   expect(swapped({ seed, robots: 4 }).charges).toBeGreaterThan(2);
 });
 

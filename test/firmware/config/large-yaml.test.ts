@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Document, isNode, parseDocument, stringify, visit } from 'yaml';
 import { parseLarge } from '../../../firmware/config/large-yaml.ts';
+import { isCampaign } from '../../support/campaign.ts';
 
 const OPTIONS = { prettyErrors: false, strict: true, uniqueKeys: false, merge: true };
 
@@ -35,6 +36,7 @@ test('gives the same document as the library', () => {
     fc.property(texts, (text) => {
       expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
     }),
+    { numRuns: isCampaign() ? 100 : 30 },
   );
 });
 
@@ -59,6 +61,6 @@ test('agrees with the library about a damaged text', () => {
       const text = whole.slice(0, at) + added + whole.slice(at + 1);
       expect(outcome(parseLarge(text, OPTIONS))).toEqual(outcome(parseDocument(text, OPTIONS)));
     }),
-    { numRuns: 300 },
+    { numRuns: isCampaign() ? 300 : 30 },
   );
 });

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { TraceLine } from '../../integration/processes/judge.ts';
+import { isCampaign, sample } from '../../support/campaign.ts';
 import { withSwarm } from './virtual-swarm.ts';
 
 /** Every robot has to charge several times, so a charge takes 6 s and work takes 18 s. */
@@ -13,7 +14,7 @@ const MAJORITY = ['r2', 'r3', 'r4'];
 const isMinorityEntry = ({ event, from }: TraceLine) =>
   event === 'enter' && MINORITY.includes(from);
 
-describe.each(['controller', 'robots'] as const)('with a pad guarded by %s', (guard) => {
+describe.each(sample(['controller', 'robots'] as const))('with a pad guarded by %s', (guard) => {
   test('the majority continues when the leader and the charging robot fall silent', async () => {
     await withSwarm({ ...FIVE_ROBOTS, guard }, async (swarm) => {
       await swarm.startAll();
@@ -54,28 +55,30 @@ describe.each(['controller', 'robots'] as const)('with a pad guarded by %s', (gu
   });
 });
 
-test('members whose frames are late by several slots still charge', async () => {
-  await withSwarm(FIVE_ROBOTS, async (swarm) => {
-    await swarm.startAll();
-    await swarm.eachEnters();
-    for (const delayMs of [150, 400, 0]) {
-      swarm.broker.setDelay([...MINORITY, 'p1'], delayMs);
+if (isCampaign())
+  test('members whose frames are late by several slots still charge', async () => {
+    await withSwarm(FIVE_ROBOTS, async (swarm) => {
+      await swarm.startAll();
       await swarm.eachEnters();
-    }
+      for (const delayMs of [150, 400, 0]) {
+        swarm.broker.setDelay([...MINORITY, 'p1'], delayMs);
+        await swarm.eachEnters();
+      }
+    });
   });
-});
 
-test('a robot leaves a pad that has fallen silent when its lease ends', async () => {
-  await withSwarm({ batteries: [30, 30, 30] }, async (swarm) => {
-    await swarm.startAll();
-    const { from: robot } = await swarm.nextCharge();
-    const silent = swarm.mark();
-    swarm.broker.setRoute(['p1'], 'blackhole');
-    const exit = await swarm.line({ event: 'exit', from: robot });
-    expect(exit.reason).toBe('not-renewed');
-    expect(swarm.lines({ event: 'enter' }, silent)).toEqual([]);
+if (isCampaign())
+  test('a robot leaves a pad that has fallen silent when its lease ends', async () => {
+    await withSwarm({ batteries: [30, 30, 30] }, async (swarm) => {
+      await swarm.startAll();
+      const { from: robot } = await swarm.nextCharge();
+      const silent = swarm.mark();
+      swarm.broker.setRoute(['p1'], 'blackhole');
+      const exit = await swarm.line({ event: 'exit', from: robot });
+      expect(exit.reason).toBe('not-renewed');
+      expect(swarm.lines({ event: 'enter' }, silent)).toEqual([]);
 
-    swarm.broker.setRoute(['p1'], 'up');
-    await swarm.eachEnters();
+      swarm.broker.setRoute(['p1'], 'up');
+      await swarm.eachEnters();
+    });
   });
-});

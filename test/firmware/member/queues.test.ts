@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { MemberStatus } from '../../../src/roles/describe.ts';
+import { isCampaign, sample } from '../../support/campaign.ts';
 import { Operator, topicOf } from './operator.ts';
 import {
   MINUTE_MS,
@@ -63,7 +64,7 @@ function whileR1Charges(
   });
 }
 
-describe.each(['controller', 'robots'] as const)('at a pad guarded by %s', (guard) => {
+describe.each(sample(['controller', 'robots'] as const))('at a pad guarded by %s', (guard) => {
   test('waiting robots are listed within a second, for as long as they wait', async () => {
     await whileR1Charges({ guard }, async (scene, swarm) => {
       await scene.request(['r3', 'r2']);
@@ -98,17 +99,18 @@ describe.each(['controller', 'robots'] as const)('at a pad guarded by %s', (guar
   });
 });
 
-test('an urgent robot is listed ahead of those that it will overtake', async () => {
-  await whileR1Charges({ batteries: [25, 60, 60, 16], late: 'r4' }, async (scene, swarm) => {
-    await scene.request(['r2', 'r3']);
-    await swarm.start('r4');
-    await swarm.run(15 * SECOND_MS);
-    expect(scene.queue('p1')).toEqual(['r4', 'r2', 'r3']);
-    expect(scene.state('r2').waiting?.position).toBe(2);
-    await scene.operator.command('r1', 'release');
-    expect((await swarm.line({ event: 'enter' })).from).toBe('r4');
+if (isCampaign())
+  test('an urgent robot is listed ahead of those that it will overtake', async () => {
+    await whileR1Charges({ batteries: [25, 60, 60, 16], late: 'r4' }, async (scene, swarm) => {
+      await scene.request(['r2', 'r3']);
+      await swarm.start('r4');
+      await swarm.run(15 * SECOND_MS);
+      expect(scene.queue('p1')).toEqual(['r4', 'r2', 'r3']);
+      expect(scene.state('r2').waiting?.position).toBe(2);
+      await scene.operator.command('r1', 'release');
+      expect((await swarm.line({ event: 'enter' })).from).toBe('r4');
+    });
   });
-});
 
 describe('a robot leaves the queue', () => {
   test('when it restarts', async () => {
@@ -134,15 +136,16 @@ describe('a robot leaves the queue', () => {
     });
   });
 
-  test('when it has died and misses its turn', async () => {
-    await whileR1Charges({}, async (scene, swarm) => {
-      await scene.request(['r2', 'r3']);
-      swarm.crash('r2');
-      await scene.operator.command('r1', 'release');
-      await scene.enters('r3');
-      expect(scene.queue('p1')).not.toContain('r2');
+  if (isCampaign())
+    test('when it has died and misses its turn', async () => {
+      await whileR1Charges({}, async (scene, swarm) => {
+        await scene.request(['r2', 'r3']);
+        swarm.crash('r2');
+        await scene.operator.command('r1', 'release');
+        await scene.enters('r3');
+        expect(scene.queue('p1')).not.toContain('r2');
+      });
     });
-  });
 
   test('when it dies at a pad that hears nothing else afterwards', async () => {
     await withSwarm({ batteries: [25], telemetry: true }, async (swarm) => {

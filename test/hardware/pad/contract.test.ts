@@ -1,5 +1,6 @@
 import { openVirtualPad } from '../../../hardware/virtual.ts';
 import { padBodyContract } from '../../contracts/pad-body.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { HandTime } from '../hand-time.ts';
 import { openArduinoPad, openEmulatedPad, openGpioPad } from './stage.ts';
 
@@ -22,4 +23,5 @@ padBodyContract('a pad on a fake Arduino', openArduinoPad, { relay: true });
 
 padBodyContract('a pad on fake GPIO', openGpioPad, { relay: true });
 
-padBodyContract('a pad on the emulated Arduino', openEmulatedPad, { relay: true });
+if (isCampaign())
+  padBodyContract('a pad on the emulated Arduino', openEmulatedPad, { relay: true });

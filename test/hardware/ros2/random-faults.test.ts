@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commandTo } from '../../contracts/body.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { SEED } from '../../support/seed.ts';
 import { ROSBRIDGE_VERSIONS } from './rosbridge-double.ts';
 import { MODELS, openStage } from './stage.ts';
@@ -70,5 +71,5 @@ test('a robot in a dock is never away, stop holds, and leave succeeds in the end
     expect([on.body.report().place, robot.where]).toEqual(['away', 'away']);
     await on.kill();
   });
-  await fc.assert(property, { seed: SEED, numRuns: 150 });
+  await fc.assert(property, { seed: SEED, numRuns: isCampaign() ? 150 : 20 });
 });

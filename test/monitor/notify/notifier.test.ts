@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
+import { isCampaign } from '../../support/campaign.ts';
 import { HubStage } from '../hub/stage.ts';
 import { alarm, BACK, NotifierStage } from './stage.ts';
 
@@ -375,16 +376,17 @@ describe('a target that fails', () => {
     expect(stage.other.lines).toEqual(RAISED_AND_CLEARED);
   });
 
-  it('learns of active alarms after days, from a summary', async () => {
-    const stage = new NotifierStage();
-    stage.target.failure = DOWN;
-    await stage.hold(48 * HOUR, DEAD);
-    expect(stage.target.attempts).toBeLessThan(350);
-    expect(stage.logged.join('\n')).toMatch(/dropped a notification/);
-    stage.target.failure = null;
-    await stage.hold(2 * HOUR, DEAD);
-    expect(stage.target.lines).toEqual([`summary ${DEAD.id}`]);
-  });
+  if (isCampaign())
+    it('learns of active alarms after days, from a summary', async () => {
+      const stage = new NotifierStage();
+      stage.target.failure = DOWN;
+      await stage.hold(48 * HOUR, DEAD);
+      expect(stage.target.attempts).toBeLessThan(350);
+      expect(stage.logged.join('\n')).toMatch(/dropped a notification/);
+      stage.target.failure = null;
+      await stage.hold(2 * HOUR, DEAD);
+      expect(stage.target.lines).toEqual([`summary ${DEAD.id}`]);
+    });
 
   it('is retried after an attempt that throws', async () => {
     const stage = new NotifierStage();

@@ -20,7 +20,6 @@ import { CASES, type Case, NOT_SINGLE } from './cases.ts';
 import { MonitoredRun } from './monitored-run.ts';
 
 const MINUTE_MS = 60_000;
-const TIMEOUT_MS = 10 * MINUTE_MS;
 const PAGE = join(import.meta.dirname, '../../../docs/inside/verification.md');
 const TABLE = /(?<=<!-- generated: notifications -->\n)[\s\S]*?(?=<!-- end -->)/;
 /** Heartbeats are most of a run's cost. */
@@ -61,7 +60,6 @@ const delaysMs = new Map<Case, number>();
 
 test.for(cases.map((one) => [one.event, one.first ?? 'nothing', one] as const))(
   '%s notifies %s',
-  { timeout: TIMEOUT_MS },
   async ([, , fault]) => {
     const { first, atMinute = 5, minutes = 0, stays } = fault;
     const run = runOf(fault);
@@ -124,15 +122,15 @@ test('the manual lists every case', async () => {
   else expect(withoutDelays(page)).toBe(withoutDelays(generated));
 });
 
-test.for(seedsUpTo(WHOLE ? 10 : 1).map((day) => 100 * SEED + day))(
-  'a healthy swarm with random batteries and Wi-Fi stalls notifies nothing, seed %i',
-  { timeout: TIMEOUT_MS },
-  async (seed) => {
-    // A battery that is too worn for its job deserves its alarm.
-    const settings = `seed: ${seed}\nrobots: 4\npads: 2\nfaults: [batteries]\nbattery: { fullAt: 100 }`;
-    const run = new MonitoredRun(parseScenario(`${SITE}\n${TIMING}\n${settings}`, 'day'));
-    await run.advance((WHOLE ? 24 : isCampaign() ? 2 : 1) * 60 * MINUTE_MS);
-    expect(run.notifications.map(lineOf)).toEqual([]);
-    expect(run.fold.view().zones.z1!.online).toBe(6);
-  },
-);
+if (isCampaign())
+  test.for(seedsUpTo(WHOLE ? 10 : 1).map((day) => 100 * SEED + day))(
+    'a healthy swarm with random batteries and Wi-Fi stalls notifies nothing, seed %i',
+    async (seed) => {
+      // A battery that is too worn for its job deserves its alarm.
+      const settings = `seed: ${seed}\nrobots: 4\npads: 2\nfaults: [batteries]\nbattery: { fullAt: 100 }`;
+      const run = new MonitoredRun(parseScenario(`${SITE}\n${TIMING}\n${settings}`, 'day'));
+      await run.advance((WHOLE ? 24 : 2) * 60 * MINUTE_MS);
+      expect(run.notifications.map(lineOf)).toEqual([]);
+      expect(run.fold.view().zones.z1!.online).toBe(6);
+    },
+  );

@@ -1,9 +1,11 @@
 /** The history agrees with the run's own counts, does not change the run, and stays small. */
+
 import { expect, test } from 'vitest';
 import { runPart } from '../../../bin/commands/sim/run-seed.ts';
 import type { Spans } from '../../../sim/history/history.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isCampaign } from '../../support/campaign.ts';
 
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 const lengthOf = (spans: Spans) => sum(spans.map(([fromMs, toMs]) => toMs - fromMs));
@@ -15,22 +17,23 @@ function record(parts: Partial<Scenario>) {
   return { history: histories[0]!, ...part, plain: () => runPart(task, 1, null) };
 }
 
-test('with faults, its totals are those of the run, which it does not change', () => {
-  const crash = { do: 'crash', atMs: 5000, member: 'p1', forMs: 20_000, torn: false } as const;
-  const { history, result, fleet, plain } = record({
-    robots: 9,
-    speed: 300,
-    forMs: 60_000,
-    script: [crash],
+if (isCampaign())
+  test('with faults, its totals are those of the run, which it does not change', () => {
+    const crash = { do: 'crash', atMs: 5000, member: 'p1', forMs: 20_000, torn: false } as const;
+    const { history, result, fleet, plain } = record({
+      robots: 9,
+      speed: 300,
+      forMs: 60_000,
+      script: [crash],
+    });
+    expect(result).toEqual(plain().result);
+    for (const name of ['dockings', 'chargesInterrupted', 'ranEmpty'] as const)
+      expect(sum(history.robots.map((robot) => robot[name])), name).toBe(result.outcomes[name]);
+    expect(result.outcomes.chargesInterrupted).toBeGreaterThan(0);
+    expect(
+      history.robots.map(({ battery }) => Math.min(...battery.map(([, level]) => level))),
+    ).toEqual(fleet.robots.map(({ lowestBattery }) => lowestBattery));
   });
-  expect(result).toEqual(plain().result);
-  for (const name of ['dockings', 'chargesInterrupted', 'ranEmpty'] as const)
-    expect(sum(history.robots.map((robot) => robot[name])), name).toBe(result.outcomes[name]);
-  expect(result.outcomes.chargesInterrupted).toBeGreaterThan(0);
-  expect(
-    history.robots.map(({ battery }) => Math.min(...battery.map(([, level]) => level))),
-  ).toEqual(fleet.robots.map(({ lowestBattery }) => lowestBattery));
-});
 
 test("work, waits, drives and charges add up to each robot's time", () => {
   const { history } = record({ robots: 6, speed: 600, forMs: 60_000 });
@@ -43,12 +46,13 @@ test("work, waits, drives and charges add up to each robot's time", () => {
   expect((awayMs + atPadMs) / (6 * endMs)).toBeCloseTo(1, 2);
 });
 
-test('a long run keeps the peaks and troughs of its batteries in few points', () => {
-  const { history, result } = record({ robots: 1, speed: 20_000, forMs: 40_000 });
-  expect(result.outcomes.dockings).toBeGreaterThan(80);
-  const levels = history.robots[0]!.battery.map(([, level]) => level);
-  expect(levels.length).toBeLessThan(730);
-  expect(levels.filter((level) => level >= 90).length).toBeGreaterThanOrEqual(
-    result.outcomes.chargesCompleted,
-  );
-});
+if (isCampaign())
+  test('a long run keeps the peaks and troughs of its batteries in few points', () => {
+    const { history, result } = record({ robots: 1, speed: 20_000, forMs: 40_000 });
+    expect(result.outcomes.dockings).toBeGreaterThan(80);
+    const levels = history.robots[0]!.battery.map(([, level]) => level);
+    expect(levels.length).toBeLessThan(730);
+    expect(levels.filter((level) => level >= 90).length).toBeGreaterThanOrEqual(
+      result.outcomes.chargesCompleted,
+    );
+  });

@@ -1,8 +1,10 @@
 /** The baseline must be strong, and must obey the same physics as a swarm. */
+
 import { expect, test } from 'vitest';
 import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
 import { weekOf } from '../../../sim/plan/week.ts';
+import { isCampaign, sample } from '../../support/campaign.ts';
 
 const RULE = { callBelow: 50, reserve: 0, lead: 60 };
 const weekWith = (robots: number, pads: number, seed = 1) =>
@@ -27,14 +29,18 @@ test('it cannot exceed the capacity of a pad', () => {
   expect(mean(workShares)).toBeLessThan(limit.workShare - 0.03);
 });
 
-test.each([2, 3, 4, 5])('it never sends two robots onto one of several pads: seed %i', (seed) => {
-  expect(dispatch(weekWith(36, 2, seed), RULE).waitsMs.length).toBeGreaterThan(500);
-});
+test.each(sample([2, 3, 4, 5]))(
+  'it never sends two robots onto one of several pads: seed %i',
+  (seed) => {
+    expect(dispatch(weekWith(36, 2, seed), RULE).waitsMs.length).toBeGreaterThan(500);
+  },
+);
 
-test('a smaller docking budget makes it call robots later', () => {
-  const week = weekOf('level', { seed: 1, robots: 17, pads: 1, days: 3 });
-  const free = dispatcherRow(week, Number.POSITIVE_INFINITY);
-  const tight = dispatcherRow(week, free.visits - 1);
-  expect(tight.visits).toBeLessThan(free.visits);
-  expect(tight.workShare).toBeLessThan(free.workShare);
-});
+if (isCampaign())
+  test('a smaller docking budget makes it call robots later', () => {
+    const week = weekOf('level', { seed: 1, robots: 17, pads: 1, days: 3 });
+    const free = dispatcherRow(week, Number.POSITIVE_INFINITY);
+    const tight = dispatcherRow(week, free.visits - 1);
+    expect(tight.visits).toBeLessThan(free.visits);
+    expect(tight.workShare).toBeLessThan(free.workShare);
+  });

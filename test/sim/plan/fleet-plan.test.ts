@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { fleetPlanOf, type PlannedRobot } from '../../../sim/plan/fleet-plan.ts';
 import { type DutyProfile, planOf } from '../../../sim/plan/plan.ts';
+import { isCampaign } from '../../support/campaign.ts';
 
 const HOUR_MS = 3_600_000;
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
@@ -50,22 +51,26 @@ test('own levels change the queue, and one robot out of reach is enough for a wa
   expect(planFor([{}, {}, { requestBelow: 12 }], 1, far).isInReach).toBe(false);
 });
 
-test('top-ups remove waiting, but cannot add capacity', () => {
-  const topUp = { ...PROFILE, topUpBelow: 60 };
-  expect(planOf(5, 1, topUp).waitShare).toBeLessThan(planOf(5, 1, PROFILE).waitShare / 4);
-  expect(planOf(5, 1, topUp).mostRobots).toBeGreaterThan(planOf(5, 1, PROFILE).mostRobots);
-  expect(planOf(12, 1, topUp).workShare).toBeCloseTo(planOf(12, 1, PROFILE).workShare, 2);
-  expect(planOf(5, 1, { ...PROFILE, topUpBelow: 0 })).toEqual(planOf(5, 1, PROFILE));
-});
+if (isCampaign())
+  test('top-ups remove waiting, but cannot add capacity', () => {
+    const topUp = { ...PROFILE, topUpBelow: 60 };
+    expect(planOf(5, 1, topUp).waitShare).toBeLessThan(planOf(5, 1, PROFILE).waitShare / 4);
+    expect(planOf(5, 1, topUp).mostRobots).toBeGreaterThan(planOf(5, 1, PROFILE).mostRobots);
+    expect(planOf(12, 1, topUp).workShare).toBeCloseTo(planOf(12, 1, PROFILE).workShare, 2);
+    expect(planOf(5, 1, { ...PROFILE, topUpBelow: 0 })).toEqual(planOf(5, 1, PROFILE));
+  });
 
-test('a window counts by its length, and a short one does not fill the fleet', () => {
-  const planWith = (from: string, to: string) => {
-    const profile: DutyProfile = { ...PROFILE, schedule: [{ from, to, topUpBelow: 80 }] };
-    return planOf(5, 1, profile);
-  };
-  const ends = [PROFILE, { ...PROFILE, topUpBelow: 80 }].map((one) => planOf(5, 1, one).workShare);
-  expect(planWith('18:00', '06:00').workShare).toBeCloseTo((ends[0]! + ends[1]!) / 2, 6);
-  const [short, long] = [planWith('05:00', '06:00'), planWith('00:00', '24:00')];
-  expect([short, long].map(({ windows }) => windows![0]!.isLongEnough)).toEqual([false, true]);
-  expect(short.windows![0]!.endPercent).toBeLessThan(long.windows![0]!.endPercent);
-});
+if (isCampaign())
+  test('a window counts by its length, and a short one does not fill the fleet', () => {
+    const planWith = (from: string, to: string) => {
+      const profile: DutyProfile = { ...PROFILE, schedule: [{ from, to, topUpBelow: 80 }] };
+      return planOf(5, 1, profile);
+    };
+    const ends = [PROFILE, { ...PROFILE, topUpBelow: 80 }].map(
+      (one) => planOf(5, 1, one).workShare,
+    );
+    expect(planWith('18:00', '06:00').workShare).toBeCloseTo((ends[0]! + ends[1]!) / 2, 6);
+    const [short, long] = [planWith('05:00', '06:00'), planWith('00:00', '24:00')];
+    expect([short, long].map(({ windows }) => windows![0]!.isLongEnough)).toEqual([false, true]);
+    expect(short.windows![0]!.endPercent).toBeLessThan(long.windows![0]!.endPercent);
+  });

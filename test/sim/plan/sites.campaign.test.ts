@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { SITE_FAILURES, type SiteFailure, siteOf } from '../../../sim/plan/sites.ts';
 import { batteryDay } from '../battery-day.ts';
+import './sites.test.ts';
 
 const SITES = [
   { robots: 3, pads: 1, guard: 'robots' },

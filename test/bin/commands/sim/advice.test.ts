@@ -1,4 +1,5 @@
 /** Advice names a change that helps, and there is none when the outcome is fine. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -11,6 +12,7 @@ import {
 import { remediesFor } from '../../../../bin/commands/sim/advice/remedies.ts';
 import { planOf } from '../../../../bin/commands/sim/plan.ts';
 import { runPart } from '../../../../bin/commands/sim/run-seed.ts';
+import { isCampaign } from '../../../support/campaign.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 import { simIn } from './follow-advice.ts';
@@ -38,14 +40,15 @@ test('a fleet that is fine gets no advice', async () => {
   });
 });
 
-test('an overloaded pad gets the advice to add pads, whose command has the stated effect', async () => {
-  writeSwarm(folder, 'swarm.yaml');
-  const before = await sim('roost sim -c swarm.yaml --work 1h --charge 1h --drive 1s --for 3h');
-  const { command, effect } = before.advice.find((one) => one.command.includes('--pads'))!;
-  const after = await sim(command);
-  expect(after.workShare).toBeGreaterThan(before.workShare);
-  expect(effect).toContain((100 * after.workShare).toFixed(1));
-});
+if (isCampaign())
+  test('an overloaded pad gets the advice to add pads, whose command has the stated effect', async () => {
+    writeSwarm(folder, 'swarm.yaml');
+    const before = await sim('roost sim -c swarm.yaml --work 1h --charge 1h --drive 1s --for 3h');
+    const { command, effect } = before.advice.find((one) => one.command.includes('--pads'))!;
+    const after = await sim(command);
+    expect(after.workShare).toBeGreaterThan(before.workShare);
+    expect(effect).toContain((100 * after.workShare).toFixed(1));
+  });
 
 test('each problem and its change are described', () => {
   const before = { ...FINE, waitShare: 0.2, leasesLost: 5, tripsTimedOut: 4, critical: 2 };
@@ -95,18 +98,19 @@ test('the first step of each remedy names its change and its purpose', () => {
   `);
 });
 
-test('a run that ends because charges keep being interrupted names the lease', async () => {
-  writeSwarm(folder, 'short.yaml', {
-    timing: { beatMs: 6000, leaseMs: 20_000, dockedLeaseMs: 20_000 },
+if (isCampaign())
+  test('a run that ends because charges keep being interrupted names the lease', async () => {
+    writeSwarm(folder, 'short.yaml', {
+      timing: { beatMs: 6000, leaseMs: 20_000, dockedLeaseMs: 20_000 },
+    });
+    const args =
+      'sim short.yaml --radio wifi --stall-for 25s --work 1h --drive 1s --for 2h --json'.split(' ');
+    const { code, stdout } = await roostHere(args, { cwd: folder });
+    const { failures, advice } = JSON.parse(stdout);
+    expect([code, failures[0].promise]).toEqual([6, 'L4']);
+    expect(advice[0].change).toContain('timing.dockedLeaseMs');
+    expect((await sim(advice[0].command)).outcomes.chargesInterrupted).toBe(0);
   });
-  const args =
-    'sim short.yaml --radio wifi --stall-for 25s --work 1h --drive 1s --for 2h --json'.split(' ');
-  const { code, stdout } = await roostHere(args, { cwd: folder });
-  const { failures, advice } = JSON.parse(stdout);
-  expect([code, failures[0].promise]).toEqual([6, 'L4']);
-  expect(advice[0].change).toContain('timing.dockedLeaseMs');
-  expect((await sim(advice[0].command)).outcomes.chargesInterrupted).toBe(0);
-});
 
 test('a problem that no change solves is reported without advice', async () => {
   writeSwarm(folder, 'far.yaml', { robots: robots(1) });

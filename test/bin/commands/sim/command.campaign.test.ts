@@ -1,9 +1,11 @@
 /** Runs of `roost sim` that take long, or start threads or processes. */
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { roostHere } from '../../roost-here.ts';
 import { type Outcome, roost } from '../../run-roost.ts';
-import { pad, robots, writeSwarm } from './swarm-files.ts';
+import { pad, QUICK, robots, writeSwarm } from './swarm-files.ts';
 
 const cwd = scratchFolder();
 writeSwarm(cwd, 'zones.yaml', {
@@ -43,4 +45,15 @@ test('faults spare the disks of identical robots, which have no free place', asy
   const robot = '--work 10min --charge 2min --drive 5s';
   const args = argsOf(`alike.yaml --seeds 1..4 --threads 1 --faults all --for 40min ${robot}`);
   expect(summaryOf(await roostHere(args, { cwd }))).toMatchObject({ seeds: 4, failures: [] });
+});
+
+test('a new swarm works 85 % of a day, needs no advice, and gets a report below 1.5 MB', async () => {
+  expect((await roostHere(['init', 'farm', '--board', 'program'], { cwd })).code).toBe(0);
+  const quick = `--set timing.beatMs=${QUICK.beatMs} --set timing.leaseMs=${QUICK.leaseMs}`;
+  const line = `sim -c farm/swarm.yaml --radio wifi --work 6h --charge 1h ${quick} --for 24h`;
+  const { code, stdout } = await roostHere(`${line} --report day.html --json`.split(' '), { cwd });
+  const { workShare, problems, advice } = JSON.parse(stdout);
+  expect([code, problems, advice]).toEqual([0, [], []]);
+  expect(100 * workShare).toBeCloseTo(85, -0.6);
+  expect(statSync(join(cwd, 'day.html')).size).toBeLessThan(1_500_000);
 });

@@ -1,5 +1,5 @@
 /** `roost sim -c`: what a swarm file becomes, and what its run reports. */
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { planOf } from '../../../../bin/commands/sim/plan.ts';
@@ -43,22 +43,22 @@ const MIXED = {
   pads: [pad('bare', { guard: 'robots' }), pad('dock'), pad('r1', { addedAfter: 'late' })],
 };
 
-test('a new swarm gets a day and a report, without its key or program', async () => {
+test('the file of a new swarm can be simulated and reported without its key or program', async () => {
   expect((await roost('init farm --board program')).code).toBe(0);
   mkdirSync(join(folder, 'alone'));
   writeFileSync(join(folder, 'alone/swarm.yaml'), readFileSync(join(folder, 'farm/swarm.yaml')));
   const before = readdirSync(join(folder, 'farm'));
-  const options = '--radio wifi --work 6h --charge 1h';
+  const options = '--radio wifi --work 90min --charge 15min --drive 15s';
   const quick = `--set timing.beatMs=${QUICK.beatMs} --set timing.leaseMs=${QUICK.leaseMs}`;
   const { code, stdout } = await roost(
-    `sim -c farm/swarm.yaml ${options} ${quick} --for 24h --report day.html`,
+    `sim -c farm/swarm.yaml ${options} ${quick} --for 6h --report run.html`,
   );
   expect(code).toBe(0);
   expect(readdirSync(join(folder, 'farm'))).toEqual(before);
   // Six hours of work for each hour of charging, less the drives.
   expect(Number(/time at work +([\d.]+)/.exec(stdout)![1])).toBeCloseTo(85, -0.6);
   expect(stdout).not.toMatch(/problem:|advice:/);
-  const html = readFileSync(join(folder, 'day.html'), 'utf8');
+  const html = readFileSync(join(folder, 'run.html'), 'utf8');
   const order = [
     'Charges interrupted',
     'Battery levels',
@@ -71,7 +71,6 @@ test('a new swarm gets a day and a report, without its key or program', async ()
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   expect(html.match(/class="curve"/g)).toHaveLength(3);
   expect(html).not.toContain('Recommended changes');
-  expect(statSync(join(folder, 'day.html')).size).toBeLessThan(1_500_000);
   expect((await roost(`sim alone/swarm.yaml ${options} --for 1min`)).code).toBe(0);
   expect(readdirSync(join(folder, 'alone'))).toEqual(['swarm.yaml']);
 });

@@ -1,0 +1,2 @@
+/** Runs the cases that the unit tier only samples. */
+import './contract.test.ts';
