@@ -75,7 +75,8 @@ function programsOf(
   const member = (role: string, id: string): Program => ({
     name: role,
     argv: [join(release, 'bin/roost'), role, id, '-c', swarm],
-    env: onBoard,
+    // As in the units, which makes the member keep its health file and its evidence file.
+    env: { ...onBoard, ROOST_HEALTH: `${swarm}.${id}.health`, ROOST_STATE: `${swarm}.${id}.state` },
     // With a broker this is when its loop begins, and systemd is told that it is ready.
     ready: ['radio: connected'],
   });
