@@ -1,5 +1,5 @@
 /**
- * Replaces dependencies that a board never runs (browser shims, debug output) with stubs in the
+ * Replaces code that a board never runs (browser shims, debug output) with stubs in the
  * bundle. Each stub saves memory for the whole lifetime of a member.
  */
 
@@ -20,6 +20,11 @@ const STUBS: readonly Stub[] = [
     name: 'readable-stream',
     by: ['mqtt', 'mqtt-packet', 'bl'],
     instead: "module.exports = require('node:stream');",
+  },
+  {
+    // An `import` reads every export, and so loads 14 modules that `require` leaves until first use.
+    name: 'node:util',
+    instead: "module.exports = require('util');",
   },
   {
     // Silent unless DEBUG is set. A member has its own log.
