@@ -273,3 +273,10 @@ test.each([
     expect(offset.points).toBe(points);
   },
 );
+
+test('the start of the taper follows the samples of a running charge', () => {
+  const bench = new Bench(20).at('docked').ramp(20, 80, MINUTE_MS);
+  expect(bench.estimator.tapersFrom).toBe(100);
+  bench.ramp(80, 98, 4 * MINUTE_MS);
+  expect(bench.estimator.tapersFrom).toBe(80);
+});
