@@ -5,7 +5,8 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { removeGroup } from './cgroup.ts';
 import { must } from './must.ts';
 
 /** Before the process id of the test. */
@@ -53,6 +54,7 @@ export function clearAway(folder: string): void {
     must('umount', point);
   }
   rmSync(folder, { recursive: true, force: true });
+  removeGroup(basename(folder));
 }
 
 function numberOf(folder: string): string | null {

@@ -36,3 +36,15 @@ test('a machine runs commands before it boots and after, and loses what was not 
   await machine.dispose();
   expect(existsSync(machine.folder)).toBe(false);
 });
+
+test('stopping a service on one machine leaves it running on another', async () => {
+  const [first, second] = [makeMachine(), makeMachine()];
+  for (const machine of [first, second]) {
+    await machine.boot();
+    await machine.run('systemd-run --unit=nap -p Type=exec sleep infinity');
+  }
+  const pid = await second.run('systemctl show --value -p MainPID nap');
+  expect(await second.run('cat /sys/fs/cgroup/system.slice/nap.service/cgroup.procs')).toBe(pid);
+  await first.run('systemctl kill --signal=KILL nap; systemctl stop nap; true');
+  expect((await second.exec(`kill -0 ${pid}`)).code).toBe(0);
+});

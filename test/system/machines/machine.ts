@@ -16,11 +16,20 @@
  */
 
 import { type ChildProcess, spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll } from 'vitest';
+import { inGroup } from './cgroup.ts';
 import { loseUnwritten, makeDisk, mountDisk } from './disk.ts';
 import { type Ended, type ExecOptions, execute } from './execute.ts';
 import { clearAway, clearLeftOvers, killAllIn, LEFT_OVER } from './left-overs.ts';
@@ -78,7 +87,7 @@ export class Machine {
   async boot(): Promise<void> {
     if (this.#nspawn !== null) throw new Error(`${this.#name} runs already`);
     if (this.#addresses !== null) await untilUnplugged(this.#addresses);
-    const nspawn = spawn('systemd-nspawn', ['--boot', ...this.#arguments()], {
+    const nspawn = spawn(...this.command('--boot'), {
       // Debian 13 refuses the cgroups of version 1 that older hosts have.
       env: { ...process.env, PATH, SYSTEMD_NSPAWN_UNIFIED_HIERARCHY: '1' },
       stdio: ['ignore', 'pipe', 'pipe'],
@@ -92,10 +101,10 @@ export class Machine {
     nspawn.stderr?.on('data', hear);
     let failure: string | null = null;
     nspawn.once('error', (error) => {
-      failure = `${error.message}; run scripts/provision`;
+      failure = error.message;
     });
     nspawn.once('exit', (code) => {
-      failure = `systemd-nspawn ended with ${code}`;
+      failure = `systemd-nspawn ended with ${code}${code === 127 ? '; run scripts/provision' : ''}`;
     });
     const deadlineMs = performance.now() + BOOT_WITHIN_MS;
     while (!(await this.#isUp())) {
@@ -112,7 +121,7 @@ export class Machine {
       return execute('nsenter', ['-t', `${this.#leader}`, '-a', '--', ...inside(command)], options);
     }
     if (this.#nspawn !== null) throw new Error(`${this.#name} is not up yet`);
-    return execute('systemd-nspawn', ['--pipe', ...this.#arguments(), ...inside(command)], options);
+    return execute(...this.command('--pipe', inside(command)), options);
   }
 
   /** Its standard output without white space around it. Throws when it doesn't end with 0. */
@@ -163,9 +172,12 @@ export class Machine {
     return join(this.#scratch, 'disk.img');
   }
 
-  #arguments(): string[] {
+  /** The program and arguments that start this machine with `command` as its init or only process. */
+  command(mode: '--boot' | '--pipe', command: readonly string[] = []): [string, string[]] {
     const network = this.#options.network === 'own' ? ['--network-veth'] : [];
-    return [
+    return inGroup(basename(this.#scratch), [
+      'systemd-nspawn',
+      mode,
       '--quiet',
       '--register=no',
       '--keep-unit',
@@ -175,7 +187,8 @@ export class Machine {
       `--directory=${this.folder}`,
       ...network,
       ...(this.#options.nspawn ?? []),
-    ];
+      ...command,
+    ]);
   }
 
   async #isUp(): Promise<boolean> {
@@ -202,7 +215,7 @@ export class Machine {
   #setUpSsh(): void {
     const { sshPort } = this.#options;
     const wanted = join(this.folder, 'etc/systemd/system/multi-user.target.wants/ssh.service');
-    if (sshPort === undefined) clearAway(wanted);
+    if (sshPort === undefined) rmSync(wanted, { recursive: true, force: true });
     else writeFileSync(join(this.folder, 'etc/ssh/sshd_config.d/port.conf'), `Port ${sshPort}\n`);
   }
 }

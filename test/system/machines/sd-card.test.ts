@@ -204,15 +204,7 @@ describe('Bookworm', () => {
     const argv = card.cmdline.split(' ').filter((word) => word.startsWith('systemd.'));
     expect(argv).toHaveLength(4);
     const init = argv.map((word) => word.replace('=reboot', '=exit'));
-    const nspawn = [
-      '--quiet',
-      '--register=no',
-      '--keep-unit',
-      '--boot',
-      '--machine=raspi',
-      `--directory=${board.folder}`,
-    ];
-    const ended = spawnSync('systemd-nspawn', [...nspawn, bind, ...init], {
+    const ended = spawnSync(...board.command('--boot', init), {
       encoding: 'utf8',
       timeout: TIMEOUT_MS,
     });
