@@ -67,6 +67,12 @@ const WANTED = { isWanted: true };
 const URGENT = { isWanted: true, urgentWaits: true };
 const STOP = { stop: { percent: 75, atMs: 0 }, highest: 75 };
 const NEED = { needPercent: 87 };
+const BLIND_THEN_DRY: Reading[] = [
+  [0, 30, true],
+  [5, null, true],
+  [10, null, false],
+];
+const STOPPED_NEARBY = { stop: { percent: 35, atMs: 0 } };
 
 // biome-ignore format: one case per line.
 const CASES: Record<string, readonly Case[]> = {
@@ -82,6 +88,11 @@ const CASES: Record<string, readonly Case[]> = {
     ['when the pad has held that level for long', [[0, 75]], { ...STOP, ...NEED }, 'limit', 60],
     ['by time if the gauge is unreadable', [[0, 30], [5, null]], {}, 'timed', 70],
     ['at the estimated midpoint for an urgent robot', [[0, 30], [5, null]], URGENT, 'timed', 37.5],
+    ['at any level for a robot that would run empty meanwhile', to(40), { mustGiveWay: true }, 'give-way', 0],
+    ['with an unreadable gauge when the current stops', BLIND_THEN_DRY, {}, 'timed', 12],
+    ['much later if that stop would confirm a limit', BLIND_THEN_DRY, STOPPED_NEARBY, 'timed', 40],
+    ['without that confirmation for an urgent robot', BLIND_THEN_DRY, { ...STOPPED_NEARBY, ...URGENT }, 'timed', 12],
+    ['without a gauge if no current flows', [[0, null, false]], {}, 'no-charge', 2],
     ['never without a gauge', [[0, null]], {}, 'no-charge', Number.POSITIVE_INFINITY],
   ],
   'a charge that stops early': [

@@ -280,3 +280,42 @@ test('the start of the taper follows the samples of a running charge', () => {
   bench.ramp(80, 98, 4 * MINUTE_MS);
   expect(bench.estimator.tapersFrom).toBe(80);
 });
+
+describe('a charge that the gauge did not show', () => {
+  const HOUR = {
+    pad: 0,
+    firstPercent: 30,
+    fromPercent: 30,
+    tookMs: 60 * MINUTE_MS,
+    goal: 90,
+    isComplete: true,
+    hasFlowed: false,
+  };
+  const chargeTo = (estimator: Estimator, percent: number, change = {}) =>
+    estimator.noteBlindCharge({ ...HOUR, ...change }, { percent, atMs: HOUR.tookMs });
+
+  test('sets a limit when it stops at one level twice, until a charge exceeds that', () => {
+    const { estimator } = new Bench(30);
+    const limits = [80, 79, 90].map((percent) => {
+      chargeTo(estimator, percent);
+      return estimator.limit;
+    });
+    expect(limits).toEqual([null, 80, null]);
+  });
+
+  test('blames the pad for no gain, unless the battery may be full', () => {
+    expect(chargeTo(new Bench(30).estimator, 30)).toBe(false);
+    expect(chargeTo(new Bench(80).estimator, 80, { firstPercent: 80, fromPercent: 80 })).toBeNull();
+  });
+
+  test.each([
+    ['grows at most threefold after a small gain', 40, 90, 3],
+    ['stays if the battery became full', 90, 90, 1],
+    ['shrinks after an overshoot', 100, 70, 0.8],
+  ])('teaches a time per point that %s', (_, percent, goal, factor) => {
+    const { estimator } = new Bench(30);
+    const beforeMs = estimator.blindPointMs(0);
+    expect(chargeTo(estimator, percent, { goal })).toBe(true);
+    expect(estimator.blindPointMs(0)).toBeCloseTo(factor * beforeMs);
+  });
+});
