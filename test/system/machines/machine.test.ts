@@ -9,7 +9,7 @@ import { makeMachine } from './machine.ts';
 
 const scratch = scratchFolder();
 
-test('a machine runs commands before it boots and after, and loses what was not synced with its power', async () => {
+test('a machine runs commands before and after its boot, and a power cut loses unsynced files', async () => {
   const left = join(tmpdir(), 'roost-machine-4194305-left');
   writeFileSync(left, '');
   const machine = makeMachine({ name: 'r7', diskMegabytes: 1000 });
