@@ -22,10 +22,8 @@ it.each([
   ['has granted a lease', () => ready(false).hear(0, ENTER)],
   ['is empty', () => ready(false)],
 ])('a pad that %s refuses to wake a robot', (_, prepare) => {
-  const pad = prepare();
-  pad.outputs = [];
-  pad.step(command('charge'));
-  const error = pad.outputs.find((output) => output.do === 'reply')?.error;
+  const pad = prepare().step(command('charge'));
+  const error = pad.outputs.findLast((output) => output.do === 'reply')?.error;
   expect(error).toBeTypeOf('string');
   expect(error).toMatchSnapshot();
   expect(pad.take(/^power on/)).toEqual([]);
