@@ -209,7 +209,7 @@ export class Locals {
     this.can.push(
       (member ? CAN.live : 0) |
         (canWant ? CAN.want : 0) |
-        (turn?.entry?.untilMs ? CAN.leave : 0) |
+        (turn?.entry?.untilMs || turn?.unreleased ? CAN.leave : 0) |
         (member && onPad ? CAN.sayOffPad : 0) |
         (canRelease ? CAN.release : 0),
     );
@@ -283,7 +283,7 @@ class Incarnation {
       case ACTION.want:
         return { type: 'want', pad: PAD, urgency: 0 };
       case ACTION.leave:
-        return { type: 'leave', pad: PAD };
+        return { type: this.member.isUnreleased(PAD) ? 'vacated' : 'leave', pad: PAD };
       case ACTION.offPad:
         this.onPad = false;
         return { type: 'off-pad' };

@@ -398,7 +398,8 @@ export class Acceptor {
    * Handles the end of an entry, reported by EXIT or by the `released` fence of a TOKEN or ENTER.
    *
    * Ends the lease of that fence. Also ends a lease of an older fence in the same epoch if `from`
-   * holds it, because a robot has one entry at a time. Late ENTERs for the fence are then stale.
+   * holds it, because an incarnation has one entry at a time. Late ENTERs for the fence are then
+   * stale.
    */
   release(from: MemberIndex, fence: Fence): void {
     const { lease } = this;
@@ -406,10 +407,16 @@ export class Acceptor {
     if (lease && lease.robot !== from && this.context.durable.changes?.some(({ forced }) => forced))
       return;
     const own = lease?.robot === from && lease.fence.epoch === fence.epoch;
-    if (lease && (isSame(lease.fence, fence) || (own && isNewer(fence, lease.fence))))
-      this.endLease('released');
+    const isSuperseded = own && isNewer(fence, lease.fence) && !this.hasRestarted(lease);
+    if (lease && (isSame(lease.fence, fence) || isSuperseded)) this.endLease('released');
     if (this.leftBehind && isSame(this.leftBehind.fence, fence)) this.lastDocking.close();
     this.highest = newest(this.highest, fence);
+  }
+
+  /** The lease is of an earlier incarnation, which may have left the body on the pad. */
+  private hasRestarted({ robot, boot }: Lease): boolean {
+    const { self, durable, boots } = this.context;
+    return boot < (robot === self ? durable.boot : (boots[robot] ?? 0));
   }
 
   /** Ends the lease of a robot that has restarted and reports that it is off the pad. */

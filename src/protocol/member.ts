@@ -223,6 +223,11 @@ export class Member {
     return this.layers.pads[pad]?.turn.entry?.isRenewalOverdue ?? false;
   }
 
+  /** This robot's lease has ended, and the pad is not released until the input `vacated`. */
+  isUnreleased(pad: PadIndex): boolean {
+    return !!this.layers.pads[pad]?.turn.unreleased;
+  }
+
   /** The pad may still renew the lease that the previous incarnation kept. */
   isContinuing(pad: PadIndex): boolean {
     return this.layers.pads[pad]?.turn.entry?.isInherited ?? false;
@@ -273,6 +278,9 @@ export class Member {
         break;
       case 'leave':
         pads[input.pad]?.turn.leave(input.reason ?? 'done', input.resumes);
+        break;
+      case 'vacated':
+        pads[input.pad]?.turn.noteVacated();
         break;
       case 'keep':
         pads[input.charge.pad]?.turn.keep(input.charge);
@@ -402,7 +410,7 @@ export class Member {
   private endOverdueEntries(): void {
     const { context, pads } = this.layers;
     for (const { turn } of pads)
-      if (turn.entry?.untilMs && turn.entry.untilMs <= context.now) turn.leave('lease-over');
+      if (turn.entry?.untilMs && turn.entry.untilMs <= context.now) turn.expire();
   }
 
   /**

@@ -247,9 +247,12 @@ export class Pad implements PadFacts {
     return robot === this.context.self ? null : robot;
   }
 
-  /** This robot has a lease for the pad, or is on it without one. */
+  /** This robot has a lease for the pad, or may be on it without one. */
   get isInOwnUse(): boolean {
-    return !!this.turn.entry?.untilMs || this.presence.isOn(this.index, this.context.self);
+    const { entry, unreleased } = this.turn;
+    return (
+      !!entry?.untilMs || unreleased !== null || this.presence.isOn(this.index, this.context.self)
+    );
   }
 
   /** Handles a revocation: the entry's request counts as served, and its token is void. */
@@ -336,7 +339,7 @@ export class Pad implements PadFacts {
         turn.entry?.notifyMustLeave();
         return null;
       case 'expire':
-        turn.leave('lease-over');
+        turn.expire();
         return null;
       case 'exit':
         turn.repeatExit();

@@ -46,6 +46,8 @@ export type MemberInput =
       readonly reason?: LeaveReason;
       readonly resumes?: boolean;
     }
+  /** The body is clear of a pad whose lease ended before it had left. */
+  | { readonly type: 'vacated'; readonly pad: PadIndex }
   /** Precedes `stop`: the body stays docked, and the next incarnation continues the entry. */
   | {
       readonly type: 'keep';

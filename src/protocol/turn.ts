@@ -14,7 +14,7 @@ import type { Admit, Refuse, TokenPass } from './message.ts';
 import type { Presence } from './presence.ts';
 import type { Urgency } from './queue.ts';
 import { Requests, type Want } from './requests.ts';
-import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
+import { isCorridor, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { dockedLeaseOf, renewAfterMs } from './timing.ts';
 import { PadToken } from './token.ts';
@@ -28,6 +28,11 @@ export class Turn {
   readonly requests: Requests;
   /** This robot's current entry, admitted or not. */
   entry: Entry | null = null;
+  /**
+   * An entry that ended while the body may still have been on the pad. Until the body is clear, the
+   * robot releases no fence, because acceptors take a later one as the end of this entry too.
+   */
+  unreleased: Fence | null = null;
   /** A finished docked entry whose lease may still be live at an acceptor that missed the EXIT. */
   private exited: { readonly fence: Fence; readonly untilMs: number } | null = null;
   /** The token that the previous incarnation held, and the time until its loss is reported again. */
@@ -134,6 +139,23 @@ export class Turn {
     this.proceed();
   }
 
+  /** The lease has run out. That moves no body, so the token goes on without the release. */
+  expire(): void {
+    const { entry, context, pad } = this;
+    // The acceptors of a corridor remember no occupant beyond its lease.
+    if (entry && !isCorridor(context.roster, pad)) this.unreleased = entry.fence;
+    this.leave('lease-over');
+  }
+
+  /** The body is clear of the pad, so the entry that it outstayed can be released. */
+  noteVacated(): void {
+    const { unreleased: fence, context, pad, token } = this;
+    if (!fence) return;
+    this.unreleased = null;
+    if (token.held && isSame(token.held.fence, fence)) token.held.released = fence;
+    context.send({ kind: 'exit', pad, fence });
+  }
+
   private planExit(): void {
     const { context, pad } = this;
     const { timing, now } = context;
@@ -159,6 +181,7 @@ export class Turn {
     if (entry.revoked && want) view.noteServed(context.self, want.number);
     this.serveSelf();
     view.noteOutside(entry.fence);
+    if (this.unreleased) return;
     if (held && !entry.orphaned) {
       held.released = entry.fence;
       this.token.absorbRequests();
@@ -180,6 +203,7 @@ export class Turn {
    */
   abandon(reason: ExitReason = 'stopped'): void {
     if (!this.entry) return;
+    if (this.entry.untilMs !== null) this.unreleased = this.entry.fence;
     this.entry.end(reason);
     this.entry = null;
     this.token.held = null;
@@ -289,6 +313,7 @@ export class Turn {
     const { context, token, want } = this;
     if (token.take(pass)) {
       const { held } = token;
+      if (this.unreleased) held!.released = null;
       // Another incarnation was served under this number. The current request is still open.
       if (want && want.number <= (held!.lastServed[context.self] ?? 0))
         held!.lastServed[context.self] = want.number - 1;
@@ -334,7 +359,7 @@ export class Turn {
     this.entry = null;
     this.view.noteCutShort(entry.waitedMs);
     entry.end('lease-over');
-    entry.sendExit();
+    if (!this.unreleased) entry.sendExit();
   }
 
   /** Voids this robot's token and entry if their epoch is below `epoch` (S4). */
@@ -373,6 +398,8 @@ export class Turn {
     if (entry.untilMs === null && this.presence.isOccupied(pad)) return;
     if (!entry.noteAdmit(from, admit)) return;
     context.assert(entry.untilMs! > context.now, 'a new lease ends in the future');
+    // The new lease covers the body, and its release will report the departure.
+    this.unreleased = null;
     this.view.endSilence();
     context.output({ do: 'entered', pad, untilMs: entry.untilMs! });
   }
@@ -408,7 +435,7 @@ export class Turn {
   /** Ends one entry, and asks for the next under the same token. */
   private enterAgain(entry: Entry, reason: ExitReason): void {
     entry.end(reason);
-    this.token.held!.released = entry.fence;
+    if (!this.unreleased) this.token.held!.released = entry.fence;
     this.enter();
   }
 

@@ -177,6 +177,7 @@ export class RobotStateMachine {
   decide(): void {
     this.advisor.choice.observe(this.nowMs);
     // Announce a cleared pad before the next request.
+    this.releaseVacatedPads();
     this.announcePresence();
     for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
       this.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
@@ -186,6 +187,17 @@ export class RobotStateMachine {
     }
     if (!this.isFinished) this.parts.motion.holdStop();
     this.announcePresence();
+  }
+
+  /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
+  private releaseVacatedPads(): void {
+    const { member, motion, occupancy, submit } = this.parts;
+    if (this.isFinished) return;
+    for (const { index: pad } of member.pads) {
+      if (!member.isUnreleased(pad)) continue;
+      const isElsewhere = this.report.place === 'docked' && (occupancy.pad ?? pad) !== pad;
+      if (isElsewhere || motion.isClear(this.nowMs)) submit({ type: 'vacated', pad });
+    }
   }
 
   private announcePresence(): void {

@@ -352,10 +352,10 @@ export class Robot implements Role {
     const { motion, machine, sensors, occupancy, battery, alarms, nowMs } = this;
     const { phase, turn } = machine;
     const { filtered: before } = sensors;
-    sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending', nowMs);
-    const report = sensors.filtered;
-    // A stuck or faulty robot may be carried to any pad.
+    // A stuck or faulty robot may be carried to any pad, and one `away` does not show that it was.
     const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
+    sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending' && !isCarried, nowMs);
+    const report = sensors.filtered;
     occupancy.update(sensors, isCarried ? null : motion.boundFor);
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
     motion.noteReport(before);

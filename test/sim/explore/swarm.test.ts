@@ -48,8 +48,8 @@ test('a passive pad that the robots guard violates no guarantee', () => {
     {
       "complete": true,
       "depth": 8,
-      "states": 154851,
-      "transitions": 322839,
+      "states": 154757,
+      "transitions": 322398,
       "violations": [],
     }
   `);
@@ -136,6 +136,20 @@ function wander(model: SwarmModel, look: (state: Int32Array, labels: string[]) =
   }
 }
 
+/** The shortest path on which r1 is admitted. */
+function admitRobot(model: SwarmModel): { path: number[]; state: Int32Array } {
+  const path: number[] = [];
+  let state = model.initial();
+  for (const wanted of ['requests the pad 0', ' request ', ' token ', ' enter ', ' admit ']) {
+    const choice = choicesIn(model, state).find(({ action }) =>
+      labelOf(model, state, action).includes(wanted),
+    )!;
+    path.push(choice.action);
+    state = choice.next;
+  }
+  return { path, state };
+}
+
 test('the model offers only the actions that its bounds allow', () => {
   const bounds = { ...DEFAULT_BOUNDS, requests: 0, crashes: 0, duplicates: 0, timeOuts: 0 };
   const seen = new Set<string>();
@@ -146,7 +160,12 @@ test('the model offers only the actions that its bounds allow', () => {
   expect([...seen]).toEqual([]);
 
   const all = new Set<string>();
-  wander(warmedUpModel(DEFAULT_BOUNDS), (_, labels) => {
+  const model = warmedUpModel(DEFAULT_BOUNDS);
+  // A random walk rarely gets a robot onto the pad.
+  const { state } = admitRobot(model);
+  for (const { action } of choicesIn(model, state))
+    all.add(labelOf(model, state, action).split(' ')[0]!);
+  wander(model, (_, labels) => {
     for (const label of labels) all.add(label.split(' ')[0]!);
   });
   expect([...all].sort()).toMatchInlineSnapshot(`
@@ -173,15 +192,7 @@ test('a path reads like a transcript', () => {
     crashes: 0,
     timeOuts: 0,
   });
-  const path: number[] = [];
-  let state = model.initial();
-  for (const wanted of ['requests the pad 0', ' request ', ' token ', ' enter ', ' admit ']) {
-    const choice = choicesIn(model, state).find(({ action }) =>
-      labelOf(model, state, action).includes(wanted),
-    )!;
-    path.push(choice.action);
-    state = choice.next;
-  }
+  const { path } = admitRobot(model);
   expect(explain(model, path)).toMatchInlineSnapshot(`
     [
       "r1 requests the pad -> r1 sends REQUEST epoch 2",

@@ -56,6 +56,14 @@ describe('a docked lease', () => {
     expect(pad.hear(0, docked(3)).messages('admit')).toHaveLength(1);
   });
 
+  it.each([
+    ['ends with a later EXIT of the same incarnation', 1, []],
+    ['outlasts an EXIT of a later incarnation, whose body may still be docked', 2, ['occupied']],
+  ])('%s', (_, boot, refusals) => {
+    const pad = granting().hear(0, { kind: 'exit', pad: 0, fence: fence(5, 15) }, boot);
+    expect(reasons(pad.hear(1, enter(1, fence(5, 17))))).toEqual(refusals);
+  });
+
   it('is not granted anew under an older token', () => {
     const pad = granting()
       .hear(1, enter(1, fence(6, 2)))

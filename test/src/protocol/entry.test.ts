@@ -188,8 +188,8 @@ describe('a lease', () => {
     expect(robot.take(/exit/)).toEqual([
       '* exit pad=0 fence=(5,11) reason=lease-over',
       '- exited pad=0 reason=lease-over',
-      '> exit pad=0 fence=(5,11)',
     ]);
+    expect(robot.step({ type: 'vacated', pad: 0 }).take()).toEqual(['> exit pad=0 fence=(5,11)']);
   });
 
   it('is over before anything else when the process thaws too late (S1)', () => {
@@ -202,6 +202,69 @@ describe('a lease', () => {
       '- exited pad=0 reason=lease-over',
     ]);
     expect(robot.pad().entry).toBeNull();
+  });
+});
+
+describe('a robot that may still be on the pad after its lease', () => {
+  const admitted = (): Actor => asking().hear(PAD, admit(1));
+
+  it('passes the token on without a release', () => {
+    const robot = admitted().hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 });
+    expect(robot.wait(BELIEF).messages('token')).toMatchObject([{ to: 1, released: null }]);
+  });
+
+  it('sends no EXIT when it thaws', () => {
+    const robot = admitted();
+    robot.now += 10_000;
+    expect(robot.step({ type: 'tick' }).messages('exit')).toEqual([]);
+  });
+
+  const askingAgain = (): Actor =>
+    admitted()
+      .hear(1, { kind: 'request', pad: 0, epoch: 5, n: 1, urgency: 0 })
+      .wait(BELIEF)
+      .step({ type: 'want', pad: 0, urgency: 0 })
+      .hear(1, pass({ fence: fence(5, 14), released: fence(5, 13) }));
+  const stale = {
+    kind: 'refuse',
+    pad: 0,
+    robot: 0,
+    fence: fence(5, 15),
+    attempt: 1,
+    reason: 'stale',
+    waitMs: 0,
+  } as const;
+
+  it('releases no later fence in its ENTERs', () => {
+    const robot = askingAgain().hear(PAD, { ...stale, highest: fence(5, 20) });
+    expect(robot.messages('enter').slice(-2)).toMatchObject([
+      { fence: fence(5, 15), released: null },
+      { fence: fence(5, 21), released: null },
+    ]);
+  });
+
+  it('sends no EXIT for a later entry that is canceled or void', () => {
+    expect(askingAgain().step({ type: 'cancel', pad: 0 }).messages('exit')).toEqual([]);
+    expect(
+      askingAgain()
+        .hear(PAD, { ...stale, highest: fence(6, 0) })
+        .messages('exit'),
+    ).toEqual([]);
+  });
+
+  it('releases a later entry that was admitted when it leaves', () => {
+    const robot = askingAgain().hear(PAD, admit(1, { fence: fence(5, 15) }));
+    expect(robot.step({ type: 'leave', pad: 0 }).take(/^> (exit|token)/)).toContainEqual(
+      expect.stringContaining('(5,15)'),
+    );
+  });
+
+  it.each([
+    ['its lease has run out', (robot: Actor) => robot.wait(BELIEF)],
+    ['it was stopped', (robot: Actor) => robot.step({ type: 'stop', reason: 'test' })],
+  ])('lists the pad in WELCOME after %s', (_, end) => {
+    const robot = end(admitted()).hear(PAD, { kind: 'hello', nonce: 7, disk: 1, offPad: false });
+    expect(robot.wait(LAN.beatMs).messages('welcome')).toMatchObject([{ leases: { pads: [0] } }]);
   });
 });
 
@@ -222,8 +285,8 @@ describe('an orphaned entry: a newer token was minted', () => {
       expect.stringContaining('- must-leave pad=0'),
       '* exit pad=0 fence=(5,11) reason=lease-over',
       '- exited pad=0 reason=lease-over',
-      '> exit pad=0 fence=(5,11)',
     ]);
+    expect(robot.step({ type: 'vacated', pad: 0 }).take()).toEqual(['> exit pad=0 fence=(5,11)']);
   });
 
   it('that only asks ends at once, and its robot asks for the new token', () => {

@@ -208,8 +208,8 @@ describe('the robot that is told to go', () => {
     expect(robot.take(/exit|enter/)).toEqual([
       '* exit pad=0 fence=(4,8) reason=lease-over',
       '- exited pad=0 reason=lease-over',
-      '> exit pad=0 fence=(4,8)',
     ]);
+    expect(robot.step({ type: 'vacated', pad: 0 }).take()).toEqual(['> exit pad=0 fence=(4,8)']);
   });
 
   it('gives up an entry that nobody has admitted, and asks anew', () => {
