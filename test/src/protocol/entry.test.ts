@@ -147,6 +147,34 @@ describe('at a passive pad, a quorum', () => {
     expect(beliefs(robot, sentAtMs)).toEqual([beliefMs(900, LAN.drift)]);
   });
 
+  /** The gaps between 12 docked renewals, each granted only by the next of `grantors` in turn. */
+  function renewalGapsMs(grantors: readonly number[]): number[] {
+    const timing = { ...LAN, leaseMs: 30_000, dockedLeaseMs: 180_000 };
+    const grant = (attempt: number): Admit => admit(attempt, { leaseMs: timing.leaseMs });
+    const robot = asking({ ...passive, timing })
+      .hear(1, grant(1))
+      .hear(2, grant(1));
+    robot.step({ type: 'docked', pad: 0 });
+    const sentAtMs: number[] = [];
+    while (sentAtMs.length < 12 && robot.pad().entry) {
+      for (const { attempt } of robot.messages('enter')) {
+        robot.hear(grantors[sentAtMs.length % grantors.length]!, grant(attempt));
+        sentAtMs.push(robot.now);
+      }
+      robot.wait(robot.member.nextDeadlineMs()! - robot.now);
+    }
+    return sentAtMs.slice(1).map((atMs, index) => atMs - sentAtMs[index]!);
+  }
+
+  it.each([
+    ['that grants only different renewals ends the back-off at the eighth', [1, 2], 1],
+    ['that is one acceptor short keeps the renewals backed off', [1], 8],
+  ])('%s', (_, grantors, factor) => {
+    const gapsMs = renewalGapsMs(grantors);
+    const factors = gapsMs.slice(6).map((gapMs) => Math.round(gapMs / gapsMs[0]!));
+    expect(factors).toEqual([8, factor, factor, factor, factor]);
+  });
+
   it('has the robot itself in it', () => {
     const robot = Actor.ready(0, passive).step({ type: 'want', pad: 0, urgency: 0 });
     robot.hear(1, pass({ lastServed: [0, 0, 0, 0, 0] }));
