@@ -17,6 +17,7 @@ import {
 import type { Pad } from './pad.ts';
 import { recordPeer } from './peers.ts';
 import type { Presence } from './presence.ts';
+import type { RollCall } from './roll-call.ts';
 import { isAcceptor, isMember, isRobot, type MemberIndex } from './roster.ts';
 import type { Services } from './service.ts';
 import type { Heard } from './step.ts';
@@ -32,6 +33,7 @@ export interface Layers {
   readonly election: Election;
   readonly leader: Leader;
   readonly membership: Membership;
+  readonly rollCall: RollCall;
 }
 
 /** Zone messages that are accepted from pad controllers as well as from robots. */
@@ -52,6 +54,7 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
   if (!isOwn) {
     context.noteFrame(heard);
     context.notePeerHeard(from);
+    layers.rollCall.noteHeard(from);
   }
   if (!isMember(context.roster, from) && !membership.acceptsFromNonMember(from, message)) return;
   const isNewIncarnation = !isOwn && boot > (context.boots[from] ?? 0);

@@ -29,7 +29,6 @@ export {
   type CommittedChange,
   type RosterChange,
   rosterAfter,
-  validateChange,
 } from './changes.ts';
 export type { MemberConfig } from './context.ts';
 export { noteSign, startWatch, suspectAtMs } from './detector.ts';
@@ -84,6 +83,7 @@ export {
   type Urgency,
 } from './queue.ts';
 export { nextFraction, nextUint32, type RandomState } from './random.ts';
+export { rollCallMs } from './roll-call.ts';
 export {
   admissionQuorum,
   allRobots,

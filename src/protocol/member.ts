@@ -9,7 +9,7 @@
  * layers need to know, and the member passes it on.
  */
 
-import type { RosterChange } from './changes.ts';
+import { type RosterChange, validateChange } from './changes.ts';
 import { Context, type MemberConfig } from './context.ts';
 import { dispatchMessage, type Layers, speedUpBeat } from './dispatch.ts';
 import {
@@ -29,6 +29,7 @@ import { Membership } from './membership.ts';
 import { Pad, type PadFacts } from './pad.ts';
 import { MAX_BOOT } from './peers.ts';
 import { Presence } from './presence.ts';
+import { RollCall } from './roll-call.ts';
 import { isAcceptor, isRobot, type MemberIndex, outranks, type PadIndex } from './roster.ts';
 import { Services } from './service.ts';
 import type { MemberInput, Output } from './step.ts';
@@ -47,6 +48,7 @@ const WAITS_FOR_DISK: ReadonlySet<string> = new Set([
   'votes',
   'takeover',
   'epoch',
+  'roll-call',
 ]);
 
 /** Boot numbers on the wire end at 65,535. Warn the operator while some thousands are left. */
@@ -82,6 +84,10 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   present: ({ presence }) => presence.onTimer(),
   roster: ({ membership }) => membership.advanceChange(),
   news: ({ membership }) => membership.onCatchUpTimer(),
+  'roll-call': ({ rollCall, membership }) => {
+    const change = rollCall.onTimer();
+    if (change) membership.repair(change);
+  },
 };
 
 /** The boot number has changed, so open requests need numbers from the new boot. */
@@ -119,11 +125,22 @@ export class Member {
     const leader = new Leader(context, election, pads);
     const membership = new Membership(context, election, leader, pads);
     const join = new Join(context);
+    const rollCall = new RollCall(context, join, election);
     this.lines = new WaitingLines(
       context,
       pads.map(({ view }) => view),
     );
-    this.layers = { context, join, services, presence, pads, election, leader, membership };
+    this.layers = {
+      context,
+      join,
+      services,
+      presence,
+      pads,
+      election,
+      leader,
+      membership,
+      rollCall,
+    };
   }
 
   /**
@@ -172,6 +189,11 @@ export class Member {
    */
   validateChange(change: RosterChange): string | null {
     return this.layers.membership.validate(change);
+  }
+
+  /** The same for a change without a vote. Its roll call may still refuse it. */
+  validateRepair(change: RosterChange): string | null {
+    return validateChange(this.facts.roster, change) ?? this.layers.rollCall.validate(change);
   }
 
   /** Increases whenever the known state of a pad changes. */
@@ -244,7 +266,7 @@ export class Member {
   }
 
   private handle(input: MemberInput): void {
-    const { context, join, services, pads, election, membership } = this.layers;
+    const { context, join, services, pads, election, membership, rollCall } = this.layers;
     switch (input.type) {
       case 'start':
         this.start(input.offPad, input.reason);
@@ -259,6 +281,7 @@ export class Member {
       case 'stranger':
         context.noteFrame(null);
         join.handleUnproven(input.from);
+        rollCall.noteHeard(input.from);
         break;
       case 'own-hello':
         if (join.handleOwnHello(input.boot, input.hello)) renewRequests(this.layers);
@@ -311,7 +334,7 @@ export class Member {
         membership.sendHave();
         break;
       case 'repair':
-        membership.repair(input.change);
+        rollCall.begin(input.change);
         break;
       case 'service':
         pads[input.pad]?.setService(input.service);

@@ -24,6 +24,8 @@ export type ZoneTimer =
   // membership.ts
   | 'roster'
   | 'news'
+  // roll-call.ts
+  | 'roll-call'
   // service.ts
   | 'closed'
   // presence.ts
@@ -58,7 +60,7 @@ export type TimerKey = ZoneTimer | `answer-${AnswerName}` | `${Name}/${PadIndex}
 
 /** The timers that wait for another member's frame. No lease depends on one of them (S1). */
 const PAUSABLE: ReadonlySet<string> = new Set<Name>([
-  ...(['hello', 'introduce', 'forgotten', 'roster', 'news'] as const),
+  ...(['hello', 'introduce', 'forgotten', 'roster', 'news', 'roll-call'] as const),
   ...(['leader', 'takeover', 'answers', 'reply', 'votes'] as const),
   ...(['request', 'pass', 'carry', 'retry', 'epoch', 'holder'] as const),
   ...(['answer-vote', 'answer-refusal', 'answer-admit', 'answer-have'] as const),

@@ -6,7 +6,6 @@ import {
   memberOf,
   padOf,
   type RosterChange,
-  validateChange,
 } from '../protocol/index.ts';
 
 export type MemberOrder = {
@@ -31,7 +30,7 @@ export function changeInput(member: Member, order: MemberOrder): MemberInput | s
   const change = changeOf(order, index, disk ?? 0);
   const isRepair = repairs !== undefined;
   if (isRepair && repairs !== version) return 'the members have changed meanwhile; try again';
-  const reason = isRepair ? validateChange(roster, change) : member.validateChange(change);
+  const reason = isRepair ? member.validateRepair(change) : member.validateChange(change);
   if (reason !== null) return reason;
   if ('disk' in change && !disk && padOf(roster, index) === null)
     return `nothing has been received from ${id} yet; start it and try again`;

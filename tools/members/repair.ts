@@ -31,9 +31,12 @@ export function repairFor(order: MemberOrder, states: ZoneStates, first: Roster)
   if (how === 'replace' && voters.includes(id)) return null;
 
   const isCurrent = running.every((robot) => (states.get(robot)!.roster?.version ?? 0) === version);
+  // A robot refuses to remove another one that it hears, so a running robot removes itself.
+  const isLeaving = (robot: string): boolean => how === 'remove' && robot === id;
   const [by] = running.sort(
     (a, b) =>
       pendingOf(b) - pendingOf(a) ||
+      Number(isLeaving(b)) - Number(isLeaving(a)) ||
       Number(voters.includes(b)) - Number(voters.includes(a)) ||
       (a < b ? -1 : 1),
   );

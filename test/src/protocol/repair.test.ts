@@ -1,6 +1,7 @@
 /** Forced roster changes and retired pads (docs/protocol.md, "Repair"). */
 import { expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
+import { rollCallMs } from '../../../src/protocol/roll-call.ts';
 import { Cluster } from './cluster.ts';
 import { Actor, fence, LAN } from './stage.ts';
 
@@ -45,7 +46,9 @@ test('after a repair, only the robot that holds a lease can end it', () => {
 test('a repair completes a pending change instead of replacing it', () => {
   const robot = Actor.ready(0, { durable: { agreed: { epoch: 1, change: REMOVE } } });
   robot.step({ type: 'repair', change: { do: 'remove', place: 1 } });
-  expect(robot.disk.changes).toMatchObject([{ change: REMOVE, forced: true }]);
+  expect(robot.wait(rollCallMs(robot.roster, LAN)).disk.changes).toMatchObject([
+    { change: REMOVE, forced: true },
+  ]);
 });
 
 test('the last robot leads and makes changes without the removed one', () => {
