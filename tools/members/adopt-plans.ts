@@ -1,9 +1,13 @@
 /** Shows the plans for a swarm's zones, asks about removals, and records the result. */
+import { UserError } from '../../firmware/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Confirm } from './ask-leader.ts';
 import { type MembersPlan, saveLock } from './plan.ts';
 
-/** Load the swarm file again afterward. An unconfirmed removal comes up again in the next plan. */
+/**
+ * Load the swarm file again afterward. Rejects, and records nothing, if the owner declines. If the
+ * owner cannot be asked, the removal comes up again in the next plan.
+ */
 export async function adoptPlans(
   plans: readonly MembersPlan[],
   confirm: Confirm,
@@ -15,9 +19,18 @@ export async function adoptPlans(
     lock.members.some(({ id, kind }) => kind === 'pad' && removed.includes(id)),
   );
   const ids = removed.join(', ');
-  const isConfirmed =
-    removed.length === 0 ||
-    (await confirm(`the swarm file no longer lists ${ids}, which will be removed from the swarm`));
+  const consent =
+    removed.length === 0
+      ? 'yes'
+      : await confirm(
+          `the swarm file no longer lists ${ids}, which will be removed from the swarm`,
+        );
+  if (consent === 'no')
+    throw new UserError(
+      `canceled; nothing was changed. To keep ${ids}, restore the deleted lines`,
+      'config',
+    );
+  const isConfirmed = consent === 'yes';
   if (!isConfirmed)
     say(
       `warning: not removing ${ids}${hasPad ? ', but robots use only the pads in the file' : ''}; confirm with --yes, or restore the deleted lines`,

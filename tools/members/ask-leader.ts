@@ -13,6 +13,8 @@ import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
 export interface ZoneClient {
   /** The configured roster. */
   readonly roster: Roster;
+  /** How long a robot listens for the others before it makes a repair. */
+  readonly rollCallMs: number;
   readonly states: ZoneStates;
   /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
   triedAllNodes?(): Promise<void>;
@@ -20,8 +22,11 @@ export interface ZoneClient {
   ask(id: string, change: string): Promise<{ readonly error: string | null } | null>;
 }
 
+/** `no` stops the work. With `unasked`, there is no terminal, and a script's other work continues. */
+export type Consent = 'yes' | 'no' | 'unasked';
+
 /** Asks the owner to confirm a statement. */
-export type Confirm = (statement: string) => Promise<boolean>;
+export type Confirm = (statement: string) => Promise<Consent>;
 
 type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
@@ -32,6 +37,7 @@ export const POLL_INTERVAL_MS = 100;
 const RETRY_MS = 400;
 /** The states of all running robots arrive within this time. */
 export const GATHER_MS = 1500;
+const DECLINED = 'you did not confirm the repair';
 /** Transient errors, which another leader or a retry can resolve. */
 const TRANSIENT_ERROR =
   /does not lead|no robot leads now|another change is under way|still starting/;
@@ -40,7 +46,7 @@ export async function changeMembers(
   zone: ZoneClient,
   order: MemberOrder,
   timeoutMs: number,
-  confirm: Confirm = async () => false,
+  confirm: Confirm = async () => 'unasked',
 ): Promise<Outcome> {
   const { states } = zone;
   await zone.triedAllNodes?.();
@@ -53,7 +59,9 @@ export async function changeMembers(
   let askedLeader: string | null = null;
   /** The roster version when a robot first accepted the command. */
   let askedAt: number | null = null;
-  const answers = new Map<string | null, boolean>([[null, true]]);
+  const answers = new Map<string | null, Consent>([[null, 'yes']]);
+  /** The roster version of the last roll call. The first one per version adds to the timeout. */
+  let calledAt: number | null = null;
   /** Even a short timeout allows one attempt at a repair. */
   let isRepairDue = true;
   for (; performance.now() < endMs || isRepairDue; await sleep(POLL_INTERVAL_MS)) {
@@ -71,20 +79,26 @@ export async function changeMembers(
       const leftMs = endMs - performance.now();
       if (!answers.has(condition)) answers.set(condition, await confirm(statement));
       endMs = performance.now() + leftMs;
-      whyNotRepaired = answers.get(condition)
-        ? await force(zone, repair)
-        : `${statement}. Confirm this with --yes`;
+      const consent = answers.get(condition);
+      if (consent === 'no')
+        return { done: false, why: askedLeader === null ? DECLINED : `${DECLINED}; ${why}` };
+      whyNotRepaired =
+        consent === 'yes' ? await force(zone, repair) : `${statement}. Confirm this with --yes`;
       repairAtMs = performance.now() + GATHER_MS;
-      if (whyNotRepaired !== null) continue;
-      askedAt ??= version;
-      askedLeader = null;
-      endMs = Math.max(endMs, repairAtMs);
-      continue;
+      if (whyNotRepaired === null) {
+        whyNotRepaired = `${repair.by} has not made the repair; check that the missing robots are switched off`;
+        askedAt ??= version;
+        askedLeader = null;
+        repairAtMs += zone.rollCallMs;
+        endMs = Math.max(endMs + (calledAt === version ? 0 : zone.rollCallMs), repairAtMs);
+        calledAt = version;
+      }
     }
     const leader = leaderOf(states);
     if (leader === null || leader === askedLeader) continue;
-    // If a repair is not confirmed, the leader may still find its majority later.
-    if (repair && (repair.absent.includes(leader) || answers.get(repair.condition))) continue;
+    // The leader keeps trying to find a majority, so it gets no change that the owner may decline.
+    if (repair && (repair.absent.includes(leader) || answers.get(repair.condition) !== 'unasked'))
+      continue;
     // The leader may have missed the frames that announced the robot's disk.
     if ((order.how === 'add' || order.how === 'replace') && states.has(order.id) && !isAnnounced) {
       isAnnounced = true;

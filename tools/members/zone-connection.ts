@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../firmware/telemetry/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { allRobots, rollCallMs } from '../../src/protocol/index.ts';
 import { byName, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
 import type { ZoneClient } from './ask-leader.ts';
 import type { ShownState } from './zone-states.ts';
@@ -65,6 +65,7 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
   });
   return {
     roster: config.roster,
+    rollCallMs: rollCallMs(config.roster, config.timing),
     states,
     get downReason() {
       return downReason;

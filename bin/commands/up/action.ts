@@ -10,6 +10,7 @@ import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
+import type { Confirm } from '../../../tools/members/ask-leader.ts';
 import { planForStates } from '../../../tools/members/plan.ts';
 import { reconcileMembers } from '../../../tools/members/reconcile.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
@@ -74,7 +75,8 @@ export async function run({
   const started = here.map(({ id }) => id);
   const onStart = async (report: (text: string) => void): Promise<void> => {
     // The screen has the keyboard by now, so only --yes can confirm a repair.
-    const options = { started, confirm: async () => yes, say: report };
+    const confirm: Confirm = async () => (yes ? 'yes' : 'unasked');
+    const options = { started, confirm, say: report };
     for (const zone of zones.filter(({ boards }) => started.some((id) => boards.has(id))))
       for (const problem of await reconcileMembers(zone, options)) report(`warning: ${problem}`);
   };

@@ -1,9 +1,11 @@
 /** Commands that behave differently on a terminal, which `script` provides. */
 
 import { spawn } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { loadSwarm } from '../../../firmware/config/index.ts';
+import { localLock, planForBoards, saveLock } from '../../../tools/members/plan.ts';
 import { ROOST, roost, run } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -53,4 +55,30 @@ test('roost join shows a QR code on a terminal that is wide enough', async () =>
   const narrow = await run('script', onTerminal(40, 'join r1'), { cwd });
   expect(narrow.code).toBe(2);
   expect(narrow.stdout).toMatch(/\b53\b.*\b40\b.*--out/);
+});
+
+test.each([
+  ['n', 'n\r', 3],
+  ['an empty answer', '\r', 3],
+  ['Ctrl-D', '\x04', 3],
+  ['Ctrl-C', '\x03', 130],
+])('roost up starts and records nothing if a removal gets %s', async (_, keys, code) => {
+  const cwd = await newSwarm('--robots', '2', '--broker', `mqtt://127.0.0.1:${await freePort()}`);
+  const file = join(cwd, 'swarm.yaml');
+  const config = loadSwarm(file, { env: {} });
+  saveLock(planForBoards(config, []));
+  writeFileSync(file, readFileSync(file, 'utf8').replace('id: r2', 'id: r3'));
+  const stored = () => [readdirSync(cwd, { recursive: true }), localLock(config)];
+  const before = stored();
+  const child = spawn('script', onTerminal(100, 'up'), { cwd });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let screen = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk) => {
+    screen += chunk;
+  });
+  const ended = new Promise((resolve) => child.once('close', resolve));
+  await until('the question is shown', () => screen.includes('[y/N]'), 60_000);
+  child.stdin.write(keys);
+  expect(await ended).toBe(code);
+  expect(stored()).toEqual(before);
 });

@@ -142,7 +142,8 @@ describe('a board with unknown firmware', () => {
       await using board = await boardWith(BLINK);
       const { port } = board;
       // Each run asks again, so the run before it has left the unknown program in place.
-      for (const keys of ['\x03', 'n\r']) expect(await answering(port, keys)).toContain(QUESTION);
+      for (const keys of ['\x03', '\x04', '\r', 'n\r'])
+        expect(await answering(port, keys)).toContain(QUESTION);
       const shown = await answering(port, 'y\r');
       expect(shown.slice(shown.indexOf(QUESTION))).toMatch(/^\[y\/N\].*6144.*RoostFirmata 1\.1/s);
     },

@@ -9,6 +9,7 @@ import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
 import {
   type BoardFiles,
   boardLockText,
+  localLock,
   planForBoards,
   planForStates,
 } from '../../../tools/members/plan.ts';
@@ -37,7 +38,7 @@ function newLab() {
     const plan = boards === 'up' ? planForStates(load()) : planForBoards(load(), boards);
     await adoptPlans(
       [plan],
-      async () => yes,
+      async () => (yes ? 'yes' : 'unasked'),
       () => {},
     );
     return plan;
@@ -165,4 +166,18 @@ test('a damaged lock gives a warning, and never an exception', async () => {
   expect(lab.load().warnings?.join()).toContain('members.lock');
   rmSync(lockPath(config));
   expect(lab.load().warnings?.join() ?? '').not.toContain('members.lock');
+});
+
+test('a declined removal stops the command, and records no part of the plan', async () => {
+  const lab = newLab();
+  await lab.apply(swarmText('r1 r2 p1'));
+  const before = localLock(lab.load());
+  writeFileSync(join(lab.cwd, 'swarm.yaml'), swarmText('r1 r3 p1'));
+  const adopted = adoptPlans(
+    [planForBoards(lab.load(), [])],
+    async () => 'no',
+    () => {},
+  );
+  await expect(adopted).rejects.toMatchObject({ about: 'config' });
+  expect(localLock(lab.load())).toEqual(before);
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/member-order.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import { plainOf } from '../../../src/wire/report.ts';
-import { changeMembers } from '../../../tools/members/ask-leader.ts';
+import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
 import { differences } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
 import type { ShownState } from '../../../tools/members/zone-states.ts';
@@ -38,17 +38,17 @@ test.each([
 });
 
 test.concurrent.each([
-  ['the owner does not confirm', false, { r3: { error: null } }, '--yes'],
-  ['a missing robot answers', true, { r2: { error: null }, r3: { error: null } }, 'r2 is still'],
-  ['a robot runs an older release', true, { r3: { error: 'invalid' } }, 'update it'],
-])('nothing is forced if %s', async (_, yes, answers, why) => {
+  ['the owner cannot be asked', 'unasked', { r3: { error: null } }, '--yes'],
+  ['a missing robot answers', 'yes', { r2: { error: null }, r3: { error: null } }, 'r2 is still'],
+  ['a robot runs an older release', 'yes', { r3: { error: 'invalid' } }, 'update it'],
+] as const)('nothing is forced if %s', async (_, consent, answers, why) => {
   const asked: string[] = [];
   const ask = async (id: string, change: string) => {
     asked.push(change);
     return new Map<string, { error: string | null }>(Object.entries(answers)).get(id) ?? null;
   };
-  const zone = { roster: makeRoster(3, 1, 'robots'), states: statesOf('--v'), ask };
-  const outcome = await changeMembers(zone, { how: 'remove', id: 'r1' }, 0, async () => yes);
+  const zone = { roster: makeRoster(3, 1, 'robots'), states: statesOf('--v'), ask, rollCallMs: 0 };
+  const outcome = await changeMembers(zone, { how: 'remove', id: 'r1' }, 0, async () => consent);
   expect(outcome).toEqual({ done: false, why: expect.stringContaining(why) });
   expect(asked.filter((change) => change.startsWith('repair'))).toEqual([]);
 });
@@ -68,7 +68,41 @@ test('an addition is recognized behind a gateway, which drops derived ranks', as
     states.set('r1', plainOf({ ...states.get('r1'), roster }) as unknown as ShownState);
     return { error: null };
   };
-  const zone = { roster: makeRoster(2, 1, 'controller'), states, ask };
+  const zone = { roster: makeRoster(2, 1, 'controller'), states, ask, rollCallMs: 0 };
   const outcome = await changeMembers(zone, { how: 'add', id: 'r3', place: 3, rank }, 20_000);
   expect(outcome).toMatchObject({ done: true });
+});
+
+test.concurrent.each([
+  ['no', Number.POSITIVE_INFINITY, []],
+  ['unasked', 0, ['remove r1']],
+] as const)(
+  'with the consent "%s" and %d ms, a leader without a majority is sent %j',
+  async (consent, timeoutMs, sent) => {
+    const asked: string[] = [];
+    const ask = async (_: string, change: string) => {
+      asked.push(change);
+      return { error: null };
+    };
+    const states = statesOf('--v', { leader: 'r3' });
+    const zone = { roster: makeRoster(3, 1, 'robots'), states, ask, rollCallMs: 0 };
+    const outcome = await changeMembers(
+      zone,
+      { how: 'remove', id: 'r1' },
+      timeoutMs,
+      async () => consent,
+    );
+    expect({ done: outcome.done, asked }).toEqual({ done: false, asked: sent });
+  },
+);
+
+test.concurrent('a repair is awaited if its roll call takes longer than the timeout', async () => {
+  const states = statesOf('-v');
+  const repaired = { ...states.get('r2')!, roster: { version: 1, robots: { r2: 2 } } };
+  const ask = async (id: string, change: string) => {
+    if (change.startsWith('repair')) setTimeout(() => states.set(id, repaired), GATHER_MS + 300);
+    return states.has(id) ? { error: null } : null;
+  };
+  const zone = { roster: makeRoster(2, 1, 'robots'), states, ask, rollCallMs: 600_000 };
+  expect(await changeMembers(zone, { how: 'remove', id: 'r1' }, 0)).toMatchObject({ done: true });
 });

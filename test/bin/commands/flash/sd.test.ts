@@ -171,8 +171,11 @@ describe('a secret that is asked for', () => {
     expect(modes).toEqual([true, false]);
   });
 
-  test('may be refused with Ctrl-C', async () => {
-    const { answer, modes } = asked(['abc\u0003']);
+  test.each([
+    ['Ctrl-C', '\u0003'],
+    ['Ctrl-D', '\u0004'],
+  ])('may be refused with %s', async (_, key) => {
+    const { answer, modes } = asked([`abc${key}`]);
     await expect(answer).rejects.toThrowErrorMatchingInlineSnapshot(
       `[ExitError: canceled; nothing was changed]`,
     );

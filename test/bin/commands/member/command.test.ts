@@ -29,7 +29,7 @@ function swarmLedBy(leader: string, answers: (string | null)[] = []) {
       states.set('r2', { leader, epoch: 4, roster: { version: 1, robots: { r1: 1, r2: 2 } } });
     return { error };
   };
-  return { roster: makeRoster(3, 1, 'controller'), states, ask, asked };
+  return { roster: makeRoster(3, 1, 'controller'), states, ask, asked, rollCallMs: 0 };
 }
 
 describe('roost member', () => {
