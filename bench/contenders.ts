@@ -27,7 +27,7 @@ export async function withContenders<Result>(
   measure: (swarm: Swarm) => Promise<Result>,
 ): Promise<Result> {
   const swarm = new Swarm(
-    { ...options, launch: contender(mode) },
+    { speed: 6000, ...options, launch: contender(mode) },
     options.radio ? null : await startMosquitto(),
   );
   try {

@@ -27,7 +27,7 @@ const HOST = '127.0.0.1';
 
 /** A broker and the controller of one pad, for robots r1 to `r<robots>`. */
 export async function startRoost(robots: number): Promise<Servers> {
-  const swarm = new Swarm({ name: 'locks', robots }, await startMosquitto());
+  const swarm = new Swarm({ name: 'locks', speed: 6000, robots }, await startMosquitto());
   swarm.start('p1');
   return {
     address: swarm.file,
@@ -38,7 +38,10 @@ export async function startRoost(robots: number): Promise<Servers> {
 
 /** The same without a broker. */
 export async function startRoostOverUdp(robots: number): Promise<Servers> {
-  const swarm = new Swarm({ name: 'locks', robots, radio: await udpRadioOf(robots) }, null);
+  const swarm = new Swarm(
+    { name: 'locks', speed: 6000, robots, radio: await udpRadioOf(robots) },
+    null,
+  );
   swarm.start('p1');
   return { address: swarm.file, ports: [], dispose: () => swarm.dispose() };
 }

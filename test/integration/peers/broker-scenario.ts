@@ -26,7 +26,7 @@ interface Broker {
 
 export async function runBrokerScenario({ name, url, supportsDots }: Broker): Promise<void> {
   const radio = `{ mqtt: "${url}" }`;
-  const options = { name, radio, robots: 3, tireless: ['r3'], speed: 2000, timing: PATIENT };
+  const options = { name, radio, robots: 3, tireless: ['r3'], chargeMs: 900, timing: PATIENT };
   await withSwarm(options, async (swarm) => {
     const telemetry = `{ mqtt: "${url}", vda5050: "2.1", ${SETTING}: "${TEMPLATE}" }`;
     appendFileSync(swarm.file, `telemetry: ${telemetry}\n`);

@@ -26,7 +26,7 @@ test('the metrics of a live monitor, robot and pad pass promtool check metrics',
   const ports: Record<string, number> = {};
   for (const id of ['monitor', 'r1', 'p1']) ports[id] = await freePort();
   const launch: Launch = (id, args) => roost(id, [...args, '--metrics', `127.0.0.1:${ports[id]}`]);
-  const options = { name: 'prometheus', robots: 1, telemetry: true, speed: 2000, launch };
+  const options = { name: 'prometheus', robots: 1, telemetry: true, chargeMs: 900, launch };
   await withSwarm(options, async (swarm) => {
     const monitor = run('monitor', [
       ...[ROOST, 'monitor', '-c', swarm.file, '--http', String(ports.monitor), '--metrics'],

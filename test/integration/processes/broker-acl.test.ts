@@ -17,6 +17,7 @@ import { selfSigned } from '../../support/certificate.ts';
 import { type SecuredBroker, startSecuredBroker } from '../../support/secured-broker.ts';
 import { until } from '../../support/until.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
+import { STEPPED_CHARGING, STEPPED_TIMING, steppedBoard } from './stepped-robot.ts';
 
 const TIMEOUT_MS = 60_000;
 const BASE = 'roost/orchard';
@@ -274,7 +275,9 @@ describe('a whole swarm', () => {
 
   beforeAll(() => {
     const text = readFileSync(broker.file, 'utf8')
-      .replaceAll(/(?<=id: r.*)board: virtual/g, 'board: { virtual: { speed: 6000, battery: 38 } }')
+      .replaceAll(/(?<=id: r.*)board: virtual/g, `board: ${steppedBoard()}`)
+      .replace(/^timing: .*$/m, `timing: ${STEPPED_TIMING}`)
+      .replace(/^charging: .*$/m, `charging: ${STEPPED_CHARGING}`)
       .replace(/^(telemetry: .*) }$/m, '$1, homeAssistant: true, vda5050: "3.0" }');
     writeFileSync(file(), text);
     for (const member of ['pad p1', 'robot r1', 'robot r2', 'robot r3'])

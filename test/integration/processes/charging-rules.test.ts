@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { RobotFields } from '../../../hardware/program/messages.ts';
 import { stays, type TraceLine } from './judge.ts';
+import { steppedBoard } from './stepped-robot.ts';
 import { withSwarm } from './swarm.ts';
 
 const MOTORS = join(import.meta.dirname, '../../../examples/motors.py');
@@ -15,7 +16,7 @@ const is = (id: string, event: string) => (line: TraceLine) =>
   line.from === id && line.event === event;
 
 test.concurrent('a Python program tops up while idle, leaves for a job, and gives way', async () => {
-  const options = { name: 'jobs', robots: 3, tireless: ['r2', 'r3'], charging: '{ settleMs: 0 }' };
+  const options = { name: 'jobs', robots: 3, tireless: ['r2', 'r3'] };
   await withSwarm(options, async (swarm) => {
     const at = (name: string): string => join(swarm.folder, name);
     const report = (job: RobotFields): number => {
@@ -52,7 +53,9 @@ test.concurrent('a Python program tops up while idle, leaves for a job, and give
     await swarm.line('r1 tops up again', isDocked, drained);
     const needy = report({ activity: 'idle' });
     await swarm.kill('r2');
-    swarm.start('r2', { set: ['robots.r2.board={ virtual: { speed: 200, battery: 30 } }'] });
+    swarm.start('r2', {
+      set: [`robots.r2.board=${steppedBoard({ battery: 30, workMs: 3_600_000 })}`],
+    });
     await swarm.line('r1 gives way to r2', is('r2', 'enter'), needy);
 
     const waiting = report({ activity: null, need: 95, battery: 70 });
@@ -70,8 +73,9 @@ test.concurrent('each robot of a mixed fleet uses only its pads, and its own lev
     'pads=[{ id: p1, board: virtual }, { id: p2, board: virtual }]',
     ...['robots.r1.pads=[p1]', 'robots.r2.pads=[p1]', 'robots.r3.pads=[p2]'],
     'robots.r3.charging={ requestBelow: 70, chargeTo: 100 }',
+    `robots.r3.board=${steppedBoard({ low: 70, charged: [95, 100] })}`,
   ];
-  await withSwarm({ name: 'mixed', robots: 3, speed: 1500 }, async (swarm) => {
+  await withSwarm({ name: 'mixed', robots: 3 }, async (swarm) => {
     for (const id of [...swarm.members, 'p2']) swarm.start(id, { set });
     await swarm.entries(3, swarm.robots, 0);
     const pairs = stays(swarm.lines()).map(({ robot, pad }) => `${robot} on ${pad}`);

@@ -16,7 +16,7 @@ test.each(WHOLE ? LINKS : LINKS.slice(-2))(
   // The whole set prints the figures of the documentation, so each swarm then has the machine to itself.
   { concurrent: !WHOLE },
   async (delayMs, jitterMs) => {
-    const options = { name: 'far-broker', robots: 3, speed: 600, timing: 'lan' };
+    const options = { name: 'far-broker', robots: 3, chargeMs: 3000, leaveMs: 500, timing: 'lan' };
     await withSwarm(options, async (swarm) => {
       const link = await startTcpProxy(swarm.broker.port);
       Object.assign(link, { delayMs, jitterMs });

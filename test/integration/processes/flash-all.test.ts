@@ -12,8 +12,9 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { BOARD_SYSTEMCTL, endUnits } from '../../support/ssh-board-units.ts';
 import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
 import { until } from '../../support/until.ts';
-import { byTime, judgeProcesses, type TraceLine } from './judge.ts';
+import { byTime, judge, type TraceLine } from './judge.ts';
 import { finalError } from './stable-text.ts';
+import { STEPPED_CHARGING, STEPPED_TIMING, steppedBoard } from './stepped-robot.ts';
 
 const scratch = scratchFolder();
 const ROBOTS = ['r1', 'r2', 'r3'];
@@ -37,10 +38,13 @@ exec ${ROOST} "$@" --trace "${traces}/$2.ndjson"
 beforeAll(async () => {
   mosquitto = await startMosquitto();
   mkdirSync(traces);
-  const robots = ROBOTS.map((id) => `  - { id: ${id}, board: { virtual: { speed: 3000 } } }\n`);
+  // A robot stays on its pad during an update.
+  const boardOf = (id: string) => steppedBoard({ dockedFile: join(scratch, `${id}.docked`) });
+  const robots = ROBOTS.map((id) => `  - { id: ${id}, board: ${boardOf(id)} }\n`);
   writeFileSync(
     join(scratch, 'swarm.yaml'),
     `swarm: orchard\nzone: main\nkey: { file: ./swarm.key }\nradio: { mqtt: "${mosquitto.url}" }\n` +
+      `timing: ${STEPPED_TIMING}\ncharging: ${STEPPED_CHARGING}\n` +
       `robots:\n${robots.join('')}pads:\n  - { id: p1, board: { virtual: {} } }\n`,
   );
   writeNewSecret(join(scratch, 'swarm.key'), newKeyText());
@@ -145,7 +149,7 @@ test('--all flashes one member at a time, the pad last, and stops at the first r
   const again = await flash('--image', 'two', '--dry-run', '--json');
   expect(again.code, again.stderr).toBe(0);
   expect(verdictsOf(again)).toEqual(['planned', 'unchanged', 'unchanged', 'unchanged']);
-  expect(judgeProcesses(lines(), { robots: ROBOTS })).toEqual([]);
+  expect(judge(lines(), { robots: ROBOTS })).toEqual([]);
 });
 
 function installedFile(id: string, slot = 'current'): string {
@@ -178,7 +182,7 @@ test('--all moves the swarm off a broker that is gone, and resumes after a failu
   const resumed = await flash('--image', 'two');
   expect(resumed.code, resumed.stderr).toBe(0);
   await allCharge(lines().at(-1)!.mono);
-  expect(judgeProcesses(lines(), { robots: ROBOTS })).toEqual([]);
+  expect(judge(lines(), { robots: ROBOTS })).toEqual([]);
 });
 
 test('--all applies a level without a restart, and keeps the previous one for a rollback', async () => {

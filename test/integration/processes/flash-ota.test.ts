@@ -47,7 +47,7 @@ import {
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
-import { judgeProcesses, type TraceLine } from './judge.ts';
+import { judge, type TraceLine } from './judge.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 import { finalError, messagePattern } from './stable-text.ts';
 import { monoMs } from './swarm.ts';
@@ -165,9 +165,11 @@ radio: { mqtt: "${mosquitto.url}" }
 telemetry: { mqtt: "${mosquitto.url}" }
 timing: { profile: lan, leaseMs: 6000 } # a busy machine may keep a member waiting for longer than the usual one
 ${keygen.output()[0]}
+# These boards must have no program. Their rates follow this span, so a waiting robot lasts for minutes.
+charging: { requestBelow: 85, chargeTo: 90 }
 robots:
-  - { id: r1, rank: 1, board: { virtual: { speed: 2400, battery: 36 } } }
-  - { id: r2, rank: 2, board: { virtual: { speed: 2400, battery: 60 } } }
+  - { id: r1, rank: 1, board: { virtual: { speed: 2400, battery: 86 } } }
+  - { id: r2, rank: 2, board: { virtual: { speed: 2400, battery: 88 } } }
 pads:
   - { id: p1, board: virtual }
 `;
@@ -302,7 +304,7 @@ test('robots charge during an update, which resumes after a crash of the sender,
     .reduce((sum, { payload }) => sum + payload.length, 0);
   // Not all of it once more: what was there when the first sender ended, less what was on its way.
   expect(later).toBeLessThan(large.length - before + 1_500_000);
-  expect(judgeProcesses(traced(), { robots: ['r1', 'r2'] })).toEqual([]);
+  expect(judge(traced(), { robots: ['r1', 'r2'] })).toEqual([]);
 });
 
 test('an update passes a broker with a packet size limit in smaller chunks', async () => {
@@ -505,7 +507,7 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
     await settled();
     edit(file, (text) =>
       text.replace(
-        /\{ virtual: \{ speed: 2400, battery: 36 \} \}/,
+        /\{ virtual: \{ speed: 2400, battery: 86 \} \}/,
         '{ program: [sh, ./drive.sh], leaveMs: 1000 }',
       ),
     );

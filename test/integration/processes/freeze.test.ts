@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TraceLine } from './judge.ts';
+import { FROZEN_ON_PAD, type TraceLine } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 /** A robot falls asleep while it charges. On a busy machine it may have left by then: another does. */
@@ -32,7 +32,13 @@ test.concurrent.each(['controller', 'robots'] as const)(
   'the swarm recovers from a frozen occupant and a frozen leader, with guard: %s',
   async (guard) => {
     const leader = 'r4';
-    const options = { name: `freeze-${guard}`, guard, robots: 4, speed: 2000, tireless: [leader] };
+    const options = {
+      name: `freeze-${guard}`,
+      guard,
+      robots: 4,
+      chargeMs: 900,
+      tireless: [leader],
+    };
     await withSwarm(options, async (swarm) => {
       swarm.startAll();
       await swarm.entries(1);
@@ -52,7 +58,7 @@ test.concurrent.each(['controller', 'robots'] as const)(
       swarm.thaw(leader);
       await swarm.leads(leader);
       await swarm.entries(1, swarm.busy, awake);
-      expect(swarm.judge()).toEqual([]);
+      expect(swarm.judge({ expectedAlarms: FROZEN_ON_PAD })).toEqual([]);
     });
   },
 );

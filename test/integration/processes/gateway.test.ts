@@ -1,7 +1,6 @@
 /** A gateway between real serial ports and a real broker. test/firmware/member/gateway.test.ts covers its logic. */
 
 import { expect, test } from 'vitest';
-import { judgeProcesses } from './judge.ts';
 import { withSwarm } from './swarm.ts';
 
 /** The fastest of the radios that share a channel. */
@@ -35,10 +34,6 @@ test('a gateway publishes for robots on a serial radio, and forwards commands to
 
     await swarm.kill('p1');
     await swarm.until('the broker reports every robot offline', () => allAre('offline'));
-    // On hold, the fast battery of r1 may run down before the test ends.
-    const lines = swarm
-      .lines()
-      .filter(({ from, code }) => from !== 'r1' || code !== 'battery-critical');
-    expect(judgeProcesses(lines, { robots: [], expectedAlarms: ['no-majority'] })).toEqual([]);
+    expect(swarm.judge({ robots: [], expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

@@ -21,9 +21,10 @@ import { fullText } from '../../../firmware/member/slots/acquire-slot.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
-import { judgeProcesses, type TraceLine } from './judge.ts';
+import { judge, type TraceLine } from './judge.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
 import { logMessages } from './stable-text.ts';
+import { STEPPED_CHARGING, STEPPED_TIMING, steppedBoard } from './stepped-robot.ts';
 import { Traces } from './traces.ts';
 
 const ROBOTS = 4;
@@ -45,7 +46,9 @@ beforeEach(async () => {
 zone: test
 key: { file: ./swarm.key }
 radio: { mqtt: "${broker.url}" }
-robots: { count: ${ROBOTS}, board: { virtual: { speed: 3000 } } }
+timing: ${STEPPED_TIMING}
+charging: ${STEPPED_CHARGING}
+robots: { count: ${ROBOTS}, board: ${steppedBoard()} }
 pads: [{ id: p1, board: virtual }]
 `;
   writeFileSync(join(folder, 'swarm.yaml'), text);
@@ -115,7 +118,7 @@ test('four robots acquire four slots, keep them after a crash, and share a pad; 
   expect(again.map(slotOf)).toEqual(slots.slice(0, 2));
 
   const robots = machines.map((_, index) => `robot-${index + 1}`);
-  expect(judgeProcesses(traces.lines(), { robots })).toEqual([]);
+  expect(judge(traces.lines(), { robots })).toEqual([]);
   expect(slotOf(surplus)).toBeNull();
   surplus.signal('SIGTERM');
   expect(await surplus.ended).toMatchObject({ code: 0 });

@@ -5,7 +5,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { FrameCodec } from '../../../src/wire/frame.ts';
 import { SEED } from '../../support/seed.ts';
-import { judgeProcesses } from './judge.ts';
+import { judge } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 const TOPIC = 'roost/processes/radio/test';
@@ -102,7 +102,7 @@ test('members drop and count malformed, forged and replayed frames, and keep cha
     await swarm.entries(1);
     // Some forged frames look like those of another wire version, which raises an alarm.
     const lines = swarm.lines().filter((line) => !('wire' in line));
-    expect(judgeProcesses(lines, { robots: swarm.busy })).toEqual([]);
+    expect(judge(lines, { robots: swarm.busy })).toEqual([]);
     for (const id of swarm.members)
       expect(swarm.process(id).isAlive(), swarm.process(id).log()).toBe(true);
   });

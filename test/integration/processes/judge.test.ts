@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { alarms, judge, judgeProcesses, stays, type TraceLine } from './judge.ts';
+import { alarms, judge, stays, type TraceLine } from './judge.ts';
 
 let seq = 0;
 function line(mono: number, from: string, event: string, more: Partial<TraceLine> = {}): TraceLine {
@@ -176,10 +176,13 @@ describe('the judge', () => {
     expect(alarms(lines, ['board-unavailable'])).toEqual([]);
   });
 
-  test('accepts a critical battery only while the robot waits for a pad', () => {
-    for (const phase of ['requesting', 'waiting'])
-      expect(alarms([body(1, phase), alarm(2, 'battery-critical')])).toEqual([]);
-    expect(alarms([body(1, 'parked'), alarm(2, 'battery-critical')])).toHaveLength(1);
+  test.each([
+    ['battery-critical', 'waiting'],
+    ['gauge-frozen', 'working'],
+    ['blocking-pad', 'leaving'],
+  ] as const)('reports %s of a robot that is %s, even if it recovers', (code, phase) => {
+    const lines = [body(1, phase), alarm(2, code), body(3, 'working')];
+    expect(judge(lines, { robots: [] })).toHaveLength(1);
   });
 
   test('accepts an unavailable program only before its first report after a boot', () => {
@@ -187,14 +190,6 @@ describe('the judge', () => {
     expect(alarms([unavailable])).toEqual([]);
     expect(alarms([body(1, 'working'), unavailable])).toHaveLength(1);
     expect(alarms([body(1, 'working'), line(2, 'r1', 'boot'), unavailable])).toEqual([]);
-  });
-
-  test('accepts a late departure only from a real process that then leaves', () => {
-    const blocking = [body(2, 'leaving'), alarm(4, 'blocking-pad')];
-    const late = [...blocking, body(5, 'working')];
-    expect(judgeProcesses(late, { robots: [] })).toEqual([]);
-    expect(judgeProcesses(blocking, { robots: [] })).toHaveLength(1);
-    expect(alarms(late)).toHaveLength(1);
   });
 
   test('accepts a missing majority only if a leader is elected later', () => {

@@ -201,26 +201,16 @@ function bootsThatFall(lines: readonly TraceLine[], lostDisks: readonly string[]
 /** An alarm's code. A pattern matches its text, and is only for causes that share a code. */
 type ExpectedAlarm = AlarmCode | RegExp;
 
-/** A shutdown holds the robots and then stops them. A fast battery can run down in between. */
-export const SHUTDOWN_ALARMS: readonly AlarmCode[] = ['battery-critical', 'no-majority'];
+/** For tests that freeze a robot on its pad, which then may really take longer than its `leaveMs`. */
+export const FROZEN_ON_PAD: readonly AlarmCode[] = ['blocking-pad'];
 
 /** Members of the first releases send an alarm's text without its code. */
 function codeOf({ code, reason = '' }: TraceLine): string {
   return withReleasedCode({ code, reason }, 'other-alarm').code;
 }
 
-/** What a member's trace has shown since it booted. */
-interface MemberState {
-  phase?: string | undefined;
-  hasBodyReported?: boolean;
-}
-
-/**
- * Correct on any busy machine: bodies that run thousands of times too fast need more than a pad
- * can give, and a member may want the pad before the other processes or its program have started.
- */
-function isCausedByLoad(code: string, { phase, hasBodyReported }: MemberState): boolean {
-  if (code === 'battery-critical') return phase === 'requesting' || phase === 'waiting';
+/** Correct on any busy machine: a member may start before the other processes or its own program. */
+function isCausedByLoad(code: string, hasBodyReported: boolean): boolean {
   return code === 'join-incomplete' || (code === 'program-unavailable' && !hasBodyReported);
 }
 
@@ -231,22 +221,21 @@ export function alarms(
 ): string[] {
   const ordered = byTime(lines);
   const ledMs = ordered.findLast(({ event }) => event === 'leader')?.mono ?? 0;
-  const states = new Map<string, MemberState>();
+  const reporting = new Set<string>();
   const unexplained: string[] = [];
   const expiredPads = new Set<string | undefined>();
   for (const line of ordered) {
     const { event, from, mono, reason = '' } = line;
-    if (event === 'boot' || !states.has(from)) states.set(from, {});
-    const state = states.get(from)!;
-    if (event === 'body') state.phase = line.phase;
-    if (event === 'admit' || typeof line.battery === 'number') state.hasBodyReported = true;
+    if (event === 'boot') reporting.delete(from);
+    if (event === 'admit' || typeof line.battery === 'number') reporting.add(from);
     if (event === 'release' && reason === 'lease-over') expiredPads.add(line.pad);
     if (event !== 'alarm') continue;
     const code = codeOf(line);
     if (code === 'robot-left-on-pad' && expiredPads.has(line.pad)) continue;
     if (expected.some((one) => (one instanceof RegExp ? one.test(reason) : one === code))) continue;
     // A missing majority is correct until the next election succeeds.
-    if (isCausedByLoad(code, state) || (code === 'no-majority' && mono < ledMs)) continue;
+    if (isCausedByLoad(code, reporting.has(from)) || (code === 'no-majority' && mono < ledMs))
+      continue;
     unexplained.push(`alarm ${code} of ${from}: ${reason}`);
   }
   return unexplained;
@@ -309,27 +298,6 @@ export function judge(lines: readonly TraceLine[], options: JudgeOptions): strin
     ...oddExits(lines, options.expectedExits),
     ...neverIn(lines, options.robots),
   ];
-}
-
-/**
- * `judge` for real processes. To a fast simulated body, a stall of half a second is hours, so its
- * gauge seems frozen or its departure overdue. Tests in virtual time treat both alarms as failures.
- */
-export function judgeProcesses(lines: readonly TraceLine[], options: JudgeOptions): string[] {
-  const expectedAlarms = [...(options.expectedAlarms ?? []), 'gauge-frozen' as const];
-  const rest = lines.filter((line) => !isLateDeparture(line, lines));
-  return judge(rest, { ...options, expectedAlarms });
-}
-
-/** A `blocking-pad` alarm of a robot that then moved on, or was restarted. */
-function isLateDeparture(alarm: TraceLine, lines: readonly TraceLine[]): boolean {
-  if (alarm.event !== 'alarm') return false;
-  const endsIt = ({ event, phase }: TraceLine) =>
-    event === 'boot' || (event === 'body' && phase !== 'leaving');
-  return (
-    codeOf(alarm) === 'blocking-pad' &&
-    lines.some((line) => line.from === alarm.from && line.mono >= alarm.mono && endsIt(line))
-  );
 }
 
 export function compare(a: readonly [number, number], b: readonly [number, number]): number {

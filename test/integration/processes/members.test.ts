@@ -39,7 +39,7 @@ test('members are added, removed and replaced while the swarm charges', {
     name: 'members',
     robots: 7,
     telemetry: true,
-    speed: 1200,
+    chargeMs: 1500,
     battery,
     timing: UNHURRIED,
     waitTimeoutMs: 120_000,

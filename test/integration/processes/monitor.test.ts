@@ -15,8 +15,8 @@ const browser = chromiumForFile();
 const TIMEOUT_MS = 60_000;
 const soon = (what: string, isSo: () => Promise<boolean>) => until(what, isSo, TIMEOUT_MS);
 
-/** Seven robots and a pad. At this speed a stay takes some seconds, and somebody always waits. */
-const EIGHT = { robots: 7, speed: 900, telemetry: true } as const;
+/** Seven robots and a pad. A robot is always waiting. */
+const EIGHT = { robots: 7, chargeMs: 2000, telemetry: true } as const;
 
 interface Stage {
   readonly swarm: Swarm;

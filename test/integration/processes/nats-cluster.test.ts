@@ -7,7 +7,6 @@ import { type Command, describeCommand } from '../../../firmware/telemetry/comma
 import type { MemberView, SwarmView } from '../../../monitor/view/view.ts';
 import { type Outcome, roost } from '../../bin/run-roost.ts';
 import { type NatsNode, startNatsCluster } from '../../support/nats-cluster.ts';
-import { SHUTDOWN_ALARMS } from './judge.ts';
 import { startMonitor } from './monitored.ts';
 import { logMessages } from './stable-text.ts';
 import { PATIENT, type Swarm, withSwarm } from './swarm.ts';
@@ -41,7 +40,7 @@ function showsLink(view: SwarmView, { url }: NatsNode, isUp: boolean, sinceMs: n
 test('charging continues and monitoring recovers when any one NATS node is killed', async () => {
   const { nodes, dispose } = await startNatsCluster();
   onTestFinished(dispose);
-  const options = { name: 'nats', robots: 3, tireless: ['r3'], speed: 2000, timing: TIMING };
+  const options = { name: 'nats', robots: 3, tireless: ['r3'], chargeMs: 900, timing: TIMING };
   await withSwarm(options, async (swarm) => {
     useCluster(swarm, nodes);
     swarm.startAll();
@@ -119,6 +118,6 @@ test('charging continues and monitoring recovers when any one NATS node is kille
     await command('clean', '--all', '--force');
     expect(await isRetained()).toBe(false);
     expect(swarm.lines().filter(({ reason }) => reason === 'lease-over')).toEqual([]);
-    expect(swarm.judge({ expectedAlarms: SHUTDOWN_ALARMS })).toEqual([]);
+    expect(swarm.judge({ expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

@@ -5,8 +5,9 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { judgeProcesses, type TraceLine } from './judge.ts';
+import { FROZEN_ON_PAD } from './judge.ts';
 import { run } from './run.ts';
+import { LEASE_MS } from './stepped-robot.ts';
 import { type Launch, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -60,8 +61,7 @@ const MISHAPS = {
   async freeze(swarm: Swarm, id: string) {
     if (id === 'r1') return signalProgram(swarm, 'SIGSTOP');
     await swarm.freeze(id);
-    // Longer than a lease.
-    await sleep(4000);
+    await sleep(LEASE_MS + 2000);
     swarm.thaw(id);
   },
   async restart(swarm: Swarm, id: string) {
@@ -72,19 +72,8 @@ const MISHAPS = {
   },
 };
 
-/** These batteries fill in a second, which would be a gauge that jumps in a real robot. */
-const CHARGING = '{ settleMs: 0 }';
-
 /** The second is raised when r2 has died on the pad, and its lease is over. */
-const ALARMS = [
-  'program-unavailable',
-  'pad-blocked',
-  // A program that restarts with a battery this low looks as if it reported fractions.
-  /\b1 %/,
-] as const;
-
-/** A fault on the way is followed by a pause, in which the batteries of the programs run down. */
-const isFlatProgram = ({ from, code }: TraceLine) => code === 'battery-critical' && from !== 'r3';
+const ALARMS = ['program-unavailable', 'pad-blocked', ...FROZEN_ON_PAD] as const;
 
 /** Signals the program of r1, and waits until Roost has started another one. */
 async function signalProgram(swarm: Swarm, signal: NodeJS.Signals): Promise<void> {
@@ -103,7 +92,7 @@ async function signalProgram(swarm: Swarm, signal: NodeJS.Signals): Promise<void
 test.concurrent.each(['r1', 'r2'])(
   'robots never collide and charge again when the program of %s is killed, frozen or restarted',
   async (id) => {
-    await withSwarm({ name: `own-${id}`, robots: 3, launch, charging: CHARGING }, async (swarm) => {
+    await withSwarm({ name: `own-${id}`, robots: 3, launch }, async (swarm) => {
       lay(swarm.folder);
       for (const member of swarm.members) start(swarm, member);
       await swarm.entries(1);
@@ -120,14 +109,7 @@ test.concurrent.each(['r1', 'r2'])(
       }
       const crashes = join(swarm.folder, 'crashes');
       expect(existsSync(crashes) ? readFileSync(crashes, 'utf8') : '').toBe('');
-      const lines = swarm.lines().filter((line) => !isFlatProgram(line));
-      expect(
-        judgeProcesses(lines, {
-          robots: swarm.busy,
-          expectedAlarms: ALARMS,
-          expectedExits: ['fault'],
-        }),
-      ).toEqual([]);
+      expect(swarm.judge({ expectedAlarms: ALARMS, expectedExits: ['fault'] })).toEqual([]);
     });
   },
 );

@@ -11,12 +11,13 @@ import { brokerLink, SERIAL_LINK, serialLink, udpLink } from './breakable-links.
 import type { TraceLine } from './judge.ts';
 import { killAll, run } from './run.ts';
 import { logMessages } from './stable-text.ts';
+import { steppedBoard } from './stepped-robot.ts';
 import { type Launch, monoMs, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const LEASE_MS = 8000;
 const LEASES = `leaseMs: ${LEASE_MS}, dockedLeaseMs: ${LEASE_MS}`;
 /** A charge takes longer than the lease, and another robot is always waiting. */
-const CHARGING = { robots: 3, speed: 180, battery: () => 34, traceFrames: true };
+const CHARGING = { robots: 3, chargeMs: 10_000, battery: () => 34, traceFrames: true };
 
 const SETUPS = {
   'two brokers': brokerLink,
@@ -134,7 +135,7 @@ test.concurrent('identical robots claim their slots while the first broker is de
     const dead = `{ mqtt: "mqtt://127.0.0.1:${await freePort()}" }`;
     const set = [
       `radio=[${dead}, { mqtt: "${swarm.broker.url}" }]`,
-      'robots={ count: 2, board: { virtual: { speed: 6000 } } }',
+      `robots={ count: 2, board: ${steppedBoard()} }`,
     ];
     swarm.start('p1', { set });
     for (const board of ['a', 'b']) {

@@ -64,6 +64,7 @@ const STORIES: Record<string, readonly (readonly [AlarmCode | null, Failure])[]>
 const OPTIONS = {
   name: 'several-alarms',
   robots: 1,
+  speed: 1,
   telemetry: true,
   timing: PATIENT.replace(' }', ', dockedLeaseMs: 8000 }'),
   charging: '{ approachMs: 5000, settleMs: 1000 }',

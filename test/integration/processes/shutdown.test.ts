@@ -3,11 +3,10 @@
 import { expect, test } from 'vitest';
 import { stoppedText } from '../../../bin/commands/shutdown/action.ts';
 import { roost } from '../../bin/run-roost.ts';
-import { SHUTDOWN_ALARMS } from './judge.ts';
 import { PATIENT, withSwarm } from './swarm.ts';
 
 test('roost shutdown ends every member with exit code 0', async () => {
-  const options = { name: 'shutdown', robots: 3, telemetry: true, speed: 2000, timing: PATIENT };
+  const options = { name: 'shutdown', robots: 3, telemetry: true, chargeMs: 900, timing: PATIENT };
   await withSwarm(options, async (swarm) => {
     const client = await swarm.connect();
     const online = new Set<string>();
@@ -28,6 +27,6 @@ test('roost shutdown ends every member with exit code 0', async () => {
     expect(withoutTime(stderr)).toContain(withoutTime(stoppedText(4, tookMs)));
     for (const id of swarm.members)
       expect(await swarm.process(id).ended).toEqual({ code: 0, signal: null });
-    expect(swarm.judge({ robots: [], expectedAlarms: SHUTDOWN_ALARMS })).toEqual([]);
+    expect(swarm.judge({ robots: [], expectedAlarms: ['no-majority'] })).toEqual([]);
   });
 });

@@ -10,14 +10,17 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connectAsync, type MqttClient } from 'mqtt';
+import { parse } from 'yaml';
 import { writeNewKey } from '../../../firmware/config/key.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
 import { type Boards, type BoardsOptions, startBoards } from './boards.ts';
 import { type Ether, startEther } from './ether.ts';
-import { compare, type JudgeOptions, judgeProcesses, stays, type TraceLine } from './judge.ts';
+import { compare, type JudgeOptions, judge, stays, type TraceLine } from './judge.ts';
 import { killAll, prioritize, type RunningProcess, run } from './run.ts';
+import { LEASE_MS, STEPPED_CHARGING, steppedBoard, USUAL_STEPS } from './stepped-robot.ts';
 import { Traces } from './traces.ts';
 
 export interface SwarmOptions {
@@ -25,8 +28,11 @@ export interface SwarmOptions {
   readonly name: string;
   readonly robots?: number;
   readonly guard?: 'controller' | 'robots';
-  /** Of the bodies: at 6000, work takes 0.9 s, a charge 0.3 s, a drive 5 ms. */
-  readonly speed?: number;
+  /** How long a stepped robot (stepped-robot.ts) charges. It works three times as long. */
+  readonly chargeMs?: number;
+  readonly leaveMs?: number;
+  /** Virtual bodies at this speed replace the stepped robots. They drain with the clock, so keep them slow. */
+  readonly speed?: number | null;
   /** Robots that work all the time: they vote and lead, but charge only much later. */
   readonly tireless?: readonly string[];
   /** Charge at the start by robot, in percent. */
@@ -92,11 +98,13 @@ export class Swarm {
     this.options = {
       robots: 5,
       guard: 'controller',
-      speed: 6000,
+      chargeMs: USUAL_STEPS.chargeMs,
+      leaveMs: USUAL_STEPS.leaveMs,
+      speed: null,
       tireless: [],
       battery: (index) => 38 + 8 * index,
       timing: 'lan',
-      charging: '{}',
+      charging: options.speed ? '{}' : STEPPED_CHARGING,
       telemetry: false,
       key: './swarm.key',
       serial: null,
@@ -113,7 +121,8 @@ export class Swarm {
     this.folder = mkdtempSync(join(tmpdir(), 'roost-swarm-'));
     for (const name of ['traces', 'ports']) mkdirSync(join(this.folder, name));
     writeNewKey(join(this.folder, 'swarm.key'));
-    writeFileSync(this.file, this.yaml());
+    writeFileSync(this.file, this.yaml(this.options.timing));
+    if (this.options.speed === null) this.shortenDockedLease();
   }
 
   /** Opens the channel of serial radios, and puts the boards at their ports. */
@@ -171,16 +180,28 @@ export class Swarm {
       : `radio: { serial: { ${serial}, path: ./ports/%id } }`;
   }
 
-  private yaml(): string {
-    const { guard, speed, battery, boards, timing, charging, telemetry, tireless, pad } =
-      this.options;
-    const robots = this.robots.map((id, index) => {
-      const body = tireless.includes(id)
-        ? '{ speed: 10, battery: 100 }'
-        : `{ speed: ${speed}, battery: ${battery(index)} }`;
-      const board = boards === null ? `{ virtual: ${body} }` : ARDUINO;
-      return `  - { id: ${id}, rank: ${index + 1}, board: ${board} }`;
-    });
+  /** Programs would get a docked lease of three minutes, and each fault on the pad would cost that long. */
+  private shortenDockedLease(): void {
+    const given = parse(this.options.timing);
+    const dockedLeaseMs = loadSwarm(this.file).timing.leaseMs;
+    const timing = { dockedLeaseMs, ...(typeof given === 'string' ? { profile: given } : given) };
+    writeFileSync(this.file, this.yaml(JSON.stringify(timing)));
+  }
+
+  private boardOf(id: string, index: number): string {
+    const { boards, tireless, speed, chargeMs, leaveMs } = this.options;
+    const battery = this.options.battery(index);
+    if (boards !== null) return ARDUINO;
+    if (tireless.includes(id)) return '{ virtual: { speed: 10, battery: 100 } }';
+    if (speed !== null) return `{ virtual: { speed: ${speed}, battery: ${battery} } }`;
+    return steppedBoard({ battery, chargeMs, workMs: 3 * chargeMs, leaveMs });
+  }
+
+  private yaml(timing: string): string {
+    const { guard, boards, charging, telemetry, pad } = this.options;
+    const robots = this.robots.map(
+      (id, index) => `  - { id: ${id}, rank: ${index + 1}, board: ${this.boardOf(id, index)} }`,
+    );
     const padBoard = boards === null ? 'virtual' : ARDUINO;
     return [
       'swarm: processes',
@@ -391,12 +412,13 @@ export class Swarm {
    * Figures are the bench's.
    */
   get waitTimeoutMs(): number {
-    const chargeMs = (30 * 60_000) / this.options.speed;
+    const { speed } = this.options;
+    const chargeMs = speed === null ? this.options.chargeMs : (30 * 60_000) / speed;
     return this.options.waitTimeoutMs + 2 * this.options.robots * chargeMs;
   }
 
   judge(options: Partial<JudgeOptions> = {}): string[] {
-    return judgeProcesses(this.lines(), { robots: this.busy, ...options });
+    return judge(this.lines(), { robots: this.busy, ...options });
   }
 
   failedAssertions(): string[] {
@@ -446,8 +468,9 @@ const IN_OR_OUT: ReadonlySet<string> = new Set(['enter', 'renew', 'exit', 'boot'
 const UNHURRIED = 'profile: lan, slotMs: 120, retryMs: 250, beatMs: 500, stableMs: 1500';
 
 /** The default docked lease follows the slowest body. With a tireless robot, each fault on the pad would cost 18 s. */
-function defaultTiming({ tireless = [] }: SwarmOptions): string {
-  return tireless.length > 0 ? `{ ${UNHURRIED}, dockedLeaseMs: 5000 }` : `{ ${UNHURRIED} }`;
+function defaultTiming({ tireless = [], speed }: SwarmOptions): string {
+  const timing = speed ? UNHURRIED : `${UNHURRIED}, leaseMs: ${LEASE_MS}`;
+  return tireless.length > 0 ? `{ ${timing}, dockedLeaseMs: 5000 }` : `{ ${timing} }`;
 }
 
 /** No member of a busy machine is silent for so long that the others suspect it. */

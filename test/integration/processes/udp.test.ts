@@ -9,8 +9,9 @@ import { expect, test } from 'vitest';
 import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { loopbackAddresses } from '../../support/udp-ports.ts';
-import { judgeProcesses } from './judge.ts';
+import { judge } from './judge.ts';
 import { logMessages, messagePattern } from './stable-text.ts';
+import { steppedBoard } from './stepped-robot.ts';
 import { withSwarm } from './swarm.ts';
 
 const MEMBERS = ['r1', 'r2', 'r3', 'p1'];
@@ -76,7 +77,7 @@ test('a robot that the running members do not know is added, and a copy of it st
     swarm.startAll();
     await swarm.entries(1, swarm.busy, 0);
 
-    const line = '  - { id: r4, added: true, board: { virtual: { speed: 6000, battery: 38 } } }';
+    const line = `  - { id: r4, added: true, board: ${steppedBoard()} }`;
     const text = readFileSync(swarm.file, 'utf8')
       .replace('pads:', `${line}\npads:`)
       .replace(JSON.stringify(known), JSON.stringify({ ...known, r4 }));
@@ -90,7 +91,7 @@ test('a robot that the running members do not know is added, and a copy of it st
     const lines = swarm
       .lines()
       .map((one) => (one.leader === '#4' ? { ...one, leader: 'r4' } : one));
-    expect(judgeProcesses(lines, { robots: swarm.busy })).toEqual([]);
+    expect(judge(lines, { robots: swarm.busy })).toEqual([]);
 
     const state = join(swarm.folder, 'copied-state');
     cpSync(join(swarm.folder, 'state/r4.state'), join(state, 'r4.state'));

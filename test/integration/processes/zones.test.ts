@@ -18,6 +18,7 @@ import { freePort } from '../../support/free-port.ts';
 import { type Mosquitto, startMosquitto } from '../../support/mosquitto.ts';
 import { until } from '../../support/until.ts';
 import { killAll, type RunningProcess, run } from './run.ts';
+import { STEPPED_CHARGING, STEPPED_TIMING, steppedBoard } from './stepped-robot.ts';
 
 const TIMEOUT_MS = 120_000;
 const ZONES = ['east', 'west'] as const;
@@ -43,9 +44,11 @@ key: { file: ./%zone.key }
 radio: { mqtt: "${url}" }
 telemetry: { mqtt: "${url}" }
 broker: { user: "%id", passwordFile: ./broker/passwords/%id.password, caFile: ./broker/ca.crt }
+timing: ${STEPPED_TIMING}
+charging: ${STEPPED_CHARGING}
 robots:
-  - { ids: "%zone-r1..2", board: { virtual: { speed: 6000, battery: 38 } } }
-  - { id: courier, visitor: true, board: { virtual: { speed: 6000, battery: 38 } } }
+  - { ids: "%zone-r1..2", board: ${steppedBoard()} }
+  - { id: courier, visitor: true, board: ${steppedBoard()} }
 pads: [{ id: "%zone-p1", board: virtual }]
 zones: { east: {}, west: {} }
 `,

@@ -7,7 +7,9 @@ ROBOT = os.environ["ROBOT"]
 PAD = os.path.join(WORLD, "pad")
 SPEED = 2.0
 CLEAR = 0.2  # from here on it touches nothing
-at, goal, charge, since = 0.0, 0.0, 40.0, time.monotonic()
+LOW, FULL, STEP_S = 30, 90, 0.5  # the battery takes one step after each arrival, as in stepped-robot.ts
+at, goal, charge, since = 0.0, 0.0, LOW, time.monotonic()
+moved = since
 PID = os.path.join(WORLD, ROBOT + ".pid")
 with open(PID + ".new", "w") as file:
     file.write(str(os.getpid()))
@@ -37,7 +39,7 @@ def place():
 
 
 def battery():
-    return round(charge)
+    return charge
 
 
 def _stands():
@@ -45,12 +47,15 @@ def _stands():
 
 
 def _go(where):
-    global at, goal, charge, since
+    global at, goal, charge, since, moved
     now = time.monotonic()
     way = SPEED * (now - since)
-    charge = min(100.0, max(0.0, charge + (100 if at == 1.0 else -15) * (now - since)))
     before = at
     at = min(goal, at + way) if goal > at else max(goal, at - way)
+    if at != before:
+        moved = now
+    if now - moved >= STEP_S:
+        charge = FULL if at == 1.0 else LOW
     if at == 1.0 and before < 1.0:
         _dock()
     if at < CLEAR <= before and _stands():

@@ -12,7 +12,10 @@ const CLEAR = 5;
 const STEP_MS = 20;
 /** After so long without a word of this process its board has stopped the motors. */
 const STOPS_MS = 500;
-let charge = 40;
+/** The battery takes one step after each docking or departure, as in stepped-robot.ts. */
+const BATTERY = { low: 30, full: 90, stepMs: 500 };
+let charge = BATTERY.low;
+let wasDocked = false;
 let motors = new AbortController();
 let sinceMs = performance.now();
 
@@ -22,7 +25,6 @@ export async function driveTo(_pad: string, options: { signal: AbortSignal }): P
     await sleep(STEP_MS, undefined, options);
     if (performance.now() - atMs < STOPS_MS) step += 1;
   }
-  battery();
   try {
     writeFileSync(PAD, ROBOT, { flag: 'wx' });
   } catch {
@@ -31,7 +33,6 @@ export async function driveTo(_pad: string, options: { signal: AbortSignal }): P
 }
 
 export async function backOff(): Promise<void> {
-  battery();
   const { signal } = motors;
   await sleep((STEPS - CLEAR) * STEP_MS, undefined, { signal });
   if (whoStands() === ROBOT) rmSync(PAD);
@@ -45,9 +46,10 @@ export function stop(): void {
 
 export function battery(): number {
   const nowMs = performance.now();
-  const rate = whoStands() === ROBOT ? 100 : -15;
-  charge = Math.min(100, Math.max(0, charge + (rate * (nowMs - sinceMs)) / 1000));
-  sinceMs = nowMs;
+  const isDocked = whoStands() === ROBOT;
+  if (isDocked !== wasDocked) sinceMs = nowMs;
+  wasDocked = isDocked;
+  if (nowMs - sinceMs >= BATTERY.stepMs) charge = isDocked ? BATTERY.full : BATTERY.low;
   return charge;
 }
 
