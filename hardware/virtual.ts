@@ -7,6 +7,9 @@ import type { BodyReport, PadReport } from '../src/roles/index.ts';
 import { VirtualBody, type VirtualBodyOptions } from '../src/roles/index.ts';
 import type { Body, Clock, PadBody, Timer } from '../src/runtime/ports.ts';
 
+/** In simulated time: long enough to finish any move, and too short for the battery to jump. */
+const MAX_LATE_MS = 60_000;
+
 /**
  * Runs a virtual robot body on the given clock. `onReport` is called on each change of its report.
  */
@@ -16,8 +19,41 @@ export function openVirtualBody(
   makeTimer: (fire: () => void) => Timer,
   onReport: (report: BodyReport) => void,
 ): Body {
-  const beganMs = clock.nowMs();
-  return runVirtualBody(new VirtualBody(options, beganMs), beganMs, clock, makeTimer, onReport);
+  const time = pausingTime(clock, makeTimer, MAX_LATE_MS / options.speed);
+  const beganMs = time.nowMs();
+  return runVirtualBody(new VirtualBody(options, beganMs), beganMs, time, time.makeTimer, onReport);
+}
+
+/**
+ * A clock with one timer, which pauses while that timer is more than `maxLateMs` overdue. Otherwise,
+ * a short stall of the process would cost a fast body hours.
+ */
+function pausingTime(clock: Clock, makeTimer: (fire: () => void) => Timer, maxLateMs: number) {
+  const never = Number.POSITIVE_INFINITY;
+  let pausedMs = 0;
+  let pausesAtMs = never;
+  let hasFired = false;
+  return {
+    nowMs(): number {
+      const realMs = clock.nowMs();
+      pausedMs = Math.max(pausedMs, realMs - pausesAtMs);
+      return realMs - pausedMs;
+    },
+    makeTimer(fire: () => void): Timer {
+      const timer = makeTimer(() => {
+        hasFired = true;
+        fire();
+      });
+      return {
+        set(atMs) {
+          // Setting an overdue timer again must not postpone the pause.
+          pausesAtMs = Math.min((atMs ?? never) + maxLateMs, hasFired ? never : pausesAtMs);
+          hasFired = false;
+          timer.set(atMs === null ? null : atMs + pausedMs);
+        },
+      };
+    },
+  };
 }
 
 /** Runs a model that was created at `beganMs`, for a caller that also acts on the model itself. */
@@ -48,8 +84,6 @@ export function runVirtualBody(
   timer.set(clock.nowMs());
   return {
     undockMs: model.undockMs,
-    // After a stall of the process, a fast virtual battery would look like a voltage gauge.
-    isGaugeExact: true,
     report: () => lastReport,
     command(command) {
       model.command(command, clock.nowMs());

@@ -468,7 +468,7 @@ function incarnationOf(
   );
   const { durable, platform, body } = resources;
   const input = resources.report();
-  const { undockMs = 0, staleMs, isGaugeExact } = body as Partial<Body>;
+  const { undockMs = 0, staleMs } = body as Partial<Body>;
   const start = {
     roost: version,
     config: { roster, timing, self, maxOvertakes: queue.maxOvertakes, undockMs },
@@ -479,11 +479,7 @@ function incarnationOf(
     ? {
         ...start,
         role: 'robot',
-        charging: {
-          ...charging,
-          ...(staleMs && { staleMs }),
-          ...(isGaugeExact && { isGaugeExact }),
-        },
+        charging: { ...charging, ...(staleMs && { staleMs }) },
         report: input.report,
         learned: resources.battery?.learned,
       }

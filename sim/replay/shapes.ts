@@ -89,7 +89,6 @@ const chargingNumbers = Object.fromEntries(
 );
 const charging = z.object({
   ...chargingNumbers,
-  isGaugeExact: z.boolean().optional(),
   requestBelow: percent,
   chargeTo: percent,
   criticalBelow: percent,

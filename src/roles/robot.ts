@@ -89,12 +89,7 @@ export class Robot implements Role {
     const emit = (output: RoleOutput): number => this.outputs.push(output);
     this.alarms = new ActiveAlarms(config, emit);
     const { settleMs = SETTLE_MS } = charging;
-    const estimator = new Estimator(
-      report.batteryPercent,
-      settleMs,
-      learned,
-      charging.isGaugeExact,
-    );
+    const estimator = new Estimator(report.batteryPercent, settleMs, learned);
     this.sensors = new Sensors(report, settleMs, estimator);
     this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
     this.membershipAlarm = new MembershipAlarm(this.member, this.alarms);

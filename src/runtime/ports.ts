@@ -62,8 +62,6 @@ export interface Body {
   readonly undockMs: number;
   /** How long `report` may stay unchanged before a hang shows as a fault. */
   readonly staleMs?: number;
-  /** The battery reading does not follow the charger's voltage. */
-  readonly isGaugeExact?: boolean;
   /** After a restart, the body could not drive off a pad, so it must leave before it stops. */
   readonly mustUndock?: boolean;
   report(): BodyReport;

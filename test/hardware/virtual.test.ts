@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { openVirtualBody } from '../../hardware/virtual.ts';
+import { openVirtualBody, runVirtualBody } from '../../hardware/virtual.ts';
 import type { BodyReport } from '../../src/roles/body.ts';
+import { VirtualBody } from '../../src/roles/index.ts';
 import { HandTime } from './hand-time.ts';
 
 const BODY_OPTIONS = { speed: 1, batteryPercent: 60, requestBelow: 35, chargeTo: 90 };
@@ -18,10 +19,27 @@ it('reports an approach that is canceled at once', async () => {
   await body.close();
 });
 
+it.each([1, 600, 100_000])(
+  'a stall finishes a move, but hardly changes the battery, at speed %i',
+  async (speed) => {
+    const minuteMs = 60_000 / speed;
+    const time = HandTime.withoutIo();
+    const body = openVirtualBody({ ...BODY_OPTIONS, speed }, time, time.makeTimer, () => {});
+    await time.freeze(600 * minuteMs);
+    expect(body.report().batteryPercent).toBe(59);
+    body.command({ do: 'approach', pad: 0 });
+    await time.freeze(600 * minuteMs);
+    expect(body.report()).toMatchObject({ place: 'docked', batteryPercent: 60 });
+    // The charge continues at 55 points in 30 minutes.
+    await time.pass(15 * minuteMs);
+    expect(body.report().batteryPercent).toBe(87);
+  },
+);
+
 it.each([
   ['the battery runs empty', null, { place: 'away', batteryPercent: 0 }],
   ['the robot docks and fills up', 'approach', { place: 'docked', batteryPercent: 100 }],
-] as const)('reports that %s during a stall of its process', (_, order, expected) => {
+] as const)('reports that %s between two readings of its clock', (_, order, expected) => {
   const STALL_MS = 24 * 3_600_000;
   let nowMs = 0;
   let stallMs = 0;
@@ -43,7 +61,7 @@ it.each([
       },
     };
   };
-  const body = openVirtualBody(BODY_OPTIONS, clock, makeTimer, () => {});
+  const body = runVirtualBody(new VirtualBody(BODY_OPTIONS, 0), 0, clock, makeTimer, () => {});
   if (order) body.command({ do: order, pad: 0 });
   stallMs = STALL_MS;
   while (dueMs !== null && dueMs <= nowMs) fire();

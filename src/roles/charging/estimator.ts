@@ -93,9 +93,9 @@ export class Estimator {
   private hadGap = false;
   private readonly settleMs: number;
 
-  constructor(reading: number | null, settleMs: number, learned?: Learned, isExact = false) {
+  constructor(reading: number | null, settleMs: number, learned?: Learned) {
     this.gauge = new Gauge(reading, settleMs, learned?.gauge);
-    this.offset = new ChargerOffset(isExact ? 0 : settleMs, learned?.offset);
+    this.offset = new ChargerOffset(settleMs, learned?.offset);
     this.trips = new Trips(learned?.tripMs);
     this.highest = learned?.highest ?? 0;
     this.limit = learned?.limit ?? null;

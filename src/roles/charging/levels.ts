@@ -76,8 +76,6 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly standbyPower?: boolean | undefined;
   /** The body's `staleMs`. A shorter stall may be a hung body, so it says nothing about the pad. */
   readonly staleMs?: number | undefined;
-  /** The gauge is known not to follow the charger's voltage, so no offset is learned. */
-  readonly isGaugeExact?: boolean | undefined;
 }
 
 /** The settings that can change while a robot runs. The others need a restart. */

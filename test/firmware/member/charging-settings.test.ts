@@ -20,7 +20,6 @@ test.each<[string, string[], object]>([
     expect(validateIncarnation(incarnation)).toHaveProperty('value.charging', {
       ...LEVELS,
       ...times,
-      isGaugeExact: true,
     });
   });
 });

@@ -257,22 +257,16 @@ describe('rates', () => {
   });
 });
 
-test.each([
-  [false, 10],
-  [true, null],
-])(
-  'with an exact gauge (%s), a jump that partly falls back teaches the offset %s',
-  (isExact, points) => {
-    const { offset } = new Estimator(30, SETTLE_MS, undefined, isExact);
-    let before = 30;
-    for (const [at, level] of [60, 90, 80, 80].entries()) {
-      const motion = { isDocked: at < 2, isDriving: false, isCalled: false };
-      offset.update({ before, level, raw: level, step: 1, ...motion }, 3 * at * SETTLE_MS);
-      before = level;
-    }
-    expect(offset.points).toBe(points);
-  },
-);
+test('a jump on the pad that partly falls back teaches the offset', () => {
+  const { offset } = new Estimator(30, SETTLE_MS);
+  let before = 30;
+  for (const [at, level] of [60, 90, 80, 80].entries()) {
+    const motion = { isDocked: at < 2, isDriving: false, isCalled: false };
+    offset.update({ before, level, raw: level, step: 1, ...motion }, 3 * at * SETTLE_MS);
+    before = level;
+  }
+  expect(offset.points).toBe(10);
+});
 
 test('the start of the taper follows the samples of a running charge', () => {
   const bench = new Bench(20).at('docked').ramp(20, 80, MINUTE_MS);
