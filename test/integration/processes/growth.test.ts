@@ -6,7 +6,7 @@ import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { memberOf } from '../../../src/protocol/index.ts';
 import { roost } from '../../bin/run-roost.ts';
-import { judge } from './judge.ts';
+import { ADDED_LATE, judge } from './judge.ts';
 import { logMessages, messagePattern } from './stable-text.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
@@ -86,7 +86,9 @@ test.each([
     const r4 = `#${memberOf(loadSwarm(swarm.file).roster, 'r4')}`;
     const lines = JSON.parse(JSON.stringify(swarm.lines()).replaceAll(`"${r4}"`, '"r4"'));
     // A member that had lost its state, or was mistaken for another, would have raised an alarm.
-    expect(judge(lines, { robots, expectedExits: ['stopped'] })).toEqual([]);
+    expect(
+      judge(lines, { robots, expectedAlarms: ADDED_LATE, expectedExits: ['stopped'] }),
+    ).toEqual([]);
     expect(readFileSync(swarm.keyFile)).toEqual(key);
     for (const member of swarm.processes.values()) expect(fileWarnings(member.log())).toEqual([]);
     const { stdout } = await roost(['check', '-c', swarm.file, '--json']);

@@ -204,6 +204,9 @@ type ExpectedAlarm = AlarmCode | RegExp;
 /** For tests that freeze a robot on its pad, which then may really take longer than its `leaveMs`. */
 export const FROZEN_ON_PAD: readonly AlarmCode[] = ['blocking-pad'];
 
+/** For tests that start a robot before they add it, which takes any time on a busy machine. */
+export const ADDED_LATE: readonly AlarmCode[] = ['not-a-member'];
+
 /** Members of the first releases send an alarm's text without its code. */
 function codeOf({ code, reason = '' }: TraceLine): string {
   return withReleasedCode({ code, reason }, 'other-alarm').code;

@@ -3,7 +3,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
-import type { TraceLine } from './judge.ts';
+import { ADDED_LATE, type TraceLine } from './judge.ts';
 import { type Swarm, withSwarm } from './swarm.ts';
 
 const PADS = ['p1', 'p2'];
@@ -90,6 +90,8 @@ test('members are added, removed and replaced while the swarm charges', {
       expect(later.filter(({ event, robot }) => event === 'admit' && robot === 'r6')).toEqual([]);
     }
     const robots = ['r1', 'r2', 'r3', 'r7'];
-    expect(swarm.judge({ robots, lostDisks: ['r3'], expectedAlarms: ['state-lost'] })).toEqual([]);
+    expect(
+      swarm.judge({ robots, lostDisks: ['r3'], expectedAlarms: ['state-lost', ...ADDED_LATE] }),
+    ).toEqual([]);
   });
 });

@@ -92,12 +92,13 @@ async function lead(swarm: Swarm, robot: string): Promise<void> {
 
 /** Freezes a robot while it holds the docked lease, which it then believes in to the end. */
 async function freezeDocked(swarm: Swarm, robot: string): Promise<void> {
+  const resumeCharge = swarm.holdCharge(robot);
   for (;;) {
     const isIt = (line: TraceLine) => line.from === robot && isDockedRenewal(line);
     await swarm.line(`${robot} has the docked lease`, isIt);
     await swarm.freeze(robot);
     const last = swarm.lines().findLast(({ from, event }) => from === robot && OF_STAY.has(event));
-    if (isIt(last!)) return;
+    if (isIt(last!)) return resumeCharge();
     swarm.thaw(robot);
   }
 }

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { linesOf } from '../../../sim/replay/lines.ts';
 import { type ReplayResult, TraceReplay } from '../../../sim/replay/trace-replay.ts';
 import { isRecord } from '../../../src/runtime/trace.ts';
+import { LEASE_MS } from './stepped-robot.ts';
 import { withSwarm } from './swarm.ts';
 
 async function replay(path: string): Promise<ReplayResult> {
@@ -28,7 +29,7 @@ test('the traces of killed, frozen and stopped members replay without difference
     swarm.start('r1');
     await swarm.freeze('r2');
     // Longer than a lease.
-    await sleep(3000);
+    await sleep(LEASE_MS + 1000);
     swarm.thaw('r2');
     await swarm.entries(1);
     for (const id of ['r1', 'r2', 'r3']) swarm.process(id).signal('SIGTERM');

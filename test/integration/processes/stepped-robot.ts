@@ -16,6 +16,8 @@ export interface Steps {
   readonly chargeMs: number;
   /** It leaves immediately, so this is the time for a busy machine to pass the command and the reply. */
   readonly leaveMs: number;
+  /** While this file exists, a charge makes no progress. */
+  readonly holdFile?: string;
   /** A file that exists while the robot is docked. Without it, every start is away from the pad. */
   readonly dockedFile?: string;
 }

@@ -194,7 +194,18 @@ export class Swarm {
     if (boards !== null) return ARDUINO;
     if (tireless.includes(id)) return '{ virtual: { speed: 10, battery: 100 } }';
     if (speed !== null) return `{ virtual: { speed: ${speed}, battery: ${battery} } }`;
-    return steppedBoard({ battery, chargeMs, workMs: 3 * chargeMs, leaveMs });
+    const holdFile = this.holdFile(id);
+    return steppedBoard({ battery, chargeMs, workMs: 3 * chargeMs, leaveMs, holdFile });
+  }
+
+  private holdFile(robot: string): string {
+    return join(this.folder, `${robot}.hold`);
+  }
+
+  /** Keeps the battery of a stepped robot from filling, until the returned function is called. */
+  holdCharge(robot: string): () => void {
+    writeFileSync(this.holdFile(robot), '');
+    return () => rmSync(this.holdFile(robot));
   }
 
   private yaml(timing: string): string {

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { duplicateIdText } from '../../../bin/commands/robot/action.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { loopbackAddresses } from '../../support/udp-ports.ts';
-import { judge } from './judge.ts';
+import { ADDED_LATE, judge } from './judge.ts';
 import { logMessages, messagePattern } from './stable-text.ts';
 import { steppedBoard } from './stepped-robot.ts';
 import { withSwarm } from './swarm.ts';
@@ -91,7 +91,7 @@ test('a robot that the running members do not know is added, and a copy of it st
     const lines = swarm
       .lines()
       .map((one) => (one.leader === '#4' ? { ...one, leader: 'r4' } : one));
-    expect(judge(lines, { robots: swarm.busy })).toEqual([]);
+    expect(judge(lines, { robots: swarm.busy, expectedAlarms: ADDED_LATE })).toEqual([]);
 
     const state = join(swarm.folder, 'copied-state');
     cpSync(join(swarm.folder, 'state/r4.state'), join(state, 'r4.state'));

@@ -36,7 +36,10 @@ while True:
     report()
     timeout = max(0, steps[0][0] - time.monotonic()) if steps else None
     if not select.select([commands], [], [], timeout)[0]:
-        _, battery = steps.pop(0)
+        if place == "docked" and os.path.exists(OPTIONS.get("holdFile", "")):
+            steps = plan()
+        else:
+            _, battery = steps.pop(0)
         continue
     line = commands.readline()
     if not line:
