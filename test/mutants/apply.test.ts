@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { mutated } from './apply.ts';
-import { MUTANTS } from './catalogue.ts';
+import { CONTROL, MUTANTS } from './catalogue.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
 describe('each mutant', () => {
-  test.each(MUTANTS)('$name', (mutant) => {
+  test.each([...MUTANTS, CONTROL])('$name', (mutant) => {
     const source = readFileSync(join(ROOT, mutant.file), 'utf8');
     expect(mutated(mutant, source)).not.toBe(source);
   });

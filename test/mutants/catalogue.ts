@@ -20,9 +20,27 @@ import { RECOVERY } from './catalogue/recovery.ts';
 import { SLOTS } from './catalogue/slots.ts';
 import { SUPERVISION } from './catalogue/supervision.ts';
 import { UPKEEP } from './catalogue/upkeep.ts';
-import type { Mutant } from './mutant.ts';
+import { type Mutant, within } from './mutant.ts';
 
 export type { Mutant } from './mutant.ts';
+
+/** Changes no behavior. A method that catches it proves nothing about the real mutants. */
+export const CONTROL: Mutant = {
+  name: 'control',
+  rule: 'none',
+  endangers: 'S1',
+  file: 'src/protocol/acceptor.ts',
+  find: 'export class Acceptor',
+  replace: 'export /* unchanged */ class Acceptor',
+  hunt: within(1),
+  test: ['test/src/protocol/docked.test.ts', 'a docked lease'],
+};
+
+export function mutantNamed(name: string | undefined): Mutant {
+  const mutant = [...MUTANTS, CONTROL].find((candidate) => candidate.name === name);
+  if (!mutant) throw new Error(`no such mutant: ${name}`);
+  return mutant;
+}
 
 export const MUTANTS: readonly Mutant[] = [
   ...ADMISSION,

@@ -3,9 +3,6 @@
  * of the core broken.
  */
 import { register } from './apply.ts';
-import { MUTANTS } from './catalogue.ts';
+import { mutantNamed } from './catalogue.ts';
 
-const { MUTANT } = process.env;
-const mutant = MUTANTS.find(({ name }) => name === MUTANT);
-if (!mutant) throw new Error(`no such mutant: ${MUTANT}`);
-register(mutant);
+register(mutantNamed(process.env.MUTANT));

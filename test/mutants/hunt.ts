@@ -5,11 +5,10 @@
  *   node test/mutants/hunt.ts MUTANT [find]      `find` skips the shrinking
  */
 import { register } from './apply.ts';
-import { MUTANTS } from './catalogue.ts';
+import { mutantNamed } from './catalogue.ts';
 
 const [, , name, only] = process.argv;
-const mutant = MUTANTS.find((candidate) => candidate.name === name);
-if (!mutant) throw new Error(`no such mutant: ${name}`);
+const mutant = mutantNamed(name);
 const plan = mutant.hunt;
 if (!plan) throw new Error(`${name} is left to exhaustive search`);
 register(mutant);

@@ -8,7 +8,8 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** The maximum number of runs. More would take minutes. */
 const MAX_RUNS = 120;
-const MAX_SEARCH_MS = 5000;
+/** Simulated time, so that a slow machine checks as much as a fast one. */
+const MAX_SIMULATED_MS = 1_200_000;
 
 /**
  * The smallest number of `decisions` that violate `promise`, at most the length of the shrunk
@@ -23,12 +24,13 @@ export function minDecisions(
   const { length } = shrunk.script;
   let choices: ScenarioEvent[][] = [[]];
   let tried = 0;
-  const untilMs = performance.now() + MAX_SEARCH_MS;
+  let simulatedMs = 0;
   for (let size = 0; size < length; size += 1) {
     tried += choices.length;
     if (tried > MAX_RUNS) return null;
     for (const script of choices) {
-      if (performance.now() > untilMs) return null;
+      simulatedMs += shrunk.forMs;
+      if (simulatedMs > MAX_SIMULATED_MS) return null;
       if (play({ ...shrunk, script }).failure?.promise === promise) return size;
     }
     choices = choices.flatMap((chosen) => {

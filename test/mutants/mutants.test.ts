@@ -7,20 +7,20 @@
 import { readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
 import { V8_FLAGS } from '../../scripts/v8-flags.ts';
 import { run as runScenario } from '../../sim/run/run.ts';
 import { run } from '../bin/run-roost.ts';
 import { WHOLE } from '../support/whole.ts';
-import { MUTANTS } from './catalogue.ts';
+import { CONTROL, MUTANTS } from './catalogue.ts';
 import { huntScenario } from './hunt-scenario.ts';
 import type { Caught } from './mutant.ts';
 
 const PROGRAM = join(import.meta.dirname, 'hunt.ts');
 const AT_ONCE = 2;
-/** A core that hangs under a mutant is caught as well: by its processor time, since others may be served first. */
-const LIMIT = 'ulimit -c 0; ulimit -S -t 120; "$@"; exit $?';
+/** Ends a hunt that hangs, which fails its test. The limit is CPU time, so load does not count. */
+const MAX_CPU_S = 120;
 const OVER_LIMIT = 128 + constants.signals.SIGXCPU;
 
 const hunted = MUTANTS.filter(({ hunt }) => hunt !== null);
@@ -38,25 +38,35 @@ function begin(): void {
   });
 }
 
-async function hunt(name: string): Promise<Caught> {
-  const command = [process.execPath, ...V8_FLAGS, PROGRAM, name, ...(WHOLE ? [] : ['find'])];
-  const { code, stdout, stderr } = await run('sh', ['-c', LIMIT, 'sh', ...command]);
-  if (code === 0) return JSON.parse(stdout) as Caught;
-  const stuck = { seed: 0, promise: 'crash', atMs: 0, decisions: 0, length: 0, least: null };
-  const times = { tried: 0, huntMs: 0, shrinkMs: 0 };
-  if (code === OVER_LIMIT)
-    return { mutant: name, ...stuck, ...times, what: 'it hangs', text: null };
-  throw new Error(`the hunt for ${name} ended with code ${code}: ${stderr}`);
+function hunt(name: string): Promise<Caught> {
+  return runHunt([PROGRAM, name, ...(WHOLE ? [] : ['find'])], MAX_CPU_S);
 }
 
+async function runHunt(args: readonly string[], maxCpuS: number): Promise<Caught> {
+  const limit = `ulimit -c 0; ulimit -S -t ${maxCpuS}; "$@"; exit $?`;
+  const command = [process.execPath, ...V8_FLAGS, ...args];
+  const { code, stdout, stderr } = await run('sh', ['-c', limit, 'sh', ...command]);
+  if (code === 0) return JSON.parse(stdout) as Caught;
+  const reason = code === OVER_LIMIT ? `no result within ${maxCpuS} s of CPU time` : stderr;
+  throw new Error(`the hunt exited with code ${code}: ${reason}`, { cause: code });
+}
+
+test('a hunt that reaches its CPU limit fails', async () => {
+  await expect(runHunt(['-e', 'for (;;);'], 1)).rejects.toMatchObject({ cause: OVER_LIMIT });
+});
+
+test('a mutant that changes nothing is reported as not caught', async () => {
+  expect(await hunt(CONTROL.name)).toMatchObject({ seed: null, promise: null });
+});
+
 describe('the simulator', () => {
-  begin();
+  beforeAll(begin);
 
   test.each(hunted)('catches $name', async ({ name, hunt }) => {
     const found = await caught.get(name)!;
     expect(found.seed, found.what).not.toBeNull();
     // A mutant whose own code is out of date crashes, which shows nothing about the checks.
-    expect(found.what).not.toMatch(/^(Reference|Syntax)Error/);
+    expect(found.what).not.toMatch(/^(Reference|Syntax|Type)Error/);
     expect(found.seed).toBeLessThanOrEqual(hunt!.withinSeeds);
     // The text of the small run breaks the same promise; where all smaller choices were tried, few are left.
     if (found.least !== null)

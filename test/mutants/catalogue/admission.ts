@@ -50,7 +50,7 @@ export const ADMISSION: readonly Mutant[] = [
       ...only('freeze', 'delay', 'ambush', 'slow-member'),
       speed: 300,
     }),
-    knownSeed: 4,
+    knownSeed: 8,
   },
   {
     name: 'drift-ignored',
@@ -137,6 +137,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: '(isTaken && presence.occupantOf(pad) !== from)',
     replace: '(isTaken && now < 0)',
     hunt: within(10, { ...only('dead-on-pad', 'crash'), speed: 600 }),
+    knownSeed: 5,
   },
   {
     name: 'faulty-pad-admits',
@@ -187,6 +188,7 @@ export const ADMISSION: readonly Mutant[] = [
       speed: 300,
       robots: 8,
     }),
+    knownSeed: 22,
   },
   {
     name: 'released-is-renewed',
@@ -196,6 +198,7 @@ export const ADMISSION: readonly Mutant[] = [
     find: "return { reason: 'released', waitMs: 0 };",
     replace: 'return null;',
     hunt: within(20, { ...only('release-pad', 'one-way', 'loss'), speed: 300 }),
+    knownSeed: 6,
   },
   {
     name: 'waits-for-a-silent-pad',

@@ -26,6 +26,7 @@ export const BODY: readonly Mutant[] = [
       ...only('ambush', 'partition'),
       timing: { ...LAN_TIMING, dockedLeaseMs: LAN_TIMING.leaseMs },
     }),
+    knownSeed: 7,
   },
   {
     name: 'frozen-time-forgiven',
@@ -41,5 +42,6 @@ export const BODY: readonly Mutant[] = [
       '      context.timers.set(key, context.now + 2 * context.timing.beatMs);\n' +
       '    this.fireTimers();\n',
     hunt: within(20, { ...PASSIVE, ...only('freeze'), speed: 300 }),
+    knownSeed: 4,
   },
 ];

@@ -13,6 +13,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '? dockedLeaseOf(timing) : timing.leaseMs',
     replace: '? timing.leaseMs : timing.leaseMs',
     hunt: within(10, { ...SLOW, ...only('router-restart') }),
+    knownSeed: 5,
   },
   {
     name: 'charge-not-resumed',
@@ -22,6 +23,7 @@ export const DOCKED: readonly Mutant[] = [
     find: '    this.requestPad(this.release(from));',
     replace: '    this.cancel(this.release(from));\n    this.want({ isUnfinished: false });',
     hunt: within(20, { ...SLOW, ...only('router-restart') }),
+    knownSeed: 4,
   },
   {
     name: 'docked-lease-not-saved',
@@ -32,6 +34,7 @@ export const DOCKED: readonly Mutant[] = [
     replace:
       '    if (docked || (!raises && leaseMs === record.leaseMs && hasDocked && !notes)) return;',
     hunt: within(20, { ...SLOW, ...PASSIVE, ...only('ambush') }),
+    knownSeed: 4,
   },
   {
     name: 'power-for-the-docked-lease',

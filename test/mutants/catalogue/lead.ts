@@ -70,8 +70,9 @@ export const LEAD: readonly Mutant[] = [
     endangers: 'S2',
     file: 'src/protocol/leader.ts',
     find: 'if (!election.isLeading || this.pending.has(pad.index) ||',
-    replace: 'if (!election.leader || this.pending.has(pad.index) ||',
+    replace: 'if (!election.leader || !this.watched || this.pending.has(pad.index) ||',
     hunt: within(10),
+    knownSeed: 4,
   },
   {
     name: 'silent-holder-not-replaced',

@@ -62,7 +62,8 @@ export const MEMBERS: readonly Mutant[] = [
     find: '(enter.roster ?? 0) !== version',
     replace: '(enter.roster ?? 0) < 0',
     hunt: within(100, TWO_LEAVE),
-    knownSeed: 52,
+    knownSeed: 40,
+    test: ['test/src/protocol/membership.test.ts', 'admits nobody who counts other robots'],
   },
   {
     name: 'visitors-are-counted',

@@ -19,6 +19,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'if (!again) context.persist({ epoch, votedFor: from });',
     replace: 'if (!again) context.durable = { ...durable, epoch, votedFor: from };',
     hunt: within(20, only('crash', 'restart-storm', 'partition')),
+    knownSeed: 3,
   },
   {
     name: 'claim-not-kept',
@@ -37,7 +38,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'output.durable ? this.outbox.newestSave : 0',
     replace: '0 * this.outbox.newestSave',
     hunt: within(40, only('power-loss', 'partition')),
-    knownSeed: 8,
+    knownSeed: 6,
   },
   {
     name: 'frames-before-the-boot',
@@ -47,6 +48,7 @@ export const MEMORY: readonly Mutant[] = [
     find: 'Math.max(needs, this.bootSave) <= this.saved',
     replace: 'needs <= this.saved',
     hunt: within(20, { ...only('power-loss', 'crash', 'restart-storm'), forMs: 120_000 }),
+    knownSeed: 4,
   },
   {
     name: 'boot-not-counted',

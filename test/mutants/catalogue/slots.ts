@@ -22,5 +22,6 @@ export const SLOTS: readonly Mutant[] = [
     find: 'return isTaken || isElsewhere ? ledger : withGiven(ledger, claim);',
     replace: 'return isTaken && isElsewhere ? ledger : withGiven(ledger, claim);',
     hunt: within(20, ALIKE),
+    knownSeed: 4,
   },
 ];

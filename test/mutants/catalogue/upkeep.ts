@@ -32,6 +32,7 @@ export const UPKEEP: readonly Mutant[] = [
     find: '(epoch <= durable.epoch || refused)',
     replace: '((!appointed && epoch <= durable.epoch) || refused)',
     hunt: within(20, only('upkeep', 'partition', 'delay')),
+    knownSeed: 5,
   },
   {
     name: 'rest-outlives-the-start',
@@ -46,5 +47,6 @@ export const UPKEEP: readonly Mutant[] = [
       speed: 300,
       script: [{ do: 'shut-down', atMs: 15_000, forMs: 2000 }],
     }),
+    knownSeed: 5,
   },
 ];

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROUNDS } from '../../../sim/explore/rounds.ts';
 import { run } from '../../bin/run-roost.ts';
-import { MUTANTS } from '../../mutants/catalogue.ts';
+import { CONTROL, MUTANTS } from '../../mutants/catalogue.ts';
 import { WHOLE } from '../../support/whole.ts';
 import type { Found } from './search-mutant.ts';
 
@@ -51,6 +51,11 @@ test.each(searched)('%s is found by the round %s: %s, %i steps', async (...row) 
   expect(longest).toBeGreaterThan(length);
   expect(shrunk).toBeLessThanOrEqual(2 * length);
   expect(walked ?? 0).toBeLessThanOrEqual(2 * length);
+});
+
+test('a mutant that changes nothing is not found', async () => {
+  const { stdout } = await run(process.execPath, [PROGRAM, CONTROL.name, 'order']);
+  expect(JSON.parse(stdout)).toMatchObject({ promise: null, length: 0 });
 });
 
 test('the table names only existing mutants and rounds', () => {

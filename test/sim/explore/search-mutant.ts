@@ -6,7 +6,7 @@
  */
 import type { SwarmModel } from '../../../sim/explore/swarm-model.ts';
 import { register } from '../../mutants/apply.ts';
-import { MUTANTS } from '../../mutants/catalogue.ts';
+import { mutantNamed } from '../../mutants/catalogue.ts';
 import { WHOLE } from '../../support/whole.ts';
 import type { Walk, WalkStep } from './walk.ts';
 
@@ -28,8 +28,7 @@ const WAYS = WHOLE ? 10 : 0;
 const TRIES = 2000;
 
 const [, , name, roundName] = process.argv;
-const mutant = MUTANTS.find((candidate) => candidate.name === name);
-if (!mutant) throw new Error(`no such mutant: ${name}`);
+const mutant = mutantNamed(name);
 register(mutant);
 
 // Only from here on may the core be loaded.
