@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { parseDocument } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { useOfAttempt } from '../../../src/protocol/index.ts';
 import { RELEASES, type Release } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
@@ -19,7 +19,7 @@ import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 import { FROZEN_ON_PAD, type TraceLine } from './judge.ts';
 import { run } from './run.ts';
-import { LEASE_MS, steppedBoard } from './stepped-robot.ts';
+import { LEASE_MS } from './stepped-robot.ts';
 import { type Launch, monoMs, PATIENT, roost, type Swarm, withSwarm } from './swarm.ts';
 
 const scratch = scratchFolder();
@@ -46,20 +46,31 @@ function programOf(release: Release): Launch {
     run(id, [
       process.execPath,
       program,
-      ...(hasDockedLease(release) ? args : withOldFile(id, args)),
+      ...(hasDockedLease(release) ? args : withOldFile(release, id, args)),
     ]);
 }
 
 /** Replaces the swarm file by a copy without the settings that releases before 0.3.0 refuse. */
-function withOldFile(id: string, args: readonly string[]): string[] {
+function withOldFile(release: Release, id: string, args: readonly string[]): string[] {
   const at = args.indexOf('-c') + 1;
-  const file = parseDocument(readFileSync(args[at]!, 'utf8'));
-  file.deleteIn(['timing', 'dockedLeaseMs']);
-  file.deleteIn(['charging', 'settleMs']);
+  const file = parse(readFileSync(args[at]!, 'utf8'));
+  delete file.timing.dockedLeaseMs;
+  file.charging = runsPrograms(release) ? {} : WITHOUT_PROGRAM.charging;
+  for (const robot of file.robots)
+    if (robot.board.program && !runsPrograms(release)) robot.board = WITHOUT_PROGRAM.board;
   const copy = join(args[at]!, `../${id}.yaml`);
-  writeFileSync(copy, String(file));
+  writeFileSync(copy, stringify(file));
   return args.with(at, copy);
 }
+
+/** Only release 0.1.0 runs none. */
+const runsPrograms = ({ has }: Release) => has('sloppy.json');
+
+/** A virtual battery's rates follow the span of these levels, so a waiting robot lasts for minutes. */
+const WITHOUT_PROGRAM = {
+  charging: { requestBelow: 87, chargeTo: 90 },
+  board: { virtual: { speed: 2000, battery: 87 } },
+};
 
 const DOCKED_LEASE_MS = LEASE_MS + 4000;
 const OF_STAY: ReadonlySet<string> = new Set(['enter', 'renew', 'exit']);
@@ -227,7 +238,7 @@ export function testReleases(releases: readonly Release[]): void {
         const since = swarm.mark();
         await swarm.kill('r2');
         swarm.start('r2', {
-          set: [`robots.r2.board=${steppedBoard({ battery: 30, workMs: 3_600_000 })}`],
+          set: ['robots.r2.board={ virtual: { speed: 1, battery: 30 } }'],
         });
         await swarm.entries(1, ['r2'], since);
         expect(swarm.judge({ robots: ['r1', 'r2'] })).toEqual([]);
