@@ -33,11 +33,21 @@ export function affectedTests(
   read: (path: string) => string,
 ): string[] {
   if (changed.some((path) => AFFECTS_ALL.test(path))) return [...tests];
+  const users = new Set(testsUsing(changed, tests, read));
+  return tests.filter((test) => users.has(test) || changed.some((path) => covers(test, path)));
+}
+
+/** The tests that import, read or start one of `files`, directly or through other modules. */
+export function testsUsing(
+  files: readonly string[],
+  tests: readonly string[],
+  read: (path: string) => string,
+): string[] {
   const users = usersByFile(tests, read);
   // A set's iterator also visits the entries that are added meanwhile.
-  const reached = new Set(changed);
+  const reached = new Set(files);
   for (const path of reached) for (const user of users.get(path) ?? []) reached.add(user);
-  return tests.filter((test) => reached.has(test) || changed.some((path) => covers(test, path)));
+  return tests.filter((test) => reached.has(test));
 }
 
 function usersByFile(

@@ -2,7 +2,8 @@
  * `npm test`: runs tests, and ends with the failures and one line `N passed, N failed`.
  *
  *   npm test                                    the unit tier
- *   npm test -- --integration --system          these tiers; `--unit`, `--nightly` and `--all` exist too
+ *   npm test -- --integration --system          these tiers (tiers.ts), or `--all`
+ *   npm test -- --area=gate --area=monitor      these areas (areas.ts), or `--area=full`
  *   npm test -- --changed[=COMMIT]              the unit tests that uncommitted or later changes affect
  *   npm test -- test/firmware -t "full disk"    the matching files; other options go to vitest
  *
@@ -14,37 +15,36 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { basePath } from './base-system.ts';
 import { countTests, type TestCount } from './count-tests.ts';
 import { cpuSeconds } from './cpu-time.ts';
 import { stopLeftRunning } from './left-running.ts';
 import { writeProgram } from './package/write-program.ts';
+import { selectTests } from './select-tests.ts';
 import { formatTimes, readTimes } from './test-times.ts';
-import { type Group, notRunNotice, selectTests, TIERS, type Tier } from './tiers.ts';
+import { PROVISIONED_TIERS, ROOT, TIERS, type Tier } from './tiers.ts';
 
-const root = join(import.meta.dirname, '..');
-const selection = await selectTests(root, process.argv.slice(2));
+const selection = await selectTests(process.argv.slice(2)).catch((error: Error) => {
+  console.error(error.message);
+  process.exit(2);
+});
 if (selection.affected) {
   const { selected, of } = selection.affected;
   process.stdout.write(`the changes affect ${selected} of ${of} test files\n`);
   if (selected === 0) process.exit(0);
 }
-const tiers = TIERS.filter((tier) => selection.groups.some((group) => group.tier === tier));
+const tiers = TIERS.filter((tier) => selection.tests.some((test) => test.tier === tier));
 
-// The groups that only compute need no packages.
-const toProvision = tiers.filter((tier) =>
-  selection.groups.some((group) => group.tier === tier && tier !== 'unit' && !group.inBackground),
-);
+const toProvision = tiers.filter((tier) => PROVISIONED_TIERS.includes(tier));
 if (toProvision.length > 0) {
-  const { status } = spawnSync(join(root, 'scripts/provision'), toProvision, { stdio: 'inherit' });
+  const { status } = spawnSync(join(ROOT, 'scripts/provision'), toProvision, { stdio: 'inherit' });
   // A few chosen files may not need the packages that are missing.
   if (status !== 0 && !selection.isFiltered) process.exit(1);
 }
 
 const scratch = mkdtempSync(join(tmpdir(), 'roost-tests-'));
-// The times of all files are kept after a complete tier, for finding what to shorten.
-const timesFolder = selection.isFiltered ? scratch : join(root, 'node_modules/.cache/test-times');
+// The times of all files are kept after a complete tier or area, for finding what to shorten.
+const timesFolder = selection.isFiltered ? scratch : join(ROOT, 'node_modules/.cache/test-times');
 mkdirSync(timesFolder, { recursive: true });
 // Every process that a test starts inherits this, so stopLeftRunning finds it.
 const env: NodeJS.ProcessEnv = { ...process.env, TEST_RUN: `${scratch}/` };
@@ -64,28 +64,23 @@ function unitEnvironment(): NodeJS.ProcessEnv {
   return { ...env, PATH: basePath(join(scratch, 'bin')), XDG_DATA_HOME: join(scratch, 'data') };
 }
 
-/** A run in the background uses only idle processor time, and prints its output at its end. */
-async function vitest(groups: readonly Group[], inBackground: boolean): Promise<TestCount> {
-  const { name, tier } = groups[0]!;
-  const resultFile = join(scratch, `${name}.json`);
-  const command = [
-    ...(inBackground ? ['nice', '-n', '19'] : []),
-    ...[process.execPath, join(root, 'node_modules/vitest/vitest.mjs'), 'run'],
+async function vitest(tier: Tier): Promise<TestCount> {
+  const tests = selection.tests.filter((test) => test.tier === tier);
+  const resultFile = join(scratch, `${tier}.json`);
+  const args = [
+    ...[join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'],
     ...['--reporter=default', '--reporter=json', `--outputFile.json=${resultFile}`],
-    `--reporter=${join(root, 'scripts/test-times.ts')}`,
-    ...groups.map((group) => `--project=${group.name}`),
+    `--reporter=${join(ROOT, 'scripts/test-times.ts')}`,
+    ...new Set(tests.map(({ group }) => `--project=${group}`)),
+    ...(selection.isWholeTiers ? [] : tests.map(({ file }) => file)),
     ...selection.vitestArgs,
   ];
-  const output = inBackground ? 'pipe' : 'inherit';
-  const child = spawn(command[0]!, command.slice(1), {
-    cwd: root,
+  const child = spawn(process.execPath, args, {
+    cwd: ROOT,
     env: tier === 'unit' ? unitEnvironment() : env,
-    stdio: ['ignore', output, output],
+    stdio: ['ignore', 'inherit', 'inherit'],
   });
-  const closed = new Promise<number | null>((resolve) => child.once('close', resolve));
-  const outputs = [child.stdout, child.stderr].map((stream) => (stream ? text(stream) : ''));
-  const exitCode = await closed;
-  for (const printed of await Promise.all(outputs)) process.stdout.write(printed);
+  const exitCode = await new Promise<number | null>((resolve) => child.once('close', resolve));
 
   let result: unknown = null;
   try {
@@ -100,19 +95,13 @@ async function runTier(tier: Tier): Promise<TestCount[]> {
   const start = { startMs: Date.now(), cpuSeconds: cpuSeconds() };
   env.TEST_TIMES = join(timesFolder, `${tier}.ndjson`);
   rmSync(env.TEST_TIMES, { force: true });
-  const groups = selection.groups.filter((group) => group.tier === tier);
   if (tier !== 'unit' && !selection.isFiltered) env.ROOST_LAID ??= await layRoost();
-  const computing = groups.filter((group) => group.inBackground);
-  const others = groups.filter((group) => !group.inBackground);
-  const counts = await Promise.all([
-    ...(others.length > 0 ? [vitest(others, false)] : []),
-    ...(computing.length > 0 ? [vitest(computing, others.length > 0)] : []),
-  ]);
+  const count = await vitest(tier);
   const left = await stopLeftRunning(scratch);
   const total = { ...start, endMs: Date.now(), cpuSeconds: cpuSeconds() - start.cpuSeconds };
   process.stdout.write(formatTimes(tier, total, readTimes(env.TEST_TIMES)));
   const failures = left.map((command) => `a test left this process running: ${command}`);
-  return [...counts, { passed: 0, failures }];
+  return [count, { passed: 0, failures }];
 }
 
 const counts: TestCount[] = [];
@@ -129,8 +118,9 @@ if (passed + failures.length === 0)
 process.exitCode = failures.length > 0 || passed === 0 ? 1 : 0;
 // Failures are repeated here, because the output of later tests has scrolled them away.
 for (const failure of failures)
-  process.stdout.write(`failed: ${failure.replaceAll(`${root}/`, '')}\n`);
+  process.stdout.write(`failed: ${failure.replaceAll(`${ROOT}/`, '')}\n`);
 if (failures.length > 0 && process.env.ROOST_SEED)
   process.stdout.write(`to reproduce, set ROOST_SEED=${process.env.ROOST_SEED}\n`);
-if (!selection.isFiltered) process.stdout.write(notRunNotice(tiers));
+if (process.argv.length === 2)
+  process.stdout.write('These were the unit tests. .ci/run and .ci/full run the slower ones.\n');
 process.stdout.write(`${passed} passed, ${failures.length} failed\n`);

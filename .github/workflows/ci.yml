@@ -1,13 +1,9 @@
-# The system tests start containers with systemd-nspawn and install Debian packages, so the job
-# runs in a privileged Debian container.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: '17 2 * * *'
 
 permissions:
   contents: read
@@ -15,7 +11,8 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
+    timeout-minutes: 30
+    # The tests install Debian packages.
     container:
       image: node:24-bookworm
       options: --init --privileged
@@ -25,7 +22,4 @@ jobs:
           persist-credentials: false
       # The checkout belongs to the runner's user, and the tests call git as root.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - if: github.event_name != 'schedule'
-        run: .ci/run
-      - if: github.event_name == 'schedule'
-        run: npm ci && scripts/nightly
+      - run: .ci/run

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { type Battery, GAUGES } from '../../sim/world/battery-kinds.ts';
 import { sumOutcomes } from '../../sim/world/outcomes.ts';
 import { batteryDay, HOUR_MS, PACK } from './battery-day.ts';
-import './batteries.test.ts';
 
 const DAY = { robots: 3, pads: 2, forMs: 24 * HOUR_MS, faults: ['batteries'] } as const;
 const RESTARTS = ['r1', 'r2', 'r3'].map((member, index) => {

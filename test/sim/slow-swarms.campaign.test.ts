@@ -6,7 +6,6 @@ import { faultsOf } from '../../sim/faults/faults.ts';
 import { run } from '../../sim/run/run.ts';
 import { scenarioWith } from '../../sim/scenario/defaults.ts';
 import { lowSwarm, MINUTE_MS } from './slow-swarms.ts';
-import './slow-swarms.test.ts';
 
 test.each([
   [64, 2000, 'controller', 'router-restart'],

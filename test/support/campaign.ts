@@ -1,13 +1,11 @@
 /**
- * A test file with long simulations runs a sample of its cases in the unit tier. Its sibling
- * `NAME.campaign.test.ts` imports it, and so runs all cases with the campaigns.
+ * A unit test file that uses this module runs twice: with a sample of its cases in the unit tier, and
+ * with all of them in the campaigns tier (scripts/tiers.ts).
  */
-import { expect } from 'vitest';
-import { WHOLE } from './whole.ts';
 
-/** Whether to run all cases. A function, because a worker loads this module once for many files. */
+/** Whether to run all cases. */
 export function isCampaign(): boolean {
-  return WHOLE || expect.getState().testPath!.endsWith('.campaign.test.ts');
+  return process.env.ROOST_CAMPAIGN === '1';
 }
 
 /** All cases in a campaign, and the first `count` in the unit tier. */

@@ -1,4 +1,4 @@
-/** The seed of every random choice in the tests. `scripts/nightly` sets `ROOST_SEED` to vary it. */
+/** The seed of every random choice in the tests. The scheduled workflow sets `ROOST_SEED` to vary it. */
 
 const given = process.env.ROOST_SEED || '1';
 if (!/^\d{1,9}$/.test(given))

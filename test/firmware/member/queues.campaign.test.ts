@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { SECOND_MS, withSwarm } from './virtual-swarm.ts';
-import './queues.test.ts';
 
 test('in a busy swarm, each pad lists the robots that wait for it, in the order of service', async () => {
   const batteries = [20, 24, 28, 32, 36, 40, 44];

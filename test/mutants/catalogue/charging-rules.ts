@@ -1,7 +1,7 @@
 /** Rules that keep optional charging from starving a robot (docs/run/charging.md). */
 import type { Mutant } from '../mutant.ts';
 
-const ACTIVITY = 'test/sim/charging-rules/activity.campaign.test.ts';
+const ACTIVITY = 'test/sim/charging-rules/activity.test.ts';
 
 export const CHARGING_RULES: readonly Mutant[] = [
   {

@@ -272,7 +272,7 @@ export const DOCKED: readonly Mutant[] = [
     find: 'Math.min(context.renewAfterMs(leaseMs, pad), maxGapMs)',
     replace: 'context.renewAfterMs(leaseMs, pad)',
     hunt: null,
-    test: ['test/sim/regressions.campaign.test.ts', 'a-round-trip'],
+    test: ['test/sim/regressions.test.ts', 'a-round-trip'],
   },
   {
     name: 'no-report-after-leaving',

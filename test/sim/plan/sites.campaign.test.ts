@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { SITE_FAILURES, type SiteFailure, siteOf } from '../../../sim/plan/sites.ts';
 import { batteryDay } from '../battery-day.ts';
-import './sites.test.ts';
 
 const SITES = [
   { robots: 3, pads: 1, guard: 'robots' },

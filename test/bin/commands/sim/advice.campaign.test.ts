@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { follow, simIn } from './follow-advice.ts';
 import { pad, robots } from './swarm-files.ts';
-import './advice.test.ts';
 
 const folder = scratchFolder();
 const sim = (line: string) => simIn(folder, line);

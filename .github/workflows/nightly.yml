@@ -1,0 +1,57 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - .ci/run
+          - .ci/full seeds
+          - .ci/full faults
+          - .ci/full mutants
+          - .ci/full monitor
+          - .ci/full hardware
+          - .ci/full simulations
+          - .ci/full package
+          - .ci/full installation
+          - .ci/full machines
+          - .ci/full flash
+          - .ci/full processes
+          - .ci/full kernel
+          - scripts/nightly exhaustive
+          - scripts/nightly all --shard 1/4
+          - scripts/nightly all --shard 2/4
+          - scripts/nightly all --shard 3/4
+          - scripts/nightly all --shard 4/4
+          - scripts/nightly combined
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ startsWith(matrix.command, '.ci/') && 40 || 360 }}
+    # The system tests install Debian packages, and start containers with systemd-nspawn.
+    container:
+      image: node:24-bookworm
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The checkout belongs to the runner's user, and the tests call git as root.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: echo "ROOST_SEED=$(($(date +%s) / 86400))" >> "$GITHUB_ENV"
+      - run: npm ci
+      - run: ${{ matrix.command }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failed-seed-${{ strategy.job-index }}
+          path: failed-seed.yaml
+          if-no-files-found: ignore

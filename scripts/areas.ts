@@ -1,0 +1,83 @@
+/** When each test runs: in the gate (`.ci/run`), or in one area of `.ci/full`. */
+
+import { matchesGlob } from 'node:path';
+import type { Tier } from './tiers.ts';
+
+/** Patterns by tier. They omit `.test.ts`, and are relative to the tier's directory or to `test`. */
+type Area = Readonly<Partial<Record<Tier, readonly string[]>>>;
+
+const REST = ['**/*'];
+
+/** A file belongs to the first area that matches it. */
+export const AREAS: Readonly<Record<string, Area>> = {
+  unit: { unit: REST },
+  gate: {
+    campaigns: [
+      'mutants/apply',
+      'sim/regressions',
+      'sim/campaign/gate.campaign',
+      'sim/batteries.campaign',
+      'sim/plan/scarce-pads.campaign',
+    ],
+    integration: [
+      'bin/broker-limits',
+      'bin/up-reconcile',
+      'monitor/page/swarm-view',
+      'processes/calm',
+      'processes/first-robot',
+      'processes/flash-all',
+      'processes/kills',
+      'processes/newest-release',
+      'processes/notify',
+      'processes/own-robots',
+      'processes/sloppy-programs',
+      'processes/stop',
+      'processes/udp',
+      'scripts/promised',
+    ],
+  },
+  seeds: { campaigns: ['sim/campaign/campaign'] },
+  faults: { campaigns: ['sim/campaign/*', 'sim/bodies.campaign'] },
+  mutants: { campaigns: ['{mutants,sim/explore}/*'], system: ['sim/explore/*'] },
+  monitor: {
+    campaigns: ['{monitor,firmware/telemetry}/**/*'],
+    integration: [
+      '{monitor,viewer,peers,firmware/telemetry,sim/compare}/**/*',
+      'bin/{monitor,top}',
+      'processes/{monitor,demo-page,nats-cluster,vda5050,several-alarms,problem-sensor}',
+    ],
+    nightly: ['rabbitmq'],
+  },
+  hardware: {
+    campaigns: ['{hardware,sim/devices,firmware/radio}/**/*'],
+    integration: [
+      '{hardware,sim/devices,firmware/radio}/**/*',
+      'processes/{serial,gateway,doctor-radio,nav2-and-plugs}',
+    ],
+    system: ['{boards,bin,hardware,sim/devices}/**/*'],
+  },
+  simulations: { campaigns: REST },
+  package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
+  installation: { system: ['machines/{sd-card,first-charge,maintenance,deploy-program}'] },
+  machines: { system: ['machines/*'] },
+  flash: {
+    integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
+    system: ['{firmware,released,tools}/**/*'],
+  },
+  processes: { integration: REST },
+  kernel: { nightly: ['kernel/*'] },
+};
+
+/** `.ci/run` runs the first two areas. */
+export const FULL_AREAS: readonly string[] = Object.keys(AREAS).slice(2);
+
+/** `file` is relative to the checkout. */
+export function matchesPattern(file: string, tier: Tier, pattern: string): boolean {
+  return matchesGlob(file, `test/{${tier}/,}${pattern}.test.ts`);
+}
+
+export function areaOf(file: string, tier: Tier): string | undefined {
+  return Object.keys(AREAS).find((name) =>
+    AREAS[name]![tier]?.some((pattern) => matchesPattern(file, tier, pattern)),
+  );
+}

@@ -1,1 +1,0 @@
-import './stop-charging.test.ts';

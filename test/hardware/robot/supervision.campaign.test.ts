@@ -1,4 +1,0 @@
-import { supervisionContract } from '../../contracts/supervision/suite.ts';
-import { openArduinoWorld } from '../../contracts/supervision/worlds/arduino.ts';
-
-supervisionContract('Arduino', openArduinoWorld);

@@ -1,2 +1,0 @@
-/** Runs the cases that the unit tier only samples. */
-import './dispatcher.test.ts';
