@@ -50,9 +50,11 @@ function validate(version: string, next: string): string[] {
 function stepsOf(version: string, next: string): Step[] {
   const dated = `## ${version} (${new Date().toISOString().slice(0, 10)})\n`;
   return [
-    script('update the list of public names', 'scripts/promised.ts', '--write'),
-    script('record the baseline', 'test/released/make.ts', '.', version),
-    script('test the baselines', 'scripts/test.ts', 'test/released'),
+    command('run the gate', '.ci/run'),
+    command('run every other test', '.ci/full'),
+    command('update the list of public names', 'node', 'scripts/promised.ts', '--write'),
+    command('record the baseline', 'node', 'test/released/make.ts', '.', version),
+    command('test the baselines', 'node', 'scripts/test.ts', 'test/released'),
     [`date the changelog: ${dated.trim()}`, () => editChangelog(unreleased(version), dated)],
     [`commit and tag v${version}`, () => commitRelease(version)],
     [
@@ -66,12 +68,14 @@ function stepsOf(version: string, next: string): Step[] {
   ];
 }
 
-function script(title: string, ...args: string[]): Step {
+function command(title: string, program: string, ...args: string[]): Step {
+  const line = [program, ...args].join(' ');
   const run = (): void => {
-    const { status, signal } = spawnSync(process.execPath, args, { stdio: 'inherit' });
-    if (status !== 0) throw new Error(`${args[0]} failed (${signal ?? `exit code ${status}`})`);
+    const path = program === 'node' ? process.execPath : program;
+    const { status, signal } = spawnSync(path, args, { stdio: 'inherit' });
+    if (status !== 0) throw new Error(`${line} failed (${signal ?? `exit code ${status}`})`);
   };
-  return [`${title}: node ${args.join(' ')}`, run];
+  return [`${title}: ${line}`, run];
 }
 
 function editChangelog(from: string, to: string): void {

@@ -24,6 +24,8 @@ const changelogOf = (newest: string, older = '1.3.0') =>
   `# Changelog\n\n${newest}\n## ${older} (2026-01-01)\n\n- Old.\n`;
 const FILES = {
   '.gitignore': '*.key\n',
+  '.ci/run': '#!/bin/sh\n',
+  '.ci/full': '#!/bin/sh\n',
   'package.json': json({ version: '1.4.0', type: 'module' }),
   'package-lock.json': lockOf('1.4.0'),
   'CHANGELOG.md': changelogOf('## 1.4.0 (unreleased)\n\n- New.\n'),
@@ -45,7 +47,7 @@ const undated = (text: string) => text.replaceAll(/(?<=1\.4\.0 \()\d{4}-\d\d-\d\
 function commit(files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(cwd, path)), { recursive: true });
-    writeFileSync(join(cwd, path), text);
+    writeFileSync(join(cwd, path), text, { mode: 0o755 });
   }
   git('add', '.');
   git('commit', '-m', 'change');
@@ -86,12 +88,14 @@ test('a dry run prints the steps and changes nothing', () => {
   const { status, stdout } = release('--dry-run', '--next', '2.0.0');
   expect(status).toBe(0);
   expect(undated(stdout)).toMatchInlineSnapshot(`
-    "1. update the list of public names: node scripts/promised.ts --write
-    2. record the baseline: node test/released/make.ts . 1.4.0
-    3. test the baselines: node scripts/test.ts test/released
-    4. date the changelog: ## 1.4.0 (DATE)
-    5. commit and tag v1.4.0
-    6. move main to 2.0.0 and commit
+    "1. run the gate: .ci/run
+    2. run every other test: .ci/full
+    3. update the list of public names: node scripts/promised.ts --write
+    4. record the baseline: node test/released/make.ts . 1.4.0
+    5. test the baselines: node scripts/test.ts test/released
+    6. date the changelog: ## 1.4.0 (DATE)
+    7. commit and tag v1.4.0
+    8. move main to 2.0.0 and commit
     Dry run: nothing was changed.
     "
   `);
@@ -125,6 +129,13 @@ test.each<[what: string, prepare: () => unknown, args?: string[]]>([
 test('a mistyped option does not start a release', () => {
   const before = snapshot();
   expect(release('--dryrun').status).toBe(2);
+  expect(snapshot()).toBe(before);
+});
+
+test.each(['.ci/run', '.ci/full'])('a failure of %s prevents the release', (script) => {
+  commit({ [script]: '#!/bin/sh\nexit 1\n' });
+  const before = snapshot();
+  expect(release()).toMatchObject({ status: 1, stderr: expect.stringContaining(script) });
   expect(snapshot()).toBe(before);
 });
 
