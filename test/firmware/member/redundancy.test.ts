@@ -133,7 +133,8 @@ describe('the redundancy alarm', () => {
   });
 
   test('gives way to any other alarm', async () => {
-    await withSwarm({ ...TWO_BROKERS, batteries: [5, 100, 100] }, async (swarm) => {
+    const expectedAlarms = ['battery-critical'] as const;
+    await withSwarm({ ...TWO_BROKERS, batteries: [5, 100, 100], expectedAlarms }, async (swarm) => {
       swarm.secondBroker.setRoute(swarm.members, 'cut');
       for (const id of swarm.robots) await swarm.start(id);
       await swarm.run(MINUTE_MS);

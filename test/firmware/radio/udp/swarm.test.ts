@@ -67,7 +67,9 @@ describe('a swarm over UDP', () => {
   });
 
   test('starts before the network, reports that, and charges when it comes up', async () => {
-    await withNetwork({ expectedAlarms: OUTAGE_ALARMS }, async (swarm, network) => {
+    // The outage outlasts the batteries.
+    const expectedAlarms = [...OUTAGE_ALARMS, 'battery-critical'] as const;
+    await withNetwork({ expectedAlarms }, async (swarm, network) => {
       const ips = [...network.ips];
       network.ips.clear();
       await swarm.startAll();
