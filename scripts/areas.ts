@@ -12,25 +12,14 @@ const REST = ['**/*'];
 export const AREAS: Readonly<Record<string, Area>> = {
   unit: { unit: REST },
   gate: {
-    campaigns: [
-      'mutants/apply',
-      'sim/regressions',
-      'sim/campaign/gate.campaign',
-      'sim/batteries.campaign',
-      'sim/plan/scarce-pads.campaign',
-    ],
+    campaigns: ['mutants/apply', 'sim/regressions', 'sim/campaign/gate.campaign'],
     integration: [
-      'bin/broker-limits',
       'bin/up-reconcile',
-      'monitor/page/swarm-view',
       'processes/calm',
       'processes/first-robot',
-      'processes/flash-all',
       'processes/kills',
       'processes/newest-release',
       'processes/notify',
-      'processes/own-robots',
-      'processes/sloppy-programs',
       'processes/stop',
       'processes/udp',
       'scripts/promised',

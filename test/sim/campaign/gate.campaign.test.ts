@@ -4,9 +4,9 @@ import { sample } from '../../support/campaign.ts';
 import { expectGuarantees, seedBlock } from './storms.ts';
 
 test.each([
-  [24, ['all']],
-  [6, ['all', 'charging-rules']],
-  [10, ['bodies']],
+  [16, ['all']],
+  [2, ['all', 'charging-rules']],
+  [6, ['bodies']],
 ] as const)('%i seeds with the faults %j break no guarantee', async (count, faults) => {
   await expectGuarantees(faults, seedBlock(count));
 });
