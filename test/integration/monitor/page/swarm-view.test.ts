@@ -252,7 +252,14 @@ describe('a large swarm', () => {
     await found(50);
   });
 
-  test('causes no DOM changes for robots that are not shown', async () => {
+  test('causes no DOM changes for robots that are not shown', async ({ onTestFinished }) => {
+    // The page would take a stall of three seconds for a lost connection, and redraw every row.
+    await page.evaluate(`{
+      const [wallNow, wallMs, monoMs] = [Date.now, Date.now(), performance.now()];
+      window.resumeClocks = () => { Date.now = wallNow; delete performance.now; };
+      [Date.now, performance.now] = [() => wallMs, () => monoMs];
+    }`);
+    onTestFinished(() => page.evaluate<void>('resumeClocks()'));
     await show(large());
     await page.evaluate(`
       window.seen = 0;
