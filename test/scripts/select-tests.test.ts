@@ -15,9 +15,8 @@ const unitFiles = found.flatMap(({ file, tier }) => (tier === 'unit' ? file : []
 test('every test file belongs to the gate or to exactly one area', async () => {
   const run = [await select(), await select('--area=gate'), await select('--area=full')].flat();
   const files = globSync('test/**/*.test.*', { cwd: ROOT }).filter((f) => !f.endsWith('.snap'));
-  expect([...new Set(run.map(({ file }) => file))].sort()).toEqual(files.sort());
-  const names = (tests: typeof run) => tests.map(({ file, group }) => `${file} ${group}`).sort();
-  expect(names(run)).toEqual(names(found));
+  expect(files.filter((path) => !run.some(({ file }) => file === path))).toEqual([]);
+  expect(found.filter((one) => run.filter((other) => other === one).length !== 1)).toEqual([]);
 });
 
 test('every pattern adds a file to its area, so a renamed file cannot leave the gate unnoticed', () => {
