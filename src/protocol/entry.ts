@@ -25,6 +25,8 @@ interface Attempt {
   readonly admittedBy: MemberIndex[];
   /** For each acceptor that refused, how long to wait before asking again. */
   readonly refusals: Map<MemberIndex, number>;
+  /** The acceptors that answered, except those that lost their disk and so will never admit. */
+  readonly answeredBy: Set<MemberIndex>;
   /** The granted lease lengths. Acceptors of older releases grant no docked lease. */
   readonly grantsMs: number[];
 }
@@ -176,6 +178,7 @@ export class Entry {
       sentAtMs: now,
       admittedBy: [],
       refusals: new Map(),
+      answeredBy: new Set(),
       grantsMs: [],
     });
     if (this.attempts.length > ATTEMPTS_KEPT) this.attempts.shift();
@@ -224,10 +227,10 @@ export class Entry {
     return timing.retryMs + (acceptorCount(roster, this.pad) + (isStaggered ? -1 : 3)) * frameMs;
   }
 
-  private noteAnswer(attempt: Attempt): void {
+  private noteAnswer({ answeredBy }: Attempt, from: MemberIndex): void {
     const { quietMs, roster } = this.context;
-    const answers = attempt.admittedBy.length + attempt.refusals.size;
-    if (answers >= admissionQuorum(roster, this.pad)) this.answeredAtMs = quietMs;
+    answeredBy.add(from);
+    if (answeredBy.size >= admissionQuorum(roster, this.pad)) this.answeredAtMs = quietMs;
   }
 
   /** Counts an ADMIT. Returns true if it completes the first quorum of this entry. */
@@ -239,7 +242,7 @@ export class Entry {
       return false;
     attempt.admittedBy.push(from);
     attempt.grantsMs.push(admit.leaseMs);
-    this.noteAnswer(attempt);
+    this.noteAnswer(attempt, from);
     if (attempt.admittedBy.length < admissionQuorum(roster, pad)) return false;
     // The longest lease that a whole quorum has granted.
     const leaseMs = attempt.grantsMs
@@ -294,7 +297,7 @@ export class Entry {
     const maxMs =
       refuse.reason === 'quarantine' ? timing.beatMs * timing.idleFactor : refuse.waitMs;
     attempt.refusals.set(from, Math.min(refuse.waitMs, maxMs));
-    this.noteAnswer(attempt);
+    if (refuse.reason !== 'lost-disk') this.noteAnswer(attempt, from);
     const spare = acceptorCount(roster, pad) - admissionQuorum(roster, pad);
     const waits = [...attempt.refusals.values()].sort((a, b) => a - b);
     const waitMs = waits[waits.length - spare - 1];
