@@ -93,11 +93,12 @@ export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
 
 /**
  * A robot with a new disk neither votes nor admits until a majority of the others has answered it
- * (docs/protocol.md, "Restarts").
+ * (docs/protocol.md, "Restarts"). If they knew it with another disk, S5 forbids both.
  */
 function isAnswered(swarm: Swarm, robot: Host): boolean {
   if (robot.disk.hasFailed) return false;
-  if (robot.role?.describe().standing !== 'joining') return true;
+  const standing = robot.role?.describe().standing;
+  if (standing !== 'joining') return standing !== 'outsider';
   const others = swarm.processes.filter((other) => other !== robot);
   const heard = others.filter((other) => hearEachOther(swarm, robot, other));
   return heard.length >= majority(others.length);
