@@ -194,7 +194,7 @@ export class Swarm {
     if (boards !== null) return ARDUINO;
     if (tireless.includes(id)) return '{ virtual: { speed: 10, battery: 100 } }';
     if (speed !== null) return `{ virtual: { speed: ${speed}, battery: ${battery} } }`;
-    const holdFile = this.holdFile(id);
+    const holdFile = this.holdFile('%id');
     return steppedBoard({ battery, chargeMs, workMs: 3 * chargeMs, leaveMs, holdFile });
   }
 
