@@ -127,6 +127,20 @@ test('a pad with a new card serves a minority', () => {
   expectAllToCharge(yard);
 });
 
+test('a pad with a new card replaces an old token within its timeout, without a leader', () => {
+  const yard = open({ seed: 6, robots: 5, programs: true });
+  visit(yard, yard.host('r1'));
+  switchOff(yard, ['r3', 'r4', 'r5']);
+  yard.host('p1').loseDisk();
+  yard.host('p1').start();
+  yard.run(4 * MINUTE_MS);
+  const entries = yard.logged('enter', 'r1').length;
+  yard.host('r1').command('charge');
+  // The bound of docs/protocol.md, "Recovery (L3)". The holder would yield only after a minute.
+  yard.run(6700);
+  expect(yard.logged('enter', 'r1')).toHaveLength(entries + 1);
+});
+
 test('most robots ran flat while the pad had no mains: the others charge when it is back', () => {
   const yard = open({ seed: 6, robots: 5 });
   const { run, host } = yard;

@@ -99,7 +99,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     find: '!pad.acceptor?.mayAdmit',
     replace: 'false',
     hunt: null,
-    test: ['test/yard/minority.test.ts', 'a pad with a new card'],
+    test: ['test/yard/minority.test.ts', 'a pad with a new card replaces an old token'],
   },
   {
     name: 'new-robot-waits-for-a-token',
