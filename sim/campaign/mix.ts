@@ -6,6 +6,7 @@ import { LAN_TIMING, WIFI_TIMING } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { FAULTS } from '../faults/faults.ts';
+import { withDrawnFaults } from '../scenario/everything.ts';
 import { isSharedRadio, type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
 import { withMixedRules } from './mix-rules.ts';
@@ -33,13 +34,18 @@ const DOCKED_LEASES = [2, 3, 5, 10] as const;
 /** Maximum number of pads, for faults that may take one out permanently or restrict robots to some. */
 const PADS = 3;
 
-/** The scenario for one seed. The settings in `given` keep their values from `base`. */
-export function mixScenario(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Scenario {
+/** The scenario for one seed. The settings in `given` keep their values. */
+export function mixScenario(
+  scenario: Scenario,
+  seed: number,
+  given: ReadonlySet<MixedPart>,
+): Scenario {
+  const base = withDrawnFaults(scenario, seed);
   const random = new Chance(seed, 'mix');
   const robots = ROBOTS.min + random.below(ROBOTS.max - ROBOTS.min + 1);
   const guard = random.happens(0.5) ? 'robots' : 'controller';
   const lasts = base.faults.some((fault) => FAULTS[fault].lasts);
-  const isImperfect = base.faults.includes('bodies');
+  const isImperfect = base.faults.some((fault) => FAULTS[fault].inBodyTime);
   const hasRules = base.faults.includes('charging-rules');
   const usualSpeeds = lasts ? SLOW_SPEEDS : SPEEDS;
   const speed = speedOn(base, random.pick<number>(isImperfect ? IMPERFECT_SPEEDS : usualSpeeds));

@@ -22,6 +22,7 @@ export const NO_OUTCOMES: OutcomeFigures = {
     avoidablyEmpty: 0,
     falseReady: 0,
     falseAlarms: 0,
+    sentToOccupiedPad: 0,
   },
   interruptions: {},
   runsWithOutcomes: 0,

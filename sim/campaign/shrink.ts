@@ -10,6 +10,7 @@ import type { Crypto } from '../../src/wire/crypto.ts';
 import { CALM } from '../air/weather.ts';
 import { isFrameFault, type ScenarioEvent, type TimedEvent } from '../faults/faults.ts';
 import { Run, run } from '../run/run.ts';
+import { withDrawnFaults } from '../scenario/everything.ts';
 import { withRandomBatteries } from '../scenario/random-batteries.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Failure } from '../world/failure.ts';
@@ -104,5 +105,5 @@ function settled(decisions: readonly ScenarioEvent[]): ScenarioEvent[] {
 }
 
 function scripted(scenario: Scenario, script: readonly ScenarioEvent[], forMs: number): Scenario {
-  return { ...withRandomBatteries(scenario), forMs, faults: [], script };
+  return { ...withRandomBatteries(withDrawnFaults(scenario)), forMs, faults: [], script };
 }

@@ -3,14 +3,16 @@
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
 import { BoundedOvertaking } from './bounded-overtaking.ts';
+import { Calm } from './calm.ts';
 import { ChargeCompletion } from './charge-completion.ts';
+import { ClearFloor } from './clear-floor.ts';
 import { ClosedPads } from './closed-pads.ts';
 import { FreeCorridors } from './corridors.ts';
 import { DurableVotes } from './durable-votes.ts';
+import { EmptyPads } from './empty-pads.ts';
 import { EpochUniqueness } from './epoch-uniqueness.ts';
 import { EventualAdmission } from './eventual-admission.ts';
 import { FirstCharge } from './first-charge.ts';
-import { LeftRobots } from './left-robots.ts';
 import { MonotonicFences } from './monotonic-fences.ts';
 import { MutualExclusion } from './mutual-exclusion.ts';
 import { OccupiedPads } from './occupied-pads.ts';
@@ -66,8 +68,12 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
     new PadUtilization(swarm, checks.exclusion),
   );
-  if (options.clocksWithinBound && swarm.roster.pads.some((pad) => pad.waitUntilClear))
-    swarm.observers.push(new LeftRobots(swarm));
+  if (options.clocksWithinBound && options.faultsAreNoted) {
+    const calm = new Calm(swarm);
+    swarm.observers.push(calm, new ClearFloor(swarm, calm));
+    if (!options.undisturbed && mayStayBlocked(swarm))
+      swarm.observers.push(new EmptyPads(swarm, calm));
+  }
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)
@@ -78,6 +84,11 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
       checks.charged,
     );
   return checks;
+}
+
+/** Otherwise the end of a lease frees a pad, which L3 checks. */
+function mayStayBlocked({ options, roster }: Swarm): boolean {
+  return !!options.minimalPrograms || roster.pads.some((pad) => pad.waitUntilClear);
 }
 
 /** Classifies a failure by the code of its guarantee. */

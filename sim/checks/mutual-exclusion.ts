@@ -107,8 +107,7 @@ export class MutualExclusion implements Check {
 
   /** A responsive controller knows whether its contacts are occupied. */
   private checkContacts(acceptor: Host, pad: number, robot: number): void {
-    if (acceptor.isRobot || !isResponsive(acceptor) || this.swarm.sensorless.has(acceptor.index))
-      return;
+    if (!isResponsive(acceptor) || !this.swarm.hasSensor(acceptor.index)) return;
     if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
     const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
     // A robot that is docked without a turn may be admitted where it is.

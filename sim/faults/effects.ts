@@ -125,9 +125,9 @@ export class FaultEffects {
   }
 
   /**
-   * Ends all faults. Dead robots stay dead and are carried off the pads. All other members run,
-   * hear each other and have clocks within the drift bound. Their robots need a charge and must be
-   * served.
+   * Ends all faults. Dead robots stay dead and are carried off the pads, like those that do not know
+   * that they are on one. All other members run, hear each other and have clocks within the drift
+   * bound. Their robots need a charge and must be served.
    */
   heal(): void {
     const { swarm } = this;
@@ -143,6 +143,7 @@ export class FaultEffects {
       if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
       setBattery(host);
       host.start();
+      if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
     }
     swarm.onHeal(servableAfterHeal(swarm));
   }

@@ -32,6 +32,7 @@ import { LINK_EVENTS, LINK_FAULTS } from './links.ts';
 import { MACHINE_EVENTS, MACHINE_FAULTS } from './machines.ts';
 import { MEMBERSHIP_EVENTS, MEMBERSHIP_FAULTS } from './membership.ts';
 import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
+import { PEOPLE_EVENTS, PEOPLE_FAULTS } from './people.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
 import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
 import { UNTOLERATED_FAULTS } from './untolerated.ts';
@@ -54,6 +55,13 @@ const ALL = {
   ...BATTERY_FAULTS,
   ...DISK_FAULTS,
   ...UPDATE_FAULTS,
+  ...PEOPLE_FAULTS,
+  everything: {
+    description: 'each seed draws its own mix of all tolerated faults, and its own hardware',
+    // `withDrawnFaults` replaces this fault before the run starts.
+    trigger: (): void => {},
+    isOptIn: true as const,
+  },
 };
 
 export type FaultName = keyof typeof ALL;
@@ -96,6 +104,7 @@ const EVENTS = {
   ...LINK_EVENTS,
   ...CHARGING_RULE_EVENTS,
   ...BATTERY_EVENTS,
+  ...PEOPLE_EVENTS,
 };
 
 /**
@@ -215,13 +224,16 @@ export function breaksClocks(scenario: FaultPlan, bound: number): boolean {
   );
 }
 
-/** Whether an event of this name gives a robot's body a defect, or moves it. */
+/** Whether an event of this name gives a robot's body a defect, or is what a person does to it. */
 export function isImperfection(name: string): boolean {
-  return Object.hasOwn(IMPERFECT_EVENTS, name);
+  return Object.hasOwn(IMPERFECT_EVENTS, name) || Object.hasOwn(PEOPLE_EVENTS, name);
 }
 
 export function hasImperfectBodies({ faults, script }: FaultPlan): boolean {
-  return faults.includes('bodies') || script.some((event) => isImperfection(event.do));
+  return (
+    faults.some((name) => FAULTS[name].inBodyTime) ||
+    script.some((event) => isImperfection(event.do))
+  );
 }
 
 /** Whether the scenario replays frames. */

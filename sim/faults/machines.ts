@@ -76,7 +76,9 @@ export const MACHINE_FAULTS = {
     // violate the drift bound.
     trigger(context) {
       const { effects, random } = context;
-      if (effects.swarm.options.guard !== 'controller' || effects.swarm.sensorless.size > 0) return;
+      const { options, sensorless } = effects.swarm;
+      if (options.guard !== 'controller' || options.padSensors === false || sensorless.size > 0)
+        return;
       const { name } = random.pick(effects.swarm.robots);
       inject(context, { do: 'step', member: name, byMs: randomBeats(context, 0.1, 30) });
     },

@@ -2,7 +2,6 @@
  * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
  * Commands can be lost, so the operator repeats essential ones until they take effect.
  */
-import { memberOf } from '../../src/protocol/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { hearEachOther } from './servable.ts';
@@ -16,6 +15,7 @@ export class Operator {
   private readonly swarm: Swarm;
   /** Incremented by each shutdown and restart, which cancels the previous one. */
   private generation = 0;
+  private absences = 0;
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -30,31 +30,65 @@ export class Operator {
   /** While the alarm lasts, releases the pad if it is empty and the robot cannot report that. */
   private inspect(reporter: Host, pad: number): void {
     const { swarm } = this;
-    const { id } = swarm.roster.pads[pad]!;
     this.later(() => {
-      const alarm = reporter.role?.describe().alarms?.find((one) => one.robot && one.pad === id);
-      if (!alarm) return;
-      const robot = swarm.memberAt(memberOf(swarm.roster, alarm.robot!)!);
-      const mayReport = robot && hearEachOther(swarm, reporter, robot) && !robot.disk.hasFailed;
-      if (!mayReport && swarm.robots.every(({ body }) => body?.onPad !== pad))
+      const robot = swarm.leftRobotOf(reporter, pad);
+      if (!robot) return;
+      const mayReport =
+        hearEachOther(swarm, reporter, robot) && !robot.disk.hasFailed && !robot.program?.isUnsure;
+      if (!this.isAway && !mayReport && swarm.robots.every(({ body }) => body?.onPad !== pad))
         reporter.command('release', pad);
       this.inspect(reporter, pad);
     });
   }
 
-  /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
-  order(pad: string, verb: 'release' | 'hold' | 'drain' | 'resume'): void {
-    const controller = this.swarm.hostOf(pad);
-    if (controller) controller.command(verb);
-    else for (const robot of this.swarm.robots) robot.command(verb, this.swarm.padIndexOf(pad));
+  get isAway(): boolean {
+    return this.absences > 0;
   }
 
-  /** Repeats `resume` until every running acceptor has opened the pad. */
+  /** Stops following alarms. Returns the function that ends the absence. */
+  goAway(): () => void {
+    this.absences += 1;
+    return () => {
+      this.absences -= 1;
+    };
+  }
+
+  /** Puts the robot on hold. Returns the function that resumes it. */
+  hold(robot: Host): () => void {
+    robot.command('hold');
+    let isConfirmed = false;
+    const confirm = (): void => {
+      isConfirmed = true;
+    };
+    return () =>
+      this.repeatUntil(
+        () => isConfirmed,
+        () => robot.command('resume', undefined, undefined, confirm),
+      );
+  }
+
+  /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
+  order(
+    pad: string,
+    verb: 'release' | 'hold' | 'drain' | 'resume',
+    onConfirmed?: () => void,
+  ): void {
+    const index = this.swarm.padIndexOf(pad);
+    const controller = this.controllerOf(index);
+    if (controller) controller.command(verb, undefined, undefined, onConfirmed);
+    else for (const robot of this.swarm.robots) robot.command(verb, index, undefined, onConfirmed);
+  }
+
+  private controllerOf(pad: number): Host | undefined {
+    return this.swarm.acceptorsOf(pad).find(({ isRobot }) => !isRobot);
+  }
+
+  /** Repeats `resume` until it is confirmed, and every running acceptor has opened the pad. */
   resume(pad: string): void {
     const index = this.swarm.padIndexOf(pad);
     const isOpen = () => {
-      const controller = this.swarm.hostOf(pad);
-      const acceptors = controller ? [controller] : this.swarm.robots.filter(isUp);
+      const controller = this.controllerOf(index);
+      const acceptors = controller ? [controller] : this.swarm.members.robots.filter(isUp);
       const isOpenTo = ({ role }: Host) => {
         const known = role?.describe().pads[index];
         return known !== undefined && (known.service ?? 'open') === 'open';
@@ -62,7 +96,14 @@ export class Operator {
       // If all acceptors are down, none has received the command.
       return acceptors.length > 0 && acceptors.every(isOpenTo);
     };
-    this.repeatUntil(isOpen, () => this.order(pad, 'resume'));
+    let isConfirmed = false;
+    const confirm = (): void => {
+      isConfirmed = true;
+    };
+    this.repeatUntil(
+      () => isConfirmed && isOpen(),
+      () => this.order(pad, 'resume', confirm),
+    );
   }
 
   lead(robot: string): void {

@@ -78,17 +78,21 @@ export function servableDespiteFaults(swarm: Swarm, mayElect = true): Host[] {
 
 /** Whether the pad works, is not blocked, and the robot has two-way links to its acceptors. */
 export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
-  const { roster, members, robots } = swarm;
   // A dead robot blocks the pad until a person carries it away.
-  if (robots.some(({ alive, body }) => !alive && body?.onPad === pad)) return false;
+  if (swarm.robots.some(({ alive, body }) => !alive && body?.onPad === pad)) return false;
+  const works = swarm.acceptorsOf(pad).every((host) => host.isRobot || isFit(swarm, host));
+  return works && reachesAcceptors(swarm, pad, robot);
+}
+
+export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
+  const { roster, members } = swarm;
   if (roster.pads[pad]!.guard === 'robots') {
     const heard = members.robots.filter(
       (other) => hearEachOther(swarm, robot, other) && isAnswered(swarm, other),
     );
     return heard.length >= admissionQuorum(roster, pad);
   }
-  const guard = swarm.memberAt(controllerOf(roster, pad))!;
-  return isFit(swarm, guard) && hearEachOther(swarm, robot, guard);
+  return hearEachOther(swarm, robot, swarm.memberAt(controllerOf(roster, pad))!);
 }
 
 /**

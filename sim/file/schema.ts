@@ -115,6 +115,28 @@ const settings = {
         'Whether pads admit no other robot while one that went down there may still be on them. Default: false.',
       examples: [true],
     }),
+  padSensors: z
+    .boolean()
+    .optional()
+    .meta({
+      description: 'Whether pads with a controller have a contact sensor. Default: true.',
+      examples: [false],
+    }),
+  padRelays: z
+    .boolean()
+    .optional()
+    .meta({
+      description: 'Whether pads with a controller switch their power. Default: true.',
+      examples: [false],
+    }),
+  minimalPrograms: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'Whether robots report no pad and no current, and forget their place when they restart. Default: false.',
+      examples: [true],
+    }),
   anonymous: z
     .boolean()
     .optional()

@@ -62,6 +62,12 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
       'A robot is commanded to stop if it has a drive fault, if its battery level is unknown, or if its level is critical and it is not queued for a pad. It is not commanded to move until the cause is gone, and it never docks on a pad that it does not fit.',
     look: 'The "Faults" lane shows when the cause began. Check the phases of the robot after that.',
   },
+  S10: {
+    name: 'a protected pad is clear before a robot is sent',
+    meaning:
+      'On a pad with a sensor or waitUntilClear, no robot is sent while another one is on it, even if that robot is off.',
+    look: 'The "Faults" lane shows what happened to the robot on the pad. Look for the frame that wrongly reported its departure.',
+  },
   L1: {
     name: 'every waiting robot gets a pad',
     meaning:
@@ -97,6 +103,12 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
     meaning:
       'Once faults have ended, every battery is charged. No robot repeatedly leaves a pad with a low battery, and a reported charging pause counts neither as a completed charge nor as a pad problem.',
     look: 'The battery charts show the true levels, and the transcript shows the levels that the robot reported. Compare them each time the robot leaves a pad.',
+  },
+  L7: {
+    name: 'an empty pad serves again',
+    meaning:
+      'An empty pad admits a waiting robot within a bounded time, or an alarm asks an operator to release it.',
+    look: 'Look at the refusals of the pad, and at the PRESENT and DOCKING frames that name the robot for which it waits.',
   },
   crash: {
     name: 'internal error',

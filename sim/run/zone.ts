@@ -20,6 +20,7 @@ import { FRAME_FAULTS, type FrameFaultEvent } from '../faults/frames.ts';
 import { FaultInjector } from '../faults/injector.ts';
 import { DecisionLedger } from '../faults/ledger.ts';
 import { Storms } from '../faults/storm.ts';
+import { withDrawnFaults } from '../scenario/everything.ts';
 import { withRandomBatteries } from '../scenario/random-batteries.ts';
 import {
   idsByRosterIndex,
@@ -60,7 +61,7 @@ export function makeZone(
   options: RunOptions,
 ): Zone {
   const seed = number === 0 ? given.seed : finalizeHash(mixHash(given.seed, number));
-  const scenario = withRandomBatteries(given, seed);
+  const scenario = withRandomBatteries(withDrawnFaults(given, seed), seed);
   const log = options.onDecision ?? null;
   const frameFaults = scenario.script.filter(isFrameFault);
   const ledger = new DecisionLedger({
@@ -80,6 +81,9 @@ export function makeZone(
     corridors: scenario.corridors,
     guard: scenario.guard,
     waitUntilClear: scenario.waitUntilClear,
+    padSensors: scenario.padSensors,
+    padRelays: scenario.padRelays,
+    minimalPrograms: scenario.minimalPrograms,
     anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],

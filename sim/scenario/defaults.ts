@@ -47,18 +47,24 @@ export function scenarioWith(parts: Partial<Scenario> = {}): Scenario {
     ...parts,
   };
   const timing = given.timing ?? slowestRadio(given.radio, given.links);
-  // At least one robot must be a member from the start.
-  const some = (needed: 'late' | 'visitors', max: number, others: number) =>
-    given.faults.some((fault) => FAULTS[fault].needs === needed)
-      ? Math.max(0, Math.min(max, given.robots - 1 - others))
-      : 0;
-  const late = given.late ?? some('late', LATE, given.visitors ?? 0);
-  const visitors = given.visitors ?? some('visitors', VISITORS, late);
   return {
     ...given,
-    late,
-    visitors,
+    ...neededRobots(given, given),
     timing,
     drift: given.drift ?? timingNumbers({ ...given, timing }).drift,
   };
+}
+
+/** The numbers of late robots and visitors that the faults need, unless they are `given`. */
+export function neededRobots(
+  { faults, robots }: Pick<Scenario, 'faults' | 'robots'>,
+  given: Partial<Scenario> = {},
+): Pick<Scenario, 'late' | 'visitors'> {
+  // At least one robot must be a member from the start.
+  const some = (needed: 'late' | 'visitors', max: number, others: number): number =>
+    faults.some((fault) => FAULTS[fault].needs === needed)
+      ? Math.max(0, Math.min(max, robots - 1 - others))
+      : 0;
+  const late = given.late ?? some('late', LATE, given.visitors ?? 0);
+  return { late, visitors: given.visitors ?? some('visitors', VISITORS, late) };
 }

@@ -97,8 +97,8 @@ export interface Gain {
 
 /** The guarantees of docs/protocol.md. */
 export const PROMISES = [
-  ...(['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9'] as const),
-  ...(['L1', 'L2', 'L3', 'L4', 'L5', 'L6'] as const),
+  ...(['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9', 'S10'] as const),
+  ...(['L1', 'L2', 'L3', 'L4', 'L5', 'L6', 'L7'] as const),
 ] as const;
 
 export type PromiseName = (typeof PROMISES)[number];

@@ -54,6 +54,9 @@ function settings(scenario: Scenario): string[] {
     ...(scenario.corridors === 0 ? [] : [`corridors: ${scenario.corridors}`]),
     `guard: ${scenario.guard}`,
     ...(scenario.waitUntilClear ? ['waitUntilClear: true'] : []),
+    ...(['padSensors', 'padRelays', 'minimalPrograms'] as const).flatMap((key) =>
+      scenario[key] === undefined ? [] : `${key}: ${scenario[key]}`,
+    ),
     `anonymous: ${scenario.anonymous}`,
     `radio: ${scenario.radio}`,
     ...(scenario.links === undefined ? [] : [`links: ${listText(scenario.links)}`]),

@@ -50,6 +50,9 @@ export class Disk {
   onWrite: (() => void) | null = null;
   /** Duration of a save on a slow disk; null for a normal disk. */
   slowMs: number | null = null;
+  /** `ID.pad`, and its next content while the disk has failed. */
+  padFile: Uint8Array | null = null;
+  private unsavedPadFile: Uint8Array | null = null;
   private readonly schedule: Schedule;
   private readonly errors: string[] = [];
   private size = { bytes: 0, untilMs: 0 };
@@ -145,6 +148,8 @@ export class Disk {
     return () => {
       this.errors.splice(this.errors.indexOf(error), 1);
       if (this.hasFailed) return;
+      this.padFile = this.unsavedPadFile ?? this.padFile;
+      this.unsavedPadFile = null;
       this.write();
       this.onError?.(null);
     };
@@ -152,15 +157,14 @@ export class Disk {
 
   /** An awaitable `save`. `resume` runs the continuation unless the process has exited. */
   saved(content: Content, takesMs: number, resume: (act: () => void) => void): PromiseLike<void> {
-    let whenDone = (): void => {};
-    this.save(content, takesMs, () => resume(() => whenDone()));
-    return {
-      // biome-ignore lint/suspicious/noThenProperty: a thenable that resolves in virtual time.
-      then(done) {
-        whenDone = done as () => void;
-        return undefined as never;
-      },
-    };
+    return awaitable((done) => this.save(content, takesMs, () => resume(done)));
+  }
+
+  /** Like the firmware, completes without waiting for a failed disk. */
+  savePadFile(bytes: Uint8Array, resume: (act: () => void) => void): PromiseLike<void> {
+    if (this.hasFailed) this.unsavedPadFile = bytes;
+    else this.padFile = bytes;
+    return awaitable((done) => this.schedule.after(0, () => resume(done)));
   }
 
   /** Aborts pending writes. With `torn`, an aborted write also destroys the old state. */
@@ -168,6 +172,7 @@ export class Disk {
     const write = this.hasFailed ? undefined : this.writing.at(-1)?.content;
     this.writing = [];
     this.waiting = [];
+    this.unsavedPadFile = null;
     if (!torn || !write) return;
     const whole = bytesOf(write);
     this.bytes = whole.slice(0, whole.length >> 1);
@@ -193,9 +198,22 @@ export class Disk {
 
   wipe(): void {
     this.bytes = null;
+    this.padFile = null;
     this.restored = false;
     this.lost = true;
   }
+}
+
+function awaitable(begin: (done: () => void) => void): PromiseLike<void> {
+  let whenDone = (): void => {};
+  begin(() => whenDone());
+  return {
+    // biome-ignore lint/suspicious/noThenProperty: a thenable that resolves in virtual time.
+    then(done) {
+      whenDone = done as () => void;
+      return undefined as never;
+    },
+  };
 }
 
 function bytesOf(content: Content): Uint8Array {

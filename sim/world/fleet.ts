@@ -22,6 +22,11 @@ export interface FleetOptions {
   readonly battery?: Battery | undefined;
   /** By pad: its current, as a fraction of the usual one. Default: 1. */
   readonly padRates?: readonly number[] | undefined;
+  /** Pads with a controller have a contact sensor, and a relay. Default: true. */
+  readonly padSensors?: boolean | undefined;
+  readonly padRelays?: boolean | undefined;
+  /** A `MinimalProgram` drives each robot. */
+  readonly minimalPrograms?: boolean | undefined;
   /** Body time until a person finds a robot with an empty battery. Default: `RESCUE_MS`. */
   readonly rescueMs?: number | undefined;
   /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */

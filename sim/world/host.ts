@@ -11,6 +11,7 @@ import {
   type MemberIndex,
   memberCount,
   memberId,
+  notesOf,
   padOf,
 } from '../../src/protocol/index.ts';
 import type { TransmitQueue } from '../../src/radio/transmit.ts';
@@ -33,12 +34,13 @@ import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Frame, FrameCodec } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import type { Supply } from './battery.ts';
-import type { BodyOwner, SimulatedBody } from './body.ts';
+import { type BodyOwner, robotBodyOf, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
 import { DriftingClock } from './clock.ts';
 import { Disk, SavedState } from './disk.ts';
 import type { DownReason } from './failure.ts';
 import { LocalTimer } from './local-timer.ts';
+import { MinimalProgram } from './program.ts';
 import type { Schedule } from './schedule.ts';
 import { HostSlots, type SlotHost } from './slots.ts';
 
@@ -74,6 +76,7 @@ export interface HostEnvironment {
     readonly traceFrames: boolean;
     /** Robots are identical and get their slots at run time. */
     readonly anonymous: boolean;
+    readonly minimalPrograms?: boolean | undefined;
   };
   chargingOf(host: Host): ChargingSettings;
   makeBody(host: Host): SimulatedBody;
@@ -99,7 +102,7 @@ export interface HostEnvironment {
   onThaw(host: Host): void;
   onEmpty(host: Host): void;
   onContacts(host: Host): void;
-  onCommand(host: Host, verb: Verb): void;
+  onCommand(host: Host, verb: Verb, pad?: number): void;
   onTransition(transition: string): void;
   fail(promise: string, what: string): void;
 }
@@ -118,6 +121,8 @@ export class Host implements BodyOwner, SlotHost {
   readonly disk: Disk;
   readonly isRobot: boolean;
   body: SimulatedBody | null = null;
+  /** Null if the role drives the body directly. */
+  program: MinimalProgram | null = null;
   role: Role | null = null;
   driver: Driver | null = null;
   alive = false;
@@ -146,6 +151,8 @@ export class Host implements BodyOwner, SlotHost {
   /** Inputs not yet handled; null if there are none. */
   private inbox: (() => void)[] | null = null;
   private saves = 0;
+  private readonly confirmations = new Map<number, () => void>();
+  private lastTicket = 0;
   /** The content of the robot's battery file. */
   private learned: Learned | undefined;
   /** The host was stopped by a swarm shutdown and has not restarted since. */
@@ -243,7 +250,8 @@ export class Host implements BodyOwner, SlotHost {
     const seed = random.uint32();
     if (this.body) this.body.resume?.();
     else if (this.isRobot) this.body = environment.makeBody(this);
-    const report = this.body?.report() ?? AWAY;
+    this.program = this.startProgram(durable);
+    const report = (this.program?.adapter ?? this.body)?.report() ?? AWAY;
     const start = { roost: environment.options.version, config, durable, seed };
     const startRecord: Incarnation = this.isRobot
       ? {
@@ -269,6 +277,22 @@ export class Host implements BodyOwner, SlotHost {
     this.driver.feed({ type: 'start', offPad, reason: 'start' });
   }
 
+  private startProgram(durable: Durable): MinimalProgram | null {
+    const { schedule, clock, disk, incarnation } = this;
+    const body = robotBodyOf(this);
+    if (!body || !this.environment.options.minimalPrograms) return null;
+    return new MinimalProgram({
+      schedule,
+      clock,
+      disk,
+      body,
+      pads: this.config.roster.pads.map(({ id }) => id),
+      startsDocked: notesOf(durable).charge !== undefined,
+      act: (what) => this.act(incarnation, what),
+      onReport: (report) => this.driver?.feed({ type: 'body', report }),
+    });
+  }
+
   private drive(role: Role, link: Link, startRecord: Incarnation): Driver {
     const { environment, index, incarnation } = this;
     this.timer.cancel();
@@ -284,13 +308,17 @@ export class Host implements BodyOwner, SlotHost {
           close: async () => {},
         },
         link,
-        body: (this.body ?? {
-          command: (command: PadCommand) => environment.onPadCommand(this, command),
-        }) as never,
+        body: (this.program?.adapter ??
+          this.body ?? {
+            command: (command: PadCommand) => environment.onPadCommand(this, command),
+          }) as never,
       },
       {
         onEvent: (event) => environment.onEvent(this, event),
-        onReply: () => {},
+        onReply: (ticket, error) => {
+          if (error === null) this.confirmations.get(ticket)?.();
+          this.confirmations.delete(ticket);
+        },
         onFinished: () => this.end(),
         onServiceFrame: () => {},
         onLearned: (learned) => {
@@ -362,7 +390,10 @@ export class Host implements BodyOwner, SlotHost {
 
   onBody(report: BodyReport): void {
     if (this.isEmpty(report)) this.environment.onEmpty(this);
-    this.act(this.incarnation, () => this.driver?.feed({ type: 'body', report }));
+    this.act(this.incarnation, () => {
+      if (this.program) this.program.hear(report);
+      else this.driver?.feed({ type: 'body', report });
+    });
   }
 
   onContacts(): void {
@@ -390,10 +421,12 @@ export class Host implements BodyOwner, SlotHost {
   }
 
   /** Delivers an operator's command. */
-  command(verb: Verb, pad?: number, member?: MemberOrder): void {
-    const input = { type: 'command', verb, ticket: 0, pad, member } as const;
+  command(verb: Verb, pad?: number, member?: MemberOrder, onConfirmed?: () => void): void {
+    const ticket = onConfirmed && this.alive ? ++this.lastTicket : 0;
+    if (ticket > 0) this.confirmations.set(ticket, onConfirmed!);
+    const input = { type: 'command', verb, ticket, pad, member } as const;
     this.act(this.incarnation, () => {
-      this.environment.onCommand(this, verb);
+      this.environment.onCommand(this, verb, pad);
       this.driver?.feed(input);
     });
   }
@@ -476,6 +509,7 @@ export class Host implements BodyOwner, SlotHost {
     this.driver?.close();
     this.driver = null;
     this.role = null;
+    this.program = null;
     this.link = null;
     this.slots?.stop(torn);
     if (torn) this.lostDisks += 1;

@@ -38,10 +38,11 @@ export interface Observer {
   onPlace?(host: Host, dockState: DockState, pad: number): void;
   /** A body has come onto the contacts of a pad. */
   onDock?(host: Host): void;
+  onUndock?(host: Host): void;
   /** A charge has ended. `cause` is null if it was completed. */
   onChargeEnd?(host: Host, cause: Interruption | null): void;
   /** An operator's command has reached a member. */
-  onCommand?(host: Host, verb: Verb): void;
+  onCommand?(host: Host, verb: Verb, pad?: number): void;
   onStart?(host: Host): void;
   onDown?(host: Host, reason: DownReason): void;
   onFreeze?(host: Host): void;

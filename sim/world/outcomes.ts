@@ -1,6 +1,7 @@
 /** Counts the outcomes of a run: dockings, completed and interrupted charges, empty batteries. */
 
 import { isCorridor, type Roster } from '../../src/protocol/index.ts';
+import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from './body.ts';
 import type { DownReason } from './failure.ts';
@@ -22,6 +23,8 @@ export interface Outcomes {
   readonly falseReady: number;
   /** Alarms about a battery, a gauge or a charger that had no such problem. */
   readonly falseAlarms: number;
+  /** A robot was sent to a pad while another body was on it. */
+  readonly sentToOccupiedPad?: number;
   /** The interrupted charges by cause. */
   readonly interruptions: Readonly<Partial<Record<Interruption, number>>>;
 }
@@ -40,6 +43,7 @@ export function sumOutcomes(all: readonly Outcomes[]): Outcomes {
     }),
     falseReady: sum((one) => one.falseReady),
     falseAlarms: sum((one) => one.falseAlarms),
+    sentToOccupiedPad: sum((one) => one.sentToOccupiedPad ?? 0),
     interruptions: Object.fromEntries(
       [...causes].sort().map((cause) => [cause, sum((one) => one.interruptions[cause] ?? 0)]),
     ),
@@ -63,6 +67,7 @@ export class OutcomeCounter implements Observer {
   private dockings = 0;
   private chargesCompleted = 0;
   private ranEmpty = 0;
+  private sentToOccupiedPad = 0;
   private readonly interruptions: Partial<Record<Interruption, number>> = {};
   /** Robots whose charge has begun and not ended. */
   private readonly charging = new Set<Host>();
@@ -77,11 +82,21 @@ export class OutcomeCounter implements Observer {
   }
 
   get total(): Outcomes {
-    const { dockings, chargesCompleted, ranEmpty, interruptions } = this;
+    const { dockings, chargesCompleted, ranEmpty, sentToOccupiedPad, interruptions } = this;
     const chargesInterrupted = Object.values(interruptions).reduce((sum, one) => sum + one, 0);
     const counts = { dockings, chargesCompleted, chargesInterrupted, ranEmpty };
     const { falseReady, falseAlarms } = this.swarm.signals;
-    return { ...counts, falseReady, falseAlarms, interruptions: { ...interruptions } };
+    return {
+      ...counts,
+      falseReady,
+      falseAlarms,
+      sentToOccupiedPad,
+      interruptions: { ...interruptions },
+    };
+  }
+
+  onDrive(host: Host, command: BodyCommand): void {
+    if (command.do === 'approach' && host.isTaken(command.pad)) this.sentToOccupiedPad += 1;
   }
 
   onDock(host: Host): void {

@@ -9,6 +9,7 @@ import {
   isRobot,
   type MemberIndex,
   memberCount,
+  memberOf,
   padOf,
   type Roster,
 } from '../../src/protocol/index.ts';
@@ -136,9 +137,10 @@ export class Swarm implements HostEnvironment {
     this.scheduleFeed = new ScheduleFeed(options.schedule ?? [], this.wallClock);
     this.observers.push(this.members, this.outcomes, this.signals, this.scheduleFeed);
     this.padFaults = this.roster.pads.map(() => null);
-    this.relays = controllers.map(
-      (host, pad) =>
-        host && new PadRelay(schedule, host.clock, (closed) => this.onPower(pad, closed)),
+    this.relays = controllers.map((host, pad) =>
+      host && options.padRelays !== false
+        ? new PadRelay(schedule, host.clock, (closed) => this.onPower(pad, closed))
+        : null,
     );
     this.network = new Network({
       profiles: [options.radio, ...(options.links ?? [])],
@@ -284,11 +286,29 @@ export class Swarm implements HostEnvironment {
     });
   }
 
+  /** Whether the member is the controller of a pad with a working contact sensor. */
+  hasSensor(member: MemberIndex): boolean {
+    const pad = padOf(this.roster, member);
+    if (pad === null || isCorridor(this.roster, pad)) return false;
+    return this.options.padSensors !== false && !this.sensorless.has(member);
+  }
+
+  acceptorsOf(pad: number): readonly Host[] {
+    const isPassive = this.roster.pads[pad]!.guard === 'robots';
+    return isPassive ? this.members.robots : [this.hosts[controllerOf(this.roster, pad)]!];
+  }
+
+  /** The robot that an alarm of `reporter` names as left on the pad. */
+  leftRobotOf(reporter: Host, pad: number): Host | null {
+    const { id } = this.roster.pads[pad]!;
+    const alarm = reporter.role?.describe().alarms?.find((one) => one.robot && one.pad === id);
+    return alarm ? this.memberAt(memberOf(this.roster, alarm.robot!)!) : null;
+  }
+
   padReport(member: MemberIndex): PadReport {
     const pad = padOf(this.roster, member);
     if (pad === null) return { contact: null, fault: null, alarm: null };
-    const isBlind = isCorridor(this.roster, pad) || this.sensorless.has(member);
-    const contact = isBlind ? null : this.contacts[pad]!;
+    const contact = this.hasSensor(member) ? this.contacts[pad]! : null;
     return { contact, fault: this.padFaults[pad]!, alarm: null };
   }
 
@@ -357,7 +377,7 @@ export class Swarm implements HostEnvironment {
     if (host.body?.onPad != null) {
       this.checkFit(host, host.body.onPad);
       for (const observer of this.observerIndex.of('onDock')) observer.onDock(host);
-    }
+    } else for (const observer of this.observerIndex.of('onUndock')) observer.onUndock(host);
     this.roster.pads.forEach((_, pad) => {
       const contact = this.robots.some((robot) => robot.body?.onPad === pad);
       if (contact === this.contacts[pad]) return;
@@ -400,8 +420,8 @@ export class Swarm implements HostEnvironment {
     this.transitions[transition] = (this.transitions[transition] ?? 0) + 1;
   }
 
-  onCommand(host: Host, verb: Verb): void {
-    for (const observer of this.observerIndex.of('onCommand')) observer.onCommand(host, verb);
+  onCommand(host: Host, verb: Verb, pad?: number): void {
+    for (const observer of this.observerIndex.of('onCommand')) observer.onCommand(host, verb, pad);
   }
 
   onTake(host: Host, frame: Frame): void {

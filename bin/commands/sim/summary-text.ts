@@ -95,6 +95,9 @@ function outcomeLines(summary: Summary): string[] {
       : []),
     ...(outcomes.falseReady > 0 ? [row('false ready', outcomes.falseReady)] : []),
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
+    ...(outcomes.sentToOccupiedPad
+      ? [row('sent onto a robot', outcomes.sentToOccupiedPad)]
+      : []),
     ...atWork,
     ...wearLines(summary),
     ...(runsWithOutcomes < seeds

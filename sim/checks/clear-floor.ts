@@ -1,0 +1,124 @@
+/**
+ * S10: on a pad with a sensor or `waitUntilClear`, no robot is sent while another body is on it.
+ *
+ * Only true positions count, and nothing that a member reports can excuse an approach. The
+ * exceptions are those of docs/run/supervision.md, "What a pad cannot know".
+ */
+import type { BodyCommand, Verb } from '../../src/roles/index.ts';
+import { robotBodyOf } from '../world/body.ts';
+import type { Host } from '../world/host.ts';
+import type { FaultNote } from '../world/observer.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Calm } from './calm.ts';
+import type { Check } from './check.ts';
+
+interface Stay {
+  readonly pad: number;
+  sinceMs: number;
+  /** The acceptors' `memoryOf` when they could learn of this stay; null until then. */
+  knownTo: number | null;
+  /** The robot believes that it is on another pad. */
+  readonly isMistaken: boolean;
+}
+
+export class ClearFloor implements Check {
+  readonly promise = 'S10';
+  private readonly swarm: Swarm;
+  private readonly calm: Calm;
+  private readonly stays = new Map<Host, Stay>();
+  /** By robot: the pad that it was last sent to, and whether that command still holds. */
+  private readonly sent = new Map<Host, { readonly pad: number; isCurrent: boolean }>();
+
+  constructor(swarm: Swarm, calm: Calm) {
+    this.swarm = swarm;
+    this.calm = calm;
+  }
+
+  onDock(host: Host): void {
+    const { schedule, roster } = this.swarm;
+    const pad = host.body!.onPad!;
+    const sent = this.sent.get(host);
+    const isMistaken = !!sent && sent.pad !== pad;
+    const stay = { pad, sinceMs: schedule.nowMs, knownTo: null, isMistaken };
+    this.stays.set(host, stay);
+    if (roster.pads[pad]!.waitUntilClear) this.watch(host, stay);
+  }
+
+  onUndock(host: Host): void {
+    this.stays.delete(host);
+  }
+
+  private watch(host: Host, stay: Stay): void {
+    const { swarm, calm } = this;
+    if (this.stays.get(host) !== stay || stay.isMistaken) return;
+    if (host.program?.isLost || robotBodyOf(host)?.defects.dockInverted)
+      stay.sinceMs = swarm.schedule.nowMs;
+    if (this.hasLasted(stay, calm.contactMs(host, stay.pad)))
+      stay.knownTo = this.memoryOf(stay.pad);
+    swarm.schedule.after(calm.newsMs / 4, () => this.watch(host, stay));
+  }
+
+  private hasLasted({ sinceMs }: Stay, contactMs: number): boolean {
+    return Math.min(contactMs, this.swarm.schedule.nowMs - sinceMs) > this.calm.newsMs;
+  }
+
+  /** Changes when an acceptor of the pad loses its disk or is replaced. */
+  private memoryOf(pad: number): number {
+    const { swarm } = this;
+    const version = swarm.roster.pads[pad]!.guard === 'robots' ? swarm.members.version : 0;
+    return swarm.acceptorsOf(pad).reduce((sum, host) => sum + host.lostDisks, version);
+  }
+
+  /** An operator who releases a pad states that it is clear. */
+  onCommand(host: Host, verb: Verb, pad?: number): void {
+    if (verb !== 'release' || (host.isRobot && pad === undefined)) return;
+    for (const stay of this.stays.values())
+      if (host.isRobot ? pad === stay.pad : this.swarm.acceptorsOf(stay.pad).includes(host))
+        this.forget(stay);
+  }
+
+  /** A false dock signal reports a departure. */
+  onFault({ fault, members }: FaultNote): void {
+    const stay = fault === 'flicker-dock' && this.stays.get(this.swarm.hostOf(members[0]!)!);
+    if (stay) this.forget(stay);
+  }
+
+  private forget(stay: Stay): void {
+    stay.knownTo = null;
+    stay.sinceMs = this.swarm.schedule.nowMs;
+  }
+
+  onDrive(host: Host, command: BodyCommand): void {
+    const before = this.sent.get(host);
+    if (command.do === 'approach') {
+      this.sent.set(host, { pad: command.pad, isCurrent: true });
+      // A sensor cannot tell the admitted robot from a body that arrives during its turn.
+      if (!before?.isCurrent) this.check(host, command.pad);
+    } else if (command.do === 'work' || command.do === 'wait') this.sent.delete(host);
+    else if (before) before.isCurrent = false;
+  }
+
+  onDown(host: Host): void {
+    this.sent.delete(host);
+  }
+
+  private check(host: Host, pad: number): void {
+    const { swarm } = this;
+    for (const [other, stay] of this.stays) {
+      if (other === host || stay.pad !== pad) continue;
+      if (stay.knownTo === this.memoryOf(pad) || this.isSensed(host, stay))
+        swarm.fail(
+          'S10',
+          `${host.name} was sent to ${swarm.roster.pads[pad]!.id} while ${other.name} was on that pad`,
+        );
+    }
+  }
+
+  /** Behind a corridor, the admission may be much older than the command. */
+  private isSensed(host: Host, stay: Stay): boolean {
+    const { swarm, calm } = this;
+    const [acceptor] = swarm.acceptorsOf(stay.pad);
+    if (swarm.options.corridors || !swarm.hasSensor(acceptor!.index)) return false;
+    return this.hasLasted(stay, calm.contactMs(host, stay.pad));
+  }
+}

@@ -1,0 +1,121 @@
+/**
+ * L7: an empty pad serves again within the bound of L3, or an alarm asks an operator to release it.
+ * The alarm excuses the pad only if the robot could not report its departure, and only until the
+ * operator has followed it.
+ */
+import { lastResortMs, memberCount } from '../../src/protocol/index.ts';
+import type { Verb } from '../../src/roles/index.ts';
+import { serves } from '../faults/servable.ts';
+import { robotBodyOf } from '../world/body.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Calm } from './calm.ts';
+import type { Check } from './check.ts';
+import { resumesWithinMs } from './resumption.ts';
+
+/** After this many releases without a docking, the alarm's advice counts as futile. */
+const MAX_RELEASES = 20;
+
+export class EmptyPads implements Check {
+  readonly promise = 'L7';
+  private readonly swarm: Swarm;
+  private readonly calm: Calm;
+  /** By robot: since when it has been waiting for an empty pad without an alarm. */
+  private readonly waitingSinceMs = new Map<Host, number>();
+  /** By robot: when it left a pad under its own power, and whether it has had time to report that. */
+  private readonly departures = new Map<Host, { readonly atMs: number; isKnown: boolean }>();
+  /** By acceptor: releases since a robot last docked. */
+  private readonly releases = new Map<Host, number>();
+
+  constructor(swarm: Swarm, calm: Calm) {
+    this.swarm = swarm;
+    this.calm = calm;
+    this.poll();
+  }
+
+  onDock(host: Host): void {
+    this.departures.delete(host);
+    this.releases.clear();
+    this.waitingSinceMs.clear();
+  }
+
+  onUndock(host: Host): void {
+    if (host.awake) this.departures.set(host, { atMs: this.swarm.schedule.nowMs, isKnown: false });
+  }
+
+  /** A robot that restarts, or has a false dock signal, may announce itself on a pad again. */
+  onStart(host: Host): void {
+    this.departures.delete(host);
+  }
+
+  onReport(host: Host): void {
+    if (robotBodyOf(host)!.defects.dockInverted) this.departures.delete(host);
+  }
+
+  onCommand(host: Host, verb: Verb): void {
+    if (verb === 'release') this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
+  }
+
+  private poll(): void {
+    const { swarm, calm } = this;
+    const { nowMs } = swarm.schedule;
+    for (const [host, departure] of this.departures)
+      departure.isKnown ||=
+        nowMs - departure.atMs > calm.newsMs &&
+        robotBodyOf(host)!.dockState === 'away' &&
+        swarm.roster.pads.every((_, pad) => this.reachesAll(host, pad));
+    for (const host of swarm.members.robots) this.check(host);
+    swarm.schedule.after(calm.newsMs / 4, () => this.poll());
+  }
+
+  private reachesAll(host: Host, pad: number): boolean {
+    const { swarm, calm } = this;
+    const isIntact = ({ alive, disk }: Host): boolean => alive && !disk.lost;
+    return calm.contactMs(host, pad) > calm.newsMs && swarm.acceptorsOf(pad).every(isIntact);
+  }
+
+  private check(host: Host): void {
+    const { swarm, calm, waitingSinceMs } = this;
+    const { nowMs } = swarm.schedule;
+    const id = (host.role?.describe().waiting as { pad: string } | undefined)?.pad;
+    const pad = id === undefined ? null : swarm.padIndexOf(id);
+    if (pad === null || !this.isIdle(host, pad) || this.isExcused(pad)) {
+      waitingSinceMs.delete(host);
+      return;
+    }
+    if (!waitingSinceMs.has(host)) waitingSinceMs.set(host, nowMs);
+    const boundMs = servesAgainWithinMs(swarm);
+    if (Math.min(nowMs - waitingSinceMs.get(host)!, calm.contactMs(host, pad)) > boundMs)
+      swarm.fail(
+        'L7',
+        `${host.name} waited ${boundMs.toFixed(0)} ms for the empty pad ${id}, and no true alarm said how to free it`,
+      );
+  }
+
+  /** A robot at another pad may not know which one it blocks, so it counts for all. */
+  private isIdle(host: Host, pad: number): boolean {
+    const { swarm } = this;
+    const isAtPad = (robot: Host): boolean => (robotBodyOf(robot)?.dockState ?? 'away') !== 'away';
+    const isOpen = ({ role }: Host): boolean =>
+      (role?.describe().pads[pad]?.service ?? 'open') === 'open';
+    return (
+      !swarm.robots.some(isAtPad) &&
+      serves(swarm, pad, host) &&
+      swarm.acceptorsOf(pad).every(isOpen)
+    );
+  }
+
+  private isExcused(pad: number): boolean {
+    const { swarm } = this;
+    return swarm.acceptorsOf(pad).some((acceptor) => {
+      const robot = swarm.leftRobotOf(acceptor, pad);
+      if (!robot || (this.releases.get(acceptor) ?? 0) > MAX_RELEASES) return false;
+      return acceptor.disk.lost || !this.departures.get(robot)?.isKnown;
+    });
+  }
+}
+
+function servesAgainWithinMs({ options: { timing, robots }, roster }: Swarm): number {
+  const answersMs = memberCount(roster) * timing.staggerMs;
+  return resumesWithinMs(timing, robots) + lastResortMs({ timing, answersMs });
+}

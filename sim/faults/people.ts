@@ -1,0 +1,146 @@
+/** What people do to robots: they carry, hold, update, retire and switch them off. */
+
+import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
+import type { Host } from '../world/host.ts';
+import {
+  type FaultContext,
+  inject,
+  injectLater,
+  randomBeats,
+  randomBodyMinutes,
+  randomPad,
+} from './context.ts';
+import { type EventOf, event, type FaultTable } from './kind.ts';
+import type { MEMBERSHIP_EVENTS } from './membership.ts';
+import type { OPERATOR_EVENTS } from './operator-actions.ts';
+import type { SITE_EVENTS } from './site.ts';
+import type { UPDATE_EVENTS } from './updates.ts';
+
+export const PEOPLE_EVENTS = {
+  carry: event({
+    target: robot('A person carries this robot, whether it is on or off.'),
+    fields: {
+      pad: optional(
+        pad('The pad to put it on, if that is free. Default: away from the pads.'),
+        null,
+      ),
+    },
+    describe: (it) => `a person carries ${it.robot} ${it.pad ? `to ${it.pad}` : 'away'}`,
+    apply(it, effects) {
+      const body = effects.bodyOf(effects.host(it.robot));
+      if (it.pad) body?.putOnPad(effects.swarm.padIndexOf(it.pad), false);
+      else body?.carryAway(body.batteryPercent!);
+    },
+  }),
+  'hold-robot': event({
+    target: robot('An operator puts this robot on hold.'),
+    fields: { for: lasting },
+    describe: (it) => `${it.robot} is on hold`,
+    apply: ({ robot: member, forMs }, effects) =>
+      effects.applyToMember({ member, forMs }, (host) => effects.operator.hold(host)),
+  }),
+  'release-robot': event({
+    target: robot('An operator sends this robot off its pad.'),
+    fields: {},
+    describe: (it) => `an operator releases ${it.robot}`,
+    apply: (it, effects) => effects.host(it.robot)?.command('release'),
+  }),
+  'ignore-alarms': event({
+    target: everybody('The operator is away, and releases no pad that an alarm names.'),
+    fields: { for: lasting },
+    describe: () => 'the operator ignores alarms',
+    apply: (it, effects) => effects.endAfter(effects.operator.goAway(), it.forMs),
+  }),
+};
+
+/** The script events from which the random faults below are built. */
+type Injected = EventOf<
+  typeof PEOPLE_EVENTS &
+    typeof MEMBERSHIP_EVENTS &
+    typeof OPERATOR_EVENTS &
+    typeof SITE_EVENTS &
+    typeof UPDATE_EVENTS
+>;
+type Context = FaultContext<Injected>;
+
+/** A person comes this much less often than a body has a defect. */
+const VISIT_SHARE = 0.3;
+const MAX_ACTIONS = 5;
+
+export const PEOPLE_FAULTS = {
+  people: {
+    description:
+      'people carry robots on and off pads, switch them off, hold, release, update and retire them, and follow alarms late',
+    trigger(context) {
+      if (!context.effects.operator.isAway && context.random.happens(0.5))
+        inject(context, { do: 'ignore-alarms', forMs: randomBodyMinutes(context, 5, 180) });
+      if (context.random.happens(VISIT_SHARE)) attendTo(context, pickRobot(context));
+    },
+    isOptIn: true,
+    inBodyTime: true,
+  },
+} satisfies FaultTable<Injected>;
+
+/** People mostly find a robot on a pad. */
+function pickRobot({ effects, random }: Context): Host {
+  const { robots } = effects.swarm;
+  const docked = robots.filter(({ body }) => body?.onPad != null);
+  return random.pick(docked.length > 0 && random.happens(0.7) ? docked : robots);
+}
+
+/** A person does a few things to one robot, with short pauses. */
+function attendTo(context: Context, host: Host): void {
+  const { effects, random } = context;
+  const { heals, swarm } = effects;
+  let afterMs = 0;
+  for (let left = 1 + random.below(MAX_ACTIONS); left > 0; left -= 1) {
+    const act = random.pick(ACTIONS);
+    swarm.schedule.after(afterMs, () => heals === effects.heals && act(context, host.name));
+    afterMs += randomBodyMinutes(context, 0.1, 2);
+  }
+}
+
+/** Fast bodies make minutes too short for the protocol, so some beats are added. */
+function aWhile(context: Context): number {
+  const maxMinutes = context.random.pick([2, 15, 120]);
+  return randomBodyMinutes(context, 0.2, maxMinutes) + randomBeats(context, 1, 30);
+}
+
+const ACTIONS: readonly ((context: Context, robot: string) => void)[] = [
+  (context, robot) => inject(context, { do: 'carry', robot, pad: null }),
+  (context, robot) => inject(context, { do: 'carry', robot, pad: randomPad(context) }),
+  (context, member) => inject(context, { do: 'switch-off', member, forMs: aWhile(context) }),
+  (context, robot) => inject(context, { do: 'travel', robot, forMs: aWhile(context) }),
+  (context, robot) => inject(context, { do: 'hold-robot', robot, forMs: aWhile(context) }),
+  (context, robot) => inject(context, { do: 'release-robot', robot }),
+  (context, robot) => inject(context, { do: 'update', robot, forMs: aWhile(context) }),
+  (context) => inject(context, { do: 'hold-pad', pad: randomPad(context), forMs: aWhile(context) }),
+  takeToWorkbench,
+  retire,
+];
+
+function takeToWorkbench(context: Context, robot: string): void {
+  const offMs = aWhile(context);
+  const stepMs = context.beatMs;
+  inject(context, { do: 'hold-robot', robot, forMs: offMs + aWhile(context) });
+  injectLater(context, stepMs, { do: 'switch-off', member: robot, forMs: offMs });
+  injectLater(context, 2 * stepMs, { do: 'carry', robot, pad: null });
+}
+
+/** Removes a member of a healthy swarm and shuts it down, or adds a removed robot again. */
+function retire(context: Context, robot: string): void {
+  const { members, options, roster } = context.effects.swarm;
+  if (options.anonymous || members.visitors.some(({ name }) => name === robot)) return;
+  if (!members.robots.some(({ name }) => name === robot)) {
+    const rank = roster.robots.find(({ id }) => id === robot)?.rank ?? null;
+    inject(context, { do: 'change-members', robot, how: 'add', rank });
+  } else if (members.robots.length > 2 && members.robots.every(isHealthy)) {
+    inject(context, { do: 'change-members', robot, how: 'remove', rank: null });
+    const afterMs = randomBodyMinutes(context, 0.1, 4);
+    injectLater(context, afterMs, { do: 'travel', robot, forMs: aWhile(context) });
+  }
+}
+
+function isHealthy({ alive, disk }: Host): boolean {
+  return alive && !disk.lost;
+}

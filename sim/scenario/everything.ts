@@ -1,0 +1,48 @@
+/** The fault `everything`: each seed draws its own mix of faults, and its own hardware. */
+
+import { ALL_FAULTS, FAULT_NAMES, FAULTS, type FaultName } from '../faults/faults.ts';
+import { Chance } from '../world/chance.ts';
+import { neededRobots } from './defaults.ts';
+import type { Scenario } from './scenario.ts';
+
+/** The chance of each fault. With few, the swarm gets far enough for slow failures to show. */
+const SHARES = [0.05, 0.1, 0.25, 0.6] as const;
+/** Half of the seeds have the hardware of docs/start/first-charge.md. */
+const FIRST_CHARGE = {
+  waitUntilClear: true,
+  padSensors: false,
+  padRelays: false,
+  minimalPrograms: true,
+} as const;
+
+/** Replaces the fault `everything` with the mix for this seed. Given faults and settings stay. */
+export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scenario {
+  if (!scenario.faults.includes('everything')) return scenario;
+  const random = new Chance(seed, 'everything');
+  const share = random.pick(SHARES);
+  const isVaried = random.happens(0.5);
+  const hardware = Object.entries(FIRST_CHARGE).map(([key, usual]) => [
+    key,
+    isVaried ? random.happens(0.5) : usual,
+  ]);
+  // Each fault has a separate stream, so that a new one leaves the other draws unchanged.
+  const isDrawn = (name: FaultName): boolean =>
+    fits(scenario, name) && new Chance(seed, `draw ${name}`).happens(chanceOf(name, share));
+  const faults = FAULT_NAMES.filter(
+    (name) => name !== 'everything' && (scenario.faults.includes(name) || isDrawn(name)),
+  );
+  const drawn: Scenario = { ...Object.fromEntries(hardware), ...scenario, faults };
+  const { late, visitors } = scenario;
+  return scenario.roster || late + visitors > 0 ? drawn : { ...drawn, ...neededRobots(drawn) };
+}
+
+/** The faults of `all` are one large group, whereas each other name is a whole group. */
+function chanceOf(name: FaultName, share: number): number {
+  if (FAULTS[name].inBodyTime) return 0.6;
+  return ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);
+}
+
+function fits({ anonymous }: Scenario, name: FaultName): boolean {
+  const { breaksClocks, needs } = FAULTS[name];
+  return !breaksClocks && !(needs && anonymous);
+}

@@ -1,0 +1,85 @@
+/**
+ * A program like the one that `roost init` writes, behind the firmware's real adapter. It reports no
+ * pad and no current, and after a restart it reports `away` until the robot moves.
+ */
+import type { RobotOrder } from '../../hardware/program/messages.ts';
+import { OwnRobot } from '../../hardware/program/own-robot.ts';
+import type { BodyReport, DockState } from '../../src/roles/index.ts';
+import type { RobotBody } from './body.ts';
+import type { DriftingClock } from './clock.ts';
+import type { Disk } from './disk.ts';
+import { LocalTimer } from './local-timer.ts';
+import type { Schedule } from './schedule.ts';
+
+interface ProgramPorts {
+  readonly schedule: Schedule;
+  readonly clock: DriftingClock;
+  readonly disk: Disk;
+  readonly body: RobotBody;
+  readonly pads: readonly string[];
+  readonly startsDocked: boolean;
+  /** Runs a function in the member's process. */
+  act(what: () => void): void;
+  onReport(report: BodyReport): void;
+}
+
+export class MinimalProgram {
+  readonly adapter: OwnRobot;
+  /** Where the body stood at the start; null once it has moved. */
+  private forgotten: DockState | null;
+  private readonly ports: ProgramPorts;
+
+  constructor(ports: ProgramPorts) {
+    const { schedule, clock, disk, body, act } = ports;
+    this.ports = ports;
+    this.forgotten = body.dockState;
+    const save = (bytes: Uint8Array): PromiseLike<void> => disk.savePadFile(bytes, act);
+    this.adapter = new OwnRobot(
+      {
+        ...ports,
+        makeTimer: (fire) => new LocalTimer(schedule, clock, () => act(fire)),
+        memory: { remembered: disk.padFile, store: { save } },
+        leaveMs: body.undockMs,
+        maxLeaveMs: body.undockMs,
+        crossingMs: 0,
+      },
+      (order) => this.obey(order),
+      'the program is starting',
+    );
+    this.hear(body.report());
+    body.isOutOfControl ||= this.isLost;
+  }
+
+  /** The robot is at a pad, but the program reports `away`. */
+  get isLost(): boolean {
+    return this.forgotten !== null && this.forgotten !== 'away';
+  }
+
+  /** The robot has not moved since the start, so its `away` proves nothing. */
+  get isUnsure(): boolean {
+    return this.forgotten !== null;
+  }
+
+  hear({ place, batteryPercent, fault, alarm, paused, activity, needPercent }: BodyReport): void {
+    if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
+    this.adapter.hear({
+      place: this.isLost ? 'away' : place,
+      battery: batteryPercent,
+      fault,
+      alarm,
+      paused: paused ?? null,
+      activity: activity ?? null,
+      need: needPercent ?? null,
+    });
+  }
+
+  private obey(order: RobotOrder): void {
+    const { schedule, body, pads, act } = this.ports;
+    if (order.do === 'report') return;
+    body.command('pad' in order ? { ...order, pad: pads.indexOf(order.pad) } : order);
+    if (order.do !== 'approach' && order.do !== 'leave') return;
+    this.forgotten = null;
+    // The program also answers a command that changes nothing.
+    schedule.after(0, () => act(() => this.hear(body.report())));
+  }
+}
