@@ -30,6 +30,7 @@ export interface Checks {
   readonly served: EventualAdmission;
   readonly overtaking: BoundedOvertaking;
   readonly resumption: Resumption;
+  readonly utilization: PadUtilization;
   readonly charged: RealCharges;
 }
 
@@ -44,8 +45,10 @@ interface CheckOptions {
 
 /** Starts checking all guarantees that apply to the swarm. */
 export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
+  const exclusion = new MutualExclusion(swarm);
   const checks: Checks = {
-    exclusion: new MutualExclusion(swarm),
+    exclusion,
+    utilization: new PadUtilization(swarm, exclusion),
     served: new EventualAdmission(swarm, options.undisturbed),
     overtaking: new BoundedOvertaking(swarm),
     resumption: new Resumption(swarm),
@@ -66,7 +69,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     checks.overtaking,
     checks.resumption,
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
-    new PadUtilization(swarm, checks.exclusion),
+    checks.utilization,
   );
   if (options.clocksWithinBound && options.faultsAreNoted) {
     const calm = new Calm(swarm);

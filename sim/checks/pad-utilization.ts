@@ -31,11 +31,17 @@ export class PadUtilization implements Check {
   onSettle(servable: readonly Host[]): void {
     const isOn = this.servable.length > 0;
     this.servable = servable;
+    if (!isOn) this.sinceMs.fill(this.swarm.schedule.nowMs);
     this.extraMs = controllerDelayMs(this.swarm, servable);
     if (!isOn && servable.length > 0) this.poll();
   }
 
   onHeal(): void {
+    this.interrupt();
+  }
+
+  /** The bound holds only for the faults that have settled, not during the next storm. */
+  interrupt(): void {
     this.servable = [];
   }
 

@@ -29,6 +29,9 @@ const CALM_BEATS = 30;
  */
 const STORM_MINUTES = [30, 240] as const;
 const GAP_MINUTES = [0.1, 4] as const;
+/** The mean number of faults in a burst, and the pause after it in body minutes. */
+const BURST_FAULTS = 12;
+const PAUSE_MINUTES = [1, 25] as const;
 /** Time for a graceful stop to finish. */
 const SETTLING_BEATS = [5, 30] as const;
 /** Share of the storms that kill a robot permanently, while enough robots remain. */
@@ -111,7 +114,15 @@ export class Storms {
     if (drawn.length > 0) FAULTS[random.pick(drawn)].trigger(context);
     for (const { share = 1, trigger } of this.operatorFaults.map((fault) => FAULTS[fault]))
       if (drawn.length === 0 || operator.random.happens(share)) trigger(operator);
-    schedule.after(this.spread * this.beats(GAP_BEATS), () => this.triggerNext());
+    const gapMs = this.spread * this.beats(GAP_BEATS) + this.pauseMs();
+    schedule.after(gapMs, () => this.triggerNext());
+  }
+
+  /** What people do takes hours to show, so the other faults then come in bursts. */
+  private pauseMs(): number {
+    if (!this.options.faults.includes('people') || !this.random.happens(1 / BURST_FAULTS)) return 0;
+    const leftMs = this.endsAtMs - this.injector.swarm.schedule.nowMs;
+    return Math.min(leftMs, randomBodyMinutes(this.context, ...PAUSE_MINUTES));
   }
 
   private endStorm(): void {

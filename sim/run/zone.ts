@@ -169,6 +169,7 @@ function injectFaults(
       checks.served.interrupt();
       checks.resumption.interrupt();
       checks.charged.interrupt();
+      checks.utilization.interrupt();
     },
   }).begin();
   return injector.injected;

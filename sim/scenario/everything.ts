@@ -38,7 +38,8 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
 
 /** The faults of `all` are one large group, whereas each other name is a whole group. */
 function chanceOf(name: FaultName, share: number): number {
-  if (FAULTS[name].inBodyTime) return 0.6;
+  if (name === 'people') return 1;
+  if (name === 'bodies') return 0.5;
   return ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);
 }
 
