@@ -17,6 +17,12 @@ export interface Outgoing {
 /** Maximum messages waiting for the disk. Beyond this the oldest is dropped. */
 const MAX_WAITING = 64;
 
+/**
+ * Under a new boot number, an old HELLO would look like a second disk. A promise may rest on a disk
+ * that has just been exposed as a backup (S5).
+ */
+const BOUND_TO_BOOT: ReadonlySet<Message['kind']> = new Set(['hello', 'claim', 'vote', 'admit']);
+
 export class Outbox {
   /** The numbers of the last save that was requested, and of the last that completed. */
   private saves = 0;
@@ -34,8 +40,7 @@ export class Outbox {
   /** Records that the last requested save contains a new boot number. */
   startBoot(): void {
     this.bootSave = this.saves;
-    // An old HELLO under the new number would look like a second disk with the same boot.
-    this.waiting = this.waiting.filter(({ message }) => message.kind !== 'hello');
+    this.waiting = this.waiting.filter(({ message }) => !BOUND_TO_BOOT.has(message.kind));
   }
 
   /** The save that a durable message must wait for. */
