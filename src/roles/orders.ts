@@ -21,6 +21,8 @@ import { changeInput, type MemberOrder } from './member-orders.ts';
 interface Order {
   /** The key of the command's required argument. */
   readonly needs?: 'change' | 'zone';
+  /** The command's effect must survive a restart, so its reply waits for the disk. */
+  readonly isStored?: true;
   /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
   readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
@@ -44,12 +46,14 @@ const TABLE = {
     },
   },
   release: {
+    isStored: true,
     robot: ({ machine }) => (machine.commandRelease() ? null : NOT_ON_A_PAD),
     pad: takePad,
     help: 'end the current charging session of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
   },
   hold: {
+    isStored: true,
     robot: ({ machine }) => machine.hold(true),
     pad: (member, pad) => setService('held', member, pad),
     help: 'stop a robot from requesting pads, or take a pad out of service',
@@ -59,6 +63,7 @@ const TABLE = {
     },
   },
   resume: {
+    isStored: true,
     robot: ({ machine }) => machine.resume(),
     pad: (member, pad) => setService('open', member, pad),
     help: "cancel a hold, or acknowledge a robot's fault",
@@ -68,6 +73,7 @@ const TABLE = {
     },
   },
   drain: {
+    isStored: true,
     robot: () => 'drain applies only to pads; use hold for a robot',
     pad: drain,
     help: 'serve the robots waiting for a pad, then put the pad on hold',

@@ -20,6 +20,7 @@ import type { Incarnation } from './incarnation.ts';
 import { Outbox, type Outgoing } from './outbox.ts';
 import type { Body, Clock, PadBody, Radio, Timer } from './ports.ts';
 import { Recorder } from './recorder.ts';
+import { Replies } from './replies.ts';
 import type { TraceEvent } from './trace.ts';
 
 export interface DriverPorts {
@@ -102,6 +103,7 @@ export class Driver {
   /** The role's requested wake-up time, for the trace. */
   private dueMs: number | null = null;
   private readonly outbox = new Outbox();
+  private readonly replies = new Replies((ticket, error) => this.listener.onReply(ticket, error));
   private draining = false;
   private started = false;
   /** The boot is ending because it has nearly used up its sequence numbers. */
@@ -283,6 +285,7 @@ export class Driver {
   private step(input: RoleInput): void {
     const nowMs = this.ports.clock.nowMs();
     this.recorder?.input(input, nowMs, this.dueMs, input === RENEWAL);
+    this.replies.noteInput(input);
     for (const output of this.role.step(input, nowMs)) {
       if (this.closed) return;
       this.execute(output);
@@ -349,7 +352,7 @@ export class Driver {
         (this.ports.body as PadBody).command(output.command);
         break;
       case 'reply':
-        this.listener.onReply(output.ticket, output.error);
+        this.replies.reply(output.ticket, output.error);
         break;
       case 'finished':
         this.listener.onFinished(this.renewing);
@@ -360,6 +363,7 @@ export class Driver {
   private persist(durable: Durable): void {
     const save = this.outbox.nextSave();
     this.recorder?.persist(save, durable);
+    this.replies.noteSave(save);
     if (durable.boot !== this.boot) this.startBoot(durable.boot);
     this.ports.store.save(durable).then(
       () => {
@@ -377,6 +381,7 @@ export class Driver {
       if (this.closed) return;
       this.transmit(outgoing);
     }
+    this.replies.noteSaved(save);
   }
 
   private startBoot(boot: number): void {
