@@ -18,6 +18,8 @@ export class DockStateTracker {
   private inDoubt: boolean;
   /** The robot was left docked, and has not moved since, as far as Roost or its program knows. */
   private isKnownDocked: boolean;
+  /** Since Roost started, the program has reported at most `away`, and was not told to move. */
+  isGuess: boolean;
   private commanded: 'approaching' | 'leaving' | null = null;
   private crossingUntilMs: number | null = null;
   /** The last state that was ignored because it may have crossed a command. */
@@ -29,6 +31,7 @@ export class DockStateTracker {
   constructor(wasAtPad: boolean, crossingMs: number, startsDocked = false) {
     this.isKnownDocked = startsDocked;
     this.inDoubt = wasAtPad;
+    this.isGuess = !startsDocked;
     this.crossingMs = crossingMs;
   }
 
@@ -43,6 +46,7 @@ export class DockStateTracker {
 
   /** A repeated command changes nothing: a robot that refused the first is still docked. */
   leave(nowMs: number): void {
+    this.isGuess = false;
     if (this.commanded !== 'leaving') this.order('leaving', nowMs);
   }
 
@@ -69,6 +73,7 @@ export class DockStateTracker {
   hear(reported: DockState): void {
     if (this.isKnownDocked && reported === 'away') return;
     this.isKnownDocked = false;
+    this.isGuess &&= reported === 'away';
     if (this.crossingUntilMs !== null) {
       this.ignored = reported;
       if (!follows(reported, this.commanded)) return;

@@ -67,8 +67,6 @@ export class OwnRobot implements Body {
   /** An approach that is waiting for the disk write, and the dock state before it. */
   private pendingApproach: { readonly from: DockState } | null = null;
   private remembersPad: boolean;
-  /** Neither the program nor the disk has said where the robot is. */
-  private isPlaceGuessed: boolean;
   private readonly reports: ReportQueue;
   private isOpen = true;
 
@@ -80,7 +78,6 @@ export class OwnRobot implements Body {
     this.mustUndock = ports.mustUndock ?? false;
     this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
     this.remembersPad = ports.memory.remembered?.[0] === 1;
-    this.isPlaceGuessed = !this.remembersPad;
     this.tracker = new DockStateTracker(
       this.remembersPad,
       ports.crossingMs ?? CROSSING_MS,
@@ -104,7 +101,7 @@ export class OwnRobot implements Body {
     });
     return {
       place,
-      ...(this.isPlaceGuessed ? { isPlaceGuessed: true } : {}),
+      ...(this.tracker.isGuess ? { isPlaceGuessed: true } : {}),
       ...(pad !== null && place !== 'away' ? { pad } : {}),
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
@@ -176,7 +173,6 @@ export class OwnRobot implements Body {
     // The approach has not been sent yet, so this is not a missed docking.
     if (reported === 'away' && this.pendingApproach !== null) return;
     this.tracker.hear(reported);
-    this.isPlaceGuessed = false;
     const isAway = this.tracker.place === 'away';
     // Also persist a docking that was not commanded.
     if (this.remembersPad === isAway) this.remember(!isAway);
@@ -222,7 +218,7 @@ export class OwnRobot implements Body {
     this.isSent = true;
     if (desired.do === 'wait') this.send({ ...desired, pad: this.ports.pads[desired.pad]! });
     else if (desired.do !== 'leave') this.send(desired);
-    else if (!isAway) this.leave();
+    else if (!isAway || (desired.mayBeDocked && this.tracker.isGuess)) this.leave();
   }
 
   private remember(isAtPad: boolean, then = () => {}): void {

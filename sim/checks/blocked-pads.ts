@@ -7,6 +7,7 @@ import type { BodyCommand } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
+import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import { waitsForCorridor } from './corridors.ts';
@@ -19,6 +20,7 @@ const BLOCKAGE_CODES: readonly AlarmCode[] = [
   'dock-missed',
   'docked-out-of-turn',
   'blocking-pad',
+  'held-on-pad',
 ];
 
 /** State for one incarnation of a robot. */
@@ -32,7 +34,7 @@ interface Watch {
   blockage: { readonly kind: Blockage; readonly sinceMs: number } | null;
   /** An alarm has named the robot since it last charged or was clear of the pads. */
   isNamed: boolean;
-  /** The robot has started on a pad with a critical battery, and has not been clear since. */
+  /** The robot has started on a pad with a critical battery or after an update, and is still there. */
   mayKeepPad: boolean;
 }
 
@@ -66,7 +68,7 @@ export class BlockedPads implements Check {
       command: null,
       blockage: null,
       isNamed: false,
-      mayKeepPad: isCriticalOnPad(host),
+      mayKeepPad: isCriticalOnPad(host) || !!host.disk.stored(this.swarm.crypto)?.notes?.charge,
     });
   }
 
@@ -77,7 +79,10 @@ export class BlockedPads implements Check {
   onDrive(host: Host, command: BodyCommand): void {
     const watch = this.watches.get(host);
     if (!watch) return;
-    watch.command = command.do;
+    // A program's adapter also calls off an uncommanded approach, which blocks no pad.
+    const isAdapters =
+      !!host.program && command.do === 'leave' && host.role!.describe().phase !== 'leaving';
+    if (!isAdapters) watch.command = command.do;
     if (command.do === 'approach') watch.blockage = null;
     this.check(host, watch);
   }
@@ -95,6 +100,7 @@ export class BlockedPads implements Check {
     if (!watch || ('pad' in event && isCorridor(this.swarm.roster, event.pad))) return;
     const { nowMs } = this.swarm.schedule;
     if (event.event === 'alarm') watch.isNamed ||= BLOCKAGE_CODES.includes(event.code);
+    if (event.event === 'stop') this.watches.delete(host);
     if (event.event === 'exit' && event.pad === watch.turn?.pad) watch.turn = null;
     if (event.event === 'enter') {
       watch.turn = { pad: event.pad, sinceMs: nowMs };
@@ -118,13 +124,14 @@ export class BlockedPads implements Check {
     const body = robotBodyOf(host)!;
     const { nowMs } = this.swarm.schedule;
     const isFree = isResponsive(host) && !waitsForCorridor(this.swarm, host, watch.command);
-    const kind = isFree ? blockageOf(body, watch) : null;
+    const kind = isFree && !host.program?.isLost ? blockageOf(body, watch) : null;
     if (kind !== watch.blockage?.kind) watch.blockage = kind && { kind, sinceMs: nowMs };
     if (!watch.blockage || watch.isNamed) return;
     const boundMs = this.boundMs(body, watch, watch.blockage.kind);
     if (nowMs <= Math.max(watch.blockage.sinceMs, host.awakeSinceMs) + boundMs) return;
     const { fault, alarms = [] } = host.role!.describe();
-    if (fault || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code))) return;
+    if (fault || isCharging(host) || alarms.some(({ code }) => BLOCKAGE_CODES.includes(code)))
+      return;
     const { id } = this.swarm.roster.pads[body.pad]!;
     this.swarm.fail(
       'L5',

@@ -5,6 +5,7 @@
  * exceptions are those of docs/run/supervision.md, "What a pad cannot know".
  */
 import type { BodyCommand, Verb } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
@@ -42,6 +43,16 @@ export class ClearFloor implements Check {
     const stay = { pad, sinceMs: schedule.nowMs, knownTo: null, isMistaken };
     this.stays.set(host, stay);
     if (roster.pads[pad]!.waitUntilClear) this.watch(host, stay);
+  }
+
+  /** A docked lease shows sooner that the pad knows. An event can only make this check stricter. */
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event !== 'renew') return;
+    const { roster, options } = this.swarm;
+    const stay = this.stays.get(host);
+    const isDocked = event.untilMs - host.localMs() > options.timing.leaseMs;
+    if (isDocked && stay?.pad === event.pad && roster.pads[stay.pad]!.waitUntilClear)
+      stay.knownTo = this.memoryOf(stay.pad);
   }
 
   onUndock(host: Host): void {

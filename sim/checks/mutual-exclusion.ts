@@ -10,6 +10,7 @@ import { withReserve } from '../../src/roles/charging/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
+import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { type Check, formatFence } from './check.ts';
 
@@ -111,7 +112,13 @@ export class MutualExclusion implements Check {
     if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
     const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
     // A robot that is docked without a turn may be admitted where it is.
-    if (other && !(other.index === robot && (isOutOfControl(other) || this.keepers.has(other))))
+    if (
+      other &&
+      !(
+        other.index === robot &&
+        (isOutOfControl(other) || this.keepers.has(other) || isCharging(other))
+      )
+    )
       this.swarm.fail(
         'S1',
         `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while ${other.name} was already on its contacts`,

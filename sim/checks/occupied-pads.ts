@@ -151,7 +151,12 @@ export class OccupiedPads implements Check {
   private isKnown(host: Host, occupant: Host, body: RobotBody, sinceMs: number): boolean {
     const { schedule, options, network } = this.swarm;
     if (!isResponsive(host) || !isResponsive(occupant) || body.defects.dockInverted) return false;
-    if (!occupant.role || !network.reaches(occupant.station, host.station)) return false;
+    if (
+      !occupant.role ||
+      occupant.program?.isLost ||
+      !network.reaches(occupant.station, host.station)
+    )
+      return false;
     const startedMs = Math.max(host.awakeSinceMs, occupant.awakeSinceMs);
     const fromMs = Math.max(
       sinceMs,

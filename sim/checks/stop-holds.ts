@@ -4,6 +4,7 @@
  * queue.
  */
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -45,6 +46,11 @@ export class StopHolds implements Check {
     const causes = { faultSinceMs: null, unknownSinceMs: null, criticalSinceMs: null };
     this.known.set(host, { ...causes, command: null, hasSeenLevel: false });
     this.onReport(host, body.report());
+  }
+
+  /** A role that has finished commands nothing, although its process lingers. */
+  onEvent(host: Host, { event }: TraceEvent): void {
+    if (event === 'stop') this.known.delete(host);
   }
 
   onDown(host: Host): void {

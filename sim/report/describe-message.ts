@@ -86,7 +86,7 @@ export function describeMessage(message: Message, participants: Participants): s
     case 'present':
       return message.pads.length === 0
         ? 'not on a pad'
-        : `on ${message.pads.map((pad) => participants.pads[pad]).join(' or ')} without a lease`;
+        : `on ${message.pads.map((pad) => participants.pads[pad] ?? 'no pad').join(' or ')} without a lease`;
     case 'closed': {
       const pads = (some: readonly number[]) =>
         some.map((pad) => participants.pads[pad]).join(', ');

@@ -63,6 +63,10 @@ const COMPLETE_WITHIN = 10;
 /** Such a battery is full within this many points, because the robot may have used one since. */
 const FULL_WITHIN = 1;
 
+export function isCharging({ role }: Host): boolean {
+  return role?.describe().phase === 'charging';
+}
+
 export class OutcomeCounter implements Observer {
   private dockings = 0;
   private chargesCompleted = 0;
@@ -73,6 +77,8 @@ export class OutcomeCounter implements Observer {
   private readonly charging = new Set<Host>();
   /** Those of them that have stopped for an update, and have yet to continue. */
   private readonly restarting = new Set<Host>();
+  /** Those of them that continue without a lease. */
+  private readonly outstaying = new Set<Host>();
   /** By pad: who has asked for it since its last turn. An occupant does not hear of a withdrawal. */
   private readonly requests = new Map<number, readonly Host[]>();
   private readonly swarm: CountedSwarm;
@@ -97,6 +103,7 @@ export class OutcomeCounter implements Observer {
 
   onDrive(host: Host, command: BodyCommand): void {
     if (command.do === 'approach' && host.isTaken(command.pad)) this.sentToOccupiedPad += 1;
+    if (command.do === 'leave') this.onUndock(host);
   }
 
   onDock(host: Host): void {
@@ -107,6 +114,7 @@ export class OutcomeCounter implements Observer {
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'request')
       this.requests.set(event.pad, [...(this.requests.get(event.pad) ?? []), host]);
+    if (event.event === 'enter') this.outstaying.delete(host);
     if (event.event === 'enter' && event.resumed) this.restarting.delete(host);
     if (event.event === 'body' && event.phase !== 'parked' && this.restarting.delete(host))
       this.end(host, 'restart');
@@ -115,9 +123,18 @@ export class OutcomeCounter implements Observer {
       this.restarting.add(host);
       return;
     }
+    if (event.reason === 'lease-over' && isCharging(host)) {
+      this.outstaying.add(host);
+      return;
+    }
+    this.outstaying.delete(host);
     const wasWanted = this.requests.get(event.pad)?.some((other) => other !== host);
     this.requests.delete(event.pad);
     this.end(host, event.reason === 'done' ? null : event.reason, wasWanted);
+  }
+
+  onUndock(host: Host): void {
+    if (this.outstaying.delete(host)) this.end(host, 'lease-over');
   }
 
   onDown(host: Host, reason: DownReason): void {

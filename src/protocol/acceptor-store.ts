@@ -8,6 +8,7 @@ import {
   type DockedRecord,
   type Docking,
   type Durable,
+  isStray,
   notesOf,
   withNotes,
 } from './durable.ts';
@@ -52,8 +53,17 @@ export class AcceptorStore {
     return docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null;
   }
 
-  get docking(): Docking | null {
-    return notesOf(this.context.durable).dockings?.[this.pad] ?? null;
+  get dockings(): readonly Docking[] {
+    const { dockings, strays } = notesOf(this.context.durable);
+    const last = dockings?.[this.pad];
+    return [...(last ? [last] : []), ...(strays?.[this.pad] ?? [])];
+  }
+
+  /** The stored docking that `docking` would replace. */
+  counterpartOf(docking: Docking): Docking | undefined {
+    return this.dockings.find((each) =>
+      isStray(docking) ? isStray(each) && each.robot === docking.robot : !isStray(each),
+    );
   }
 
   setDocking(docking: Docking): void {
@@ -63,12 +73,17 @@ export class AcceptorStore {
 
   /** Null if the stored docking already says the same. */
   private changeFor(docking: Docking | null): Pick<Durable, 'notes'> | null {
-    const { context, pad, docking: before } = this;
-    if (!docking || (before?.hasLeft === docking.hasLeft && isSame(before.fence, docking.fence)))
-      return null;
-    return withNotes(context.durable, {
-      dockings: { ...notesOf(context.durable).dockings, [pad]: docking },
-    });
+    if (!docking) return null;
+    const { context, pad } = this;
+    const before = this.counterpartOf(docking);
+    const { dockings, strays } = notesOf(context.durable);
+    if (isStray(docking)) {
+      const others = strays?.[pad]?.filter((each) => each !== before) ?? [];
+      return withNotes(context.durable, { strays: { ...strays, [pad]: [...others, docking] } });
+    }
+    const isKnown = before?.hasLeft === docking.hasLeft && before.boot === docking.boot;
+    if (isKnown && isSame(before.fence, docking.fence)) return null;
+    return withNotes(context.durable, { dockings: { ...dockings, [pad]: docking } });
   }
 
   /** Saves only if the stored record does not already cover these commitments. */

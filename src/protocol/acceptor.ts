@@ -12,7 +12,7 @@
 import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
 import type { Context } from './context.ts';
-import type { Docking } from './durable.ts';
+import { type Docking, isStray } from './durable.ts';
 import {
   compareFences,
   type Fence,
@@ -22,7 +22,6 @@ import {
   NO_FENCE,
   newest,
 } from './fence.ts';
-import { LastDocking } from './last-docking.ts';
 import {
   type Admit,
   DOCKED_ATTEMPTS,
@@ -30,13 +29,14 @@ import {
   type LeaseReport,
   type Refuse,
 } from './message.ts';
-import type { Presence } from './presence.ts';
+import { type Evidence, OccupancyRecord } from './occupancy-record.ts';
+import { isGuess, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { type Occupant, Revocation } from './revocation.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Services } from './service.ts';
 import type { ReleaseReason } from './step.ts';
-import { dockedLeaseOf, quarantineMs } from './timing.ts';
+import { dockedLeaseOf, quarantineMs, reservedLeaseOf } from './timing.ts';
 import { passTimeoutMs } from './token.ts';
 import type { View } from './view.ts';
 
@@ -73,9 +73,9 @@ function dockingOf({ robot, boot, fence, docked }: Lease, hasLeft: boolean): Doc
 export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
-  readonly lastDocking: LastDocking;
-  /** A sensor shows that nothing is on the pad. */
-  private isClear = false;
+  readonly record: OccupancyRecord;
+  /** `contact` comes from a sensor that also detects a switched-off robot. */
+  private hasSensor = false;
   /** The reading of the pad's contact sensor; null without a sensor. */
   private contact: boolean | null = null;
   /** The pad is not safe to use. */
@@ -111,7 +111,7 @@ export class Acceptor {
     this.answers = new AdmissionAnswers(context, pad);
     this.revocation = new Revocation(context, pad, view);
     this.store = new AcceptorStore(context, pad);
-    this.lastDocking = new LastDocking(context, pad, this.store);
+    this.record = new OccupancyRecord(context, pad, this.store);
     const { timing, now } = context;
     const { record, restoredDocked, isEmpty } = this.store;
     this.highest = record.ceiling;
@@ -163,17 +163,48 @@ export class Acceptor {
     context.setTimer('epoch', context.now + passTimeoutMs(context), pad);
   }
 
-  noteSensors(contact: boolean | null, faulty: boolean, isClear = false): void {
+  noteSensors(contact: boolean | null, faulty: boolean, hasSensor = false): void {
     this.contact = contact;
     this.faulty = faulty;
-    this.isClear = isClear;
-    if (isClear && this.leftBehind) this.lastDocking.close();
+    this.hasSensor = hasSensor;
+    if (this.isClear) this.record.clear('empty', {}, this.lease?.robot);
   }
 
-  /** The docking of a robot that no longer has a lease, and is not known to have left. */
+  private get isClear(): boolean {
+    return this.hasSensor && this.contact === false;
+  }
+
+  private get waitsUntilClear(): boolean {
+    return this.context.roster.pads[this.pad]!.waitUntilClear ?? false;
+  }
+
+  /** Records a PRESENT. A robot also withdraws it when it gets a lease, which is no departure. */
+  notePresent(
+    robot: MemberIndex,
+    boot: number,
+    sequence: number | null,
+    pads: readonly PadIndex[],
+  ): void {
+    const hasLeft = !pads.includes(this.pad);
+    const isVoid = hasLeft ? this.lease?.robot === robot : this.isClear;
+    if (!isVoid && !isGuess(this.context.roster, pads))
+      this.record.notePresent(robot, boot, sequence, hasLeft);
+  }
+
+  /** The recorded occupants that neither renew a lease nor, if they had none, announce themselves. */
+  get missing(): readonly Docking[] {
+    const { lease, presence, pad } = this;
+    const isRenewed = lease && !lease.unconfirmed && !this.hasRestarted(lease);
+    return this.record.occupants.filter(
+      (each) =>
+        !(isRenewed && each.robot === lease.robot) &&
+        !(isStray(each) && presence.isOn(pad, each.robot)),
+    );
+  }
+
+  /** A missing occupant whose lease has ended. */
   get leftBehind(): Docking | null {
-    const { open } = this.lastDocking;
-    return open && open.robot !== this.lease?.robot ? open : null;
+    return this.missing.find(({ robot }) => robot !== this.lease?.robot) ?? null;
   }
 
   get quarantineUntilMs(): number {
@@ -193,7 +224,7 @@ export class Acceptor {
     if (!this.isRobot && !this.mayAdmit)
       context.setTimer('epoch', context.now + context.timing.beatMs, pad);
     if (this.lease) this.outputLease();
-    if (this.leftBehind) this.lastDocking.hurry();
+    if (this.missing.length > 0) this.record.hurry(!this.leftBehind);
     this.trackQuarantine();
   }
 
@@ -210,19 +241,21 @@ export class Acceptor {
 
   /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
-    const { lease, pad } = this;
-    if (lease?.unconfirmed && lease.robot === robot && report && !report.pads.includes(pad))
-      this.endLease('released');
-    if (report && !report.pads.includes(pad)) this.noteAway(robot);
+    const { lease, pad, context } = this;
+    if (report && !report.pads.includes(pad)) {
+      const isSure = !isGuess(context.roster, report.pads);
+      if (isSure && lease?.unconfirmed && lease.robot === robot) this.endLease('released');
+      this.noteAway(robot, isSure ? 'away' : 'away-since-start');
+    }
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
 
   /** A robot reports that it has no lease for the pad, and is not on it. */
-  noteAway(robot: MemberIndex): void {
+  noteAway(robot: MemberIndex, evidence: Evidence): void {
     // Earlier releases report only their leases, and announce separately that they are stuck.
-    if (this.leftBehind?.robot === robot && !this.presence.isOn(this.pad, robot))
-      this.lastDocking.close();
+    if (!this.presence.isOn(this.pad, robot))
+      this.record.clear(evidence, { robot, boot: this.bootOf(robot) }, this.lease?.robot);
   }
 
   /**
@@ -294,11 +327,18 @@ export class Acceptor {
     this.commit(fence, dockingOf(this.lease, false));
     const isNew = !before || before.unconfirmed;
     if (isNew) this.grantSave = saves.newestSave;
-    if (isNew || lengthMs > before.lengthMs) this.lengthSave = saves.newestSave;
+    const hasDocked = docked && !before?.docked;
+    if (isNew || hasDocked || lengthMs > before.lengthMs) this.lengthSave = saves.newestSave;
     if (isNew) context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
     this.outputLease();
     this.view.noteLease(from, fence, leaseMs);
-    this.sendAdmit({ kind: 'admit', ...answer, leaseMs });
+    const reserves = attempt >= DOCKED_ATTEMPTS && (this.hasSensor || this.waitsUntilClear);
+    this.sendAdmit({
+      kind: 'admit',
+      ...answer,
+      leaseMs: reserves ? reservedLeaseOf(timing) : leaseMs,
+    });
+    if (hasDocked) this.record.clear('docked');
   }
 
   /** A renewal does not wait for a slow or failed disk. It grants only what is already saved (S1). */
@@ -336,17 +376,18 @@ export class Acceptor {
     if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - now) };
     // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
-    const { presence, pad, contact } = this;
-    const isTaken = contact || this.waitsForOther(from, enter);
-    const isBlocked = presence.blocks(pad, from) || (isTaken && presence.occupantOf(pad) !== from);
-    return isBlocked ? { reason: 'contact', waitMs: timing.beatMs } : null;
+    return this.isBlockedFor(from, enter) ? { reason: 'contact', waitMs: timing.beatMs } : null;
   }
 
-  /** A robot that is already docked proves that the remembered one has left. */
-  private waitsForOther(from: MemberIndex, { attempt }: Enter): boolean {
-    const { leftBehind, context, pad } = this;
-    if (!leftBehind || !context.roster.pads[pad]!.waitUntilClear) return false;
-    return leftBehind.robot !== from && attempt < DOCKED_ATTEMPTS;
+  /** Without `waitUntilClear`, a recorded occupant counts only for a while after it was last heard. */
+  private isBlockedFor(from: MemberIndex, { attempt }: Enter): boolean {
+    const { presence, pad, contact } = this;
+    const others = this.record.occupants.filter(({ robot }) => robot !== from);
+    if (presence.isOccupied(pad, from)) return true;
+    // A robot that is already on the pad proves that a silent one has left.
+    if (presence.occupantOf(pad) === from) return false;
+    const waits = this.waitsUntilClear && attempt < DOCKED_ATTEMPTS;
+    return !!contact || others.some(({ robot }) => waits || presence.mayBeOn(pad, robot));
   }
 
   /**
@@ -409,20 +450,24 @@ export class Acceptor {
     const own = lease?.robot === from && lease.fence.epoch === fence.epoch;
     const isSuperseded = own && isNewer(fence, lease.fence) && !this.hasRestarted(lease);
     if (lease && (isSame(lease.fence, fence) || isSuperseded)) this.endLease('released');
-    if (this.leftBehind && isSame(this.leftBehind.fence, fence)) this.lastDocking.close();
+    this.record.clear('exit', { fence }, this.lease?.robot);
     this.highest = newest(this.highest, fence);
   }
 
   /** The lease is of an earlier incarnation, which may have left the body on the pad. */
   private hasRestarted({ robot, boot }: Lease): boolean {
+    return boot < this.bootOf(robot);
+  }
+
+  private bootOf(robot: MemberIndex): number {
     const { self, durable, boots } = this.context;
-    return boot < (robot === self ? durable.boot : (boots[robot] ?? 0));
+    return robot === self ? durable.boot : (boots[robot] ?? 0);
   }
 
   /** Ends the lease of a robot that has restarted and reports that it is off the pad. */
   releaseOldIncarnation(robot: MemberIndex, boot: number): void {
     if (this.lease?.robot === robot && this.lease.boot < boot) this.endLease('restarted');
-    if (this.leftBehind?.robot === robot && this.leftBehind.boot < boot) this.lastDocking.close();
+    this.record.clear('restarted', { robot, boot });
   }
 
   endLease(reason: ReleaseReason): void {
@@ -431,9 +476,11 @@ export class Acceptor {
     this.lease = null;
     const hasLeft = reason !== 'lease-over' || this.isClear;
     // Only a lease that an earlier release has saved has no record of its docking yet.
-    const docking = hasLeft || !this.store.docking ? dockingOf(lease, hasLeft) : null;
+    const docking =
+      hasLeft || this.store.dockings.every(isStray) ? dockingOf(lease, hasLeft) : null;
     if (longLease || docking) this.commit(NO_FENCE, docking);
-    if (this.leftBehind) this.lastDocking.hurry();
+    if (this.isClear) this.record.clear('empty');
+    if (this.leftBehind) this.record.hurry();
     context.cancelAnswer('admit', pad);
     this.highest = newest(this.highest, lease.fence);
     context.clearTimer('lease', pad);
@@ -487,10 +534,11 @@ export class Acceptor {
    */
   releasePad(): void {
     const { lease, leftBehind, context, pad } = this;
-    if (!leftBehind) this.revoke();
+    if (!leftBehind || lease?.docked) this.revoke();
     const silentMs = lease ? lease.lengthMs - (lease.untilMs - context.now) : 0;
     const isOverdue = lease && silentMs > OVERDUE_AFTER * context.renewAfterMs(lease.lengthMs, pad);
-    if (leftBehind || isOverdue) this.lastDocking.close();
+    if (leftBehind || isOverdue)
+      this.record.clear('empty', {}, isOverdue ? undefined : lease?.robot);
   }
 
   /**

@@ -181,7 +181,7 @@ const ROBOT = {
     severity: 'critical',
     text: '{id} started on hold at {pad}, and blocks it without charging',
     details: 'A robot on hold never drives off by itself after a restart.',
-    fix: 'If it is safe for {id} to drive, run `roost resume {id}`, or `roost release {id}` to keep the hold.',
+    fix: 'Carry {id} off {pad}, and run `roost release` with the ID of the pad. If it is safe for {id} to drive, you can instead run `roost resume {id}`, or `roost release {id}` to keep the hold.',
   },
   'docked-out-of-turn': {
     ...WARNING,

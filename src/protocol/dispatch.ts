@@ -132,7 +132,8 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
   switch (message.kind) {
     case 'hello':
       for (const { acceptor } of pads)
-        if (acceptor?.leftBehind?.robot === from) acceptor.lastDocking.hurry();
+        if (acceptor?.missing.some(({ robot }) => robot === from))
+          acceptor.record.hurry(!acceptor.leftBehind);
       leader.beatNow();
       if (!message.offPad) break;
       presence.forgetOldIncarnation(from, boot);
@@ -177,9 +178,14 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
     case 'closed':
       services.handleClosed(message, election.isLeading);
       break;
-    case 'present':
-      for (const pad of presence.handlePresent(heard, message.pads)) pads[pad]?.view.noteCleared();
+    case 'present': {
+      const left = presence.handlePresent(heard, message.pads);
+      if (!left) break;
+      for (const pad of left) pads[pad]?.view.noteCleared();
+      for (const { acceptor } of pads)
+        acceptor?.notePresent(from, boot, heard.sequence, message.pads);
       break;
+    }
   }
 }
 

@@ -84,12 +84,17 @@ export interface KeptCharge {
   readonly batteryPercent: number | null;
 }
 
-/** The last entry whose robot docked on a pad (last-docking.ts). */
+/** A robot that has been on a pad (occupancy-record.ts). */
 export interface Docking {
   readonly robot: MemberIndex;
   readonly boot: number;
   readonly fence: Fence;
   readonly hasLeft: boolean;
+}
+
+/** The robot came without a lease. In place of a fence, it has the sequence number of its PRESENT. */
+export function isStray({ fence }: Docking): boolean {
+  return fence.epoch === 0;
 }
 
 /** State that older releases preserve without updating it, so that it is void once one has run. */
@@ -98,7 +103,9 @@ export interface Notes {
   readonly held?: true | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
+  /** The occupancy record: the last docking under a lease, and each robot's last one without. */
   readonly dockings?: Readonly<Record<PadIndex, Docking>> | undefined;
+  readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
 }
 
 const NO_NOTES: Notes = {};

@@ -17,7 +17,7 @@ import {
 import { acceptorCount, admissionQuorum, type MemberIndex, type PadIndex } from './roster.ts';
 import type { ExitReason } from './step.ts';
 import { timerKey } from './timers.ts';
-import { beliefMs, dockedLeaseOf } from './timing.ts';
+import { beliefMs, dockedLeaseOf, reservedLeaseOf } from './timing.ts';
 
 interface Attempt {
   readonly number: number;
@@ -54,6 +54,8 @@ export class Entry {
   orphaned = false;
   /** The robot is on the pad and requests the docked lease. */
   docked = false;
+  /** With the last renewal, a quorum has promised to keep other robots out after the lease. */
+  isReserved = false;
   /** An operator has revoked this entry. */
   revoked = false;
   /** The previous entry of this token, which each ENTER reports as over. */
@@ -244,6 +246,8 @@ export class Entry {
     attempt.grantsMs.push(admit.leaseMs);
     this.noteAnswer(attempt, from);
     if (attempt.admittedBy.length < admissionQuorum(roster, pad)) return false;
+    const promises = attempt.grantsMs.filter((ms) => ms === reservedLeaseOf(timing)).length;
+    this.isReserved = this.docked && !this.dismissed && promises >= admissionQuorum(roster, pad);
     // The longest lease that a whole quorum has granted.
     const leaseMs = attempt.grantsMs
       .sort((a, b) => b - a)

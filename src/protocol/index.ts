@@ -69,6 +69,7 @@ export {
   type WelcomeAnswer,
 } from './message.ts';
 export type { PadFacts } from './pad.ts';
+export { asGuess } from './presence.ts';
 export {
   bootOf,
   enqueue,

@@ -10,6 +10,7 @@ import type { Context } from './context.ts';
 import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
+import { asGuess } from './presence.ts';
 import {
   isAcceptor,
   isMember,
@@ -77,6 +78,8 @@ export class Join {
   private lostDiskBoot: number | null = null;
   /** The body is known not to be on any pad. */
   offPad = false;
+  /** That rests only on a program which may have forgotten its place. */
+  isOffPadGuessed = false;
   /** The disk existed before this process started, and has not yet been exposed as a backup. */
   private mayBeBackup: boolean;
   /** The peer records at start. A peer still in the same boot kept running through our restart. */
@@ -117,9 +120,10 @@ export class Join {
   }
 
   /** The body has left the pad that it started on. Acceptors may now end their quarantine. */
-  leftPad(): void {
+  leftPad(isGuessed: boolean): void {
     const { context, pendingAnswers, provisional } = this;
     this.offPad = true;
+    this.isOffPadGuessed = isGuessed;
     this.sendHello();
     for (const [to, answer] of provisional)
       if (!pendingAnswers.has(to)) pendingAnswers.set(to, answer);
@@ -136,7 +140,7 @@ export class Join {
     this.helloAtMs = context.now;
     const { disk, standing } = context.durable;
     // Only the disk that held a lease can prove that the lease's incarnation has ended (S1).
-    const offPad = this.offPad && standing === 'member';
+    const offPad = this.offPad && !this.isOffPadGuessed && standing === 'member';
     this.send({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
     context.clearTimer('hello');
     if (this.needsAnswers) this.expectAnswers();
@@ -272,7 +276,8 @@ export class Join {
       pendingAnswers.delete(answer.to);
       if (reports && !this.offPad && guards(answer.to)) this.provisional.set(answer.to, answer);
     }
-    const leases = { version, pads: this.offPad ? leased : all };
+    const pads = this.offPad ? leased : all;
+    const leases = { version, pads: this.isOffPadGuessed ? asGuess(roster, pads) : pads };
     if (answers.length > 0) this.send({ kind: 'welcome', answers, ...(reports && { leases }) });
     if (pendingAnswers.size > 0)
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);

@@ -28,7 +28,7 @@ import { maxBackOffMs } from './majority-tracker.ts';
 import { Membership } from './membership.ts';
 import { Pad, type PadFacts } from './pad.ts';
 import { MAX_BOOT } from './peers.ts';
-import { Presence } from './presence.ts';
+import { asGuess, Presence } from './presence.ts';
 import { RollCall } from './roll-call.ts';
 import { isAcceptor, isRobot, type MemberIndex, outranks, type PadIndex } from './roster.ts';
 import { Services } from './service.ts';
@@ -250,6 +250,11 @@ export class Member {
     return !!this.layers.pads[pad]?.turn.unreleased;
   }
 
+  /** The pad has promised to keep other robots out until this one has left, even after its lease. */
+  isReserved(pad: PadIndex): boolean {
+    return this.layers.pads[pad]!.turn.isReserved;
+  }
+
   /** The pad may still renew the lease that the previous incarnation kept. */
   isContinuing(pad: PadIndex): boolean {
     return this.layers.pads[pad]?.turn.entry?.isInherited ?? false;
@@ -269,6 +274,7 @@ export class Member {
     const { context, join, services, pads, election, membership, rollCall } = this.layers;
     switch (input.type) {
       case 'start':
+        join.isOffPadGuessed = input.isGuessed ?? false;
         this.start(input.offPad, input.reason);
         break;
       case 'message':
@@ -315,13 +321,15 @@ export class Member {
         context.persist(withNotes(context.durable, { held: input.isHeld || undefined }));
         break;
       case 'off-pad':
-        join.leftPad();
+        join.leftPad(input.isGuessed ?? false);
         break;
       case 'present':
         this.layers.presence.announce(input.pads);
+        for (const { acceptor } of pads)
+          acceptor?.notePresent(context.self, context.durable.boot, null, input.pads);
         break;
       case 'contact':
-        pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.isClear);
+        pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
         break;
       case 'release':
         pads[input.pad]?.acceptor?.releasePad();
@@ -374,7 +382,10 @@ export class Member {
       const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));
       acceptor.begin();
       if (offPad && isRobot(roster, self))
-        acceptor.noteReport(self, { version: context.version, pads: [] });
+        acceptor.noteReport(self, {
+          version: context.version,
+          pads: join.isOffPadGuessed ? asGuess(roster, []) : [],
+        });
     }
     if (join.becomeMember() || context.votes) election.awaitLeader();
   }
@@ -468,8 +479,8 @@ export class Member {
         continue;
       }
       if (parsed.timer === 'docking') {
-        const robot = pad.onDockingTimer(join.offPad);
-        if (robot !== null) join.introduce([robot]);
+        const robots = pad.onDockingTimer(join);
+        if (robots.length > 0) join.introduce(robots);
         continue;
       }
       const needs = pad.onTimer(parsed.timer);

@@ -55,6 +55,9 @@ const NON_MEMBER_KINDS: ReadonlySet<MessageKind> = new Set([
   'vote',
   'change',
   'have',
+  // A removed robot still has a body.
+  'exit',
+  'present',
 ]);
 /** The meaning of an absent `roster` field. */
 const FIRST_ROSTER: RosterState = { version: 0, agreed: 0 };

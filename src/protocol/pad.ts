@@ -8,8 +8,8 @@ import { Acceptor } from './acceptor.ts';
 import type { RosterChange } from './changes.ts';
 import type { Context } from './context.ts';
 import type { Docking } from './durable.ts';
-import { compareFences, type Fence, isControllerFence } from './fence.ts';
-import { dockingIntervalMs } from './last-docking.ts';
+import { compareFences, type Fence, isControllerFence, isSame } from './fence.ts';
+import type { Join } from './join.ts';
 import { LastResort } from './last-resort.ts';
 import {
   DOCKED_ATTEMPTS,
@@ -19,6 +19,7 @@ import {
   type Stuck,
   type TokenPass,
 } from './message.ts';
+import { dockingIntervalMs } from './occupancy-record.ts';
 import type { Presence } from './presence.ts';
 import { requestNumber } from './queue.ts';
 import { controllerOf, isAcceptor, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
@@ -49,6 +50,8 @@ export interface PadFacts {
   readonly acceptor: Readonly<Pick<Acceptor, 'lease' | 'occupant' | 'leftBehind'>> | null;
   /** Another robot that may still be on the pad, although its docked lease has expired. */
   readonly leftRobot: MemberIndex | null;
+  /** The robots, possibly including this one, that the pad has recorded and is waiting to hear from. */
+  readonly missing: readonly MemberIndex[];
 }
 
 export class Pad implements PadFacts {
@@ -59,8 +62,10 @@ export class Pad implements PadFacts {
   acceptor: Acceptor | null = null;
   /** The end of the lease that this member granted before the last roster change. */
   private formerRosterUntilMs = 0;
-  /** For a robot that is no acceptor: the robot that the acceptors have announced. */
-  private announced: MemberIndex | null = null;
+  /** For a robot that is no acceptor: the robots that the acceptors have announced. */
+  private announced: readonly MemberIndex[] = [];
+  /** The docking that this robot has overheard, in case the controller loses its record. */
+  private witnessed: Docking | null = null;
   /** Null unless this member is the pad's controller. */
   private readonly lastResort: LastResort | null;
   private readonly context: Context;
@@ -83,8 +88,13 @@ export class Pad implements PadFacts {
    */
   maySend(from: MemberIndex, message: PadMessage): boolean {
     const { roster } = this.context;
-    if (message.kind === 'admit' || message.kind === 'refuse' || message.kind === 'docking')
+    if (message.kind === 'admit' || message.kind === 'refuse')
       return isAcceptor(roster, from, this.index);
+    if (message.kind === 'docking')
+      return (
+        isAcceptor(roster, from, this.index) ||
+        (!!this.lastResort && !this.acceptor?.quarantine.isOver)
+      );
     if (message.kind === 'stuck' && message.disk !== 0)
       return from === controllerOf(roster, this.index);
     if (message.kind === 'token' && from === controllerOf(roster, this.index))
@@ -118,6 +128,7 @@ export class Pad implements PadFacts {
     const { view, turn, acceptor, context } = this;
     const { token } = turn;
     this.noteEpoch(epochOf(message));
+    if (!acceptor && context.roster.pads[this.index]!.waitUntilClear) this.witness(message);
     switch (message.kind) {
       case 'docking':
         this.handleDocking(message);
@@ -126,7 +137,7 @@ export class Pad implements PadFacts {
         view.noteRequest(from, requestNumber(boot, message.n), message.urgency);
         turn.proceed();
         turn.handleRequest(from);
-        if (acceptor?.leftBehind) acceptor.lastDocking.hurry();
+        if (acceptor?.leftBehind) acceptor.record.hurry();
         if (acceptor) this.services.turnAway(this.index, from);
         if (view.requestCountOf(from) >= UNHEARD_REQUESTS) this.endStandby(from);
         return null;
@@ -165,7 +176,7 @@ export class Pad implements PadFacts {
         return null;
       case 'admit':
         view.noteAdmit(message);
-        if (message.attempt >= DOCKED_ATTEMPTS) this.announced = null;
+        if (message.attempt >= DOCKED_ATTEMPTS) this.announced = [];
         token.noteArrival(message.robot, message.fence);
         acceptor?.overhear(from, message);
         turn.requests.noteAnswer();
@@ -218,9 +229,10 @@ export class Pad implements PadFacts {
     const { acceptor, context, index } = this;
     context.news += 1;
     if (docking.hasLeft) this.view.noteCleared();
-    if (acceptor) acceptor.lastDocking.merge(docking);
+    if (acceptor) acceptor.record.merge(docking);
     else if (isRobot(context.roster, context.self)) {
-      this.announced = docking.hasLeft ? null : docking.robot;
+      const others = this.announced.filter((robot) => robot !== docking.robot);
+      this.announced = docking.hasLeft ? others : [...others, docking.robot];
       context.setTimer(
         'docking',
         context.now + MISSED_DOCKINGS * dockingIntervalMs(context, index),
@@ -229,22 +241,44 @@ export class Pad implements PadFacts {
     }
   }
 
-  /**
-   * Announces a robot that never left, and returns it so that it is asked where it is. `isOffPad`:
-   * this member's body has been clear of the pads since its start.
-   */
-  onDockingTimer(isOffPad: boolean): MemberIndex | null {
+  /** Remembers another robot's docking, and repeats it to a controller that is starting. */
+  private witness(message: PadMessage): void {
+    const { context, witnessed, index: pad } = this;
+    if (message.kind === 'admit' && message.attempt >= DOCKED_ATTEMPTS) {
+      const { robot, fence } = message;
+      const boot = context.boots[robot] ?? 0;
+      this.witnessed = robot === context.self ? null : { robot, boot, fence, hasLeft: false };
+    }
+    if (!witnessed || !isRobot(context.roster, context.self)) return;
+    const departed = departureIn(message);
+    if (departed && isSame(departed, witnessed.fence)) this.witnessed = null;
+    const hasNewDisk = message.kind === 'stuck' && message.disk !== 0;
+    const isRefused = message.kind === 'refuse' && message.robot === context.self;
+    if (hasNewDisk || (isRefused && message.reason === 'quarantine'))
+      context.send({ kind: 'docking', pad, ...witnessed });
+  }
+
+  /** Announces the missing occupants, and returns the other robots that must be asked where they are. */
+  onDockingTimer({ offPad, isOffPadGuessed }: Join): readonly MemberIndex[] {
     const { acceptor, context } = this;
-    this.announced = null;
+    this.announced = [];
     context.news += 1;
-    if (isOffPad && !this.isInOwnUse) acceptor?.noteAway(context.self);
-    acceptor?.lastDocking.announce(acceptor.leftBehind !== null);
-    return this.leftRobot;
+    if (offPad && !this.isInOwnUse)
+      acceptor?.noteAway(context.self, isOffPadGuessed ? 'away-since-start' : 'away');
+    acceptor?.record.announce(acceptor.missing);
+    return [...new Set(this.missing)].filter((robot) => robot !== context.self);
+  }
+
+  get missing(): readonly MemberIndex[] {
+    return this.acceptor?.missing.map(({ robot }) => robot) ?? this.announced;
   }
 
   get leftRobot(): MemberIndex | null {
-    const robot = this.acceptor?.leftBehind?.robot ?? this.announced;
-    return robot === this.context.self ? null : robot;
+    const { acceptor, context } = this;
+    return (
+      this.missing.find((robot) => robot !== context.self && robot !== acceptor?.lease?.robot) ??
+      null
+    );
   }
 
   /** This robot has a lease for the pad, or may be on it without one. */
@@ -469,6 +503,13 @@ export class Pad implements PadFacts {
     const guests = this.services.guestsOf(this.index);
     return guests !== null && (guests !== 'who-waits' || this.turn.want === null);
   }
+}
+
+/** The entry whose robot the message reports as having left. */
+function departureIn(message: PadMessage): Fence | null {
+  if (message.kind === 'token' || message.kind === 'enter') return message.released;
+  const hasLeft = message.kind === 'exit' || (message.kind === 'docking' && message.hasLeft);
+  return hasLeft ? message.fence : null;
 }
 
 /** The token epoch that the message's sender knows. */

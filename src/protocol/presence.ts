@@ -6,14 +6,17 @@
  */
 import type { Context } from './context.ts';
 import { DOCKED_ATTEMPTS, type PadMessage } from './message.ts';
-import type { MemberIndex, PadIndex } from './roster.ts';
+import { MAX_PADS, type MemberIndex, type PadIndex, type Roster } from './roster.ts';
 import type { Heard } from './step.ts';
 import { dockedLeaseOf, renewAfterMs } from './timing.ts';
 
-interface Sighting {
+interface Claim {
   readonly robot: MemberIndex;
   /** The robot stands on one of these; empty once it has left. */
   readonly pads: readonly PadIndex[];
+}
+
+interface Sighting extends Claim {
   readonly boot: number;
   readonly sequence: number;
   readonly atMs: number;
@@ -30,6 +33,18 @@ interface Announcement {
 
 /** A robot holds back until it has missed this many announcements. */
 const MISSED_ANNOUNCEMENTS = 2.5;
+
+/** Wire format 1 has no room for a flag, but older releases ignore a pad that their zone lacks. */
+const GUESS: PadIndex = MAX_PADS - 1;
+
+/** Marks a list of pads as a guess, which neither adds its robot to a record nor clears it. */
+export function asGuess(roster: Roster, pads: readonly PadIndex[]): readonly PadIndex[] {
+  return roster.pads[GUESS] ? pads : [...pads, GUESS];
+}
+
+export function isGuess(roster: Roster, pads: readonly PadIndex[]): boolean {
+  return !roster.pads[GUESS] && pads.includes(GUESS);
+}
 
 export class Presence {
   private sightings: readonly Sighting[] = [];
@@ -87,14 +102,14 @@ export class Presence {
     if (isMissed && atMs < (timers.get('present') ?? atMs)) context.setTimer('present', atMs);
   }
 
-  /** Handles PRESENT. Returns the pads that the sender has left. */
+  /** Handles PRESENT. Returns the pads that the sender has left, or null for an outdated frame. */
   handlePresent(
     { from: robot, boot, sequence }: Heard,
     pads: readonly PadIndex[],
-  ): readonly PadIndex[] {
+  ): readonly PadIndex[] | null {
     const { context } = this;
     const last = this.sightings.find((each) => each.robot === robot);
-    if (last?.boot === boot && last.sequence > sequence) return [];
+    if (last?.boot === boot && last.sequence > sequence) return null;
     const others = this.sightings.filter((each) => each !== last);
     this.sightings = [...others, { robot, pads, boot, sequence, atMs: context.now }];
     context.news += 1;
@@ -108,40 +123,36 @@ export class Presence {
       this.sightings = this.sightings.filter((each) => !isPast(each));
   }
 
-  /**
-   * For an acceptor: whether a robot other than `asker` may be on the pad. An announcement counts
-   * for the length of a docked lease.
-   */
-  blocks(pad: PadIndex, asker: MemberIndex): boolean {
-    const { self, timing } = this.context;
-    if (asker !== self && this.own?.pads.includes(pad)) return true;
-    return this.on(pad, dockedLeaseOf(timing)).some(({ robot }) => robot !== asker);
+  /** Whether `robot` has announced the pad within a docked lease, if only as a guess. */
+  mayBeOn(pad: PadIndex, robot: MemberIndex): boolean {
+    return this.on(pad, dockedLeaseOf(this.context.timing)).some((seen) => seen.robot === robot);
   }
 
-  /** Whether `robot`, which may be this one, has recently announced that it may be on the pad. */
+  /** Whether `robot`, which may be this one, is announcing the pad. */
   isOn(pad: PadIndex, robot: MemberIndex): boolean {
-    if (robot === this.context.self) return this.own?.pads.includes(pad) ?? false;
-    return this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs).some(
-      (seen) => seen.robot === robot,
-    );
+    return this.current(pad).some((seen) => seen.robot === robot);
   }
 
-  /** For a robot: whether another robot has recently announced that it may be on the pad. */
-  isOccupied(pad: PadIndex): boolean {
-    return this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs).length > 0;
+  /** Whether a robot other than `asker` is announcing the pad. */
+  isOccupied(pad: PadIndex, asker = this.context.self): boolean {
+    return this.current(pad).some(({ robot }) => robot !== asker);
   }
 
-  /** The robot that has recently announced exactly this pad, or null. */
+  /** The robot that is announcing exactly this pad, or null. */
   occupantOf(pad: PadIndex): MemberIndex | null {
-    const seen = this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs);
-    return seen.find(({ pads }) => pads.length === 1)?.robot ?? null;
+    return this.current(pad).find(({ pads }) => pads.length === 1)?.robot ?? null;
   }
 
-  private on(pad: PadIndex, withinMs: number): readonly Sighting[] {
-    const { sightings, context } = this;
-    if (sightings.length === 0) return sightings;
-    return sightings.filter(
-      ({ pads, atMs }) => context.now - atMs < withinMs && pads.includes(pad),
-    );
+  private current(pad: PadIndex): readonly Claim[] {
+    if (this.sightings.length === 0 && !this.own) return this.sightings;
+    const recent = this.on(pad, MISSED_ANNOUNCEMENTS * this.intervalMs);
+    return recent.filter(({ pads }) => !isGuess(this.context.roster, pads));
+  }
+
+  private on(pad: PadIndex, withinMs: number): readonly Claim[] {
+    const { self, now } = this.context;
+    const heard = this.sightings.filter(({ atMs }) => now - atMs < withinMs);
+    const own = { robot: self, pads: this.own?.pads ?? [] };
+    return [...heard, own].filter(({ pads }) => pads.includes(pad));
   }
 }

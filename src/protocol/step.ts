@@ -25,8 +25,13 @@ export interface Heard {
 }
 
 export type MemberInput =
-  /** The process has started. `offPad`: the body is known not to be on any pad. */
-  | { readonly type: 'start'; readonly offPad: boolean; readonly reason: string }
+  /** The process has started. `offPad`: the body is not on any pad, as far as it knows. */
+  | {
+      readonly type: 'start';
+      readonly offPad: boolean;
+      readonly isGuessed?: boolean;
+      readonly reason: string;
+    }
   | ({ readonly type: 'message' } & Heard)
   /** A frame arrived from an unverified peer. */
   | { readonly type: 'stranger'; readonly from: MemberIndex }
@@ -58,7 +63,7 @@ export type MemberInput =
   /** Stores whether the robot is on hold. */
   | { readonly type: 'held'; readonly isHeld: boolean }
   /** The body has left the pad that it was on when the process started. */
-  | { readonly type: 'off-pad' }
+  | { readonly type: 'off-pad'; readonly isGuessed?: boolean }
   /** The body is on one of these pads without a lease. Empty once it has left. */
   | { readonly type: 'present'; readonly pads: readonly PadIndex[] }
   /** The pad's sensor readings. `contact` is null without a contact sensor. */
@@ -68,8 +73,8 @@ export type MemberInput =
       readonly contact: boolean | null;
       /** The pad is not safe to use, so no new lease is granted. */
       readonly faulty: boolean;
-      /** A sensor that would detect a switched-off robot detects nothing. */
-      readonly isClear?: boolean;
+      /** `contact` comes from a sensor that also detects a switched-off robot. */
+      readonly hasSensor?: boolean;
     }
   /** An operator revokes the pad's current entry. */
   | { readonly type: 'release'; readonly pad: PadIndex }

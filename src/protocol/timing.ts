@@ -38,6 +38,14 @@ export function dockedLeaseOf({ leaseMs, dockedLeaseMs = 0 }: Timing): number {
   return Math.max(leaseMs, dockedLeaseMs);
 }
 
+/**
+ * The grant by which an acceptor promises to keep other robots out after a docked lease. Wire format
+ * 1 has no room for a flag, and older releases simply get a lease that is 1 ms shorter.
+ */
+export function reservedLeaseOf(timing: Timing): number {
+  return dockedLeaseOf(timing) - 1;
+}
+
 /** How long after a grant of `grantedMs` the robot asks for a renewal: `minMs` or more, if the grant allows. */
 export function renewAfterMs(grantedMs: number, { leaseMs }: Timing, minMs = 0): number {
   return Math.max(

@@ -23,6 +23,9 @@ import type { View } from './view.ts';
 /** A robot keeps its turn through this many lost leases. More would let a bad link block the pad. */
 const MAX_RESUMES = 2;
 
+/** A pad that refuses for one of these reasons wants its occupant to leave. */
+const DISMISSALS: readonly Refuse['reason'][] = ['released', 'held', 'draining', 'fault'];
+
 export class Turn {
   readonly token: PadToken;
   readonly requests: Requests;
@@ -33,6 +36,8 @@ export class Turn {
    * robot releases no fence, because acceptors take a later one as the end of this entry too.
    */
   unreleased: Fence | null = null;
+  /** The pad's promise for the last admitted entry, which outlasts its lease. */
+  isReserved = false;
   /** A finished docked entry whose lease may still be live at an acceptor that missed the EXIT. */
   private exited: { readonly fence: Fence; readonly untilMs: number } | null = null;
   /** The token that the previous incarnation held, and the time until its loss is reported again. */
@@ -269,6 +274,7 @@ export class Turn {
    */
   leavePermanently(): void {
     const { entry, token } = this;
+    this.isReserved = false;
     if (entry?.untilMs) {
       entry.orphaned = true;
       entry.leaveNow();
@@ -396,7 +402,9 @@ export class Turn {
     if (!entry || admit.robot !== context.self) return;
     // The acceptor has missed the PRESENT, or runs an older release.
     if (entry.untilMs === null && this.presence.isOccupied(pad)) return;
-    if (!entry.noteAdmit(from, admit)) return;
+    const isFirst = entry.noteAdmit(from, admit);
+    if (entry.untilMs !== null) this.isReserved = entry.isReserved;
+    if (!isFirst) return;
     context.assert(entry.untilMs! > context.now, 'a new lease ends in the future');
     // The new lease covers the body, and its release will report the departure.
     this.unreleased = null;
@@ -407,6 +415,8 @@ export class Turn {
   /** Handles a REFUSE of this robot's entry. Returns true if the refusal names a newer epoch. */
   handleRefuse(from: MemberIndex, refuse: Refuse): boolean {
     const { entry, token, context } = this;
+    if (refuse.robot === context.self && DISMISSALS.includes(refuse.reason))
+      this.isReserved = false;
     if (!entry || refuse.robot !== context.self || !isSame(entry.fence, refuse.fence)) return false;
     const { highest, reason } = refuse;
     // An operator revoked the entry. Leave immediately, although the lease has time left.
@@ -461,8 +471,8 @@ export class Turn {
   private letsOccupantGoFirst(entry: Entry): boolean {
     const { want, view } = this;
     const occupant = this.presence.occupantOf(this.pad);
-    if (!want || entry.untilMs !== null || occupant === null || !view.isAwaitedBy(occupant))
-      return false;
+    if (occupant === null || occupant === this.context.self) return false;
+    if (!want || entry.untilMs !== null || !view.isAwaitedBy(occupant)) return false;
     this.endEntry(entry, 'done');
     this.proceed();
     this.request(want.urgency);

@@ -37,7 +37,7 @@ export interface BodyReport extends ProblemCodes {
   readonly place: DockState;
   /** The pad under the robot, if known. Matters when the robot has docked without a turn. */
   readonly pad?: PadIndex | undefined;
-  /** The body has not reported a position, so `place` is the adapter's conservative guess. */
+  /** The body has not reported a position, or may have forgotten it and has not moved since. */
   readonly isPlaceGuessed?: boolean | undefined;
   /** 0..100, or null if unknown. */
   readonly batteryPercent: number | null;
@@ -80,9 +80,9 @@ export type BodyCommand =
   | { readonly do: 'approach'; readonly pad: PadIndex }
   /**
    * Leave the pad, or abort the approach. May be the first command after a start, when the body can
-   * be halfway to a pad without knowing it.
+   * be halfway to a pad without knowing it. With `mayBeDocked`, a pad contradicts its guess of `away`.
    */
-  | { readonly do: 'leave' }
+  | { readonly do: 'leave'; readonly mayBeDocked?: true }
   /**
    * Motors off until the next command. `resume` means that an operator has checked the robot, which
    * may clear a latched fault.

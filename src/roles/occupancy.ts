@@ -1,5 +1,5 @@
 /** Tracks which pad a robot's body is on, and which pads it must therefore announce as blocked. */
-import { isCorridor, type PadIndex, type Roster } from '../protocol/index.ts';
+import { asGuess, isCorridor, isRetired, type Member, type PadIndex } from '../protocol/index.ts';
 import type { Sensors } from './sensors.ts';
 
 const NONE: readonly PadIndex[] = [];
@@ -14,26 +14,39 @@ export class Occupancy {
   /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
   private announced = NONE;
-  private readonly pads: readonly PadIndex[];
+  /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
+  isUnsure = false;
+  private readonly member: Member;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
-  constructor(roster: Roster, keptPad: PadIndex | null) {
+  constructor(member: Member, keptPad: PadIndex | null) {
     this.arrivedAt = keptPad;
     this.reportedDocked = keptPad !== null;
-    this.pads = roster.pads.map((_, pad) => pad).filter((pad) => !isCorridor(roster, pad));
+    this.member = member;
+  }
+
+  private get pads(): readonly PadIndex[] {
+    const { roster } = this.member.facts;
+    return [...roster.pads.keys()].filter((pad) => !isCorridor(roster, pad));
+  }
+
+  /** The pad that a body must be on if it is on any in use; null if there are several. */
+  private get onlyPad(): PadIndex | null {
+    const inUse = this.pads.filter((pad) => !isRetired(this.member.facts.roster, pad));
+    return inUse.length === 1 ? inUse[0]! : null;
   }
 
   /** `boundFor` is the pad that the body was sent to, if any. */
   update({ raw, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
-    const { pads } = this;
+    this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
     this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
     if (raw.place === 'docked' && !this.reportedDocked) this.arrivedAt = boundFor;
     this.reportedDocked = raw.place === 'docked';
     const isOnPad = (mayBeDocked || wasDocked) && this.hasKnownPosition && !raw.isPlaceGuessed;
     if (!isOnPad) this.pad = null;
-    else if (raw.place === 'docked' && raw.pad !== undefined && pads.includes(raw.pad))
+    else if (raw.place === 'docked' && raw.pad !== undefined && this.pads.includes(raw.pad))
       this.pad = raw.pad;
-    else if (!this.isOnPad) this.pad = this.arrivedAt ?? (pads.length === 1 ? pads[0]! : null);
+    else if (!this.isOnPad) this.pad = this.arrivedAt ?? this.onlyPad;
     this.isOnPad = isOnPad;
   }
 
@@ -44,7 +57,8 @@ export class Occupancy {
   takeAnnouncement(leased: PadIndex | null): readonly PadIndex[] | null {
     const { isOnPad, pad, announced } = this;
     const isCovered = !isOnPad || (pad !== null && pad === leased);
-    const pads = isCovered ? NONE : pad === null ? this.pads : [pad];
+    const known = isCovered ? NONE : pad === null ? this.pads : [pad];
+    const pads = this.isUnsure ? asGuess(this.member.facts.roster, this.pads) : known;
     if (pads.length === announced.length && pads[0] === announced[0]) return null;
     this.announced = pads;
     return pads;

@@ -253,14 +253,14 @@ export class PadController implements Role {
   private submitContact(): void {
     const { contact, fault, byPower } = this.report;
     // A switched-off robot may draw no power, and a faulty board may read nothing.
-    const isClear = contact === false && !byPower && fault === null;
+    const hasSensor = contact !== null && !byPower && fault === null;
     const isBlocked = this.wakeUntilMs !== null || contact;
     this.submit({
       type: 'contact',
       pad: this.pad,
       contact: isBlocked,
       faulty: fault !== null,
-      isClear,
+      hasSensor,
     });
   }
 

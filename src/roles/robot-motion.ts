@@ -142,6 +142,12 @@ export class RobotMotion {
     this.drive({ do: 'leave' });
   }
 
+  /** Tells a body to leave although it reports `away`. */
+  undock(nowMs: number): void {
+    this.doubtUntilMs = nowMs + this.doubtMs;
+    this.drive({ do: 'leave', mayBeDocked: true });
+  }
+
   /** Called once the body is clear of the pads. */
   cleared(): void {
     this.boundFor = null;

@@ -30,7 +30,7 @@ import {
   type Phase,
   type Queued,
   type RobotState,
-  type Stay,
+  type Staying,
   shownOf,
   TRANSITIONS,
   type Turn,
@@ -63,7 +63,6 @@ interface Parts extends AdvisorParts {
 }
 
 export class RobotStateMachine {
-  private stay: Stay | null = null;
   /** The reason for shutting down; null while running. */
   private stopping: string | null = null;
   private state: RobotState = { name: 'working' };
@@ -160,6 +159,7 @@ export class RobotStateMachine {
     const { motion, battery } = this.parts;
     if (this.isFinished) return null;
     if (state.name === 'stray') return state.untilMs;
+    if (state.name === 'staying') return state.charge && state.untilMs;
     if (state.name === 'charging') return battery.planner.verdictDueMs;
     if (isFree(state)) return this.advisor.dueMs(nowMs);
     return motion.clearAtMs(nowMs) ?? (isQueued(state) ? null : motion.deadline.dueMs);
@@ -208,7 +208,8 @@ export class RobotStateMachine {
 
   private act(): void {
     const { motion, alarms } = this.parts;
-    if (this.handleStay()) return;
+    if (this.state.name === 'staying' && this.stay(this.state)) return;
+    this.leaveIfRecorded();
     if (!this.handleStray()) this.actInState(this.state);
     // The state may just have become `leaving`, with a body that is clear already.
     if (!motion.isClear(this.nowMs)) return;
@@ -216,7 +217,7 @@ export class RobotStateMachine {
     const { state } = this;
     if (state.name === 'leaving') this.resumeWork(state);
     if (state.name === 'fault') {
-      this.change({ name: 'fault', turn: null, reason: 'done' });
+      this.change({ ...state, turn: null, reason: 'done' });
       this.release(state);
     }
     if (this.stopping !== null && !leasedTurnOf(this.state)) this.finish();
@@ -308,10 +309,13 @@ export class RobotStateMachine {
   }
 
   onLeaseGranted(pad: PadIndex): void {
-    if (this.stay?.charge) {
-      this.continueCharge(this.stay.charge);
-      return;
-    }
+    const { state } = this;
+    if (state.name === 'staying' && state.charge) this.continueCharge(state.charge);
+    else if (state.name === 'charging') this.announceUse({ ...state.turn, lease: 'live' });
+    else this.beginTurn(pad);
+  }
+
+  private beginTurn(pad: PadIndex): void {
     const { request } = this;
     const { motion, battery, occupancy, submit } = this.parts;
     const isRequested = request !== null && (pad === request.pad || pad === request.second);
@@ -345,6 +349,7 @@ export class RobotStateMachine {
   private takeTurn(state: AtPad): void {
     const { occupancy } = this.parts;
     if (this.stopping !== null) this.leave('shutdown');
+    else if (state.turn.lease === 'over' && !this.mayOutstayLease) this.leave('not-renewed');
     else if (this.report.place !== 'docked') this.superviseApproach(state);
     else if (occupancy.pad !== state.turn.pad) this.handleWrongPad(state);
     else if (state.name === 'approaching') this.arrive(state.turn);
@@ -378,7 +383,8 @@ export class RobotStateMachine {
       mustGiveWay: queue.timeToGiveWayMs(pad, this.nowMs) === 0,
     };
     const verdict = battery.verdict(member, pad, this.demand, others, this.nowMs);
-    const mayStandBy = !this.isHeld && battery.mayStandBy(member, pad);
+    const isLeased = turn.lease !== 'over';
+    const mayStandBy = isLeased && !this.isHeld && battery.mayStandBy(member, pad);
     battery.turn.noteVerdict(verdict, mayStandBy);
     if (battery.turn.isOnStandby) {
       battery.planner.chargeEnds(this.nowMs);
@@ -387,7 +393,10 @@ export class RobotStateMachine {
     const isInDoubt = !this.isTopUp && battery.planner.isPauseInDoubt(this.nowMs);
     if (isInDoubt && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
     if (verdict === 'stay' || battery.turn.isOnStandby) {
-      if (battery.turn.useOf(this.isTopUp) !== use) this.announceUse(turn);
+      if (isLeased && battery.turn.useOf(this.isTopUp) !== use) this.announceUse(turn);
+    } else if (!isLeased && (verdict === 'no-charge' || verdict === 'stalled')) {
+      // A switched pad has cut the power with the lease, which is no fault.
+      this.leave('not-renewed');
     } else if (verdict === 'paused' || verdict === 'stalled') {
       battery.planner.noteStall(verdict, this.nowMs);
       this.leave('paused');
@@ -420,6 +429,10 @@ export class RobotStateMachine {
     const hadBegun = this.demand.isUnfinished || battery.planner.hasGained;
     const isCutShort = RESUMED.includes(reason) || (!PLANNED.includes(reason) && hadBegun);
     this.want({ isUnfinished: isCutShort && !this.isTopUp });
+    if (this.turn?.lease === 'over') {
+      this.endTurn();
+      this.cancel(this.turn.pad);
+    }
     battery.undocked(this.nowMs);
   }
 
@@ -481,18 +494,39 @@ export class RobotStateMachine {
 
   /** The lease will not be renewed. */
   onLeaseEnding(reason: LeaveReason): void {
-    this.assert(leasedTurnOf(this.state) !== null, 'only a lease that the robot holds can end');
+    // A grant that arrived late may end while the robot is declining it.
+    const holdsLease = leasedTurnOf(this.state) !== null || this.request !== null;
+    this.assert(holdsLease, 'only a lease that the robot holds can end');
+    if (this.mayOutstayLease) return;
     this.setLease('ending');
     this.leave(reason);
   }
 
-  /** The turn is over, whether or not the body is off the pad. */
+  /** Unless the robot stays and asks for a new lease, its turn is over, wherever the body is. */
   onLeaseEnded(): void {
-    const { battery } = this.parts;
     this.setLease('over');
+    if (this.mayOutstayLease)
+      this.parts.submit({ type: 'want', pad: this.turn!.pad, urgency: this.urgency });
+    else if (this.isAtPad) this.leave('not-renewed');
+    else this.endTurn();
+  }
+
+  private endTurn(): void {
+    const { battery } = this.parts;
     battery.planner.turnEnds(this.nowMs);
     battery.turn.end(this.report, this.isTopUp, this.nowMs);
-    this.leave('not-renewed');
+  }
+
+  /** The pad keeps the others out whether or not this robot leaves, and charge still flows. */
+  private get mayOutstayLease(): boolean {
+    const { state, report } = this;
+    const { member, battery } = this.parts;
+    if (state.name !== 'charging' || report.place !== 'docked' || this.stopping !== null)
+      return false;
+    const { pad } = state.turn;
+    if (!member.facts.roster.pads[pad]!.waitUntilClear || !member.isReserved(pad)) return false;
+    if (battery.turn.isOnStandby || member.isTurnedAway(pad)) return false;
+    return report.charging ?? !battery.planner.isStalling(this.nowMs);
   }
 
   private setLease(lease: Turn['lease']): void {
@@ -651,62 +685,64 @@ export class RobotStateMachine {
   onStart(charge: KeptCharge | null): void {
     // The clock continues across processes. If it went back, the machine was off for an unknown time.
     const untilMs = charge && this.nowMs >= charge.stoppedAtMs ? charge.leaveAtMs : this.nowMs;
-    if (charge || this.isHeld) this.stay = { charge, untilMs, hasAsked: false };
-    if (this.report.fault) this.onFault();
-    else if (!this.stay) this.leaveAfterStart();
+    const staying = { name: 'staying', charge, untilMs, hasAsked: false } as const;
+    if (this.report.fault) this.onFault(charge || this.isHeld ? staying : undefined);
+    else this.stay(staying);
   }
 
   /** Keeps the body where it started for as long as there is a reason. Returns whether there is. */
-  private handleStay(): boolean {
+  private stay(given: Staying): boolean {
     const { motion, battery, alarms, occupancy, submit } = this.parts;
-    if (!this.stay || this.state.name === 'fault') return false;
-    if (!this.mayContinue(this.stay)) this.dropKeptCharge();
-    const { charge, hasAsked } = this.stay;
-    const { place } = this.report;
-    if (!charge && (place === 'away' || !this.isHeld || this.demand.command !== null)) {
-      this.endStay();
+    const staying = this.mayContinue(given) ? given : this.withoutCharge(given);
+    const { charge, hasAsked } = staying;
+    if (!charge && (this.report.place === 'away' || !this.isHeld || this.demand.command !== null)) {
+      alarms.set('pad', null);
       this.leaveAfterStart();
       return false;
     }
-    const untilMs = charge ? this.stay.untilMs : Number.POSITIVE_INFINITY;
-    this.change({
-      name: 'stray',
-      during: { name: 'parked' },
-      isDocked: place === 'docked',
-      untilMs,
-    });
+    this.change(staying);
     motion.stop();
+    this.announcePresence();
     if (this.stopping !== null) this.finish();
-    else if (!charge) alarms.set('pad', 'held-on-pad', occupancy.pad);
-    else if (!hasAsked && battery.percent !== null) {
-      this.stay = { ...this.stay, hasAsked: true };
+    else if (!charge) {
+      const pad = occupancy.pad ?? this.recordedPad;
+      alarms.set('pad', occupancy.isUnsure && pad === null ? null : 'held-on-pad', pad);
+    } else if (!hasAsked && battery.percent !== null) {
+      this.change({ ...staying, hasAsked: true });
       submit({ type: 'continue', charge });
     }
     return true;
   }
 
-  private mayContinue({ charge, untilMs, hasAsked }: Stay): boolean {
+  /** A pad whose record still names this robot. */
+  private get recordedPad(): PadIndex | null {
+    const { pads, facts } = this.parts.member;
+    return pads.find(({ missing }) => missing.includes(facts.self))?.index ?? null;
+  }
+
+  /** A pad's record outweighs the `away` of a program that has not moved since its start. */
+  private leaveIfRecorded(): void {
+    const { state, report } = this;
+    if (!report.isPlaceGuessed || report.place !== 'away' || this.isHeld) return;
+    if (!(isFree(state) || isQueued(state)) || this.recordedPad === null) return;
+    if (isQueued(state)) this.giveUp(state);
+    this.change({ name: 'leaving', turn: null, reason: 'done' });
+    this.parts.motion.undock(this.nowMs);
+  }
+
+  private mayContinue({ charge, untilMs, hasAsked }: Staying): boolean {
     const { occupancy, member, battery } = this.parts;
     if (this.report.place !== 'docked' || occupancy.pad !== charge?.pad) return false;
     if (this.stopping !== null || battery.isUnknown || this.nowMs >= untilMs) return false;
     return !hasAsked || member.isContinuing(charge.pad);
   }
 
-  private dropKeptCharge(): void {
-    const { stay } = this;
-    if (!stay?.charge) return;
-    this.stay = { ...stay, charge: null };
-    this.cancel(stay.charge.pad);
-  }
-
-  private endStay(): void {
-    this.dropKeptCharge();
-    this.stay = null;
-    this.parts.alarms.set('pad', null);
+  private withoutCharge(staying: Staying): Staying {
+    this.cancel(staying.charge?.pad);
+    return { ...staying, charge: null };
   }
 
   private continueCharge({ pad, isTopUp, isCommanded }: KeptCharge): void {
-    this.stay = null;
     const command = isCommanded || this.demand.command ? 'this-turn' : null;
     this.want({ reason: command ? 'command' : isTopUp ? 'top-up' : 'low', command });
     this.parts.battery.turn.begin(this.isTopUp, this.report);
@@ -725,7 +761,7 @@ export class RobotStateMachine {
       this.want({ isUnfinished: place === 'docked' });
       this.change({ name: 'leaving', turn: null, reason: 'done' });
       this.parts.motion.vacate();
-    }
+    } else if (this.state.name === 'staying') this.change({ name: 'parked' });
   }
 
   /** The robot needs another charge, although nothing interrupted the last one. */
@@ -733,15 +769,15 @@ export class RobotStateMachine {
     this.want({ isUnfinished: true });
   }
 
-  onFault(): void {
+  onFault(staying = this.state.name === 'staying' ? this.state : undefined): void {
     const { state, request } = this;
     const { motion, battery } = this.parts;
     if (state.name === 'approaching')
       battery.planner.noteFailedApproach(state.turn.pad, this.nowMs);
     if (isAtPad(state)) this.endVisit('fault');
-    if (this.stay?.hasAsked) this.dropKeptCharge();
+    const resumes = staying?.hasAsked ? this.withoutCharge(staying) : staying;
     const reason = state.name === 'leaving' ? state.reason : 'fault';
-    this.change({ name: 'fault', turn: this.turn, reason });
+    this.change({ name: 'fault', turn: this.turn, reason, resumes });
     motion.fail(this.nowMs);
     this.cancel(request?.second, request?.pad);
   }
@@ -751,14 +787,15 @@ export class RobotStateMachine {
     const { state } = this;
     const { motion, occupancy } = this.parts;
     if (state.name !== 'fault') return;
-    const { turn, reason } = state;
-    if (this.stay && motion.isClear(this.nowMs)) this.endStay();
+    const { turn, reason, resumes } = state;
     const isOnItsPad = this.report.place === 'docked' && occupancy.pad === turn?.pad;
     const mayCharge = turn?.lease === 'live' && reason === 'fault' && this.stopping === null;
     if (isOnItsPad && mayCharge) this.arrive(turn);
     else if (motion.isClear(this.nowMs)) this.resumeWork(state);
-    else if (this.stay) this.change({ name: 'working' });
-    else {
+    else if (resumes) {
+      this.change({ name: 'working' });
+      this.stay(resumes);
+    } else {
       this.change({ ...state, name: 'leaving' });
       motion.vacate();
     }
@@ -796,8 +833,9 @@ export class RobotStateMachine {
   /** Sends the robot off its pad. Returns false if it is not at one. */
   commandRelease(): boolean {
     if (this.isAtPad) this.leave('released');
-    else if (this.stay && this.state.name === 'stray') {
-      this.endStay();
+    else if (this.state.name === 'staying') {
+      this.withoutCharge(this.state);
+      this.parts.alarms.set('pad', null);
       this.change({ name: 'leaving', turn: null, reason: 'released' });
       this.parts.motion.vacate();
     } else return false;
@@ -824,6 +862,8 @@ export class RobotStateMachine {
     const keeps =
       keepsCharge &&
       state.name === 'charging' &&
+      state.turn.lease === 'live' &&
+      this.parts.member.isReserved(state.turn.pad) &&
       !this.parts.member.isRenewalOverdue(state.turn.pad);
     if (keeps) {
       const isCommanded = this.demand.command !== null;

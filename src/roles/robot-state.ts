@@ -18,7 +18,7 @@ export interface Queued {
 
 export interface Turn {
   readonly pad: PadIndex;
-  /** A lease that is `ending` is no longer renewed. */
+  /** A lease that is `ending` is no longer renewed. On a reserved pad, a charge outlasts it. */
   readonly lease: 'live' | 'ending' | 'over';
   /** How often the body has been sent to the pad. */
   readonly approaches: number;
@@ -34,6 +34,8 @@ export interface Departing {
   readonly name: 'leaving' | 'fault';
   readonly turn: Turn | null;
   readonly reason: LeaveReason;
+  /** The state that a fault has interrupted. */
+  readonly resumes?: Staying | undefined;
 }
 
 /** The body moves or is docked without a turn. It is told to leave unless it gets one in time. */
@@ -44,16 +46,26 @@ interface Stray {
   readonly untilMs: number;
 }
 
-export type RobotState = Free | Queued | AtPad | Departing | Stray;
+/** After a start, the body stays where it is: to continue a charge, or because it is on hold. */
+export interface Staying {
+  readonly name: 'staying';
+  /** Null once the charge cannot continue. */
+  readonly charge: KeptCharge | null;
+  /** Unless the lease of that charge is renewed, the robot leaves at this time. */
+  readonly untilMs: number;
+  readonly hasAsked: boolean;
+}
+
+export type RobotState = Free | Queued | AtPad | Departing | Stray | Staying;
 export type StateName = RobotState['name'];
 
-/** A robot's public phase. A stray robot keeps the phase that it had. */
-export type Phase = Exclude<StateName, 'stray'>;
+/** A robot's public phase. A stray robot keeps the phase that it had, and a staying one is parked. */
+export type Phase = Exclude<StateName, 'stray' | 'staying'>;
 
 /** The states that may follow each state. A change of a state's data is not a transition. */
 export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
-  working: ['requesting', 'parked', 'stray', 'leaving', 'fault'],
-  parked: ['requesting', 'working', 'stray', 'fault'],
+  working: ['requesting', 'parked', 'stray', 'staying', 'leaving', 'fault'],
+  parked: ['requesting', 'working', 'stray', 'leaving', 'fault'],
   requesting: ['waiting', 'approaching', 'working', 'parked', 'stray', 'fault'],
   waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
   approaching: ['charging', 'leaving', 'stray', 'fault'],
@@ -69,11 +81,13 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
     'waiting',
     'fault',
   ],
+  staying: ['charging', 'leaving', 'parked', 'stray', 'fault'],
   fault: ['working', 'parked', 'leaving', 'charging'],
 };
 
 /** The state that gives the robot its public phase. */
-export function shownOf(state: RobotState): Exclude<RobotState, Stray> {
+export function shownOf(state: RobotState): Exclude<RobotState, Stray | Staying> {
+  if (state.name === 'staying') return { name: 'parked' };
   return state.name === 'stray' ? state.during : state;
 }
 
@@ -92,15 +106,6 @@ export function isAtPad(state: RobotState): state is AtPad {
 /** The turn for which the protocol allows the robot on a pad, if any. */
 export function leasedTurnOf(state: RobotState): Turn | null {
   return 'turn' in state && state.turn?.lease !== 'over' ? state.turn : null;
-}
-
-/** After a start, the body stays where it is: to continue a charge, or because it is on hold. */
-export interface Stay {
-  /** Null once the charge cannot continue. */
-  readonly charge: KeptCharge | null;
-  /** Unless the lease of that charge is renewed, the robot leaves at this time. */
-  readonly untilMs: number;
-  readonly hasAsked: boolean;
 }
 
 /** Why the robot wants a pad. */

@@ -66,6 +66,8 @@ export class Robot implements Role {
   private seenChanges = 0;
   /** The body has not been clear of the pads since the previous incarnation. */
   private isOnPadSinceStart = false;
+  /** The body has only guessed that it is clear. */
+  private isClearByGuess = false;
   /** When the last report must be evaluated again. It cannot change while the robot is settled. */
   private recheckAtMs = Number.POSITIVE_INFINITY;
   private outputs: RoleOutput[] = [];
@@ -96,7 +98,7 @@ export class Robot implements Role {
     const { held = false, charge } = notesOf(durable);
     this.hold = new Hold(held, (isHeld) => this.submit({ type: 'held', isHeld }));
     this.keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
-    this.occupancy = new Occupancy(config.roster, this.keptCharge?.pad ?? null);
+    this.occupancy = new Occupancy(this.member, this.keptCharge?.pad ?? null);
     this.battery = new RobotBattery(withReserve(charging), this.sensors, estimator, learned);
     const { member, sensors, battery, alarms, occupancy } = this;
     const deadline = new MoveDeadline(charging.approachMs);
@@ -207,8 +209,10 @@ export class Robot implements Role {
         if (input.type === 'disk') this.alarms.noteDisk(input.report);
         if (input.type === 'message') this.queues.heard(input, nowMs);
         if (this.queues.hasChanged) this.refreshQueues();
-        this.stepMember(input);
-        if (input.type === 'start') {
+        if (input.type !== 'start') this.stepMember(input);
+        else {
+          this.isClearByGuess = input.offPad && !!this.sensors.raw.isPlaceGuessed;
+          this.stepMember({ ...input, isGuessed: this.isClearByGuess });
           this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
           machine.onStart(this.keptCharge);
         }
@@ -324,7 +328,7 @@ export class Robot implements Role {
 
   private noteBody(raw: BodyReport): void {
     const { machine } = this;
-    const { fault, place } = this.applyReport(raw);
+    const { fault, place, isPlaceGuessed: isGuessed = false } = this.applyReport(raw);
     if (fault && machine.phase !== 'fault') machine.onFault();
     else if (!fault && machine.phase === 'fault') {
       // A robot that was carried to a pad charges once it can drive.
@@ -336,9 +340,13 @@ export class Robot implements Role {
         machine.chargeAgain();
       machine.onRecovery();
     }
-    if (place === 'away' && this.isOnPadSinceStart) {
+    if (
+      place === 'away' &&
+      (this.isOnPadSinceStart || (this.isClearByGuess && !isGuessed && raw.place === 'away'))
+    ) {
       this.isOnPadSinceStart = false;
-      this.submit({ type: 'off-pad' });
+      this.isClearByGuess = isGuessed;
+      this.submit({ type: 'off-pad', isGuessed });
     }
   }
 

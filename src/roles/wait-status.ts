@@ -90,7 +90,8 @@ export class WaitStatus {
     if (kind !== 'refuse') return;
     // A draining pad still serves other robots.
     if (message.reason === 'draining' && message.robot !== this.member.facts.self) return;
-    const isOverdue = message.reason === 'occupied' && message.attempt === 0;
+    const wasOverdue = this.refusals[message.pad]?.reason === 'occupant-silent';
+    const isOverdue = message.reason === 'occupied' && (message.attempt === 0 || wasOverdue);
     const reason = isOverdue ? 'occupant-silent' : REASON_BY_REFUSAL[message.reason];
     const lastsMs = reason && TIMED.has(reason) ? message.waitMs : Number.POSITIVE_INFINITY;
     this.refusals[message.pad] = reason ? { reason, untilMs: nowMs + lastsMs } : null;
@@ -112,7 +113,8 @@ export class WaitStatus {
     const isSame = before?.pad === pad && before.reason === reason && before.position === position;
     if (isSame && before.secondsLeft === undefined) return;
     const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
-    const left = TIMED.has(reason) && { secondsLeft: Math.ceil(leftMs / 1000) };
+    const left = TIMED.has(reason) &&
+      !this.waitsForOccupant(pad) && { secondsLeft: Math.ceil(leftMs / 1000) };
     if (before && position < before.position) this.movedAtMs = nowMs;
     this.wait = { pad, reason, position, ...left };
     if (!isSame) this.emit(this.wait);
@@ -124,9 +126,18 @@ export class WaitStatus {
     if (!isMember(roster, member.facts.self)) return 'not-a-member';
     if (this.isSilent(pad, nowMs))
       return roster.pads[pad]!.guard === 'robots' ? 'no-majority' : 'pad-unreachable';
+    if (this.waitsForOccupant(pad))
+      return member.isOccupied(pad) ? 'pad-blocked' : 'occupant-silent';
     const refusal = this.refusals[pad];
     if (refusal && nowMs < refusal.untilMs) return refusal.reason;
     return member.isJoining(pad) ? 'joining' : 'queue';
+  }
+
+  /** The pad's record keeps this robot out, for no known time. */
+  private waitsForOccupant(pad: PadIndex): boolean {
+    const { pads, facts } = this.member;
+    const { waitUntilClear = false } = facts.roster.pads[pad]!;
+    return waitUntilClear && pads[pad]!.missing.some((robot) => robot !== facts.self);
   }
 
   /** Whether too few of the pad's acceptors were heard recently to admit a robot. */
@@ -136,7 +147,10 @@ export class WaitStatus {
     const usualMs = SILENT_BEATS * timing.beatMs + 12 * member.facts.answersMs;
     // While the pad is occupied, acceptors send only at renewals, or after two missed ones.
     const { docked, inside } = member.pads[pad]!.view;
-    const isDocked = docked !== null || this.refusals[pad]?.reason === 'occupant-silent';
+    const isDocked =
+      docked !== null ||
+      member.pads[pad]!.missing.length > 0 ||
+      this.refusals[pad]?.reason === 'occupant-silent';
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
     const timeoutMs =
       usualMs + (isDocked || inside ? 2 * member.facts.renewAfterMs(leaseMs, pad) : 0);

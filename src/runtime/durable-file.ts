@@ -18,6 +18,7 @@ import {
 } from './shape.ts';
 
 const FENCE = fields({ epoch: WHOLE, counter: WHOLE });
+const DOCKING = fields({ robot: WHOLE, boot: WHOLE, fence: FENCE, hasLeft: oneOf(true, false) });
 
 /** The fields of each kind of roster change (src/protocol/changes.ts). */
 const CHANGES: Readonly<Record<string, Shape>> = {
@@ -63,9 +64,8 @@ export const DURABLE: Shape = fields({
     fields({
       savedInBoot: WHOLE,
       held: maybe(oneOf(true)),
-      dockings: maybe(
-        byIndex(fields({ robot: WHOLE, boot: WHOLE, fence: FENCE, hasLeft: oneOf(true, false) })),
-      ),
+      dockings: maybe(byIndex(DOCKING)),
+      strays: maybe(byIndex(list(DOCKING))),
       charge: maybe(
         fields({
           pad: WHOLE,

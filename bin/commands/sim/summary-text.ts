@@ -95,9 +95,7 @@ function outcomeLines(summary: Summary): string[] {
       : []),
     ...(outcomes.falseReady > 0 ? [row('false ready', outcomes.falseReady)] : []),
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
-    ...(outcomes.sentToOccupiedPad
-      ? [row('sent onto a robot', outcomes.sentToOccupiedPad)]
-      : []),
+    ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
     ...atWork,
     ...wearLines(summary),
     ...(runsWithOutcomes < seeds

@@ -133,7 +133,13 @@ export class ChargePlanner {
   isPauseInDoubt(nowMs: number): boolean {
     const { visit, alarm } = this;
     const isUnclear = visit?.isPaused && visit.pausedAtPercent === null && alarm?.is === 'unclear';
-    return isUnclear === true && nowMs >= stallTimes({ visit, ...this.outlook(nowMs) }).doubtMs;
+    return isUnclear === true && this.isStalling(nowMs);
+  }
+
+  /** The current visit has made no progress for so long that charging has probably stopped. */
+  isStalling(nowMs: number): boolean {
+    const { visit } = this;
+    return !visit || nowMs >= stallTimes({ visit, ...this.outlook(nowMs) }).doubtMs;
   }
 
   /** The turn was granted. No trip is measured if the robot is already docked (`isDocked`). */

@@ -57,13 +57,12 @@ test('before its program has said anything it may stand on a pad', async () => {
   expect(orders).toEqual(['do:work']);
 });
 
-test('the place is a guess until the program or the disk knows it', async () => {
+test('the place is a guess until the program reports more than away', async () => {
   const { body, hear } = robot();
-  await hear({ battery: 50 });
+  await hear({ battery: 50, place: 'away' });
   expect(body.report().isPlaceGuessed).toBe(true);
   await hear({ place: 'docked' });
   expect(body.report()).not.toHaveProperty('isPlaceGuessed');
-  expect(robot({ wasAtPad: true }).body.report()).not.toHaveProperty('isPlaceGuessed');
 });
 
 test('where it is goes to the map, and is no news for the pads', async () => {

@@ -16,6 +16,17 @@ const REPORTS: readonly Partial<BodyReport>[] = [
   { pad: 1 },
 ];
 
+const KEPT = {
+  pad: 0,
+  fence: fence(5, 1),
+  attempt: 2 ** 30,
+  stoppedAtMs: 0,
+  leaveAtMs: 1e9,
+  isTopUp: false,
+  isCommanded: false,
+  batteryPercent: 50,
+};
+
 function transitionsOf({ outputs }: RobotActor): string[] {
   return outputs.flatMap((output) => (output.do === 'transition' ? output.transition : []));
 }
@@ -23,8 +34,10 @@ function transitionsOf({ outputs }: RobotActor): string[] {
 /** Random reports, commands and grants. The actor throws if an assertion fails. */
 function randomLife(seed: number): string[] {
   const random = new Chance(seed, 'life');
-  const robot = new RobotActor(random.pick(REPORTS), 1 + (seed % 2));
-  for (let step = 1; step <= 150; step += 1) {
+  const notes = seed < 300 ? undefined : random.pick([{ held: true }, { charge: KEPT }] as const);
+  const report = { ...(notes && { place: 'docked' as const }), ...random.pick(REPORTS) };
+  const robot = new RobotActor(report, 1 + (seed % 2), undefined, 0, notes);
+  for (let step = 1; step <= (notes ? 10 : 150); step += 1) {
     const held = { pad: 0, fence: fence(5, 10 * step) };
     random.pick<() => unknown>([
       ...Array(4).fill(() => robot.body(random.pick(REPORTS))),
@@ -38,7 +51,17 @@ function randomLife(seed: number): string[] {
 }
 
 test('arbitrary reports and commands break no assertion, and take every transition', () => {
-  const taken = new Set(Array.from({ length: 300 }, (_, seed) => randomLife(seed)).flat());
+  const taken = new Set(Array.from({ length: 500 }, (_, seed) => randomLife(seed)).flat());
+  const recorded = new RobotActor({ isPlaceGuessed: true, batteryPercent: 5 });
+  recorded.hear(3, {
+    kind: 'docking',
+    pad: 0,
+    robot: 0,
+    boot: 1,
+    fence: fence(5, 1),
+    hasLeft: false,
+  });
+  for (const transition of transitionsOf(recorded)) taken.add(transition);
   const legal = Object.entries(TRANSITIONS).flatMap(([from, next]) =>
     next.map((to) => `${from}>${to}`),
   );

@@ -1,4 +1,5 @@
 /** A role on a stage: its body is a script, its peers are what the test says they are. */
+import { type Notes, withNotes } from '../../../src/protocol/durable.ts';
 import type { Enter, Fence, Message, Output } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
@@ -93,11 +94,18 @@ export class RobotActor extends RoleActor<Robot> {
   report: BodyReport;
   private lastEnter: Enter | null = null;
 
-  constructor(report: Partial<BodyReport> = {}, pads = 1, policy?: PolicyName, settleMs = 0) {
+  constructor(
+    report: Partial<BodyReport> = {},
+    pads = 1,
+    policy?: PolicyName,
+    settleMs = 0,
+    notes?: Notes,
+  ) {
     const full = { ...AWAY, ...report };
+    const durable = settled(rosterOf({ pads }));
     const robot = new Robot(
       config(0, pads),
-      settled(rosterOf({ pads })),
+      { ...durable, ...(notes && withNotes(durable, notes)) },
       42,
       { ...CHARGING, policy, settleMs },
       full,

@@ -51,7 +51,7 @@ describe('how long a turn takes', () => {
       use: null,
       served: null,
     };
-    return [{ index: 0, view, service: 'open', acceptor: null, leftRobot: null }];
+    return [{ index: 0, view, service: 'open', acceptor: null, leftRobot: null, missing: [] }];
   };
 
   it('is learned from those of others, from when they came until they were gone', () => {

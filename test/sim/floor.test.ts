@@ -1,0 +1,247 @@
+/** The hardware of "First charge" at real speed, judged by where the bodies really are. */
+import { describe, expect, test } from 'vitest';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
+import { robotBodyOf } from '../../sim/world/body.ts';
+import type { Host } from '../../sim/world/host.ts';
+import { WIFI_TIMING } from '../../src/radio/timing.ts';
+import { sample } from '../support/campaign.ts';
+import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
+
+const MINUTE_MS = 60_000;
+
+function makeFloor(options: Parameters<typeof makeLab>[0]) {
+  const lab = makeLab({
+    timing: WIFI_TIMING,
+    waitUntilClear: true,
+    padRelays: false,
+    minimalPrograms: true,
+    ...options,
+  });
+  const { swarm } = lab;
+  const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
+  return {
+    ...lab,
+    /** Returns the function that restores the link. */
+    cutOff: ({ station }: Host) => cuts.cut((from, to) => from === station || to === station),
+    /** Sends r2 to charge, and returns the robots that are on a pad afterward. */
+    sendNext(forMs = EXPIRY_MS + DRIVE_MS): string[] {
+      lab.r2.command('charge');
+      lab.run(forMs);
+      expect(swarm.outcomes.total.sentToOccupiedPad).toBe(0);
+      return swarm.robots.filter(({ body }) => body!.onPad !== null).map(({ name }) => name);
+    },
+  };
+}
+
+const levelOf = (robot: Host) => robotBodyOf(robot)!.batteryPercent!;
+
+describe.each(sample(GUARDS))('with the guard %s', (guard) => {
+  test('a robot that is put on the pad and switched off keeps it closed through a power cut', () => {
+    const { swarm, r1, run, reboot, sendNext, carryAway, release, alarms } = makeFloor({ guard });
+    robotBodyOf(r1)!.setDefects({ driveFault: true });
+    robotBodyOf(r1)!.putOnPad(0, false);
+    run(5000);
+    r1.crash('switched off', false);
+    reboot(...swarm.processes.filter((host) => host !== r1));
+    expect(sendNext()).toEqual(['r1']);
+    expect(alarms()).toMatchObject([{ code: 'robot-left-on-pad', robot: 'r1' }]);
+    carryAway(r1);
+    release();
+    expect(sendNext(DRIVE_MS)).toEqual(['r2']);
+  });
+
+  describe.each([true, false])('and waitUntilClear: %s', (waitUntilClear) => {
+    function withHeldRobot() {
+      const floor = makeFloor({ guard, waitUntilClear });
+      floor.dock(floor.r1);
+      floor.r1.command('hold');
+      floor.reboot(floor.r1);
+      return floor;
+    }
+
+    test('a held robot that forgot its place keeps the pad closed until the pad is released', () => {
+      const { r1, sendNext, carryAway, release, moves, alarms } = withHeldRobot();
+      expect(sendNext(2 * EXPIRY_MS)).toEqual(['r1']);
+      expect(alarms().map(({ code }) => code)).toContain('held-on-pad');
+      carryAway(r1);
+      release();
+      expect(sendNext(DRIVE_MS)).toEqual(['r2']);
+      expect([moves, alarms()]).toEqual([['r2 approach'], []]);
+    });
+
+    test.each(['hold', 'fault'])('a robot with a %s on the workbench blocks no pad', (cause) => {
+      const floor = makeFloor({ guard, waitUntilClear });
+      const { r1, run } = floor;
+      floor.dock(r1);
+      if (cause === 'hold') r1.command('hold');
+      else robotBodyOf(r1)!.setDefects({ driveFault: true });
+      run(1000);
+      r1.crash('switched off', false);
+      floor.carryAway(r1);
+      run(EXPIRY_MS);
+      floor.release();
+      r1.start();
+      run(5000);
+      expect(floor.sendNext(DRIVE_MS)).toEqual(['r2']);
+      expect(floor.moves).toEqual(['r2 approach']);
+    });
+
+    test.each(['failed', 'new'])(
+      'a robot that reboots on the pad with a %s card leaves first',
+      (card) => {
+        const { r1, dock, sendNext, moves } = makeFloor({ guard, waitUntilClear });
+        const repair = card === 'failed' ? r1.disk.fail('full') : () => r1.loseDisk();
+        dock(r1);
+        r1.crash('fault', false);
+        repair();
+        r1.start();
+        expect(sendNext()).toEqual(['r2']);
+        expect(moves).toEqual(['r1 leave', 'r2 approach']);
+      },
+    );
+
+    test('a robot stays docked through a slow update only if the pad waits for it', () => {
+      const { r1, dock, sendNext } = makeFloor({ guard, waitUntilClear });
+      dock(r1);
+      r1.stop('update', true);
+      expect(sendNext()).toEqual([waitUntilClear ? 'r1' : 'r2']);
+    });
+
+    test('a robot that loses its link stays only if the pad waits for it', () => {
+      const { r1, dock, cutOff, sendNext } = makeFloor({ guard, waitUntilClear });
+      dock(r1);
+      cutOff(r1);
+      expect(sendNext()).toEqual([waitUntilClear ? 'r1' : 'r2']);
+    });
+  });
+
+  test('a robot that is removed during its charge frees the pad before it shuts down', () => {
+    const { r1, r3, dock, run, sendNext, raised } = makeFloor({ guard });
+    dock(r1);
+    r3.command('member', undefined, { how: 'remove', id: 'r1' });
+    run(10_000);
+    r1.crash('switched off', false);
+    expect(sendNext()).toEqual(['r2']);
+    expect(raised).not.toContain('robot-left-on-pad');
+  });
+
+  test('a robot without a link finishes its charge, and frees the pad when the link returns', () => {
+    const { swarm, r1, dock, run, cutOff, sendNext } = makeFloor({ guard });
+    dock(r1);
+    const restore = cutOff(r1);
+    for (let minute = 0; minute < 30 && r1.body!.onPad !== null; minute += 1) run(MINUTE_MS);
+    expect(levelOf(r1)).toBeGreaterThanOrEqual(88);
+    expect(swarm.outcomes.total).toMatchObject({ dockings: 1, chargesCompleted: 1 });
+    restore();
+    expect(sendNext(2 * DRIVE_MS)).toEqual(['r2']);
+  });
+
+  test('a robot whose link returns gets a new lease without moving, although another waits', () => {
+    const { r1, dock, run, cutOff, sendNext, moves, alarms, release } = makeFloor({ guard });
+    dock(r1);
+    const restore = cutOff(r1);
+    sendNext();
+    restore();
+    run(MINUTE_MS);
+    expect([phaseOf(r1), moves, alarms()]).toEqual(['charging', [], []]);
+    release();
+    expect(sendNext(2 * DRIVE_MS)).toEqual(['r2']);
+  });
+
+  test('a robot leaves a pad that was put on hold during its outage', () => {
+    const { swarm, r1, dock, run, cutOff, moves } = makeFloor({ guard });
+    dock(r1);
+    const restore = cutOff(r1);
+    run(EXPIRY_MS);
+    for (const host of swarm.processes) host.command('hold', 0);
+    run(1000);
+    restore();
+    run(MINUTE_MS);
+    expect(moves).toEqual(['r1 leave']);
+  });
+
+  test('after a power cut, a waiting robot names the silent occupant as its only lasting reason', () => {
+    const { swarm, r1, r3, dock, run, reboot } = makeFloor({ guard });
+    dock(r1);
+    r1.crash('switched off', false);
+    reboot(...swarm.processes.filter((host) => host !== r1));
+    const reasons = new Set();
+    swarm.observers.push({
+      onEvent: (_, event) => event.event === 'waiting' && reasons.add(event.reason),
+    });
+    r3.command('charge');
+    run(2 * EXPIRY_MS);
+    expect([...reasons]).toEqual(['occupant-silent']);
+  });
+});
+
+test('a controller with a new card learns from the other robots who is on its pad', () => {
+  const { swarm, r1, dock, cutOff, sendNext } = makeFloor({});
+  dock(r1);
+  cutOff(r1);
+  swarm.padControllers[0]!.loseDisk();
+  swarm.padControllers[0]!.start();
+  expect(sendNext()).toEqual(['r1']);
+});
+
+test('a robot without a link leaves a switched pad that has lost its power, and blames no part', () => {
+  const { swarm, r1, dock, run, cutOff, moves, raised } = makeFloor({ padRelays: true });
+  dock(r1);
+  cutOff(r1);
+  run(EXPIRY_MS);
+  expect(swarm.givesCharge(0)).toBe(false);
+  run(10 * MINUTE_MS);
+  expect(moves).toEqual(['r1 leave']);
+  expect(raised).not.toContain('no-charge');
+});
+
+test('an almost empty robot that starts on the only pad in use stays there', () => {
+  const floor = makeFloor({ pads: 2, minimalPrograms: false });
+  const { r1, r3, run } = floor;
+  r3.command('member', undefined, { how: 'remove', id: 'p2' });
+  run(5000);
+  floor.carryAway(r1, 2);
+  robotBodyOf(r1)!.putOnPad(0, false);
+  floor.reboot(r1);
+  run(EXPIRY_MS);
+  expect(floor.moves).not.toContain('r1 leave');
+  expect(levelOf(r1)).toBeGreaterThan(4);
+});
+
+describe.each([
+  ['p1', 'hold'],
+  ['p1', 'drain'],
+  ['r1', 'hold'],
+] as const)('%s confirms the command %s', (id, verb) => {
+  function setUp() {
+    const { swarm, run } = makeFloor({});
+    const host = swarm.hostOf(id)!;
+    const confirmed: number[] = [];
+    const send = (number: number) =>
+      host.command(verb, undefined, undefined, () => confirmed.push(number));
+    return { host, run, confirmed, send };
+  }
+
+  test('only after a slow save', () => {
+    const { host, run, confirmed, send } = setUp();
+    host.disk.slowMs = 3000;
+    send(1);
+    run(2900);
+    expect(confirmed).toEqual([]);
+    run(3200);
+    expect(confirmed).toEqual([1]);
+  });
+
+  test('neither the first time nor the second if its disk has failed', () => {
+    const { host, run, confirmed, send } = setUp();
+    const repair = host.disk.fail('full');
+    send(1);
+    run(1000);
+    send(2);
+    const { held, phase } = host.role!.describe();
+    expect(held || phase === 'held').toBe(true);
+    repair();
+    run(1000);
+    expect(confirmed).toEqual([]);
+  });
+});
