@@ -2,7 +2,7 @@
 import { type Fence, type Message, memberId, type Roster } from '../../src/protocol/index.ts';
 
 /**
- * `tick` to `release` apply to one member, and `pass` advances the time. A frame reaches all other
+ * `tick` to `failDisk` apply to one member, and `pass` advances the time. A frame reaches all other
  * members except those in a mask (`deliver`), all with a duplicate to follow (`double`), or one
  * member only (`late`).
  */
@@ -14,10 +14,11 @@ export const ACTION = {
   crash: 4,
   start: 5,
   release: 6,
-  pass: 7,
-  deliver: 8,
-  double: 9,
-  late: 10,
+  failDisk: 7,
+  pass: 8,
+  deliver: 9,
+  double: 10,
+  late: 11,
 } as const;
 
 const KIND_BITS = 4;

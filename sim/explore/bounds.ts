@@ -21,12 +21,19 @@ export interface Bounds {
   readonly freezes: number;
   /** How often an operator releases the pad, 0 to 127. */
   readonly releases: number;
+  /** How often a member's saves fail from then until its restart, 0 to 127. Default: 0. */
+  readonly failedDisks?: number;
+  /** The pad waits until it is clear, and S10 is checked. Needs `dockedLeaseMs`. */
+  readonly waitUntilClear?: boolean;
   /** How long a lease lasts, in milliseconds; the leader beats every 300 ms. */
   readonly leaseMs: number;
   /** If set, a robot docks as soon as it is admitted, and asks for a lease of this length. */
   readonly dockedLeaseMs?: number;
-  /** Starts where the controller and a leader have each made a token in the same epoch. */
-  readonly start?: 'two-tokens';
+  /**
+   * Starts where the controller and a leader have each made a token in the same epoch, or where r1
+   * has stayed on the pad beyond its docked lease.
+   */
+  readonly start?: 'two-tokens' | 'occupied';
 }
 
 export const MAX_MODEL_ROBOTS = 6;
@@ -55,17 +62,21 @@ export const CRASH = 1 << 21;
 export const FREEZE = 1;
 export const REQUEST = 1 << 7;
 export const RELEASE = 1 << 14;
+export const FAILED_DISK = 1 << 21;
 
 /** The rest of a budget: `TIME_OUT` to `CRASH` are in the first word, the others in the second. */
 export function remainingBudget(word: number, budget: number): number {
   return (word >> (31 - Math.clz32(budget))) & MAX_BUDGET;
 }
 
-/** The initial words: timeouts, losses, duplicates, crashes; and freezes, requests, releases. */
+/** The two words with all budgets unspent. */
 export function fullBudgets(bounds: Bounds): [number, number] {
   const { timeOuts, losses, duplicates, crashes, freezes, requests, releases } = bounds;
   return [
     timeOuts * TIME_OUT + losses * LOSS + duplicates * DUPLICATE + crashes * CRASH,
-    freezes * FREEZE + requests * REQUEST + releases * RELEASE,
+    freezes * FREEZE +
+      requests * REQUEST +
+      releases * RELEASE +
+      (bounds.failedDisks ?? 0) * FAILED_DISK,
   ];
 }

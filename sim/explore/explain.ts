@@ -82,6 +82,7 @@ const VERBS = [
   'crashes',
   'restarts',
   "receives an operator's release command",
+  'can no longer write its disk',
 ];
 
 function describePass(model: SwarmModel, state: Int32Array, target: number): string {

@@ -33,6 +33,8 @@ interface Local {
   readonly disk: Durable;
   /** An earlier incarnation has left the body on the pad. */
   readonly onPad: boolean;
+  /** The pad has promised to wait for the body, which has not left since. */
+  readonly stays: boolean;
 }
 
 /** The side effects of a step, as interned numbers. */
@@ -65,6 +67,9 @@ export const CAN = {
   sayOffPad: 8,
   /** The member can release the pad for an operator. */
   release: 16,
+  failDisk: 32,
+  /** The body may stay on the pad, with or without a lease or a process. */
+  stay: 64,
 } as const;
 
 export class Locals {
@@ -126,7 +131,7 @@ export class Locals {
 
   /** A member that is down, with a disk that was never written. */
   fresh(self: MemberIndex): number {
-    return this.#down(self, freshDurable(1000 + self), false);
+    return this.#down(self, freshDurable(1000 + self), false, false);
   }
 
   effects(did: number): Effects {
@@ -145,18 +150,19 @@ export class Locals {
   }
 
   #crash(local: number, nowMs: number): void {
-    const { self, disk, onPad } = this.#locals[local]!;
-    this.to.push(this.#down(self, disk, onPad || this.untilMs[local]! > nowMs));
+    const { self, disk, onPad, stays } = this.#locals[local]!;
+    this.to.push(this.#down(self, disk, onPad || stays || this.untilMs[local]! > nowMs, stays));
     this.did.push(0);
   }
 
   #take(local: number, input: number, nowMs: number): void {
-    const { self, snapshot, disk, onPad } = this.#locals[local]!;
+    const { self, snapshot, disk, onPad, stays } = this.#locals[local]!;
     const said = input >= FIRST_MESSAGE ? this.said(input - FIRST_MESSAGE) : null;
     const restorable = snapshot
       ? this.#incarnations[self]!
       : this.#startIncarnation(self, disk, onPad);
     if (snapshot) restorable.restore(snapshot);
+    else restorable.whole.stays = stays;
     const { sends, facts } = restorable.whole.step(input, said, nowMs);
     this.to.push(this.#up(restorable));
     const isQuiet = sends.length === 0 && facts.length === 0;
@@ -179,14 +185,14 @@ export class Locals {
   }
 
   #up(restorable: Restorable<Incarnation>): number {
-    const { self, member, disk, onPad } = restorable.whole;
+    const { self, member, disk, onPad, stays } = restorable.whole;
     const snapshot = restorable.state();
-    return this.#intern({ self, snapshot, disk, onPad }, member, snapshot, restorable.width);
+    return this.#intern({ self, snapshot, disk, onPad, stays }, member, snapshot, restorable.width);
   }
 
-  #down(self: MemberIndex, disk: Durable, onPad: boolean): number {
-    const key = Int32Array.of(self, this.#values.numberOf(disk), onPad ? 1 : 0);
-    return this.#intern({ self, snapshot: null, disk, onPad }, null, key, key.length);
+  #down(self: MemberIndex, disk: Durable, onPad: boolean, stays: boolean): number {
+    const key = Int32Array.of(self, this.#values.numberOf(disk), Number(onPad) + Number(stays));
+    return this.#intern({ self, snapshot: null, disk, onPad, stays }, null, key, key.length);
   }
 
   /** Interns a local state, which the first `width` integers of `key` identify. */
@@ -201,7 +207,7 @@ export class Locals {
   }
 
   /** Precomputes the lookup tables for a new local state. */
-  #precompute(member: Member | null, { self, onPad }: Local): void {
+  #precompute(member: Member | null, { self, onPad, stays }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
     const canWant = isRobot && !onPad && !turn?.want && !turn?.entry;
@@ -210,6 +216,8 @@ export class Locals {
       (member ? CAN.live : 0) |
         (canWant ? CAN.want : 0) |
         (turn?.entry?.untilMs || turn?.unreleased ? CAN.leave : 0) |
+        (member && !member.layers.context.saves.haveFailed ? CAN.failDisk : 0) |
+        (stays ? CAN.stay : 0) |
         (member && onPad ? CAN.sayOffPad : 0) |
         (canRelease ? CAN.release : 0),
     );
@@ -231,6 +239,9 @@ class Incarnation {
   readonly member: Member;
   disk: Durable;
   onPad: boolean;
+  stays = false;
+  /** The newest state is on disk, so promises may be sent. */
+  isSaved = true;
   /**
    * By peer: the boot number that the link has accepted, or 0. Unlike the real link, this one lets
    * duplicates through, so the core must keep its guarantees without that help.
@@ -261,9 +272,13 @@ class Incarnation {
       for (let next = inputs.shift(); next; next = inputs.shift())
         for (const output of this.member.step(next, nowMs)) {
           if (output.do === 'assertion-failed') throw new Error(output.assumption);
+          if (output.do === 'persist') {
+            this.isSaved = !this.member.layers.context.saves.haveFailed;
+            if (this.isSaved) this.disk = output.durable;
+          }
+          if (output.do === 'send' && output.durable && !this.isSaved) continue;
           const fact = factOf(self, output);
           if (fact) facts.push(fact);
-          if (output.do === 'persist') this.disk = output.durable;
           if (output.do === 'entered') inputs.push({ type: 'docked', pad: PAD });
           if (output.do === 'prove')
             this.believed[output.peer] = Math.max(this.believed[output.peer] ?? 0, output.boot);
@@ -275,6 +290,7 @@ class Incarnation {
     } catch (error) {
       facts.push({ kind: 'threw', by: self, error: (error as Error).message });
     }
+    this.stays ||= !!this.member.layers.pads[PAD]!.turn.entry?.isReserved;
     return { sends, facts };
   }
 
@@ -282,10 +298,16 @@ class Incarnation {
     switch (input) {
       case ACTION.want:
         return { type: 'want', pad: PAD, urgency: 0 };
+      case ACTION.failDisk: {
+        const saved = this.member.layers.context.saves.newestSave;
+        return { type: 'disk', report: { saved, isSlow: false, saveMs: 0, error: 'failed' } };
+      }
       case ACTION.leave:
+        this.stays = false;
         return { type: this.member.isUnreleased(PAD) ? 'vacated' : 'leave', pad: PAD };
       case ACTION.offPad:
         this.onPad = false;
+        this.stays = false;
         return { type: 'off-pad' };
       case ACTION.release:
         return { type: 'release', pad: PAD };

@@ -16,7 +16,7 @@ const SHARED: ReadonlySet<string> = new Set([
 /**
  * Fields that do not affect future steps: each step overwrites `now`, `earliestMs` is a cache of
  * the timer table, and only roles read `news` and `isAdmitted`. The numbers of saves matter only
- * after a disk report, which the search does not send.
+ * after a disk has failed, and their order then follows from what that disk lacks.
  */
 const IGNORED: ReadonlySet<string> = new Set([
   ...['config', 'now', 'earliestMs', 'news', 'isAdmitted'],

@@ -20,6 +20,8 @@ const FAULTLESS: Bounds = {
   freezes: 0,
 };
 
+const PROTECTED: Bounds = { ...FAULTLESS, waitUntilClear: true, leaseMs: 20, dockedLeaseMs: 900 };
+
 /** Deep enough for anything without time-outs: the search ends by itself. */
 const TO_THE_END = 100;
 
@@ -73,6 +75,28 @@ export const ROUNDS: readonly Round[] = [
     name: 'docked',
     bounds: { ...FAULTLESS, crashes: 1, timeOuts: 1, leaseMs: 20, dockedLeaseMs: 900 },
     depth: 12,
+  },
+  {
+    name: 'occupied',
+    bounds: { ...PROTECTED, start: 'occupied', requests: 1, crashes: 1, timeOuts: 2 },
+    depth: 10,
+  },
+  {
+    name: 'occupied-passive',
+    bounds: {
+      ...PROTECTED,
+      start: 'occupied',
+      guard: 'robots',
+      requests: 1,
+      losses: 1,
+      crashes: 1,
+    },
+    depth: 9,
+  },
+  {
+    name: 'failed-saves',
+    bounds: { ...PROTECTED, robots: 2, failedDisks: 1, crashes: 1, timeOuts: 1 },
+    depth: 14,
   },
   {
     name: 'everything',

@@ -13,6 +13,7 @@ import {
   type Bounds,
   CRASH,
   DUPLICATE,
+  FAILED_DISK,
   FREEZE,
   fullBudgets,
   LOSS,
@@ -71,7 +72,9 @@ export class SwarmModel implements Model {
         id: `r${robot + 1}`,
         rank: robot + 1,
       })),
-      pads: [{ id: 'p1', guard: bounds.guard }],
+      pads: [
+        { id: 'p1', guard: bounds.guard, ...(bounds.waitUntilClear && { waitUntilClear: true }) },
+      ],
     };
     this.members = bounds.robots + (bounds.guard === 'controller' ? 1 : 0);
     const { roster } = this;
@@ -123,15 +126,20 @@ export class SwarmModel implements Model {
     const { untilMs, tokenEpoch } = this.locals;
     const nowMs = this.#timesMs[state[AT.time]!]!;
     let believers = 0;
+    let stayers = 0;
     for (let robot = 0; robot < this.bounds.robots; robot += 1) {
       const local = state[AT.members + robot]!;
       if (untilMs[local]! > nowMs) believers += 1;
+      else if (this.locals.can[local]! & CAN.stay) stayers += 1;
       const epoch = tokenEpoch[local]!;
       for (let other = 0; epoch !== 0 && other < robot; other += 1)
         if (tokenEpoch[state[AT.members + other]!] === epoch)
           return 'S2: two robots hold the token of one epoch';
     }
     if (believers > 1) return 'S1: two robots believe that they may occupy the pad';
+    const isReleased = remainingBudget(state[AT.more]!, RELEASE) < this.bounds.releases;
+    if (believers > 0 && stayers > 0 && !isReleased)
+      return 'S10: a robot is admitted while another is still on the pad';
     return this.#histories.broken(state[AT.history]!);
   }
 
@@ -162,6 +170,8 @@ export class SwarmModel implements Model {
       if (can & CAN.want && requests > 0) this.#act(state, member, ACTION.want, 0, REQUEST, emit);
       if (can & CAN.leave) this.#act(state, member, ACTION.leave, 0, 0, emit);
       if (can & CAN.sayOffPad) this.#act(state, member, ACTION.offPad, 0, 0, emit);
+      if (can & CAN.failDisk && remainingBudget(state[AT.more]!, FAILED_DISK) > 0)
+        this.#act(state, member, ACTION.failDisk, 0, FAILED_DISK, emit);
       if (can & CAN.release && releases > 0)
         this.#act(state, member, ACTION.release, 0, RELEASE, emit);
     }

@@ -24,6 +24,7 @@ export function warmedUpModel(bounds: Bounds): SwarmModel {
   const calm = new WarmUp(model);
   calm.settle();
   if (bounds.start === 'two-tokens') calm.splitTokens();
+  if (bounds.start === 'occupied') calm.outstayLease();
   calm.startSearch();
   return model;
 }
@@ -72,6 +73,16 @@ class WarmUp {
       throw new Error(
         `expected two tokens in the same epoch, but found epochs ${epochs.join(', ')}`,
       );
+  }
+
+  /** r1 docks, and stays on the pad while its renewals are lost and its lease ends everywhere. */
+  outstayLease(): void {
+    const { locals } = this.#model;
+    this.#step(0, ACTION.want);
+    this.#runUntil(() => this.#inFlight.length === 0);
+    this.#reaches = ({ message }) => message.kind !== 'enter';
+    const hasNoLease = (local: number): boolean => !locals.member(local)!.pads[0]!.acceptor?.lease;
+    this.#runUntil(() => this.#inFlight.length === 0 && this.#members.every(hasNoLease));
   }
 
   startSearch(): void {

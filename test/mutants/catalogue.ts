@@ -14,6 +14,7 @@ import { LEAD } from './catalogue/lead.ts';
 import { MAINTENANCE } from './catalogue/maintenance.ts';
 import { MEMBERS } from './catalogue/members.ts';
 import { MEMORY } from './catalogue/memory.ts';
+import { OCCUPANCY } from './catalogue/occupancy.ts';
 import { ORDER } from './catalogue/order.ts';
 import { POWER } from './catalogue/power.ts';
 import { RECOVERY } from './catalogue/recovery.ts';
@@ -60,4 +61,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...RECOVERY,
   ...SUPERVISION,
   ...CHARGING_RULES,
+  ...OCCUPANCY,
 ];

@@ -8,10 +8,10 @@ export const MAINTENANCE: readonly Mutant[] = [
   {
     name: 'left-robot-ignored',
     rule: 'with waitUntilClear, a pad admits no robot while another may still be on it',
-    endangers: 'S8',
+    endangers: 'S10',
     file: 'src/protocol/acceptor.ts',
-    find: 'contact || this.waitsForOther(from, enter)',
-    replace: 'contact',
+    find: 'waits ||',
+    replace: '',
     hunt: within(10, { ...PASSIVE, ...only('dead-on-pad'), speed: 60, waitUntilClear: true }),
   },
   {
@@ -19,7 +19,7 @@ export const MAINTENANCE: readonly Mutant[] = [
     rule: 'an acceptor asks a robot whose docked lease has expired where it is',
     endangers: 'L1',
     file: 'src/protocol/member.ts',
-    find: 'join.introduce([robot])',
+    find: 'join.introduce(robots)',
     replace: 'join.introduce()',
     hunt: null,
     test: [LEFT, 'the pad asks a robot that left during an outage'],

@@ -29,6 +29,7 @@ const FOUND_BY: readonly (readonly [string, string, string, number])[] = [
   ['two-votes-in-an-epoch', 'elections', 'S5', 7],
   ['vote-not-kept', 'crashes', 'S5', 6],
   ['leads-without-a-majority', 'elections', 'S2', 7],
+  ['expiry-reported-as-departure', 'occupied', 'S10', 5],
 ];
 
 const caughtElsewhere = new Set(MUTANTS.filter(({ hunt }) => hunt).map(({ name }) => name));
@@ -41,7 +42,7 @@ test.each(searched)('%s is found by the round %s: %s, %i steps', async (...row) 
   const { code, stdout, stderr } = await run(process.execPath, [PROGRAM, name, round]);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const found = JSON.parse(stdout) as Found;
-  expect([found.promise?.slice(0, 2), found.length]).toEqual([promise, length]);
+  expect([found.promise?.split(':')[0], found.length]).toEqual([promise, length]);
   if (!WHOLE) return;
   const { states, longest, shrunk, walked } = found;
   process.stdout.write(

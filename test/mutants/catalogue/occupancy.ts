@@ -1,0 +1,66 @@
+/** Mutants of the occupancy record (protocol.md, "The occupancy record"). */
+import type { Mutant } from '../mutant.ts';
+
+const FLOOR = 'test/sim/floor.test.ts';
+
+export const OCCUPANCY: readonly Mutant[] = [
+  {
+    name: 'expiry-reported-as-departure',
+    rule: 'a robot releases an expired entry only once its body is clear',
+    endangers: 'S10',
+    file: 'src/protocol/turn.ts',
+    find: 'if (entry && !isCorridor(context.roster, pad)) this.unreleased = entry.fence;',
+    replace: '',
+    hunt: null,
+  },
+  {
+    name: 'guess-blocks-every-pad',
+    rule: 'a robot that is unsure of its place blocks only a pad whose record names it',
+    endangers: 'L7',
+    file: 'src/roles/occupancy.ts',
+    find: 'asGuess(this.member.facts.roster, this.pads)',
+    replace: 'this.pads',
+    hunt: null,
+    test: [FLOOR, 'on the workbench'],
+  },
+  {
+    name: 'guess-clears-the-record',
+    rule: 'the away of a restarted program is no evidence of a departure',
+    endangers: 'S10',
+    file: 'src/protocol/join.ts',
+    find: 'this.offPad && !this.isOffPadGuessed',
+    replace: 'this.offPad',
+    hunt: null,
+    test: [FLOOR, 'with a failed card leaves first'],
+  },
+  {
+    name: 'exit-of-removed-robot-dropped',
+    rule: 'a removed robot can still report its departure',
+    endangers: 'L7',
+    file: 'src/protocol/membership.ts',
+    find: "  'exit',\n",
+    replace: '',
+    hunt: null,
+    test: [FLOOR, 'is removed during its charge'],
+  },
+  {
+    name: 'presence-not-recorded',
+    rule: 'a pad remembers a robot that came without a lease',
+    endangers: 'S10',
+    file: 'src/protocol/occupancy-record.ts',
+    find: 'isKnown || compare(report, known) <= 0',
+    replace: 'true',
+    hunt: null,
+    test: [FLOOR, 'is put on the pad and switched off'],
+  },
+  {
+    name: 'new-card-learns-nothing',
+    rule: 'robots repeat an overheard docking to a controller with a new card',
+    endangers: 'S10',
+    file: 'src/protocol/pad.ts',
+    find: 'this.witness(message);',
+    replace: ';',
+    hunt: null,
+    test: [FLOOR, 'a controller with a new card'],
+  },
+];
