@@ -33,7 +33,7 @@ jobs:
           - scripts/nightly all --shard 2/4
           - scripts/nightly all --shard 3/4
           - scripts/nightly all --shard 4/4
-          - scripts/nightly combined
+          - scripts/nightly everything
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ startsWith(matrix.command, '.ci/') && 40 || 360 }}
     # The system tests install Debian packages, and start containers with systemd-nspawn.
