@@ -15,6 +15,7 @@ import {
   type MemberInput,
   type Message,
   NO_FENCE,
+  notesOf,
 } from '../../src/protocol/index.ts';
 import { whyNotTakePad } from '../../src/roles/index.ts';
 import { ACTION } from './actions.ts';
@@ -70,6 +71,8 @@ export const CAN = {
   failDisk: 32,
   /** The body may stay on the pad, with or without a lease or a process. */
   stay: 64,
+  /** The disk names an occupant of the pad. */
+  remember: 128,
 } as const;
 
 export class Locals {
@@ -207,7 +210,7 @@ export class Locals {
   }
 
   /** Precomputes the lookup tables for a new local state. */
-  #precompute(member: Member | null, { self, onPad, stays }: Local): void {
+  #precompute(member: Member | null, { self, onPad, stays, disk }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
     const canWant = isRobot && !onPad && !turn?.want && !turn?.entry;
@@ -218,6 +221,7 @@ export class Locals {
         (turn?.entry?.untilMs || turn?.unreleased ? CAN.leave : 0) |
         (member && !member.layers.context.saves.haveFailed ? CAN.failDisk : 0) |
         (stays ? CAN.stay : 0) |
+        (notesOf(disk).dockings?.[PAD]?.hasLeft === false ? CAN.remember : 0) |
         (member && onPad ? CAN.sayOffPad : 0) |
         (canRelease ? CAN.release : 0),
     );

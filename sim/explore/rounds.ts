@@ -96,7 +96,7 @@ export const ROUNDS: readonly Round[] = [
   {
     name: 'failed-saves',
     bounds: { ...PROTECTED, robots: 2, failedDisks: 1, crashes: 1, timeOuts: 1 },
-    depth: 14,
+    depth: 12,
   },
   {
     name: 'everything',

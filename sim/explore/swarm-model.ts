@@ -140,6 +140,11 @@ export class SwarmModel implements Model {
     const isReleased = remainingBudget(state[AT.more]!, RELEASE) < this.bounds.releases;
     if (believers > 0 && stayers > 0 && !isReleased)
       return 'S10: a robot is admitted while another is still on the pad';
+    let can = 0;
+    for (let member = 0; member < this.members; member += 1)
+      can |= this.locals.can[state[AT.members + member]!]!;
+    if (can & CAN.stay && !(can & CAN.remember) && !isReleased)
+      return 'S10: a pad is reserved for a robot that no disk names';
     return this.#histories.broken(state[AT.history]!);
   }
 

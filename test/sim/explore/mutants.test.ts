@@ -29,7 +29,9 @@ const FOUND_BY: readonly (readonly [string, string, string, number])[] = [
   ['two-votes-in-an-epoch', 'elections', 'S5', 7],
   ['vote-not-kept', 'crashes', 'S5', 6],
   ['leads-without-a-majority', 'elections', 'S2', 7],
-  ['expiry-reported-as-departure', 'occupied', 'S10', 5],
+  // The lease expires on the way to this round's first state.
+  ['expiry-reported-as-departure', 'occupied', 'S10', 0],
+  ['reserved-before-saved', 'failed-saves', 'S10', 6],
 ];
 
 const caughtElsewhere = new Set(MUTANTS.filter(({ hunt }) => hunt).map(({ name }) => name));

@@ -55,6 +55,15 @@ test('a passive pad that the robots guard violates no guarantee', () => {
   `);
 });
 
+test.each(['occupied', 'occupied-passive', 'failed-saves'])(
+  'the search %s finds no admission onto a robot that stays',
+  (name) => {
+    const found = counts({ ...round(name), depth: 9 });
+    expect(found).toMatchObject({ complete: true, violations: [] });
+    expect(found.states).toBeGreaterThan(10_000);
+  },
+);
+
 test('a release of the pad at any moment violates no guarantee', () => {
   expect(counts(round('releases'))).toMatchInlineSnapshot(`
     {
