@@ -38,7 +38,8 @@ export class Resumption implements Check {
   onHeal(servable: readonly Host[]): void {
     this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
     this.servable = servable;
-    if (servable.length > 0) this.await();
+    // Robots that are all docked may finish their charges without another admission.
+    if (servable.some(({ body }) => body?.onPad == null)) this.await();
   }
 
   onReport(host: Host, { activity }: BodyReport): void {

@@ -1,6 +1,5 @@
 /** Computes from global state which robots must be served, after a heal or despite faults. */
 import {
-  admissionQuorum,
   controllerOf,
   isCorridor,
   majority,
@@ -90,7 +89,7 @@ export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): bool
     const heard = members.robots.filter(
       (other) => hearEachOther(swarm, robot, other) && isAnswered(swarm, other),
     );
-    return heard.length >= admissionQuorum(roster, pad);
+    return heard.length >= majority(members.robots.length);
   }
   return hearEachOther(swarm, robot, swarm.memberAt(controllerOf(roster, pad))!);
 }
