@@ -14,6 +14,7 @@ const LOCAL_FAULTS: ReadonlySet<string> = new Set([
   'switch-off',
   'travel',
   'update',
+  'change-members',
   'lose-gauge',
   'miss-dock',
   'set-batteries',

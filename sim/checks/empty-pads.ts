@@ -5,6 +5,7 @@
  */
 import { lastResortMs, memberCount } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -16,14 +17,22 @@ import { resumesWithinMs } from './resumption.ts';
 /** After this many releases without a docking, the alarm's advice counts as futile. */
 const MAX_RELEASES = 20;
 
+interface Departure {
+  readonly atMs: number;
+  /** The robot has had time to report it. */
+  isKnown: boolean;
+  /** No fault can have hidden even its first report. */
+  wasHeard: boolean;
+}
+
 export class EmptyPads implements Check {
   readonly promise = 'L7';
   private readonly swarm: Swarm;
   private readonly calm: Calm;
   /** By robot: since when it has been waiting for an empty pad without an alarm. */
   private readonly waitingSinceMs = new Map<Host, number>();
-  /** By robot: when it left a pad under its own power, and whether it has had time to report that. */
-  private readonly departures = new Map<Host, { readonly atMs: number; isKnown: boolean }>();
+  /** By robot: its last departure, if it could notice that. */
+  private readonly departures = new Map<Host, Departure>();
   /** By acceptor: releases since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
@@ -40,7 +49,19 @@ export class EmptyPads implements Check {
   }
 
   onUndock(host: Host): void {
-    if (host.awake) this.departures.set(host, { atMs: this.swarm.schedule.nowMs, isKnown: false });
+    if (!host.awake || host.program?.isUnsure) return;
+    this.departures.set(host, { atMs: this.swarm.schedule.nowMs, isKnown: false, wasHeard: false });
+  }
+
+  /** A prompt operator would hide a false alarm by releasing the pad. */
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
+    const robot = this.swarm.leftRobotOf(host, event.pad!);
+    if (robot && this.departures.get(robot)?.wasHeard)
+      this.swarm.fail(
+        'L7',
+        `${host.name} is waiting for ${robot.name}, which has reported its departure`,
+      );
   }
 
   /** A robot that restarts, or has a false dock signal, may announce itself on a pad again. */
@@ -59,19 +80,23 @@ export class EmptyPads implements Check {
   private poll(): void {
     const { swarm, calm } = this;
     const { nowMs } = swarm.schedule;
-    for (const [host, departure] of this.departures)
-      departure.isKnown ||=
-        nowMs - departure.atMs > calm.newsMs &&
-        robotBodyOf(host)!.dockState === 'away' &&
-        swarm.roster.pads.every((_, pad) => this.reachesAll(host, pad));
+    for (const [host, departure] of this.departures) {
+      const agoMs = nowMs - departure.atMs;
+      if (departure.isKnown || agoMs <= calm.newsMs || robotBodyOf(host)!.dockState !== 'away')
+        continue;
+      departure.isKnown = this.reachesAll(host, calm.newsMs);
+      departure.wasHeard = this.reachesAll(host, calm.newsMs + agoMs);
+    }
     for (const host of swarm.members.robots) this.check(host);
     swarm.schedule.after(calm.newsMs / 4, () => this.poll());
   }
 
-  private reachesAll(host: Host, pad: number): boolean {
+  private reachesAll(host: Host, forMs: number): boolean {
     const { swarm, calm } = this;
     const isIntact = ({ alive, disk }: Host): boolean => alive && !disk.lost;
-    return calm.contactMs(host, pad) > calm.newsMs && swarm.acceptorsOf(pad).every(isIntact);
+    return swarm.roster.pads.every(
+      (_, pad) => calm.contactMs(host, pad) > forMs && swarm.acceptorsOf(pad).every(isIntact),
+    );
   }
 
   private check(host: Host): void {

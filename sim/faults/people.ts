@@ -9,7 +9,10 @@ import {
   randomBeats,
   randomBodyMinutes,
   randomPad,
+  shuffled,
 } from './context.ts';
+import type { DISK_EVENTS } from './disks.ts';
+import type { IMPERFECT_EVENTS } from './imperfect.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import type { OPERATOR_EVENTS } from './operator-actions.ts';
@@ -39,6 +42,12 @@ export const PEOPLE_EVENTS = {
     apply: ({ robot: member, forMs }, effects) =>
       effects.applyToMember({ member, forMs }, (host) => effects.operator.hold(host)),
   }),
+  'charge-robot': event({
+    target: robot('An operator tells this robot to charge.'),
+    fields: {},
+    describe: (it) => `an operator tells ${it.robot} to charge`,
+    apply: (it, effects) => effects.host(it.robot)?.command('charge'),
+  }),
   'release-robot': event({
     target: robot('An operator sends this robot off its pad.'),
     fields: {},
@@ -56,6 +65,8 @@ export const PEOPLE_EVENTS = {
 /** The script events from which the random faults below are built. */
 type Injected = EventOf<
   typeof PEOPLE_EVENTS &
+    typeof DISK_EVENTS &
+    typeof IMPERFECT_EVENTS &
     typeof MEMBERSHIP_EVENTS &
     typeof OPERATOR_EVENTS &
     typeof SITE_EVENTS &
@@ -65,7 +76,9 @@ type Context = FaultContext<Injected>;
 
 /** A person comes this much less often than a body has a defect. */
 const VISIT_SHARE = 0.3;
+const MISHAP_SHARE = 0.3;
 const MAX_ACTIONS = 5;
+const FAILED_CARD_SHARE = 0.25;
 
 export const PEOPLE_FAULTS = {
   people: {
@@ -75,6 +88,7 @@ export const PEOPLE_FAULTS = {
       if (!context.effects.operator.isAway && context.random.happens(0.5))
         inject(context, { do: 'ignore-alarms', forMs: randomBodyMinutes(context, 5, 180) });
       if (context.random.happens(VISIT_SHARE)) attendTo(context, pickRobot(context));
+      else if (context.random.happens(MISHAP_SHARE)) interruptCharge(context);
     },
     isOptIn: true,
     inBodyTime: true,
@@ -100,24 +114,56 @@ function attendTo(context: Context, host: Host): void {
   }
 }
 
+/** Left to chance, a mishap would rarely hit a docked robot while another one needs the pad. */
+function interruptCharge(context: Context): void {
+  const { effects, random, beatMs } = context;
+  const { heals, swarm } = effects;
+  const [host, ...others] = shuffled(context, swarm.robots) as [Host, ...Host[]];
+  const waitMs = randomBodyMinutes(context, 2, 5) + randomBeats(context, 5, 15);
+  const hasFailedCard = random.happens(FAILED_CARD_SHARE);
+  if (hasFailedCard)
+    inject(context, { do: 'read-only-disk', member: host.name, forMs: waitMs + beatMs });
+  inject(context, { do: 'charge-robot', robot: host.name });
+  swarm.schedule.after(waitMs, () => {
+    const docked = [host, ...others].find(({ body }) => body?.onPad != null);
+    if (heals !== effects.heals || !docked) return;
+    (hasFailedCard ? switchOff : random.pick(MISHAPS))(context, docked.name);
+    for (const { name } of others.slice(0, 2)) inject(context, { do: 'charge-robot', robot: name });
+  });
+}
+
 /** Fast bodies make minutes too short for the protocol, so some beats are added. */
 function aWhile(context: Context): number {
   const maxMinutes = context.random.pick([2, 15, 120]);
   return randomBodyMinutes(context, 0.2, maxMinutes) + randomBeats(context, 1, 30);
 }
 
-const ACTIONS: readonly ((context: Context, robot: string) => void)[] = [
+type Action = (context: Context, robot: string) => void;
+
+const MISHAPS: readonly Action[] = [switchOff, abandonStuck, takeToWorkbench, retire];
+
+const ACTIONS: readonly Action[] = [
   (context, robot) => inject(context, { do: 'carry', robot, pad: null }),
   (context, robot) => inject(context, { do: 'carry', robot, pad: randomPad(context) }),
-  (context, member) => inject(context, { do: 'switch-off', member, forMs: aWhile(context) }),
   (context, robot) => inject(context, { do: 'travel', robot, forMs: aWhile(context) }),
   (context, robot) => inject(context, { do: 'hold-robot', robot, forMs: aWhile(context) }),
   (context, robot) => inject(context, { do: 'release-robot', robot }),
   (context, robot) => inject(context, { do: 'update', robot, forMs: aWhile(context) }),
   (context) => inject(context, { do: 'hold-pad', pad: randomPad(context), forMs: aWhile(context) }),
-  takeToWorkbench,
-  retire,
+  ...MISHAPS,
 ];
+
+function switchOff(context: Context, member: string): void {
+  inject(context, { do: 'switch-off', member, forMs: aWhile(context) });
+}
+
+/** A robot cannot leave a pad that closes, and a person switches it off where it is. */
+function abandonStuck(context: Context, member: string): void {
+  const stuckMs = aWhile(context);
+  inject(context, { do: 'stick', member, both: true, forMs: stuckMs + context.beatMs });
+  inject(context, { do: 'hold-pad', pad: randomPad(context), forMs: stuckMs });
+  injectLater(context, stuckMs, { do: 'switch-off', member, forMs: aWhile(context) });
+}
 
 function takeToWorkbench(context: Context, robot: string): void {
   const offMs = aWhile(context);

@@ -5,8 +5,8 @@ import { Chance } from '../world/chance.ts';
 import { neededRobots } from './defaults.ts';
 import type { Scenario } from './scenario.ts';
 
-/** The chance of each fault. With few, the swarm gets far enough for slow failures to show. */
-const SHARES = [0.05, 0.1, 0.25, 0.6] as const;
+/** The chance of each fault. With few or none, the slow consequences of what people do can show. */
+const SHARES = [0, 0, 0.05, 0.1, 0.25, 0.6] as const;
 /** Half of the seeds have the hardware of docs/start/first-charge.md. */
 const FIRST_CHARGE = {
   waitUntilClear: true,
@@ -39,8 +39,8 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
 /** The faults of `all` are one large group, whereas each other name is a whole group. */
 function chanceOf(name: FaultName, share: number): number {
   if (name === 'people') return 1;
-  if (name === 'bodies') return 0.5;
-  return ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);
+  if (name === 'bodies') return 0.4;
+  return share === 0 || ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);
 }
 
 function fits({ anonymous }: Scenario, name: FaultName): boolean {

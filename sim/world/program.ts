@@ -25,6 +25,8 @@ interface ProgramPorts {
 
 export class MinimalProgram {
   readonly adapter: OwnRobot;
+  /** The program has neither moved the robot nor seen a pad since the start, so its `away` proves nothing. */
+  isUnsure = true;
   /** Where the body stood at the start; null once it has moved. */
   private forgotten: DockState | null;
   private readonly ports: ProgramPorts;
@@ -55,13 +57,9 @@ export class MinimalProgram {
     return this.forgotten !== null && this.forgotten !== 'away';
   }
 
-  /** The robot has not moved since the start, so its `away` proves nothing. */
-  get isUnsure(): boolean {
-    return this.forgotten !== null;
-  }
-
   hear({ place, batteryPercent, fault, alarm, paused, activity, needPercent }: BodyReport): void {
     if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
+    this.isUnsure &&= this.isLost || place === 'away';
     this.adapter.hear({
       place: this.isLost ? 'away' : place,
       battery: batteryPercent,
@@ -79,6 +77,7 @@ export class MinimalProgram {
     body.command('pad' in order ? { ...order, pad: pads.indexOf(order.pad) } : order);
     if (order.do !== 'approach' && order.do !== 'leave') return;
     this.forgotten = null;
+    this.isUnsure = false;
     // The program also answers a command that changes nothing.
     schedule.after(0, () => act(() => this.hear(body.report())));
   }

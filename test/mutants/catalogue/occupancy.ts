@@ -1,7 +1,18 @@
 /** Mutants of the occupancy record (protocol.md, "The occupancy record"). */
-import type { Mutant } from '../mutant.ts';
+import { type Mutant, within } from '../mutant.ts';
 
 const FLOOR = 'test/sim/floor.test.ts';
+
+const PEOPLE = within(60, {
+  robots: 3,
+  speed: 10,
+  forMs: 1_200_000,
+  faults: ['people'],
+  waitUntilClear: true,
+  padSensors: false,
+  padRelays: false,
+  minimalPrograms: true,
+});
 
 export const OCCUPANCY: readonly Mutant[] = [
   {
@@ -20,8 +31,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     file: 'src/roles/occupancy.ts',
     find: 'asGuess(this.member.facts.roster, this.pads)',
     replace: 'this.pads',
-    hunt: null,
-    test: [FLOOR, 'on the workbench'],
+    hunt: PEOPLE,
   },
   {
     name: 'guess-clears-the-record',
@@ -30,8 +40,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     file: 'src/protocol/join.ts',
     find: 'this.offPad && !this.isOffPadGuessed',
     replace: 'this.offPad',
-    hunt: null,
-    test: [FLOOR, 'with a failed card leaves first'],
+    hunt: PEOPLE,
   },
   {
     name: 'exit-of-removed-robot-dropped',
@@ -40,8 +49,16 @@ export const OCCUPANCY: readonly Mutant[] = [
     file: 'src/protocol/membership.ts',
     find: "  'exit',\n",
     replace: '',
+    hunt: PEOPLE,
+  },
+  {
+    name: 'reserved-before-saved',
+    rule: 'an acceptor reserves a pad only once the docking is on disk',
+    endangers: 'S10',
+    file: 'src/protocol/acceptor.ts',
+    find: 'saves.mayOvertake(this.lengthSave)',
+    replace: 'saves.mayOvertake(this.grantSave)',
     hunt: null,
-    test: [FLOOR, 'is removed during its charge'],
   },
   {
     name: 'presence-not-recorded',
