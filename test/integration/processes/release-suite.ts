@@ -31,7 +31,7 @@ export const NEWEST_RELEASE: Release = NEWEST_FIRST[0]!;
 export const OLDER_RELEASES: readonly Release[] = NEWEST_FIRST.slice(1);
 
 /** Starts members with the program of a release; this checkout lends it the runtime and the packages that it leaves out. */
-function programOf(release: Release): Launch {
+export function programOf(release: Release): Launch {
   const { name, reportedVersion, unpacked } = release;
   const folder = mkdtempSync(join(scratch, `${name}-`));
   mkdirSync(join(folder, 'lib/member'), { recursive: true });
@@ -76,7 +76,7 @@ const DOCKED_LEASE_MS = LEASE_MS + 4000;
 const OF_STAY: ReadonlySet<string> = new Set(['enter', 'renew', 'exit']);
 
 /** Release 0.2.0 also reports version 0.1.0. */
-const hasDockedLease = ({ reportedVersion }: Release) => reportedVersion !== '0.1.0';
+export const hasDockedLease = ({ reportedVersion }: Release) => reportedVersion !== '0.1.0';
 
 const isDockedRenewal = ({ event, until, mono }: TraceLine) =>
   event === 'renew' && until! - mono > LEASE_MS;
