@@ -1,6 +1,6 @@
 /**
- * An acceptor's durable record of the robots that may be on its pad (docs/protocol.md, "The
- * occupancy record"). Time moves no robot, so only the evidence in `CLEARS` removes one.
+ * An acceptor's durable record of the robots that may be on its pad. Time moves no robot, so only
+ * the evidence in `CLEARS` removes one (docs/protocol.md, "The occupancy record").
  *
  * The acceptors of a passive pad share the record. It only adds refusals, so S1 does not depend on it.
  */

@@ -15,7 +15,7 @@ describe.each(sample(GUARDS))('an update of a docked robot, with guard %s', (gua
   }
 
   test.each(['r1', 'r3'] as const)('%s keeps charging, and the waiting robot follows', (id) => {
-    const lab = makeLab({ guard, hasSensor: true });
+    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard === 'robots' });
     lab.dock(lab[id]);
     lab.r2.command('charge');
     lab.swarm.observers.push({ onPadCommand: (_, { on }) => on || lab.moves.push('power off') });
@@ -31,7 +31,7 @@ describe.each(sample(GUARDS))('an update of a docked robot, with guard %s', (gua
   });
 
   test('the charge continues if all other members restart too', () => {
-    const lab = makeLab({ guard, pads: 2 });
+    const lab = makeLab({ guard, pads: 2, waitUntilClear: true });
     lab.dock(lab.r3);
     lab.r3.stop('update', true);
     lab.run(1000);
@@ -41,7 +41,7 @@ describe.each(sample(GUARDS))('an update of a docked robot, with guard %s', (gua
   });
 
   test('a lone robot replaces the token that it lost', () => {
-    const lab = makeLab({ guard, robots: 1 });
+    const lab = makeLab({ guard, robots: 1, waitUntilClear: true });
     lab.dock(lab.r1);
     update(lab, lab.r1);
     expect(phaseOf(lab.r1)).toBe('charging');
@@ -63,17 +63,20 @@ describe.each(sample(GUARDS))('an update of a docked robot, with guard %s', (gua
 
   // Reduced from seed 55135 of `--faults all,updates`.
   test('a robot that restarts out of range leaves before its previous lease ends', () => {
-    const lab = makeLab({ guard });
+    const lab = makeLab({ guard, hasSensor: true, waitUntilClear: guard === 'robots' });
     lab.dock(lab.r1);
     lab.r2.command('charge');
     for (const { index } of lab.swarm.processes.slice(1)) lab.swarm.air.setLink(0, index, false);
     update(lab, lab.r1, 100_000);
+    lab.run(80_000);
+    expect(lab.moves[0]).toBe('r1 leave');
     lab.run(EXPIRY_MS);
-    expect(lab.moves.slice(0, 2)).toEqual(['r1 leave', 'r2 approach']);
+    // Without a sensor, the acceptors cannot learn of the departure.
+    expect(lab.moves.includes('r2 approach')).toBe(guard === 'controller');
   });
 
   test('a later crash does not reuse the kept lease', () => {
-    const lab = makeLab({ guard });
+    const lab = makeLab({ guard, waitUntilClear: true });
     lab.dock(lab.r1);
     update(lab, lab.r1);
     lab.reboot(lab.r1);

@@ -59,7 +59,12 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   tools: { ...part, imports: [...SRC, 'hardware', 'firmware'] },
   // The trace viewer, shared by simulator reports and the monitor page.
   viewer: { ...part, packages: ['preact', 'preact/hooks'], imports: SRC },
-  sim: { ...part, ...withEntryPoints, imports: [...SRC, 'hardware/board', 'viewer'] },
+  // Simulated programs run behind the firmware's real adapter.
+  sim: {
+    ...part,
+    ...withEntryPoints,
+    imports: [...SRC, 'hardware/board', 'hardware/program', 'viewer'],
+  },
   // Scenario files use the same YAML reader as swarm.yaml.
   'sim/file': {
     ...part,

@@ -55,7 +55,7 @@ test.each([true, false])(
   async (isUpdate) => {
     vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
     onTestFinished(() => void vi.unstubAllEnvs());
-    await withSwarm({ batteries: [34] }, async (swarm) => {
+    await withSwarm({ batteries: [34], waitUntilClear: true }, async (swarm) => {
       await swarm.startAll();
       await swarm.nextCharge();
       await swarm.run(MINUTE_MS);
@@ -74,7 +74,7 @@ test.each([true, false])(
 test('a charge continues while the robot and then its pad are updated', async () => {
   vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
   onTestFinished(() => void vi.unstubAllEnvs());
-  await withSwarm({ batteries: [34, 34] }, async (swarm) => {
+  await withSwarm({ batteries: [34, 34], waitUntilClear: true }, async (swarm) => {
     await swarm.startAll();
     const { from } = await swarm.nextCharge();
     for (const id of swarm.members) {

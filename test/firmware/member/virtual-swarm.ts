@@ -41,6 +41,7 @@ export interface SwarmOptions {
   readonly guard?: 'controller' | 'robots';
   /** The number of pads: p1, p2 and so on. */
   readonly pads?: number;
+  readonly waitUntilClear?: boolean;
   /** Puts all pads behind the corridor `way`, which robots guard. */
   readonly corridor?: boolean;
   /** Uses SiK modules as the radio instead of MQTT. */
@@ -295,7 +296,8 @@ function swarmFile(options: SwarmOptions): string {
   );
   const extras = `${repeater ? ', relay: true' : ''}${options.corridor ? ', through: [way]' : ''}`;
   const pads = padIds(options).map(
-    (id) => `{ id: ${id}, board: virtual, guard: ${guard}${extras} }`,
+    (id) =>
+      `{ id: ${id}, board: virtual, guard: ${guard}${extras}${options.waitUntilClear ? ', waitUntilClear: true' : ''} }`,
   );
   return [
     'swarm: virtual',

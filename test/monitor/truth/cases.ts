@@ -163,6 +163,11 @@ export const CASES: readonly Case[] = [
 
   row('change-members: r2, how: remove', 'member-removed r2', { stays: true }),
   row('release-pad: p1', null),
+  row('carry: r2', null),
+  row('hold-robot: r2', null, SHORT),
+  row('charge-robot: r2', null, WORKING),
+  row('release-robot: r2', null),
+  row('ignore-alarms: all', null, SHORT),
   row('lead: r2', null),
   row('shut-down: all', null, SHORT),
   row('back-up: r2', null),
@@ -171,4 +176,10 @@ export const CASES: readonly Case[] = [
 ];
 
 /** These combine the faults above, except for `batteries`, which the healthy days have. */
-export const NOT_SINGLE: readonly FaultName[] = ['ambush', 'lasting', 'batteries'];
+export const NOT_SINGLE: readonly FaultName[] = [
+  'ambush',
+  'lasting',
+  'batteries',
+  'people',
+  'everything',
+];

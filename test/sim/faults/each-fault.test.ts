@@ -4,6 +4,7 @@ import { CALM } from '../../../sim/air/weather.ts';
 import { FAULT_NAMES, FAULTS, type FaultName } from '../../../sim/faults/faults.ts';
 import { FaultInjector } from '../../../sim/faults/injector.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
+import { withDrawnFaults } from '../../../sim/scenario/everything.ts';
 import { withRandomBatteries } from '../../../sim/scenario/random-batteries.ts';
 import type { RadioName } from '../../../sim/scenario/scenario.ts';
 import { GAUGES } from '../../../sim/world/battery-kinds.ts';
@@ -81,10 +82,23 @@ const APART: readonly FaultName[] = [
   'charging-rules',
   'batteries',
   'disks',
+  'everything',
 ];
 
 test.each(FAULT_NAMES.filter((fault) => !APART.includes(fault)))('%s changes the run', (fault) => {
   expect(hasEffect(fault)).toBe(true);
+});
+
+test('everything draws every tolerated fault for some seed, and keeps the given hardware', () => {
+  const scenario = scenarioWith({ faults: ['everything'], padSensors: true });
+  const mixes = Array.from({ length: 100 }, (_, seed) => withDrawnFaults(scenario, seed));
+  const drawn = mixes.flatMap(({ faults }) => faults);
+  expect(FAULT_NAMES.filter((name) => !drawn.includes(name))).toEqual([
+    'drift-beyond',
+    'everything',
+  ]);
+  expect(new Set(mixes.map(({ padSensors }) => padSensors))).toEqual(new Set([true]));
+  expect(new Set(mixes.map(({ padRelays }) => padRelays)).size).toBe(2);
 });
 
 test('batteries gives each robot its own battery, and keeps the given properties', () => {

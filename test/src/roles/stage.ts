@@ -1,6 +1,5 @@
 /** A role on a stage: its body is a script, its peers are what the test says they are. */
-import { type Notes, withNotes } from '../../../src/protocol/durable.ts';
-import type { Enter, Fence, Message, Output } from '../../../src/protocol/index.ts';
+import type { Enter, Fence, Message, notesOf, Output } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
 import { PadController } from '../../../src/roles/pad.ts';
@@ -99,13 +98,13 @@ export class RobotActor extends RoleActor<Robot> {
     pads = 1,
     policy?: PolicyName,
     settleMs = 0,
-    notes?: Notes,
+    notes?: ReturnType<typeof notesOf>,
   ) {
     const full = { ...AWAY, ...report };
     const durable = settled(rosterOf({ pads }));
     const robot = new Robot(
       config(0, pads),
-      { ...durable, ...(notes && withNotes(durable, notes)) },
+      { ...durable, ...(notes && { notes: { ...notes, savedInBoot: durable.boot } }) },
       42,
       { ...CHARGING, policy, settleMs },
       full,

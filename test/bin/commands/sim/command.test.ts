@@ -72,6 +72,7 @@ describe('a run', () => {
         avoidablyEmpty: 0,
         falseReady: 0,
         falseAlarms: 0,
+        sentToOccupiedPad: 0,
       },
       interruptions: expect.any(Object),
       runsWithOutcomes: 1,
