@@ -82,6 +82,7 @@ export class Sensors {
     const wasInDoubt = this.raw.place === 'docked' && place.value !== 'docked';
     // A body that starts a new approach has been away, however briefly.
     if (this.raw.place === 'away' && report.place === 'approaching') this.wasDocked = false;
+    const wasAwayByGuess = this.raw.place === 'away' && !!this.raw.isPlaceGuessed;
     this.raw = report;
     // A body that skips `leaving` has still left the contacts.
     if (lastCommand === 'leave' && place.value === 'docked' && report.place === 'away')
@@ -95,9 +96,9 @@ export class Sensors {
     if (isDocked) this.falseDockings = 0;
     else if (wasInDoubt && report.place !== 'docked') this.falseDockings += 1;
     if (this.wasDocked || wasInDoubt) this.mayBounceUntilMs = nowMs + CLEAR_SHARE * settleMs;
-    // `leaving` confirms an unconfirmed `docked`, and refutes an `away` just before it.
+    // `leaving` confirms an unconfirmed `docked`, and refutes an `away` that is recent or a guess.
     const isOnContacts =
-      report.place === 'leaving' && (wasInDoubt || nowMs < this.mayBounceUntilMs);
+      report.place === 'leaving' && (wasInDoubt || wasAwayByGuess || nowMs < this.mayBounceUntilMs);
     this.wasDocked = isDocked || isOnContacts || (this.wasDocked && place.value === 'leaving');
     const isMeasured = isDocked && report.charging !== null && charging.value !== null;
     charging.update(report.charging, isMeasured ? SIGNAL_SHARE * settleMs : 0, nowMs);
