@@ -113,8 +113,7 @@ export class WaitStatus {
     const isSame = before?.pad === pad && before.reason === reason && before.position === position;
     if (isSame && before.secondsLeft === undefined) return;
     const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
-    const left = TIMED.has(reason) &&
-      !this.waitsForOccupant(pad) && { secondsLeft: Math.ceil(leftMs / 1000) };
+    const left = TIMED.has(reason) && { secondsLeft: Math.ceil(leftMs / 1000) };
     if (before && position < before.position) this.movedAtMs = nowMs;
     this.wait = { pad, reason, position, ...left };
     if (!isSame) this.emit(this.wait);
@@ -126,8 +125,7 @@ export class WaitStatus {
     if (!isMember(roster, member.facts.self)) return 'not-a-member';
     if (this.isSilent(pad, nowMs))
       return roster.pads[pad]!.guard === 'robots' ? 'no-majority' : 'pad-unreachable';
-    if (this.waitsForOccupant(pad))
-      return member.isOccupied(pad) ? 'pad-blocked' : 'occupant-silent';
+    if (this.waitsForOccupant(pad)) return 'pad-blocked';
     const refusal = this.refusals[pad];
     if (refusal && nowMs < refusal.untilMs) return refusal.reason;
     return member.isJoining(pad) ? 'joining' : 'queue';

@@ -160,7 +160,7 @@ describe.each(sample(GUARDS))('with the guard %s', (guard) => {
     expect(moves).toEqual(['r1 leave']);
   });
 
-  test('after a power cut, a waiting robot names the silent occupant as its only lasting reason', () => {
+  test('after a power cut, a waiting robot reports only that the pad is blocked', () => {
     const { swarm, r1, r3, dock, run, reboot } = makeFloor({ guard });
     dock(r1);
     r1.crash('switched off', false);
@@ -171,7 +171,7 @@ describe.each(sample(GUARDS))('with the guard %s', (guard) => {
     });
     r3.command('charge');
     run(2 * EXPIRY_MS);
-    expect([...reasons]).toEqual(['occupant-silent']);
+    expect([...reasons]).toEqual(['pad-blocked']);
   });
 });
 

@@ -22,7 +22,7 @@ describe.each(sample(GUARDS))('guard %s', (guard) => {
       lab.r2.command('charge');
       lab.run(waitMs);
       expect(lab.alarms()).toMatchObject([ALARM]);
-      expect(lab.r2.role!.describe().waiting).toMatchObject({ reason: 'occupant-silent' });
+      expect(lab.r2.role!.describe().waiting).toMatchObject({ reason: 'pad-blocked' });
     }
     lab.carryAway(lab.r1);
     lab.release();
