@@ -52,6 +52,7 @@ describe.each(sample(GUARDS))('guard %s', (guard) => {
     lab.dock(lab.r1);
     lab.r1.command('hold');
     lab.swarm.air.weather = { ...CALM, loss: 1 };
+    lab.r1.command('release');
     lab.run(EXPIRY_MS + DRIVE_MS);
     lab.swarm.air.weather = { ...CALM };
     lab.run(15_000);

@@ -85,6 +85,8 @@ describe.each(sample(GUARDS))('a stuck robot on a pad guarded by %s', (guard) =>
       endTurn(lab);
       lab.swarm.air.weather = { ...CALM, loss };
       robotBodyOf(lab.r1)!.setDefects({ stuck: null, driveFault: false });
+      // On a reserved pad, the robot would otherwise finish its charge.
+      lab.r1.command('release');
       lab.run(DRIVE_MS);
       lab.swarm.air.weather = { ...CALM };
       lab.run(2 * DRIVE_MS);
