@@ -352,15 +352,18 @@ export class Join {
   /**
    * Detects a restored backup: a peer reports a later boot than this disk knows, so the disk lacks
    * promises (S5). The member then draws a new disk number and continues as if its disk were lost.
-   * Returns true in that case.
+   * Returns true if it was making promises.
    */
   discardsBackup({ otherDisk, boot }: WelcomeAnswer): boolean {
     const { context } = this;
     const { durable, roster, self } = context;
     const makesPromises = durable.standing === 'member' || !isRobot(roster, self);
-    if (!otherDisk || boot <= durable.boot || !this.mayBeBackup || !makesPromises) return false;
+    if (!otherDisk || boot <= durable.boot || !this.mayBeBackup) return false;
     this.mayBeBackup = false;
-    context.persist({ disk: context.uint32() || 1, standing: 'outsider' });
+    // A robot without a vote also needs a new number, because a later roster may accept the old one.
+    const standing = makesPromises ? 'outsider' : durable.standing;
+    context.persist({ disk: context.uint32() || 1, standing });
+    if (!makesPromises) return false;
     context.event({ event: 'alarm', code: 'state-restored', reason: RESTORED });
     return true;
   }
