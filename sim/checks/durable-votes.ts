@@ -29,8 +29,12 @@ export class DurableVotes implements Check {
   private readonly ballots = new RecentMap<number>();
   /** By member: the ids of the disks that it has voted with. */
   private readonly disks: number[][] = [];
-  /** By member: the boot number and incarnation of its last frame. */
-  private readonly boots: { readonly boot: number; readonly incarnation: number }[] = [];
+  /** By member: the boot number, incarnation and `lostDisks` of its last frame. */
+  private readonly boots: {
+    readonly boot: number;
+    readonly incarnation: number;
+    readonly lostDisks: number;
+  }[] = [];
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -84,12 +88,14 @@ export class DurableVotes implements Check {
   }
 
   private noteBoot(host: Host, boot: number): void {
-    const { index, incarnation, disk } = host;
+    const { index, incarnation, disk, lostDisks } = host;
     const before = this.boots[index];
     if (before && before.boot === boot && before.incarnation === incarnation) return;
     if (before?.incarnation === incarnation) this.knownDiskLosses.set(host, host.lostDisks);
-    if (before && before.incarnation !== incarnation && boot <= before.boot && !disk.lost)
+    // A roster change may accept a restored disk before its member starts.
+    const isIntact = !disk.lost && !(disk.restored && before?.lostDisks !== lostDisks);
+    if (before && before.incarnation !== incarnation && boot <= before.boot && isIntact)
       this.swarm.fail('S5', `${host.name} reused boot number ${boot} after a restart`);
-    this.boots[index] = { boot, incarnation };
+    this.boots[index] = { boot, incarnation, lostDisks };
   }
 }

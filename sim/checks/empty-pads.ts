@@ -120,7 +120,8 @@ export class EmptyPads implements Check {
   /** A robot at another pad may not know which one it blocks, so it counts for all. */
   private isIdle(host: Host, pad: number): boolean {
     const { swarm } = this;
-    const isAtPad = (robot: Host): boolean => (robotBodyOf(robot)?.dockState ?? 'away') !== 'away';
+    const isAtPad = (robot: Host): boolean =>
+      (robotBodyOf(robot)?.dockState ?? 'away') !== 'away' || !!robot.program?.seemsDocked;
     const isOpen = ({ role }: Host): boolean =>
       (role?.describe().pads[pad]?.service ?? 'open') === 'open';
     return (

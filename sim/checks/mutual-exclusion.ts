@@ -33,6 +33,8 @@ export class MutualExclusion implements Check {
   private readonly entered = new Map<number, Fence>();
   /** Robots that have started on a pad with a critical battery, and have not left it since. */
   private readonly keepers = new Set<Host>();
+  /** Robots that finish a charge without a lease, which S10 judges instead. */
+  private readonly stayers = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -41,6 +43,12 @@ export class MutualExclusion implements Check {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.beliefs[event.pad]?.delete(host.index);
+    if (
+      event.event === 'exit' &&
+      this.swarm.roster.pads[event.pad]!.waitUntilClear &&
+      isCharging(host)
+    )
+      this.stayers.add(host);
     if (event.event === 'admit') this.checkContacts(host, event.pad, event.robot);
     if (event.event === 'release' && event.reason === 'restarted')
       this.checkRestarted(host, event.pad, event.robot, event.fence);
@@ -64,7 +72,9 @@ export class MutualExclusion implements Check {
   }
 
   onPlace(host: Host): void {
-    if (host.body?.onPad == null) this.keepers.delete(host);
+    if (host.body?.onPad != null) return;
+    this.keepers.delete(host);
+    this.stayers.delete(host);
   }
 
   onDown(host: Host): void {
@@ -84,7 +94,7 @@ export class MutualExclusion implements Check {
       )
         return;
       const other = this.occupants(pad).find((occupant) => occupant !== host);
-      if (other && host.body?.onPad === pad && !isOutOfControl(host))
+      if (other && host.body?.onPad === pad && !isOutOfControl(host) && !this.stayers.has(host))
         this.swarm.fail(
           'S1',
           `${host.name} stayed on the pad after resuming from a freeze, while ${other.name} held the lease`,
@@ -100,7 +110,7 @@ export class MutualExclusion implements Check {
   private checkBodies(host: Host, pad: number): void {
     for (const other of this.swarm.robots) {
       if (other === host || other.body?.onPad !== pad || !isResponsive(other)) continue;
-      if (isOutOfControl(other)) continue;
+      if (isOutOfControl(other) || this.stayers.has(other)) continue;
       if (this.swarm.schedule.nowMs - other.awakeSinceMs > graceMs(other))
         this.swarm.fail('S1', `${host.name} was admitted while ${other.name} was still on the pad`);
     }

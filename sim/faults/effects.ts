@@ -143,6 +143,7 @@ export class FaultEffects {
       if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
       setBattery(host);
       host.start();
+      if (host.program?.seemsDocked) host.command('release');
       if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
     }
     swarm.onHeal(servableAfterHeal(swarm));

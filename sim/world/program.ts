@@ -57,6 +57,11 @@ export class MinimalProgram {
     return this.forgotten !== null && this.forgotten !== 'away';
   }
 
+  /** The robot was carried off its pad during an update, and the adapter takes it to be docked. */
+  get seemsDocked(): boolean {
+    return this.ports.startsDocked && this.isUnsure && !this.isLost;
+  }
+
   hear({ place, batteryPercent, fault, alarm, paused, activity, needPercent }: BodyReport): void {
     if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
     this.isUnsure &&= this.isLost || place === 'away';

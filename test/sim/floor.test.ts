@@ -160,6 +160,17 @@ describe.each(sample(GUARDS))('with the guard %s', (guard) => {
     expect(moves).toEqual(['r1 leave']);
   });
 
+  test('a robot that is carried away during its update gives the pad up without an operator', () => {
+    const { r1, dock, run, carryAway, sendNext } = makeFloor({ guard });
+    dock(r1);
+    run(4 * MINUTE_MS);
+    r1.stop('update', true);
+    run(5000);
+    carryAway(r1);
+    r1.start();
+    expect(sendNext(25 * MINUTE_MS)).toEqual(['r2']);
+  });
+
   test('after a power cut, a waiting robot reports only that the pad is blocked', () => {
     const { swarm, r1, r3, dock, run, reboot } = makeFloor({ guard });
     dock(r1);
