@@ -101,18 +101,8 @@ export const ADMISSION: readonly Mutant[] = [
     file: 'src/protocol/acceptor.ts',
     find: 'const own = lease?.robot === from && lease.fence.epoch === fence.epoch;',
     replace: 'const own = lease !== null && from >= 0;',
-    // The leader is cut off repeatedly, so its successor's token arrives during a charge and that
-    // turn is wasted.
-    hunt: within(10, {
-      ...PASSIVE,
-      ...HARDY,
-      robots: 3,
-      speed: 140,
-      faults: [],
-      script: Array.from({ length: 20 }, (_, time) => ({
-        ...{ do: 'partition', atMs: 2000 + 8000 * time, side: ['r3'], forMs: 4900 },
-      })),
-    }),
+    hunt: null,
+    test: ['test/src/protocol/acceptor.test.ts', 'by nothing of another robot or token'],
   },
   {
     name: 'older-epoch-renewed',

@@ -180,7 +180,7 @@ test('the model offers only the actions that its bounds allow', () => {
   expect([...all].sort()).toMatchInlineSnapshot(`
     [
       "10",
-      "8",
+      "11",
       "9",
       "crashes",
       "handles",
