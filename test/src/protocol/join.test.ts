@@ -380,3 +380,15 @@ describe('a recording of a later boot, from a disk that is lost', () => {
     expect(beyond(member.hear(0, { kind: 'welcome', answers }, 20))).toBe(boot);
   });
 });
+
+it.each(['joining', 'outsider'] as const)(
+  'a restored disk with the standing %s gets a number that no roster accepts',
+  (was) => {
+    const robot = new Actor(0, { durable: { standing: was, disk: 55, boot: 3 } });
+    robot.hear(1, welcome(robot, { boot: 2, otherDisk: true }));
+    expect(robot.disk.disk).toBe(55);
+    robot.hear(2, welcome(robot, { boot: 9, otherDisk: true })).wait(4 * LAN.slotMs);
+    expect(robot.disk.disk).not.toBe(55);
+    expect(robot.disk).toMatchObject({ standing: 'outsider', boot: 10 });
+  },
+);
