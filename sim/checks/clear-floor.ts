@@ -7,6 +7,7 @@
 import type { BodyCommand, Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
+import type { DownReason } from '../world/failure.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -109,8 +110,11 @@ export class ClearFloor implements Check {
     else if (before) before.isCurrent = false;
   }
 
-  onDown(host: Host): void {
-    this.sent.delete(host);
+  /** A robot that stays docked for an update still believes in that pad afterward. */
+  onDown(host: Host, reason: DownReason): void {
+    const sent = this.sent.get(host);
+    if (sent && reason === 'stopped' && this.stays.has(host)) sent.isCurrent = false;
+    else this.sent.delete(host);
   }
 
   private check(host: Host, pad: number): void {
