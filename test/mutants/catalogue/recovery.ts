@@ -96,7 +96,7 @@ export const RECOVERY: readonly Mutant[] = [
     rule: 'a restored robot neither votes nor admits',
     endangers: 'S5',
     file: 'src/protocol/join.ts',
-    find: "|| 1, standing: 'outsider' });",
+    find: '|| 1, standing });',
     replace:
       '|| 1 });\n    this.noteLostDiskBoot(boot);\n    if (boot >= 0) this.advanceBoot(boot, false);',
     hunt: within(10, only('restored-backup')),
