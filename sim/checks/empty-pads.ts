@@ -3,7 +3,6 @@
  * The alarm excuses the pad only if the robot could not report its departure, and only until the
  * operator has followed it.
  */
-import { lastResortMs, memberCount } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';
@@ -12,7 +11,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Calm } from './calm.ts';
 import type { Check } from './check.ts';
-import { resumesWithinMs } from './resumption.ts';
+import { controllerTokenMs, resumesWithinMs } from './resumption.ts';
 
 /** After this many releases without a docking, the alarm's advice counts as futile. */
 const MAX_RELEASES = 20;
@@ -109,7 +108,8 @@ export class EmptyPads implements Check {
       return;
     }
     if (!waitingSinceMs.has(host)) waitingSinceMs.set(host, nowMs);
-    const boundMs = servesAgainWithinMs(swarm);
+    const { timing, robots } = swarm.options;
+    const boundMs = resumesWithinMs(timing, robots) + controllerTokenMs(swarm);
     if (Math.min(nowMs - waitingSinceMs.get(host)!, calm.contactMs(host, pad)) > boundMs)
       swarm.fail(
         'L7',
@@ -139,9 +139,4 @@ export class EmptyPads implements Check {
       return acceptor.disk.lost || !this.departures.get(robot)?.isKnown;
     });
   }
-}
-
-function servesAgainWithinMs({ options: { timing, robots }, roster }: Swarm): number {
-  const answersMs = memberCount(roster) * timing.staggerMs;
-  return resumesWithinMs(timing, robots) + lastResortMs({ timing, answersMs });
 }

@@ -109,7 +109,10 @@ export function resumesWithinMs(timing: Timing, robots: number): number {
 
 /** Extra time per hand-over if some robots can get a token only from a controller. */
 export function controllerDelayMs(swarm: Swarm, servable: readonly Host[]): number {
-  const { timing } = swarm.options;
-  const answersMs = memberCount(swarm.roster) * timing.staggerMs;
-  return needsControllers(swarm, servable) ? lastResortMs({ timing, answersMs }) : 0;
+  return needsControllers(swarm, servable) ? controllerTokenMs(swarm) : 0;
+}
+
+/** For how long a controller waits before it issues a token. */
+export function controllerTokenMs({ options: { timing }, roster }: Swarm): number {
+  return lastResortMs({ timing, answersMs: memberCount(roster) * timing.staggerMs });
 }

@@ -56,15 +56,7 @@ export class Operator {
   /** Puts the robot on hold. Returns the function that resumes it. */
   hold(robot: Host): () => void {
     robot.command('hold');
-    let isConfirmed = false;
-    const confirm = (): void => {
-      isConfirmed = true;
-    };
-    return () =>
-      this.repeatUntil(
-        () => isConfirmed,
-        () => robot.command('resume', undefined, undefined, confirm),
-      );
+    return () => this.insist((confirm) => robot.command('resume', undefined, undefined, confirm));
   }
 
   /** Commands the pad's controller or, for a passive pad, all robots. Only the leader obeys. */
@@ -96,13 +88,18 @@ export class Operator {
       // If all acceptors are down, none has received the command.
       return acceptors.length > 0 && acceptors.every(isOpenTo);
     };
+    this.insist((confirm) => this.order(pad, 'resume', confirm), isOpen);
+  }
+
+  /** Repeats a command until it is confirmed and has had its effect. */
+  private insist(send: (confirm: () => void) => void, hasEffect = (): boolean => true): void {
     let isConfirmed = false;
     const confirm = (): void => {
       isConfirmed = true;
     };
     this.repeatUntil(
-      () => isConfirmed && isOpen(),
-      () => this.order(pad, 'resume', confirm),
+      () => isConfirmed && hasEffect(),
+      () => send(confirm),
     );
   }
 
