@@ -44,6 +44,7 @@ export class EventualAdmission implements Check {
   onSettle(servable: readonly Host[]): void {
     this.onHeal(servable);
     this.watched = (host) => servable.includes(host);
+    for (const [host, request] of this.waiting) request.isWithdrawn ||= !this.watched(host);
   }
 
   onHeal(servable: readonly Host[]): void {

@@ -142,9 +142,22 @@ export class Storms {
     for (const fault of this.lasting) FAULTS[fault].trigger(operator);
     const { heals } = injector.effects;
     injector.swarm.schedule.after(this.beats(SETTLING_BEATS), () => {
-      if (heals === injector.effects.heals)
-        injector.inject({ do: 'settle', atMs: injector.swarm.schedule.nowMs });
+      if (heals === injector.effects.heals) this.settle();
     });
+  }
+
+  /** A roster change that was still pending alters who can be served, so the faults settle again. */
+  private settle(): void {
+    const { injector, endsAtMs } = this;
+    const { schedule, members } = injector.swarm;
+    const { version } = members;
+    injector.inject({ do: 'settle', atMs: schedule.nowMs });
+    const watch = (): void => {
+      if (endsAtMs !== this.endsAtMs && schedule.nowMs < this.endsAtMs) return;
+      if (version === members.version) schedule.after(this.context.beatMs, watch);
+      else this.settle();
+    };
+    watch();
   }
 
   /** Kills one robot permanently, provided that a majority with intact disks remains. */
