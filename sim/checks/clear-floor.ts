@@ -4,8 +4,11 @@
  * Only true positions count, and nothing that a member reports can excuse an approach. The
  * exceptions are those of docs/run/supervision.md, "What a pad cannot know".
  */
+
+import { majority } from '../../src/protocol/index.ts';
 import type { BodyCommand, Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { hearEachOther } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { DownReason } from '../world/failure.ts';
 import type { Host } from '../world/host.ts';
@@ -14,11 +17,20 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Calm } from './calm.ts';
 import type { Check } from './check.ts';
 
+/** The acceptors at the time when they could learn of a stay. */
+interface Memory {
+  readonly lostDisks: ReadonlyMap<Host, number>;
+  /** How many of them may have missed it. */
+  readonly unaware: number;
+}
+
 interface Stay {
   readonly pad: number;
   sinceMs: number;
-  /** The acceptors' `memoryOf` when they could learn of this stay; null until then. */
-  knownTo: number | null;
+  /** Null until the acceptors could learn of this stay. */
+  memory: Memory | null;
+  /** The robots that have overheard the docking, each with its incarnation. */
+  readonly witnesses: Map<Host, number>;
   /** The robot believes that it is on another pad. */
   readonly isMistaken: boolean;
 }
@@ -41,7 +53,7 @@ export class ClearFloor implements Check {
     const pad = host.body!.onPad!;
     const sent = this.sent.get(host);
     const isMistaken = !!sent && sent.pad !== pad;
-    const stay = { pad, sinceMs: schedule.nowMs, knownTo: null, isMistaken };
+    const stay = { pad, sinceMs: schedule.nowMs, memory: null, witnesses: new Map(), isMistaken };
     this.stays.set(host, stay);
     if (roster.pads[pad]!.waitUntilClear) this.watch(host, stay);
   }
@@ -49,11 +61,31 @@ export class ClearFloor implements Check {
   /** A docked lease shows sooner that the pad knows. An event can only make this check stricter. */
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event !== 'renew') return;
-    const { roster, options } = this.swarm;
+    const { swarm, calm } = this;
+    const { pad } = event;
     const stay = this.stays.get(host);
-    const isDocked = event.untilMs - host.localMs() > options.timing.leaseMs;
-    if (isDocked && stay?.pad === event.pad && roster.pads[stay.pad]!.waitUntilClear)
-      stay.knownTo = this.memoryOf(stay.pad);
+    const isDocked = event.untilMs - host.localMs() > swarm.options.timing.leaseMs;
+    if (!isDocked || stay?.pad !== pad || !swarm.roster.pads[pad]!.waitUntilClear) return;
+    const { length } = swarm.acceptorsOf(pad);
+    this.remember(stay, length - majority(length));
+    for (const robot of swarm.members.robots)
+      if (robot !== host && calm.contactMs(robot, pad) > calm.newsMs)
+        stay.witnesses.set(robot, robot.incarnation);
+  }
+
+  /** A controller with a new card must learn the docking from a witness that is in contact. */
+  onStart(host: Host): void {
+    const { swarm, calm } = this;
+    const { newsMs } = calm;
+    for (const stay of this.stays.values()) {
+      const before = stay.memory?.lostDisks.get(host);
+      if (host.isRobot || before !== host.lostDisks - 1 || host.disk.restored) continue;
+      const isHeard = ([robot, incarnation]: [Host, number]): boolean =>
+        robot.incarnation === incarnation && calm.contactMs(robot, stay.pad) > newsMs;
+      swarm.schedule.after(newsMs + 1, () => {
+        if ([...stay.witnesses].some(isHeard)) this.remember(stay, 0);
+      });
+    }
   }
 
   onUndock(host: Host): void {
@@ -65,8 +97,11 @@ export class ClearFloor implements Check {
     if (this.stays.get(host) !== stay || stay.isMistaken) return;
     if (host.program?.isLost || robotBodyOf(host)?.defects.dockInverted)
       stay.sinceMs = swarm.schedule.nowMs;
-    if (this.hasLasted(stay, calm.contactMs(host, stay.pad)))
-      stay.knownTo = this.memoryOf(stay.pad);
+    if (this.hasLasted(stay, calm.contactMs(host, stay.pad))) {
+      const isAbsent = (acceptor: Host): boolean =>
+        acceptor.disk.hasFailed || !hearEachOther(swarm, host, acceptor);
+      this.remember(stay, swarm.acceptorsOf(stay.pad).filter(isAbsent).length);
+    }
     swarm.schedule.after(calm.newsMs / 4, () => this.watch(host, stay));
   }
 
@@ -74,11 +109,18 @@ export class ClearFloor implements Check {
     return Math.min(contactMs, this.swarm.schedule.nowMs - sinceMs) > this.calm.newsMs;
   }
 
-  /** Changes when an acceptor of the pad loses its disk or is replaced. */
-  private memoryOf(pad: number): number {
-    const { swarm } = this;
-    const version = swarm.roster.pads[pad]!.guard === 'robots' ? swarm.members.version : 0;
-    return swarm.acceptorsOf(pad).reduce((sum, host) => sum + host.lostDisks, version);
+  /** Notes that all but `unaware` of the acceptors know of the stay. */
+  private remember(stay: Stay, unaware: number): void {
+    if (unaware > this.unawareOf(stay)) return;
+    const acceptors = this.swarm.acceptorsOf(stay.pad);
+    stay.memory = { unaware, lostDisks: new Map(acceptors.map((host) => [host, host.lostDisks])) };
+  }
+
+  /** How many acceptors may not know of the stay, including new ones and those with a new disk. */
+  private unawareOf({ pad, memory }: Stay): number {
+    const acceptors = this.swarm.acceptorsOf(pad);
+    const fresh = acceptors.filter((host) => memory?.lostDisks.get(host) !== host.lostDisks);
+    return (memory?.unaware ?? 0) + fresh.length;
   }
 
   /** An operator who releases a pad states that it is clear. */
@@ -96,7 +138,8 @@ export class ClearFloor implements Check {
   }
 
   private forget(stay: Stay): void {
-    stay.knownTo = null;
+    stay.memory = null;
+    stay.witnesses.clear();
     stay.sinceMs = this.swarm.schedule.nowMs;
   }
 
@@ -121,7 +164,8 @@ export class ClearFloor implements Check {
     const { swarm } = this;
     for (const [other, stay] of this.stays) {
       if (other === host || stay.pad !== pad) continue;
-      if (stay.knownTo === this.memoryOf(pad) || this.isSensed(host, stay))
+      const isKnown = this.unawareOf(stay) < majority(swarm.acceptorsOf(pad).length);
+      if (isKnown || this.isSensed(host, stay))
         swarm.fail(
           'S10',
           `${host.name} was sent to ${swarm.roster.pads[pad]!.id} while ${other.name} was on that pad`,
