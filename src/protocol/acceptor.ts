@@ -29,7 +29,7 @@ import {
   type LeaseReport,
   type Refuse,
 } from './message.ts';
-import { type Evidence, OccupancyRecord } from './occupancy-record.ts';
+import { OccupancyRecord } from './occupancy-record.ts';
 import { isGuess, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { type Occupant, Revocation } from './revocation.ts';
@@ -242,20 +242,19 @@ export class Acceptor {
   /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
     const { lease, pad, context } = this;
-    if (report && !report.pads.includes(pad)) {
-      const isSure = !isGuess(context.roster, report.pads);
-      if (isSure && lease?.unconfirmed && lease.robot === robot) this.endLease('released');
-      this.noteAway(robot, isSure ? 'away' : 'away-since-start');
+    if (report && !report.pads.includes(pad) && !isGuess(context.roster, report.pads)) {
+      if (lease?.unconfirmed && lease.robot === robot) this.endLease('released');
+      this.noteAway(robot);
     }
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
 
   /** A robot reports that it has no lease for the pad, and is not on it. */
-  noteAway(robot: MemberIndex, evidence: Evidence): void {
+  noteAway(robot: MemberIndex): void {
     // Earlier releases report only their leases, and announce separately that they are stuck.
     if (!this.presence.isOn(this.pad, robot))
-      this.record.clear(evidence, { robot, boot: this.bootOf(robot) }, this.lease?.robot);
+      this.record.clear('away', { robot }, this.lease?.robot);
   }
 
   /**

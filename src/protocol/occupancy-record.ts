@@ -24,9 +24,6 @@ const CLEARS = {
   exit: (occupant, { fence }) => isSame(occupant.fence, fence!),
   /** A robot knows that it is not on the pad. */
   away: (occupant, { robot }) => occupant.robot === robot,
-  /** A robot that may have forgotten its place speaks only for the time since its start. */
-  'away-since-start': (occupant, { robot, boot }) =>
-    occupant.robot === robot && occupant.boot === boot,
   /** A robot has been clear of all pads at some time since its start. */
   restarted: (occupant, { robot, boot }) => occupant.robot === robot && occupant.boot < boot!,
   /** A robot has docked under a lease, and two bodies do not fit. */
@@ -35,7 +32,7 @@ const CLEARS = {
   empty: () => true,
 } satisfies Record<string, (occupant: Docking, source: Source) => boolean>;
 
-export type Evidence = keyof typeof CLEARS;
+type Evidence = keyof typeof CLEARS;
 
 /** The shortest time between two announcements. */
 function minGapMs({ timing, answersMs }: Context): number {

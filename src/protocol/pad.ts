@@ -7,19 +7,11 @@
 import { Acceptor } from './acceptor.ts';
 import type { RosterChange } from './changes.ts';
 import type { Context } from './context.ts';
-import type { Docking } from './durable.ts';
-import { compareFences, type Fence, isControllerFence, isSame } from './fence.ts';
+import { compareFences, type Fence, isControllerFence } from './fence.ts';
 import type { Join } from './join.ts';
 import { LastResort } from './last-resort.ts';
-import {
-  DOCKED_ATTEMPTS,
-  type Hold,
-  type PadMessage,
-  type Refuse,
-  type Stuck,
-  type TokenPass,
-} from './message.ts';
-import { dockingIntervalMs } from './occupancy-record.ts';
+import type { Hold, PadMessage, Refuse, Stuck, TokenPass } from './message.ts';
+import { OverheardDockings } from './overheard-dockings.ts';
 import type { Presence } from './presence.ts';
 import { requestNumber } from './queue.ts';
 import { controllerOf, isAcceptor, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
@@ -31,9 +23,6 @@ import { View } from './view.ts';
 
 /** A holder that leaves this many REQUESTs of a robot unanswered may not hear that robot. */
 const UNHEARD_REQUESTS = 3;
-
-/** A robot that is no acceptor forgets a DOCKING after this many announcements have not come. */
-const MISSED_DOCKINGS = 3.5;
 
 /** Why the pad needs a new token. */
 type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
@@ -62,10 +51,7 @@ export class Pad implements PadFacts {
   acceptor: Acceptor | null = null;
   /** The end of the lease that this member granted before the last roster change. */
   private formerRosterUntilMs = 0;
-  /** For a robot that is no acceptor: the robots that the acceptors have announced. */
-  private announced: readonly MemberIndex[] = [];
-  /** The docking that this robot has overheard, in case the controller loses its record. */
-  private witnessed: Docking | null = null;
+  private readonly overheard: OverheardDockings;
   /** Null unless this member is the pad's controller. */
   private readonly lastResort: LastResort | null;
   private readonly context: Context;
@@ -78,6 +64,7 @@ export class Pad implements PadFacts {
     this.presence = presence;
     this.index = index;
     this.view = new View(context);
+    this.overheard = new OverheardDockings(context, index);
     this.turn = new Turn(context, index, this.view, presence);
     const isController = context.self === controllerOf(context.roster, index);
     this.lastResort = isController ? new LastResort(context, index, this.view) : null;
@@ -128,10 +115,12 @@ export class Pad implements PadFacts {
     const { view, turn, acceptor, context } = this;
     const { token } = turn;
     this.noteEpoch(epochOf(message));
-    if (!acceptor && context.roster.pads[this.index]!.waitUntilClear) this.witness(message);
+    if (!acceptor) this.overheard.overhear(message);
     switch (message.kind) {
       case 'docking':
-        this.handleDocking(message);
+        context.news += 1;
+        if (message.hasLeft) view.noteCleared();
+        acceptor?.record.merge(message);
         return null;
       case 'request':
         view.noteRequest(from, requestNumber(boot, message.n), message.urgency);
@@ -176,7 +165,6 @@ export class Pad implements PadFacts {
         return null;
       case 'admit':
         view.noteAdmit(message);
-        if (message.attempt >= DOCKED_ATTEMPTS) this.announced = [];
         token.noteArrival(message.robot, message.fence);
         acceptor?.overhear(from, message);
         turn.requests.noteAnswer();
@@ -225,52 +213,18 @@ export class Pad implements PadFacts {
     if (robot !== asking || service === 'draining') services.dismiss(index, robot);
   }
 
-  private handleDocking(docking: Docking): void {
-    const { acceptor, context, index } = this;
-    context.news += 1;
-    if (docking.hasLeft) this.view.noteCleared();
-    if (acceptor) acceptor.record.merge(docking);
-    else if (isRobot(context.roster, context.self)) {
-      const others = this.announced.filter((robot) => robot !== docking.robot);
-      this.announced = docking.hasLeft ? others : [...others, docking.robot];
-      context.setTimer(
-        'docking',
-        context.now + MISSED_DOCKINGS * dockingIntervalMs(context, index),
-        index,
-      );
-    }
-  }
-
-  /** Remembers another robot's docking, and repeats it to a controller that is starting. */
-  private witness(message: PadMessage): void {
-    const { context, witnessed, index: pad } = this;
-    if (message.kind === 'admit' && message.attempt >= DOCKED_ATTEMPTS) {
-      const { robot, fence } = message;
-      const boot = context.boots[robot] ?? 0;
-      this.witnessed = robot === context.self ? null : { robot, boot, fence, hasLeft: false };
-    }
-    if (!witnessed || !isRobot(context.roster, context.self)) return;
-    const departed = departureIn(message);
-    if (departed && isSame(departed, witnessed.fence)) this.witnessed = null;
-    const hasNewDisk = message.kind === 'stuck' && message.disk !== 0;
-    const isRefused = message.kind === 'refuse' && message.robot === context.self;
-    if (hasNewDisk || (isRefused && message.reason === 'quarantine'))
-      context.send({ kind: 'docking', pad, ...witnessed });
-  }
-
   /** Announces the missing occupants, and returns the other robots that must be asked where they are. */
   onDockingTimer({ offPad, isOffPadGuessed }: Join): readonly MemberIndex[] {
     const { acceptor, context } = this;
-    this.announced = [];
+    this.overheard.expire();
     context.news += 1;
-    if (offPad && !this.isInOwnUse)
-      acceptor?.noteAway(context.self, isOffPadGuessed ? 'away-since-start' : 'away');
+    if (offPad && !isOffPadGuessed && !this.isInOwnUse) acceptor?.noteAway(context.self);
     acceptor?.record.announce(acceptor.missing);
     return [...new Set(this.missing)].filter((robot) => robot !== context.self);
   }
 
   get missing(): readonly MemberIndex[] {
-    return this.acceptor?.missing.map(({ robot }) => robot) ?? this.announced;
+    return this.acceptor?.missing.map(({ robot }) => robot) ?? this.overheard.missing;
   }
 
   get leftRobot(): MemberIndex | null {
@@ -503,13 +457,6 @@ export class Pad implements PadFacts {
     const guests = this.services.guestsOf(this.index);
     return guests !== null && (guests !== 'who-waits' || this.turn.want === null);
   }
-}
-
-/** The entry whose robot the message reports as having left. */
-function departureIn(message: PadMessage): Fence | null {
-  if (message.kind === 'token' || message.kind === 'enter') return message.released;
-  const hasLeft = message.kind === 'exit' || (message.kind === 'docking' && message.hasLeft);
-  return hasLeft ? message.fence : null;
 }
 
 /** The token epoch that the message's sender knows. */

@@ -1,5 +1,7 @@
 /** The hardware of "First charge" at real speed, judged by where the bodies really are. */
 import { describe, expect, test } from 'vitest';
+import { Calm } from '../../sim/checks/calm.ts';
+import { ClearFloor } from '../../sim/checks/clear-floor.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -115,6 +117,24 @@ describe.each(sample(GUARDS))('with the guard %s', (guard) => {
     });
   });
 
+  test.each(['new', 'restored'])(
+    'a robot whose %s card repeats a boot number leaves before the pad forgets it',
+    (card) => {
+      const { swarm, r1, dock, run, reboot, sendNext, moves } = makeFloor({ guard });
+      r1.disk.backUp();
+      reboot(r1);
+      dock(r1);
+      r1.crash('switched off', false);
+      reboot(...swarm.processes.filter((host) => host !== r1));
+      run(EXPIRY_MS);
+      r1.loseDisk();
+      if (card === 'restored') r1.disk.restore();
+      r1.start();
+      expect(sendNext()).toEqual(['r2']);
+      expect(moves).toEqual(['r1 leave', 'r2 approach']);
+    },
+  );
+
   test('a robot that is removed during its charge frees the pad before it shuts down', () => {
     const { r1, r3, dock, run, sendNext, raised } = makeFloor({ guard });
     dock(r1);
@@ -193,6 +213,70 @@ test('a controller with a new card learns from the other robots who is on its pa
   swarm.padControllers[0]!.loseDisk();
   swarm.padControllers[0]!.start();
   expect(sendNext()).toEqual(['r1']);
+});
+
+test.each(['docked', 'was put there'])(
+  'robots that started later tell a new card of a switched-off robot that %s',
+  (arrival) => {
+    const { swarm, r1, r2, r3, dock, run, reboot, sendNext } = makeFloor({});
+    if (arrival === 'docked') dock(r1);
+    else {
+      robotBodyOf(r1)!.setDefects({ driveFault: true });
+      robotBodyOf(r1)!.putOnPad(0, false);
+    }
+    run(5000);
+    r1.crash('switched off', false);
+    reboot(r2, r3);
+    run(EXPIRY_MS);
+    swarm.padControllers[0]!.loseDisk();
+    swarm.padControllers[0]!.start();
+    expect(sendNext()).toEqual(['r1']);
+  },
+);
+
+test('a passive pad stays closed after all of its running guards got a new card in turn', () => {
+  const { swarm, r1, dock, run, sendNext } = makeFloor({ guard: 'robots', robots: 5 });
+  dock(r1);
+  r1.crash('switched off', false);
+  for (const robot of swarm.robots.slice(1)) {
+    robot.loseDisk();
+    robot.start();
+    run(EXPIRY_MS);
+    for (const asked of swarm.robots)
+      asked.command('member', undefined, { how: 'replace', id: robot.name });
+    run(EXPIRY_MS);
+  }
+  expect(swarm.members.version).toBe(4);
+  expect(sendNext()).toEqual(['r1']);
+});
+
+describe('S10, for a robot that is sent to the pad of a switched-off robot,', () => {
+  test.each([
+    ['fails after one of five guards lost its card', 'robots', ['r3'], false, 'S10'],
+    ['allows that most guards lost their cards', 'robots', ['r3', 'r4', 'r5'], false, undefined],
+    ['fails after only the controller lost its card', 'controller', ['p1'], false, 'S10'],
+    [
+      'allows that the controller lost its card in a power cut',
+      'controller',
+      ['p1'],
+      true,
+      undefined,
+    ],
+  ] as const)('%s', (_, guard, losers, hasPowerCut, broken) => {
+    const { swarm, r1, r2, dock, run, reboot } = makeFloor({ guard, robots: 5 });
+    const calm = new Calm(swarm);
+    const check = new ClearFloor(swarm, calm);
+    swarm.observers.push(calm, check);
+    dock(r1);
+    run(MINUTE_MS);
+    r1.crash('switched off', false);
+    for (const name of losers) swarm.hostOf(name)!.loseDisk();
+    if (hasPowerCut) reboot(...swarm.robots.slice(1));
+    for (const name of losers) swarm.hostOf(name)!.start();
+    run(MINUTE_MS);
+    check.onDrive(r2, { do: 'approach', pad: 0 });
+    expect(swarm.failure?.promise).toBe(broken);
+  });
 });
 
 test('a robot without a link leaves a switched pad that has lost its power, and blames no part', () => {
