@@ -6,6 +6,7 @@ import { LAN_TIMING, WIFI_TIMING } from '../../src/radio/timing.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
 import { FAULTS } from '../faults/faults.ts';
+import { MAX_LAG_BEATS } from '../faults/lasting.ts';
 import { withDrawnFaults } from '../scenario/everything.ts';
 import { isSharedRadio, type Scenario, timingNumbers } from '../scenario/scenario.ts';
 import { Chance } from '../world/chance.ts';
@@ -26,6 +27,8 @@ const SLOW_SPEEDS = [150, 300] as const;
 const IMPERFECT_SPEEDS = [60, 150, 300, 600] as const;
 /** An approach limit that a campaign sets, in trips. */
 const APPROACH_TRIPS = 10;
+/** During an approach, the process waits for a save and for the report of its docking. */
+const APPROACH_STEPS = 2;
 /** Clocks so bad that the drift bound matters in every lease. */
 const BAD_DRIFT = 0.05;
 const BAD_CLOCKS_SHARE = 1 / 3;
@@ -75,15 +78,15 @@ export function mixScenario(
 }
 
 /** Half of the seeds set a limit: the derived one, 10 s or more, is hours for a fast body. */
-function withApproachLimit(
-  { charging, bodies }: Scenario,
-  seed: number,
-  speed: number,
-): ChargingSettings {
+function withApproachLimit(scenario: Scenario, seed: number, speed: number): ChargingSettings {
+  const { charging, bodies, faults } = scenario;
   if (charging.approachMs !== undefined || new Chance(seed, 'mixed approach').happens(0.5))
     return charging;
   const { driveMs } = bodies ?? USUAL_PACE;
-  return { ...charging, approachMs: Math.ceil((APPROACH_TRIPS * driveMs) / speed) };
+  // A slow process does not speed up with its body, and could never meet a limit below its delays.
+  const lagMs = faults.includes('lasting') ? MAX_LAG_BEATS * timingNumbers(scenario).beatMs : 0;
+  const approachMs = Math.ceil((APPROACH_TRIPS * driveMs) / speed + APPROACH_STEPS * lagMs);
+  return { ...charging, approachMs };
 }
 
 /** Half of the seeds get a longer docked lease: scaled to fast bodies, it equals the normal one. */

@@ -65,6 +65,9 @@ export const LASTING_FAULTS = {
   },
 } satisfies FaultTable<Injected>;
 
+/** The longest delay with which a permanently slow member responds. */
+export const MAX_LAG_BEATS = 0.8;
+
 const KINDS: readonly ((context: FaultContext<Injected>) => void)[] = [
   (context) => cutLink(context, false),
   (context) => cutLink(context, true),
@@ -72,7 +75,7 @@ const KINDS: readonly ((context: FaultContext<Injected>) => void)[] = [
     inject(context, {
       do: 'slow',
       member: randomHost(context).name,
-      byMs: randomBeats(context, 0.02, 0.8),
+      byMs: randomBeats(context, 0.02, MAX_LAG_BEATS),
       forMs: null,
     }),
   (context) =>
