@@ -143,8 +143,8 @@ export class FaultEffects {
       if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
       setBattery(host);
       host.start();
-      if (host.program?.seemsDocked) host.command('release');
       if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
+      if (host.program?.seemsDocked) host.command('release');
     }
     swarm.onHeal(servableAfterHeal(swarm));
   }
