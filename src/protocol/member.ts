@@ -220,19 +220,21 @@ export class Member {
 
   /**
    * The silent robot that this member must report as left on the pad, or null. For a passive pad,
-   * the leader reports it, or every robot if there can be no leader.
+   * the leader reports it, or every robot if there can be no leader. A leader that is unsure of its
+   * place also reports itself.
    */
   robotToReport(pad: PadIndex): MemberIndex | null {
-    const { context, pads, election, presence } = this.layers;
+    const { context, pads, election, presence, join } = this.layers;
     const { acceptor, leftRobot, view } = pads[pad]!;
-    if (!acceptor || leftRobot === null || view.docked || presence.isOn(pad, leftRobot))
-      return null;
-    // The lease may still be live, although it was not restored.
-    if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
     // A leader that claims a new epoch keeps reporting.
     const leads = election.leader?.member === context.self;
+    const isUnsure = !join.offPad || join.isOffPadGuessed;
+    const robot = leftRobot ?? (leads && isUnsure ? acceptor?.leftBehind?.robot : undefined);
+    if (!acceptor || robot === undefined || view.docked || presence.isOn(pad, robot)) return null;
+    // The lease may still be live, although it was not restored.
+    if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
     const isController = !isRobot(context.roster, context.self);
-    return isController || leads || election.lacksMajority ? leftRobot : null;
+    return isController || leads || election.lacksMajority ? robot : null;
   }
 
   /** Another robot may stand on the pad without a lease. */

@@ -180,16 +180,19 @@ describe.each(sample(GUARDS))('with the guard %s', (guard) => {
     expect(moves).toEqual(['r1 leave']);
   });
 
-  test('a robot that is carried away during its update gives the pad up without an operator', () => {
-    const { r1, dock, run, carryAway, sendNext } = makeFloor({ guard });
-    dock(r1);
-    run(4 * MINUTE_MS);
-    r1.stop('update', true);
-    run(5000);
-    carryAway(r1);
-    r1.start();
-    expect(sendNext(25 * MINUTE_MS)).toEqual(['r2']);
-  });
+  test.each([0, 4])(
+    'a robot that is carried away during an update after %i min of charging gives the pad up',
+    (minutes) => {
+      const { r1, dock, run, carryAway, sendNext } = makeFloor({ guard });
+      dock(r1);
+      run(minutes * MINUTE_MS);
+      r1.stop('update', true);
+      run(5000);
+      carryAway(r1);
+      r1.start();
+      expect(sendNext(25 * MINUTE_MS)).toEqual(['r2']);
+    },
+  );
 
   test('after a power cut, a waiting robot reports only that the pad is blocked', () => {
     const { swarm, r1, r3, dock, run, reboot } = makeFloor({ guard });
@@ -249,6 +252,30 @@ test('a passive pad stays closed after all of its running guards got a new card 
   expect(swarm.members.version).toBe(4);
   expect(sendNext()).toEqual(['r1']);
 });
+
+test.each(['hold', 'fault'])(
+  'an alarm asks for a release if the leader is on the workbench with a %s, but still recorded',
+  (cause) => {
+    const { r1, dock, run, carryAway, alarms, release, sendNext, moves } = makeFloor({
+      guard: 'robots',
+    });
+    dock(r1);
+    if (cause === 'hold') r1.command('hold');
+    else robotBodyOf(r1)!.setDefects({ driveFault: true });
+    run(1000);
+    r1.crash('switched off', false);
+    carryAway(r1);
+    r1.start();
+    run(5000);
+    r1.command('lead');
+    expect([sendNext(), r1.role!.describe().leader]).toEqual([[], 'r1']);
+    expect(alarms()).toContainEqual(
+      expect.objectContaining({ code: 'robot-left-on-pad', robot: 'r1' }),
+    );
+    release();
+    expect([sendNext(DRIVE_MS), moves, alarms()]).toEqual([['r2'], ['r2 approach'], []]);
+  },
+);
 
 describe('S10, for a robot that is sent to the pad of a switched-off robot,', () => {
   test.each([
