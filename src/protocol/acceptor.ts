@@ -469,11 +469,16 @@ export class Acceptor {
     this.record.clear('restarted', { robot, boot });
   }
 
-  endLease(reason: ReleaseReason): void {
+  /** This robot no longer guards the pad, which says nothing about the robot on it. */
+  resign(): void {
+    const hasLeft = false;
+    this.endLease('released', hasLeft);
+  }
+
+  endLease(reason: ReleaseReason, hasLeft = reason !== 'lease-over' || this.isClear): void {
     const { context, pad, lease, longLease } = this;
     if (!lease) return;
     this.lease = null;
-    const hasLeft = reason !== 'lease-over' || this.isClear;
     // Only a lease that an earlier release has saved has no record of its docking yet.
     const docking =
       hasLeft || this.store.dockings.every(isStray) ? dockingOf(lease, hasLeft) : null;

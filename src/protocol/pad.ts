@@ -381,7 +381,7 @@ export class Pad implements PadFacts {
     const { roster, self } = this.context;
     if (isAcceptor(roster, self, this.index)) this.acceptor ??= this.becomeAcceptor(false);
     else {
-      this.acceptor?.endLease('released');
+      this.acceptor?.resign();
       this.acceptor = null;
     }
     this.formerRosterUntilMs = this.acceptor?.lease?.untilMs ?? 0;

@@ -277,6 +277,23 @@ test.each(['hold', 'fault'])(
   },
 );
 
+test.each(['stays', 'has left'])(
+  'a guard that was removed during a charge and added again misleads no robot if the occupant %s',
+  (fate) => {
+    const { swarm, r1, dock, run, sendNext } = makeFloor({ guard: 'robots', robots: 5 });
+    dock(r1);
+    for (const robot of swarm.robots)
+      robot.command('member', undefined, { how: 'remove', id: 'r3' });
+    run(5000);
+    if (fate === 'stays') r1.crash('switched off', false);
+    else r1.command('release');
+    run(EXPIRY_MS);
+    for (const robot of swarm.robots)
+      robot.command('member', undefined, { how: 'add', id: 'r3', place: 2, rank: 3 });
+    expect([sendNext(), swarm.members.version]).toEqual([[fate === 'stays' ? 'r1' : 'r2'], 2]);
+  },
+);
+
 describe('S10, for a robot that is sent to the pad of a switched-off robot,', () => {
   test.each([
     ['fails after one of five guards lost its card', 'robots', ['r3'], false, 'S10'],
