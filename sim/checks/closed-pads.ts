@@ -12,8 +12,8 @@ export class ClosedPads implements Check {
   private readonly swarm: Swarm;
   /** Acceptors whose current incarnation has a pad on hold, as `p1/r2`. */
   private readonly holding = new Set<string>();
-  /** Acceptors that have announced the hold, which must therefore be on disk. */
-  private readonly announced = new Set<string>();
+  /** Acceptors that have announced the hold, with their `lostDisks`. It must be on that disk. */
+  private readonly announced = new Map<string, number>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -36,7 +36,7 @@ export class ClosedPads implements Check {
     if (message.kind !== 'refuse' || message.reason !== 'held') return;
     // A refusal may have waited for the disk while the pad was reopened.
     const name = this.nameOf(host, message.pad);
-    if (this.holding.has(name)) this.announced.add(name);
+    if (this.holding.has(name)) this.announced.set(name, host.lostDisks);
   }
 
   onDown(host: Host): void {
@@ -52,7 +52,8 @@ export class ClosedPads implements Check {
     const roster = rosterAfter(host.config.roster, durable.changes ?? []);
     this.swarm.roster.pads.forEach(({ id }, pad) => {
       if (isRetired(roster, pad)) return;
-      if (this.announced.has(this.nameOf(host, pad)) && serviceOn(durable, pad) !== 'held')
+      const isPromised = this.announced.get(this.nameOf(host, pad)) === host.lostDisks;
+      if (isPromised && serviceOn(durable, pad) !== 'held')
         this.swarm.fail('S6', `${name} restarted and forgot that ${id} is on hold`);
     });
   }
