@@ -17,8 +17,9 @@ import {
 import { formatBytes } from '../../../src/runtime/format.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
 import { missingMistake, outsideMistake } from './path-mistakes.ts';
-import { ACCESS_TOKENS, PrivateFiles, realPath, type SecretSources } from './private-files.ts';
+import { PrivateFiles, realPath, type SecretSources } from './private-files.ts';
 import { gravest, type Secret } from './secret-search.ts';
+import { ACCESS_TOKENS } from './token-file.ts';
 
 export interface ProgramFile {
   /** Relative to the swarm file's folder, and to `etc/` on the board. */
@@ -230,10 +231,10 @@ export class Collector {
     if (!isNamed && ofDatabase?.isSecret) return ofDatabase;
     const content = this.read(absolute, () => readFileSync(absolute));
     const secret = gravest([located, this.privateFiles.byContent(absolute, content, mode)]);
-    const mayBeNeeded = secret?.level === 'suspected' || secret?.level === 'own';
+    const mayBeNeeded = secret?.level !== 'refused' && secret?.what !== ACCESS_TOKENS;
     if (secret !== null && !(mayBeNeeded && PACKAGE.test(path))) {
       const why = `${secret === located ? 'is' : 'contains'} ${secret.what}`;
-      if (!mayBeNeeded || (secret.level === 'suspected' && !isNamed))
+      if (!mayBeNeeded || (secret.level === 'withheld' && !isNamed))
         return secretReason(why, secret, true);
       const fix = 'keep secrets in the data directory on the board instead';
       this.exposures.set(path, { why, fix, isWarning: true, isSecret: true });
@@ -280,8 +281,8 @@ function skipReason(absolute: string, clutter: readonly Clutter[]): Reason | nul
 
 function secretReason(why: string, { level, what }: Secret, isWarning: boolean): Omission {
   const reason = { why, isWarning, isSecret: true, isFatal: level === 'refused' };
-  if (level === 'suspected') return { ...reason, fix: LIST_IT };
-  if (what !== ACCESS_TOKENS) return reason;
+  if (reason.isFatal) return reason;
+  if (what !== ACCESS_TOKENS) return { ...reason, fix: LIST_IT };
   const fix = 'if it is other data, give it mode 0644 and a name without "token"';
   return { ...reason, fix };
 }

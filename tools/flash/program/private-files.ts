@@ -26,18 +26,15 @@ import {
   PASSWORD_TEXT,
   URL_TEXT,
   WHOLE_TEXTS,
-  WIFI_NAME,
 } from './secret-rules.ts';
 import { gravest, type Level, type Rule, type Secret, search, shortText } from './secret-search.ts';
-import { readTokenFile } from './token-file.ts';
+import { ACCESS_TOKENS, readTokenFile } from './token-file.ts';
 
 export interface SecretSources {
   readonly env?: NodeJS.ProcessEnv | undefined;
   /** The value of `--wifi-password-file`. */
   readonly wifiPasswordFile?: string | undefined;
 }
-
-export const ACCESS_TOKENS = "a monitor's access tokens";
 
 /** A shorter password could occur in a program by chance, so it only matches a whole file. */
 const MIN_SEARCHED_LENGTH = 12;
@@ -47,6 +44,8 @@ const MIN_COPY_LENGTH = 8;
 const COMMONPLACE = /^(\d+|(.)\2*|0?123456789.*|abcdefghij.*)$/i;
 /** The files whose content is worth looking for in other files, unless their mode marks them. */
 const TELLING_NAME = /token|pass|psk|pw|wi-?fi|wlan|wpa|\.(url|key|master|env)\b/i;
+/** Roost generates these, also for users that the swarm file does not name, such as a plug. */
+const BROKER_PASSWORD = /\/passwords\/[^/]+\.password$/;
 
 /** If more than this share of the files is private, the user's umask is the likely cause. */
 const USUAL_SHARE = 0.8;
@@ -75,7 +74,7 @@ export class PrivateFiles {
     if (wifiPasswordFile !== undefined && wifiPasswordFile !== '-') {
       const text = shortText(readSmall(resolve(wifiPasswordFile))) ?? '';
       for (const secret of [text, text.split('\n')[0]!])
-        this.addSecret(secret, 'the Wi-Fi password', 'suspected');
+        this.addSecret(secret, 'the Wi-Fi password', 'withheld');
     }
     const nearby = nearbyFiles(this.folder);
     const ordinary = nearby.filter(({ path }) => !TELLING_NAME.test(basename(path)));
@@ -103,9 +102,8 @@ export class PrivateFiles {
   /** What private data the file at the absolute `path` contains, or null. */
   byContent(path: string, content: Buffer, mode: number): Secret | null {
     const whole = shortText(content) ?? '';
-    const tokenFile = this.tokenFile(path, content, mode);
-    return gravest([
-      tokenFile && { level: tokenFile.level, what: ACCESS_TOKENS },
+    return gravest<Secret>([
+      this.tokenFile(path, content, mode),
       search(content, this.rules),
       loneSecret(path, whole, mode),
       this.copies.get(whole),
@@ -129,7 +127,7 @@ export class PrivateFiles {
       head === null
         ? isZipOfSecrets(content)
         : (search(head, this.rules)?.level ?? 'own') !== 'own';
-    return isBackup ? { level: 'suspected', what: 'a backup of private files' } : null;
+    return isBackup ? { level: 'withheld', what: 'a backup of private files' } : null;
   }
 
   private addZone(zone: SwarmConfig, env: NodeJS.ProcessEnv): void {
@@ -146,7 +144,7 @@ export class PrivateFiles {
       this.addSecret(this.protect(path, 'a password file').toString('latin1'), 'a password');
     for (const url of brokerUrlsOf(zone).map((one) => parseBrokerUrl(one)))
       if (typeof url !== 'string')
-        this.addSecret(latin1(url.password ?? ''), 'a password', 'suspected');
+        this.addSecret(latin1(url.password ?? ''), 'a password', 'withheld');
     for (const target of notify) {
       const what = 'a notification URL';
       if ('url' in target) this.addSecret(target.url, what);
@@ -164,20 +162,20 @@ export class PrivateFiles {
     if (!isPrivate(mode) && !TELLING_NAME.test(name)) return;
     const content = readSmall(path);
     const tokenFile = this.tokenFile(path, content, mode);
-    if (tokenFile?.level === 'withheld')
+    if (tokenFile?.what === ACCESS_TOKENS)
       for (const token of tokenFile.tokens) {
         this.tokens.add(token);
-        this.addSecret(token, 'an access token', 'suspected');
+        this.addSecret(token, 'an access token', 'withheld');
       }
     const whole = shortText(content) ?? '';
     const named = NAMES.find(({ pattern }) => pattern.test(name));
-    const secret = named ?? loneSecret(path, whole, mode);
-    const what = secret?.what ?? (tokenFile && ACCESS_TOKENS);
-    if (what === null || secret?.level === 'own' || whole.length < MIN_COPY_LENGTH) return;
+    const what = (named ?? loneSecret(path, whole, mode) ?? tokenFile)?.what;
+    if (what === undefined || whole.length < MIN_COPY_LENGTH) return;
+    const level = BROKER_PASSWORD.test(path) ? 'withheld' : (tokenFile?.level ?? 'own');
     // Other text may be public, such as a checksum, and so does not taint a file that quotes it.
     const isSearched = URL_TEXT.test(whole) || (named !== undefined && /^[\w+/-]+=*$/.test(whole));
-    if (isSearched) this.addSecret(whole, what, 'suspected');
-    else this.addCopy(whole, { level: 'suspected', what: `a copy of ${what}` });
+    if (isSearched) this.addSecret(whole, what, level);
+    else this.addCopy(whole, { level, what: `a copy of ${what}` });
   }
 
   /** Returns the file's content, which is empty if there is no such file. */
@@ -217,9 +215,9 @@ function loneSecret(path: string, whole: string, mode: number): Secret | null {
   const rule = WHOLE_TEXTS.find(({ pattern }) => pattern.test(whole));
   if (rule !== undefined) return rule;
   if (URL_TEXT.test(whole) && isPrivate(mode) && /\.url$|notif|hook|alarm|alert/i.test(name))
-    return { level: 'suspected', what: 'a notification URL' };
+    return { level: 'own', what: 'a notification URL' };
   if (!PASSWORD_NAME.test(name) || !PASSWORD_TEXT.test(whole)) return null;
-  return { level: WIFI_NAME.test(name) ? 'suspected' : 'own', what: 'a password' };
+  return { level: 'own', what: 'a password' };
 }
 
 function isPrivate(mode: number): boolean {

@@ -5,12 +5,12 @@
  *
  * - `refused`: the command fails if the program names the file. Add nothing to this level, because
  *   such a program would stop deploying.
- * - `withheld`: the file is left out even if the program names it.
- * - `suspected`: probably one of Roost's secrets. It is deployed with a warning if the program names it.
- * - `own`: probably the program's own secret. It is deployed with a warning, because the program needs it.
+ * - `withheld`: one of Roost's secrets. Earlier releases deployed such a file, so a program that
+ *   names it still gets it, with a warning. Only the monitor's token file always stays behind.
+ * - `own`: a secret that Roost does not use. It is deployed with a warning, because the program needs it.
  */
 export type Level = (typeof LEVELS)[number];
-const LEVELS = ['refused', 'withheld', 'suspected', 'own'] as const;
+const LEVELS = ['refused', 'withheld', 'own'] as const;
 
 export interface Secret {
   readonly level: Level;

@@ -6,7 +6,7 @@
  */
 
 import { readableText } from '../../../firmware/config/index.ts';
-import type { Level } from './secret-search.ts';
+import type { Secret } from './secret-search.ts';
 
 interface TokenLine {
   readonly name: string;
@@ -25,6 +25,8 @@ export interface TokenEvidence {
   readonly known: ReadonlySet<string>;
 }
 
+export const ACCESS_TOKENS = "a monitor's access tokens";
+
 const INSPECTED_BYTES = 64 * 1024;
 const LINE = /^(\S{1,64})\s+([\x21-\x7e]{16,512})$/;
 /** The output of `openssl rand -hex 24`, as in the manual. No common checksum has this length. */
@@ -37,11 +39,11 @@ const DATA_VALUE =
 const DATA_NAME = /\d|^\P{L}|^[^@]+\.[a-z]{2,4}$|^(import|exec|export|source|include|echo|cd)$/u;
 const RANDOM = /^(?=(?:[^A-Z]*[A-Z]){7})(?=(?:[^a-z]*[a-z]){7})(?=\D*\d)[\w+/=-]{22,}$/;
 
-/** The file's tokens and how certain they are, or null if it is not a token file. */
+/** Null if the file holds no tokens. Only a certain token file is described as `ACCESS_TOKENS`. */
 export function readTokenFile(
   content: Buffer,
   { names, isPrivate, isPrivateUsual, memberIds, known }: TokenEvidence,
-): { readonly level: Level; readonly tokens: readonly string[] } | null {
+): (Secret & { readonly tokens: readonly string[] }) | null {
   const lines = tokenLines(content);
   const tokens = lines.map(({ token }) => token);
   const unexplained = lines.filter(
@@ -54,13 +56,11 @@ export function readTokenFile(
     (isNamed && isPrivate && lines.length > 0) ||
     ((isNamed || isPrivate) && personal.length > 0)
   )
-    return { level: 'withheld', tokens };
-  if (
-    (isPrivate && !isPrivateUsual && unexplained.length > 0) ||
-    personal.some(({ token }) => RANDOM.test(token))
-  )
-    return { level: 'suspected', tokens };
-  return null;
+    return { level: 'withheld', what: ACCESS_TOKENS, tokens };
+  const what = 'an access token';
+  if (isPrivate && !isPrivateUsual && unexplained.length > 0)
+    return { level: 'withheld', what, tokens };
+  return personal.some(({ token }) => RANDOM.test(token)) ? { level: 'own', what, tokens } : null;
 }
 
 /** Empty unless every line is blank, a comment or `NAME TOKEN`. */

@@ -54,9 +54,9 @@ test('each path that is left out is named once with its reason, for any number o
     warning: the program leaves out maps/a?b: it has a backslash or a control character in its name
     warning: the program leaves out maps/up/: it is a link to one of its parent directories
     warning: the program leaves out tokens: it contains a monitor's access tokens; if it is other data, give it mode 0644 and a name without "token"
-    warning: the program leaves out wifi.txt: it contains a password; to deploy it, add its path to files
     warning: every user on the board can read client.p12: it is a credential store; keep secrets in the data directory on the board instead
-    warning: every user on the board can read notes.md: it is private on this machine; move it out of the program, or run chmod o+r on it if it is not secret"
+    warning: every user on the board can read notes.md: it is private on this machine; move it out of the program, or run chmod o+r on it if it is not secret
+    warning: every user on the board can read wifi.txt: it contains a password; keep secrets in the data directory on the board instead"
   `);
 });
 

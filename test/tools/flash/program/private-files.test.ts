@@ -89,6 +89,16 @@ const OWN: Record<string, string> = {
   'ssh.ppk': 'PuTTY-User-Key-File-3: ssh-ed25519\n',
   'client.p12': '0',
   'secrets.yaml': 'mqtt_password: word\n',
+  ntfy: 'https://ntfy.example.com/roost-5f2b9c0e7a41\n',
+  slack: 'https://hooks.slack.com/services/T0/B0/example\n',
+  'basic-auth': 'https://roost:word@example.com/\n',
+  'notify.url': 'http://192.168.1.20:1880/roost\n',
+  'bridge.conf': 'connection office\nremote_password word\n',
+  'wifi.txt': 'apples and pears\n',
+  'wifi.nmconnection': '[wifi-security]\nkey-mgmt=wpa-psk\npsk=apples\n',
+  'wpa_supplicant.conf': 'network={\n\tssid="farm"\n\tpsk="apples"\n}\n',
+  'network-config': 'wlan0:\n  access-points:\n    farm:\n      password: "apples"\n',
+  'config.yaml': 'swarm: yard\nnotify: true\nurl: http://127.0.0.1/\n',
 };
 
 test.each(Object.keys(OWN))("a program's own secret in %s is deployed with a warning", (name) => {
@@ -98,34 +108,39 @@ test.each(Object.keys(OWN))("a program's own secret in %s is deployed with a war
   expect([files.length, leftOut, secretsIn(exposed)]).toEqual([1, [], [path]]);
 });
 
-describe('a likely secret', () => {
-  const LIKELY: Record<string, string | Buffer> = {
+test("a program's file that quotes or copies its own secret is deployed with a warning", () => {
+  const originals = {
+    '.env': 'API=example\nDEBUG=1\n',
+    'camera.password': 'qT7xKp2LmZ9vRb4W\n',
+    'east.url': 'https://example.com/5f2b9c0e\n',
+    'wifi.txt': 'apples and pears\n',
+  };
+  put(originals, 0o600);
+  put(Object.fromEntries(Object.values(originals).map((text, n) => [`data/${n}`, text])));
+  put({ 'data/4': 'login: qT7xKp2LmZ9vRb4W\n', 'data/5': 'alice zT7xKp2LmZ9vRb5WnYc8HdFs\n' });
+  const { leftOut, exposed } = program(DIRECTORY);
+  expect([leftOut, secretsIn(exposed)]).toEqual([[], [0, 1, 2, 3, 4, 5].map((n) => `data/${n}`)]);
+});
+
+describe("a secret of Roost's", () => {
+  const SECRETS: Record<string, string | Buffer> = {
     'invalid-token-file': `alice ${TOKEN} # day shift\n`,
-    base64: 'alice qT7xKp2LmZ9vRb4WnYc8HdFs\n',
     bookmark: 'http://127.0.0.1:8080/#token=qT7xKp2LmZ9vRb4W\n',
     'qr-code': qrPicture('roost-key-1 swarm=farm zone=main member=r2').text,
-    ntfy: 'https://ntfy.example.com/roost-5f2b9c0e7a41\n',
-    slack: 'https://hooks.slack.com/services/T0/B0/example\n',
-    'basic-auth': 'https://roost:word@example.com/\n',
-    'notify.url': 'http://192.168.1.20:1880/roost\n',
-    'old-swarm.yaml': 'swarm: farm\nnotify:\n  - url: "https://example.com/5f2b9c0e"\n',
-    'bridge.conf': 'connection office\nremote_password word\n',
+    'old-swarm.yaml':
+      'swarm: farm\nradio: {}\nrobots: []\nnotify:\n  - url: "https://example.com/5f2b9c0e"\n',
     'roost.service': '[Service]\nEnvironment=ROOST_BROKER_PASSWORD=word\n',
     exports: `export ROOST_KEY=${SHA256}\n`,
-    'wifi.txt': 'apples and pears\n',
-    'wifi.nmconnection': '[wifi-security]\nkey-mgmt=wpa-psk\npsk=apples\n',
-    'wpa_supplicant.conf': 'network={\n\tssid="farm"\n\tpsk="apples"\n}\n',
-    'network-config': 'wlan0:\n  access-points:\n    farm:\n      password: "apples"\n',
     'farm.tar.xz.old': '0',
     'gzip-backup': gzipSync(`swarm.key\0\0${KEY}`),
     'zip-backup': zipListing('farm/swarm.master'),
   };
 
-  test.each(Object.keys(LIKELY))(
+  test.each(Object.keys(SECRETS))(
     'in %s is left out of a directory, and deployed with a warning if files names it',
     (name) => {
       const path = `data/${name}`;
-      put({ [path]: LIKELY[name]! });
+      put({ [path]: SECRETS[name]! });
       const listed = program(DIRECTORY);
       expect([listed.files, secretsIn(listed.leftOut)]).toEqual([[], [path]]);
       const { files, leftOut, exposed } = program(`socket: s, files: [data, ${path}]`);
@@ -133,15 +148,9 @@ describe('a likely secret', () => {
     },
   );
 
-  test('is found in a renamed copy of a private file that the swarm file does not name', () => {
-    const originals = {
-      '.env': 'API=example\nDEBUG=1\n',
-      'broker/passwords/p1-plug.password': 'qT7xKp2LmZ9vRb4W\n',
-      'east.url': 'https://example.com/5f2b9c0e\n',
-      'wifi.txt': 'apples and pears\n',
-    };
-    put(originals, 0o600);
-    put(Object.fromEntries(Object.values(originals).map((text, n) => [`data/${n}`, text])));
+  test('is found by a generated password that the swarm file does not name', () => {
+    put({ 'broker/passwords/p1-plug.password': 'qT7xKp2LmZ9vRb4W\n' }, 0o600);
+    put({ 'data/copy': 'qT7xKp2LmZ9vRb4W\n' });
     put({ 'data/home-assistant.yaml': 'password: qT7xKp2LmZ9vRb4W\n' });
     expect(paths(DIRECTORY)).toEqual([]);
   });
@@ -180,6 +189,7 @@ describe('ordinary data', () => {
     'track.csv': '2026-01-01 12:00:00,1.25,2.5\n',
     calibration: 'gain 0.12345678901234567\noffset -1.2345678901234e-05\n',
     ids: 'r1 550e8400-e29b-41d4-a716-446655440000\ntag7 550e8400-e29b-41d4-a716-446655440001\n',
+    'api.yaml': `api_key: ${TOKEN}\nretries: 3\n`,
     macs: 'dock aa:bb:cc:dd:ee:ff\n',
     ports: 'lidar /dev/serial/by-id/usb-lidar\ncamera http://camera.local/stream\n',
     'run.sh': '#!/bin/sh\nexec ./drive-the-robot\n',
