@@ -63,11 +63,18 @@ export interface Closures {
   readonly guests: Readonly<Record<PadIndex, Guests>>;
 }
 
-/** A member as the swarm file listed it. */
+/** A member in the numbering that a state was written with. Release 0.4.0 stores only two fields. */
 export interface ListedMember {
   readonly id: string;
-  /** A robot with `added: true`, which may never have joined. */
+  /** The zone started without this member, which may never have joined. */
   readonly added?: true | undefined;
+  readonly kind?: 'robot' | 'visitor' | 'pad' | 'corridor' | undefined;
+  readonly rank?: number | undefined;
+  readonly guard?: 'controller' | 'robots' | undefined;
+  /** Only the order of the swarm file gave the member its index. */
+  readonly assumed?: true | undefined;
+  /** The roster version at the last start with a swarm file that lacked the member. */
+  readonly unlistedAt?: number | undefined;
 }
 
 /** A charge that continues through a planned restart (docs/protocol.md, "Restarting on a pad"). */
@@ -152,7 +159,7 @@ export interface Durable {
   readonly notes?: (Notes & { readonly savedInBoot: number }) | undefined;
   /**
    * The members by roster index, as this state knows them. The protocol only preserves the list: the
-   * firmware compares it with the swarm file. Absent in the state of older releases.
+   * firmware takes the numbering from it. Absent in the state of older releases.
    */
   readonly listed?: readonly ListedMember[] | undefined;
 }

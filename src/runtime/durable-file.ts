@@ -80,7 +80,19 @@ export const DURABLE: Shape = fields({
       ),
     }),
   ),
-  listed: maybe(list(fields({ id: TEXT, added: maybe(oneOf(true)) }))),
+  listed: maybe(
+    list(
+      fields({
+        id: TEXT,
+        added: maybe(oneOf(true)),
+        kind: maybe(oneOf('robot', 'visitor', 'pad', 'corridor')),
+        rank: maybe(WHOLE),
+        guard: maybe(oneOf('controller', 'robots')),
+        assumed: maybe(oneOf(true)),
+        unlistedAt: maybe(WHOLE),
+      }),
+    ),
+  ),
 });
 
 const FORMAT: Format = { name: 'roost-state', writes: 1, steps: [], shape: DURABLE };
