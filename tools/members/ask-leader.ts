@@ -3,14 +3,26 @@
  * change. If the leader changes meanwhile, the new leader is asked. If too few robots can vote, the
  * change is made as a repair.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setTimeout } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { type Repair, repairFor } from './repair.ts';
 import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
 
+interface ZoneClock {
+  readonly nowMs: () => number;
+  readonly sleep: (ms: number) => Promise<void>;
+}
+
+export const REAL_TIME: ZoneClock = {
+  nowMs: () => performance.now(),
+  sleep: (ms) => setTimeout(ms),
+};
+
 export interface ZoneClient {
+  /** A simulated zone has its own time. */
+  readonly clock?: ZoneClock;
   /** The configured roster. */
   readonly roster: Roster;
   /** How long a robot listens for the others before it makes a repair. */
@@ -30,7 +42,8 @@ export type Confirm = (statement: string) => Promise<Consent>;
 
 type Outcome =
   | { readonly done: true; readonly version: number; readonly robots: readonly string[] }
-  | { readonly done: false; readonly why: string };
+  /** `isRefused`: the leader has rejected this change, so waiting would not help. */
+  | { readonly done: false; readonly why: string; readonly isRefused?: true };
 
 export const POLL_INTERVAL_MS = 100;
 /** A robot logs each refusal. */
@@ -42,16 +55,19 @@ const DECLINED = 'you did not confirm the repair';
 const TRANSIENT_ERROR =
   /does not lead|no robot leads now|another change is under way|still starting/;
 
+/** `isObsolete` ends the attempt early, because another change has made the order doubtful. */
 export async function changeMembers(
   zone: ZoneClient,
   order: MemberOrder,
   timeoutMs: number,
   confirm: Confirm = async () => 'unasked',
+  isObsolete: () => boolean = () => false,
 ): Promise<Outcome> {
   const { states } = zone;
+  const { nowMs, sleep } = zone.clock ?? REAL_TIME;
   await zone.triedAllNodes?.();
-  let endMs = performance.now() + timeoutMs;
-  let repairAtMs = performance.now() + GATHER_MS;
+  let endMs = nowMs() + timeoutMs;
+  let repairAtMs = nowMs() + GATHER_MS;
   let why =
     'no robot in the zone reports a leader; check that the robots are running with telemetry enabled';
   let whyNotRepaired: string | null = null;
@@ -64,27 +80,28 @@ export async function changeMembers(
   let calledAt: number | null = null;
   /** Even a short timeout allows one attempt at a repair. */
   let isRepairDue = true;
-  for (; performance.now() < endMs || isRepairDue; await sleep(POLL_INTERVAL_MS)) {
+  for (; nowMs() < endMs || isRepairDue; await sleep(POLL_INTERVAL_MS)) {
     const { version, robots } = newestRoster(states, zone.roster);
     if (askedAt !== null && version > askedAt && isAsWanted(zone, order))
       return { done: true, version, robots: Object.keys(robots) };
+    if (isObsolete()) return { done: false, why: 'the members have changed meanwhile; try again' };
     const repair = repairFor(order, states, zone.roster);
-    isRepairDue &&= repair !== null && performance.now() < repairAtMs;
+    isRepairDue &&= repair !== null && nowMs() < repairAtMs;
     if (repair === null) {
-      repairAtMs = performance.now() + GATHER_MS;
+      repairAtMs = nowMs() + GATHER_MS;
       whyNotRepaired = null;
-    } else if (performance.now() >= repairAtMs) {
+    } else if (nowMs() >= repairAtMs) {
       const { condition } = repair;
       const statement = `too few robots can agree to ${order.how} ${order.id}. To do it anyway, ${condition}`;
-      const leftMs = endMs - performance.now();
+      const leftMs = endMs - nowMs();
       if (!answers.has(condition)) answers.set(condition, await confirm(statement));
-      endMs = performance.now() + leftMs;
+      endMs = nowMs() + leftMs;
       const consent = answers.get(condition);
       if (consent === 'no')
         return { done: false, why: askedLeader === null ? DECLINED : `${DECLINED}; ${why}` };
       whyNotRepaired =
         consent === 'yes' ? await force(zone, repair) : `${statement}. Confirm this with --yes`;
-      repairAtMs = performance.now() + GATHER_MS;
+      repairAtMs = nowMs() + GATHER_MS;
       if (whyNotRepaired === null) {
         whyNotRepaired = `${repair.by} has not made the repair; check that the missing robots are switched off`;
         askedAt ??= version;
@@ -112,7 +129,7 @@ export async function changeMembers(
       askedAt ??= version;
       why = `a majority of the robots has not agreed yet; the leader ${leader} will keep trying`;
     } else if (askedAt === null && !TRANSIENT_ERROR.test(answer.error))
-      return { done: false, why: answer.error };
+      return { done: false, why: answer.error, isRefused: true };
     else {
       why = answer.error;
       await sleep(RETRY_MS);
@@ -144,6 +161,6 @@ function isAsWanted({ states, roster }: ZoneClient, order: MemberOrder): boolean
   const { robots, retired = [] } = newestRoster(states, roster);
   if (roster.pads.some((pad) => pad.id === id)) return retired.includes(id) === (how === 'remove');
   if (!Object.hasOwn(robots, id)) return how === 'remove';
-  if ('rank' in order) return how === 'add' || robots[id] === order.rank;
+  if ('rank' in order) return how === 'add' || (robots[id] ?? order.rank) === order.rank;
   return how === 'replace' && states.get(id)?.standing !== 'outsider';
 }

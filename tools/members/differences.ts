@@ -1,6 +1,10 @@
-/** The changes that make the members of a running zone match its swarm file. */
-import { allRobots, memberOf, type Roster } from '../../src/protocol/index.ts';
+/**
+ * The changes that make the members of a running zone match its swarm file. They follow from the
+ * file and the members' states, so an interrupted run is continued by the next one.
+ */
+import { allRobots, memberOf, type RobotEntry, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import { isTemporary, temporaryRank, toRerank } from './ranks.ts';
 import { newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface Wanted {
@@ -9,46 +13,92 @@ export interface Wanted {
   readonly returning: readonly string[];
   /** The members whose removal the owner has confirmed. */
   readonly leaving: readonly string[];
+  /** The robots whose rank was edited in the file. */
+  readonly reranked?: readonly string[] | undefined;
 }
 
-/** Changes that strengthen the majority come first, so that fewer of the others must be forced. */
+/** The robots that the file lists as voters. */
+export function listedVoters(roster: Roster): RobotEntry[] {
+  return allRobots(roster).filter(({ visitor, unlisted }) => !visitor && !unlisted);
+}
+
+/**
+ * Changes that strengthen the majority come first, so that fewer of the others must be forced. Pads
+ * come last, because a leader whose line is deleted may not know them.
+ */
 export function differences(wanted: Wanted, states: ZoneStates): MemberOrder[] {
-  const { roster, returning, leaving } = wanted;
+  const { roster, returning, leaving, reranked = [] } = wanted;
   const { robots: ranks, removed = [], retired = [] } = newestRoster(states, roster);
-  const robots = allRobots(roster).filter(({ visitor }) => !visitor);
-  const members = robots.filter(({ id }) => Object.hasOwn(ranks, id));
-  const blank = members.filter(
-    ({ id, unlisted }) => !unlisted && states.get(id)?.standing === 'outsider',
+  const isMember = ({ id }: RobotEntry): boolean => Object.hasOwn(ranks, id);
+  const listed = listedVoters(roster).filter(
+    (robot) => isMember(robot) || !removed.includes(robot.id) || returning.includes(robot.id),
   );
-  const newcomers = robots.filter(
-    (robot) =>
-      !robot.unlisted &&
-      !members.includes(robot) &&
-      (!removed.includes(robot.id) || returning.includes(robot.id)),
-  );
-  const deleted = [...members, ...roster.pads.filter(({ id }) => !retired.includes(id))]
-    .filter(({ id, unlisted }) => unlisted && leaving.includes(id))
-    .sort((a, b) => Number(states.has(a.id)) - Number(states.has(b.id)));
+  const blank = listed.filter(isMember).filter(({ id }) => states.get(id)?.standing === 'outsider');
+  const removals = (members: readonly Pick<RobotEntry, 'id' | 'unlisted'>[]): MemberOrder[] =>
+    members
+      .filter(({ id, unlisted }) => unlisted && leaving.includes(id))
+      .sort((a, b) => Number(states.has(a.id)) - Number(states.has(b.id)))
+      .map(({ id }) => ({ how: 'remove', id }));
   const padsBack = retired.filter((id) => returning.includes(id));
   return [
     ...blank.map(({ id }): MemberOrder => ({ how: 'replace', id })),
-    ...newcomers.map(
-      ({ id, rank }): MemberOrder => ({ how: 'add', id, place: memberOf(roster, id)!, rank }),
+    ...listed
+      .filter((robot) => !isMember(robot))
+      .map(({ id, rank }): MemberOrder => ({ how: 'add', id, place: memberOf(roster, id)!, rank })),
+    ...removals(allRobots(roster).filter(isMember)),
+    ...toRerank(listed, ranks, reranked).map(
+      ({ id, rank }): MemberOrder => ({ how: 'rank', id, rank }),
     ),
-    ...deleted.map(({ id }): MemberOrder => ({ how: 'remove', id })),
     ...padsBack.map((id): MemberOrder => ({ how: 'replace', id })),
+    ...removals(roster.pads.filter(({ id }) => !retired.includes(id))),
   ];
 }
 
-/** The first change that is possible now. A newcomer must be running, and its rank must be free. */
-export function nextChange(wanted: Wanted, states: ZoneStates): MemberOrder | undefined {
-  const ranks = Object.values(newestRoster(states, wanted.roster).robots);
-  return differences(wanted, states).find(
-    (order) => order.how !== 'add' || (states.has(order.id) && !ranks.includes(order.rank)),
-  );
+/** The best change that is possible now. `hasFailed` excludes those that were already tried. */
+export function nextChange(
+  wanted: Wanted,
+  states: ZoneStates,
+  hasFailed: (order: MemberOrder) => boolean = () => false,
+): MemberOrder | undefined {
+  return possibleChanges(wanted, states).find((order) => !hasFailed(order));
 }
 
-export function changeLine({ how, id }: MemberOrder, { pads }: Roster): string {
+/**
+ * A newcomer must be running, and a rank must be free. A temporary rank costs one more change, so
+ * it is used only if no other change can free the rank.
+ */
+function possibleChanges(wanted: Wanted, states: ZoneStates): MemberOrder[] {
+  const { robots: ranks } = newestRoster(states, wanted.roster);
+  const members = Object.keys(ranks);
+  const running = members.filter((id) => states.has(id));
+  const orders = differences(wanted, states).filter(({ how, id }) =>
+    how === 'add' ? states.has(id) : running.length > 0,
+  );
+  const removesLast = (among: readonly string[], { how, id }: MemberOrder): boolean =>
+    how === 'remove' && among.every((other) => other === id);
+  const isFree = (order: MemberOrder): boolean =>
+    !('rank' in order) || !Object.values(ranks).includes(order.rank);
+  const isInTheWay = ({ id }: MemberOrder): boolean =>
+    !isTemporary(ranks[id]) && orders.some((other) => 'rank' in other && other.rank === ranks[id]);
+  const rank = temporaryRank(listedVoters(wanted.roster), ranks);
+  const isPadChange = ({ id }: MemberOrder): boolean =>
+    wanted.roster.pads.some((pad) => pad.id === id);
+  const ofRobots = orders.filter((order) => !isPadChange(order));
+  return [
+    ...ofRobots.filter((order) => isFree(order) && !removesLast(running, order)),
+    ...ofRobots
+      .filter((order) => order.how === 'add' || (order.how === 'rank' && isInTheWay(order)))
+      .map((order) => ({ ...order, rank })),
+    ...orders.filter(isPadChange),
+    // No further change is possible after this one.
+    ...ofRobots.filter((order) => removesLast(running, order) && !removesLast(members, order)),
+  ];
+}
+
+export function changeLine(order: MemberOrder, { pads }: Roster): string {
+  const { how, id } = order;
+  if (order.how === 'rank')
+    return `give ${id} ${isTemporary(order.rank) ? 'a temporary rank' : `rank ${order.rank}`}`;
   if (how !== 'replace') return `${how} ${id}`;
   return pads.some((pad) => pad.id === id) ? `add ${id} again` : `accept the new SD card of ${id}`;
 }

@@ -1,95 +1,158 @@
 /** Makes the members of a running zone match its swarm file, one change at a time. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { dockedLeaseOf, listedRobots } from '../../src/protocol/index.ts';
-import { type Confirm, changeMembers, GATHER_MS, POLL_INTERVAL_MS } from './ask-leader.ts';
-import { changeLine, differences, nextChange, type Wanted } from './differences.ts';
+import { memberOrderText } from '../../firmware/telemetry/index.ts';
+import { dockedLeaseOf } from '../../src/protocol/index.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
+import {
+  type Confirm,
+  changeMembers,
+  GATHER_MS,
+  POLL_INTERVAL_MS,
+  REAL_TIME,
+} from './ask-leader.ts';
+import { changeLine, differences, listedVoters, nextChange, type Wanted } from './differences.ts';
 import { localLock, saveLock } from './plan.ts';
+import { type MemberProblem, remainingProblems, strandedRobots } from './remaining.ts';
+import { repairFor } from './repair.ts';
+import { assumingConsent, deletedLocalRobots, isSafeUnconfirmed } from './unattended.ts';
 import { openZoneConnection, type ZoneConnection } from './zone-connection.ts';
+import { leaderOf, newestRoster } from './zone-states.ts';
 
 export interface ReconcileOptions {
   /** The members that were just started, and are therefore awaited. */
   readonly started: readonly string[];
   readonly confirm: Confirm;
   readonly say: (line: string) => void;
+  /** Replaces the connection through the telemetry broker. */
+  readonly zone?: ZoneConnection;
+}
+
+export interface Reconciled {
+  /** What could not be done. */
+  readonly problems: readonly MemberProblem[];
+  /** The running robots that cannot charge because of that. */
+  readonly stranded: readonly string[];
 }
 
 const PATIENCE_MS = 60_000;
 /** A new disk may be unable to join, so the wait for that is short. */
 const JOIN_BEATS = 30;
+const NOTHING_TO_DO: Reconciled = { problems: [], stranded: [] };
 
-/** Resolves to what could not be done, as messages. Repeating the call continues the work. */
+/** Repeating the call continues the work. */
 export async function reconcileMembers(
   config: SwarmConfig,
   options: ReconcileOptions,
-): Promise<string[]> {
-  if (config.anonymous) return [];
+): Promise<Reconciled> {
+  if (config.anonymous) return NOTHING_TO_DO;
   const lock = localLock(config);
   const { roster, telemetry } = config;
   const leaving = (lock?.members ?? []).filter(({ unlisted }) => unlisted).map(({ id }) => id);
   const wanted = { roster, returning: lock?.returning ?? [], leaving };
-  const isEdited = differences(wanted, new Map()).length > 0;
+  const unchecked = (text: string): Reconciled =>
+    differences(wanted, new Map()).length > 0
+      ? { problems: [{ code: 'failed', text }], stranded: [] }
+      : NOTHING_TO_DO;
   if (telemetry === null)
-    return isEdited ? ['adding or removing members requires telemetry: { mqtt: URL }'] : [];
-  const zone = openZoneConnection(config);
+    return unchecked('adding or removing members requires telemetry: { mqtt: URL }');
+  const zone = options.zone ?? openZoneConnection(config);
   try {
-    await awaitStart(zone, config, options.started);
-    if (zone.states.size === 0)
-      return isEdited
-        ? [`cannot change the members: ${zone.downReason ?? 'no robot reports its state'}`]
-        : [];
-    const problems = await applyChanges(zone, config, wanted, options);
-    if (problems.length === 0 && lock?.returning)
+    const { states } = zone;
+    const awaited = listedVoters(roster).filter(({ id }) => options.started.includes(id));
+    await zone.triedAllNodes?.();
+    await waitUntil(zone, PATIENCE_MS, () => awaited.every(({ id }) => states.has(id)));
+    await awaitCalm(zone, config);
+    if (states.size === 0)
+      return unchecked(
+        `cannot change the members: ${zone.downReason ?? 'no robot reports its state'}`,
+      );
+    const failures = await applyChanges(zone, config, wanted, options);
+    if (lock?.returning && differences(wanted, states).length === 0)
       saveLock({ config, lock: { ...lock, returning: undefined } });
-    return problems;
+    const problems = [...failures, ...remainingProblems(wanted, states)];
+    return { problems, stranded: problems.length > 0 ? strandedRobots(wanted, states) : [] };
   } finally {
     await zone.close();
   }
 }
 
-/** Waits until each started robot has reported, and knows whether its state is intact. */
-async function awaitStart(
-  zone: ZoneConnection,
-  { roster, timing }: SwarmConfig,
-  started: readonly string[],
-): Promise<void> {
-  const awaited = listedRobots(roster).filter(
-    ({ id, visitor }) => !visitor && started.includes(id),
+/** The message for a run that has left robots unable to charge. */
+export function failureText({ problems, stranded }: Reconciled): string {
+  return [`${stranded.join(', ')} cannot charge:`, ...problems.map(({ text }) => text)].join(
+    '\n  ',
   );
-  const waitFor = async (limitMs: number, isReady: (id: string) => boolean): Promise<void> => {
-    const endMs = performance.now() + limitMs;
-    const isOver = (): boolean => performance.now() >= endMs || zone.downReason !== null;
-    while (!isOver() && !awaited.every(({ id }) => isReady(id))) await sleep(POLL_INTERVAL_MS);
-  };
-  await zone.triedAllNodes?.();
-  await waitFor(PATIENCE_MS, (id) => zone.states.has(id));
-  await sleep(GATHER_MS);
-  await waitFor(JOIN_BEATS * timing.beatMs, (id) => zone.states.get(id)?.standing !== 'joining');
 }
 
+async function waitUntil(
+  zone: ZoneConnection,
+  limitMs: number,
+  isReady: () => boolean,
+): Promise<void> {
+  const { nowMs, sleep } = zone.clock ?? REAL_TIME;
+  const endMs = nowMs() + limitMs;
+  while (!isReady() && nowMs() < endMs && zone.downReason === null) await sleep(POLL_INTERVAL_MS);
+}
+
+/** Waits until the members know whether their state is intact, and no change is under way. */
+async function awaitCalm(zone: ZoneConnection, config: SwarmConfig): Promise<void> {
+  const { states, roster, clock = REAL_TIME } = zone;
+  const isJoining = (id: string): boolean => states.get(id)?.standing === 'joining';
+  await clock.sleep(GATHER_MS);
+  await waitUntil(
+    zone,
+    JOIN_BEATS * config.timing.beatMs,
+    () => !Object.keys(newestRoster(states, roster).robots).some(isJoining),
+  );
+  // An interrupted run may have left a change that the file no longer asks for.
+  await waitUntil(
+    zone,
+    changeTimeoutMs(config),
+    () => states.get(leaderOf(states) ?? '')?.pendingChange === undefined,
+  );
+}
+
+/** Between two changes, robots that guard a pad wait for its lease. */
+function changeTimeoutMs({ roster, timing }: SwarmConfig): number {
+  const hasPassivePad = roster.pads.some(({ guard }) => guard === 'robots');
+  return PATIENCE_MS + (hasPassivePad ? dockedLeaseOf(timing) + timing.leaseMs : 0);
+}
+
+/** Resolves to the reason why the work stopped, or to nothing if no change is left to try. */
 async function applyChanges(
   zone: ZoneConnection,
   config: SwarmConfig,
   wanted: Wanted,
-  { started, confirm, say }: ReconcileOptions,
-): Promise<string[]> {
-  const { roster, timing } = config;
-  // Between two changes, robots that guard a pad wait for its lease.
-  const hasPassivePad = roster.pads.some(({ guard }) => guard === 'robots');
-  const timeoutMs = PATIENCE_MS + (hasPassivePad ? dockedLeaseOf(timing) + timing.leaseMs : 0);
-  for (
-    let order = nextChange(wanted, zone.states);
-    order;
-    order = nextChange(wanted, zone.states)
-  ) {
+  { confirm, say }: ReconcileOptions,
+): Promise<MemberProblem[]> {
+  const { states, roster } = zone;
+  const local = deletedLocalRobots(config);
+  const version = (): number => newestRoster(states, roster).version;
+  /** The failures under the current roster version, by order. */
+  const failures = new Map<string, MemberProblem>();
+  const next = () => nextChange(wanted, states, (order) => failures.has(memberOrderText(order)));
+  const isSafe = (order: MemberOrder): boolean => {
+    const repair = repairFor(order, states, roster);
+    return repair !== null && isSafeUnconfirmed(repair, roster, local);
+  };
+  for (let order = next(); order; order = next()) {
+    const current = order;
     const line = changeLine(order, roster);
-    const outcome = await changeMembers(zone, order, timeoutMs, confirm);
-    if (!outcome.done) return [`cannot ${line}: ${outcome.why}`];
-    say(`done: ${line}`);
-    await awaitStart(zone, config, started);
+    const before = version();
+    const consent = assumingConsent(confirm, () => isSafe(current), say);
+    const isObsolete = (): boolean =>
+      version() !== before && !isDeepStrictEqual(nextChange(wanted, states), current);
+    const outcome = await changeMembers(zone, order, changeTimeoutMs(config), consent, isObsolete);
+    if (outcome.done) say(`done: ${line}`);
+    if (outcome.done || version() !== before) {
+      failures.clear();
+      await awaitCalm(zone, config);
+      continue;
+    }
+    const text = `cannot ${line}: ${outcome.why}`;
+    failures.set(memberOrderText(order), { code: 'failed', id: order.id, text });
+    // A leader with an earlier file may refuse one change, and accept another that replaces it.
+    if (!outcome.isRefused) break;
   }
-  return differences(wanted, zone.states).map(
-    ({ id }) =>
-      `cannot add ${id}: ${zone.states.has(id) ? 'its rank is taken' : 'it is not running'}`,
-  );
+  return [...failures.values()];
 }

@@ -9,7 +9,7 @@ import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { readInstalled } from '../../../tools/flash/installed-board.ts';
 import { adoptPlans, planLines } from '../../../tools/members/adopt-plans.ts';
 import { type BoardFiles, planForBoards } from '../../../tools/members/plan.ts';
-import { reconcileMembers } from '../../../tools/members/reconcile.ts';
+import { failureText, reconcileMembers } from '../../../tools/members/reconcile.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashReporter } from './reporter.ts';
@@ -37,7 +37,10 @@ export async function planMembers(
   else await unlessInterrupted(adoptPlans(plans, confirmation(command.yes), reporter.log), signal);
 }
 
-/** Adds, removes and repairs members. The boards are flashed by now, so a problem is a warning. */
+/**
+ * Adds, removes and repairs members. The boards are flashed by now, so a problem is a warning, unless
+ * `--all --yes` has left robots unable to charge.
+ */
 export async function updateMembers(
   { command, reporter, signal }: FlashRun,
   zone: SwarmConfig,
@@ -46,8 +49,12 @@ export async function updateMembers(
   if (command.dryRun) return;
   const options = { started, confirm: confirmation(command.yes), say: reporter.log };
   try {
-    const problems = await unlessInterrupted(reconcileMembers(zone, options), signal);
-    for (const problem of problems) reporter.warn(problem);
+    const result = await unlessInterrupted(reconcileMembers(zone, options), signal);
+    const { problems, stranded } = result;
+    if (stranded.length > 0 && command.all && command.yes && !command.without?.length)
+      throw new FlashError('time-out', `the boards are flashed, but ${failureText(result)}`);
+    if (stranded.length > 0) reporter.warn(failureText(result));
+    else for (const { text } of problems) reporter.warn(text);
   } catch (error) {
     // Flashing does not need this computer's own broker password.
     if (!(error instanceof ConfigError)) throw error;

@@ -154,7 +154,8 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
     timeoutMs,
     confirmation(command.yes),
   ).finally(() => conversation.close());
-  if (json) printJson({ schemaVersion: 1, id, ...outcome });
+  const result = outcome.done ? outcome : { done: false, why: outcome.why };
+  if (json) printJson({ schemaVersion: 1, id, ...result });
   if (!outcome.done) {
     const { downReason: problem } = conversation;
     if (problem !== null) throw new ExitError(problem, EXIT.unreachable);

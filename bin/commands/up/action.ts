@@ -10,9 +10,8 @@ import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
-import type { Confirm } from '../../../tools/members/ask-leader.ts';
 import { planForStates } from '../../../tools/members/plan.ts';
-import { reconcileMembers } from '../../../tools/members/reconcile.ts';
+import { assumingConsent, replacesLocalRobots } from '../../../tools/members/unattended.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
 import { type Choice, chooseMembers } from '../../../tools/up/choose.ts';
@@ -20,6 +19,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile } from '../../terminal/shell.ts';
+import { updateMembers } from './members.ts';
 import { openPage } from './page.ts';
 import { endWith, runSwarm } from './run-swarm.ts';
 
@@ -48,11 +48,10 @@ export async function run({
   ...command
 }: UpCommand): Promise<void> {
   const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
-  await adoptPlans(
-    loadZones(file, { set: command.set }).map(planForStates),
-    confirmation(yes),
-    say,
-  );
+  const plans = loadZones(file, { set: command.set }).map(planForStates);
+  const isReplacement = (): boolean =>
+    plans.every((plan) => plan.removed.length === 0 || replacesLocalRobots(plan));
+  await adoptPlans(plans, assumingConsent(confirmation(yes), isReplacement, say), say);
   const checked = checkedZones(file, command.set);
   for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
   const { set, zones, ears } = await withTelemetry(file, checked, command.set);
@@ -73,17 +72,14 @@ export async function run({
   // A program that the user starts does not publish to a private broker, so it would never be seen.
   const awaited = [...leftOut.keys()].filter((id) => ears.length === 0 && isUserStarted(zones, id));
   const started = here.map(({ id }) => id);
-  const onStart = async (report: (text: string) => void): Promise<void> => {
-    // The screen has the keyboard by now, so only --yes can confirm a repair.
-    const confirm: Confirm = async () => (yes ? 'yes' : 'unasked');
-    const options = { started, confirm, say: report };
-    for (const zone of zones.filter(({ boards }) => started.some((id) => boards.has(id))))
-      for (const problem of await reconcileMembers(zone, options)) report(`warning: ${problem}`);
+  let failure: ExitError | null = null;
+  const onStart = async (report: (text: string) => void, stop: () => void): Promise<void> => {
+    failure = await updateMembers({ zones, started, yes, report, stop });
   };
   const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json, onStart });
   await page?.close();
   for (const broker of [...brokers, ...ears]) await broker.close();
-  endWith(end, json, { leftOut: Object.fromEntries(leftOut) });
+  endWith(end, json, { leftOut: Object.fromEntries(leftOut) }, failure);
 }
 
 /** Gives a swarm without telemetry a private broker, so that this process can show its state. */

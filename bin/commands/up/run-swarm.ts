@@ -11,7 +11,7 @@ import { errorMessage, formatSeconds, plural } from '../../../src/runtime/format
 import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
 import { type Summary, Tally } from '../../../tools/up/tally.ts';
-import { EXIT } from '../../errors.ts';
+import { EXIT, type ExitError, fail } from '../../errors.ts';
 import { LIBRARY_URL } from '../../library-location.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { say } from '../../terminal/say.ts';
@@ -32,7 +32,7 @@ interface SwarmRun {
   /** Print only the summary. */
   readonly json?: boolean | undefined;
   /** Work that runs beside the members, and is abandoned when they stop. */
-  readonly onStart?: (report: (text: string) => void) => Promise<void>;
+  readonly onStart?: (report: (text: string) => void, stop: () => void) => Promise<void>;
   /** Shown below the title of the screen. */
   readonly note?: string | undefined;
 }
@@ -90,7 +90,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const supervisor = new Supervisor({ members, launch, report, onAllGone: onEnd });
   let isRunning = true;
   run
-    .onStart?.((text) => isRunning && report(text))
+    .onStart?.((text) => isRunning && report(text), onEnd)
     .catch((error) => report(`warning: ${errorMessage(error)}`));
   const awaited = new AwaitedPrograms(run.awaited ?? []);
   if (awaited.note !== null) report(awaited.note);
@@ -125,10 +125,16 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
 }
 
 /** Prints the summary and exits. `more` appears only in the JSON output. */
-export function endWith(end: SwarmEnd, json = false, more: object = {}): never {
+export function endWith(
+  end: SwarmEnd,
+  json = false,
+  more: object = {},
+  failure: ExitError | null = null,
+): never {
   process.stdout.write(
     json ? `${JSON.stringify({ schemaVersion: 1, ...end, ...more })}\n` : `\n${summaryText(end)}`,
   );
+  if (failure && !end.overlaps) fail(failure);
   process.exit(end.overlaps ? EXIT.promise : EXIT.done);
 }
 
