@@ -5,6 +5,7 @@
 export type { CommandReply } from './command.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
+export { buttonCommands } from './home-assistant/entities.ts';
 export {
   PROBLEM_REFRESH_MS,
   problemSensorDiscovery,

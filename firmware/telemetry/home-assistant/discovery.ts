@@ -4,7 +4,7 @@
  */
 
 import { STATE_EXPIRY_MS } from '../state-publisher.ts';
-import { padEntities, robotEntities } from './entities.ts';
+import { entitiesOf } from './entities.ts';
 import { type AnnouncedMember, type Component, componentOf, uniqueId } from './entity.ts';
 
 interface DiscoveryOptions {
@@ -38,7 +38,7 @@ export function discoveryTopic({ swarm, id }: Pick<AnnouncedMember, 'swarm' | 'i
 export function discoveryOf(options: DiscoveryOptions): Discovery {
   const { member, name, via, version, expiryMs = STATE_EXPIRY_MS } = options;
   const { swarm, kind, id } = member;
-  const entities = kind === 'robots' ? robotEntities() : padEntities(id);
+  const entities = entitiesOf(member);
   const softwareVersion = version === null ? {} : { sw_version: version };
   return {
     topic: discoveryTopic(member),

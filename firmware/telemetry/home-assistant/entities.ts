@@ -3,8 +3,8 @@
  * so add keys but never rename them.
  */
 
-import type { Phase } from '../../../src/roles/index.ts';
-import type { Entity } from './entity.ts';
+import type { OrderName, Phase } from '../../../src/roles/index.ts';
+import type { AnnouncedMember, Entity } from './entity.ts';
 import {
   ALARM,
   ALARM_CODE,
@@ -31,6 +31,17 @@ const ROBOT_PHASES: Readonly<Record<Phase, true>> = {
   fault: true,
 };
 const PAD_PHASES = ['free', 'leased', 'held', 'draining'] as const;
+
+export function entitiesOf({ kind, id }: Pick<AnnouncedMember, 'kind' | 'id'>): readonly Entity[] {
+  return kind === 'robots' ? robotEntities() : padEntities(id);
+}
+
+/** The commands that Home Assistant sends to this kind of member. */
+export function buttonCommands(kind: AnnouncedMember['kind']): OrderName[] {
+  return entitiesOf({ kind, id: '' }).flatMap((entity) =>
+    entity.platform === 'button' ? entity.verb : [],
+  );
+}
 
 export function robotEntities(): readonly Entity[] {
   return [

@@ -10,6 +10,7 @@ import { type BrokerCredentials, NO_CREDENTIALS } from '../../../firmware/mqtt/b
 import { describeBrokerError } from '../../../firmware/mqtt/broker-errors.ts';
 import { openBrokerLink } from '../../../firmware/mqtt/broker-link.ts';
 import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
+import { ORDER_NAMES } from '../../../src/roles/index.ts';
 import { undeliveredStage } from '../../../tools/doctor/broker.ts';
 import type { Row } from '../../../tools/doctor/row.ts';
 import { ROOST } from '../../bin/run-roost.ts';
@@ -184,6 +185,15 @@ test('Home Assistant and a fleet manager have access only to their own topics', 
   expect(station.heard.filter((line) => line.includes('not by'))).toEqual([]);
   expect(home.heard).toEqual(['homeassistant/device/orchard_r1/config me']);
   expect(fleet.heard).toEqual([`${vda}/state vda`]);
+});
+
+test('Home Assistant may send only the commands of its buttons', async () => {
+  const topics = ['robots/r1', 'pads/p1'].flatMap((member) =>
+    ORDER_NAMES.map((verb) => `${BASE}/${member}/cmd/${verb}`),
+  );
+  expect(await passes('homeassistant', topics, `${BASE}/robots/r2/cmd/hold`)).toEqual(
+    ['charge', 'release', 'hold', 'resume'].map((verb) => `${BASE}/robots/r1/cmd/${verb}`),
+  );
 });
 
 describe('a connection fails with', () => {

@@ -14,6 +14,7 @@ import {
 } from '../../../firmware/config/index.ts';
 import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import {
+  buttonCommands,
   discoveryTopic,
   problemSensorTopics,
   vdaTopics,
@@ -51,7 +52,7 @@ function logsInAs({ anonymous }: SwarmConfig, { kind, id }: Member): string {
 const OTHERS: Readonly<Record<string, string>> = {
   [MONITOR_USER]: 'roost monitor and roost top: read all topics and send commands',
   viewer: 'read-only access for people and tools',
-  homeassistant: 'Home Assistant: read member states and send commands',
+  homeassistant: 'Home Assistant: read member states and send the commands of its buttons',
   fleet: 'VDA 5050 fleet manager',
   [ADMINISTRATOR_USER]: 'roost rotate, roost revoke, roost clean and roost flash --ota',
 };
@@ -227,7 +228,7 @@ function rightsOfOthers(config: SwarmConfig, id: string): Right[] {
         ...KINDS.flatMap((kind): Right[] => [
           ['read', `${base}/${kind}/+/availability`],
           ['read', `${base}/${kind}/+/state`],
-          ['write', `${base}/${kind}/+/cmd/+`],
+          ...buttonCommands(kind).map((verb): Right => ['write', `${base}/${kind}/+/cmd/${verb}`]),
         ]),
       ];
     case 'fleet':
