@@ -215,6 +215,7 @@ function complete(
     key: keyOf(file.key, find, env),
     links,
     telemetry: resolveTelemetry(file),
+    ...(file.signedCommands && { signedCommands: file.signedCommands }),
     broker: brokerOf(file.broker, find),
     update: file.update ?? null,
     ...(notify.length > 0 && { notify }),

@@ -6,6 +6,7 @@
 import * as z from 'zod';
 import { MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
+import { SIGNED_NAMES } from '../telemetry/signed-commands.ts';
 import { boardEntry } from './board-entry.ts';
 import { brokerSchema } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
@@ -251,6 +252,16 @@ export const swarmSchema = z.strictObject({
     }),
   radio: radioSchema,
   telemetry: telemetrySchema,
+  signedCommands: z
+    .array(
+      z.enum(SIGNED_NAMES).meta({ description: 'A command, or repair.', examples: ['repair'] }),
+    )
+    .optional()
+    .meta({
+      description:
+        'The commands that members accept only if they are signed with the swarm key. repair stands for all membership changes without a vote. Defaults to none.',
+      examples: [['repair']],
+    }),
   broker: brokerSchema.optional(),
   update: updateSchema.optional(),
   notify: notifySchema,

@@ -6,6 +6,7 @@ import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
 import type { SerialConfig } from '../radio/serial/config.ts';
+import type { SignedName } from '../telemetry/signed-commands.ts';
 import type { ChargingConfig } from './charging-config.ts';
 import type { NotifyFormat } from './webhook-url.ts';
 
@@ -216,6 +217,8 @@ export interface SwarmConfig {
   /** The links that `radio` names, at least one. A member sends every frame on all of them. */
   readonly links: readonly LinkConfig[];
   readonly telemetry: TelemetryConfig | null;
+  /** The commands that are refused without a signature. */
+  readonly signedCommands?: readonly SignedName[];
   /** Applies to the brokers of both radio and telemetry. */
   readonly broker: BrokerConfig;
   /** Null if members accept no updates. */

@@ -50,6 +50,8 @@ interface MemberKeysOptions {
 export interface MemberKeys {
   /** The member's link reports the key id of each frame here. */
   readonly watch: KeyWatch;
+  /** The keys that the member accepts now. */
+  readonly ring: () => KeyRing;
   /** Handles a service frame. Frames that are not about keys are ignored. */
   take(serviceFrame: ServiceFrame): void;
   /** Waits for a save in progress. */
@@ -61,6 +63,7 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
   const disk = { ...systemDisk, ...options.files };
   const rekey = new Rekey(self, options.ring, options.answerEveryMs);
   let saving: Promise<void> = Promise.resolve();
+  let { ring } = options;
   let closed = false;
   let heardLast: number | null = null;
 
@@ -78,7 +81,8 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
         break;
       case 'adopt':
         heardLast = null;
-        codec.adopt(output.ring);
+        ring = output.ring;
+        codec.adopt(ring);
         break;
       case 'answer':
         options.answer(output.answer);
@@ -104,6 +108,7 @@ export function openMemberKeys(options: MemberKeysOptions): MemberKeys {
       },
       onUnknownKey: (keyId) => step({ type: 'unknown', keyId }),
     },
+    ring: () => ring,
     take(serviceFrame) {
       if (serviceFrame.kind !== 'key' || kek === null || serviceFrame.to !== self) return;
       const key = unwrapOffer(wrap, kek, serviceFrame.wrapped);

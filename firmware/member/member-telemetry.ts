@@ -7,6 +7,7 @@ import { isRobot, type MemberIndex, memberId, memberIds } from '../../src/protoc
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
 import { sharedId } from '../config/shared-id.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
@@ -41,6 +42,8 @@ interface MemberTelemetryOptions {
   /** Null unless the radio is serial. */
   readonly serial: SharedChannel | null;
   readonly commands: Commands;
+  /** The keys that the member accepts now. */
+  readonly ring: () => KeyRing;
   readonly settings: MemberSettings;
   /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
@@ -142,6 +145,8 @@ function ownTelemetry(
     commands,
     platform,
     settings,
+    ring,
+    timeline,
   }: MemberTelemetryOptions,
   names: PublishedNames,
 ): Telemetry | null {
@@ -166,6 +171,8 @@ function ownTelemetry(
     version,
     platform,
     names,
+    ring,
+    nowMs: () => timeline.nowMs,
     ...owner,
     updates: update === null ? undefined : updateListener({ ...listening, ...update }),
     log,
@@ -187,7 +194,8 @@ function radioTelemetry(
   gateway: string,
   names: PublishedNames,
 ): RadioTelemetry {
-  const { config, commands, credentials, version, platform } = options;
+  const { config, commands, credentials, version, platform, ring, timeline } = options;
+  const nowMs = () => timeline.nowMs;
   const { roster } = config;
   return startRadioTelemetry({
     ...options,
@@ -200,7 +208,7 @@ function radioTelemetry(
     hasRepeater: config.relays.length > 0,
     radio: serial.radio,
     open: (telemetry) =>
-      openTelemetry(config, { ...telemetry, credentials, version, platform, names }),
+      openTelemetry(config, { ...telemetry, credentials, version, platform, names, ring, nowMs }),
     obey: (order, done) => commands.run(order, done),
   });
 }

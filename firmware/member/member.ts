@@ -258,6 +258,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
       serial: this.air.serial,
       commands: this.commands,
+      ring: this.keys.ring,
       settings: resources.settings,
       seal: (frame) => this.driver.sealServiceFrame(frame),
       describe: () => ({ ...this.describe(), ...(resources.spot.at && { at: resources.spot.at }) }),

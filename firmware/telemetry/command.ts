@@ -21,19 +21,34 @@ export interface Command {
   readonly reason: string | null;
   /** The sender's name, unverified. */
   readonly by: string | null;
-  /** Repeated in the reply, so that the sender can match it. */
+  /** Repeated in the reply, so that the sender can match it. It may be a signature. */
   readonly transaction: string | null;
 }
 
 export type CommandOutcome =
   | { readonly status: 'ok'; readonly data?: object }
-  | { readonly status: 'error'; readonly error: string };
+  | {
+      readonly status: 'error';
+      readonly error: string;
+      readonly code?: RefusalCode;
+      readonly data?: object;
+    };
+
+/** Why the signature of a command was refused (command-verifier.ts). */
+export type RefusalCode =
+  | 'signature-required'
+  | 'stale-challenge'
+  | 'unknown-key'
+  | 'wrong-signature'
+  | 'replayed';
 
 /** Published on .../cmd/<verb>/reply. */
 export interface CommandReply {
   readonly status: 'ok' | 'error';
   readonly data: object | null;
   readonly error: string | null;
+  /** Present if the command was refused because of its signature. */
+  readonly code?: RefusalCode;
   readonly transaction: string | null;
 }
 
@@ -143,7 +158,8 @@ export function describeCommand(command: Command, error: string | null): string 
 }
 
 export function replyOf(outcome: CommandOutcome, transaction: string | null): CommandReply {
-  return outcome.status === 'ok'
-    ? { status: 'ok', data: outcome.data ?? {}, error: null, transaction }
-    : { status: 'error', data: null, error: outcome.error, transaction };
+  if (outcome.status === 'ok')
+    return { status: 'ok', data: outcome.data ?? {}, error: null, transaction };
+  const { data = null, error, code } = outcome;
+  return { status: 'error', data, error, ...(code && { code }), transaction };
 }

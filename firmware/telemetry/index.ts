@@ -3,6 +3,7 @@
  */
 
 export type { CommandReply } from './command.ts';
+export { commandSigner } from './command-signer.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { buttonCommands } from './home-assistant/entities.ts';
@@ -14,7 +15,9 @@ export {
 export { memberOrderText } from './member-order.ts';
 export type { ListenAddress } from './metrics.ts';
 export { reportTimes } from './reports/times.ts';
+export { mustBeSigned } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';
 export { availabilityTopic, commandTopic, stateTopic, type TopicOwner } from './topics.ts';
+export { VDA_COMMANDS } from './vda5050/handle-instant-actions.ts';
 export { serialNumber, vdaOwnerOf, vdaRetainedTopics, vdaTopics } from './vda5050/topics.ts';

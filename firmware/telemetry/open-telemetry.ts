@@ -5,9 +5,11 @@
 
 import type { OrderName } from '../../src/roles/index.ts';
 import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
+import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { fractionsOf, systemRandom } from '../platform/random.ts';
-import { type CommandOutcome, replyOf } from './command.ts';
+import { type Command, type CommandOutcome, replyOf } from './command.ts';
+import { CommandVerifier } from './command-verifier.ts';
 import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 import { type Discovery, discoveryOf } from './home-assistant/discovery.ts';
 import { PublishedNames } from './published-names.ts';
@@ -21,6 +23,10 @@ import { commandTopic } from './topics.ts';
 import { createVdaFeed } from './vda5050/feed.ts';
 
 interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
+  /** The keys with which commands may be signed now. A gateway uses its own. */
+  readonly ring: () => KeyRing;
+  /** A monotonic clock. */
+  readonly nowMs: () => number;
   /** The version of Roost, if known. */
   readonly version?: string;
   /** For a proxied member: how long the gateway waits for its next report. */
@@ -33,7 +39,18 @@ interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
 
 type Publish = Parameters<TelemetryExtension['onUp']>[0];
 
-export function openTelemetry(config: SwarmConfig, options: OpenTelemetryOptions): Telemetry {
+export function openTelemetry(config: SwarmConfig, given: OpenTelemetryOptions): Telemetry {
+  const verifier = new CommandVerifier({
+    config,
+    owner: given,
+    ring: given.ring,
+    nowMs: given.nowMs,
+    random: given.platform?.random ?? systemRandom(),
+    log: given.log,
+    execute: given.onCommand,
+  });
+  // VDA 5050 actions take the same path, as commands without a signature.
+  const options = { ...given, onCommand: (command: Command) => verifier.run(command) };
   const replies = new FleetReplies(options);
   const own = namedTelemetry(config, options, replies);
   const version = config.telemetry?.vda5050 ?? null;

@@ -5,6 +5,7 @@
 
 import { ORDER_NAMES } from '../../src/roles/index.ts';
 import { FLEET_MANAGER } from '../../src/runtime/logbook-text.ts';
+import { parseSignature } from '../../src/wire/command-signature.ts';
 import type { History } from '../history/history.ts';
 import * as read from '../ingest/fields.ts';
 import { type JsonBounds, type JsonFields, readJson } from '../ingest/json.ts';
@@ -29,6 +30,10 @@ interface Exchange {
   readonly rows: number[];
   /** A cluster may deliver a reply before its request. */
   earlyResult?: Result | undefined;
+  /** The request, if it is signed. Its further attempts share its row. */
+  readonly signedRequest?: string | undefined;
+  /** A refusal that asked for another attempt. It is the result unless that attempt is answered. */
+  interimResult?: Result;
   readonly fleetActions?: number;
 }
 
@@ -42,6 +47,7 @@ const MAX_OWN = 256;
 const LATE_REPLY_MS = 120_000;
 /** Per robot, within `LATE_REPLY_MS`. */
 const MAX_FLEET_ACTIONS = 20;
+const NO_ANSWER: Result = { outcome: 'no-answer', error: null };
 const ACCEPTED: Result = { outcome: 'ok', error: null };
 
 /** `alice sent the command "hold r1": open day` */
@@ -92,7 +98,8 @@ export class CommandLog {
     // Members ignore retained commands.
     if (verb === undefined || !isId(id) || retained || this.isOwn(topic, payload)) return !reply;
     const fields = fieldsOf(payload);
-    const key = `${kind}/${id}/${verb}/${read.text(fields.transaction) ?? ''}`;
+    const transaction = read.text(fields.transaction) ?? '';
+    const key = `${kind}/${id}/${verb}/${parseSignature(transaction)?.nonce ?? transaction}`;
     if (!reply) this.takeRequest(key, { verb, member: id }, fields, kind === 'pads');
     else this.takeReply(key, { verb, member: id }, fields);
     return !reply;
@@ -112,7 +119,7 @@ export class CommandLog {
       const wasOverdue = exchange.ageMs > replyWithinMs;
       exchange.ageMs += elapsedMs;
       if (!wasOverdue && exchange.ageMs > replyWithinMs)
-        for (const row of exchange.rows) this.end(row, { outcome: 'no-answer', error: null });
+        for (const row of exchange.rows) this.end(row, exchange.interimResult ?? NO_ANSWER);
       if (exchange.ageMs > LATE_REPLY_MS) this.exchanges.delete(key);
     }
   }
@@ -132,26 +139,34 @@ export class CommandLog {
     const member = pad ?? read.id(subject) ?? recipient;
     const [by, reason] = [read.text(fields.by) ?? '', read.text(fields.reason) || null];
     const request = { verb, member, by, reason, ...(argument && { argument }) };
-    const row = this.begin(request, isPad || pad !== undefined);
     // A new request takes over the key from those that are overdue.
     const known = this.exchanges.get(key);
     const recent = known && known.ageMs <= this.options.replyWithinMs ? known : undefined;
+    const text = JSON.stringify(request);
+    if (recent?.signedRequest === text) return;
+    const row = this.begin(request, isPad || pad !== undefined);
+    const signedRequest = parseSignature(read.text(fields.transaction)) ? text : undefined;
     if (recent?.earlyResult) {
       this.end(row, recent.earlyResult);
       this.exchanges.delete(key);
     } else if (recent) recent.rows.push(row);
-    else this.remember(key, { ageMs: 0, rows: [row] });
+    else this.remember(key, { ageMs: 0, rows: [row], signedRequest });
   }
 
   private takeReply(
     key: string,
     recipient: Pick<Request, 'verb' | 'member'>,
-    { status, error, transaction }: JsonFields,
+    { status, error, code, transaction }: JsonFields,
   ): void {
     if (status !== 'ok' && status !== 'error') return;
     const refusal: Result = { outcome: 'refused', error: read.text(error) ?? 'no reason given' };
     const result = status === 'ok' ? ACCEPTED : refusal;
-    const rows = this.exchanges.get(key)?.rows ?? [];
+    const exchange = this.exchanges.get(key);
+    if (code === 'stale-challenge') {
+      if (exchange) exchange.interimResult = result;
+      return;
+    }
+    const rows = exchange?.rows ?? [];
     const row = rows.shift();
     if (rows.length === 0) this.exchanges.delete(key);
     if (row !== undefined) this.end(row, result);

@@ -3,7 +3,12 @@
  * settles exactly once, with the member's reply or a timeout.
  */
 
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import {
+  type CommandPayload,
+  type CommandSender,
+  type ReceivedReply,
+  receivedReply,
+} from '../../src/runtime/command-sender.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { HubPorts } from './ports.ts';
@@ -19,6 +24,8 @@ export interface CommandResult {
   readonly error: string | null;
   /** `unknown`: the command had no recipient, or too many are pending. */
   readonly outcome: 'ok' | 'refused' | 'no-answer' | 'unknown';
+  /** Present if the command was refused because of its signature. */
+  readonly code?: string;
 }
 
 interface CommanderOptions {
@@ -27,6 +34,8 @@ interface CommanderOptions {
   readonly replyWithinMs: number;
   /** Defaults to a limit that suits a web page. */
   readonly maxPending?: number;
+  /** Signs the commands. Without it, they are sent unsigned. */
+  readonly signer?: CommandSender | undefined;
   publish(topic: string, payload: string): boolean;
   /** Called when a member accepts `stop`, whichever client sent it. */
   onStopAccepted?(id: string): void;
@@ -34,17 +43,17 @@ interface CommanderOptions {
 
 const MAX_PENDING = 64;
 const MAX_REPLY_BYTES = 8192;
-const MAX_ERROR_CHARACTERS = 500;
 const STOP_REPLY = /\/(?:robots|pads)\/([\w-]{1,32})\/cmd\/stop\/reply$/;
 
 interface PendingCommand {
   readonly topic: string;
-  settle(result: CommandResult): void;
+  settle(reply: ReceivedReply): void;
+  fail(error: string): void;
 }
 
 export class Commander {
   private readonly options: CommanderOptions;
-  /** By transaction. */
+  /** By the transaction of each command's current attempt. */
   private readonly waiting = new Map<string, PendingCommand>();
 
   constructor(options: CommanderOptions) {
@@ -65,30 +74,44 @@ export class Commander {
         'too many commands are waiting for a reply; try again in a few seconds',
       );
     }
-    const { swarm, ports, replyWithinMs, publish } = this.options;
-    const transaction = ports.newTransaction();
+    const { swarm, ports, replyWithinMs, publish, signer = sendUnsigned } = this.options;
     const topic = `roost/${swarm}/${target.path}/cmd/${request.verb}`;
     const payload = {
-      transaction,
+      transaction: ports.newTransaction(),
       by,
       ...(request.reason === null ? {} : { reason: request.reason }),
       ...(target.pad === null ? {} : { pad: target.pad }),
     };
-    const answer = Promise.withResolvers<CommandResult>();
-    this.waiting.set(transaction, { topic: `${topic}/reply`, settle: answer.resolve });
+    // All attempts share one timeout.
+    const failure = Promise.withResolvers<string>();
+    const fail = failure.resolve;
     const cancelTimeout = ports.after(replyWithinMs, () => {
       const seconds = Math.round(replyWithinMs / 1000);
-      const error = `${target.who} did not reply within ${seconds} s; it may still execute the command`;
-      answer.resolve(failed('no-answer', error));
+      fail(`${target.who} did not reply within ${seconds} s; it may still execute the command`);
     });
-    try {
-      if (!publish(topic, JSON.stringify(payload))) {
-        return failed('no-answer', 'not connected to the broker; the command was not sent');
+    const exchange = async (attempt: CommandPayload): Promise<ReceivedReply | null> => {
+      const reply = Promise.withResolvers<ReceivedReply>();
+      this.waiting.set(attempt.transaction, {
+        topic: `${topic}/reply`,
+        settle: reply.resolve,
+        fail,
+      });
+      try {
+        if (!publish(topic, JSON.stringify(attempt)))
+          fail('not connected to the broker; the command was not sent');
+        return await Promise.race([reply.promise, failure.promise.then(() => null)]);
+      } finally {
+        this.waiting.delete(attempt.transaction);
       }
-      return await answer.promise;
+    };
+    try {
+      const reply = await signer({ recipient: target.who, topic, payload }, exchange);
+      if (reply === null) return failed('no-answer', await failure.promise);
+      const { error, code } = reply;
+      if (error !== null) return { ...failed('refused', error), ...(code && { code }) };
+      return { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
     } finally {
       cancelTimeout();
-      this.waiting.delete(transaction);
     }
   }
 
@@ -105,22 +128,18 @@ export class Commander {
     if (stopping && reply.status === 'ok' && !retained) this.options.onStopAccepted?.(stopping);
     const { transaction } = reply;
     const waiting = typeof transaction === 'string' ? this.waiting.get(transaction) : undefined;
-    if (waiting === undefined || waiting.topic !== topic) return true;
-    if (reply.status === 'ok') {
-      waiting.settle({ schemaVersion: 1, ok: true, error: null, outcome: 'ok' });
-    } else {
-      const error = typeof reply.error === 'string' ? reply.error : 'no reason given';
-      waiting.settle(failed('refused', plainLine(error.slice(0, MAX_ERROR_CHARACTERS))));
-    }
+    if (waiting?.topic === topic) waiting.settle(receivedReply(reply));
     return true;
   }
 
   /** Fails all pending commands. */
   close(): void {
     const error = 'the monitor stopped before the reply arrived';
-    for (const { settle } of this.waiting.values()) settle(failed('no-answer', error));
+    for (const { fail } of this.waiting.values()) fail(error);
   }
 }
+
+const sendUnsigned: CommandSender = ({ payload }, exchange) => exchange(payload);
 
 interface Target {
   /** `robots/r1` */

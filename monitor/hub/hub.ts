@@ -6,6 +6,7 @@
  * which eventually drops some, and not in the hub's memory.
  */
 
+import type { CommandSender } from '../../src/runtime/command-sender.ts';
 import type { History } from '../history/history.ts';
 import type { Queries } from '../history/queries.ts';
 import { LostEvents } from '../ingest/lost-events.ts';
@@ -50,6 +51,7 @@ export interface HubOptions {
   /** Whether pages may send commands. */
   readonly commands: boolean;
   readonly replyWithinMs: number;
+  readonly signer?: CommandSender;
   /** Notified of all telemetry and of each frame's kind. */
   readonly watcher?: HubWatcher | null;
   readonly notifier?: NotifierPort | null;
@@ -120,6 +122,7 @@ export class Hub {
       swarm,
       ports,
       replyWithinMs: options.replyWithinMs,
+      signer: options.signer,
       publish: (topic, payload) => this.publishCommand(topic, utf8.encode(payload), false),
       onStopAccepted: (id) => options.notifier?.onStopAccepted(id),
     });

@@ -71,7 +71,8 @@ export class Shutdown {
         ports.log(
           `cannot put ${id} on hold, so it may still go to a pad: ${answers.get(id)!.error}`,
         );
-      await this.clearPads(up);
+      // A robot that refuses this sender's signature would not leave either.
+      await this.clearPads(up.filter((id) => !isWrongKey(answers.get(id)!)));
     }
     const leader = this.leaderOf(up);
     const last = (id: string) => id === leader || id === gateway;
@@ -87,7 +88,8 @@ export class Shutdown {
   /** Earlier releases refuse `quiesce`, but their `hold` also ends with a restart. */
   private async quiesce(id: string): Promise<CommandResult> {
     const answer = await this.ports.command('quiesce', id);
-    return answer.outcome === 'refused' ? this.ports.command('hold', id) : answer;
+    const isUnknown = answer.outcome === 'refused' && answer.code === undefined;
+    return isUnknown ? this.ports.command('hold', id) : answer;
   }
 
   /** Polls until all robots are off the pads, since one may be admitted just as it is held. */
@@ -182,6 +184,10 @@ export class Shutdown {
 export function hasNoTrace(member: MemberView | undefined): boolean {
   const { online = null, unknown, heardAtMs = null, stale = false } = member ?? {};
   return online === null && unknown === undefined && heardAtMs === null && !stale;
+}
+
+function isWrongKey({ code }: CommandResult): boolean {
+  return code === 'wrong-signature' || code === 'unknown-key';
 }
 
 function isAtPad(robot: RobotView | undefined): boolean {

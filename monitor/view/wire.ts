@@ -180,6 +180,8 @@ export interface CommandAnswer {
   readonly schemaVersion: 1;
   readonly ok: boolean;
   readonly error: string | null;
+  /** Present if the member refused the command because of its signature. */
+  readonly code?: string;
 }
 
 // GET /api/history/trace?from=MS&to=MS: the members' event records as NDJSON.

@@ -51,9 +51,9 @@ export async function answerCommand(
   if (body === null) return refusal(413, `the request body exceeds ${MAX_BODY_BYTES} bytes`);
   const command = commandOf(body, hub);
   if (typeof command === 'string') return refusal(400, command);
-  const { outcome, ok, error } = await hub.command(command, by);
+  const { outcome, ok, error, code } = await hub.command(command, by);
   const status = { ok: 200, refused: 200, 'no-answer': 504, unknown: 400 }[outcome];
-  return json({ schemaVersion: 1, ok, error }, status);
+  return json({ schemaVersion: 1, ok, error, ...(code && { code }) }, status);
 }
 
 function tooMany(): HttpResponse {

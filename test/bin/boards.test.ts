@@ -56,6 +56,7 @@ describe('init', () => {
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
+        commands   repair must be signed
         key        orchard/swarm.key
         state      orchard/state
       warning: r1, r2 and p1 use the same port /dev/ttyACM0, which works only if they run on separate computers; on one computer, give each a different port, using %id in the path or a name from /dev/serial/by-id
@@ -83,6 +84,7 @@ describe('init', () => {
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
+        commands   repair must be signed
         key        swarm.key
         state      state
       exit 0

@@ -52,6 +52,7 @@ describe('init', () => {
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://localhost:1883
         telemetry  mqtt://localhost:1883
+        commands   repair must be signed
         key        orchard/swarm.key
         state      orchard/state
       exit 0
@@ -86,6 +87,10 @@ describe('init', () => {
       # The MQTT broker for status, events and commands. roost monitor and roost top need it.
       # Add homeAssistant: true for Home Assistant discovery, or vda5050: "3.0" for a VDA 5050 feed.
       telemetry: { mqtt: "mqtt://localhost:1883" }
+
+      # The commands that members accept only if they are signed with the key, as Roost's tools do.
+      # A repair changes the members without a vote. You can add other commands, such as member or stop.
+      signedCommands: [repair]
 
       # The timing profile of the link: lan, wifi, hc12, sik, lora-sf7, lora-sf9, xbee, mars.
       # To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
@@ -168,6 +173,7 @@ describe('init', () => {
         top-up     at or below 50 %, if no other robot needs the pad
         radio      mqtt://hub:1884
         telemetry  mqtt://hub:1884
+        commands   repair must be signed
         key        swarm.key
         state      state
       exit 0

@@ -2,8 +2,13 @@
 import { randomUUID } from 'node:crypto';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../firmware/mqtt/index.ts';
-import { telemetryUrls } from '../../firmware/telemetry/index.ts';
+import { commandSigner, telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { allRobots, rollCallMs } from '../../src/protocol/index.ts';
+import {
+  type CommandPayload,
+  type ReceivedReply,
+  receivedReply,
+} from '../../src/runtime/command-sender.ts';
 import { byName, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
 import type { ZoneClient } from './ask-leader.ts';
 import type { ShownState } from './zone-states.ts';
@@ -27,12 +32,15 @@ const STATE = fields({
   ),
 });
 
-export function openZoneConnection(config: SwarmConfig): ZoneConnection {
+export function openZoneConnection(
+  config: SwarmConfig,
+  warn: (text: string) => void = () => {},
+): ZoneConnection {
   const base = `roost/${config.swarm}/robots`;
   const states = new Map<string, ShownState>();
   const latest = new Map<string, ShownState>();
   const offline = new Set<string>();
-  const waiting = new Map<string, (error: string | null) => void>();
+  const waiting = new Map<string, (reply: ReceivedReply) => void>();
   let downReason: string | null = null;
   const link = openClusterLink({
     url: telemetryUrls([config]),
@@ -53,7 +61,7 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
     onMessage: (topic, payload) => {
       const said = parsed(payload);
       const id = topic.slice(base.length + 1).split('/')[0]!;
-      if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(errorOf(said));
+      if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(receivedReply(said));
       else if (topic.endsWith('/availability'))
         offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](id);
       else if (said.zone === config.zone && STATE(said) === null)
@@ -63,6 +71,21 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
       else states.delete(id);
     },
   });
+  const signer = commandSigner([config], warn);
+  const exchange = async (
+    topic: string,
+    payload: CommandPayload,
+  ): Promise<ReceivedReply | null> => {
+    const answer = Promise.withResolvers<ReceivedReply | null>();
+    waiting.set(payload.transaction, answer.resolve);
+    const timeout = setTimeout(() => answer.resolve(null), ANSWER_MS);
+    const encode = (text: string) => new TextEncoder().encode(text);
+    link.publish(encode(topic), encode(JSON.stringify(payload)), false);
+    const answered = await answer.promise;
+    clearTimeout(timeout);
+    waiting.delete(payload.transaction);
+    return answered;
+  };
   return {
     roster: config.roster,
     rollCallMs: rollCallMs(config.roster, config.timing),
@@ -73,17 +96,9 @@ export function openZoneConnection(config: SwarmConfig): ZoneConnection {
     triedAllNodes: () => link.triedAllNodes(),
     async ask(id, change) {
       await link.triedAllNodes();
-      const transaction = randomUUID();
-      const answer = Promise.withResolvers<{ readonly error: string | null } | null>();
-      waiting.set(transaction, (error) => answer.resolve({ error }));
-      const timeout = setTimeout(() => answer.resolve(null), ANSWER_MS);
-      const encode = (text: string) => new TextEncoder().encode(text);
-      const payload = JSON.stringify({ transaction, change, by: 'roost member' });
-      link.publish(encode(`${base}/${id}/cmd/member`), encode(payload), false);
-      const answered = await answer.promise;
-      clearTimeout(timeout);
-      waiting.delete(transaction);
-      return answered;
+      const topic = `${base}/${id}/cmd/member`;
+      const payload = { transaction: randomUUID(), change, by: 'roost member' };
+      return signer({ recipient: id, topic, payload }, (attempt) => exchange(topic, attempt));
     },
     close: () => link.close(),
   };
@@ -97,10 +112,4 @@ function parsed(payload: Uint8Array): Readonly<Record<string, unknown>> {
   } catch {
     return {};
   }
-}
-
-function errorOf({ status, error }: Readonly<Record<string, unknown>>): string | null {
-  return status === 'ok'
-    ? null
-    : String(error ?? 'the leader refused the change without giving a reason');
 }

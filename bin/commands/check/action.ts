@@ -128,6 +128,7 @@ function document(config: SwarmConfig): object {
     radio: links[0],
     links,
     telemetry: telemetryDocument(config),
+    signedCommands: config.signedCommands ?? [],
     broker: config.broker,
     notify: notifyTexts(config),
     warnings: warningsOf(config),
@@ -136,6 +137,11 @@ function document(config: SwarmConfig): object {
     key: config.key,
     state: config.state,
   };
+}
+
+function signedRows({ telemetry, signedCommands = [] }: SwarmConfig): [string, string][] {
+  if (telemetry === null || signedCommands.length === 0) return [];
+  return [['commands', `${signedCommands.join(', ')} must be signed`]];
 }
 
 function summary(config: SwarmConfig): string {
@@ -168,6 +174,7 @@ function summary(config: SwarmConfig): string {
     ...chargingRows(config),
     ...radioRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
+    ...signedRows(config),
     ...brokerRows(config),
     ...notifyRows(config),
     ['key', 'file' in config.key ? shownPath(config.key.file) : `$${config.key.env}`],

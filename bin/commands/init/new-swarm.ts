@@ -90,6 +90,10 @@ key: { file: ./swarm.key }
 
 ${linkLines(plan)}${accessText(access)}
 
+# The commands that members accept only if they are signed with the key, as Roost's tools do.
+# A repair changes the members without a vote. You can add other commands, such as member or stop.
+signedCommands: [repair]
+
 # The timing profile of the link: ${TIMING_PROFILES.join(', ')}.
 # To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
 ${timingLines(plan)}

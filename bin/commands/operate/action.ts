@@ -40,10 +40,10 @@ interface Output extends Pick<OperatorCommand, 'json'> {
 /** Throws ExitError unless the command was accepted. */
 export function printReply(
   { id, label }: Target,
-  { outcome, error }: Reply,
+  { outcome, error, code }: Reply,
   { verb, json, accepted }: Output,
 ): void {
-  const document = { schemaVersion: 1, verb, id, ok: outcome === 'ok', outcome, error };
+  const document = { schemaVersion: 1, verb, id, ok: outcome === 'ok', outcome, error, code };
   if (json) process.stdout.write(`${JSON.stringify(document)}\n`);
   if (error !== null) {
     const message = outcome === 'refused' ? `${verb} ${id} was refused: ${error}` : error;

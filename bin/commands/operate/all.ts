@@ -41,7 +41,7 @@ export async function run(without: readonly string[], command: OperatorCommand):
     );
     const results = (await Promise.all(sent)).flat();
     const { outcome, error } = failure ?? summaryOf(results, command);
-    const members = results.map(({ id, outcome, error }) => ({ id, outcome, error }));
+    const members = results.map(({ id, outcome, error, code }) => ({ id, outcome, error, code }));
     const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
     if (command.json) process.stdout.write(`${JSON.stringify(document)}\n`);
     else printResults(results, before, command);

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { userInfo } from 'node:os';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
+import { commandSigner } from '../../../firmware/telemetry/index.ts';
 import { type SwarmWatch, watchSwarm } from '../../../monitor/host/watch-swarm.ts';
 import {
   Commander,
@@ -12,6 +13,7 @@ import {
 } from '../../../monitor/hub/commander.ts';
 import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
+import { say } from '../../terminal/say.ts';
 
 export interface CommandConnection extends Pick<SwarmWatch, 'view' | 'ready'> {
   /** Never rejects. */
@@ -53,6 +55,7 @@ export function openCommandConnection(
   const commander = new Commander({
     swarm: zones[0]!.swarm,
     replyWithinMs,
+    signer: commandSigner(zones, (text) => say(`warning: ${text}`)),
     // `shutdown` asks all zones at once, and limits the commands for each.
     maxPending: Number.POSITIVE_INFINITY,
     ports: {

@@ -25,6 +25,7 @@ type Outcome = Exclude<CommandResult['outcome'], 'unknown'> | 'unreachable';
 export interface Reply {
   readonly outcome: Outcome;
   readonly error: string | null;
+  readonly code?: CommandResult['code'];
 }
 
 export const EXIT_CODES: Readonly<Record<Outcome, ExitCode>> = {
@@ -59,14 +60,14 @@ export async function deliver(
     const error = `${offline}, so the command was not sent; to see which members are running, use: roost top${onFile(config)}`;
     return { outcome: 'unreachable', error };
   }
-  const { outcome, error } = await swarm.send({ verb, member: id, reason: reason || null });
+  const { outcome, error, code } = await swarm.send({ verb, member: id, reason: reason || null });
   const { robots, pads } = swarm.view();
   if (outcome === 'no-answer' && kind !== 'bare pad' && hasNoTrace(robots[id] ?? pads[id]))
     return {
       outcome: 'unreachable',
       error: `${id} did not respond, and the broker has no status for it; it has probably never connected`,
     };
-  return { outcome: outcome === 'unknown' ? 'unreachable' : outcome, error };
+  return { outcome: outcome === 'unknown' ? 'unreachable' : outcome, error, ...(code && { code }) };
 }
 
 /** The robots of the pad's zone that have connected, and are not known to be offline. */

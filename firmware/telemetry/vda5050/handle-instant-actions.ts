@@ -11,8 +11,11 @@ import { type InstantAction, parseInstantActions } from './instant-actions.ts';
 import type { MessageErrors } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
 
+/** The commands that instant actions become. */
+export const VDA_COMMANDS = ['charge', 'cancel', 'release'] as const;
+
 export type CommandRunner = (
-  verb: 'charge' | 'cancel' | 'release',
+  verb: (typeof VDA_COMMANDS)[number],
 ) => CommandOutcome | Promise<CommandOutcome>;
 
 interface InstantActionsOptions {

@@ -51,6 +51,22 @@ describe('commands', () => {
     );
   });
 
+  test('the attempts at a signed command are one entry, and a replay is another', async () => {
+    const stage = connected();
+    const attempt = (challenge: string, reply: object) => {
+      const transaction = `sig1.1.${challenge}.${'a'.repeat(12)}.${'b'.repeat(24)}`;
+      send(stage, 'robots/r1/cmd/hold', { transaction, by: 'alice' }, { ...reply, transaction });
+    };
+    const stale = { status: 'error', code: 'stale-challenge', error: 'expired' };
+    attempt('', stale);
+    attempt('c'.repeat(16), OK);
+    expect(texts(stage, 'r1')).toEqual(['put on hold by alice']);
+    attempt('c'.repeat(16), stale);
+    await stage.wait(7000);
+    expect(texts(stage, 'r1')).toHaveLength(2);
+    expect(texts(stage, 'r1')[0]).toMatch(/refused: expired$/);
+  });
+
   test('each is recorded for the member that it is about, with its result', async () => {
     const stage = connected();
     send(stage, 'robots/r1/cmd/hold', '\ufeff{"by":"alice","reason":"open day"}');

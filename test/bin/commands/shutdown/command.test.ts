@@ -7,6 +7,12 @@ import { pad, robot, view } from '../../../monitor/top/a-view.ts';
 
 const OK: CommandResult = { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
 const SILENT: CommandResult = { ...OK, ok: false, error: 'no answer', outcome: 'no-answer' };
+const WRONG_KEY: CommandResult = {
+  ...SILENT,
+  error: 'wrong key',
+  outcome: 'refused',
+  code: 'wrong-signature',
+};
 
 /** r3 leads; r2 is on the pad, and leaves it half a second after it is told to. */
 class Stage {
@@ -15,6 +21,8 @@ class Stage {
   nowMs = 0;
   /** A robot of an earlier release. */
   older: string | null = null;
+  /** A member that refuses the sender's signature. */
+  foreign: string | null = null;
   /** Overrides for members that have not gone offline. */
   readonly shown: Record<string, Partial<MemberView>> = {};
   private readonly offline = new Set<string>();
@@ -50,6 +58,7 @@ class Stage {
         command: async (verb, member) => {
           this.asked.push(`${verb} ${member}`);
           if (this.deaf.has(member)) return SILENT;
+          if (member === this.foreign) return WRONG_KEY;
           if (verb === 'quiesce' && member === this.older) return { ...SILENT, outcome: 'refused' };
           if (verb === 'release') this.clearAtMs = this.nowMs + 500;
           if (verb === 'stop') this.offline.add(member);
@@ -89,6 +98,13 @@ describe('a swarm is shut down', () => {
     stage.older = 'r1';
     await stage.run();
     expect(stage.asked.filter((line) => line.startsWith('hold'))).toEqual(['hold r1']);
+  });
+
+  it('without a hold or a wait for a docked robot that refuses the signature', async () => {
+    const stage = new Stage();
+    stage.foreign = 'r2';
+    expect((await stage.run()).left).toEqual({ r2: 'wrong key' });
+    expect(stage.asked.filter((line) => line.endsWith('r2'))).toEqual(['quiesce r2', 'stop r2']);
   });
 
   it('without those that are not there', async () => {

@@ -13,6 +13,7 @@ import { Commands } from '../../../../firmware/telemetry/commands.ts';
 import { Schedule } from '../../../../sim/world/schedule.ts';
 import { COUNTS, record } from '../../../firmware/telemetry/reports/stage.ts';
 import { startMosquitto } from '../../../support/mosquitto.ts';
+import { ONE_KEY } from '../../../support/one-key.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 import { until } from '../../../support/until.ts';
 
@@ -45,6 +46,7 @@ test('a new reason to wait is published without a frame or any other event', asy
     clock: { wallMs: () => 0, monoMs: () => 0 },
     commands: new Commands(config.roster, { feed() {}, end() {}, prepareTravel: async () => null }),
     settings: new MemberSettings({ ...systemPlatform(), config, self: 0, log: console }),
+    ring: ONE_KEY.ring,
     seal: () => null,
     describe: () => ({ phase: 'waiting', waiting }),
     counts: () => COUNTS,

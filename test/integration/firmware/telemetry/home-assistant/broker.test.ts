@@ -17,6 +17,7 @@ import {
 import { announced } from '../../../../firmware/telemetry/home-assistant/announced.ts';
 import { discoverySchema } from '../../../../firmware/telemetry/home-assistant/schema.ts';
 import { type Mosquitto, startMosquitto } from '../../../../support/mosquitto.ts';
+import { ONE_KEY } from '../../../../support/one-key.ts';
 import { scratchFolder } from '../../../../support/scratch.ts';
 import { until } from '../../../../support/until.ts';
 
@@ -62,8 +63,9 @@ async function listen(into: Seen[]): Promise<MqttClient> {
 
 const announcements = () => seen.filter(({ topic }) => topic === TOPIC);
 
-function options(): TelemetryOptions {
+function options(): TelemetryOptions & typeof ONE_KEY {
   return {
+    ...ONE_KEY,
     url: broker.url,
     swarm: 'orchard',
     kind: 'robots',

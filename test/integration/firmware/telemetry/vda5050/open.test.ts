@@ -8,6 +8,7 @@ import { openTelemetry } from '../../../../../firmware/telemetry/open-telemetry.
 import { FleetTool } from '../../../../firmware/telemetry/vda5050/fleet-tool.ts';
 import { robotState } from '../../../../firmware/telemetry/vda5050/states.ts';
 import { type Mosquitto, startMosquitto } from '../../../../support/mosquitto.ts';
+import { ONE_KEY } from '../../../../support/one-key.ts';
 import { until } from '../../../../support/until.ts';
 
 let broker: Mosquitto;
@@ -25,10 +26,16 @@ afterAll(async () => {
   await broker.dispose();
 });
 
-function open(kind: 'robots' | 'pads', id: string, vda5050: VdaVersion | null) {
+function open(
+  kind: 'robots' | 'pads',
+  id: string,
+  vda5050: VdaVersion | null,
+  signedCommands: string[] = [],
+) {
   const commands: Command[] = [];
   const telemetry = { urls: [broker.url], gateway: null, homeAssistant: false, vda5050 };
-  const made = openTelemetry({ telemetry } as unknown as SwarmConfig, {
+  const made = openTelemetry({ telemetry, signedCommands } as unknown as SwarmConfig, {
+    ...ONE_KEY,
     url: broker.url,
     swarm: 'orchard',
     kind,
@@ -75,5 +82,16 @@ test('an instant action becomes a command, and its result is published for the m
   await robot.close();
   await until('it is offline', () => tool.connectionStates.at(-1) === 'OFFLINE');
   expect(tool.problems).toEqual([]);
+  await tool.close();
+});
+
+test('an instant action is refused if its command must be signed', async () => {
+  const tool = await FleetTool.start(broker.url, '3.0', 'orchard', 'r2');
+  const robot = open('robots', 'r2', '3.0', ['charge']);
+  await until('its state', () => tool.states.length > 0);
+  await tool.act({ a1: 'startCharging' });
+  await until('the reply', () => topics.has('roost/orchard/robots/r2/cmd/charge/reply'));
+  expect(robot.commands).toEqual([]);
+  await robot.close();
   await tool.close();
 });

@@ -1,0 +1,144 @@
+/**
+ * Sends a command with a signature if this machine has the key, and without one otherwise. Every
+ * tool sends its commands through here (docs/reference/mqtt.md, "Signatures").
+ */
+
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { memberIds, memberOf, robotAt } from '../../src/protocol/index.ts';
+import type { CommandSender, ReceivedReply } from '../../src/runtime/command-sender.ts';
+import { errorMessage } from '../../src/runtime/format.ts';
+import { plainLine } from '../../src/runtime/plain-text.ts';
+import { FLAG, fields, list, TEXT, WHOLE } from '../../src/runtime/shape.ts';
+import { hex } from '../../src/wire/bytes.ts';
+import { CHALLENGE_PATTERN, NONCE_BYTES, signCommand } from '../../src/wire/command-signature.ts';
+import { type KeyRing, mergeRings, type RingKey, sendingKey } from '../../src/wire/keyring.ts';
+import { ADMINISTRATOR_ID, keyPath } from '../config/key.ts';
+import { parseKeyFile } from '../config/key-text.ts';
+import { IDENTICAL_ID, memoryFolder } from '../config/shared-id.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
+import { keptKeysName, loadKeyFile } from '../member/start-keys.ts';
+import { nodeCrypto } from '../platform/crypto.ts';
+import { type Challenge, keyMismatchFix } from './command-verifier.ts';
+
+/** The recipient may restart between its challenge and the command, and then issues another. */
+const MAX_CHALLENGES = 2;
+const CHALLENGE = fields({
+  challenge: TEXT,
+  zone: TEXT,
+  visitor: FLAG,
+  namespace: TEXT,
+  keyIds: list(WHOLE),
+  required: FLAG,
+});
+
+/** Keys are read for each command, so that a running monitor follows a rotation. */
+export function commandSigner(
+  zones: readonly SwarmConfig[],
+  warn: (text: string) => void,
+  env: NodeJS.ProcessEnv = process.env,
+): CommandSender {
+  let lastWarning: string | null = null;
+  const warnOnce = (text: string): void => {
+    if (text !== lastWarning) warn(text);
+    lastWarning = text;
+  };
+  return async ({ recipient, topic, payload }, exchange) => {
+    const listing = zones.filter(({ roster }) => memberOf(roster, recipient) !== null);
+    let ring = firstRing(listing.length > 0 ? listing : zones, env);
+    if (typeof ring === 'string') return withCause(await exchange(payload), ring);
+    const nonce = hex(randomBytes(NONCE_BYTES));
+    const sendSigned = (key: RingKey, challenge: string) => {
+      const content = { topic, fields: payload, challenge, nonce };
+      return exchange({ ...payload, transaction: signCommand(nodeCrypto, key, content) });
+    };
+    // With the nonce as its transaction, a monitor can tell that this is the same command.
+    const sendUnsigned = () => exchange({ ...payload, transaction: nonce });
+
+    // A member of an earlier release executes this first attempt.
+    let reply = await sendSigned(sendingKey(ring), '');
+    for (let round = 0; round < MAX_CHALLENGES; round += 1) {
+      const offer = challengeIn(reply);
+      if (offer === null) break;
+      const config = zones.find(({ zone }) => zone === offer.zone);
+      if (config) ring = ringOf(config, env);
+      // Otherwise, a member that is at home in an unknown zone belongs to another swarm.
+      else if (offer.visitor || !listing.some((zone) => isAtHome(zone, recipient)))
+        ring = "the swarm file lacks the member's zone";
+      if (typeof ring === 'string') return withCause(await sendUnsigned(), ring);
+      const preferred = [sendingKey(ring), ...ring.keys.toReversed()];
+      const shared = preferred.find(({ id }) => offer.keyIds.includes(id));
+      // The key is the swarm's own, but one side has missed a rotation.
+      if (!shared && !offer.required && offer.namespace === hex(ring.namespace)) {
+        const fix = keyMismatchFix(ring.sendingId, offer.keyIds);
+        warnOnce(`sending the command to ${recipient} without a signature: ${fix}`);
+        return sendUnsigned();
+      }
+      reply = await sendSigned(shared ?? sendingKey(ring), offer.challenge);
+    }
+    return reply;
+  };
+}
+
+function isAtHome({ roster }: SwarmConfig, id: string): boolean {
+  return !robotAt(roster, memberOf(roster, id)!)?.visitor;
+}
+
+function firstRing(zones: readonly SwarmConfig[], env: NodeJS.ProcessEnv): KeyRing | string {
+  let ring: KeyRing | string = 'the swarm file has no zone';
+  for (const config of zones) {
+    ring = ringOf(config, env);
+    if (typeof ring !== 'string') break;
+  }
+  return ring;
+}
+
+/** The zone's keys on this machine, or the reason why there are none. */
+function ringOf(config: SwarmConfig, env: NodeJS.ProcessEnv): KeyRing | string {
+  const { key, roster } = config;
+  try {
+    let id: string = ADMINISTRATOR_ID;
+    if ('file' in key) {
+      // With %id in the path, a member's machine has only that member's file.
+      const owners = [ADMINISTRATOR_ID, IDENTICAL_ID, ...memberIds(roster)];
+      id = owners.find((owner) => existsSync(keyPath(key.file, owner))) ?? id;
+      const path = keyPath(key.file, id);
+      // Reading a pipe could block, or take the key from the member that it is meant for.
+      if (statSync(path, { throwIfNoEntry: false })?.isFile() === false)
+        return `${path} is not a regular file`;
+    }
+    const { ring, member } = loadKeyFile(config, id, env);
+    return member === null ? ring : withReceivedKeys(ring, config, member);
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
+
+/** A rotation leaves a member's key file unchanged, and stores the new key with its state. */
+function withReceivedKeys(ring: KeyRing, config: SwarmConfig, member: string): KeyRing {
+  const index = memberOf(config.roster, member);
+  const folder = index === null ? config.state : memoryFolder(config, index);
+  try {
+    const kept = parseKeyFile(readFileSync(join(folder, keptKeysName(member)), 'latin1'));
+    const merged = typeof kept === 'string' ? null : mergeRings(ring, kept.ring);
+    return merged !== null && 'ring' in merged ? merged.ring : ring;
+  } catch {
+    return ring; // There has been no rotation, or the state belongs to another user.
+  }
+}
+
+/** Any client can publish a reply, so its data is validated. */
+function challengeIn(reply: ReceivedReply | null): Challenge | null {
+  if (reply?.code !== 'stale-challenge' || CHALLENGE(reply.data) !== null) return null;
+  const offer = reply.data as Challenge;
+  return CHALLENGE_PATTERN.test(offer.challenge) ? offer : null;
+}
+
+function withCause(reply: ReceivedReply | null, whyUnsigned: string): ReceivedReply | null {
+  if (reply?.code !== 'signature-required') return reply;
+  return {
+    ...reply,
+    error: `this command must be signed, but there is no key: ${plainLine(whyUnsigned)}`,
+  };
+}
