@@ -7,6 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import type { ReceivedReply } from '../../src/runtime/command-sender.ts';
 import { type Repair, repairFor } from './repair.ts';
 import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
 
@@ -31,7 +32,7 @@ export interface ZoneClient {
   /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
   triedAllNodes?(): Promise<void>;
   /** Sends the command to a robot. Resolves to null if the robot does not answer. */
-  ask(id: string, change: string): Promise<{ readonly error: string | null } | null>;
+  ask(id: string, change: string): Promise<ReceivedReply | null>;
 }
 
 /** `no` stops the work. With `unasked`, there is no terminal, and a script's other work continues. */
@@ -99,8 +100,13 @@ export async function changeMembers(
       const consent = answers.get(condition);
       if (consent === 'no')
         return { done: false, why: askedLeader === null ? DECLINED : `${DECLINED}; ${why}` };
-      whyNotRepaired =
-        consent === 'yes' ? await force(zone, repair) : `${statement}. Confirm this with --yes`;
+      const forced: ReceivedReply =
+        consent === 'yes'
+          ? await force(zone, repair)
+          : { error: `${statement}. Confirm this with --yes` };
+      // No retry can fix a refused signature.
+      if (forced.code !== undefined) return { done: false, why: forced.error! };
+      whyNotRepaired = forced.error;
       repairAtMs = nowMs() + GATHER_MS;
       if (whyNotRepaired === null) {
         whyNotRepaired = `${repair.by} has not made the repair; check that the missing robots are switched off`;
@@ -138,22 +144,24 @@ export async function changeMembers(
   return { done: false, why: whyNotRepaired ?? why };
 }
 
-/** Retained states may be outdated, so every robot is asked first. Returns an obstacle, or null. */
-async function force({ states, ask }: ZoneClient, repair: Repair): Promise<string | null> {
+/** Retained states may be outdated, so every robot is asked first. `error` is an obstacle, or null. */
+async function force({ states, ask }: ZoneClient, repair: Repair): Promise<ReceivedReply> {
   const { by, order, absent } = repair;
-  const obstacles = await Promise.all(
-    [...states.keys(), ...absent].map(async (id) => {
+  const probes = await Promise.all(
+    [...states.keys(), ...absent].map(async (id): Promise<ReceivedReply> => {
       const answer = await ask(id, memberOrderText({ how: 'probe', id }));
-      if (absent.includes(id)) return answer && `${id} is still starting`;
-      if (answer === null) return `${id} is not responding`;
-      return answer.error && `${id} cannot take part in a repair; update it with roost flash --all`;
+      if (absent.includes(id)) return { error: answer && `${id} is still starting` };
+      if (answer === null) return { error: `${id} is not responding` };
+      if (answer.code !== undefined) return { ...answer, error: `${id}: ${answer.error}` };
+      const error = `${id} cannot take part in a repair; update it with roost flash --all`;
+      return { error: answer.error && error };
     }),
   );
-  const obstacle = obstacles.find((text) => text !== null);
+  const obstacle = probes.find(({ error }) => error !== null);
   if (obstacle !== undefined) return obstacle;
-  if (by === null) return 'the running robots do not all hear each other; check their links';
-  const answer = await ask(by, memberOrderText(order));
-  return answer === null ? `${by} is not responding` : answer.error;
+  if (by === null)
+    return { error: 'the running robots do not all hear each other; check their links' };
+  return (await ask(by, memberOrderText(order))) ?? { error: `${by} is not responding` };
 }
 
 function isAsWanted({ states, roster }: ZoneClient, order: MemberOrder): boolean {

@@ -56,7 +56,7 @@ export async function reconcileMembers(
       : NOTHING_TO_DO;
   if (telemetry === null)
     return unchecked('adding or removing members requires telemetry: { mqtt: URL }');
-  const zone = options.zone ?? openZoneConnection(config);
+  const zone = options.zone ?? openZoneConnection(config, options.say);
   try {
     const { states } = zone;
     const awaited = listedVoters(roster).filter(({ id }) => options.started.includes(id));

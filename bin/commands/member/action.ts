@@ -20,6 +20,7 @@ import { nextSteps, nextStepsText } from '../../../tools/members/next-steps.ts';
 import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { confirmation } from '../../terminal/confirm.ts';
+import { say } from '../../terminal/say.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 
 type How = Exclude<MemberOrder['how'], 'probe'>;
@@ -147,7 +148,7 @@ async function changeRoster(command: ChangeMemberCommand): Promise<void> {
   const { config: path, set, id, patience: timeoutMs, json } = command;
   const config = loadSwarm(path, { set, member: id });
   const order = orderOf(config, command);
-  const conversation = openZoneConnection(config);
+  const conversation = openZoneConnection(config, say);
   const outcome = await changeMembers(
     conversation,
     order,
