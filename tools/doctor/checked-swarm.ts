@@ -11,6 +11,7 @@ import { radioWarnings } from '../../firmware/radio/index.ts';
 import { isCorridor, listedRobots, memberIds } from '../../src/protocol/index.ts';
 import { checkKeys } from '../keys/check-keys.ts';
 import { boardWarnings } from './board-warnings.ts';
+import { signatureWarnings } from './signature-warnings.ts';
 
 /** Returns all zones. Throws a ConfigError that lists all problems. */
 export function checkedZones(file: string, set: readonly string[]): readonly SwarmConfig[] {
@@ -28,6 +29,7 @@ export function warningsOf(config: SwarmConfig): string[] {
     ...boardWarnings(config),
     ...slotWarnings(config),
     ...guardWarnings(config),
+    ...signatureWarnings(config),
   ];
 }
 

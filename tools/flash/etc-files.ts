@@ -27,6 +27,7 @@ import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../firmware/rad
 import { withoutLiveSettings } from '../../firmware/update/index.ts';
 import { isRobot, type MemberIndex, memberId } from '../../src/protocol/index.ts';
 import { brokerUrlsOf } from '../broker/urls.ts';
+import { signatureWarnings } from '../doctor/signature-warnings.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
 import { boardLockText } from '../members/plan.ts';
 import { accessFiles, accessVariables, assertDeployable } from './access.ts';
@@ -125,6 +126,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
         ...stays.flatMap(({ warning }) => warning ?? []),
         ...configs.flatMap(localBrokers),
         ...configs.flatMap(localUdpAddresses),
+        ...configs.flatMap(signatureWarnings),
         ...simulatedAmongReal(configs),
         ...program.warnings,
       ]),

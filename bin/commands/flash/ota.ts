@@ -23,6 +23,7 @@ import {
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
+import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
 import { settingsText } from '../../../tools/flash/apply-settings.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
@@ -70,7 +71,8 @@ export async function run(command: FlashCommand): Promise<void> {
       ? flashingOrder(config.roster, without).filter((one) => otaObstacle(config, one) === null)
       : [id!];
     const { downgrade = false, dryRun = false } = command;
-    for (const warning of simulatedAmongReal([config])) reporter.warn(warning);
+    for (const warning of [...simulatedAmongReal([config]), ...signatureWarnings(config)])
+      reporter.warn(warning);
     const programs = readPrograms(config, ids, dryRun, reporter);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();

@@ -1,0 +1,37 @@
+/** Warnings about the setting `signedCommands`, for `check` and `flash`. */
+
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { buttonCommands, mustBeSigned, VDA_COMMANDS } from '../../firmware/telemetry/index.ts';
+import type { OrderName } from '../../src/roles/index.ts';
+
+export function signatureWarnings(config: SwarmConfig): string[] {
+  const { telemetry } = config;
+  // Commands arrive only through the telemetry broker.
+  if (telemetry === null) return [];
+  const buttons = [...buttonCommands('robots'), ...buttonCommands('pads')];
+  return [
+    ...unsignedRepairs(config),
+    ...(telemetry.homeAssistant ? lockedOut(config, "Home Assistant's buttons", buttons) : []),
+    ...(telemetry.vda5050 ? lockedOut(config, 'VDA 5050 actions', VDA_COMMANDS) : []),
+  ];
+}
+
+/** A controller admits one robot whatever the membership is, but guarding robots rely on it. */
+function unsignedRepairs({ roster, signedCommands = [] }: SwarmConfig): string[] {
+  const guarded = roster.pads.filter(({ guard, unlisted }) => guard === 'robots' && !unlisted);
+  const repair = { verb: 'member', change: 'repair 0 remove r1' } as const;
+  if (guarded.length === 0 || mustBeSigned({ signedCommands }, repair)) return [];
+  return [
+    `any client that may publish commands can force a membership change without the key, which could put two robots on ${guarded.map(({ id }) => id).join(' or ')}; ` +
+      `update all members to 0.5.0 or later, then set signedCommands: [${[...signedCommands, 'repair'].join(', ')}]`,
+  ];
+}
+
+function lockedOut(config: SwarmConfig, senders: string, verbs: readonly OrderName[]): string[] {
+  const refused = [...new Set(verbs)].filter((verb) => mustBeSigned(config, { verb })).join(', ');
+  if (refused === '') return [];
+  return [
+    `${senders} cannot sign commands, so members refuse ${refused} from them; ` +
+      `to allow that, remove ${refused} from signedCommands`,
+  ];
+}
