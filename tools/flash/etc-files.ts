@@ -44,7 +44,9 @@ import type { SecretSources } from './program/private-files.ts';
 import { NO_PROGRAM, type Program, programOf } from './program-files.ts';
 import { type SystemNeeds, systemNeedsOf } from './system-needs.ts';
 
-const MEMBER_ENV = 'member.env';
+export const MEMBER_ENV = 'member.env';
+/** Absent from `member.env` if a release that keeps no record (base/record.ts) flashed the board. */
+export const TRACKED = 'ROOST_TRACKED';
 export const SWARM_FILE = 'swarm.yaml';
 
 export interface Etc extends UdpHost {
@@ -105,6 +107,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
   const fixedDigest = digestOf(hashed.map(fixedPart), request, variables);
   const content = memberEnv(request, role, {
     ...variables,
+    [TRACKED]: 'yes',
     ROOST_FIXED: fixedDigest,
     ROOST_CONFIGURATION: digest,
   });

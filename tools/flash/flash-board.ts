@@ -30,6 +30,7 @@ import {
 import { FlashError } from './flash-error.ts';
 import { Guard, type GuardFiles } from './guard.ts';
 import { warnOfHostNames } from './host-names.ts';
+import { isTracked } from './installed-board.ts';
 import { leakWarning } from './program/notes.ts';
 import { describeProgram, planProgram } from './program/transfer.ts';
 import { warnOfSystem } from './system-needs.ts';
@@ -165,7 +166,9 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
     log(settingsText(id, dryRun));
     return { ...base, ...result, filesSent: 0, bytesSent: 0 };
   }
-  const isProgramOnly = isSameBase && !isSameProgram && (await guard.isReleaseIntact());
+  // Such a deployment keeps member.env, which must first get its mark.
+  const isProgramOnly =
+    isSameBase && !isSameProgram && (await isTracked(shell)) && (await guard.isReleaseIntact());
   const load = isProgramOnly ? NO_TRANSFER : planTransfer(release, await guard.fileHashes());
   const notice = isOtherWire ? wireNotice(release.manifest, running) : null;
   if (notice !== null) request.warn(notice);

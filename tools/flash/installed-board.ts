@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { lockBoard } from './board-lock.ts';
 import { type BoardShell, logIndented } from './board-shell.ts';
+import { MEMBER_ENV, TRACKED } from './etc-files.ts';
 import { type Facts, healthText } from './facts.ts';
 import { FlashError } from './flash-error.ts';
 import { cutOff, Guard, type GuardFiles, type Verdict } from './guard.ts';
@@ -18,11 +19,23 @@ export async function readBoardStatus(
 }
 
 /** A file of the installed configuration, or null. Rejects with a FlashError. */
-export async function readInstalled(shell: BoardShell, path: string): Promise<string | null> {
-  const script = 'cd "$ROOST_ROOT/opt/roost/current/etc" && cat -- "$1"';
-  const { code, stdout, isCut } = await shell.run(script, { args: [path], asRoot: true });
+export async function readInstalled(
+  shell: BoardShell,
+  path: string,
+  maxBytes = 2 ** 30,
+): Promise<string | null> {
+  const script = 'cd "$ROOST_ROOT/opt/roost/current/etc" && head -c "$2" -- "$1"';
+  const { code, stdout, isCut } = await shell.run(script, {
+    args: [path, String(maxBytes)],
+    asRoot: true,
+  });
   if (isCut) throw cutOff(shell);
   return code === 0 ? stdout : null;
+}
+
+/** Whether the folder that flashed the board records its deployments. Rejects with a FlashError. */
+export async function isTracked(shell: BoardShell): Promise<boolean> {
+  return (await readInstalled(shell, MEMBER_ENV))?.includes(`\n${TRACKED}=`) ?? false;
 }
 
 interface RollBackRequest {

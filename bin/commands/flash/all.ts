@@ -11,6 +11,7 @@ import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
 import { planMembers, updateMembers } from './members.ts';
@@ -40,6 +41,7 @@ export async function run(command: FlashCommand): Promise<void> {
       reporter.warn(warning);
     reportNotes(checked, dryRun, reporter);
     const guard = shippedGuard();
+    const base = new DeploymentBase(flashRun, config);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
     const reports = await flashAll({
@@ -49,6 +51,7 @@ export async function run(command: FlashCommand): Promise<void> {
       async plan(boards) {
         for (const { id, shell, facts, atMs } of boards)
           checkFacts(facts, { shell, id, nowMs: atMs, force });
+        await base.check(boards, (id, kept) => etcOf(command, id, kept));
         await planMembers(
           flashRun,
           [config],
@@ -66,11 +69,11 @@ export async function run(command: FlashCommand): Promise<void> {
         return moving;
       },
       hasOthers: without.length > 0,
-      flash: (id, shell, mayBeAlone) =>
-        flashBoard({
+      async flash(id, shell, mayBeAlone) {
+        const report = await flashBoard({
           shell,
           id,
-          etcFor: (kept) => etcOf(command, id, kept),
+          etcFor: (kept) => base.recordEtc(etcOf(command, id, kept)),
           guard,
           release: packages.of,
           waitMs,
@@ -79,7 +82,10 @@ export async function run(command: FlashCommand): Promise<void> {
           isHeld: true,
           mayBeAlone,
           ...reporter,
-        }),
+        });
+        base.recordSuccess(id);
+        return report;
+      },
       waitMs,
       dryRun,
       log: reporter.log,

@@ -14,7 +14,7 @@ import { confirmation } from '../../terminal/confirm.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashReporter } from './reporter.ts';
 
-interface FlashRun {
+export interface FlashRun {
   readonly command: FlashCommand;
   readonly reporter: FlashReporter;
   readonly signal: AbortSignal;
@@ -62,7 +62,7 @@ export async function updateMembers(
   }
 }
 
-async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
+export async function unlessInterrupted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   const { promise, reject } = Promise.withResolvers<never>();
   using _listener = addAbortListener(signal, () =>
     reject(new FlashError('interrupted', 'interrupted; run the same command again to continue')),

@@ -20,6 +20,7 @@ import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { type Program, programVersion } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
 import { planMembers, updateMembers } from './members.ts';
@@ -67,11 +68,16 @@ async function carryOut(
   reportNotes([etc.program], command.dryRun ?? false, reporter);
   for (const moved of etc.moved) reporter.log(moved);
   const flashRun = { command, reporter, signal };
+  const etcFor = (id: string, kept: PreservedSettings): Etc =>
+    etcOf(command, id, kept, etc.program);
+  const base = new DeploymentBase(flashRun, etc.zones[0]!);
+  const { facts } = await readBoardStatus(shell, guard);
+  await base.check([{ id: etc.id, shell, facts }], etcFor);
   await planMembers(flashRun, etc.zones, [shell]);
   const report = await flashBoard({
     shell,
     id: etc.id,
-    etcFor: (kept) => etcOf(command, etc.id, kept, etc.program),
+    etcFor: (kept) => base.recordEtc(etcFor(etc.id, kept)),
     guard,
     release: packages.of,
     waitMs: command.waitMs,
@@ -81,6 +87,7 @@ async function carryOut(
     warn: reporter.warn,
     onBytes: reporter.onBytes,
   });
+  base.recordSuccess(etc.id);
   const zone = loadSwarm(command.config, { set: command.set, member: etc.id });
   await updateMembers(flashRun, zone, [etc.id]);
   if (command.monitor && !command.dryRun) {

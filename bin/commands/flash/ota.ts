@@ -20,11 +20,14 @@ import {
   publicKeyText,
   RELEASE_KEY_FILE,
   readReleaseKey,
+  settingsDigest,
   type UpdateBoard,
 } from '../../../firmware/update/index.ts';
 import { isRobot } from '../../../src/protocol/index.ts';
 import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
 import { settingsText } from '../../../tools/flash/apply-settings.ts';
+import type { Versions } from '../../../tools/flash/base/record.ts';
+import { mqttVersions } from '../../../tools/flash/base/versions.ts';
 import { etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
@@ -32,6 +35,7 @@ import { type LocalProgram, localProgram } from '../../../tools/flash/ota/local-
 import {
   abortUpdate,
   describeUpdate,
+  readBoardInfo,
   type SendUpdateOptions,
   sendUpdate,
   type UpdateOutcome,
@@ -40,6 +44,7 @@ import { type ProgramNotes, reportNotes } from '../../../tools/flash/program/not
 import { NO_PROGRAM, programOf } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { DeploymentBase, type RemoteBoard } from './base.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
 import { createFlashReporter, type FlashReporter } from './reporter.ts';
@@ -76,9 +81,17 @@ export async function run(command: FlashCommand): Promise<void> {
     const programs = readPrograms(config, ids, dryRun, reporter);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
+    const base = new DeploymentBase({ command, reporter, signal: interruption.signal }, config);
+    const local = (one: string): Versions => {
+      const program = programs.get(one)!;
+      const settings = settingsDigest(liveSettingsOf(config, one));
+      return mqttVersions(program instanceof ConfigError ? null : program.id, settings);
+    };
+    await base.checkRemote(await readBoards(command, ids, sending, local));
     const members: FlashResult[] = [];
     for (const [next, program] of programs) {
       const board = config.boards.get(next)!;
+      base.recordSending(next, local(next));
       try {
         const outcome = await sendUpdate({
           ...sending(next),
@@ -88,6 +101,7 @@ export async function run(command: FlashCommand): Promise<void> {
           warn: (line) => reporter.warn(line),
           waitMs: command.waitMs + ('requirements' in board ? INSTALL_MS : 0),
         });
+        base.recordSuccess(next);
         members.push(report(command, reporter, next, outcome));
       } catch (error) {
         throw all && error instanceof FlashError ? stoppedAt(error, members) : error;
@@ -95,6 +109,27 @@ export async function run(command: FlashCommand): Promise<void> {
     }
     return all ? { schemaVersion: 1, members } : { schemaVersion: 1, ...members[0] };
   });
+}
+
+/** Stops at the first unavailable member. Those before it can still be updated. */
+async function readBoards(
+  { all }: FlashCommand,
+  ids: readonly string[],
+  sending: (id: string) => SendUpdateOptions,
+  local: (id: string) => Versions,
+): Promise<RemoteBoard[]> {
+  const boards: RemoteBoard[] = [];
+  try {
+    for (const id of ids) {
+      const { program, settings } = await readBoardInfo(sending(id));
+      boards.push({ id, local: local(id), installed: mqttVersions(program, settings?.digest) });
+    }
+  } catch (error) {
+    if (!(error instanceof FlashError)) throw error;
+    if (boards.length === 0 || error.kind === 'interrupted')
+      throw all ? stoppedAt(error, []) : error;
+  }
+  return boards;
 }
 
 /** Reads all programs at once, so that an edit during the update cannot mix two versions. */

@@ -38,6 +38,7 @@ import { etcTar } from '../../../tools/flash/tar-stream.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
+import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';
 import { listenForInterruption } from './interruption.ts';
 import { planMembers } from './members.ts';
@@ -89,6 +90,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
+    new DeploymentBase({ command, reporter, signal }, etc.zones[0]!).recordEtc(etc);
     const size = formatBytes(bytesOf(plan));
     reporter.log(`wrote and verified ${plan.files.length} files (${size})`);
     const config = plan.files.find(({ path }) => path === 'config.txt');

@@ -599,8 +599,18 @@ while read -r order; do echo '{"place":"away","battery":90}'; done
       const { code, said, document } = await ended(flash(next, ...argv));
       expect({ code, document }, said).toMatchObject({ code: 0, document: { verdict } });
       expect(document).not.toHaveProperty('outdated');
+      expect(said).not.toContain('old copy');
     }
     expect(health().split('\n')).toEqual(expect.arrayContaining([pid, 'settings=mqtt']));
+  });
+
+  test('warns a folder whose record lacks the last update', async () => {
+    const record = join(laptop, 'swarm.deployed');
+    const older = readFileSync(record);
+    expect((await ended(flash(next, '--set', 'charging.chargeTo=92'))).code).toBe(0);
+    writeFileSync(record, older);
+    const { code, said } = await ended(flash(next));
+    expect([code, said]).toEqual([0, expect.stringMatching(/old copy.*levels/s)]);
   });
 
   test('cannot replace the configuration, even with a valid signature', async () => {

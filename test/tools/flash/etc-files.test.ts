@@ -79,7 +79,7 @@ describe('the files of a member', () => {
     ]);
     expect(text(etc, 'swarm.yaml')).toBe(readFileSync(file, 'utf8'));
     expect(text(etc, 'member.env')).toBe(
-      `ROOST_ROLE=robot\nROOST_ID=r2\nROOST_MONITOR=no\nROOST_FIXED=${etc.fixedDigest}\nROOST_CONFIGURATION=${etc.digest}\n`,
+      `ROOST_ROLE=robot\nROOST_ID=r2\nROOST_MONITOR=no\nROOST_TRACKED=yes\nROOST_FIXED=${etc.fixedDigest}\nROOST_CONFIGURATION=${etc.digest}\n`,
     );
     expect(etc).toMatchObject({ role: 'robot', warnings: [], moved: [], devices: [] });
   });

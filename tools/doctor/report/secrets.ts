@@ -22,7 +22,8 @@ const LIST_SMALL_FILES = `find -H "$@" -maxdepth 3 \\( -name node_modules -o -na
 const SECRET_FILE = /token|pass|secret|credential|psk|wi-?fi|\.(url|keys?|master|env|pem|pw)\b/i;
 const SOURCE_CODE = /\.(pyc?|[mc]?[jt]s|sh|md|c|h|cpp|html|snap)$/;
 /** The variables of member.env that hold no secret. */
-export const PUBLIC_VARIABLE = /^ROOST_(ROLE|ID|MONITOR|STATE|CONFIG|CONFIGURATION|FIXED|FLASHED)=/;
+export const PUBLIC_VARIABLE =
+  /^ROOST_(ROLE|ID|MONITOR|STATE|CONFIG|CONFIGURATION|FIXED|FLASHED|TRACKED)=/;
 
 interface SecretSearch {
   readonly run: RunScript;

@@ -284,6 +284,12 @@ export async function abortUpdate(options: SendUpdateOptions): Promise<string> {
   return last.release ?? '';
 }
 
+/** Changes nothing. Rejects with a FlashError unless the member is online and accepts updates. */
+export async function readBoardInfo(options: SendUpdateOptions): Promise<UpdateBoard> {
+  await using connection = await connect(options);
+  return await awaitBoardInfo(connection, options);
+}
+
 async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
   const { url, credentials, owner, timing } = options;
   const connection = openUpdateConnection({ url, credentials, owner, timing: timing?.link });

@@ -15,6 +15,7 @@ import {
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
+import { recordPath } from '../base/record.ts';
 import type { FileNote, ProgramNotes, Reason } from './notes.ts';
 import { missingMistake, outsideMistake } from './path-mistakes.ts';
 import { PrivateFiles, realPath, type SecretSources } from './private-files.ts';
@@ -91,7 +92,7 @@ export class Collector {
   private readonly folder: string;
   private readonly id: string;
   private readonly privateFiles: PrivateFiles;
-  /** Files that reach the board as part of the configuration. */
+  /** The configuration, which reaches the board separately, and the folder's record. */
   private readonly configuration: ReadonlySet<string>;
   private bytes = 0;
 
@@ -102,6 +103,7 @@ export class Collector {
     this.configuration = new Set(
       zones.flatMap(({ file, broker, boards }) => [
         file,
+        recordPath(file),
         ...(broker.caFile === null ? [] : [broker.caFile]),
         ...[...boards.values()].filter(isWired).map((board) => board.file),
       ]),

@@ -42,6 +42,15 @@ const normalized = (text: string, card: string): string =>
     .replaceAll(/[\d.]+ kB/g, 'N kB');
 
 describe('roost flash --sd', () => {
+  test('records the deployment in the folder, except in a dry run', async () => {
+    const record = at('swarm.deployed');
+    rmSync(record, { force: true });
+    await flash('r2', ...given(newCard()), '--dry-run');
+    expect(existsSync(record)).toBe(false);
+    await flash('r2', ...given(newCard()));
+    expect(readFileSync(record, 'utf8')).toMatch(/^orchard\/r2 swarm\.yaml current=\w{12} /m);
+  });
+
   test('writes a card, tells what comes next, and what is on it', async () => {
     const card = newCard();
     const wifi = ['--wifi', "Anna's barn", '--country', 'de', '--wifi-password-file', 'password'];

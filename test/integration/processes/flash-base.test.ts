@@ -1,0 +1,252 @@
+/** Several folders flash the same boards. The command and the guard are real, and ssh is a script. */
+
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
+import { loadSwarm } from '../../../firmware/config/load.ts';
+import { liveSettingsOf } from '../../../firmware/update/index.ts';
+import { ROOST, roost } from '../../bin/run-roost.ts';
+import { makeRelease } from '../../support/fake-release.ts';
+import { GuardBoard } from '../../support/guard-board.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { until } from '../../support/until.ts';
+
+const scratch = scratchFolder();
+const QUESTION = '[y/N]';
+const SSH = `#!/bin/sh
+case "$*" in *"-O exit"*) exit 0 ;; esac
+for word; do case $word in *.invalid) host=\${word#*@} ;; esac; done
+ROOST_ROOT=$(dirname "$0")/../$host exec sh -c "$word"
+`;
+/** Confirms each configuration, as a member that can change its settings does. */
+const MEMBER = `#!/bin/sh
+[ "$1" != check ] || exit 0
+mkdir -p "$ROOST_ROOT/run/roost"
+cd "$ROOST_ROOT/run/roost"
+while :; do
+  . "$ROOST_ROOT/opt/roost/current/etc/member.env"
+  [ ! -f "$ROOST_ROOT/var/lib/roost/$ROOST_ID.settings" ] || ROOST_CONFIGURATION=mqtt
+  printf '%s\\n' pid=$$ radio=joined store=ok body=ok "settings=$ROOST_CONFIGURATION" >health.new
+  mv health.new health
+  sleep 0.2
+done
+`;
+const SWARM = `swarm: farm
+zone: main
+key: { file: ./swarm.key }
+radio: { mqtt: "mqtt://hub.invalid" }
+charging: { requestBelow: 30 }
+pads: [{ id: p1, board: virtual, guard: robots }]
+robots:
+  - { id: r1, board: { program: [sh, drive.sh], files: [.] } }
+  - { id: r2, board: { program: [sh, drive.sh], files: [.] } }
+`;
+
+let root: string;
+let boards: GuardBoard[];
+const at = (path: string): string => join(root, path);
+const read = (path: string): string => readFileSync(at(path), 'utf8');
+const etc = (id: string, path: string): string => `${id}.invalid/opt/roost/current/etc/${path}`;
+const copy = (from: string, to: string): void => cpSync(at(from), at(to), { recursive: true });
+
+function edit(path: string, from: string | RegExp, to: string): void {
+  expect(read(path)).toMatch(from);
+  writeFileSync(at(path), read(path).replace(from, to));
+}
+
+beforeEach(() => {
+  root = mkdtempSync(join(scratch, 'site-'));
+  boards = ['r1', 'r2'].map((id) => new GuardBoard(at(`${id}.invalid`)));
+  makeRelease(at('image'), { program: MEMBER });
+  for (const folder of ['bin', 'anna']) mkdirSync(at(folder));
+  writeFileSync(at('bin/ssh'), SSH, { mode: 0o755 });
+  writeFileSync(at('bin/sudo'), '#!/bin/sh\nshift\nexec "$@"\n', { mode: 0o755 });
+  writeFileSync(at('anna/swarm.yaml'), SWARM);
+  writeFileSync(at('anna/drive.sh'), 'SPEED=1\n');
+  writeNewSecret(at('anna/swarm.key'), newKeyText());
+});
+
+afterEach(() => {
+  for (const board of boards) board.powerCut();
+});
+
+function invocation(folder: string, options: string) {
+  const { PATH, ...guard } = { ...boards[0]!.environment(), ...boards[0]!.env };
+  const env = { ...guard, PATH: `${at('bin')}:${PATH}`, ROOST_SSH: at('bin/ssh') };
+  const args = ['flash', '--ssh', 'pi@%id.invalid', '--image', '../image', ...options.split(' ')];
+  return { args, cwd: at(folder), env };
+}
+
+/** Runs on a terminal, on which `answers` are typed. */
+function flash(folder: string, options: string, answers = 'n\n') {
+  const { args, cwd, env } = invocation(folder, options);
+  const script = ['-qec', `'${ROOST}' ${args.join(' ')}`, '/dev/null'];
+  return new Promise<{ code: number | null; screen: string }>((resolve) => {
+    const child = execFile(
+      'script',
+      script,
+      { cwd, env: { ...process.env, ...env } },
+      (_, screen) => resolve({ code: child.exitCode, screen }),
+    );
+    child.stdin!.write(answers);
+  });
+}
+
+async function flashQuietly(folder: string, options: string): Promise<string> {
+  const { code, screen } = await flash(folder, options);
+  expect(screen).not.toContain('old copy');
+  expect(code, screen).toBe(0);
+  return screen;
+}
+
+function snapshot(folder: string): string[] {
+  const entries = readdirSync(at(folder), { recursive: true, withFileTypes: true });
+  return entries
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => `${name} ${readFileSync(join(parentPath, name), 'latin1')}`);
+}
+
+/** Returns the screen. */
+async function decline(folder: string, options: string, answers?: string): Promise<string> {
+  const places = [folder, 'r1.invalid/opt', 'r2.invalid/opt'].filter((one) => existsSync(at(one)));
+  const before = places.map(snapshot);
+  const { code, screen } = await flash(folder, options, answers);
+  expect([code, screen]).toEqual([3, expect.stringContaining(QUESTION)]);
+  expect(places.map(snapshot)).toEqual(before);
+  return screen;
+}
+
+test('an old copy shows the difference, and changes nothing unless the owner agrees', async () => {
+  copy('anna', 'early');
+  await flashQuietly('anna', '--all');
+  copy('anna', 'ben');
+  edit('anna/drive.sh', '1', '2');
+  await flashQuietly('anna', 'r2');
+  expect(existsSync(at(etc('r2', 'swarm.deployed')))).toBe(false);
+
+  const difference = /r2 \(-\).*drive\.sh.*- 1: SPEED=2.*\+ 1: SPEED=1.*pi@r2\.invalid/s;
+  expect(await decline('early', 'r2')).toMatch(difference);
+  edit('ben/swarm.yaml', '30', '35');
+  expect(await decline('ben', '--all')).toMatch(difference);
+
+  const before = snapshot('ben');
+  const { code, screen } = await flash('ben', '--all --dry-run');
+  expect([code, screen.includes(QUESTION)]).toEqual([0, false]);
+  expect(screen).toMatch(difference);
+  expect(snapshot('ben')).toEqual(before);
+
+  expect((await flash('ben', '--all', 'y\n')).code).toBe(0);
+  expect(read(etc('r2', 'drive.sh'))).toBe('SPEED=1\n');
+  // The program is one that Anna has replaced, and the level is new to her.
+  expect(await decline('anna', 'r2')).toMatch(/requestBelow: 35.*- 1: SPEED=1/s);
+});
+
+test('without a terminal, and with --yes, an old copy warns and continues', async () => {
+  await flashQuietly('anna', 'r1');
+  copy('anna', 'ben');
+  edit('anna/swarm.yaml', '30', '35');
+  expect(await flashQuietly('anna', 'r1')).toContain('without a restart');
+  const { args, ...options } = invocation('ben', 'r1 --json');
+  const { code, stdout, stderr } = await roost(args, options);
+  expect([code, JSON.parse(stdout).verdict]).toEqual([0, 'good']);
+  expect(stderr).toMatch(/warning: .*old copy.*requestBelow: 35/s);
+
+  const { screen } = await flash('anna', 'r1 --yes');
+  expect([screen.includes('old copy'), screen.includes(QUESTION)]).toEqual([true, false]);
+  expect(read(etc('r1', 'swarm.yaml'))).toContain('35');
+});
+
+test('a declined removal records nothing, even after the first question was confirmed', async () => {
+  await flashQuietly('anna', 'r1');
+  copy('anna', 'ben');
+  edit('anna/drive.sh', '1', '2');
+  await flashQuietly('anna', 'r1');
+  edit('ben/swarm.yaml', /.*id: r2.*\n/, '');
+  expect(await decline('ben', 'r1', 'y\nn\n')).toMatch(/SPEED=2.*no longer lists r2/s);
+});
+
+test('the folder that flashed last is not asked about skipped boards, rollbacks or reverts', async () => {
+  await flashQuietly('anna', '--all');
+  edit('anna/drive.sh', '1', '2');
+  await flashQuietly('anna', '--all --without r2');
+  edit('anna/swarm.yaml', '30', '35');
+  await flashQuietly('anna', 'r1');
+  await flashQuietly('anna', 'r1 --rollback');
+  edit('anna/drive.sh', '2', '3');
+  await flashQuietly('anna', '--all');
+  edit('anna/drive.sh', '3', '1');
+  await flashQuietly('anna', 'r1');
+  expect(read(etc('r1', 'drive.sh'))).toBe('SPEED=1\n');
+});
+
+test('a folder without a usable record is not asked if it has the same content', async () => {
+  await flashQuietly('anna', 'r1');
+  copy('anna', 'clone');
+  writeFileSync(at('clone/swarm.deployed'), '\0<<<<<<<');
+  edit('clone/swarm.yaml', /\n/g, '\r\n');
+  await flashQuietly('clone', 'r1');
+  edit('clone/drive.sh', '1', '2');
+  await flashQuietly('clone', 'r1');
+
+  rmSync(at('clone/swarm.deployed'));
+  mkdirSync(at('clone/swarm.deployed'));
+  expect((await flashQuietly('clone', 'r1')).match(/cannot write swarm\.deployed/g)).toHaveLength(
+    1,
+  );
+});
+
+test('after 0.4.0, an edit is deployed without a question, and an old copy is recognized', async () => {
+  await flashQuietly('anna', 'r1');
+  edit(etc('r1', 'member.env'), 'ROOST_TRACKED=yes\n', '');
+  rmSync(at('anna/swarm.deployed'));
+  const older = SWARM.replace('30', '25');
+  const files = [older, SWARM].map((text) =>
+    createHash('sha256').update(text).digest('hex').slice(0, 12),
+  );
+  const members = [
+    { id: 'r1', kind: 'robot', rank: 1 },
+    { id: 'r2', kind: 'robot', rank: 2 },
+    { id: 'p1', kind: 'pad', guard: 'robots' },
+  ];
+  const lock = { format: 'roost-members 1', zones: { 'farm/main': { members, files } } };
+  const installed = read(etc('r1', 'members.lock'));
+  writeFileSync(at(etc('r1', 'members.lock')), JSON.stringify(lock));
+  copy('anna', 'ben');
+  mkdirSync(at('backup'));
+  for (const name of ['swarm.key', 'drive.sh']) copy(`anna/${name}`, `backup/${name}`);
+  writeFileSync(at('backup/swarm.yaml'), older);
+  expect(await decline('backup', 'r1')).toContain('requestBelow: 25');
+  edit('backup/swarm.yaml', '25', '26');
+  const zones = { 'farm/main': { members, files: files.slice(0, 1) } };
+  writeFileSync(at('backup/members.lock'), JSON.stringify({ ...lock, zones }));
+  expect(await decline('backup', 'r1')).toContain('requestBelow: 26');
+
+  writeFileSync(at(etc('r1', 'members.lock')), installed);
+  edit('anna/drive.sh', '1', '2');
+  await flashQuietly('anna', 'r1');
+  expect(await decline('ben', 'r1')).toContain('SPEED=2');
+});
+
+test('settings from MQTT cause a question only if the folder lacks them', async () => {
+  await flashQuietly('anna', 'r1');
+  copy('anna', 'ben');
+  rmSync(at('ben/swarm.deployed'));
+  edit('ben/swarm.yaml', '30', '35');
+  const settings = liveSettingsOf(loadSwarm(at('ben/swarm.yaml')), 'r1');
+  writeFileSync(at('r1.invalid/var/lib/roost/r1.settings'), JSON.stringify({ settings }));
+  await until('r1 uses them', () => read('r1.invalid/run/roost/health').includes('=mqtt'));
+  expect(await decline('anna', 'r1')).toMatch(/- .*"requestBelow": 35/);
+  await flashQuietly('ben', 'r1 --dry-run');
+});
