@@ -41,6 +41,8 @@ const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   welcome: 'joining',
   change: 'joining',
   have: 'joining',
+  history: 'joining',
+  copy: 'joining',
 };
 
 /** An unknown kind, from a newer version, goes into the last group. */

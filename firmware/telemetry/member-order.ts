@@ -1,6 +1,7 @@
 /**
  * The text form of membership changes, for operators and the radio: `add r13 15 13`, `remove r3`,
- * `replace r3`, `rank r3 9`, `probe r3`. A repair starts with the roster version: `repair 2 remove r3`.
+ * `replace r3`, `rank r3 9`, `probe r3`. A repair starts with the roster version: `repair 2 remove r3`
+ * or `repair 2 join r1`.
  */
 import { NAME_PATTERN } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
@@ -38,6 +39,8 @@ function changeIn(text: string): MemberOrder | null {
       return { how: 'replace', id };
     case 'probe 0':
       return { how: 'probe', id };
+    case 'join 0':
+      return { how: 'join', id };
     case 'rank 1':
       return { how: 'rank', id, rank: first };
     default:

@@ -77,6 +77,10 @@ export function describeMessage(message: Message, participants: Participants): s
       return `${message.made ? 'committed' : 'proposed'} in epoch ${message.epoch}: version ${message.version} of the member list, ${describeChange(message, participants)}`;
     case 'have':
       return `version ${message.version} of the member list${message.agreed === 0 ? '' : ', agrees to the next version'}`;
+    case 'history':
+      return `version ${message.version} of the member list is named ${message.name.toString(16)}${message.conflict === 'none' ? '' : ', hears a conflicting list'}`;
+    case 'copy':
+      return `version ${message.version} of the prevailing member list, ${describeChange(message.committed, participants)}`;
     case 'forecast': {
       const time = (ms: number): string => (ms === 0 ? 'an unknown time' : `${ms} ms`);
       return `${message.charging ? 'charging' : 'waiting'}, needs the pad for ${time(message.needsMs)}, battery lasts ${time(message.lastsMs)}`;
@@ -97,7 +101,7 @@ export function describeMessage(message: Message, participants: Participants): s
   }
 }
 
-function describeChange({ change }: Change, participants: Participants): string {
+function describeChange({ change }: Pick<Change, 'change'>, participants: Participants): string {
   return change.do === 'add'
     ? `add ${change.id}`
     : `${change.do} ${participants.nameOf(change.place)}`;

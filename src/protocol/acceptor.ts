@@ -22,6 +22,7 @@ import {
   NO_FENCE,
   newest,
 } from './fence.ts';
+import { isRepaired } from './history.ts';
 import {
   type Admit,
   DOCKED_ATTEMPTS,
@@ -444,8 +445,7 @@ export class Acceptor {
   release(from: MemberIndex, fence: Fence): void {
     const { lease } = this;
     // After a repair, old disks could elect a second leader, whose token repeats fences.
-    if (lease && lease.robot !== from && this.context.durable.changes?.some(({ forced }) => forced))
-      return;
+    if (lease && lease.robot !== from && isRepaired(this.context.history)) return;
     const own = lease?.robot === from && lease.fence.epoch === fence.epoch;
     const isSuperseded = own && isNewer(fence, lease.fence) && !this.hasRestarted(lease);
     if (lease && (isSame(lease.fence, fence) || isSuperseded)) this.endLease('released');

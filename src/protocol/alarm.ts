@@ -68,6 +68,14 @@ const SWARM = {
     details: 'A robot that was removed raises no alarm.',
     fix: 'Run `roost flash --all` or `roost member add {id}`.',
   },
+  'members-disagree': {
+    severity: 'critical',
+    text: 'The robots disagree about who belongs to the swarm',
+    details:
+      'Members were changed while others were switched off. Pads without a controller admit no robot.',
+    fix: 'Switch on all robots, and run `roost flash --all` or `roost up`.',
+    see: 'run/routine.md#when-roost-asks-you-to-confirm-a-repair',
+  },
   'join-incomplete': {
     ...WARNING,
     text: '{id} is new, and too few members have answered it',

@@ -6,6 +6,7 @@
 import { type RosterChange, rosterAfter } from './changes.ts';
 import { Congestion, type PeerFrame } from './congestion.ts';
 import type { Durable } from './durable.ts';
+import type { History } from './history.ts';
 import { isPadMessage, type Message, type MessageKind, type RosterState } from './message.ts';
 import { nextFraction, nextUint32, type RandomState } from './random.ts';
 import {
@@ -79,6 +80,7 @@ const OUTAGE_BEATS = 3;
 export const WAVE = 8;
 
 const NO_OUTPUTS: readonly Output[] = [];
+const NO_CHANGES: History = [];
 const NO_MEMBERS: ReadonlySet<MemberIndex> = new Set();
 
 export class Context {
@@ -146,9 +148,13 @@ export class Context {
     return this.laterRoster ?? this.config.roster;
   }
 
+  get history(): History {
+    return this.durable.changes ?? NO_CHANGES;
+  }
+
   /** The roster version: the number of committed changes. */
   get version(): number {
-    return this.durable.changes?.length ?? 0;
+    return this.history.length;
   }
 
   /** Switches to `roster`. The change that produced it must already be in the durable state. */

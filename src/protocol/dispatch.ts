@@ -4,6 +4,7 @@
  */
 import type { Context } from './context.ts';
 import type { Election } from './election.ts';
+import type { Forks } from './forks.ts';
 import type { Join } from './join.ts';
 import type { Leader } from './leader.ts';
 import type { Membership } from './membership.ts';
@@ -32,6 +33,7 @@ export interface Layers {
   readonly pads: readonly Pad[];
   readonly election: Election;
   readonly leader: Leader;
+  readonly forks: Forks;
   readonly membership: Membership;
   readonly rollCall: RollCall;
 }
@@ -43,6 +45,8 @@ const CONTROLLER_KINDS: ReadonlySet<MessageKind> = new Set([
   'vote',
   'change',
   'have',
+  'history',
+  'copy',
 ]);
 
 const ELECTION_KINDS: ReadonlySet<MessageKind> = new Set(['election', 'answer', 'claim', 'vote']);
@@ -56,6 +60,7 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
     context.notePeerHeard(from);
     layers.rollCall.noteHeard(from);
   }
+  if (message.kind === 'beat') layers.forks.noteBeat(message);
   if (!isMember(context.roster, from) && !membership.acceptsFromNonMember(from, message)) return;
   const isNewIncarnation = !isOwn && boot > (context.boots[from] ?? 0);
   context.stalls.noteHeard(from, isNewIncarnation, context.quietMs);
@@ -126,7 +131,7 @@ export function speedUpBeat({ leader, election }: Layers): void {
 }
 
 function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage): void {
-  const { context, services, presence, pads, election, leader, membership } = layers;
+  const { context, services, presence, pads, election, leader, forks, membership } = layers;
   const { from, boot } = heard;
   if (ELECTION_KINDS.has(message.kind)) election.noteVoter(from);
   switch (message.kind) {
@@ -148,6 +153,14 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
     case 'have':
       membership.handleHave(from, message);
       break;
+    case 'history':
+      forks.handleHistory(from, message);
+      break;
+    case 'copy': {
+      const prevailing = forks.handleCopy(message);
+      if (prevailing) membership.adopt(prevailing);
+      break;
+    }
     case 'election':
       election.handleElection(from, message.epoch);
       leader.beatNow();
@@ -172,6 +185,7 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
       if (leader.handleCoordinator(from, message)) services.scheduleClosed();
       break;
     case 'beat':
+      if (from !== election.leader?.member) forks.noteSuspect();
       membership.handleLeader(message.epoch, message.roster);
       leader.handleBeat(from, message);
       break;
@@ -199,6 +213,7 @@ function handleWelcome(layers: Layers, heard: Heard, welcome: Welcome): void {
   }
   if (answer && isRobot(context.roster, from))
     for (const { acceptor } of pads) acceptor?.noteReport(from, welcome.leases);
+  if (answer) layers.forks.greet();
   if (join.handleWelcome(heard, welcome)) election.awaitLeader();
 }
 

@@ -11,6 +11,7 @@
 import { isQuorum } from './changes.ts';
 import { AnswerCounter, type Context, WAVE } from './context.ts';
 import { CLAIM_SENDS, claimMs, Follower, type Leadership } from './follower.ts';
+import { isRepaired } from './history.ts';
 import { MajorityTracker, maxBackOffMs } from './majority-tracker.ts';
 import type { Claim, PadKnowledge, Vote } from './message.ts';
 import { type MemberIndex, majority, outranks, ranksAbove, robotCount } from './roster.ts';
@@ -407,11 +408,13 @@ export class Election {
     context.noteEpoch(epoch);
     if (leader && epoch < leader.epoch) return false;
     if (leader && epoch === leader.epoch && from !== leader.member) {
-      context.event({
-        event: 'alarm',
-        code: 'two-leaders',
-        reason: `two leaders in epoch ${epoch}`,
-      });
+      // After a repair, the cause is a fork, which has its own alarm and an easier fix.
+      if (!isRepaired(context.history))
+        context.event({
+          event: 'alarm',
+          code: 'two-leaders',
+          reason: `two leaders in epoch ${epoch}`,
+        });
       return false;
     }
     // A claim for a later epoch may still win, so its candidate keeps campaigning.

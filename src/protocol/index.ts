@@ -42,12 +42,14 @@ export {
   notesOf,
 } from './durable.ts';
 export { compareFences, type Fence, isControllerFence, isSame, NO_FENCE } from './fence.ts';
+export { type History, historyName, isJoin, isRepaired, joinEpochOf } from './history.ts';
 export { lastResortMs } from './last-resort.ts';
 export { RECONNECT_BEATS } from './leader.ts';
 export { Member } from './member.ts';
 export {
   type Admit,
   type Change,
+  CONFLICTS,
   countOfAttempt,
   DOCKED_ATTEMPTS,
   type Enter,

@@ -9,7 +9,7 @@
  * layers need to know, and the member passes it on.
  */
 
-import { type RosterChange, validateChange } from './changes.ts';
+import type { RosterChange } from './changes.ts';
 import { Context, type MemberConfig } from './context.ts';
 import { dispatchMessage, type Layers, speedUpBeat } from './dispatch.ts';
 import {
@@ -22,6 +22,7 @@ import {
 } from './durable.ts';
 import { Election } from './election.ts';
 import type { Leadership } from './follower.ts';
+import { Forks } from './forks.ts';
 import { Join } from './join.ts';
 import { Leader } from './leader.ts';
 import { maxBackOffMs } from './majority-tracker.ts';
@@ -66,8 +67,10 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
     if (layers.join.onHelloTimer(waits)) renewRequests(layers);
   },
   introduce: ({ join }) => join.introduce(),
-  welcome: ({ join, pads }) =>
-    join.onWelcomeTimer(pads.filter((pad) => pad.isInOwnUse).map(({ index }) => index)),
+  welcome: ({ join, pads, forks }) => {
+    join.onWelcomeTimer(pads.filter((pad) => pad.isInOwnUse).map(({ index }) => index));
+    forks.greet();
+  },
   forgotten: (layers) => {
     if (layers.join.onForgottenTimer()) renewRequests(layers);
   },
@@ -87,7 +90,15 @@ const ON_ZONE_TIMER: Readonly<Record<ZoneTimer, (layers: Layers) => void>> = {
   'roll-call': ({ rollCall, membership }) => {
     const change = rollCall.onTimer();
     if (change) membership.repair(change);
+    // Any member that knows a later change sends it, which cancels the repair.
+    else membership.askForChanges();
   },
+  outside: ({ membership }) => {
+    membership.askForChanges();
+    membership.awaitAddition();
+  },
+  history: ({ forks }) => forks.onTimer(),
+  fork: ({ forks }) => forks.endFork(),
 };
 
 /** The boot number has changed, so open requests need numbers from the new boot. */
@@ -99,7 +110,15 @@ function renewRequests({ pads }: Layers): void {
 type MemberFacts = Readonly<
   Pick<
     Context,
-    'self' | 'roster' | 'version' | 'votes' | 'durable' | 'timing' | 'answersMs' | 'renewAfterMs'
+    | 'self'
+    | 'roster'
+    | 'version'
+    | 'history'
+    | 'votes'
+    | 'durable'
+    | 'timing'
+    | 'answersMs'
+    | 'renewAfterMs'
   >
 >;
 
@@ -123,7 +142,8 @@ export class Member {
     const pads = config.roster.pads.map((_, pad) => new Pad(context, services, presence, pad));
     const election = new Election(context);
     const leader = new Leader(context, election, pads);
-    const membership = new Membership(context, election, leader, pads);
+    const forks = new Forks(context, pads);
+    const membership = new Membership(context, election, leader, pads, forks);
     const join = new Join(context);
     const rollCall = new RollCall(context, join, election);
     this.lines = new WaitingLines(
@@ -138,6 +158,7 @@ export class Member {
       pads,
       election,
       leader,
+      forks,
       membership,
       rollCall,
     };
@@ -193,7 +214,13 @@ export class Member {
 
   /** The same for a change without a vote. Its roll call may still refuse it. */
   validateRepair(change: RosterChange): string | null {
-    return validateChange(this.facts.roster, change) ?? this.layers.rollCall.validate(change);
+    const { membership, rollCall } = this.layers;
+    return membership.validateForced(change) ?? rollCall.validate(change);
+  }
+
+  /** Some members have a conflicting history, and no operator has joined the two. */
+  get isForked(): boolean {
+    return this.layers.forks.isForked;
   }
 
   /** Increases whenever the known state of a pad changes. */
@@ -341,10 +368,13 @@ export class Member {
         break;
       case 'introduce':
         join.introduce();
-        membership.sendHave();
+        membership.askForChanges();
         break;
       case 'repair':
         rollCall.begin(input.change);
+        break;
+      case 'join':
+        membership.join();
         break;
       case 'service':
         pads[input.pad]?.setService(input.service);
@@ -365,7 +395,7 @@ export class Member {
   }
 
   private start(offPad: boolean, reason: string): void {
-    const { context, join, pads, election } = this.layers;
+    const { context, join, pads, election, forks, membership } = this.layers;
     const { durable, roster, self } = context;
     if (durable.boot >= WARNED_BOOT)
       context.event({ event: 'alarm', code: 'boot-limit', reason: FEW_BOOTS_LEFT });
@@ -379,6 +409,8 @@ export class Member {
     });
     context.event({ event: 'boot', reason });
     join.start(offPad);
+    forks.greet();
+    membership.awaitAddition();
     for (const pad of pads) {
       if (!isAcceptor(roster, self, pad.index)) continue;
       const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));

@@ -19,12 +19,15 @@ import {
   type CommittedChange,
   isQuorum,
   type RosterChange,
+  rosterAfter,
   validateChange,
 } from './changes.ts';
 import type { Context } from './context.ts';
 import type { Standing } from './durable.ts';
 import type { Election } from './election.ts';
 import { claimMs } from './follower.ts';
+import type { Forks } from './forks.ts';
+import { forcedEpoch, type History, isJoin } from './history.ts';
 import type { Leader } from './leader.ts';
 import {
   type Change,
@@ -37,6 +40,7 @@ import {
 import type { Pad } from './pad.ts';
 import {
   isMajority,
+  isMember,
   type MemberIndex,
   mayEnter,
   memberId,
@@ -44,7 +48,7 @@ import {
   type Roster,
   robotAt,
 } from './roster.ts';
-import { quarantineMs } from './timing.ts';
+import { dockedLeaseOf, quarantineMs } from './timing.ts';
 
 /**
  * Message kinds that are accepted from a sender that is not a member in our version of the roster.
@@ -55,14 +59,18 @@ const NON_MEMBER_KINDS: ReadonlySet<MessageKind> = new Set([
   'vote',
   'change',
   'have',
+  'history',
+  'copy',
   // A removed robot still has a body.
   'exit',
   'present',
 ]);
 /** The meaning of an absent `roster` field. */
 const FIRST_ROSTER: RosterState = { version: 0, agreed: 0 };
-/** A repair skips this many epochs, in which the lost disks may have voted unheard (S2). */
-const SKIPPED_EPOCHS = 1000;
+/** A robot that is not a member asks for changes at least this many beats apart. */
+const OUTSIDE_BEATS = 20;
+const FORKED =
+  'the robots disagree about who belongs to the swarm; run roost flash --all or roost up first';
 
 export class Membership {
   /** The change that an operator has requested and this leader has not yet proposed. */
@@ -81,8 +89,16 @@ export class Membership {
   private readonly election: Election;
   private readonly leader: Leader;
   private readonly pads: readonly Pad[];
+  private readonly forks: Forks;
 
-  constructor(context: Context, election: Election, leader: Leader, pads: readonly Pad[]) {
+  constructor(
+    context: Context,
+    election: Election,
+    leader: Leader,
+    pads: readonly Pad[],
+    forks: Forks,
+  ) {
+    this.forks = forks;
     this.context = context;
     this.election = election;
     this.leader = leader;
@@ -94,7 +110,12 @@ export class Membership {
     if (!this.election.isLeading) return 'this robot does not lead the zone';
     if (this.wanted || this.context.durable.agreed)
       return 'another change is under way; wait for it to finish';
-    return validateChange(this.context.roster, change);
+    return this.validateForced(change);
+  }
+
+  /** The same for a repair, which needs no leader. */
+  validateForced(change: RosterChange): string | null {
+    return this.forks.isForked ? FORKED : validateChange(this.context.roster, change);
   }
 
   /** Starts a change on an operator's command. Does nothing if the change is not allowed now. */
@@ -109,11 +130,49 @@ export class Membership {
    * because a robot that is now missing may have committed that one.
    */
   repair(wanted: RosterChange): void {
+    if (!this.forks.isForked) this.force(this.context.durable.agreed?.change ?? wanted, 'repair');
+  }
+
+  /** Makes this robot's history prevail, with a change that confirms its own place in the roster. */
+  join(): void {
+    const { roster, self: place, durable } = this.context;
+    if (!this.forks.isForked) return;
+    const { disk } = durable;
+    const isIn = isMember(roster, place);
+    this.force(isIn ? { do: 'replace', place, disk } : { do: 'remove', place }, 'join');
+  }
+
+  private force(change: RosterChange, kind: 'repair' | 'join'): void {
     const { context } = this;
-    const { agreed, epoch: promised, changes } = context.durable;
-    const known = Math.max(context.epochSeen, promised, changes?.at(-1)?.epoch ?? 0);
-    this.install({ epoch: known + SKIPPED_EPOCHS, change: agreed?.change ?? wanted, forced: true });
+    const { epochSeen, durable, history } = context;
+    const known = Math.max(epochSeen, durable.epoch, history.at(-1)?.epoch ?? 0);
+    this.install({ epoch: forcedEpoch(known, kind), change, forced: true });
     this.sendCommitted(context.version);
+  }
+
+  /** Replaces this member's history with one that prevails over it. */
+  adopt(history: History): void {
+    const { context } = this;
+    const { self, config } = context;
+    const roster = rosterAfter(config.roster, history);
+    // Only the abandoned history accepted this disk.
+    if (robotAt(context.roster, self)?.disk !== undefined)
+      context.persist({ standing: 'outsider' });
+    const affected = [...context.history, ...history].map(({ change }) => change.place);
+    this.switchTo(history, roster, [...new Set(affected)]);
+    this.sendHave();
+  }
+
+  /**
+   * Repeatedly asks for changes while this robot is not a member. It may have missed its own
+   * addition, and without a leader no frame would reveal that.
+   */
+  awaitAddition(): void {
+    const { context } = this;
+    const { roster, self, timing, now, answersMs } = context;
+    const waitMs = Math.max(OUTSIDE_BEATS * timing.beatMs, dockedLeaseOf(timing) / 3) + answersMs;
+    if (isMember(roster, self)) context.clearTimer('outside');
+    else context.setTimer('outside', now + waitMs);
   }
 
   /** On the leader, advances the pending change, if there is one. */
@@ -215,14 +274,20 @@ export class Membership {
     return true;
   }
 
-  /** Applies a committed change and switches to the new roster version. */
+  /** Applies the next committed change. */
   private install({ epoch, change, forced }: CommittedChange): void {
+    const { history, roster } = this.context;
+    const committed = { epoch, change, ...(forced && { forced }) };
+    this.switchTo([...history, committed], applyChange(roster, change), [change.place]);
+  }
+
+  /** Switches to a history and its roster, in which the `affected` members may have changed. */
+  private switchTo(changes: History, roster: Roster, affected: readonly MemberIndex[]): void {
     const { context, election } = this;
     const { follower } = election;
-    const { place: member } = change;
+    const last = changes.at(-1)!;
+    const { epoch, change, forced } = last;
     const { durable, votes: didVote } = context;
-    const roster = applyChange(context.roster, change);
-    const changes = [...(durable.changes ?? []), { epoch, change, ...(forced && { forced }) }];
     for (const pad of this.pads) pad.prepareForChange(change, forced === true);
     if (forced && epoch > durable.epoch) context.persist({ epoch, votedFor: null });
     context.persist({ changes, agreed: undefined, standing: standingIn(roster, context) });
@@ -234,14 +299,20 @@ export class Membership {
     this.settledAtMs = null;
     context.noteEpoch(epoch);
     const { version } = context;
-    context.event({ event: 'roster', version, change: change.do, who: memberId(roster, member) });
+    const who = memberId(roster, change.place);
+    context.event({ event: 'roster', version, change: change.do, who });
     for (const pad of this.pads) {
-      if (!mayEnter(roster, member, pad.index)) pad.forget(member);
-      if (change.do === 'remove' && padOf(roster, member) === pad.index) pad.acceptor?.revoke();
+      for (const member of affected) {
+        if (!mayEnter(roster, member, pad.index)) pad.forget(member);
+        if (padOf(roster, member) === pad.index && roster.pads[pad.index]!.out)
+          pad.acceptor?.revoke();
+      }
       // Void older tokens. The new acceptors may include none of those that admitted the highest
       // fence, and must not admit an older one after it (S4).
       if (roster.pads[pad.index]!.guard === 'robots') pad.changeAcceptors(epoch + 1);
     }
+    this.forks.noteNewHistory(isJoin(last));
+    this.awaitAddition();
     // A candidate's votes were for the old roster, and a robot that no longer votes cannot lead.
     if (!election.isLeading || !context.votes || forced) election.stepDown();
     if (!context.votes) return;
@@ -255,6 +326,7 @@ export class Membership {
    */
   acceptsFromNonMember(from: MemberIndex, message: Message): boolean {
     const { roster, self } = this.context;
+    if (from !== self && message.kind !== 'history') this.forks.noteSuspect();
     if (from === self || NON_MEMBER_KINDS.has(message.kind)) return true;
     if (isPadMessage(message) && mayEnter(roster, from, message.pad)) return true;
     this.requestChanges();
@@ -266,6 +338,7 @@ export class Membership {
    */
   private noteVersion(version: number): void {
     const own = this.context.version;
+    if (version !== own) this.forks.noteSuspect();
     if (version > own) this.requestChanges();
     if (version < own) this.scheduleCatchUp(version + 1);
   }
@@ -300,7 +373,10 @@ export class Membership {
   /** Broadcasts the committed change that produced `version`. */
   private sendCommitted(version: number): void {
     const { context } = this;
-    const committed = context.durable.changes![version - 1]!;
+    const committed = context.history[version - 1];
+    // This member has adopted a shorter history since the peer asked.
+    if (!committed) return;
+    this.forks.vouch(version - 1);
     const message: Change = { kind: 'change', version, made: true, ...committed };
     // No majority has stored a forced change, so a crash must not make its sender forget it.
     if (committed.forced) context.sendDurable(message);
@@ -315,6 +391,11 @@ export class Membership {
     const { now, timing } = this.context;
     if (now - this.askedAtMs < timing.beatMs) return;
     this.askedAtMs = now;
+    this.askForChanges();
+  }
+
+  askForChanges(): void {
+    this.forks.vouch(this.context.version, this.context.self);
     this.sendHave();
   }
 
@@ -371,10 +452,10 @@ export class Membership {
     }
     if (version > context.version + 1) this.requestChanges();
     else if (version === context.version + 1) {
-      if (made) {
+      if (made && this.forks.mayFollow(from)) {
         this.install(message);
         this.sendHave();
-      } else this.handleProposal(message);
+      } else if (!made && !this.forks.isForked) this.handleProposal(message);
     } else if (from === this.election.leader?.member) this.sendHave();
   }
 

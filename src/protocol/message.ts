@@ -4,7 +4,7 @@
  * A message does not name its sender. The enclosing frame identifies and authenticates the sender
  * (docs/inside/wire.md).
  */
-import type { RosterChange } from './changes.ts';
+import type { CommittedChange, RosterChange } from './changes.ts';
 import type { Docking } from './durable.ts';
 import type { Fence } from './fence.ts';
 import type { Queue, RequestNumber, Urgency } from './queue.ts';
@@ -264,6 +264,31 @@ export interface Have extends RosterState {
   readonly kind: 'have';
 }
 
+/** A conflict is `settled` if one of the histories prevails, and `open` if it needs an operator. */
+export const CONFLICTS = ['none', 'settled', 'open'] as const;
+export type Conflict = (typeof CONFLICTS)[number];
+
+/** Names the sender's history up to a version (forks.ts). */
+export interface HistoryNotice {
+  readonly kind: 'history';
+  readonly version: number;
+  readonly name: number;
+  /** The epoch of the last join in the sender's whole history, or 0. */
+  readonly joinEpoch: number;
+  /** What the sender has heard itself within the last docked lease. */
+  readonly conflict: Conflict;
+  /** The version of the prevailing history that the sender needs next, or 0. */
+  readonly wants: number;
+}
+
+/** One change of a prevailing history, for a member that must replace its own. */
+export interface Copy {
+  readonly kind: 'copy';
+  readonly joinEpoch: number;
+  readonly version: number;
+  readonly committed: CommittedChange;
+}
+
 /** The passive pads that are out of service (service.ts). All others are in service. */
 export interface ClosedPads {
   readonly kind: 'closed';
@@ -314,6 +339,8 @@ export type ZoneMessage =
   | Beat
   | Change
   | Have
+  | HistoryNotice
+  | Copy
   | ClosedPads
   | Present
   | Forecast;

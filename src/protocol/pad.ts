@@ -375,6 +375,19 @@ export class Pad implements PadFacts {
   }
 
   /**
+   * Another majority may be granting leases on this passive pad (forks.ts). Waits them out, and sends
+   * away a robot that has not docked yet, or any robot.
+   */
+  awaitForeignLeases(revokes: 'approaching' | 'any'): void {
+    const { acceptor, context, index } = this;
+    if (!acceptor || context.roster.pads[index]!.guard !== 'robots') return;
+    const { lease, quarantine } = acceptor;
+    quarantine.restart();
+    acceptor.trackQuarantine();
+    if (lease && !lease.revoked && (revokes === 'any' || !lease.docked)) acceptor.revoke();
+  }
+
+  /**
    * Applies a roster change to a passive pad: updates the acceptor and voids epochs below `epoch`.
    */
   changeAcceptors(epoch: number): void {

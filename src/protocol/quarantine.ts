@@ -6,8 +6,9 @@
  * lease.
  */
 import type { Context } from './context.ts';
+import { isRepaired } from './history.ts';
 import type { LeaseReport } from './message.ts';
-import { allRobots, type MemberIndex, type PadIndex } from './roster.ts';
+import { allRobots, isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import { dockedLeaseOf, quarantineMs } from './timing.ts';
 
 export class Quarantine {
@@ -26,8 +27,14 @@ export class Quarantine {
   constructor(context: Context, pad: PadIndex, leaseMs: number) {
     this.context = context;
     this.pad = pad;
-    this.leaseMs = leaseMs;
+    this.leaseMs = Math.max(leaseMs, this.shortestMs);
     this.startedAtMs = context.now;
+  }
+
+  /** After a repair, a robot listens for a conflicting history before it admits any robot. */
+  private get shortestMs(): number {
+    const { roster, self, history, timing } = this.context;
+    return isRobot(roster, self) && isRepaired(history) ? timing.leaseMs : 0;
   }
 
   get untilMs(): number {
@@ -69,7 +76,7 @@ export class Quarantine {
     const { roster, version, timing } = this.context;
     const robots = allRobots(roster).length;
     const clear = [...this.clear.values()].filter((reported) => reported === version).length;
-    if (clear === robots) this.leaseMs = 0;
+    if (clear === robots) this.leaseMs = this.shortestMs;
     else if (clear + this.unreported.size === robots && this.leaseMs === dockedLeaseOf(timing))
       this.leaseMs = timing.leaseMs;
   }

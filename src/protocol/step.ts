@@ -80,6 +80,8 @@ export type MemberInput =
   | { readonly type: 'release'; readonly pad: PadIndex }
   /** An operator changes the roster. Only the leader acts on this (membership.ts). */
   | { readonly type: 'change' | 'repair'; readonly change: RosterChange }
+  /** An operator makes this robot's history prevail over conflicting ones (forks.ts). */
+  | { readonly type: 'join' }
   /** Announces this member's disk and roster version, so that its peers are ready for a change. */
   | { readonly type: 'introduce' }
   /** An operator takes the pad out of service or returns it to service. */

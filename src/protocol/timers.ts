@@ -5,7 +5,7 @@
 import type { PadIndex } from './roster.ts';
 
 /** The kinds of staggered answer (context.ts). */
-export type AnswerName = 'vote' | 'refusal' | 'admit' | 'hold' | 'have';
+export type AnswerName = 'vote' | 'refusal' | 'admit' | 'hold' | 'have' | 'history' | 'copy';
 
 export type ZoneTimer =
   // join.ts
@@ -24,6 +24,10 @@ export type ZoneTimer =
   // membership.ts
   | 'roster'
   | 'news'
+  | 'outside'
+  // forks.ts
+  | 'history'
+  | 'fork'
   // roll-call.ts
   | 'roll-call'
   // service.ts
@@ -64,6 +68,7 @@ const PAUSABLE: ReadonlySet<string> = new Set<Name>([
   ...(['leader', 'takeover', 'answers', 'reply', 'votes'] as const),
   ...(['request', 'pass', 'carry', 'retry', 'epoch', 'holder'] as const),
   ...(['answer-vote', 'answer-refusal', 'answer-admit', 'answer-have'] as const),
+  ...(['answer-history', 'answer-copy'] as const),
 ]);
 const pausableKeys = new Set(PAUSABLE);
 

@@ -16,6 +16,7 @@ import type { RoleOutput } from './role.ts';
 const TOPICS = [
   'fault',
   'disk',
+  'fork',
   'pad',
   'left',
   'body',
@@ -84,7 +85,9 @@ export class ActiveAlarms {
     this.set('body', alarm == null ? null : alarmCode, null, alarm);
   }
 
-  noteLeftRobots(member: Member): void {
+  /** Raises the alarms that follow from the protocol's state. */
+  noteMember(member: Member): void {
+    this.set('fork', member.isForked ? 'members-disagree' : null);
     for (const { index: pad } of member.pads) {
       const index = member.robotToReport(pad);
       if (index === null) {

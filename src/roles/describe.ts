@@ -1,7 +1,9 @@
 /** Converts a member's state to its telemetry form, with ids in place of indices. */
 import {
   type Alarm,
-  type CommittedChange,
+  type History,
+  historyName,
+  isJoin,
   isMember,
   type Member,
   type MemberIndex,
@@ -35,7 +37,7 @@ export interface MemberStatus extends Record<string, unknown> {
 }
 
 export function describeMember(
-  { facts, leader, pads }: Member,
+  { facts, leader, pads, isForked }: Member,
   queueOf: (pad: PadIndex) => readonly MemberIndex[],
 ): MemberStatus {
   const { roster, durable, version, self } = facts;
@@ -48,6 +50,7 @@ export function describeMember(
     epoch: leader?.epoch ?? 0,
     ...(isMember(roster, self) ? {} : { member: false }),
     ...(version === 0 ? {} : { roster: describeRoster(roster, durable.changes!) }),
+    ...(isForked && { forked: true }),
     ...(durable.agreed && { pendingChange: durable.agreed.epoch }),
     pads: pads.map(({ index, view, acceptor, service }) => ({
       pad: roster.pads[index]!.id,
@@ -64,22 +67,33 @@ export function describeMember(
 /** The roster after a membership change. */
 export interface RosterStatus {
   readonly version: number;
+  /** Names the changes. Members with the same version and different names have forked. */
+  readonly history?: string;
   /** Ranks by id. */
   readonly robots: Readonly<Record<string, number>>;
   readonly removed?: readonly string[];
   readonly retired?: readonly string[];
+  /** The last join, and the members that have been out since before it. The swarm file decides on those. */
+  readonly join?: { readonly epoch: number; readonly out: readonly string[] };
 }
 
-function describeRoster(roster: Roster, changes: readonly CommittedChange[]): RosterStatus {
+function describeRoster(roster: Roster, changes: History): RosterStatus {
   const robots = robotMembers(roster).map((robot) => robotAt(roster, robot)!);
   const removed = [...new Set(changes.map(({ change }) => change.place))]
     .filter((member) => robotAt(roster, member)?.out)
     .map((member) => memberId(roster, member));
   const retired = roster.pads.filter(({ out }) => out).map(({ id }) => id);
+  const joinAt = changes.findLastIndex(isJoin);
+  const changedSince = changes
+    .slice(joinAt + 1)
+    .map(({ change }) => memberId(roster, change.place));
+  const out = [...removed, ...retired].filter((id) => !changedSince.includes(id));
   return {
     version: changes.length,
+    history: historyName(changes).toString(16).padStart(8, '0'),
     robots: Object.fromEntries(robots.map(({ id, rank }) => [id, rank])),
     ...(removed.length > 0 && { removed }),
     ...(retired.length > 0 && { retired }),
+    ...(joinAt >= 0 && { join: { epoch: changes[joinAt]!.epoch, out } }),
   };
 }

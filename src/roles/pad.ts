@@ -316,6 +316,6 @@ export class PadController implements Role {
     else this.awaitContact(lease.robot);
     const isMissed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
     alarms.set('pad', contact && !lease ? 'pad-blocked' : isMissed ? 'robot-not-docked' : null);
-    alarms.noteLeftRobots(this.member);
+    alarms.noteMember(this.member);
   }
 }

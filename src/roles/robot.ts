@@ -262,7 +262,7 @@ export class Robot implements Role {
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
     this.membershipAlarm.update(this.nowMs);
-    this.alarms.noteLeftRobots(this.member);
+    this.alarms.noteMember(this.member);
     this.planRecheck();
     if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
   }

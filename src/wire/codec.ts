@@ -7,6 +7,7 @@
  */
 import { Decoder, Encoder } from 'cbor-x';
 import {
+  CONFLICTS,
   MAX_PADS,
   type Message,
   type MessageKind,
@@ -303,6 +304,38 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     number: 31,
     write: (m) => [m.version, m.agreed],
     read: (f) => ({ kind: 'have', version: f.uint(), agreed: f.uint() }),
+  },
+  history: {
+    number: 36,
+    write: (m) => [m.version, m.name, m.joinEpoch, CONFLICTS.indexOf(m.conflict), m.wants],
+    read: (f) => ({
+      kind: 'history',
+      version: f.uint(),
+      name: f.uint(),
+      joinEpoch: f.uint(),
+      conflict: CONFLICTS[f.index(CONFLICTS.length)]!,
+      wants: f.uint(),
+    }),
+  },
+  copy: {
+    number: 37,
+    write: ({ joinEpoch, version, committed: { epoch, change, forced } }) => [
+      joinEpoch,
+      version,
+      epoch,
+      ...packChange(change),
+      forced ? 1 : 0,
+    ],
+    read: (f, bounds) => ({
+      kind: 'copy',
+      joinEpoch: f.uint(),
+      version: f.uint(),
+      committed: {
+        epoch: f.uint(),
+        change: unpackChange(f, bounds.members),
+        ...(f.flag() && { forced: true }),
+      },
+    }),
   },
   closed: {
     number: 32,

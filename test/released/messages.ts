@@ -102,6 +102,26 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
     HEADER,
     { kind: 'docking', pad: 0, robot: 1, boot: 2, fence: { epoch: 3, counter: 4 }, hasLeft: false },
   ],
+  history: [
+    HEADER,
+    {
+      kind: 'history',
+      version: 2,
+      name: 0x9e3779b9,
+      joinEpoch: 65_536,
+      conflict: 'open',
+      wants: 1,
+    },
+  ],
+  copy: [
+    HEADER,
+    {
+      kind: 'copy',
+      joinEpoch: 65_536,
+      version: 1,
+      committed: { epoch: 1002, change: { do: 'remove', place: 1 }, forced: true },
+    },
+  ],
   present: [HEADER, { kind: 'present', pads: [1] }],
   forecast: [HEADER, { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 }],
   election: [HEADER, { kind: 'election', epoch: 8 }],

@@ -23,7 +23,7 @@ import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 
-type How = Exclude<MemberOrder['how'], 'probe'>;
+type How = Exclude<MemberOrder['how'], 'probe' | 'join'>;
 
 interface ChangeMemberCommand {
   readonly config: string;

@@ -171,6 +171,20 @@ describe('words', () => {
       change: { do: 'add', place: 4, id: 'r4', rank: 4, disk: 9 },
     },
     have: { kind: 'have', version: 1, agreed: 4 },
+    history: {
+      kind: 'history',
+      version: 2,
+      name: 0x9e3779b9,
+      joinEpoch: 65_536,
+      conflict: 'open',
+      wants: 1,
+    },
+    copy: {
+      kind: 'copy',
+      joinEpoch: 65_536,
+      version: 1,
+      committed: { epoch: 1002, change: { do: 'remove', place: 1 }, forced: true },
+    },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
     docking: {
       kind: 'docking',

@@ -176,6 +176,21 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   ),
   change: of('change', { version: uint(), epoch: uint(), made: fc.boolean(), change }),
   have: of('have', { version: uint(), agreed: uint() }),
+  history: of('history', {
+    version: uint(),
+    name: uint(),
+    joinEpoch: uint(),
+    conflict: fc.constantFrom('none', 'settled', 'open'),
+    wants: uint(),
+  }),
+  copy: of('copy', {
+    joinEpoch: uint(),
+    version: uint(),
+    committed: fc.record(
+      { epoch: uint(), change, forced: fc.constant(true as const) },
+      { requiredKeys: ['epoch', 'change'], noNullPrototype: true },
+    ),
+  }),
   closed: of('closed', { at: fence, held: somePads, draining: somePads }),
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
   docking: of('docking', { pad, robot, boot: uint(0xffff), fence, hasLeft: fc.boolean() }),
