@@ -15,6 +15,8 @@ const LOCAL_FAULTS: ReadonlySet<string> = new Set([
   'travel',
   'update',
   'change-members',
+  'repair',
+  'reconcile',
   'lose-gauge',
   'miss-dock',
   'set-batteries',
@@ -53,11 +55,16 @@ export class Calm implements Observer {
     if (reason !== 'down') this.lostAtMs = this.swarm.schedule.nowMs;
   }
 
+  /** Since when no frame has been disturbed. */
+  get sinceMs(): number {
+    return Math.max(this.faultsEndAtMs, this.lostAtMs);
+  }
+
   /** For how long the robot and the pad's acceptors have been in undisturbed contact. */
   contactMs(robot: Host, pad: number): number {
-    const { swarm, faultsEndAtMs, lostAtMs } = this;
+    const { swarm, sinceMs } = this;
     if (!reachesAcceptors(swarm, pad, robot)) return 0;
     const starts = [robot, ...swarm.acceptorsOf(pad)].map((host) => host.awakeSinceMs);
-    return swarm.schedule.nowMs - Math.max(faultsEndAtMs, lostAtMs, ...starts);
+    return swarm.schedule.nowMs - Math.max(sinceMs, ...starts);
   }
 }

@@ -13,6 +13,7 @@ import { EmptyPads } from './empty-pads.ts';
 import { EpochUniqueness } from './epoch-uniqueness.ts';
 import { EventualAdmission } from './eventual-admission.ts';
 import { FirstCharge } from './first-charge.ts';
+import { NoticedForks } from './forks.ts';
 import { MonotonicFences } from './monotonic-fences.ts';
 import { MutualExclusion } from './mutual-exclusion.ts';
 import { OccupiedPads } from './occupied-pads.ts';
@@ -73,7 +74,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   );
   if (options.clocksWithinBound && options.faultsAreNoted) {
     const calm = new Calm(swarm);
-    swarm.observers.push(calm, new ClearFloor(swarm, calm));
+    swarm.observers.push(calm, new ClearFloor(swarm, calm), new NoticedForks(swarm, calm));
     if (!options.undisturbed && mayStayBlocked(swarm))
       swarm.observers.push(new EmptyPads(swarm, calm));
   }

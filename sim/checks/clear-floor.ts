@@ -67,7 +67,7 @@ export class ClearFloor implements Check {
     const isDocked = event.untilMs - host.localMs() > swarm.options.timing.leaseMs;
     if (!isDocked || stay?.pad !== pad || !swarm.roster.pads[pad]!.waitUntilClear) return;
     const { length } = swarm.acceptorsOf(pad);
-    this.remember(stay, length - majority(length));
+    this.remember(host, stay, length - majority(length));
     for (const robot of swarm.members.robots)
       if (robot !== host && calm.contactMs(robot, pad) > calm.newsMs)
         stay.witnesses.set(robot, robot.incarnation);
@@ -77,13 +77,13 @@ export class ClearFloor implements Check {
   onStart(host: Host): void {
     const { swarm, calm } = this;
     const { newsMs } = calm;
-    for (const stay of this.stays.values()) {
+    for (const [occupant, stay] of this.stays) {
       const before = stay.memory?.lostDisks.get(host);
       if (host.isRobot || before !== host.lostDisks - 1 || host.disk.restored) continue;
       const isHeard = ([robot, incarnation]: [Host, number]): boolean =>
         robot.incarnation === incarnation && calm.contactMs(robot, stay.pad) > newsMs;
       swarm.schedule.after(newsMs + 1, () => {
-        if ([...stay.witnesses].some(isHeard)) this.remember(stay, 0);
+        if ([...stay.witnesses].some(isHeard)) this.remember(occupant, stay, 0);
       });
     }
   }
@@ -100,7 +100,7 @@ export class ClearFloor implements Check {
     if (this.hasLasted(stay, calm.contactMs(host, stay.pad))) {
       const isAbsent = (acceptor: Host): boolean =>
         acceptor.disk.hasFailed || !hearEachOther(swarm, host, acceptor);
-      this.remember(stay, swarm.acceptorsOf(stay.pad).filter(isAbsent).length);
+      this.remember(host, stay, swarm.acceptorsOf(stay.pad).filter(isAbsent).length);
     }
     swarm.schedule.after(calm.newsMs / 4, () => this.watch(host, stay));
   }
@@ -110,10 +110,16 @@ export class ClearFloor implements Check {
   }
 
   /** Notes that all but `unaware` of the acceptors know of the stay. */
-  private remember(stay: Stay, unaware: number): void {
-    if (unaware > this.unawareOf(stay)) return;
+  private remember(occupant: Host, stay: Stay, unaware: number): void {
+    if (unaware > this.unawareOf(stay) || this.hasOtherAcceptors(occupant, stay.pad)) return;
     const acceptors = this.swarm.acceptorsOf(stay.pad);
     stay.memory = { unaware, lostDisks: new Map(acceptors.map((host) => [host, host.lostDisks])) };
+  }
+
+  /** Each side of a split swarm keeps its own record of a passive pad. */
+  private hasOtherAcceptors(robot: Host, pad: number): boolean {
+    const { roster, members } = this.swarm;
+    return roster.pads[pad]!.guard === 'robots' && members.isApart(robot);
   }
 
   /** How many acceptors may not know of the stay, including new ones and those with a new disk. */
@@ -163,7 +169,7 @@ export class ClearFloor implements Check {
   private check(host: Host, pad: number): void {
     const { swarm } = this;
     for (const [other, stay] of this.stays) {
-      if (other === host || stay.pad !== pad) continue;
+      if (other === host || stay.pad !== pad || this.hasOtherAcceptors(host, pad)) continue;
       const isKnown = this.unawareOf(stay) < majority(swarm.acceptorsOf(pad).length);
       if (isKnown || this.isSensed(host, stay))
         swarm.fail(

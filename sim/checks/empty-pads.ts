@@ -103,7 +103,7 @@ export class EmptyPads implements Check {
     const { nowMs } = swarm.schedule;
     const id = (host.role?.describe().waiting as { pad: string } | undefined)?.pad;
     const pad = id === undefined ? null : swarm.padIndexOf(id);
-    if (pad === null || !this.isIdle(host, pad) || this.isExcused(pad)) {
+    if (pad === null || !this.isIdle(host, pad) || this.isExcused(pad) || swarm.members.isSplit) {
       waitingSinceMs.delete(host);
       return;
     }

@@ -1,10 +1,17 @@
 /**
  * S2, epoch uniqueness: an epoch has at most one leader. Per pad, it has at most one token from
  * that leader and one from each disk of the pad's controller. Every pass and entry takes a new
- * fence, so a duplicated token shows as two robots using the same fence.
+ * fence, so a duplicated token shows as two robots using the same fence. In a split swarm, this holds
+ * within each side.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { type Fence, isControllerFence, isSame, type Message } from '../../src/protocol/index.ts';
+import {
+  type Fence,
+  type History,
+  isControllerFence,
+  isSame,
+  type Message,
+} from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -14,15 +21,21 @@ import { RecentMap } from './recent.ts';
 /** More counters than an epoch ever has. */
 const COUNTERS = 2 ** 32;
 
+/** A member, with its history at the time. */
+interface Use {
+  readonly host: Host;
+  readonly history: History;
+}
+
 export class EpochUniqueness implements Check {
   readonly promise = 'S2';
   private readonly swarm: Swarm;
-  private readonly leaders = new RecentMap<Host>();
-  private readonly mints = new RecentMap<Host>();
+  private readonly leaders = new RecentMap<Use>();
+  private readonly mints = new RecentMap<Use>();
   /** By controller: the last token that it sent, and how many disks it had lost by then. */
   private readonly issued = new Map<Host, { readonly fence: Fence; readonly lostDisks: number }>();
   /** By fence: the member that first used it, and in which message. */
-  private readonly users = new RecentMap<{ readonly host: Host; readonly message: Message }>();
+  private readonly users = new RecentMap<Use & { readonly message: Message }>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -30,13 +43,13 @@ export class EpochUniqueness implements Check {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'leader' && event.leader === host.index) {
-      const before = this.leaders.get(event.epoch);
+      const before = this.onSideOf(host, this.leaders.get(event.epoch))?.host;
       if (before && before !== host)
         this.swarm.fail(
           'S2',
           `${before.name} and ${host.name} both became leader of epoch ${event.epoch}`,
         );
-      this.leaders.set(event.epoch, host);
+      this.leaders.set(event.epoch, { host, history: host.history });
     }
     if (event.event !== 'mint') return;
     if (host.isRobot === isControllerFence(event.fence))
@@ -46,13 +59,17 @@ export class EpochUniqueness implements Check {
       );
     if (!host.isRobot) return;
     const key = event.fence.epoch * this.swarm.roster.pads.length + event.pad;
-    const before = this.mints.get(key);
+    const before = this.onSideOf(host, this.mints.get(key))?.host;
     if (before)
       this.swarm.fail(
         'S2',
         `${before.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
       );
-    this.mints.set(key, host);
+    this.mints.set(key, { host, history: host.history });
+  }
+
+  private onSideOf<Known extends Use>(host: Host, use: Known | undefined): Known | undefined {
+    return use && this.swarm.members.sides.areApart(host.history, use.history) ? undefined : use;
   }
 
   /** A controller's token counts only once it is sent, because a crash may prevent its save. */
@@ -73,7 +90,7 @@ export class EpochUniqueness implements Check {
     const { pad, fence } = message;
     if (!host.isRobot) this.noteIssued(host, fence);
     const key = (fence.epoch * COUNTERS + fence.counter) * this.swarm.roster.pads.length + pad;
-    const before = this.users.get(key);
+    const before = this.onSideOf(host, this.users.get(key));
     // Forwarding an unchanged TOKEN does not use its fence.
     if (before?.host === host || (before && isDeepStrictEqual(before.message, message))) return;
     if (before)
@@ -81,6 +98,6 @@ export class EpochUniqueness implements Check {
         'S2',
         `${before.host.name} and ${host.name} both used fencing token ${formatFence(fence)}`,
       );
-    this.users.set(key, { host, message });
+    this.users.set(key, { host, history: host.history, message });
   }
 }

@@ -3,9 +3,10 @@
  *
  * In addition, no robot is admitted while another body is on the pad, provided that the other
  * robot's process is in control or the pad's sensor detects it. A restart does not free a pad that
- * its robot is still on.
+ * its robot is still on. Two sides of a split swarm know nothing of each other's leases on a passive
+ * pad, so forks.ts judges those.
  */
-import { type Fence, isSame } from '../../src/protocol/index.ts';
+import { type Fence, type History, isSame } from '../../src/protocol/index.ts';
 import { withReserve } from '../../src/roles/charging/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
@@ -31,6 +32,8 @@ export class MutualExclusion implements Check {
   private readonly beliefs: Map<number, Belief>[];
   /** By robot: the fence of its last entry. */
   private readonly entered = new Map<number, Fence>();
+  /** By robot: its history when it was last granted a lease. */
+  private readonly grantedUnder = new Map<Host, History>();
   /** Robots that have started on a pad with a critical battery, and have not left it since. */
   private readonly keepers = new Set<Host>();
   /** Robots that finish a charge without a lease, which S10 judges instead. */
@@ -54,8 +57,9 @@ export class MutualExclusion implements Check {
       this.checkRestarted(host, event.pad, event.robot, event.fence);
     if (event.event !== 'enter' && event.event !== 'renew') return;
     const beliefs = this.beliefs[event.pad]!;
+    this.grantedUnder.set(host, host.history);
     for (const other of beliefs.values())
-      if (other.host !== host && isHeld(other))
+      if (other.host !== host && isHeld(other) && !this.areApart(event.pad, host, other.host))
         this.swarm.fail(
           'S1',
           `${host.name} and ${other.host.name} both held a lease for the same pad, with fencing tokens ` +
@@ -93,7 +97,9 @@ export class MutualExclusion implements Check {
         !isResponsive(host)
       )
         return;
-      const other = this.occupants(pad).find((occupant) => occupant !== host);
+      const other = this.occupants(pad).find(
+        (one) => one !== host && !this.areApart(pad, host, one),
+      );
       if (other && host.body?.onPad === pad && !isOutOfControl(host) && !this.stayers.has(host))
         this.swarm.fail(
           'S1',
@@ -107,10 +113,20 @@ export class MutualExclusion implements Check {
     return [...this.beliefs[pad]!.values()].filter(isHeld).map((belief) => belief.host);
   }
 
+  private areApart(pad: number, one: Host, other: Host): boolean {
+    const { roster, members } = this.swarm;
+    const historyOf = (host: Host): History => this.grantedUnder.get(host) ?? host.history;
+    return (
+      roster.pads[pad]!.guard === 'robots' &&
+      members.sides.areApart(historyOf(one), historyOf(other))
+    );
+  }
+
   private checkBodies(host: Host, pad: number): void {
     for (const other of this.swarm.robots) {
       if (other === host || other.body?.onPad !== pad || !isResponsive(other)) continue;
-      if (isOutOfControl(other) || this.stayers.has(other)) continue;
+      if (isOutOfControl(other) || this.stayers.has(other) || this.areApart(pad, host, other))
+        continue;
       if (this.swarm.schedule.nowMs - other.awakeSinceMs > graceMs(other))
         this.swarm.fail('S1', `${host.name} was admitted while ${other.name} was still on the pad`);
     }

@@ -2,15 +2,17 @@
  * S7: the roster changes one step at a time, and all members agree on each version. A version is
  * committed only when majorities of both the old and the new roster have saved their agreement, or
  * as a repair. A member that has missed a version leads no later epoch. Once there is a further
- * version, it enters no passive pad either.
+ * version, it enters no passive pad either. In a split swarm, this holds within each side.
  */
 import {
+  type History,
   type MemberIndex,
   type Message,
   majority,
   type Roster,
   type RosterChange,
   robotMembers,
+  rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Host } from '../world/host.ts';
@@ -20,19 +22,13 @@ import type { Check } from './check.ts';
 export class RosterAgreement implements Check {
   readonly promise = 'S7';
   private readonly swarm: Swarm;
-  /** By version: the change, once it has been announced as committed. */
-  private readonly made: string[] = [];
+  /** By version: the histories that were announced as committed. Only a repair allows several. */
+  private readonly made: History[][] = [];
   /** By version and change: the members that have agreed. */
   private readonly agreeing = new Map<string, Set<MemberIndex>>();
-  /** By member: the version that its current incarnation uses. */
-  private readonly versions = new Map<Host, number>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
-  }
-
-  onStart(host: Host): void {
-    this.versions.set(host, host.disk.stored(this.swarm.crypto)?.changes?.length ?? 0);
   }
 
   onSay(host: Host, message: Message): void {
@@ -43,24 +39,28 @@ export class RosterAgreement implements Check {
       this.noteAgreed(host);
       return;
     }
+    const history = host.history.slice(0, version);
+    const known = this.made[version] ?? [];
     const text = JSON.stringify(change);
-    const known = this.made[version];
-    if (known === undefined) {
-      this.made[version] = text;
-      if (!message.forced) this.checkMajorities(host, version, change);
-    } else if (known !== text)
+    const textOf = (one: History): string => JSON.stringify(one.at(-1)?.change);
+    if (known.some((one) => textOf(one) === text)) return;
+    this.made[version] = [...known, history];
+    const rival = known.find((one) => !this.swarm.members.sides.areApart(one, history));
+    if (rival)
       this.swarm.fail(
         'S7',
-        `${host.name} announced ${text} as version ${version} of the member list, but that version is ${known}`,
+        `${host.name} announced ${text} as version ${version} of the member list, but that version is ${textOf(rival)}`,
       );
+    else if (!message.forced) this.checkMajorities(host, version, change);
   }
 
   onEvent(host: Host, event: TraceEvent): void {
-    if (event.event === 'roster') this.versions.set(host, event.version);
+    if ((event.event !== 'leader' && event.event !== 'enter') || this.swarm.members.isApart(host))
+      return;
     if (event.event === 'leader' && event.leader === host.index)
       this.checkLeader(host, event.epoch);
     if (event.event !== 'enter' || this.swarm.roster.pads[event.pad]?.guard !== 'robots') return;
-    const version = this.versions.get(host) ?? 0;
+    const version = host.history.length;
     const newest = this.swarm.members.version;
     if (version < newest - 1)
       this.swarm.fail(
@@ -81,12 +81,12 @@ export class RosterAgreement implements Check {
 
   private checkMajorities(host: Host, version: number, change: RosterChange): void {
     const agreed = this.agreeing.get(`${version} ${JSON.stringify(change)}`) ?? new Set();
-    const { versions } = this.swarm.members;
+    const { roster: first } = this.swarm.members.versions[0]!;
     for (const [when, number] of [
       ['before', version - 1],
       ['after', version],
     ] as const) {
-      const { roster } = versions[number]!;
+      const roster = rosterAfter(first, host.history.slice(0, number));
       if (!isMajority(roster, agreed))
         this.swarm.fail(
           'S7',
@@ -99,9 +99,10 @@ export class RosterAgreement implements Check {
   private checkLeader(host: Host, epoch: number): void {
     const { versions, version: newest } = this.swarm.members;
     if (epoch <= versions[newest]!.epoch) return;
-    const version = this.versions.get(host) ?? 0;
+    const version = host.history.length;
     const next = host.disk.stored(this.swarm.crypto)?.agreed?.change;
-    const knows = version === newest - 1 && JSON.stringify(next) === this.made[newest];
+    const knows =
+      version === newest - 1 && JSON.stringify(next) === JSON.stringify(versions[newest]!.change);
     if (version < newest && !knows)
       this.swarm.fail(
         'S7',

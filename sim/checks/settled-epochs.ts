@@ -8,6 +8,7 @@ import {
   compareFences,
   DOCKED_ATTEMPTS,
   type Fence,
+  type History,
   type Message,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -25,7 +26,7 @@ interface Spoken {
 export class SettledEpochs implements Check {
   readonly promise = 'S4';
   private readonly swarm: Swarm;
-  private readonly entered: (Fence | null)[];
+  private readonly entered: ({ readonly fence: Fence; readonly history: History } | null)[];
   /** By member and pad. */
   private readonly spoken = new Map<number, Spoken>();
   private readonly order = new FenceOrder();
@@ -38,14 +39,19 @@ export class SettledEpochs implements Check {
   onEvent(host: Host, event: TraceEvent): void {
     if (this.order.restartsOrder(host, event) && 'pad' in event) this.entered[event.pad] = null;
     if (event.event !== 'enter') return;
-    const last = this.entered[event.pad];
+    const { roster, members } = this.swarm;
+    const before = this.entered[event.pad];
+    // Each side of a split swarm has its own acceptors for a passive pad.
+    const isPassive = roster.pads[event.pad]!.guard === 'robots';
+    const isApart = before && isPassive && members.sides.areApart(host.history, before.history);
+    const last = isApart ? null : before?.fence;
     // After an update, a robot continues the newest entry.
     if (last && compareFences(event.fence, last) < (event.resumed ? 0 : 1))
       this.swarm.fail(
         'S4',
         `${host.name} was admitted with fencing token ${formatFence(event.fence)} after ${formatFence(last)} had already been used`,
       );
-    this.entered[event.pad] = event.fence;
+    this.entered[event.pad] = { fence: event.fence, history: host.history };
   }
 
   onSay(host: Host, message: Message): void {

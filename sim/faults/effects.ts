@@ -146,7 +146,8 @@ export class FaultEffects {
       if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
       if (host.program?.seemsDocked) host.command('release');
     }
-    swarm.onHeal(servableAfterHeal(swarm));
+    // A split swarm needs an operator first.
+    swarm.onHeal(swarm.members.isSplit ? [] : servableAfterHeal(swarm));
   }
 
   /** Declares the current faults permanent. Robots that can still be served now need a charge. */

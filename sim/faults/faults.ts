@@ -34,6 +34,7 @@ import { MEMBERSHIP_EVENTS, MEMBERSHIP_FAULTS } from './membership.ts';
 import { OPERATOR_EVENTS, OPERATOR_FAULTS } from './operator-actions.ts';
 import { PEOPLE_EVENTS, PEOPLE_FAULTS } from './people.ts';
 import { PROCESS_EVENTS, PROCESS_FAULTS } from './processes.ts';
+import { REPAIR_EVENTS, REPAIR_FAULTS } from './repairs.ts';
 import { SITE_EVENTS, SITE_FAULTS } from './site.ts';
 import { UNTOLERATED_FAULTS } from './untolerated.ts';
 import { UPDATE_EVENTS, UPDATE_FAULTS } from './updates.ts';
@@ -56,6 +57,7 @@ const ALL = {
   ...DISK_FAULTS,
   ...UPDATE_FAULTS,
   ...PEOPLE_FAULTS,
+  ...REPAIR_FAULTS,
   everything: {
     description: 'each seed draws its own mix of all tolerated faults, and its own hardware',
     // `withDrawnFaults` replaces this fault before the run starts.
@@ -105,6 +107,7 @@ const EVENTS = {
   ...CHARGING_RULE_EVENTS,
   ...BATTERY_EVENTS,
   ...PEOPLE_EVENTS,
+  ...REPAIR_EVENTS,
 };
 
 /**

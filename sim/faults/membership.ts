@@ -8,8 +8,8 @@ import type { Swarm } from '../world/swarm.ts';
 import { type FaultContext, inject, randomBeats } from './context.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 
-const HOWS = ['add', 'remove', 'replace', 'rank'] as const;
-type How = (typeof HOWS)[number];
+export const HOWS = ['add', 'remove', 'replace', 'rank'] as const;
+export type How = (typeof HOWS)[number];
 
 export const MEMBERSHIP_EVENTS = {
   'change-members': event({
@@ -25,13 +25,8 @@ export const MEMBERSHIP_EVENTS = {
       `an operator asks the leader to ${it.how === 'rank' ? 'change the rank of' : it.how} ${it.robot}`,
     // The command goes to all robots, and only the leader acts on it.
     apply({ robot: id, how, rank }, { swarm }) {
-      const given = { id, rank: rank ?? swarm.robots.findIndex(({ name }) => name === id) + 1 };
-      const order: MemberOrder =
-        how === 'add'
-          ? { how, place: swarm.hostOf(id)!.index, ...given }
-          : how === 'rank'
-            ? { how, ...given }
-            : { how, id };
+      const number = swarm.robots.findIndex(({ name }) => name === id) + 1;
+      const order = orderFor(swarm, how, id, rank ?? number);
       for (const asked of swarm.robots) asked.command('member', undefined, order);
     },
   }),
@@ -69,6 +64,11 @@ export const MEMBERSHIP_FAULTS = {
     needs: 'visitors',
   },
 } satisfies FaultTable<Injected>;
+
+export function orderFor(swarm: Swarm, how: How, id: string, rank: number): MemberOrder {
+  if (how === 'add') return { how, id, place: swarm.hostOf(id)!.index, rank };
+  return how === 'rank' ? { how, id, rank } : { how, id };
+}
 
 /** Requests a random change: add a robot, remove one, replace a lost disk, or change a rank. */
 function changeMembers(context: FaultContext<Injected>): void {

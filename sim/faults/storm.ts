@@ -3,11 +3,12 @@
  * heal, after which every servable robot must be served. Storms repeat until the run ends.
  */
 
-import { majority } from '../../src/protocol/index.ts';
+import { dockedLeaseOf, majority } from '../../src/protocol/index.ts';
 import { Chance } from '../world/chance.ts';
 import { type FaultContext, randomBodyMinutes } from './context.ts';
 import { FAULTS, type FaultName, type TimedEvent } from './faults.ts';
 import type { FaultInjector } from './injector.ts';
+import { isReconciled, reconcileMs } from './repairs.ts';
 
 interface StormOptions {
   readonly faults: readonly FaultName[];
@@ -34,6 +35,8 @@ const BURST_FAULTS = 12;
 const PAUSE_MINUTES = [1, 25] as const;
 /** Time for a graceful stop to finish. */
 const SETTLING_BEATS = [5, 30] as const;
+/** The operator comes late to a fork, so that it is checked without other faults. */
+const FORK_BEATS = 80;
 /** Share of the storms that kill a robot permanently, while enough robots remain. */
 const DEATH_SHARE = 0.15;
 /** Factors for the gap between faults. With long gaps the swarm recovers in between. */
@@ -55,6 +58,8 @@ export class Storms {
   private readonly lasting: readonly FaultName[];
   private endsAtMs = 0;
   private spread = 1;
+  /** The number of repairs at the last reconciliation. */
+  private reconciled = 0;
 
   constructor(injector: FaultInjector, options: StormOptions) {
     this.injector = injector;
@@ -126,14 +131,41 @@ export class Storms {
   }
 
   private endStorm(): void {
+    if (this.random.happens(DEATH_SHARE)) this.killRobot();
+    this.heal();
+  }
+
+  private heal(): void {
     const { injector, random } = this;
-    const { schedule } = injector.swarm;
-    if (random.happens(DEATH_SHARE)) this.killRobot();
+    const { schedule, members } = injector.swarm;
     injector.inject({ do: 'heal', atMs: schedule.nowMs });
+    if (members.isSplit || members.sides.repairCount > this.reconciled) {
+      this.reconcile();
+      return;
+    }
     const wet = random.happens(CALM_LOSS.probability) && this.options.faults.includes('loss');
     if (wet) injector.swarm.network.weather.loss = CALM_LOSS.loss;
     if (this.lasting.length > 0) this.triggerLasting();
     this.awaitRecovery();
+  }
+
+  /** After repairs, an operator restores the members. The swarm is then healed again. */
+  private reconcile(): void {
+    const { injector, operator } = this;
+    const { swarm } = injector;
+    const { schedule, members, options } = swarm;
+    this.options.interrupt();
+    const lateMs = FORK_BEATS * options.timing.beatMs + dockedLeaseOf(options.timing);
+    const startMs = schedule.nowMs + (members.isSplit ? operator.random.between(0, lateMs) : 0);
+    const { name: robot } = operator.random.pick(swarm.robots);
+    injector.schedule({ do: 'reconcile', atMs: startMs, robot });
+    const poll = (): void => {
+      if (isReconciled(swarm) || schedule.nowMs >= startMs + reconcileMs(swarm)) {
+        this.reconciled = members.sides.repairCount;
+        this.heal();
+      } else schedule.after(this.context.beatMs, poll);
+    };
+    schedule.at(startMs + this.context.beatMs, poll);
   }
 
   /** Injects the faults that last until the next heal or the end of the run. */
@@ -173,7 +205,12 @@ export class Storms {
 
   /** The next storm waits until all robots have been served. */
   private awaitRecovery(): void {
-    const { schedule } = this.injector.swarm;
+    const { schedule, members } = this.injector.swarm;
+    // A robot that a person has rescued may bring another history back.
+    if (members.isSplit) {
+      this.heal();
+      return;
+    }
     const next = this.options.served() ? () => this.beginStorm() : () => this.awaitRecovery();
     schedule.after(this.beats([1, CALM_BEATS]), next);
   }

@@ -39,7 +39,7 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
 /** The faults of `all` are one large group, whereas each other name is a whole group. */
 function chanceOf(name: FaultName, share: number): number {
   if (name === 'people') return 1;
-  if (name === 'bodies') return 0.4;
+  if (name === 'bodies' || name === 'repairs') return 0.4;
   return share === 0 || ALL_FAULTS.includes(name) ? share : Math.max(share, 0.2);
 }
 

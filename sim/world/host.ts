@@ -6,6 +6,7 @@
 import {
   atNewSlot,
   type Durable,
+  type History,
   isRobot,
   type MemberConfig,
   type MemberIndex,
@@ -13,6 +14,7 @@ import {
   memberId,
   notesOf,
   padOf,
+  type Standing,
 } from '../../src/protocol/index.ts';
 import type { TransmitQueue } from '../../src/radio/transmit.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
@@ -50,6 +52,7 @@ const MAX_INBOX = 1000;
 const LINGER_MS = 150;
 const LINGER_SLOTS = 4;
 
+const NO_CHANGES: History = [];
 const AWAY: BodyReport = {
   place: 'away',
   batteryPercent: null,
@@ -151,6 +154,8 @@ export class Host implements BodyOwner, SlotHost {
   /** Inputs not yet handled; null if there are none. */
   private inbox: (() => void)[] | null = null;
   private saves = 0;
+  /** The state of the running process, which may not be on disk yet. */
+  private durable: Durable | null = null;
   private readonly confirmations = new Map<number, () => void>();
   private lastTicket = 0;
   /** The content of the robot's battery file. */
@@ -187,6 +192,16 @@ export class Host implements BodyOwner, SlotHost {
   /** The robot's own charging settings, without the schedule. */
   get charging(): ChargingSettings {
     return this.environment.chargingOf(this);
+  }
+
+  /** The roster changes that the process knows, or will know after its next start. */
+  get history(): History {
+    const durable = this.alive ? this.durable : this.disk.stored(this.environment.crypto);
+    return durable?.changes ?? NO_CHANGES;
+  }
+
+  get standing(): Standing | null {
+    return this.alive ? (this.durable?.standing ?? null) : null;
   }
 
   fits(pad: number): boolean {
@@ -247,6 +262,7 @@ export class Host implements BodyOwner, SlotHost {
     );
     this.startedTorn = torn;
     const durable = isNew ? atNewSlot(loaded) : loaded;
+    this.durable = durable;
     const seed = random.uint32();
     if (this.body) this.body.resume?.();
     else if (this.isRobot) this.body = environment.makeBody(this);
@@ -296,12 +312,17 @@ export class Host implements BodyOwner, SlotHost {
   private drive(role: Role, link: Link, startRecord: Incarnation): Driver {
     const { environment, index, incarnation } = this;
     this.timer.cancel();
+    const store = this.watchDisk(incarnation);
+    const save = (durable: Durable): PromiseLike<void> => {
+      this.durable = durable;
+      return store.save(durable);
+    };
     return new Driver(
       role,
       {
         clock: this.clock,
         timer: this.timer,
-        store: this.watchDisk(incarnation),
+        store: { save },
         radio: {
           mtuBytes: environment.mtuBytes,
           send: (bytes) => this.transmit(bytes),

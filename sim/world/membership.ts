@@ -1,7 +1,13 @@
-/** Tracks the true membership of the swarm by observing committed roster changes. */
+/**
+ * Tracks the true membership of the swarm by observing committed roster changes. In a split swarm,
+ * it follows one side that is running.
+ */
 import {
   applyChange,
+  type History,
+  isRepaired,
   isRobotMember,
+  joinEpochOf,
   type Message,
   majority,
   type Roster,
@@ -10,9 +16,11 @@ import {
   robotCount,
   robotMembers,
 } from '../../src/protocol/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Host } from './host.ts';
 import type { Observer } from './observer.ts';
+import { beginsWith, Sides, sharedLength } from './sides.ts';
 
 /** A committed roster version, with the epoch in which it was first announced. */
 interface RosterVersion {
@@ -25,6 +33,8 @@ interface RosterVersion {
 export class Membership implements Observer {
   /** By version; the first is the roster of the configuration. */
   readonly versions: RosterVersion[];
+  history: History = [];
+  readonly sides: Sides;
   private readonly hosts: readonly Host[];
   private readonly crypto: Crypto;
   /** Visiting robots, which count toward no majority. */
@@ -34,6 +44,7 @@ export class Membership implements Observer {
   constructor(first: Roster, hosts: readonly Host[], crypto: Crypto) {
     this.versions = [{ roster: first, change: null, epoch: 0 }];
     this.hosts = hosts;
+    this.sides = new Sides(hosts);
     this.crypto = crypto;
     this.present = hosts.filter(({ index }) => isRobotMember(first, index));
     this.visitors = hosts.filter(({ index }) => robotAt(first, index)?.visitor);
@@ -49,15 +60,65 @@ export class Membership implements Observer {
     return this.present;
   }
 
-  onSay(_host: Host, message: Message): void {
-    if (message.kind !== 'change' || !message.made || message.version <= this.version) return;
-    const { change, epoch, forced } = message;
-    const roster = applyChange(this.versions[this.version]!.roster, change);
-    this.versions.push({ roster, change, epoch, forced });
+  /** Whether the member belongs to another side than the one that `history` describes. */
+  isApart({ history }: Host): boolean {
+    return this.sides.areApart(history, this.history);
+  }
+
+  /** Some member that runs, or will start again, belongs to another side. */
+  get isSplit(): boolean {
+    return this.hosts.some((host) => !host.dead && this.isApart(host));
+  }
+
+  onSay(host: Host, message: Message): void {
+    if (message.kind !== 'change' || !message.made) return;
+    const history = host.history.slice(0, message.version);
+    if (this.prevails(history)) this.follow(history);
+    else if (this.isApart(host) && 'disk' in message.change) {
+      const accepted = this.hosts[message.change.place]!;
+      if (this.diskOf(accepted) === message.change.disk) accepted.disk.lost = false;
+    }
+  }
+
+  onStart(host: Host): void {
+    this.review(host);
+  }
+
+  onEvent(host: Host, { event }: TraceEvent): void {
+    if (event !== 'roster') return;
+    // A join may take back the change that accepted this disk.
+    if (joinEpochOf(host.history) > 0 && host.standing === 'outsider') host.disk.lost = true;
+    this.review(host);
+  }
+
+  /** A repair needs no other member, so it counts without an announcement. */
+  private review(host: Host): void {
+    const { history } = host;
+    if (this.sides.repairCount === 0 && !isRepaired(history)) return;
+    this.sides.note(host);
+    const isOnSide = (other: Host): boolean => other.alive && !this.isApart(other);
+    if (this.prevails(history) || !this.hosts.some(isOnSide)) this.follow(history);
+  }
+
+  private prevails(history: History): boolean {
+    const extendsOwn = history.length > this.version && beginsWith(history, this.history);
+    return extendsOwn || joinEpochOf(history) > joinEpochOf(this.history);
+  }
+
+  private follow(history: History): void {
+    const shared = sharedLength(history, this.history);
+    this.history = history;
+    this.versions.length = shared + 1;
+    for (const { change, epoch, forced } of history.slice(shared)) {
+      const roster = applyChange(this.versions.at(-1)!.roster, change);
+      this.versions.push({ roster, change, epoch, forced });
+      const host = this.hosts[change.place];
+      // The change names the disk that the robot had when it was last heard, which may be gone.
+      if (host && 'disk' in change && !this.isApart(host))
+        host.disk.lost = this.diskOf(host) !== change.disk;
+    }
+    const { roster } = this.versions.at(-1)!;
     this.present = this.hosts.filter(({ index }) => isRobotMember(roster, index));
-    const host = this.hosts[change.place];
-    // The change names the disk that the robot had when it was last heard, which may be gone.
-    if (host && 'disk' in change) host.disk.lost = this.diskOf(host) !== change.disk;
   }
 
   /** Whether the running robots can elect a leader under the current and all pending rosters. */
@@ -76,7 +137,8 @@ export class Membership implements Observer {
   private votes(host: Host | undefined, roster: Roster): boolean {
     if (!host?.alive) return false;
     const disk = robotAt(roster, host.index)?.disk;
-    return disk === undefined ? !host.disk.lost : disk === this.diskOf(host);
+    if (disk !== undefined) return disk === this.diskOf(host);
+    return !host.disk.lost && host.standing !== 'outsider';
   }
 
   private diskOf({ disk }: Host): number | null {

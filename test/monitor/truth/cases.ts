@@ -162,6 +162,8 @@ export const CASES: readonly Case[] = [
   row('set-batteries: all, to: 8', 'battery-critical', WORKING),
 
   row('change-members: r2, how: remove', 'member-removed r2', { stays: true }),
+  row('repair: r2, how: remove, by: r1', null, { note: 'refused' }),
+  row('reconcile: r1', null),
   row('release-pad: p1', null),
   row('carry: r2', null),
   row('hold-robot: r2', null, SHORT),

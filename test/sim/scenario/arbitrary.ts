@@ -109,6 +109,14 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
       how: fc.constantFrom('add', 'remove', 'replace', 'rank'),
       rank: fc.option(fc.nat(1000)),
     }),
+    fc.record({
+      do: one('repair'),
+      atMs: at,
+      robot,
+      how: fc.constantFrom('add', 'remove', 'replace', 'rank'),
+      by: robot,
+    }),
+    fc.record({ do: one('reconcile'), atMs: at, robot }),
     fc.record({ do: one('heal', 'settle'), atMs: at }),
     fc.record({
       do: one(...EVENT_NAMES.filter(isFrameFaultName)),

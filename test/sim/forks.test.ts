@@ -1,0 +1,237 @@
+/** Separate repairs fork a swarm, whose members must notice that (docs/protocol.md, "Forks"). */
+import { describe, expect, test } from 'vitest';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
+import type { Host } from '../../sim/world/host.ts';
+import { rollCallMs } from '../../src/protocol/index.ts';
+import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
+import { timingOf } from '../../src/radio/timing.ts';
+import type { MemberOrder, RosterStatus } from '../../src/roles/index.ts';
+import { makeStage, type StageOptions } from './stage.ts';
+
+const DOCKED_MS = 180_000;
+
+function swarmOf(profile: 'lan' | 'wifi' | 'hc12', options: StageOptions = {}) {
+  const { robots = 2 } = options;
+  const timing = {
+    ...timingOf(profile, { robots, passive: true, relayed: false }),
+    dockedLeaseMs: DOCKED_MS,
+  };
+  const radio = RADIO_PROFILES[profile];
+  // Batteries hardly drain, so robots charge only on command.
+  const { swarm, run } = makeStage({
+    robots,
+    guard: 'robots',
+    radio,
+    timing,
+    speed: 1,
+    ...options,
+  });
+  const callMs = rollCallMs(swarm.roster, timing);
+  const host = (id: string): Host => swarm.hostOf(id)!;
+  const stateOf = (id: string) => host(id).role!.describe();
+  const rosterOf = (id: string) => stateOf(id).roster as RosterStatus | undefined;
+  const admitted: string[] = [];
+  swarm.observers.push({
+    onEvent: ({ name }, { event }) => event === 'enter' && admitted.push(name),
+  });
+  const force = (by: string, order: MemberOrder) => {
+    host(by).command('member', undefined, { ...order, repairs: rosterOf(by)?.version ?? 0 });
+    run(2 * callMs);
+  };
+  /** Switches off all other processes. */
+  const runOnly = (...ids: string[]) => {
+    for (const one of swarm.processes)
+      if (!ids.includes(one.name)) one.crash('switched off', false);
+    for (const id of ids) host(id).start();
+    run(2 * callMs);
+  };
+  run(3 * callMs);
+  return {
+    swarm,
+    run,
+    callMs,
+    host,
+    stateOf,
+    rosterOf,
+    admitted,
+    force,
+    runOnly,
+    alarmsOf: (id: string) => (stateOf(id).alarms ?? []).map(({ code }) => code),
+    /** r1 and r2 each remove the other, which is switched off. */
+    fork() {
+      runOnly('r1');
+      force('r1', { how: 'remove', id: 'r2' });
+      run(DOCKED_MS + 1000);
+      runOnly('r2');
+      force('r2', { how: 'remove', id: 'r1' });
+      run(DOCKED_MS + 1000);
+    },
+    isolate: (id: string) => {
+      const { index } = host(id);
+      return new LinkCuts(swarm.air, swarm.hosts.length).cut((a, b) => a === index || b === index);
+    },
+  };
+}
+
+describe.each(['lan', 'wifi', 'hc12'] as const)('a fork over %s', (profile) => {
+  test('admits no robot and raises an alarm while both sides run', () => {
+    const { swarm, fork, host, run, admitted, alarmsOf } = swarmOf(profile);
+    fork();
+    host('r1').start();
+    host('r1').command('charge');
+    run(10_000);
+    host('r2').command('charge');
+    run(5 * DOCKED_MS);
+    expect(admitted).toEqual([]);
+    expect([alarmsOf('r1'), alarmsOf('r2')]).toEqual([['members-disagree'], ['members-disagree']]);
+    expect(swarm.failure).toBeNull();
+  });
+
+  test('lets a docked robot finish its charge', () => {
+    const { swarm, fork, host, run, admitted, stateOf } = swarmOf(profile);
+    fork();
+    host('r2').command('charge');
+    run(DOCKED_MS);
+    host('r1').start();
+    host('r1').command('charge');
+    run(2 * DOCKED_MS);
+    expect(stateOf('r2').phase).toBe('charging');
+    expect(admitted).toEqual(['r2']);
+    expect(swarm.failure).toBeNull();
+  });
+
+  test('sends a robot back that is still approaching when the sides come into range', () => {
+    const { fork, host, run, isolate, admitted } = swarmOf(profile);
+    fork();
+    const heal = isolate('r1');
+    host('r1').start();
+    host('r2').command('charge');
+    while (admitted.length === 0) run(100);
+    heal();
+    run(DOCKED_MS);
+    expect([admitted, host('r2').body!.onPad]).toEqual([['r2'], null]);
+  });
+
+  test('ends a docked lease after one side is switched off', () => {
+    const { swarm, fork, host, run, runOnly, admitted, alarmsOf } = swarmOf(profile);
+    fork();
+    runOnly('r1', 'r2');
+    runOnly('r1');
+    host('r1').command('charge');
+    run(DOCKED_MS / 3);
+    expect(admitted).toEqual([]);
+    run(DOCKED_MS);
+    expect([admitted, alarmsOf('r1'), swarm.failure]).toEqual([['r1'], [], null]);
+  });
+
+  test.each([
+    ['r1', 'r2', 0],
+    ['r2', 'r1', 0],
+    ['r1', 'r2', 0.25],
+  ])('is joined by %s, and %s returns (loss %d)', (by, other, loss) => {
+    const { swarm, fork, host, run, runOnly, force, admitted, alarmsOf, rosterOf } =
+      swarmOf(profile);
+    fork();
+    swarm.air.weather.loss = loss;
+    runOnly('r1', 'r2');
+    run(DOCKED_MS);
+    force(by, { how: 'join', id: by });
+    run(DOCKED_MS);
+    expect(rosterOf(other)).toEqual(rosterOf(by));
+    expect(rosterOf(by)!.join!.out).toEqual([other]);
+    const place = host(other).index;
+    host(by).command('member', undefined, { how: 'add', id: other, place, rank: place + 1 });
+    run(3 * DOCKED_MS);
+    expect([alarmsOf('r1'), alarmsOf('r2')]).toEqual([[], []]);
+    host(other).command('charge');
+    run(DOCKED_MS);
+    expect([admitted[0], swarm.failure]).toEqual([other, null]);
+  });
+});
+
+describe('members', () => {
+  test('refuse repairs during a fork, and a join without one', () => {
+    const { fork, force, runOnly, rosterOf } = swarmOf('lan');
+    force('r1', { how: 'join', id: 'r1' });
+    expect(rosterOf('r1')).toBeUndefined();
+    fork();
+    runOnly('r1', 'r2');
+    force('r1', { how: 'rank', id: 'r1', rank: 7 });
+    force('r1', { how: 'join', id: 'r2' });
+    expect([rosterOf('r1')!.version, rosterOf('r2')!.version]).toEqual([1, 1]);
+  });
+
+  test('do not extend their history with the changes of a longer one that conflicts', () => {
+    const { fork, force, runOnly, run, rosterOf, alarmsOf } = swarmOf('lan');
+    fork();
+    force('r2', { how: 'rank', id: 'r2', rank: 8 });
+    runOnly('r2');
+    const before = rosterOf('r2');
+    runOnly('r1', 'r2');
+    run(DOCKED_MS);
+    expect([rosterOf('r1')!.robots, rosterOf('r2')]).toEqual([{ r1: 1 }, before]);
+    expect([alarmsOf('r1'), alarmsOf('r2')]).toEqual([['members-disagree'], ['members-disagree']]);
+  });
+
+  test('notice that a repair conflicts with changes that a majority voted for', () => {
+    const { swarm, host, force, runOnly, run, admitted, alarmsOf, rosterOf } = swarmOf('lan', {
+      robots: 3,
+    });
+    runOnly('r2', 'r3');
+    for (const rank of [7, 8, 9]) {
+      host('r3').command('member', undefined, { how: 'rank', id: 'r3', rank });
+      run(10_000);
+    }
+    runOnly('r1');
+    force('r1', { how: 'remove', id: 'r2' });
+    force('r1', { how: 'remove', id: 'r3' });
+    run(2 * DOCKED_MS);
+    runOnly('r1', 'r2', 'r3');
+    for (const robot of swarm.robots) robot.command('charge');
+    run(2 * DOCKED_MS);
+    expect(admitted).toEqual([]);
+    expect(['r1', 'r2', 'r3'].map((id) => [rosterOf(id)!.version, ...alarmsOf(id)])).toEqual([
+      [2, 'members-disagree'],
+      [3, 'members-disagree'],
+      [3, 'members-disagree'],
+    ]);
+  });
+
+  test('adopt a join that they missed, without an operator', () => {
+    const { swarm, host, force, runOnly, run, alarmsOf, rosterOf } = swarmOf('lan', { robots: 3 });
+    runOnly('r2', 'r3');
+    host('r3').command('member', undefined, { how: 'remove', id: 'r1' });
+    run(10_000);
+    runOnly('r1');
+    force('r1', { how: 'remove', id: 'r2' });
+    runOnly('r1', 'r2');
+    force('r1', { how: 'join', id: 'r1' });
+    run(2 * DOCKED_MS);
+    runOnly('r1', 'r2', 'r3');
+    expect([rosterOf('r3'), alarmsOf('r3'), swarm.failure]).toEqual([rosterOf('r1'), [], null]);
+  });
+
+  test('cancel a repair when a pad controller knows a later change', () => {
+    const { host, force, runOnly, run, isolate, rosterOf } = swarmOf('lan', {
+      guard: 'controller',
+    });
+    runOnly('r1', 'p1');
+    force('r1', { how: 'remove', id: 'r2' });
+    runOnly('p1');
+    const heal = isolate('r2');
+    host('r2').start();
+    run(10_000);
+    heal();
+    force('r2', { how: 'remove', id: 'r1' });
+    expect(rosterOf('r2')).toEqual(rosterOf('p1'));
+  });
+
+  test('raise no alarm for a robot that is only behind', () => {
+    const { force, runOnly, run, alarmsOf, rosterOf } = swarmOf('lan');
+    runOnly('r1');
+    force('r1', { how: 'remove', id: 'r2' });
+    runOnly('r1', 'r2');
+    run(DOCKED_MS);
+    expect([rosterOf('r2'), alarmsOf('r1'), alarmsOf('r2')]).toEqual([rosterOf('r1'), [], []]);
+  });
+});
