@@ -155,13 +155,15 @@ export class Join {
 
   /** Where members answer in turn, a repeated HELLO asks only the peers that have not answered. */
   private unanswered(): Pick<Hello, 'asks'> {
-    const { context, answered } = this;
+    const { context, answered, unproven } = this;
     const { roster, self } = context;
     if (!context.answersInTurn || answered.size === 0) return {};
     const asks: MemberIndex[] = [];
     for (let member = 0; member < memberCount(roster); member += 1)
       if (member !== self && !answered.has(member) && isMember(roster, member)) asks.push(member);
-    return { asks };
+    // A robot that has yet to be added must prove itself too, or its frames are dropped for good.
+    const strangers = [...unproven].filter((peer) => !isMember(roster, peer));
+    return { asks: [...asks, ...strangers].sort((a, b) => a - b) };
   }
 
   /** Whether to repeat HELLO: to finish joining, to be heard at all, or to verify a peer. */

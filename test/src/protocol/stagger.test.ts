@@ -173,6 +173,14 @@ describe('WELCOMEs', () => {
     expect(new Set(spoke)).toHaveLength(10);
   });
 
+  it('are requested from a robot that is not a member yet, once it has been heard', () => {
+    const r1 = new Actor(0, SHARED);
+    const answers = [{ to: 0, nonce: r1.state.join.nonce, boot: 0, otherDisk: false }];
+    r1.hear(2, { kind: 'welcome', answers }).step({ type: 'stranger', from: 7 });
+    r1.wait(60 * STAGGER_MS);
+    expect(r1.messages('hello').at(-1)).toMatchObject({ asks: [1, 3, 4, 5, 7] });
+  });
+
   it('are asked again only of those who have not answered', () => {
     const r1 = new Actor(0, { ...SHARED, durable: { standing: 'joining', disk: 55, peers: {} } });
     const { nonce } = r1.state.join;
