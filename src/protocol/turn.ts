@@ -278,9 +278,14 @@ export class Turn {
     if (entry?.untilMs) {
       entry.orphaned = true;
       entry.leaveNow();
-    } else this.abandon();
+    } else {
+      entry?.end('stopped');
+      this.entry = null;
+    }
     token.held = null;
     token.passing = null;
+    // The robot still waits, and must be served if it is added again.
+    this.renewRequest();
   }
 
   /** If this robot holds the token and has no entry, serves the head of the queue. */

@@ -22,6 +22,21 @@ describe('a change of the roster', () => {
     expect(company.actors[2]!.disk).toMatchObject({ changes: [{ change: REMOVE }] });
   });
 
+  it('keeps the request of a robot that is removed while it enters, and then added again', () => {
+    const r1 = Actor.ready(0, { robots: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
+    const token = { to: 0, toBoot: r1.disk.boot, released: null, lastServed: [0, 0], queue: [] };
+    r1.hear(1, { kind: 'token', pad: 0, fence: fence(1, 1), ...token });
+    expect(r1.pad().entry).not.toBeNull();
+    const changes: RosterChange[] = [
+      { do: 'remove', place: 0 },
+      { do: 'add', place: 0, id: 'r1', rank: 1, disk: r1.disk.disk },
+    ];
+    for (const [at, change] of changes.entries())
+      r1.hear(1, { kind: 'change', version: at + 1, epoch: 1, made: true, change });
+    r1.take();
+    expect(r1.wait(1000).messages('request')).not.toEqual([]);
+  });
+
   it('is made by nobody else', () => {
     const company = new Cluster(FIVE).wait(1000);
     expect(company.leader.self).toBe(4);
