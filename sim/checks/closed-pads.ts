@@ -23,9 +23,10 @@ export class ClosedPads implements Check {
     if (event.event === 'service') {
       const name = this.nameOf(host, event.pad);
       this.announced.delete(name);
-      // A pad without a line is closed only for as long as the member has that swarm file.
-      if (event.service === 'held' && !isRetired(host.config.roster, event.pad))
-        this.holding.add(name);
+      // A retired pad is closed only until a swarm file or a roster change brings it back.
+      const changes = host.disk.stored(this.swarm.crypto)?.changes ?? [];
+      const roster = rosterAfter(host.config.roster, changes);
+      if (event.service === 'held' && !isRetired(roster, event.pad)) this.holding.add(name);
       else this.holding.delete(name);
     }
     if (event.event === 'admit' && this.holding.has(this.nameOf(host, event.pad)))

@@ -156,7 +156,7 @@ export class Host implements BodyOwner, SlotHost {
   private saves = 0;
   /** The state of the running process, which may not be on disk yet. */
   private durable: Durable | null = null;
-  private readonly confirmations = new Map<number, () => void>();
+  private readonly confirmations = new Map<number, (error: string | null) => void>();
   private lastTicket = 0;
   /** The content of the robot's battery file. */
   private learned: Learned | undefined;
@@ -337,7 +337,7 @@ export class Host implements BodyOwner, SlotHost {
       {
         onEvent: (event) => environment.onEvent(this, event),
         onReply: (ticket, error) => {
-          if (error === null) this.confirmations.get(ticket)?.();
+          this.confirmations.get(ticket)?.(error);
           this.confirmations.delete(ticket);
         },
         onFinished: () => this.end(),
@@ -442,9 +442,18 @@ export class Host implements BodyOwner, SlotHost {
   }
 
   /** Delivers an operator's command. */
-  command(verb: Verb, pad?: number, member?: MemberOrder, onConfirmed?: () => void): void {
+  command(
+    verb: Verb,
+    pad?: number,
+    member?: MemberOrder,
+    onConfirmed?: () => void,
+    onRefused?: (error: string) => void,
+  ): void {
     const ticket = onConfirmed && this.alive ? ++this.lastTicket : 0;
-    if (ticket > 0) this.confirmations.set(ticket, onConfirmed!);
+    if (ticket > 0)
+      this.confirmations.set(ticket, (error) =>
+        error === null ? onConfirmed!() : onRefused?.(error),
+      );
     const input = { type: 'command', verb, ticket, pad, member } as const;
     this.act(this.incarnation, () => {
       this.environment.onCommand(this, verb, pad);
