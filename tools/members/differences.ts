@@ -5,6 +5,7 @@
 import { allRobots, memberOf, type RobotEntry, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { isTemporary, temporaryRank, toRerank } from './ranks.ts';
+import { repairFor } from './repair.ts';
 import { newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface Wanted {
@@ -92,7 +93,21 @@ function possibleChanges(wanted: Wanted, states: ZoneStates): MemberOrder[] {
     ...orders.filter(isPadChange),
     // No further change is possible after this one.
     ...ofRobots.filter((order) => removesLast(running, order) && !removesLast(members, order)),
+    ...stuckChange(wanted.roster, states),
   ];
+}
+
+/**
+ * An interrupted run can leave a change for which too few robots run, and which blocks all
+ * elections. Any repair completes it, so this is one that would change nothing itself.
+ */
+export function stuckChange(roster: Roster, states: ZoneStates): MemberOrder[] {
+  const { robots: ranks } = newestRoster(states, roster);
+  return allRobots(roster)
+    .filter(({ id }) => Object.hasOwn(ranks, id) && states.get(id)?.pendingChange)
+    .map(({ id, rank }): MemberOrder => ({ how: 'rank', id, rank: ranks[id] ?? rank }))
+    .filter((order) => repairFor(order, states, roster) !== null)
+    .slice(0, 1);
 }
 
 export function changeLine(order: MemberOrder, { pads }: Roster): string {

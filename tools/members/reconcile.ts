@@ -11,13 +11,20 @@ import {
   POLL_INTERVAL_MS,
   REAL_TIME,
 } from './ask-leader.ts';
-import { changeLine, differences, listedVoters, nextChange, type Wanted } from './differences.ts';
+import {
+  changeLine,
+  differences,
+  listedVoters,
+  nextChange,
+  stuckChange,
+  type Wanted,
+} from './differences.ts';
 import { localLock, saveLock } from './plan.ts';
 import { type MemberProblem, remainingProblems, strandedRobots } from './remaining.ts';
 import { repairFor } from './repair.ts';
 import { assumingConsent, deletedLocalRobots, isSafeUnconfirmed } from './unattended.ts';
 import { openZoneConnection, type ZoneConnection } from './zone-connection.ts';
-import { leaderOf, newestRoster } from './zone-states.ts';
+import { newestRoster } from './zone-states.ts';
 
 export interface ReconcileOptions {
   /** The members that were just started, and are therefore awaited. */
@@ -38,6 +45,9 @@ export interface Reconciled {
 const PATIENCE_MS = 60_000;
 /** A new disk may be unable to join, so the wait for that is short. */
 const JOIN_BEATS = 30;
+const RETURN_PROBES = 3;
+const NO_ROBOT =
+  'cannot change the members: no robot reports its state; start the robots, check their telemetry, and run this command again';
 const NOTHING_TO_DO: Reconciled = { problems: [], stranded: [] };
 
 /** Repeating the call continues the work. */
@@ -50,12 +60,12 @@ export async function reconcileMembers(
   const { roster, telemetry } = config;
   const leaving = (lock?.members ?? []).filter(({ unlisted }) => unlisted).map(({ id }) => id);
   const wanted = { roster, returning: lock?.returning ?? [], leaving };
-  const unchecked = (text: string): Reconciled =>
+  const unchecked = (code: MemberProblem['code'], text: string): Reconciled =>
     differences(wanted, new Map()).length > 0
-      ? { problems: [{ code: 'failed', text }], stranded: [] }
+      ? { problems: [{ code, text }], stranded: [] }
       : NOTHING_TO_DO;
   if (telemetry === null)
-    return unchecked('adding or removing members requires telemetry: { mqtt: URL }');
+    return unchecked('failed', 'adding or removing members requires telemetry: { mqtt: URL }');
   const zone = options.zone ?? openZoneConnection(config, options.say);
   try {
     const { states } = zone;
@@ -63,10 +73,16 @@ export async function reconcileMembers(
     await zone.triedAllNodes?.();
     await waitUntil(zone, PATIENCE_MS, () => awaited.every(({ id }) => states.has(id)));
     await awaitCalm(zone, config);
+    // Only a pad controller may know that a robot was removed while it was off.
+    const returning = wanted.returning.filter((id) => states.has(id));
+    for (let round = 0; round < RETURN_PROBES && returning.length > 0; round += 1) {
+      await probe(zone, returning);
+      await awaitCalm(zone, config);
+    }
     if (states.size === 0)
-      return unchecked(
-        `cannot change the members: ${zone.downReason ?? 'no robot reports its state'}`,
-      );
+      return zone.downReason === null
+        ? unchecked('not-running', NO_ROBOT)
+        : unchecked('failed', `cannot change the members: ${zone.downReason}`);
     const failures = await applyChanges(zone, config, wanted, options);
     if (lock?.returning && differences(wanted, states).length === 0)
       saveLock({ config, lock: { ...lock, returning: undefined } });
@@ -94,22 +110,35 @@ async function waitUntil(
   while (!isReady() && nowMs() < endMs && zone.downReason === null) await sleep(POLL_INTERVAL_MS);
 }
 
-/** Waits until the members know whether their state is intact, and no change is under way. */
+/** Waits until the robots know the newest roster and their own standing, and no change is under way. */
 async function awaitCalm(zone: ZoneConnection, config: SwarmConfig): Promise<void> {
   const { states, roster, clock = REAL_TIME } = zone;
-  const isJoining = (id: string): boolean => states.get(id)?.standing === 'joining';
-  await clock.sleep(GATHER_MS);
+  const isBehind = (id: string): boolean =>
+    (states.get(id)!.roster?.version ?? 0) < newestRoster(states, roster).version;
+  const isUnsure = (id: string): boolean =>
+    isBehind(id) ||
+    (states.get(id)!.standing === 'joining' &&
+      Object.hasOwn(newestRoster(states, roster).robots, id));
+  for (let before = -1; before !== newestRoster(states, roster).version; ) {
+    before = newestRoster(states, roster).version;
+    await clock.sleep(GATHER_MS);
+  }
+  await probe(zone, [...states.keys()].filter(isBehind));
   await waitUntil(
     zone,
     JOIN_BEATS * config.timing.beatMs,
-    () => !Object.keys(newestRoster(states, roster).robots).some(isJoining),
+    () => ![...states.keys()].some(isUnsure),
   );
   // An interrupted run may have left a change that the file no longer asks for.
-  await waitUntil(
-    zone,
-    changeTimeoutMs(config),
-    () => states.get(leaderOf(states) ?? '')?.pendingChange === undefined,
-  );
+  const isSettled = (): boolean =>
+    stuckChange(roster, states).length > 0 ||
+    [...states].every(([id, { pendingChange }]) => !pendingChange || isBehind(id));
+  await waitUntil(zone, changeTimeoutMs(config), isSettled);
+}
+
+/** Makes robots ask their peers for the changes that they have missed. */
+async function probe(zone: ZoneConnection, ids: readonly string[]): Promise<void> {
+  await Promise.all(ids.map((id) => zone.ask(id, memberOrderText({ how: 'probe', id }))));
 }
 
 /** Between two changes, robots that guard a pad wait for its lease. */

@@ -27,8 +27,11 @@ export function repairFor(order: MemberOrder, states: ZoneStates, first: Roster)
   const pendingOf = (robot: string): number => states.get(robot)!.pendingChange ?? 0;
   const running = [...states.keys()].filter((robot) => robot === id || members.includes(robot));
   if (running.length === 0 || remaining.length === 0) return null;
-  if (isMajority(members) && isMajority(remaining)) return null;
-  if (how === 'replace' && voters.includes(id)) return null;
+  // A pending change comes first. It may add a robot that is off by now, or remove a voter.
+  const mayBeStuck =
+    voters.some((robot) => pendingOf(robot) > 0) && voters.length < majority(members.length + 1);
+  if (isMajority(members) && isMajority(remaining) && !mayBeStuck) return null;
+  if (how === 'replace' && voters.includes(id) && !mayBeStuck) return null;
 
   const isCurrent = running.every((robot) => (states.get(robot)!.roster?.version ?? 0) === version);
   // A robot refuses to remove another one that it hears, so a running robot removes itself.

@@ -8,6 +8,7 @@ export interface ShownState {
   readonly leader: string | null;
   readonly epoch: number;
   readonly standing?: Standing;
+  readonly member?: false;
   readonly pendingChange?: number;
   /** Absent while the roster has never changed. */
   readonly roster?: RosterStatus;
@@ -16,8 +17,11 @@ export interface ShownState {
 /** By id, for the robots that are not known to be offline. */
 export type ZoneStates = ReadonlyMap<string, ShownState>;
 
+/** Robots that return after their removal may have elected one of their own before they knew of it. */
 export function leaderOf(states: ZoneStates): string | null {
-  const all = [...states.values()].filter(({ leader }) => leader !== null);
+  const all = [...states.values()].filter(
+    ({ leader }) => leader !== null && states.get(leader)?.member !== false,
+  );
   return all.toSorted((a, b) => b.epoch - a.epoch)[0]?.leader ?? null;
 }
 

@@ -5,9 +5,9 @@ import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/memb
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import { plainOf } from '../../../src/wire/report.ts';
 import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
-import { differences } from '../../../tools/members/differences.ts';
+import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
+import { leaderOf, type ShownState } from '../../../tools/members/zone-states.ts';
 
 /** One letter per robot: it votes (v), has a new card (c), or is off (-). */
 function statesOf(robots: string, more: Partial<ShownState> = {}) {
@@ -35,6 +35,27 @@ test.each([
   const repair = repairFor({ how, id: 'r1' }, statesOf(robots), roster);
   expect(repair ? (repair.condition ?? 'no condition') : 'a vote').toContain(takes);
   if (repair) expect(memberOrderOf(memberOrderText(repair.order))).toEqual(repair.order);
+});
+
+test.each([
+  ['-vv', true],
+  ['v', true],
+  ['vv', false],
+  ['vvv', false],
+] as const)('with robots %s, a pending change may need a repair: %s', (robots, isNeeded) => {
+  const roster = makeRoster(robots.length, 1, 'robots');
+  const order = { how: 'rank', id: `r${robots.length}`, rank: 9 } as const;
+  expect(repairFor(order, statesOf(robots), roster)).toBeNull();
+  const pending = statesOf(robots, { pendingChange: 4 });
+  expect(repairFor(order, pending, roster) !== null).toBe(isNeeded);
+  const wanted = { roster, leaving: [], returning: [] };
+  expect(nextChange(wanted, pending) !== undefined).toBe(isNeeded);
+});
+
+test('a removed robot is not taken for the leader, whatever its epoch', () => {
+  const states = statesOf('vv', { leader: 'r2', epoch: 5 });
+  states.set('r1', { leader: 'r1', epoch: 6, member: false });
+  expect(leaderOf(states)).toBe('r2');
 });
 
 test.concurrent.each([
