@@ -9,6 +9,7 @@ import { CHARGING_RULES } from './catalogue/charging-rules.ts';
 import { WAY } from './catalogue/corridors.ts';
 import { DOCKED } from './catalogue/docked.ts';
 import { FEW_ROBOTS } from './catalogue/few-robots.ts';
+import { FORK_MUTANTS } from './catalogue/forks.ts';
 import { LASTING } from './catalogue/lasting.ts';
 import { LEAD } from './catalogue/lead.ts';
 import { MAINTENANCE } from './catalogue/maintenance.ts';
@@ -48,6 +49,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ORDER,
   ...LEAD,
   ...LASTING,
+  ...FORK_MUTANTS,
   ...MEMORY,
   ...MAINTENANCE,
   ...BODY,

@@ -150,26 +150,57 @@ describe.each(['lan', 'wifi', 'hc12'] as const)('a fork over %s', (profile) => {
 });
 
 describe('members', () => {
-  test('refuse repairs during a fork, and a join without one', () => {
-    const { fork, force, runOnly, rosterOf } = swarmOf('lan');
+  test('notice a fork among so many that they answer in turn', () => {
+    const { swarm, force, runOnly, run, host, alarmsOf } = swarmOf('lan', { robots: 9 });
+    const ids = swarm.robots.map(({ name }) => name);
+    for (const side of [['r1'], ['r2', 'r3']]) {
+      runOnly(...side);
+      for (const id of ids) if (!side.includes(id)) force(side[0]!, { how: 'remove', id });
+    }
+    runOnly();
+    runOnly('r2', 'r3');
+    host('r1').start();
+    run(10_000);
+    expect(['r1', 'r2', 'r3'].flatMap(alarmsOf)).toEqual(Array(3).fill('members-disagree'));
+  });
+
+  test('wait out the leases of an old majority that has run without a repair', () => {
+    const { swarm, force, runOnly, run, host, admitted, isolate } = swarmOf('lan', { robots: 3 });
+    runOnly('r1');
+    for (const id of ['r2', 'r3']) force('r1', { how: 'remove', id });
+    run(2 * DOCKED_MS);
+    runOnly('r2', 'r3');
+    host('r2').command('charge');
+    run(DOCKED_MS);
+    isolate('r2');
+    host('r1').start();
+    host('r1').command('charge');
+    run(DOCKED_MS / 2);
+    expect([admitted, host('r2').body!.onPad]).toEqual([['r2'], 0]);
+    run(DOCKED_MS);
+    expect([admitted, swarm.failure]).toEqual([['r2', 'r1'], null]);
+  });
+
+  test('refuse changes during a fork, and a join without one', () => {
+    const { fork, force, host, runOnly, rosterOf } = swarmOf('lan');
     force('r1', { how: 'join', id: 'r1' });
     expect(rosterOf('r1')).toBeUndefined();
     fork();
     runOnly('r1', 'r2');
     force('r1', { how: 'rank', id: 'r1', rank: 7 });
+    host('r1').command('member', undefined, { how: 'rank', id: 'r1', rank: 7 });
     force('r1', { how: 'join', id: 'r2' });
     expect([rosterOf('r1')!.version, rosterOf('r2')!.version]).toEqual([1, 1]);
   });
 
   test('do not extend their history with the changes of a longer one that conflicts', () => {
-    const { fork, force, runOnly, run, rosterOf, alarmsOf } = swarmOf('lan');
+    const { fork, host, runOnly, run, rosterOf, alarmsOf } = swarmOf('lan');
     fork();
-    force('r2', { how: 'rank', id: 'r2', rank: 8 });
-    runOnly('r2');
-    const before = rosterOf('r2');
+    host('r2').command('member', undefined, { how: 'rank', id: 'r2', rank: 8 });
+    run(10_000);
     runOnly('r1', 'r2');
     run(DOCKED_MS);
-    expect([rosterOf('r1')!.robots, rosterOf('r2')]).toEqual([{ r1: 1 }, before]);
+    expect([rosterOf('r1')!.robots, rosterOf('r2')!.robots]).toEqual([{ r1: 1 }, { r2: 8 }]);
     expect([alarmsOf('r1'), alarmsOf('r2')]).toEqual([['members-disagree'], ['members-disagree']]);
   });
 

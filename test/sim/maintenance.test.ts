@@ -170,6 +170,20 @@ describe('the membership alarm', () => {
     expect(lab.alarms()).toEqual([]);
   });
 
+  // Reduced from seed 80885 of `--faults everything`.
+  test('of a robot that missed its addition ends without a leader, and the robot charges', () => {
+    const lab = makeLab({ robots: 4, late: 1 });
+    const r4 = lab.swarm.hostOf('r4')!;
+    r4.crash('switched off', false);
+    lab.r3.command('member', undefined, { how: 'add', id: 'r4', place: r4.index, rank: 0 });
+    lab.run(5000);
+    for (const robot of [lab.r1, lab.r2, lab.r3]) robot.crash('switched off', false);
+    r4.start();
+    r4.command('charge');
+    lab.run(EXPIRY_MS);
+    expect([phaseOf(r4), r4.role!.describe().alarms]).toEqual(['charging', undefined]);
+  });
+
   test('is not raised by a visitor, even with a new card', () => {
     const lab = makeLab({ robots: 4, visitors: 1 });
     const r4 = lab.swarm.hostOf('r4')!;
