@@ -22,8 +22,13 @@ import { keptKeysName, loadKeyFile } from '../member/start-keys.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { type Challenge, keyMismatchFix } from './command-verifier.ts';
 
+/** Returns the zone's keys on this machine, or the reason why there are none. */
+type RingReader = (config: SwarmConfig) => KeyRing | string;
+
 /** The recipient may restart between its challenge and the command, and then issues another. */
 const MAX_CHALLENGES = 2;
+/** A running monitor must follow a rotation, but a shutdown sends thousands of commands at once. */
+const REREAD_MS = 1000;
 const CHALLENGE = fields({
   challenge: TEXT,
   zone: TEXT,
@@ -33,20 +38,21 @@ const CHALLENGE = fields({
   required: FLAG,
 });
 
-/** Keys are read for each command, so that a running monitor follows a rotation. */
 export function commandSigner(
   zones: readonly SwarmConfig[],
   warn: (text: string) => void,
   env: NodeJS.ProcessEnv = process.env,
 ): CommandSender {
+  const zonesByMember = zonesOfMembers(zones);
+  const ringOf = ringReader(env);
   let lastWarning: string | null = null;
   const warnOnce = (text: string): void => {
     if (text !== lastWarning) warn(text);
     lastWarning = text;
   };
   return async ({ recipient, topic, payload }, exchange) => {
-    const listing = zones.filter(({ roster }) => memberOf(roster, recipient) !== null);
-    let ring = firstRing(listing.length > 0 ? listing : zones, env);
+    const listing = zonesByMember.get(recipient) ?? [];
+    let ring = firstRing(listing.length > 0 ? listing : zones, ringOf);
     if (typeof ring === 'string') return withCause(await exchange(payload), ring);
     const nonce = hex(randomBytes(NONCE_BYTES));
     const sendSigned = (key: RingKey, challenge: string) => {
@@ -62,7 +68,7 @@ export function commandSigner(
       const offer = challengeIn(reply);
       if (offer === null) break;
       const config = zones.find(({ zone }) => zone === offer.zone);
-      if (config) ring = ringOf(config, env);
+      if (config) ring = ringOf(config);
       // Otherwise, a member that is at home in an unknown zone belongs to another swarm.
       else if (offer.visitor || !listing.some((zone) => isAtHome(zone, recipient)))
         ring = "the swarm file lacks the member's zone";
@@ -81,21 +87,38 @@ export function commandSigner(
   };
 }
 
+function zonesOfMembers(zones: readonly SwarmConfig[]): Map<string, SwarmConfig[]> {
+  const byMember = new Map<string, SwarmConfig[]>();
+  for (const zone of zones)
+    for (const id of memberIds(zone.roster)) byMember.set(id, [...(byMember.get(id) ?? []), zone]);
+  return byMember;
+}
+
 function isAtHome({ roster }: SwarmConfig, id: string): boolean {
   return !robotAt(roster, memberOf(roster, id)!)?.visitor;
 }
 
-function firstRing(zones: readonly SwarmConfig[], env: NodeJS.ProcessEnv): KeyRing | string {
+function firstRing(zones: readonly SwarmConfig[], ringOf: RingReader): KeyRing | string {
   let ring: KeyRing | string = 'the swarm file has no zone';
   for (const config of zones) {
-    ring = ringOf(config, env);
+    ring = ringOf(config);
     if (typeof ring !== 'string') break;
   }
   return ring;
 }
 
-/** The zone's keys on this machine, or the reason why there are none. */
-function ringOf(config: SwarmConfig, env: NodeJS.ProcessEnv): KeyRing | string {
+function ringReader(env: NodeJS.ProcessEnv): RingReader {
+  const read = new Map<SwarmConfig, { readonly ring: KeyRing | string; readonly atMs: number }>();
+  return (config) => {
+    const known = read.get(config);
+    if (known && performance.now() - known.atMs < REREAD_MS) return known.ring;
+    const ring = readRing(config, env);
+    read.set(config, { ring, atMs: performance.now() });
+    return ring;
+  };
+}
+
+function readRing(config: SwarmConfig, env: NodeJS.ProcessEnv): KeyRing | string {
   const { key, roster } = config;
   try {
     let id: string = ADMINISTRATOR_ID;

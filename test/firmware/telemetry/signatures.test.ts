@@ -5,7 +5,7 @@ import { createHmac, hkdfSync } from 'node:crypto';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { formatKeyFile, loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { systemRandom } from '../../../firmware/platform/random.ts';
@@ -398,6 +398,21 @@ describe('a sender', () => {
       const reply = await send(r1, 'hold', {}, zonesOf(files, ...lines));
       expect(reply).toMatchObject({ error: null, isSigned });
     });
+  });
+
+  test('that keeps running reads its key file again after a second', async () => {
+    const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+    onTestFinished(() => now.mockRestore());
+    const { path, zones } = folder({ 'swarm.key': plainKey() });
+    const signer = commandSigner(zones, () => {});
+    const r1 = new Recipient(['hold']);
+    const command = { recipient: 'r1', topic: topicOf('hold'), payload: { transaction: 't' } };
+    const hold = () => signer(command, (payload) => r1.receive('hold', payload));
+    expect(await hold()).toEqual({ error: null });
+    r1.ring = ringOf([2]);
+    writeFileSync(join(path, 'swarm.key'), keyFile(r1.ring));
+    now.mockReturnValue(1000);
+    expect(await hold()).toEqual({ error: null });
   });
 
   test('signs again if the member restarts after issuing its challenge', async () => {
