@@ -3,23 +3,15 @@
  * change. If the leader changes meanwhile, the new leader is asked. If too few robots can vote, the
  * change is made as a repair.
  */
-import { setTimeout } from 'node:timers/promises';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
 import type { Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import type { ReceivedReply } from '../../src/runtime/command-sender.ts';
+import { FORKED } from './histories.ts';
+import { awaitAgreement, isForked, joinHistories } from './join-histories.ts';
 import { type Repair, repairFor } from './repair.ts';
-import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
-
-interface ZoneClock {
-  readonly nowMs: () => number;
-  readonly sleep: (ms: number) => Promise<void>;
-}
-
-export const REAL_TIME: ZoneClock = {
-  nowMs: () => performance.now(),
-  sleep: (ms) => setTimeout(ms),
-};
+import { POLL_INTERVAL_MS, REAL_TIME, type ZoneClock } from './zone-clock.ts';
+import { leaderOf, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
 
 export interface ZoneClient {
   /** A simulated zone has its own time. */
@@ -29,6 +21,8 @@ export interface ZoneClient {
   /** How long a robot listens for the others before it makes a repair. */
   readonly rollCallMs: number;
   readonly states: ZoneStates;
+  readonly witnesses?: Witnesses;
+  readonly warn?: (text: string) => void;
   /** Resolves when a node of a broker cluster has accepted the connection, or all have failed. */
   triedAllNodes?(): Promise<void>;
   /** Sends the command to a robot. Resolves to null if the robot does not answer. */
@@ -46,7 +40,6 @@ type Outcome =
   /** `isRefused`: the leader has rejected this change, so waiting would not help. */
   | { readonly done: false; readonly why: string; readonly isRefused?: true };
 
-export const POLL_INTERVAL_MS = 100;
 /** A robot logs each refusal. */
 const RETRY_MS = 400;
 /** The states of all running robots arrive within this time. */
@@ -67,6 +60,7 @@ export async function changeMembers(
   const { states } = zone;
   const { nowMs, sleep } = zone.clock ?? REAL_TIME;
   await zone.triedAllNodes?.();
+  if (order.how === 'join') return joinMembers(zone);
   let endMs = nowMs() + timeoutMs;
   let repairAtMs = nowMs() + GATHER_MS;
   let why =
@@ -86,17 +80,29 @@ export async function changeMembers(
     if (askedAt !== null && version > askedAt && isAsWanted(zone, order))
       return { done: true, version, robots: Object.keys(robots) };
     if (isObsolete()) return { done: false, why: 'the members have changed meanwhile; try again' };
-    const repair = repairFor(order, states, zone.roster);
+    if (isForked(zone)) return { done: false, why: FORKED };
+    const repair = repairFor(order, states, zone.roster, zone.witnesses);
     isRepairDue &&= repair !== null && nowMs() < repairAtMs;
     if (repair === null) {
       repairAtMs = nowMs() + GATHER_MS;
       whyNotRepaired = null;
+    } else if (repair.refusal !== null && nowMs() >= repairAtMs) {
+      // The robots may still learn the change from a running member, or hear that they have forked.
+      await awaitAgreement(zone, () => isForked(zone));
+      const refusal = repairFor(order, states, zone.roster, zone.witnesses)?.refusal;
+      if (refusal && !isForked(zone)) return { done: false, why: refusal };
+      isRepairDue = true;
+      continue;
     } else if (nowMs() >= repairAtMs) {
       const { condition } = repair;
       const statement = `too few robots can agree to ${order.how} ${order.id}. To do it anyway, ${condition}`;
       const leftMs = endMs - nowMs();
       if (!answers.has(condition)) answers.set(condition, await confirm(statement));
       endMs = nowMs() + leftMs;
+      if (answers.get(condition) === 'unasked' && !repair.needsConsent) {
+        zone.warn?.(`warning: ${statement}`);
+        answers.set(condition, 'yes');
+      }
       const consent = answers.get(condition);
       if (consent === 'no')
         return { done: false, why: askedLeader === null ? DECLINED : `${DECLINED}; ${why}` };
@@ -142,6 +148,13 @@ export async function changeMembers(
     }
   }
   return { done: false, why: whyNotRepaired ?? why };
+}
+
+async function joinMembers(zone: ZoneClient): Promise<Outcome> {
+  const left = await joinHistories(zone);
+  if (left?.isFork) return { done: false, why: left.text };
+  const { version, robots } = newestRoster(zone.states, zone.roster);
+  return { done: true, version, robots: Object.keys(robots) };
 }
 
 /** Retained states may be outdated, so every robot is asked first. `error` is an obstacle, or null. */

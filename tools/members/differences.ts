@@ -4,6 +4,7 @@
  */
 import { allRobots, memberOf, type RobotEntry, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import { JOIN_LINE, joinOrder, returningAfterJoin } from './histories.ts';
 import { isTemporary, temporaryRank, toRerank } from './ranks.ts';
 import { repairFor } from './repair.ts';
 import { newestRoster, type ZoneStates } from './zone-states.ts';
@@ -28,8 +29,10 @@ export function listedVoters(roster: Roster): RobotEntry[] {
  * come last, because a leader whose line is deleted may not know them.
  */
 export function differences(wanted: Wanted, states: ZoneStates): MemberOrder[] {
-  const { roster, returning, leaving, reranked = [] } = wanted;
-  const { robots: ranks, removed = [], retired = [] } = newestRoster(states, roster);
+  const { roster, leaving, reranked = [] } = wanted;
+  const newest = newestRoster(states, roster);
+  const { robots: ranks, removed = [], retired = [] } = newest;
+  const returning = [...wanted.returning, ...returningAfterJoin(newest, roster)];
   const isMember = ({ id }: RobotEntry): boolean => Object.hasOwn(ranks, id);
   const listed = listedVoters(roster).filter(
     (robot) => isMember(robot) || !removed.includes(robot.id) || returning.includes(robot.id),
@@ -61,7 +64,8 @@ export function nextChange(
   states: ZoneStates,
   hasFailed: (order: MemberOrder) => boolean = () => false,
 ): MemberOrder | undefined {
-  return possibleChanges(wanted, states).find((order) => !hasFailed(order));
+  const join = joinOrder(states, wanted.roster);
+  return (join ? [join] : possibleChanges(wanted, states)).find((order) => !hasFailed(order));
 }
 
 /**
@@ -112,6 +116,7 @@ export function stuckChange(roster: Roster, states: ZoneStates): MemberOrder[] {
 
 export function changeLine(order: MemberOrder, { pads }: Roster): string {
   const { how, id } = order;
+  if (how === 'join') return JOIN_LINE;
   if (order.how === 'rank')
     return `give ${id} ${isTemporary(order.rank) ? 'a temporary rank' : `rank ${order.rank}`}`;
   if (how !== 'replace') return `${how} ${id}`;

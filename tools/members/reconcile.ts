@@ -2,15 +2,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
-import { dockedLeaseOf } from '../../src/protocol/index.ts';
+import { dockedLeaseOf, listedPads } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
-import {
-  type Confirm,
-  changeMembers,
-  GATHER_MS,
-  POLL_INTERVAL_MS,
-  REAL_TIME,
-} from './ask-leader.ts';
+import { type Confirm, changeMembers, GATHER_MS } from './ask-leader.ts';
 import {
   changeLine,
   differences,
@@ -19,10 +13,13 @@ import {
   stuckChange,
   type Wanted,
 } from './differences.ts';
+import { JOIN_LINE } from './histories.ts';
+import { awaitControllers, isForked, joinHistories } from './join-histories.ts';
 import { localLock, saveLock } from './plan.ts';
 import { type MemberProblem, remainingProblems, strandedRobots } from './remaining.ts';
 import { repairFor } from './repair.ts';
 import { assumingConsent, deletedLocalRobots, isSafeUnconfirmed } from './unattended.ts';
+import { POLL_INTERVAL_MS, REAL_TIME } from './zone-clock.ts';
 import { openZoneConnection, type ZoneConnection } from './zone-connection.ts';
 import { newestRoster } from './zone-states.ts';
 
@@ -83,14 +80,28 @@ export async function reconcileMembers(
       return zone.downReason === null
         ? unchecked('not-running', NO_ROBOT)
         : unchecked('failed', `cannot change the members: ${zone.downReason}`);
+    await awaitControllers(zone, options.started);
+    const left = await joinHistories(zone, () => options.say(`done: ${JOIN_LINE}`));
+    if (left?.isFork) return forked(zone, left.text);
+    if (left) options.say(`warning: ${left.text}`);
     const failures = await applyChanges(zone, config, wanted, options);
     if (lock?.returning && differences(wanted, states).length === 0)
       saveLock({ config, lock: { ...lock, returning: undefined } });
+    if (failures.length > 0 && isForked(zone)) return forked(zone, failures[0]!.text);
     const problems = [...failures, ...remainingProblems(wanted, states)];
     return { problems, stranded: problems.length > 0 ? strandedRobots(wanted, states) : [] };
   } finally {
     await zone.close();
   }
+}
+
+/** During a fork, robots can charge only at a pad with a controller. */
+function forked({ states, roster }: ZoneConnection, text: string): Reconciled {
+  const hasPad = listedPads(roster).some(
+    ({ guard, corridor }) => guard === 'controller' && !corridor,
+  );
+  const running = listedVoters(roster).flatMap(({ id }) => (states.has(id) ? id : []));
+  return { problems: [{ code: 'failed', text }], stranded: hasPad ? [] : running };
 }
 
 /** The message for a run that has left robots unable to charge. */
@@ -127,10 +138,11 @@ async function awaitCalm(zone: ZoneConnection, config: SwarmConfig): Promise<voi
   await waitUntil(
     zone,
     JOIN_BEATS * config.timing.beatMs,
-    () => ![...states.keys()].some(isUnsure),
+    () => isForked(zone) || ![...states.keys()].some(isUnsure),
   );
   // An interrupted run may have left a change that the file no longer asks for.
   const isSettled = (): boolean =>
+    isForked(zone) ||
     stuckChange(roster, states).length > 0 ||
     [...states].every(([id, { pendingChange }]) => !pendingChange || isBehind(id));
   await waitUntil(zone, changeTimeoutMs(config), isSettled);

@@ -1,7 +1,8 @@
 /** Decides whether a change must be forced, and on what condition (docs/protocol.md, "Repair"). */
 import { majority, type Roster } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
-import { newestRoster, type ZoneStates } from './zone-states.ts';
+import { isListed, knowsMore, relationTo } from './histories.ts';
+import { NO_WITNESSES, newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
 
 export interface Repair {
   /** The robot that makes the change; null until all running robots have the newest roster. */
@@ -11,13 +12,23 @@ export interface Repair {
   readonly absent: readonly string[];
   /** What the owner must confirm; null if the repair is safe in any case. */
   readonly condition: string | null;
+  /** Whether a script must pass --yes. Otherwise it gets the condition as a warning. */
+  readonly needsConsent: boolean;
+  /** Why the repair is known to fork the swarm, and the fix. No consent overrides it. */
+  readonly refusal: string | null;
 }
 
 /** Null if enough robots can vote on the change. */
-export function repairFor(order: MemberOrder, states: ZoneStates, first: Roster): Repair | null {
+export function repairFor(
+  order: MemberOrder,
+  states: ZoneStates,
+  first: Roster,
+  { controllers, offline }: Witnesses = NO_WITNESSES,
+): Repair | null {
   const { how, id } = order;
-  const { version, robots } = newestRoster(states, first);
-  const members = Object.keys(robots);
+  if (how === 'join') return null;
+  const newest = newestRoster(states, first);
+  const members = Object.keys(newest.robots);
   const absent = members.filter((robot) => !states.has(robot));
   const blank = members.filter((robot) => (states.get(robot)?.standing ?? 'member') !== 'member');
   const voters = members.filter((robot) => !absent.includes(robot) && !blank.includes(robot));
@@ -33,7 +44,9 @@ export function repairFor(order: MemberOrder, states: ZoneStates, first: Roster)
   if (isMajority(members) && isMajority(remaining) && !mayBeStuck) return null;
   if (how === 'replace' && voters.includes(id) && !mayBeStuck) return null;
 
-  const isCurrent = running.every((robot) => (states.get(robot)!.roster?.version ?? 0) === version);
+  const isCurrent = running.every(
+    (robot) => relationTo(newest, states.get(robot)!.roster) === 'same',
+  );
   // A robot refuses to remove another one that it hears, so a running robot removes itself.
   const isLeaving = (robot: string): boolean => how === 'remove' && robot === id;
   const [by] = running.sort(
@@ -43,21 +56,49 @@ export function repairFor(order: MemberOrder, states: ZoneStates, first: Roster)
       Number(voters.includes(b)) - Number(voters.includes(a)) ||
       (a < b ? -1 : 1),
   );
+  const informed = [...new Map([...offline, ...controllers, ...states])]
+    .flatMap(([member, state]) => (knowsMore(newest, state) ? member : []))
+    .sort();
+  const listed = informed.filter((member) => isListed(first, member));
+  const deleted = informed.filter((member) => !listed.includes(member));
   const hasPassivePad = first.pads.some(({ guard }) => guard === 'robots');
   const mayFormMajority = members.length - voters.length >= majority(members.length);
-  const conditions: string[] = [];
-  if (absent.some((robot) => robot !== id || mayFormMajority))
-    conditions.push(`${absent.join(', ')} must be switched off, not just out of range`);
-  if (hasPassivePad && mayFormMajority) {
-    const old = [...absent, ...blank.map((robot) => `the old SD card of ${robot}`)];
-    conditions.push(
-      `you must never run ${majority(members.length)} of these together, or two robots could drive onto one pad: ${old.join(', ')}`,
-    );
-  }
   return {
-    by: isCurrent ? by! : null,
-    order: { ...order, repairs: version },
+    by: isCurrent && listed.length === 0 ? by! : null,
+    order: { ...order, repairs: newest.version },
     absent,
-    condition: conditions.join(', and ') || null,
+    condition: conditionOf(
+      [...new Set([...absent, ...deleted])],
+      hasPassivePad ? blank : [],
+      deleted,
+    ),
+    // Release 0.4.0 asked only in these cases, and its scripts must keep working.
+    needsConsent:
+      absent.some((robot) => robot !== id) ||
+      (mayFormMajority && (absent.length > 0 || hasPassivePad)),
+    refusal: listed.length > 0 ? refusalOf(listed, by!) : null,
   };
+}
+
+/** Each part is something that the owner can see on the robots. */
+function conditionOf(
+  missing: readonly string[],
+  newCards: readonly string[],
+  informed: readonly string[],
+): string | null {
+  const parts: string[] = [];
+  if (missing.length > 0)
+    parts.push(
+      `${missing.join(', ')} must be switched off, not just out of range, and may be switched on again only within range of the running robots`,
+    );
+  for (const robot of newCards)
+    parts.push(`the old SD card of ${robot} must be out of every robot, and erased`);
+  if (informed.length > 0)
+    parts.push(`changes to the members known only to ${informed.join(', ')} will be lost`);
+  return parts.join('; ') || null;
+}
+
+function refusalOf(informed: readonly string[], by: string): string {
+  const ids = informed.join(', ');
+  return `${by} has missed a change to the members that is stored on ${ids}, so this would split the swarm. Switch on ${ids} within range of ${by}, and try again. If a member is gone for good, delete its line from the swarm file, and run roost flash --all or roost up`;
 }

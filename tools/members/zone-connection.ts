@@ -9,7 +9,7 @@ import {
   type ReceivedReply,
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
-import { byName, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
+import { byName, FLAG, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
 import type { ZoneClient } from './ask-leader.ts';
 import type { ShownState } from './zone-states.ts';
 
@@ -27,8 +27,16 @@ const STATE = fields({
   leader: orNull(TEXT),
   epoch: WHOLE,
   pendingChange: maybe(WHOLE),
+  forked: maybe(FLAG),
   roster: maybe(
-    fields({ version: WHOLE, robots: byName(orNull(WHOLE)), removed: IDS, retired: IDS }),
+    fields({
+      version: WHOLE,
+      history: maybe(TEXT),
+      robots: byName(orNull(WHOLE)),
+      removed: IDS,
+      retired: IDS,
+      join: maybe(fields({ epoch: WHOLE, out: list(TEXT) })),
+    }),
   ),
 });
 
@@ -37,7 +45,12 @@ export function openZoneConnection(
   warn: (text: string) => void = () => {},
 ): ZoneConnection {
   const base = `roost/${config.swarm}/robots`;
+  const pads = `roost/${config.swarm}/pads`;
   const states = new Map<string, ShownState>();
+  const witnesses = {
+    controllers: new Map<string, ShownState>(),
+    offline: new Map<string, ShownState>(),
+  };
   const latest = new Map<string, ShownState>();
   const offline = new Set<string>();
   const waiting = new Map<string, (reply: ReceivedReply) => void>();
@@ -46,11 +59,17 @@ export function openZoneConnection(
     url: telemetryUrls([config]),
     credentials: brokerCredentials(config, MONITOR_USER),
     clientName: `roost-${config.swarm}-member`,
-    topics: [`${base}/+/state`, `${base}/+/availability`, `${base}/+/cmd/member/reply`],
-    retainedTopics: allRobots(config.roster).flatMap(({ id }) => [
-      `${base}/${id}/availability`,
-      `${base}/${id}/state`,
-    ]),
+    topics: [
+      ...statusTopics(`${base}/+`),
+      ...statusTopics(`${pads}/+`),
+      `${base}/+/cmd/member/reply`,
+    ],
+    retainedTopics: [
+      ...allRobots(config.roster).flatMap(({ id }) => statusTopics(`${base}/${id}`)),
+      ...config.roster.pads.flatMap(({ id, guard }) =>
+        guard === 'controller' ? statusTopics(`${pads}/${id}`) : [],
+      ),
+    ],
     backlogBytes: BACKLOG_BYTES,
     onUp: () => {
       downReason = null;
@@ -60,15 +79,21 @@ export function openZoneConnection(
     },
     onMessage: (topic, payload) => {
       const said = parsed(payload);
-      const id = topic.slice(base.length + 1).split('/')[0]!;
+      const [, , kind, id = ''] = topic.split('/');
+      const member = `${kind}/${id}`;
       if (topic.endsWith('/reply')) waiting.get(String(said.transaction))?.(receivedReply(said));
       else if (topic.endsWith('/availability'))
-        offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](id);
+        offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](member);
       else if (said.zone === config.zone && STATE(said) === null)
-        latest.set(id, said as unknown as ShownState);
-      else latest.delete(id);
-      if (latest.has(id) && !offline.has(id)) states.set(id, latest.get(id)!);
-      else states.delete(id);
+        latest.set(member, said as unknown as ShownState);
+      else latest.delete(member);
+      const running = kind === 'pads' ? witnesses.controllers : states;
+      const [now, before] = offline.has(member)
+        ? [witnesses.offline, running]
+        : [running, witnesses.offline];
+      before.delete(id);
+      if (latest.has(member)) now.set(id, latest.get(member)!);
+      else now.delete(id);
     },
   });
   const signer = commandSigner([config], warn);
@@ -90,6 +115,8 @@ export function openZoneConnection(
     roster: config.roster,
     rollCallMs: rollCallMs(config.roster, config.timing),
     states,
+    witnesses,
+    warn,
     get downReason() {
       return downReason;
     },
@@ -102,6 +129,10 @@ export function openZoneConnection(
     },
     close: () => link.close(),
   };
+}
+
+function statusTopics(member: string): string[] {
+  return [`${member}/availability`, `${member}/state`];
 }
 
 /** Any client can publish here, so a payload that is not a JSON object is treated as empty. */

@@ -1,21 +1,33 @@
-/** What the published states of a zone's robots say about its members. */
+/** What the published states of a zone's members say about its membership. */
 
 import type { Roster, Standing } from '../../src/protocol/index.ts';
 import type { RosterStatus } from '../../src/roles/index.ts';
 
-/** The part of a robot's published state that is needed here (src/roles/describe.ts). */
+/** The part of a member's published state that is needed here (src/roles/describe.ts). */
 export interface ShownState {
   readonly leader: string | null;
   readonly epoch: number;
   readonly standing?: Standing;
   readonly member?: false;
   readonly pendingChange?: number;
+  /** The member hears a history that conflicts with its own. */
+  readonly forked?: boolean;
   /** Absent while the roster has never changed. */
   readonly roster?: RosterStatus;
 }
 
 /** By id, for the robots that are not known to be offline. */
 export type ZoneStates = ReadonlyMap<string, ShownState>;
+
+/** The members that take no part in a change, but may know of one that the running robots missed. */
+export interface Witnesses {
+  /** The running pad controllers. */
+  readonly controllers: ZoneStates;
+  /** The last states of offline robots and controllers. They may belong to an earlier swarm. */
+  readonly offline: ZoneStates;
+}
+
+export const NO_WITNESSES: Witnesses = { controllers: new Map(), offline: new Map() };
 
 /** Robots that return after their removal may have elected one of their own before they knew of it. */
 export function leaderOf(states: ZoneStates): string | null {
@@ -25,9 +37,21 @@ export function leaderOf(states: ZoneStates): string | null {
   return all.toSorted((a, b) => b.epoch - a.epoch)[0]?.leader ?? null;
 }
 
-/** `first` is the configured roster. */
-export function newestRoster(states: ZoneStates, first: Roster): RosterStatus {
-  const known = [...states.values()].flatMap(({ roster }) => roster ?? []);
+/** The roster that a member reports. `first` is the configured one. */
+export function rosterOf(state: ShownState | undefined, first: Roster): RosterStatus {
   const robots = Object.fromEntries(first.robots.map(({ id, rank }) => [id, rank]));
-  return known.toSorted((a, b) => b.version - a.version)[0] ?? { version: 0, robots };
+  return state?.roster ?? { version: 0, robots };
+}
+
+export function joinEpochOf(roster: RosterStatus | undefined): number {
+  return roster?.join?.epoch ?? 0;
+}
+
+/** A join outranks any version, because the members of a longer history adopt the joined one. */
+export function newestRoster(states: ZoneStates, first: Roster): RosterStatus {
+  const [newest] = [...states.values()].sort(
+    ({ roster: a }, { roster: b }) =>
+      joinEpochOf(b) - joinEpochOf(a) || (b?.version ?? 0) - (a?.version ?? 0),
+  );
+  return rosterOf(newest, first);
 }

@@ -1,13 +1,15 @@
 /** When a change is forced, and what the owner must confirm. */
 
-import { expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/member-order.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
+import type { Roster } from '../../../src/protocol/index.ts';
+import type { RosterStatus } from '../../../src/roles/index.ts';
 import { plainOf } from '../../../src/wire/report.ts';
 import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import { leaderOf, type ShownState } from '../../../tools/members/zone-states.ts';
+import { leaderOf, NO_WITNESSES, type ShownState } from '../../../tools/members/zone-states.ts';
 
 /** One letter per robot: it votes (v), has a new card (c), or is off (-). */
 function statesOf(robots: string, more: Partial<ShownState> = {}) {
@@ -20,21 +22,139 @@ function statesOf(robots: string, more: Partial<ShownState> = {}) {
 }
 
 test.each([
-  ['cvv', 'replace', 'robots', 'a vote'],
-  ['-vv', 'remove', 'robots', 'a vote'],
-  ['cv', 'replace', 'robots', 'no condition'],
-  ['-v', 'remove', 'robots', 'no condition'],
-  ['ccv', 'replace', 'controller', 'no condition'],
-  ['ccc', 'replace', 'controller', 'no condition'],
-  ['ccv', 'replace', 'robots', 'the old SD card of r1, the old SD card of r2'],
-  ['c-v', 'replace', 'controller', 'r2 must be switched off'],
-  ['v-v', 'remove', 'controller', 'r2 must be switched off'],
-  ['--v', 'remove', 'robots', 'never run 2 of these together'],
-] as const)('with robots %s, to %s r1 under guard %s takes: %s', (robots, how, guard, takes) => {
-  const roster = makeRoster(robots.length, 1, guard);
-  const repair = repairFor({ how, id: 'r1' }, statesOf(robots), roster);
-  expect(repair ? (repair.condition ?? 'no condition') : 'a vote').toContain(takes);
-  if (repair) expect(memberOrderOf(memberOrderText(repair.order))).toEqual(repair.order);
+  ['cvv', 'replace'],
+  ['-vv', 'remove'],
+] as const)('robots %s can vote to %s r1', (robots, how) => {
+  expect(repairFor({ how, id: 'r1' }, statesOf(robots), makeRoster(3, 1, 'robots'))).toBeNull();
+});
+
+// The last column is what release 0.4.0 required of a script.
+test.each([
+  ['cv', 'replace', 'controller', [], [], false],
+  ['ccv', 'replace', 'controller', [], [], false],
+  ['ccc', 'replace', 'controller', [], [], false],
+  ['cv', 'replace', 'robots', [], ['r1'], false],
+  ['-v', 'remove', 'robots', ['r1'], [], false],
+  ['-v', 'remove', 'controller', ['r1'], [], false],
+  ['ccv', 'replace', 'robots', [], ['r1', 'r2'], true],
+  ['c-v', 'replace', 'controller', ['r2'], [], true],
+  ['c-v', 'replace', 'robots', ['r2'], ['r1'], true],
+  ['-cv', 'remove', 'controller', ['r1'], [], true],
+  ['v-v', 'remove', 'controller', ['r2'], [], true],
+  ['--v', 'remove', 'robots', ['r1', 'r2'], [], true],
+] as const)(
+  'with robots %s, to %s r1 under guard %s, %j must be off and the old cards of %j erased',
+  (robots, how, guard, off, cards, needsConsent) => {
+    const roster = makeRoster(robots.length, 1, guard);
+    const repair = repairFor({ how, id: 'r1' }, statesOf(robots), roster)!;
+    const parts = repair.condition?.split('; ') ?? [];
+    const named = (words: string) =>
+      parts.filter((part) => part.includes(words)).flatMap((part) => part.match(/r\d/g)!);
+    expect([named('switched off'), named('old SD card')]).toEqual([off, cards]);
+    expect(repair).toMatchObject({ needsConsent, refusal: null });
+    expect(memberOrderOf(memberOrderText(repair.order))).toEqual(repair.order);
+  },
+);
+
+/** A zone whose robots make every repair that they are sent. */
+function obedientZone(states: Map<string, ShownState>, roster: Roster, witnesses = NO_WITNESSES) {
+  const repairs: string[] = [];
+  const warnings: string[] = [];
+  const ask = async (id: string, change: string) => {
+    if (!states.has(id)) return null;
+    if (change.startsWith('repair')) {
+      repairs.push(change);
+      states.set(id, { ...states.get(id)!, roster: { version: 9, robots: { r2: 2 } } });
+    }
+    return { error: null };
+  };
+  const warn = (text: string) => void warnings.push(text);
+  return { zone: { roster, states, witnesses, ask, warn, rollCallMs: 0 }, repairs, warnings };
+}
+
+const REMOVE_R1 = { how: 'remove', id: 'r1' } as const;
+const PAIR = makeRoster(2, 1, 'robots');
+
+test.concurrent.each([
+  ['yes', true, 0],
+  ['no', false, 0],
+  ['unasked', true, 1],
+] as const)(
+  'with the consent "%s", removing the switched-off one of two robots is done: %s',
+  async (consent, done, warningCount) => {
+    const { zone, repairs, warnings } = obedientZone(statesOf('-v'), PAIR);
+    const outcome = await changeMembers(zone, REMOVE_R1, 0, async () => consent);
+    expect([outcome.done, repairs.length, warnings.length]).toEqual([
+      done,
+      Number(done),
+      warningCount,
+    ]);
+  },
+);
+
+describe('a repair that another member knows to be a fork', () => {
+  const stateWith = (roster: RosterStatus): ShownState => ({ leader: null, epoch: 0, roster });
+  const offline = (id: string, roster: RosterStatus) => ({
+    ...NO_WITNESSES,
+    offline: new Map([[id, stateWith(roster)]]),
+  });
+  const withoutR2 = { version: 1, history: 'a', robots: { r1: 1 }, removed: ['r2'] };
+
+  test.concurrent('is refused despite consent, without a question', async () => {
+    const { zone, repairs } = obedientZone(statesOf('-v'), PAIR, offline('r1', withoutR2));
+    const confirm = vi.fn(async () => 'yes' as const);
+    const outcome = await changeMembers(zone, REMOVE_R1, 0, confirm);
+    expect(outcome).toEqual({ done: false, why: expect.stringMatching(/Switch on r1.*its line/) });
+    expect([repairs, confirm.mock.calls]).toEqual([[], []]);
+  });
+
+  test.each(['controllers', 'offline'])('is refused if a pad among the %s knows more', (group) => {
+    const witnesses = { ...NO_WITNESSES, [group]: new Map([['p1', stateWith(withoutR2)]]) };
+    expect(
+      repairFor(REMOVE_R1, statesOf('-v'), makeRoster(2, 1, 'controller'), witnesses),
+    ).toMatchObject({
+      by: null,
+      refusal: expect.stringContaining('stored on p1'),
+    });
+  });
+
+  test('needs only a confirmation once the line of that member is deleted', () => {
+    const robots = PAIR.robots.with(0, { ...PAIR.robots[0]!, unlisted: true });
+    const file = { ...PAIR, robots };
+    expect(repairFor(REMOVE_R1, statesOf('-v'), file, offline('r1', withoutR2))).toMatchObject({
+      by: 'r2',
+      refusal: null,
+      condition: expect.stringContaining('known only to r1 will be lost'),
+    });
+  });
+
+  test('is not inferred from a robot of an earlier swarm that the file does not list', () => {
+    const repair = repairFor(REMOVE_R1, statesOf('-v'), PAIR, offline('r9', withoutR2));
+    expect(repair).toMatchObject({ by: 'r2', refusal: null, needsConsent: false });
+  });
+
+  test.concurrent('is made if the robot catches up when it is probed', async () => {
+    const ranked = { version: 1, history: 'b', robots: { r1: 1, r2: 7 } };
+    const states = statesOf('-v');
+    const witnesses = {
+      ...offline('r1', ranked),
+      controllers: new Map([['p1', stateWith(ranked)]]),
+    };
+    const { zone, repairs } = obedientZone(states, makeRoster(2, 1, 'controller'), witnesses);
+    const ask = (id: string, change: string) => {
+      if (repairs.length === 0) states.set('r2', stateWith(ranked));
+      return zone.ask(id, change);
+    };
+    await changeMembers({ ...zone, ask }, REMOVE_R1, 0, async () => 'yes');
+    expect(repairs).toEqual(['repair 1 remove r1']);
+  });
+});
+
+test('a change during a fork fails immediately, and names the commands that end it', async () => {
+  const { zone, repairs } = obedientZone(statesOf('vv', { forked: true }), PAIR);
+  const outcome = await changeMembers(zone, REMOVE_R1, Number.POSITIVE_INFINITY, async () => 'yes');
+  expect(outcome).toEqual({ done: false, why: expect.stringContaining('flash --all or roost up') });
+  expect(repairs).toEqual([]);
 });
 
 test.each([

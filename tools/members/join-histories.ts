@@ -1,0 +1,89 @@
+/** Waits until the running members of a zone have one history, and joins those that have forked. */
+import { memberOrderText } from '../../firmware/telemetry/index.ts';
+import type { Roster } from '../../src/protocol/index.ts';
+import { type Disagreement, disagreementOf, joinOrder } from './histories.ts';
+import { POLL_INTERVAL_MS, REAL_TIME, type ZoneClock } from './zone-clock.ts';
+import { newestRoster, type Witnesses, type ZoneStates } from './zone-states.ts';
+
+/** The part of a `ZoneClient` that is needed here. */
+interface Zone {
+  readonly clock?: ZoneClock;
+  readonly roster: Roster;
+  readonly rollCallMs: number;
+  readonly states: ZoneStates;
+  readonly witnesses?: Witnesses;
+  ask(id: string, change: string): Promise<{ readonly error: string | null } | null>;
+}
+
+/** Time for the states to arrive on a busy machine, in addition to the time on the radio. */
+const SETTLE_MS = 15_000;
+/** A join can reveal another side, which only its former opponent heard. */
+const MAX_JOINS = 3;
+
+export function isForked(zone: Zone): boolean {
+  return disagreementIn(zone)?.isFork ?? false;
+}
+
+function disagreementIn({ states, roster, witnesses }: Zone): Disagreement | null {
+  return disagreementOf(states, roster, witnesses?.controllers);
+}
+
+/** A pad controller that is still starting may be the only member with the other history. */
+export async function awaitControllers(zone: Zone, started: readonly string[]): Promise<void> {
+  const { nowMs, sleep } = zone.clock ?? REAL_TIME;
+  const awaited = zone.roster.pads.filter(({ id }) => started.includes(id));
+  const isStarting = (): boolean =>
+    awaited.some(({ id }) => zone.witnesses?.controllers.has(id) === false);
+  const endMs = nowMs() + SETTLE_MS;
+  while (isStarting() && nowMs() < endMs) await sleep(POLL_INTERVAL_MS);
+}
+
+/** Resolves to the disagreement that remains, or null. `onJoin` is called after each join. */
+export async function joinHistories(
+  zone: Zone,
+  onJoin: () => void = () => {},
+): Promise<Disagreement | null> {
+  const { sleep } = zone.clock ?? REAL_TIME;
+  const nextJoin = () => joinOrder(zone.states, zone.roster, zone.witnesses?.controllers);
+  let failure: string | null = null;
+  for (let joins = 0; joins < MAX_JOINS; joins += 1) {
+    await awaitAgreement(zone, () => nextJoin() !== null);
+    if (nextJoin() === null) return disagreementIn(zone);
+    // The side that should prevail may notice the fork a little later than the other.
+    await sleep(zone.rollCallMs / 2);
+    const order = nextJoin();
+    if (order === null) continue;
+    const before = zone.states.get(order.id)?.roster?.join?.epoch;
+    const answer = await zone.ask(order.id, memberOrderText(order));
+    failure = answer === null ? `${order.id} is not responding` : answer.error;
+    if (failure !== null) continue;
+    const isJoined = (): boolean => zone.states.get(order.id)?.roster?.join?.epoch !== before;
+    await awaitAgreement(zone, isJoined);
+    if (isJoined()) onJoin();
+  }
+  if (failure === null) await awaitAgreement(zone);
+  const left = disagreementIn(zone);
+  return left && failure ? { ...left, text: `${left.text} (${failure})` } : left;
+}
+
+/** Waits for a limited time. A probe makes a robot compare its history with those of the others. */
+export async function awaitAgreement(
+  zone: Zone,
+  isOver: () => boolean = () => false,
+): Promise<void> {
+  const { states, roster, rollCallMs } = zone;
+  const { nowMs, sleep } = zone.clock ?? REAL_TIME;
+  // A member copies a history one change at a time.
+  const radioMs = rollCallMs * (2 + newestRoster(states, roster).version / 4);
+  const endMs = nowMs() + SETTLE_MS + radioMs;
+  let probeAtMs = 0;
+  while (disagreementIn(zone) !== null && !isOver() && nowMs() < endMs) {
+    if (nowMs() >= probeAtMs) {
+      probeAtMs = nowMs() + Math.max(rollCallMs, SETTLE_MS / 5);
+      await Promise.all(
+        [...states.keys()].map((id) => zone.ask(id, memberOrderText({ how: 'probe', id }))),
+      );
+    }
+    await sleep(POLL_INTERVAL_MS);
+  }
+}
