@@ -26,7 +26,7 @@ interface CompileRequest {
  */
 export function compileSwarm({ path, at, set, release }: CompileRequest): string {
   const now = loadSwarm(path, { set, env: {} });
-  const then = loadSwarm(path, { set, env: {}, at });
+  const then = loadSwarm(path, { set, env: {}, at, ignoresState: true });
   const files = new Map<string, HashedFile>();
   const need = (lies: string, willLie: string): void => {
     const sha256 = hashOfFile(lies);

@@ -27,20 +27,28 @@ export {
   writeNewSecret,
 } from './key.ts';
 export { formatKeyFile, type KeyFile, parseKeyFile, withSum } from './key-text.ts';
-export { loadSwarm, loadZones } from './load.ts';
+export { combinedNumbering, needsFileOrder } from './known-numbering.ts';
+export { type LoadOptions, loadSwarm, loadZones } from './load.ts';
 export {
   lockKey,
   lockPath,
   lockText,
   MEMBERS_LOCK,
+  ORIGIN_FILE,
+  originOf,
   parseLock,
-  readLock,
+  readLocks,
   type ZoneLock,
+  zoneLocks,
 } from './members-lock.ts';
 export { notifyPaths } from './notify-entry.ts';
+export { numberingOfStates } from './number-sources.ts';
 export {
+  agreed,
+  extended,
+  isCompatible,
   isDriven,
-  isWellFormed,
+  type KnownNumbering,
   type NumberedMember,
   type Numbering,
   numberingOf,
@@ -65,6 +73,7 @@ export { IDENTICAL_ID } from './shared-id.ts';
 export { shownPath } from './shown-path.ts';
 export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
+export type { StoredNumbering } from './stored-numbering.ts';
 export {
   asListed,
   type BoardConfig,

@@ -23,7 +23,6 @@ import { type Finding, locate, suspectsOf, withCause, withoutReported } from './
 import { frozen } from './frozen.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
-import { lockKey, lockPath, readLock } from './members-lock.ts';
 import { resolveNotify } from './notify-entry.ts';
 import { renumber, withoutOrderMarks } from './numbering.ts';
 import { defaultProfileIn, resolveLinks } from './radio-entry.ts';
@@ -38,9 +37,10 @@ import { addedPads, validateSwarm } from './validate.ts';
 import { slowestUndock } from './validate-boards.ts';
 import { chargingWarnings } from './validate-charging.ts';
 import { misleadingValues, numberedZone, pastedSecrets, warningsIn } from './warnings.ts';
+import { type NumberOptions, zoneNumbers } from './zone-numbers.ts';
 import { readZone, readZones } from './zones.ts';
 
-interface LoadOptions {
+export interface LoadOptions extends NumberOptions {
   /** The values of --set: `path=value`. */
   readonly set?: readonly string[] | undefined;
   /** Supplies ROOST_STATE and ROOST_KEY. Defaults to the environment of the process. */
@@ -107,9 +107,10 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const locations = options.at === undefined ? now : locationsIn(options.at, value, env);
   const boards = readBoards(value, now, locations);
   const violations = Array.isArray(shape) ? shape : [];
-  const lock = anonymous ? {} : readLock(now);
-  const known = (Array.isArray(shape) ? undefined : lock?.[lockKey(shape)])?.members;
-  const unmarked = known ? withoutOrderMarks(value, known) : value;
+  const numbers =
+    anonymous || Array.isArray(shape) ? null : zoneNumbers(shape as SwarmFile, now, options);
+  const known = numbers?.known?.members;
+  const unmarked = numbers ? withoutOrderMarks(value, numbers.replacesMarks) : value;
   const found = [
     ...validateSwarm(unmarked, boards),
     ...addedPads(unmarked, anonymous),
@@ -127,10 +128,8 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   }
   const file = { ...shape, robots: value.robots as SwarmFile['robots'] };
   const { undockMs } = slowestUndock(value, boards, DEFAULT_LEAVE_MS);
-  const hasStaleMarks = known && addedPads(value, anonymous).length > 0;
-  const fileRoster = rosterOf(hasStaleMarks ? withoutOrderMarks(file, known) : file);
-  const renumbered = known ? renumber(fileRoster, known) : fileRoster;
-  const roster = typeof renumbered === 'string' ? fileRoster : renumbered;
+  const fileRoster = numbers?.fileRoster ?? rosterOf(file);
+  const roster = known ? (renumber(fileRoster, known) as Roster) : fileRoster;
   const config = complete(
     { file, roster, anonymous, real: boards.boards, leaveMs: undockMs },
     locations,
@@ -152,11 +151,11 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
     ]),
   ];
   const warnings = [...suspicious.map(problemText), ...now.warnings];
-  if (lock === null)
-    warnings.push(`${lockPath(now)} is damaged; roost flash --all or roost up restores it`);
+  warnings.push(...(numbers?.warnings ?? []));
   return frozen({
     ...config,
     ...(!isDeepStrictEqual(roster, fileRoster) && { fileRoster }),
+    ...(numbers?.known?.isGiven && { givenNumbers: numbers.known.members.length }),
     ...(warnings.length > 0 && { warnings }),
   });
 }

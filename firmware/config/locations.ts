@@ -8,12 +8,10 @@
 
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import type { Durable } from '../../src/protocol/index.ts';
-import { decodeDurable } from '../../src/runtime/durable-file.ts';
-import { nodeCrypto } from '../platform/crypto.ts';
 import { DEFAULT_STATE } from './defaults.ts';
 import { valueAt } from './path.ts';
 import { shownPath } from './shown-path.ts';
+import { readState } from './stored-numbering.ts';
 
 export interface Locations {
   /** The swarm file, in the folder that its setup uses. */
@@ -160,21 +158,12 @@ function folderWithState(
 
 /** Copies of one state are ordered by their number of starts, which copying and wrong clocks keep. */
 function isNewer(a: Saved, b: Saved): boolean {
-  const [one, other] = [durableIn(a.path), durableIn(b.path)];
-  const areCopies = one !== null && one.disk === other?.disk && one.boot !== other.boot;
+  const [one, other] = [a, b].map(({ path }) => (path.endsWith('.state') ? readState(path) : null));
+  const areCopies = one && one.disk === other?.disk && one.boot !== other.boot;
   return areCopies ? one.boot > other.boot : a.modifiedMs > b.modifiedMs;
 }
 
-function durableIn(path: string): Durable | null {
-  try {
-    const stored = path.endsWith('.state') ? decodeDurable(nodeCrypto, readFileSync(path)) : null;
-    return stored?.state === 'intact' ? stored.durable : null;
-  } catch {
-    return null; // The member reports a state that it cannot read.
-  }
-}
-
-function namesIn(folder: string): string[] {
+export function namesIn(folder: string): string[] {
   try {
     return readdirSync(folder);
   } catch {

@@ -1,20 +1,30 @@
-/** The file `members.lock`, in which `roost up` and `roost flash` record each zone's numbering. */
+/**
+ * The file `members.lock`, in which `roost up` and `roost flash` cache each zone's numbering. It
+ * lies beside the swarm file. Release 0.4.0 kept it in the state directory, which is still read.
+ */
 
-import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
-import { NAME_PATTERN } from '../../src/protocol/index.ts';
-import { byName, fields, list, maybe, oneOf, TEXT, WHOLE } from '../../src/runtime/shape.ts';
-import { isWellFormed, MEMBER_KINDS, type Numbering } from './numbering.ts';
+import { createHash } from 'node:crypto';
+import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { dirname, join } from 'node:path';
+import { byName, fields, list, maybe, oneOf, TEXT } from '../../src/runtime/shape.ts';
+import { isNumbering, type Numbering } from './numbering.ts';
 
 export const MEMBERS_LOCK = 'members.lock';
+/** Marks the state directory that a lock with an `origin` describes. */
+export const ORIGIN_FILE = 'members.origin';
 const FORMAT = 'roost-members 1';
 
 export interface ZoneLock {
   readonly members: Numbering;
-  /** Hashes of the swarm files that were applied, oldest first. */
+  /** Only release 0.4.0 uses this list, and it requires the key. */
   readonly files: readonly string[];
   /** Boards have this numbering. Otherwise it only describes the members that `roost up` ran. */
   readonly deployed?: true | undefined;
+  /** The `originOf` those members. */
+  readonly origin?: string | undefined;
+  /** The numbering of the boards, if those members have a different one. */
+  readonly boards?: Numbering | undefined;
   /** Members whose lines are back, and which the running swarm has yet to accept. */
   readonly returning?: readonly string[] | undefined;
 }
@@ -22,19 +32,10 @@ export interface ZoneLock {
 /** By `lockKey`. */
 export type MembersLock = Readonly<Record<string, ZoneLock>>;
 
-const MARK = maybe(oneOf(true));
-const MEMBER = fields({
-  id: TEXT,
-  kind: oneOf(...MEMBER_KINDS),
-  added: MARK,
-  unlisted: MARK,
-  rank: maybe(WHOLE),
-  guard: maybe(oneOf('controller', 'robots')),
-});
 const ZONE = fields({
-  members: list(MEMBER),
   files: list(TEXT),
-  deployed: MARK,
+  deployed: maybe(oneOf(true)),
+  origin: maybe(TEXT),
   returning: maybe(list(TEXT)),
 });
 const LOCK = fields({ format: oneOf(FORMAT), zones: byName(ZONE) });
@@ -54,21 +55,57 @@ interface LockPlaces {
   readonly state: string;
 }
 
-/**
- * A board has the lock beside its swarm file, and so has a computer that lacks the boards'
- * state directory. Elsewhere the lock is in that directory, and is deleted together with it.
- */
-export function lockPath({ file, state }: LockPlaces): string {
-  const beside = join(dirname(file), MEMBERS_LOCK);
-  const isElsewhere = !existsSync(state) && dirname(resolve(state)) !== dirname(resolve(file));
-  return existsSync(beside) || isElsewhere ? beside : join(state, MEMBERS_LOCK);
+export function lockPath({ file }: Pick<LockPlaces, 'file'>): string {
+  return join(dirname(file), MEMBERS_LOCK);
 }
 
-/** Empty if the file is missing, and null if it is damaged or unreadable. */
-export function readLock(places: LockPlaces): MembersLock | null {
-  const path = lockPath(places);
+/** Identifies a state directory on this computer. */
+export function originOf({ state }: LockPlaces): string {
+  return createHash('sha256').update(`${hostname()}\0${state}`).digest('hex').slice(0, 12);
+}
+
+interface FoundLocks {
+  /** The one that was written last comes first. */
+  readonly intact: readonly MembersLock[];
+  /** The paths of the locks that exist but cannot be used. */
+  readonly damaged: readonly string[];
+}
+
+export function readLocks(places: LockPlaces): FoundLocks {
+  const paths = [...new Set([lockPath(places), join(places.state, MEMBERS_LOCK)])];
+  // Tools write to the state directory only if they cannot write beside the swarm file.
+  if (!isWritable(dirname(places.file))) paths.reverse();
+  const found = paths.filter(existsSync).map((path) => ({ path, zones: lockAt(path) }));
+  // Deleting the state directory starts a new swarm, to which the lock does not apply.
+  const isObsolete = ({ origin }: ZoneLock): boolean =>
+    origin === originOf(places) && !existsSync(join(places.state, ORIGIN_FILE));
+  return {
+    intact: found
+      .flatMap(({ zones }) => (zones ? [Object.entries(zones)] : []))
+      .map((zones) => Object.fromEntries(zones.filter(([, one]) => !isObsolete(one)))),
+    damaged: found.flatMap(({ path, zones }) => (zones ? [] : path)),
+  };
+}
+
+/** The entries for one zone, the most relevant first. */
+export function zoneLocks({ intact }: FoundLocks, key: string): ZoneLock[] {
+  return intact
+    .flatMap((zones) => zones[key] ?? [])
+    .sort((one, other) => Number(other.deployed ?? 0) - Number(one.deployed ?? 0));
+}
+
+function isWritable(folder: string): boolean {
   try {
-    return existsSync(path) ? parseLock(readFileSync(path, 'utf8')) : {};
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function lockAt(path: string): MembersLock | null {
+  try {
+    return parseLock(readFileSync(path, 'utf8'));
   } catch {
     return null;
   }
@@ -80,8 +117,8 @@ export function parseLock(text: string): MembersLock | null {
     const value: unknown = JSON.parse(text.trim());
     if (LOCK(value) !== null) return null;
     const { zones } = value as { readonly zones: MembersLock };
-    const isValid = ({ members }: ZoneLock): boolean =>
-      isWellFormed(members) && members.every(({ id }) => NAME_PATTERN.test(id));
+    const isValid = ({ members, boards = members }: ZoneLock): boolean =>
+      isNumbering(members) && isNumbering(boards);
     return Object.values(zones).every(isValid) ? zones : null;
   } catch {
     return null;

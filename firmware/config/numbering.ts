@@ -8,14 +8,16 @@ import {
   MAX_ROBOTS,
   memberIds,
   memberOf,
+  NAME_PATTERN,
   type PadEntry,
   padOf,
   type RobotEntry,
   type Roster,
   robotAt,
 } from '../../src/protocol/index.ts';
+import { fields, list, maybe, oneOf, TEXT, WHOLE } from '../../src/runtime/shape.ts';
 
-export const MEMBER_KINDS = ['robot', 'visitor', 'pad', 'corridor'] as const;
+const MEMBER_KINDS = ['robot', 'visitor', 'pad', 'corridor'] as const;
 
 export interface NumberedMember {
   readonly id: string;
@@ -30,6 +32,13 @@ export interface NumberedMember {
 }
 
 export type Numbering = readonly NumberedMember[];
+
+/** A numbering that members have used. */
+export interface KnownNumbering {
+  readonly members: Numbering;
+  /** A tool or a roster change has assigned numbers, so they no longer follow the swarm file. */
+  readonly isGiven: boolean;
+}
 
 export function numberingOf(roster: Roster): Numbering {
   return memberIds(roster).map((id, member): NumberedMember => {
@@ -55,6 +64,60 @@ export function isDriven({ kind }: NumberedMember): boolean {
 export function isWellFormed(numbering: Numbering): boolean {
   const order = numbering.map((one) => (one.added ? 'a' : isDriven(one) ? 'r' : 'p')).join('');
   return /^r+p+a*$/.test(order) && new Set(numbering.map(({ id }) => id)).size === order.length;
+}
+
+const MARK = maybe(oneOf(true));
+const MEMBERS = list(
+  fields({
+    id: TEXT,
+    kind: oneOf(...MEMBER_KINDS),
+    added: MARK,
+    unlisted: MARK,
+    rank: maybe(WHOLE),
+    guard: maybe(oneOf('controller', 'robots')),
+  }),
+);
+
+/** Validates a value from a file or a message. */
+export function isNumbering(value: unknown): value is Numbering {
+  if (MEMBERS(value) !== null) return false;
+  const members = value as Numbering;
+  return isWellFormed(members) && members.every(({ id }) => NAME_PATTERN.test(id));
+}
+
+type Ids = readonly { readonly id: string }[];
+
+/** Whether one is an earlier form of the other. */
+export function isCompatible(one: Ids, other: Ids): boolean {
+  return one.every(({ id }, member) => id === (other[member]?.id ?? id));
+}
+
+/** The longest record that agrees with most others. An interrupted run leaves several. */
+export function agreed<Record extends { readonly members: Numbering }>(
+  records: readonly Record[],
+): Record | null {
+  const ranked = records.map((record) => ({
+    record,
+    support: records.filter(({ members }) => isCompatible(record.members, members)).length,
+    length: record.members.length,
+  }));
+  return ranked.sort((a, b) => b.support - a.support || b.length - a.length)[0]?.record ?? null;
+}
+
+/** The first numbering, with what the later ones that agree with it know in addition. */
+export function extended([first, ...later]: readonly KnownNumbering[]): KnownNumbering | null {
+  if (first === undefined) return null;
+  let { members, isGiven } = first;
+  for (const next of later) {
+    if (!isCompatible(members, next.members)) continue;
+    const known = members.map((one, at): NumberedMember => {
+      return next.members[at]?.unlisted ? { ...one, unlisted: true } : one;
+    });
+    const more = next.members.slice(known.length);
+    members = [...known, ...more.map((one): NumberedMember => ({ ...one, added: true }))];
+    isGiven ||= next.isGiven;
+  }
+  return { members, isGiven };
 }
 
 /**
@@ -111,7 +174,7 @@ function obstacleTo(listed: Numbering, known: Numbering, newcomers: Numbering): 
 /** A zone's settings without the marks that the numbering replaces, which may name deleted lines. */
 export function withoutOrderMarks<Zone extends { robots?: unknown; pads?: unknown }>(
   zone: Zone,
-  known: Numbering,
+  known: Ids,
 ): Zone {
   const isKnown = (id: unknown): boolean => known.some((one) => one.id === id);
   const unmarked = (list: unknown): unknown =>

@@ -234,6 +234,8 @@ export interface SwarmConfig {
   readonly roster: Roster;
   /** The roster that the file alone would give; absent if it is the same. */
   readonly fileRoster?: Roster;
+  /** How many of the first roster indices a tool has assigned. Absent if none. */
+  readonly givenNumbers?: number;
   /** The robots are identical: each draws its slot in the roster, which determines its id. */
   readonly anonymous: boolean;
   /** The ids of the pads that repeat each frame, for members that cannot hear each other. */

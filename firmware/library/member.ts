@@ -4,10 +4,10 @@ import type { BadField, Reading, Report } from '../../hardware/program/messages.
 import type { MakeBody } from '../body/open-body.ts';
 import { configError } from '../config/config-error.ts';
 import { findMember } from '../config/find-member.ts';
-import { loadMemberSwarm } from '../config/load-member.ts';
 import { memberWarnings } from '../config/secret-warnings.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { type MemberEnd, type RunningMember, startMember } from '../member/member.ts';
+import { loadStartConfig } from '../member/start-config.ts';
 import { createLog, type LogLevel } from '../platform/log.ts';
 import { version } from '../platform/manifest.ts';
 import { openNotifier } from '../service/notify.ts';
@@ -46,7 +46,7 @@ export async function loadIdentity(options: JoinOptions): Promise<Identity> {
   const { env } = process;
   const file = required('config', options.config ?? env.ROOST_CONFIG, 'swarm.yaml');
   const id = required('id', options.id ?? env.ROOST_ID, 'r1');
-  const config = await loadMemberSwarm(file, {
+  const config = await loadStartConfig(file, {
     member: id,
     set: [...(options.set ?? []), ...inheritedSettings(env.ROOST_SET)],
     release: env.ROOST_RELEASE || null,

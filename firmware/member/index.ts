@@ -2,14 +2,15 @@
 
 export { configError } from '../config/config-error.ts';
 export { findMember } from '../config/find-member.ts';
-export { loadMemberSwarm } from '../config/load-member.ts';
 export { memberWarnings } from '../config/secret-warnings.ts';
 export { IDENTICAL_ID } from '../config/shared-id.ts';
 export { shownPath } from '../config/shown-path.ts';
 export { zoneIn } from '../config/zone-setting.ts';
 export { openNotifier } from '../service/notify.ts';
 export { acquireIdentity, IdentityTaken } from '../store/identity-lock.ts';
+export { askNumbering, NO_ANSWER, type SwarmAnswer } from './ask-numbering.ts';
 export { type MemberEnd, type RunningMember, startMember } from './member.ts';
+export { loadStartConfig } from './start-config.ts';
 export {
   checkScope,
   type KeyScope,
@@ -19,3 +20,4 @@ export {
 } from './start-keys.ts';
 export { checkStoredMembers, knownMembers, storedStates } from './stored-members.ts';
 export { Travel, type ZoneMembership } from './travel.ts';
+export { damagedLockError, missingLockHint, silentSwarmError } from './unknown-numbers.ts';

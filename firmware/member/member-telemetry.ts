@@ -21,6 +21,7 @@ import { describeCommand } from '../telemetry/command.ts';
 import type { Commands } from '../telemetry/commands.ts';
 import { type RadioTelemetry, startRadioTelemetry } from '../telemetry/gateway/radio-telemetry.ts';
 import type { MemberHealth } from '../telemetry/health.ts';
+import type { NumberingSource } from '../telemetry/numbering-report.ts';
 import { openTelemetry } from '../telemetry/open-telemetry.ts';
 import { PublishedNames } from '../telemetry/published-names.ts';
 import type { Telemetry, TelemetryPlatform } from '../telemetry/telemetry.ts';
@@ -45,6 +46,8 @@ interface MemberTelemetryOptions {
   /** The keys that the member accepts now. */
   readonly ring: () => KeyRing;
   readonly settings: MemberSettings;
+  /** Absent for identical robots, whose numbers never change. */
+  readonly numbering?: NumberingSource;
   /** Encodes a service frame. Returns null while the member may not send. */
   readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
   /** Returns the current state (`Role.describe`). */
@@ -143,6 +146,7 @@ function ownTelemetry(
     clock,
     health,
     commands,
+    numbering,
     platform,
     settings,
     ring,
@@ -174,6 +178,7 @@ function ownTelemetry(
     ring,
     nowMs: () => timeline.nowMs,
     ...owner,
+    numbering,
     updates: update === null ? undefined : updateListener({ ...listening, ...update }),
     log,
     moment: () => ({ t: clock.wallMs(), mono: clock.monoMs(), health: health() }),

@@ -32,6 +32,7 @@ import { isUpdating } from '../update/flashed.ts';
 import { withLevels } from '../update/live-settings.ts';
 import { AlarmLimit } from './alarm-limit.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
+import { MemberNumbering } from './member-numbering.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
 import { assertionLogger, EventLog } from './report-events.ts';
 import {
@@ -124,6 +125,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private readonly timeline: ReturnType<typeof realTimeline>;
   private readonly air: OpenedRadio;
   private readonly keys: MemberKeys;
+  private readonly numbering: MemberNumbering;
   private readonly slots: MemberSlots | null;
   private readonly commands: Commands;
   private readonly telemetry: MemberTelemetry;
@@ -218,13 +220,20 @@ class MemberProcess implements RunningMember, ResourceListener {
       ...{ self, roster },
       onRoundTrip: (ms) => this.metrics?.roundTrip(ms),
     });
+    this.numbering = new MemberNumbering({
+      config,
+      id,
+      durable: resources.durable,
+      ring: this.keys.ring,
+      isDeployed: resources.settings.configuration !== null,
+    });
     this.link = new Link(this.codec, self, this.keys.watch);
     this.driver = new Driver(
       this.role,
       {
         ...{ clock, radio: this.air.radio, body: resources.body },
         timer: service.watchTimer(makeTimer(() => this.feed({ type: 'tick' }))),
-        store: resources.store,
+        store: this.numbering.watch(resources.store),
         link: this.link,
       },
       {
@@ -260,6 +269,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       commands: this.commands,
       ring: this.keys.ring,
       settings: resources.settings,
+      ...(!config.anonymous && { numbering: this.numbering }),
       seal: (frame) => this.driver.sealServiceFrame(frame),
       describe: () => ({ ...this.describe(), ...(resources.spot.at && { at: resources.spot.at }) }),
       onDrop: (reason, bytes) => this.driver.drop(reason, bytes),

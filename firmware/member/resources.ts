@@ -28,7 +28,7 @@ import { loadDurable } from './durable.ts';
 import { MemberSettings } from './member-settings.ts';
 import { type Platform, systemPlatform } from './platform.ts';
 import { awaitsTimeServer, followSchedule } from './schedule-clock.ts';
-import { checkStoredMembers, storedStates, withListedMembers } from './stored-members.ts';
+import { withNumbering } from './stored-members.ts';
 import type { Trace } from './trace.ts';
 
 export interface ResourceOptions {
@@ -136,11 +136,8 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     );
     const { durable: loaded, warning } = loadDurable(store, folder, id, random);
     if (warning) log.error(warning);
-    // A new member has no state to compare with, but others on this machine may have.
-    const states = loaded.listed ? new Map([[id, loaded]]) : storedStates(config, disk);
-    const contradiction = checkStoredMembers(config, states);
+    const { durable, contradiction } = withNumbering(config, id, loaded, disk);
     if (contradiction) log.error(contradiction);
-    const durable = contradiction ? loaded : withListedMembers(loaded, config.roster);
 
     const trace = options.trace
       ? openTrace(options.trace, (text) => log.warn(text ?? 'the trace can be written again'))

@@ -1,36 +1,32 @@
 /**
  * Compares a swarm file with the members that state files remember.
  *
- * Frames and state identify members by roster index, so a file that moves a member makes its peers
- * mistake it for another. Most such files worked in earlier releases once every member had been
- * restarted, so they get a warning. A file that puts a pad at the index of an added robot never
- * worked, and is refused.
+ * A member normally takes its numbers from its state (config/known-numbering.ts). Where the file's
+ * order applies instead and moves a member, its peers mistake it for another. Most such files work
+ * once every member has been restarted, so they get a warning. A file that puts a pad at the index
+ * of an added robot never works, and is refused.
  */
 
 import { join } from 'node:path';
 import {
   type Durable,
-  type ListedMember,
   type MemberIndex,
   memberIds,
   memberOf,
   padOf,
   type Roster,
-  robotAt,
 } from '../../src/protocol/index.ts';
 import { decodeDurable } from '../../src/runtime/durable-file.ts';
 import { configError } from '../config/config-error.ts';
 import { memoryFolder } from '../config/shared-id.ts';
 import { shownPath } from '../config/shown-path.ts';
+import { isListDoubtful, type States, withListedMembers } from '../config/stored-numbering.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import { commandFor } from '../platform/command-line.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import { type Disk, systemDisk } from '../store/disk.ts';
 
 type Swarm = Pick<SwarmConfig, 'file' | 'roster' | 'anonymous' | 'state' | 'zone'>;
-
-/** Durable states by member id. */
-type States = ReadonlyMap<string, Durable>;
 
 /** The intact states on this machine. A member reports an unreadable state when it starts. */
 export function storedStates(
@@ -68,12 +64,25 @@ export function checkStoredMembers(config: Swarm, states: States): string | null
   return warning;
 }
 
-/** The state with the members of this swarm file recorded, which must not contradict it. */
-export function withListedMembers(durable: Durable, roster: Roster): Durable {
-  const listed = memberIds(roster).map((id, member): ListedMember => {
-    return robotAt(roster, member)?.out ? { id, added: true } : { id };
-  });
-  return { ...durable, listed };
+/**
+ * The state with the configuration's numbering recorded. A state that contradicts it keeps its
+ * list, unless that is doubtful, so that correcting the swarm file or rolling back restores it.
+ */
+export function withNumbering(
+  config: Swarm & Pick<SwarmConfig, 'givenNumbers'>,
+  id: string,
+  loaded: Durable,
+  disk: Disk,
+): { readonly durable: Durable; readonly contradiction: string | null } {
+  const { roster, anonymous, givenNumbers } = config;
+  const isOpen = !anonymous && (loaded.listed ? isListDoubtful(id, loaded) : loaded.boot === 0);
+  // A new member has no state to compare with, but others on this machine may have.
+  const states = (): States =>
+    loaded.listed ? new Map([[id, loaded]]) : storedStates(config, disk);
+  const contradiction = isOpen && givenNumbers ? null : checkStoredMembers(config, states());
+  const durable =
+    contradiction && !isOpen ? loaded : withListedMembers(loaded, roster, givenNumbers);
+  return { durable, contradiction };
 }
 
 function hasPadAtAddedRobot(roster: Roster, { changes = [] }: Durable): boolean {

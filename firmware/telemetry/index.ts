@@ -18,6 +18,12 @@ export { reportTimes } from './reports/times.ts';
 export { mustBeSigned } from './signed-commands.ts';
 export { STATE_EXPIRY_MS, STATE_REFRESH_MS } from './state-publisher.ts';
 export { telemetryUrls } from './telemetry-url.ts';
-export { availabilityTopic, commandTopic, stateTopic, type TopicOwner } from './topics.ts';
+export {
+  availabilityTopic,
+  commandTopic,
+  numberingTopic,
+  stateTopic,
+  type TopicOwner,
+} from './topics.ts';
 export { VDA_COMMANDS } from './vda5050/handle-instant-actions.ts';
 export { serialNumber, vdaOwnerOf, vdaRetainedTopics, vdaTopics } from './vda5050/topics.ts';

@@ -12,6 +12,7 @@ import { type Command, type CommandOutcome, replyOf } from './command.ts';
 import { CommandVerifier } from './command-verifier.ts';
 import { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 import { type Discovery, discoveryOf } from './home-assistant/discovery.ts';
+import { NumberingPublisher, type NumberingSource } from './numbering-report.ts';
 import { PublishedNames } from './published-names.ts';
 import {
   createTelemetry,
@@ -33,6 +34,8 @@ interface OpenTelemetryOptions extends Omit<TelemetryOptions, 'companions'> {
   readonly expiryMs?: number;
   /** Names that can change at run time. Defaults to those of the configuration. */
   readonly names?: PublishedNames;
+  /** Absent for a proxied member. */
+  readonly numbering?: NumberingSource | undefined;
   /** Listens for firmware updates (firmware/update). */
   readonly updates?: TelemetryExtension | undefined;
 }
@@ -130,11 +133,15 @@ function namedTelemetry(
         timers: platform?.timers,
       })
     : undefined;
-  const companions = [announcer, updates, replies].filter((companion) => companion !== undefined);
+  const numbering =
+    options.numbering &&
+    new NumberingPublisher({ ...options, zone: config.zone }, options.numbering);
+  const companions = [announcer, updates, replies, numbering].filter((one) => one !== undefined);
   const telemetry = createTelemetry({ ...options, companions });
   let newest: object | null = null;
   const state = (next: object): void => {
     newest = next;
+    numbering?.refresh();
     telemetry.state({ ...next, name: names.get(id) });
   };
   const stopWatching = names.watch(id, () => {

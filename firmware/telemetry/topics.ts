@@ -22,3 +22,8 @@ export function stateTopic(owner: TopicOwner): string {
 export function commandTopic(owner: TopicOwner, verb: string): string {
   return `${memberTopic(owner)}/cmd/${verb}`;
 }
+
+/** Retained (numbering-report.ts). */
+export function numberingTopic(owner: TopicOwner): string {
+  return `${commandTopic(owner, 'numbering')}/reply`;
+}

@@ -1,27 +1,36 @@
 /** Compares a swarm file with the members that the swarm has had, and records the new numbering. */
 
-import { mkdirSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import {
+  agreed,
   asListed,
-  hashOfFile,
+  combinedNumbering,
+  extended,
+  isCompatible,
   isDriven,
+  type KnownNumbering,
   lockKey,
   lockPath,
   lockText,
+  MEMBERS_LOCK,
   type Numbering,
+  needsFileOrder,
   numberingInText,
   numberingOf,
+  ORIGIN_FILE,
+  originOf,
   parseLock,
-  readLock,
+  readLocks,
   renumber,
   type SwarmConfig,
-  shownPath,
   type ZoneLock,
+  zoneLocks,
 } from '../../firmware/config/index.ts';
-import { storedStates } from '../../firmware/member/index.ts';
+import { NO_ANSWER, type SwarmAnswer, storedStates } from '../../firmware/member/index.ts';
 import { writeAtomically } from '../../firmware/store/index.ts';
-import { storedNumbering } from './stored-numbering.ts';
+import { requireNumbers } from './ask-swarm.ts';
+import { numberingOnMachine } from './stored-numbering.ts';
 
 /** The texts of a board's installed swarm file and `members.lock`; null if one is missing. */
 export interface BoardFiles {
@@ -41,55 +50,78 @@ export interface MembersPlan {
   readonly unconfirmed: Numbering;
 }
 
-const REMEMBERED_FILES = 50;
-const HASH_DIGITS = 12;
-
-/** The plan for `roost flash`, given the boards of this zone that could be read. */
-export function planForBoards(config: SwarmConfig, boards: readonly BoardFiles[]): MembersPlan {
-  const found = boards.flatMap(({ swarmFile, lock }): ZoneLock | [] => {
-    const own = parseLock(lock ?? '')?.[lockKey(config)];
-    const members = own?.members ?? numberingInText(swarmFile ?? '', config);
-    return members ? { members, files: own?.files ?? [] } : [];
-  });
-  const local = localLock(config);
-  // A bench test with `roost up` says nothing about the boards.
-  return planFrom(config, agreedLock(found, local?.deployed && local), true);
+/** What the swarm has reported, and whether the command starts only some of its members. */
+interface PlanContext {
+  readonly answer?: SwarmAnswer | undefined;
+  readonly isPartial?: boolean;
 }
 
-/** The plan for `roost up`, given the members' state on this machine. */
-export function planForStates(config: SwarmConfig): MembersPlan {
+/** What is known about the swarm before the plan. */
+type Before = Pick<ZoneLock, 'members' | 'returning'>;
+
+/**
+ * The plan for `roost flash`, given the boards of this zone that could be read. Throws a
+ * ConfigError if the swarm has run and its numbers cannot be found.
+ */
+export function planForBoards(
+  config: SwarmConfig,
+  boards: readonly BoardFiles[],
+  context: PlanContext = {},
+): MembersPlan {
+  const agreedBy = (read: (board: BoardFiles) => Numbering | null | undefined) =>
+    agreed(boards.flatMap((board) => knownFrom(read(board))));
   const local = localLock(config);
-  if (local?.deployed) return planFrom(config, local, true);
-  const members = storedNumbering(config, local?.members ?? []);
-  return planFrom(config, members ? agreedLock([{ members, files: [] }], local) : undefined, false);
+  // A bench test with `roost up` says nothing about the boards.
+  const cached = local?.deployed ? local.members : local?.boards;
+  const sources = [
+    agreedBy(({ lock }) => parseLock(lock ?? '')?.[lockKey(config)]?.members),
+    context.answer?.known,
+    // Earlier releases flashed no lock.
+    agreedBy(({ swarmFile, lock }) =>
+      lock === null ? numberingInText(swarmFile ?? '', config) : null,
+    ),
+    ...knownFrom(cached),
+  ];
+  const known = extended(sources.flatMap((one) => one ?? []));
+  return planFrom(config, known, { ...context, deploys: true });
+}
+
+function knownFrom(members: Numbering | null | undefined): KnownNumbering[] {
+  return members ? [{ members, isGiven: true }] : [];
+}
+
+/** The plan for `roost up`, given the members' state on this machine. Throws like `planForBoards`. */
+export function planForStates(config: SwarmConfig, context: PlanContext = {}): MembersPlan {
+  const swarm = context.answer?.known;
+  const all = zoneLocks(readLocks(config), lockKey(config));
+  const own = numberingOnMachine(config, all, swarm);
+  // If all members start without state, they form a new swarm.
+  const locks = own || swarm || context.isPartial ? all : all.filter(({ deployed }) => deployed);
+  const known = combinedNumbering({ own, swarm, locks });
+  const deploys = locks[0]?.deployed === true && isCompatible(locks[0].members, known!.members);
+  return planFrom(config, known, { ...context, deploys });
 }
 
 export function localLock(config: SwarmConfig): ZoneLock | undefined {
-  return readLock(config)?.[lockKey(config)];
+  return zoneLocks(readLocks(config), lockKey(config))[0];
 }
 
-/** The newest record that agrees with most members. An interrupted run leaves several. */
-function agreedLock(found: readonly ZoneLock[], local: ZoneLock | undefined): ZoneLock | undefined {
-  const support = ({ members }: ZoneLock): number =>
-    found.filter((other) => isCompatible(members, other.members)).length;
-  const age = (one: ZoneLock, other: ZoneLock): number =>
-    Number(other.files.includes(one.files.at(-1)!) || one.files.length === 0);
-  return [...(local ? [local] : []), ...found].toSorted(
-    (a, b) =>
-      support(b) - support(a) || b.members.length - a.members.length || age(a, b) - age(b, a),
-  )[0];
-}
-
-function isCompatible(one: Numbering, other: Numbering): boolean {
-  return one.every(({ id }, member) => id === (other[member]?.id ?? id));
+/** Only this machine's lock knows which members are still on their way back. */
+function withIntentions(known: KnownNumbering, local: ZoneLock | undefined): Before {
+  if (local === undefined || !isCompatible(local.members, known.members)) return known;
+  const { returning = [] } = local;
+  return { members: known.members, returning };
 }
 
 function planFrom(
   config: SwarmConfig,
-  before: ZoneLock | undefined,
-  deploys: boolean,
+  found: KnownNumbering | null,
+  { answer = NO_ANSWER, isPartial = false, deploys }: PlanContext & { readonly deploys: boolean },
 ): MembersPlan {
-  const { fileRoster = config.roster, file, anonymous } = config;
+  const local = localLock(config);
+  const before = found ? withIntentions(found, local) : undefined;
+  const warnings = found ? [] : requireNumbers(config, answer, isPartial);
+  const { fileRoster = config.roster, anonymous } = config;
   // Such a robot could never be added, whereas it charges if all members follow the file's order.
   const unmarked = fileRoster.robots.find(
     ({ id }) => !before?.members.some((one) => one.id === id),
@@ -107,15 +139,9 @@ function planFrom(
   const returning = members.filter(
     (one, at) => !one.unlisted && (known[at]?.unlisted || before?.returning?.includes(one.id)),
   );
-  const hash = (hashOfFile(file) ?? '').slice(0, HASH_DIGITS);
-  const files = before?.files ?? [];
-  const warnings: string[] = [];
+  const boards = local?.deployed ? local.members : local?.boards;
   if (typeof renumbered === 'string')
     warnings.push(`${renumbered}, which requires a new swarm (see docs/run/operating.md)`);
-  if (files.slice(0, -1).includes(hash))
-    warnings.push(
-      `${shownPath(file)} is an old copy: the swarm has run a newer version of it since, whose changes will be undone`,
-    );
   return {
     config,
     steps: [
@@ -126,41 +152,51 @@ function planFrom(
     warnings,
     removed: removed.map(({ id }) => id),
     unconfirmed:
-      !deploys && needsFileOrder(config, members, removed)
+      !deploys && fallsBackToFile(config, known, removed)
         ? numberingOf(fileRoster)
         : members.map((one) => (removed.includes(one) ? { ...one, unlisted: undefined } : one)),
     lock: {
       members,
-      files: [...files.filter((other) => other !== hash), hash].slice(-REMEMBERED_FILES),
-      ...(deploys && { deployed: true }),
+      files: local?.files ?? [],
+      ...(deploys ? { deployed: true } : { origin: originOf(config), ...(boards && { boards }) }),
       ...(returning.length > 0 && { returning: returning.map(({ id }) => id) }),
     },
   };
 }
 
-/**
- * Unconfirmed members keep counting, so the others may be too few to guard a pad. If only the last
- * robots were deleted, and they ran on this machine, the file's own order still lets robots charge.
- */
-function needsFileOrder(config: SwarmConfig, members: Numbering, removed: Numbering): boolean {
-  const file = numberingOf(asListed(config).roster);
-  const robots = file.filter(isDriven);
+/** A new numbering is safe only if the deleted robots ran on this machine, and so are stopped. */
+function fallsBackToFile(config: SwarmConfig, known: Numbering, removed: Numbering): boolean {
   const ids = removed.filter(isDriven).map(({ id }) => id);
   return (
-    file.some(({ guard }) => guard === 'robots') &&
-    ids.length >= robots.length &&
-    isCompatible(robots, members) &&
+    needsFileOrder(numberingOf(asListed(config).roster), known) &&
     storedStates(config, undefined, ids).size === ids.length
   );
 }
 
-/** Records the numbering on this machine. A configuration that is loaded afterward uses it. */
+/**
+ * Records the numbering beside the swarm file, or in the state directory if that folder is
+ * read-only. A configuration that is loaded afterward uses it.
+ */
 export function saveLock({ config, lock }: Pick<MembersPlan, 'config' | 'lock'>): void {
   if (config.anonymous) return;
-  if (!lock.deployed) mkdirSync(config.state, { recursive: true, mode: 0o700 });
-  const path = lockPath(config);
-  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-  writeAtomically(path, lockText({ ...readLock(config), [lockKey(config)]: lock }));
+  const found = readLocks(config);
+  const keys = found.intact.flatMap((zones) => Object.keys(zones));
+  const zones = Object.fromEntries(keys.map((key) => [key, zoneLocks(found, key)[0]!]));
+  const text = lockText({ ...zones, [lockKey(config)]: lock });
+  const inState = (name: string): string => {
+    mkdirSync(config.state, { recursive: true, mode: 0o700 });
+    return join(config.state, name);
+  };
+  if (lock.origin === originOf(config)) writeFileSync(inState(ORIGIN_FILE), `${lock.origin}\n`);
+  try {
+    writeAtomically(lockPath(config), text);
+  } catch {
+    writeAtomically(inState(MEMBERS_LOCK), text);
+    return;
+  }
+  const earlier = join(config.state, MEMBERS_LOCK);
+  if (existsSync(earlier) && realpathSync(earlier) !== realpathSync(lockPath(config)))
+    rmSync(earlier);
 }
 
 /** The `members.lock` of a board that may be in these zones; null if none has been deployed. */

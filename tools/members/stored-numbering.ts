@@ -3,34 +3,34 @@
 import { readdirSync } from 'node:fs';
 import {
   asListed,
-  isDriven,
-  isWellFormed,
-  type NumberedMember,
+  type KnownNumbering,
   type Numbering,
   numberingOf,
+  numberingOfStates,
+  type StoredNumbering,
   type SwarmConfig,
+  type ZoneLock,
 } from '../../firmware/config/index.ts';
 import { knownMembers, storedStates } from '../../firmware/member/index.ts';
 import type { Durable } from '../../src/protocol/index.ts';
 
-/** Null if no member has state here. Where the state is inconclusive, the numbering in use stays. */
-export function storedNumbering(config: SwarmConfig, locked: Numbering): Numbering | null {
-  const own = [...storedStates(config).values()];
-  if (own.length === 0) return null;
+/** Null if no member has state here. Where the state is inconclusive, the file's order stays. */
+export function numberingOnMachine(
+  config: SwarmConfig,
+  locks: readonly ZoneLock[],
+  swarm: KnownNumbering | null | undefined,
+): StoredNumbering | null {
+  const file = numberingOf(asListed(config).roster);
+  const own = storedStates(config);
+  if (own.size === 0) return null;
+  const request = { state: config.state, zone: config.zone, file, locks, swarm };
+  const stored = numberingOfStates(own, request);
+  if (stored) return stored;
   const states = storedStates(config, undefined, idsWithState(config.state));
-  const inFile = numberingOf(asListed(config).roster);
-  const members: NumberedMember[] = [];
-  const current = locked.length > 0 ? locked : inFile;
-  for (const id of storedIds(own, states, inFile)) {
-    const pad = members.filter((one) => !isDriven(one)).length;
-    const member =
-      [...locked, ...inFile].find((one) => one.id === id) ??
-      deletedMember(id, states.get(id), own, pad);
-    if (member === null) return current;
-    const isAdded = members.at(-1)?.added || (isDriven(member) ? pad > 0 : member.added);
-    members.push({ ...member, added: isAdded || undefined });
-  }
-  return isWellFormed(members) ? members : current;
+  const listed = recoveredIds([...own.values()], states, file).map((id) => ({ id }));
+  const completed = new Map([...own].map(([id, durable]) => [id, { listed, ...durable }]));
+  const { members = file } = numberingOfStates(completed, request) ?? {};
+  return { members, isGiven: false, isDoubtful: true };
 }
 
 function idsWithState(folder: string): string[] {
@@ -41,14 +41,12 @@ function idsWithState(folder: string): string[] {
   }
 }
 
-/** The ids by roster index. */
-function storedIds(
+/** The ids by roster index, from the state of a release that stored no list. */
+function recoveredIds(
   own: readonly Durable[],
   states: ReadonlyMap<string, Durable>,
   inFile: Numbering,
 ): string[] {
-  const [longest] = own.map(({ listed = [] }) => listed).sort((a, b) => b.length - a.length);
-  if (longest!.length > 0) return longest!.map(({ id }) => id);
   const known = new Map(own.flatMap((durable) => knownMembers(durable, states)));
   if ([...known].every(([member, id]) => inFile[member]?.id === id))
     return inFile.map(({ id }) => id);
@@ -59,21 +57,4 @@ function storedIds(
     { length },
     (_, member) => known.get(member) ?? passive.shift() ?? `former-${member}`,
   );
-}
-
-/** Tells from the state what a deleted line described. `pad` is the next pad index. */
-function deletedMember(
-  id: string,
-  state: Durable | undefined,
-  others: readonly Durable[],
-  pad: number,
-): NumberedMember | null {
-  // Only a controller has a floor.
-  const isController = ({ acceptors }: Durable): boolean =>
-    Object.values(acceptors).some(({ floorEpoch }) => floorEpoch > 0);
-  if (state) return { id, kind: isController(state) ? 'pad' : 'robot' };
-  if (others.some(({ listed }) => listed?.some((one) => one.id === id && one.added)))
-    return { id, kind: 'robot' };
-  const isPassive = others.some((other) => pad in other.acceptors && !isController(other));
-  return isPassive ? { id, kind: 'pad', guard: 'robots' } : null;
 }

@@ -8,6 +8,7 @@ import { SWARM_FILE } from '../../../tools/flash/etc-files.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { readInstalled } from '../../../tools/flash/installed-board.ts';
 import { adoptPlans, planLines } from '../../../tools/members/adopt-plans.ts';
+import { askSwarm } from '../../../tools/members/ask-swarm.ts';
 import { type BoardFiles, planForBoards } from '../../../tools/members/plan.ts';
 import { failureText, reconcileMembers } from '../../../tools/members/reconcile.ts';
 import { confirmation } from '../../terminal/confirm.ts';
@@ -32,7 +33,11 @@ export async function planMembers(
       swarmFile: await readInstalled(shell, SWARM_FILE),
       lock: await readInstalled(shell, MEMBERS_LOCK),
     });
-  const plans = zones.map((zone) => planForBoards(zone, boards));
+  const isPartial = !command.all || (command.without ?? []).length > 0;
+  const planning = zones.map(async (zone) =>
+    planForBoards(zone, boards, { answer: await askSwarm(zone), isPartial }),
+  );
+  const plans = await unlessInterrupted(Promise.all(planning), signal);
   if (command.dryRun) for (const line of planLines(plans)) reporter.log(line);
   else await unlessInterrupted(adoptPlans(plans, confirmation(command.yes), reporter.log), signal);
 }

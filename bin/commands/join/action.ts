@@ -24,6 +24,7 @@ import {
 import { commandFor } from '../../../firmware/index.ts';
 import { checkScope } from '../../../firmware/member/index.ts';
 import { replaceFile } from '../../../firmware/store/index.ts';
+import { newestKey } from '../../../src/wire/keyring.ts';
 import {
   type Administrator,
   memberFile,
@@ -34,6 +35,7 @@ import {
 import { masterPathBeside } from '../../../tools/keys/master.ts';
 import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
 import { parseSshTarget, writeBySsh } from '../../../tools/keys/ssh.ts';
+import { loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
@@ -87,10 +89,14 @@ function usage(message: string): ExitError {
 }
 
 /** The text of the member's key file. */
-async function lineFor(config: SwarmConfig, id: string, options: JoinOptions): Promise<string> {
+async function lineFor(loaded: SwarmConfig, id: string, options: JoinOptions): Promise<string> {
+  const { config: path, set, master = null } = options;
+  requirePerMemberKeys(loaded, [findMember(loaded, id)]);
+  // The key file names revoked members by number. Nothing else in it depends on the numbers.
+  const hasRevoked = newestKey(openAdministrator(loaded, master).file.ring).revoked.length > 0;
+  const config = hasRevoked ? await loadRunningSwarm(path, { set, member: id }, say) : loaded;
   const member = findMember(config, id);
-  requirePerMemberKeys(config, [member]);
-  const administrator = openAdministrator(config, options.master ?? null);
+  const administrator = openAdministrator(config, master);
   const revoked = stillRevoked(administrator.file, config.roster).includes(member);
   if (revoked && !options.readmit)
     throw new ExitError(

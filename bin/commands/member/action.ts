@@ -16,6 +16,7 @@ import type { MemberOrder } from '../../../src/roles/index.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
 import { addToFile } from '../../../tools/members/add-to-file.ts';
 import { changeMembers } from '../../../tools/members/ask-leader.ts';
+import { loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
 import { nextSteps, nextStepsText } from '../../../tools/members/next-steps.ts';
 import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -146,7 +147,7 @@ function printJson(document: object): void {
 /** Asks the running swarm's leader for the change. */
 async function changeRoster(command: ChangeMemberCommand): Promise<void> {
   const { config: path, set, id, patience: timeoutMs, json } = command;
-  const config = loadSwarm(path, { set, member: id });
+  const config = await loadRunningSwarm(path, { set, member: id }, say);
   const order = orderOf(config, command);
   const conversation = openZoneConnection(config, say);
   const outcome = await changeMembers(

@@ -13,6 +13,7 @@ import { IN_MEMORY } from '../../../monitor/history/open.ts';
 import { openTargets } from '../../../monitor/host/notify-targets.ts';
 import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
 import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
+import { withReportedNumbers } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { sendTest, targetsOfOptions } from './notify.ts';
 import { openPageFiles } from './page-files.ts';
@@ -53,7 +54,7 @@ export async function run(command: MonitorCommand): Promise<void> {
   const tokens = command.tokens === undefined ? null : tokensOf(command.tokens);
   const log = createLog({ level: command.logLevel });
   const opened = await openHub({
-    zones,
+    zones: await withReportedNumbers(zones, command.config, { set: command.set }),
     host: command.host,
     port: command.http,
     names: command.name,

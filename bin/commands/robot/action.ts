@@ -8,9 +8,10 @@ import {
   findMember,
   IDENTICAL_ID,
   IdentityTaken,
-  loadMemberSwarm,
+  loadStartConfig,
   type MemberEnd,
   memberWarnings,
+  missingLockHint,
   openNotifier,
   shownPath,
   startMember,
@@ -40,7 +41,7 @@ export async function run(command: MemberCommand): Promise<void> {
   validateTraceOptions(command);
   const name = command.id || IDENTICAL_ID;
   const load = (zone?: string): Promise<SwarmConfig> =>
-    loadMemberSwarm(command.config, {
+    loadStartConfig(command.config, {
       member: name === IDENTICAL_ID ? undefined : name,
       zone,
       set: command.set,
@@ -109,7 +110,10 @@ export async function run(command: MemberCommand): Promise<void> {
       continue;
     }
     if (end.how === 'twin')
-      throw new ExitError(duplicateIdText(id, end.reason) + newcomerHint(stay), EXIT.config);
+      throw new ExitError(
+        duplicateIdText(id, end.reason) + newcomerHint(stay) + missingLockHint(stay.config),
+        EXIT.config,
+      );
     if (end.how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
     if (end.how === 'travel') travel?.go();
     else if (end.how !== 'renew') break;

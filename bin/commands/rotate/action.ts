@@ -1,12 +1,7 @@
 /** `roost rotate`: distributes a new key to a running swarm over its radio. */
 
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import {
-  findMember,
-  loadSwarm,
-  resolveMemberId,
-  shownPath,
-} from '../../../firmware/config/index.ts';
+import { findMember, resolveMemberId, shownPath } from '../../../firmware/config/index.ts';
 import {
   controllerOf,
   type MemberIndex,
@@ -25,6 +20,7 @@ import {
 import { keyRecipients, type RotationEnd, rotate } from '../../../tools/keys/rotation.ts';
 import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
 import { openZoneRadio } from '../../../tools/keys/zone-radio.ts';
+import { loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { withKeyFileLock } from './change-lock.ts';
@@ -57,10 +53,8 @@ export async function run(options: RotateOptions): Promise<void> {
 /** Rotates the key. The members in `revoke` do not get the new one. */
 export async function changeKey(options: RotateOptions, revoke: readonly string[]): Promise<void> {
   const idOf = (typed: string): string => resolveMemberId(options.config, typed, options.set);
-  const config = loadSwarm(options.config, {
-    set: options.set,
-    member: revoke[0] && idOf(revoke[0]),
-  });
+  const selection = { set: options.set, member: revoke[0] && idOf(revoke[0]) };
+  const config = await loadRunningSwarm(options.config, selection, say);
   requirePerMemberKeys(config, [0]);
   const revoked = revoke.map((id) => findMember(config, idOf(id)));
   const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, idOf(id))));

@@ -10,6 +10,7 @@ import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { adoptPlans } from '../../../tools/members/adopt-plans.ts';
+import { askSwarm } from '../../../tools/members/ask-swarm.ts';
 import { planForStates } from '../../../tools/members/plan.ts';
 import { assumingConsent, replacesLocalRobots } from '../../../tools/members/unattended.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
@@ -48,7 +49,11 @@ export async function run({
   ...command
 }: UpCommand): Promise<void> {
   const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
-  const plans = loadZones(file, { set: command.set }).map(planForStates);
+  const plans = await Promise.all(
+    loadZones(file, { set: command.set }).map(async (zone) =>
+      planForStates(zone, { answer: await askSwarm(zone), isPartial: ids.length > 0 }),
+    ),
+  );
   const isReplacement = (): boolean =>
     plans.every((plan) => plan.removed.length === 0 || replacesLocalRobots(plan));
   await adoptPlans(plans, assumingConsent(confirmation(yes), isReplacement, say), say);

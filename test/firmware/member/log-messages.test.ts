@@ -1,9 +1,10 @@
 /** Log messages of a member. test/integration/processes shows when they appear. */
 
 import { expect, test } from 'vitest';
+import { withListedMembers } from '../../../firmware/config/stored-numbering.ts';
 import { linkConnectedText, stopOverdueText } from '../../../firmware/member/member.ts';
 import { fullText } from '../../../firmware/member/slots/acquire-slot.ts';
-import { checkStoredMembers, withListedMembers } from '../../../firmware/member/stored-members.ts';
+import { checkStoredMembers } from '../../../firmware/member/stored-members.ts';
 import { freshDurable } from '../../../src/protocol/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { linkSwarm } from '../../tools/link-swarm.ts';

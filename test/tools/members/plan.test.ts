@@ -61,7 +61,7 @@ test('no sequence of edits changes the number of a member', async () => {
   }
 });
 
-test('the plan names each change, repeats an unconfirmed one, and recognizes an old copy', async () => {
+test('the plan names each change, and repeats an unconfirmed one', async () => {
   const lab = newLab();
   const [old, edited] = [swarmText('r1 r2 p1 p2'), swarmText('r3 r2 p2')];
   await lab.apply(old);
@@ -71,7 +71,6 @@ test('the plan names each change, repeats an unconfirmed one, and recognizes an 
   expect(await lab.apply(edited)).toMatchObject({ steps: [], warnings: [] });
   expect(await lab.apply(old)).toMatchObject({
     steps: ['remove robot r3', 'add robot r1 again', 'add pad p1 again'],
-    warnings: [expect.stringContaining('old copy')],
   });
 });
 

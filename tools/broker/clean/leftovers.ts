@@ -10,6 +10,7 @@ import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import {
   availabilityTopic,
   discoveryTopic,
+  numberingTopic,
   problemSensorTopics,
   serialNumber,
   stateTopic,
@@ -122,7 +123,7 @@ export function formerMembersIn(config: Swarm, kept: readonly RetainedMessage[])
 function ownTopics({ swarm }: Swarm, kind: Kind, id: string): string[] {
   const owner = { swarm, kind, id };
   const updates = RETAINED_UPDATE_TOPICS.map((topic) => updateTopic(owner, topic));
-  return [availabilityTopic(owner), stateTopic(owner), ...updates];
+  return [availabilityTopic(owner), stateTopic(owner), numberingTopic(owner), ...updates];
 }
 
 function integrationTopics({ swarm, telemetry }: Swarm, kind: Kind, id: string): string[] {

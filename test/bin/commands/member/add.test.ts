@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { writeNewKey } from '../../../../firmware/config/key.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
-import { withListedMembers } from '../../../../firmware/member/stored-members.ts';
+import { withListedMembers } from '../../../../firmware/config/stored-numbering.ts';
 import { nodeCrypto } from '../../../../firmware/platform/crypto.ts';
 import { type Durable, freshDurable, memberIds } from '../../../../src/protocol/index.ts';
 import { encodeDurable } from '../../../../src/runtime/durable-file.ts';
@@ -248,24 +248,20 @@ describe('roost check', () => {
     ['r1 r2 r3 p1', 'r1 r2 r3 r4 p1', /set added: true on its line.*member add r4/],
     ['r1 r2 r3 p1', 'r2 r1 r3 p1', /restore the order.*r1, r2, r3, p1/],
     ['r1 r2 r3 p1', 'r1 r3 p1', /r2 is missing; restore the line for r2/],
-    ['r1 r2 r3 r4+ p1', 'r1 r2 r3 p1', /r4 is missing/],
-    ['r1 r2 r3 p1 p2>p1', 'r1 r2 r3 p1', /p2 is missing/],
-    ['r1 r2 r3 r4+ p1', 'r1 r2 r3 r5+ r4+ p1', /move r5 to the end/],
   ])('warns about %s changed to %s, which releases accepted', async (before, after, fix) => {
     const { code, stdout } = await checkAfter(before, after);
     expect(code).toBe(0);
     expect(stdout).toMatch(fix);
   });
 
-  test.each([
-    ['r1 r2 r3 r4+ p1 p2', /remove the line for p2, then run: .*member add p2 --pad/],
-    ['r1 r2 r3 r4 p1', /restore added: true on the line for r4/],
-    ['r1 r2 r3 r4+ r5 p1', /move r5 to the end of the robots list, set added: true/],
-  ])('refuses %s, where a pad has the index of the added r4', async (after, fix) => {
-    const { code, stderr } = await checkAfter('r1 r2 r3 r4+ p1', after);
-    expect(code).toBe(3);
-    expect(stderr).toMatch(fix);
-  });
+  test.each(['r1 r2 r3 r4+ p1 p2', 'r1 r2 r3 r4 p1', 'r1 r2 r3 r5+ r4+ p1', 'r1 r2 r3 p1'])(
+    'takes the numbers for %s from a state in which r4 was added',
+    async (after) => {
+      const { code, stdout } = await checkAfter('r1 r2 r3 r4+ p1', after);
+      expect(code).toBe(0);
+      expect(stdout).not.toContain('conflicts');
+    },
+  );
 
   test('finds contradictions in the state of a release that stored no list', async () => {
     const swarm = swarmWith(fileOf('r1 r2 r3 r4 p1'));

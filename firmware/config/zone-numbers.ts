@@ -1,0 +1,73 @@
+/** Finds the numbering of a zone while its swarm file is being loaded. */
+
+import type { Roster } from '../../src/protocol/index.ts';
+import { chosenNumbering } from './known-numbering.ts';
+import type { Locations } from './locations.ts';
+import { lockKey, lockPath, MEMBERS_LOCK, readLocks, zoneLocks } from './members-lock.ts';
+import { numberSources } from './number-sources.ts';
+import {
+  isCompatible,
+  type KnownNumbering,
+  type Numbering,
+  numberingOf,
+  withoutOrderMarks,
+} from './numbering.ts';
+import { rosterOf } from './roster.ts';
+import type { SwarmFile } from './schema.ts';
+import { shownPath } from './shown-path.ts';
+import { addedPads } from './validate.ts';
+
+export interface NumberOptions {
+  /** The member that is starting, whose own state takes precedence. */
+  readonly self?: string | undefined;
+  /** What the running swarm has reported, by zone. */
+  readonly reported?: ReadonlyMap<string, KnownNumbering | null> | undefined;
+  /** Leaves out this machine's state files, which may change or be deleted later. */
+  readonly ignoresState?: boolean | undefined;
+}
+
+interface ZoneNumbers {
+  readonly fileRoster: Roster;
+  /** Null if the order of the lines applies. */
+  readonly known: KnownNumbering | null;
+  /** The members whose `added` and `addedAfter` settings no longer matter. */
+  readonly replacesMarks: Numbering;
+  readonly warnings: readonly string[];
+}
+
+/** `file` has the right shape. Null if it has a problem that the validation will report. */
+export function zoneNumbers(
+  file: SwarmFile,
+  places: Locations,
+  { self, reported, ignoresState }: NumberOptions,
+): ZoneNumbers | null {
+  const ids = [...file.robots, ...file.pads, ...(file.corridors ?? [])].map(({ id }) => id);
+  if (new Set(ids).size < ids.length) return null;
+  const found = readLocks(places);
+  const locks = zoneLocks(found, lockKey(file));
+  const swarm = reported?.get(file.zone);
+  // A mark may name a deleted line. Only a known numbering makes such a file valid.
+  const hasStaleMarks = addedPads(file, false).length > 0;
+  const everyone = ids.map((id) => ({ id }));
+  const fileRoster = rosterOf(hasStaleMarks ? withoutOrderMarks(file, everyone) : file);
+  const listed = numberingOf(fileRoster);
+  const sources = ignoresState
+    ? { locks }
+    : numberSources({ state: places.state, zone: file.zone, file: listed, locks, self, swarm });
+  const hasTelemetry = Boolean(file.telemetry);
+  const hasDamagedLock = found.damaged.length > 0;
+  const known = chosenNumbering({ roster: fileRoster, hasTelemetry, hasDamagedLock }, sources);
+  const problems = found.damaged.map((path) => `${shownPath(path)} is damaged`);
+  const members = known?.members ?? listed;
+  if (locks.length > 0 && known && !locks.some((lock) => isCompatible(lock.members, members)))
+    problems.push(`${MEMBERS_LOCK} contradicts the members' own numbers, and is ignored`);
+  if (locks.length === 0 && !hasDamagedLock && !isCompatible(members, listed))
+    problems.push(`${shownPath(lockPath(places))} is missing, and a new SD card may need it`);
+  const warnings = problems.map((text) => `${text}; roost flash --all or roost up restores it`);
+  return {
+    fileRoster,
+    known,
+    replacesMarks: known?.members ?? locks[0]?.members ?? [],
+    warnings,
+  };
+}

@@ -1,0 +1,133 @@
+/** Asks a zone's members for their numbering, through the telemetry broker. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isRobot, memberIds } from '../../src/protocol/index.ts';
+import { byName, fields, list, maybe, TEXT } from '../../src/runtime/shape.ts';
+import type { KeyRing } from '../../src/wire/keyring.ts';
+import { agreed, isCompatible, type KnownNumbering } from '../config/numbering.ts';
+import type { SwarmConfig } from '../config/swarm-config.ts';
+import type { BrokerCredentials } from '../mqtt/broker-access.ts';
+import { openClusterLink } from '../mqtt/cluster-link.ts';
+import { parseReport } from '../telemetry/numbering-report.ts';
+import { availabilityTopic, numberingTopic, stateTopic } from '../telemetry/topics.ts';
+
+export interface SwarmAnswer {
+  readonly known: KnownNumbering | null;
+  /** The online members without a valid report, such as those of earlier releases. */
+  readonly silent: readonly string[];
+  /** Those whose state shows that they do not use the numbers in the configuration. */
+  readonly differing: readonly string[];
+}
+
+export const NO_ANSWER: SwarmAnswer = { known: null, silent: [], differing: [] };
+
+interface Asker {
+  readonly credentials: BrokerCredentials;
+  readonly ring: KeyRing;
+  /** The member that asks, which ignores its own report and those of offline members. */
+  readonly self?: string | undefined;
+}
+
+/** A broker that neither answers nor refuses must not delay a start for long. */
+const CONNECT_MS = 3000;
+const FETCH_MS = 3000;
+/** Some brokers send retained messages only after they have confirmed the subscription. */
+const STRAGGLERS_MS = 50;
+const MAX_TOPICS = 20_000;
+const MAX_PAYLOAD_BYTES = 64 * 1024;
+const BACKLOG_BYTES = 64 * 1024;
+const KINDS = ['robots', 'pads'] as const;
+
+/** Never rejects. `config` must have telemetry. */
+export async function askNumbering(config: SwarmConfig, asker: Asker): Promise<SwarmAnswer> {
+  const { swarm, zone } = config;
+  const retained = await fetchRetained(config, asker.credentials);
+  const members = [...retained].flatMap(([topic, payload]) => {
+    const [, , kind, id = '', leaf] = topic.split('/');
+    if (leaf !== 'availability' || id === asker.self) return [];
+    const by = { swarm, zone, id, kind: kind === 'robots' ? kind : 'pads' } as const;
+    const message = retained.get(numberingTopic(by));
+    return {
+      id,
+      isOnline: Buffer.from(payload).toString() === 'online',
+      report: message ? parseReport(message, by, asker.ring) : null,
+      state: stateIn(retained.get(stateTopic(by)), zone),
+    };
+  });
+  const online = members.flatMap(({ isOnline, report }) => (isOnline && report) || []);
+  // An offline member that is not a board may belong to a bench test or an earlier swarm.
+  const boards = members.flatMap(({ report }) => (report?.isDeployed && !asker.self ? report : []));
+  const reports = online.length > 0 ? online : boards;
+  const silent = members.filter(({ isOnline, report, state }) => isOnline && !report && state);
+  return {
+    known: agreed(reports.filter(({ isGiven }) => isGiven)) ?? agreed(reports),
+    silent: silent.map(({ id }) => id),
+    differing: silent.filter(({ state }) => differs(state!, config)).map(({ id }) => id),
+  };
+}
+
+async function fetchRetained(
+  { swarm, roster, telemetry }: SwarmConfig,
+  credentials: BrokerCredentials,
+): Promise<ReadonlyMap<string, Uint8Array>> {
+  const topicsOf = (kind: (typeof KINDS)[number], id: string): string[] =>
+    [availabilityTopic, numberingTopic, stateTopic].map((topic) => topic({ swarm, kind, id }));
+  const retained = new Map<string, Uint8Array>();
+  const { promise: isFetched, resolve } = Promise.withResolvers<boolean>();
+  let timer = setTimeout(resolve, CONNECT_MS, false);
+  const link = openClusterLink({
+    url: telemetry!.urls,
+    credentials,
+    clientName: `roost-${swarm}-numbering`,
+    topics: KINDS.flatMap((kind) => topicsOf(kind, '+')),
+    retainedTopics: memberIds(roster).flatMap((id, member) =>
+      topicsOf(isRobot(roster, member) ? 'robots' : 'pads', id),
+    ),
+    backlogBytes: BACKLOG_BYTES,
+    onUp() {
+      clearTimeout(timer);
+      timer = setTimeout(resolve, FETCH_MS, false);
+    },
+    onRetainedFetched: () => resolve(true),
+    onDown: () => resolve(false),
+    // An access list may allow only some of the topics.
+    onWarning() {},
+    onMessage(topic, payload) {
+      if (retained.size < MAX_TOPICS && payload.length <= MAX_PAYLOAD_BYTES)
+        retained.set(topic, payload);
+    },
+  });
+  if (await isFetched) await sleep(STRAGGLERS_MS);
+  clearTimeout(timer);
+  await link.close();
+  return retained;
+}
+
+interface ShownMembers {
+  readonly pads: readonly { readonly pad: string }[];
+  readonly roster?: { readonly robots: Readonly<Record<string, unknown>> };
+}
+
+const STATE = fields({
+  pads: list(fields({ pad: TEXT })),
+  roster: maybe(fields({ robots: byName(() => null) })),
+});
+
+/** Null unless the payload is the state of a member of this zone. */
+function stateIn(payload: Uint8Array | undefined, zone: string): ShownMembers | null {
+  try {
+    const state = JSON.parse(Buffer.from(payload ?? []).toString());
+    return STATE(state) === null && state.zone === zone ? state : null;
+  } catch {
+    return null;
+  }
+}
+
+/** A state lists pads in the order of their numbers, and the robots once the roster has changed. */
+function differs(state: ShownMembers, { roster }: SwarmConfig): boolean {
+  const ids = memberIds(roster);
+  const shown = state.pads.map(({ pad }) => ({ id: pad })).filter(({ id }) => ids.includes(id));
+  const pads = roster.pads.filter(({ id }) => shown.some((one) => one.id === id));
+  const robots = Object.keys(state.roster?.robots ?? {});
+  return !isCompatible(shown, pads) || robots.some((id) => !ids.includes(id));
+}
