@@ -109,8 +109,8 @@ async function openBroker() {
   const { url, aedes, close } = await startBroker('127.0.0.1', 0);
   const messages: Message[] = [];
   aedes.on('publish', ({ topic, payload, retain }, client) => {
-    // Broker probes are internal. They use a random topic, and depend on timing.
-    if (client && !/\/(radio|doctor)\//.test(topic) && payload.length > 0)
+    // Frames, numbering reports and broker probes are internal.
+    if (client && !/\/(radio|doctor|numbering)\//.test(topic) && payload.length > 0)
       messages.push({ topic, text: payload.toString(), retained: retain });
   });
   return {
