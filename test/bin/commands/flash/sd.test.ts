@@ -45,9 +45,10 @@ describe('roost flash --sd', () => {
   test('records the deployment in the folder, except in a dry run', async () => {
     const record = at('swarm.deployed');
     rmSync(record, { force: true });
-    await flash('r2', ...given(newCard()), '--dry-run');
+    const card = fakeCard(at('recorded-card'), 'trixie');
+    await flash('r2', ...given(card), '--dry-run');
     expect(existsSync(record)).toBe(false);
-    await flash('r2', ...given(newCard()));
+    await flash('r2', ...given(card));
     expect(readFileSync(record, 'utf8')).toMatch(/^orchard\/r2 swarm\.yaml current=\w{12} /m);
   });
 
