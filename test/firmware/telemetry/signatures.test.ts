@@ -277,6 +277,7 @@ describe('a member', () => {
     [['repair'], 'member', REPAIR, false],
     [['repair'], 'member', { change: '  repair  7 replace r2 ' }, false],
     [['repair'], 'member', { change: 'repair 0 add r3 3 3' }, false],
+    [['repair'], 'member', { change: 'repair 2 join r1' }, false],
     [['repair'], 'member', { change: 'remove repair' }, true],
     [['repair'], 'stop', {}, true],
     [['member'], 'member', REPAIR, false],
