@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isRobot, memberIds } from '../../src/protocol/index.ts';
 import { byName, fields, list, maybe, TEXT } from '../../src/runtime/shape.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
+import { readLocks } from '../config/members-lock.ts';
 import { agreed, isCompatible, type KnownNumbering } from '../config/numbering.ts';
 import type { SwarmConfig } from '../config/swarm-config.ts';
 import type { BrokerCredentials } from '../mqtt/broker-access.ts';
@@ -24,8 +25,10 @@ export const NO_ANSWER: SwarmAnswer = { known: null, silent: [], differing: [] }
 interface Asker {
   readonly credentials: BrokerCredentials;
   readonly ring: KeyRing;
-  /** The member that asks, which ignores its own report and those of offline members. */
+  /** The member that asks. Absent for a tool. */
   readonly self?: string | undefined;
+  /** The command starts all members, which form a new swarm if none is running. */
+  readonly startsAll?: boolean | undefined;
 }
 
 /** A broker that neither answers nor refuses must not delay a start for long. */
@@ -44,20 +47,23 @@ export async function askNumbering(config: SwarmConfig, asker: Asker): Promise<S
   const retained = await fetchRetained(config, asker.credentials);
   const members = [...retained].flatMap(([topic, payload]) => {
     const [, , kind, id = '', leaf] = topic.split('/');
-    if (leaf !== 'availability' || id === asker.self) return [];
+    if (leaf !== 'availability') return [];
     const by = { swarm, zone, id, kind: kind === 'robots' ? kind : 'pads' } as const;
     const message = retained.get(numberingTopic(by));
     return {
       id,
-      isOnline: Buffer.from(payload).toString() === 'online',
+      isOnline: id !== asker.self && Buffer.from(payload).toString() === 'online',
       report: message ? parseReport(message, by, asker.ring) : null,
       state: stateIn(retained.get(stateTopic(by)), zone),
     };
   });
   const online = members.flatMap(({ isOnline, report }) => (isOnline && report) || []);
-  // An offline member that is not a board may belong to a bench test or an earlier swarm.
-  const boards = members.flatMap(({ report }) => (report?.isDeployed && !asker.self ? report : []));
-  const reports = online.length > 0 ? online : boards;
+  // An offline member may belong to a bench test or an earlier swarm, which a lock would tell.
+  const isLastResort = !asker.startsAll && readLocks(config).intact.length === 0;
+  const offline = members.flatMap(({ report }) =>
+    report?.isGiven && (isLastResort || (report.isDeployed && !asker.self)) ? report : [],
+  );
+  const reports = online.length > 0 ? online : offline;
   const silent = members.filter(({ isOnline, report, state }) => isOnline && !report && state);
   return {
     known: agreed(reports.filter(({ isGiven }) => isGiven)) ?? agreed(reports),

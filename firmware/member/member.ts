@@ -43,6 +43,7 @@ import {
 } from './resources.ts';
 import { type MemberSlots, openMemberSlots } from './slots/member-slots.ts';
 import { loadStartKeys } from './start-keys.ts';
+import { missingLockHint } from './unknown-numbers.ts';
 import { WireVersions } from './wire-versions.ts';
 
 interface MemberOptions extends ResourceOptions {
@@ -423,6 +424,9 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.eventLog.take(record);
     this.telemetry.note(record);
     if (event.event === 'alarm') service.alarmRaised(event);
+    // The others may remember a different disk because this is another member's number.
+    const hint = event.event === 'alarm' && event.code === 'state-lost' && missingLockHint(config);
+    if (hint) log.warn(hint);
     service.changed();
   }
 

@@ -41,9 +41,9 @@ export function silentSwarmError(config: SwarmConfig, answer: SwarmAnswer): Conf
       );
 }
 
-/** Completes a message about a member that may be running under another's number. */
-export function missingLockHint({ givenNumbers, anonymous }: SwarmConfig): string {
+/** For a member that may be running under another's number. Null if a tool has numbered it. */
+export function missingLockHint({ givenNumbers, anonymous }: SwarmConfig): string | null {
   return givenNumbers || anonymous
-    ? ''
-    : `. Without members.lock, the order of the lines gives the numbers, so if that has changed, ${COPY_LOCK}`;
+    ? null
+    : `without members.lock, a member that has no state takes its number from the order of the lines; if they were ever added, moved or deleted, ${COPY_LOCK}, and restart it`;
 }

@@ -19,13 +19,17 @@ import {
 import { brokerCredentials, MONITOR_USER } from '../../firmware/mqtt/index.ts';
 
 /** There is no answer without telemetry, or on a computer that lacks the key or the password. */
-export async function askSwarm(config: SwarmConfig): Promise<SwarmAnswer> {
+export async function askSwarm(
+  config: SwarmConfig,
+  { isPartial = true } = {},
+): Promise<SwarmAnswer> {
   if (config.anonymous || config.telemetry === null) return NO_ANSWER;
   try {
     const { ring } = loadKeyFile(config);
     return await askNumbering(config, {
       credentials: brokerCredentials(config, MONITOR_USER),
       ring,
+      startsAll: !isPartial,
     });
   } catch (error) {
     if (error instanceof ConfigError) return NO_ANSWER;
@@ -54,7 +58,7 @@ export async function withReportedNumbers(
   path: string,
   options: LoadOptions,
 ): Promise<readonly SwarmConfig[]> {
-  const answers = await Promise.all(zones.map(askSwarm));
+  const answers = await Promise.all(zones.map((zone) => askSwarm(zone)));
   const reported = new Map(zones.map(({ zone }, at) => [zone, answers[at]!.known]));
   return answers.some(({ known }) => known) ? loadZones(path, { ...options, reported }) : zones;
 }

@@ -35,7 +35,7 @@ export async function planMembers(
     });
   const isPartial = !command.all || (command.without ?? []).length > 0;
   const planning = zones.map(async (zone) =>
-    planForBoards(zone, boards, { answer: await askSwarm(zone), isPartial }),
+    planForBoards(zone, boards, { answer: await askSwarm(zone, { isPartial }), isPartial }),
   );
   const plans = await unlessInterrupted(Promise.all(planning), signal);
   if (command.dryRun) for (const line of planLines(plans)) reporter.log(line);

@@ -109,11 +109,11 @@ export async function run(command: MemberCommand): Promise<void> {
       await giveUpSlot(config, log);
       continue;
     }
-    if (end.how === 'twin')
-      throw new ExitError(
-        duplicateIdText(id, end.reason) + newcomerHint(stay) + missingLockHint(stay.config),
-        EXIT.config,
-      );
+    if (end.how === 'twin') {
+      const hint = missingLockHint(stay.config);
+      if (hint) log.warn(hint);
+      throw new ExitError(duplicateIdText(id, end.reason) + newcomerHint(stay), EXIT.config);
+    }
     if (end.how === 'for-good' && openNotifier(process.env)) process.exit(EXIT.shutDown);
     if (end.how === 'travel') travel?.go();
     else if (end.how !== 'renew') break;

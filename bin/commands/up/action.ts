@@ -49,9 +49,10 @@ export async function run({
   ...command
 }: UpCommand): Promise<void> {
   const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
+  const isPartial = ids.length > 0;
   const plans = await Promise.all(
     loadZones(file, { set: command.set }).map(async (zone) =>
-      planForStates(zone, { answer: await askSwarm(zone), isPartial: ids.length > 0 }),
+      planForStates(zone, { answer: await askSwarm(zone, { isPartial }), isPartial }),
     ),
   );
   const isReplacement = (): boolean =>

@@ -12,7 +12,7 @@ import { reportText } from '../../../firmware/telemetry/numbering-report.ts';
 import { memberIds } from '../../../src/protocol/index.ts';
 import { newestKey, ringOfOne } from '../../../src/wire/keyring.ts';
 import { askSwarm, loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
-import { planForBoards } from '../../../tools/members/plan.ts';
+import { planForBoards, saveLock } from '../../../tools/members/plan.ts';
 import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST } from '../../bin/run-roost.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
@@ -107,8 +107,8 @@ test('a copy without the lock numbers a new card, and revokes the right robot', 
   expect(typeof key === 'string' ? key : newestKey(key.ring).revoked).toEqual([2]);
 });
 
-test('a report counts only if it is signed, and its member is online or a board', async () => {
-  const { retain, report, toolOrder, cardOrder } = await newSwarm();
+test('a report must be signed, and an offline bench member does not overrule a lock', async () => {
+  const { file, retain, report, toolOrder, cardOrder } = await newSwarm();
   const orders = async () => [await toolOrder(), await cardOrder('r2')];
   await retain('availability', 'online');
   await report(true, ringOfOne(new Uint8Array(2), new Uint8Array(32)));
@@ -116,6 +116,10 @@ test('a report counts only if it is signed, and its member is online or a board'
   await report(false);
   expect(await orders()).toEqual([FIRST, FIRST]);
   await retain('availability', 'offline');
+  expect(await orders()).toEqual([FIRST, FIRST]);
+  const config = loadSwarm(file, { env: {} });
+  expect((await askSwarm(config, { isPartial: false })).known).toBeNull();
+  saveLock(planForBoards(config, []));
   expect(await orders()).toEqual([EDITED, EDITED]);
   await report(true);
   expect(await orders()).toEqual([FIRST, EDITED]);
