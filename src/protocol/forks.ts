@@ -4,7 +4,7 @@
  *
  * Each side of a fork has its own majority, and knows nothing of the other's leases. Every sign of a
  * fork therefore restarts the quarantine of the passive pads. A zone that was never repaired sends
- * none of these frames.
+ * none of these frames, unless an operator probes a member.
  */
 import type { Context } from './context.ts';
 import { type History, historyName, isRepaired, joinEpochOf } from './history.ts';
@@ -87,6 +87,11 @@ export class Forks {
   /** This member or a peer has started, or has just become able to read the other's frames. */
   greet(): void {
     if (this.announces) this.schedule(this.context.now);
+  }
+
+  /** New disks that have vouched for each other start a second history, even without a repair. */
+  announce(): void {
+    if (this.context.version > 0) this.schedule(this.context.now);
   }
 
   /** The history has changed. A join settles every conflict that was heard before it. */

@@ -30,7 +30,7 @@ export function joinEpochOf(history: History): number {
   return history.findLast(isJoin)?.epoch ?? 0;
 }
 
-/** Histories without a forced change cannot conflict with each other (S7). */
+/** Histories without a forced change cannot conflict, unless most disks were lost (S7). */
 export function isRepaired(history: History): boolean {
   return history.some(({ forced }) => forced);
 }

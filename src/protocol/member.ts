@@ -369,6 +369,7 @@ export class Member {
       case 'introduce':
         join.introduce();
         membership.askForChanges();
+        this.layers.forks.announce();
         break;
       case 'repair':
         rollCall.begin(input.change);

@@ -150,6 +150,34 @@ describe.each(['lan', 'wifi', 'hc12'] as const)('a fork over %s', (profile) => {
 });
 
 describe('members', () => {
+  test('notice on a probe that a new SD card has started a second history without a repair', () => {
+    const { swarm, run, host, runOnly, alarmsOf, rosterOf } = swarmOf('lan', {
+      robots: 1,
+      roster: {
+        robots: [{ id: 'r1', rank: 1 }],
+        pads: [
+          { id: 'p1', guard: 'robots' },
+          { id: 'p2', guard: 'controller', addedAt: 2 },
+        ],
+      },
+    });
+    // The new card has no witness, which is beyond these guarantees.
+    swarm.fail = () => {};
+    const giveRank = (rank: number): void => {
+      host('r1').command('member', undefined, { how: 'rank', id: 'r1', rank });
+      run(5000);
+    };
+    giveRank(5);
+    host('r1').loseDisk();
+    runOnly('r1');
+    giveRank(6);
+    expect(rosterOf('r1')).toMatchObject({ version: 1, robots: { r1: 6 } });
+    runOnly('r1', 'p2');
+    host('r1').command('member', undefined, { how: 'probe', id: 'r1' });
+    run(2000);
+    expect(alarmsOf('r1')).toContain('members-disagree');
+  });
+
   test('notice a fork among so many that they answer in turn', () => {
     const { swarm, force, runOnly, run, host, alarmsOf } = swarmOf('lan', { robots: 9 });
     const ids = swarm.robots.map(({ name }) => name);
