@@ -27,6 +27,8 @@ export interface ZoneLock {
   readonly boards?: Numbering | undefined;
   /** Members whose lines are back, and which the running swarm has yet to accept. */
   readonly returning?: readonly string[] | undefined;
+  /** Robots whose rank was edited, while the running swarm may have stored another one. */
+  readonly reranked?: readonly string[] | undefined;
 }
 
 /** By `lockKey`. */
@@ -37,6 +39,7 @@ const ZONE = fields({
   deployed: maybe(oneOf(true)),
   origin: maybe(TEXT),
   returning: maybe(list(TEXT)),
+  reranked: maybe(list(TEXT)),
 });
 const LOCK = fields({ format: oneOf(FORMAT), zones: byName(ZONE) });
 

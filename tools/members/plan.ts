@@ -57,7 +57,7 @@ interface PlanContext {
 }
 
 /** What is known about the swarm before the plan. */
-type Before = Pick<ZoneLock, 'members' | 'returning'>;
+type Before = Pick<ZoneLock, 'members' | 'returning' | 'reranked'>;
 
 /**
  * The plan for `roost flash`, given the boards of this zone that could be read. Throws a
@@ -106,11 +106,11 @@ export function localLock(config: SwarmConfig): ZoneLock | undefined {
   return zoneLocks(readLocks(config), lockKey(config))[0];
 }
 
-/** Only this machine's lock knows which members are still on their way back. */
+/** Only this machine's lock knows which returns and ranks have yet to be applied. */
 function withIntentions(known: KnownNumbering, local: ZoneLock | undefined): Before {
   if (local === undefined || !isCompatible(local.members, known.members)) return known;
-  const { returning = [] } = local;
-  return { members: known.members, returning };
+  const { returning, reranked } = local;
+  return { members: known.members, returning, reranked };
 }
 
 function planFrom(
@@ -139,6 +139,9 @@ function planFrom(
   const returning = members.filter(
     (one, at) => !one.unlisted && (known[at]?.unlisted || before?.returning?.includes(one.id)),
   );
+  const reranked = members.filter(
+    (one, at) => one.rank !== (known[at]?.rank ?? one.rank) || before?.reranked?.includes(one.id),
+  );
   const boards = local?.deployed ? local.members : local?.boards;
   if (typeof renumbered === 'string')
     warnings.push(`${renumbered}, which requires a new swarm (see docs/run/operating.md)`);
@@ -160,6 +163,7 @@ function planFrom(
       files: local?.files ?? [],
       ...(deploys ? { deployed: true } : { origin: originOf(config), ...(boards && { boards }) }),
       ...(returning.length > 0 && { returning: returning.map(({ id }) => id) }),
+      ...(reranked.length > 0 && { reranked: reranked.map(({ id }) => id) }),
     },
   };
 }
@@ -203,7 +207,9 @@ export function saveLock({ config, lock }: Pick<MembersPlan, 'config' | 'lock'>)
 export function boardLockText(zones: readonly SwarmConfig[]): string | null {
   const entries = zones.flatMap((config): [string, ZoneLock][] => {
     const lock = localLock(config);
-    return lock?.deployed ? [[lockKey(config), { ...lock, returning: undefined }]] : [];
+    return lock?.deployed
+      ? [[lockKey(config), { ...lock, returning: undefined, reranked: undefined }]]
+      : [];
   });
   return entries.length === 0 ? null : lockText(Object.fromEntries(entries));
 }
