@@ -2,7 +2,13 @@
  * The changes that make the members of a running zone match its swarm file. They follow from the
  * file and the members' states, so an interrupted run is continued by the next one.
  */
-import { allRobots, memberOf, type RobotEntry, type Roster } from '../../src/protocol/index.ts';
+import {
+  allRobots,
+  listedPads,
+  memberOf,
+  type RobotEntry,
+  type Roster,
+} from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { JOIN_LINE, joinOrder, returningAfterJoin } from './histories.ts';
 import { isTemporary, temporaryRank, toRerank } from './ranks.ts';
@@ -32,7 +38,15 @@ export function differences(wanted: Wanted, states: ZoneStates): MemberOrder[] {
   const { roster, leaving, reranked = [] } = wanted;
   const newest = newestRoster(states, roster);
   const { robots: ranks, removed = [], retired = [] } = newest;
-  const returning = [...wanted.returning, ...returningAfterJoin(newest, roster)];
+  const returning = [
+    ...wanted.returning,
+    ...returningAfterJoin(newest, roster),
+    ...ifAllOut(listedVoters(roster), removed),
+    ...ifAllOut(
+      listedPads(roster).filter(({ corridor }) => !corridor),
+      retired,
+    ),
+  ];
   const isMember = ({ id }: RobotEntry): boolean => Object.hasOwn(ranks, id);
   const listed = listedVoters(roster).filter(
     (robot) => isMember(robot) || !removed.includes(robot.id) || returning.includes(robot.id),
@@ -56,6 +70,11 @@ export function differences(wanted: Wanted, states: ZoneStates): MemberOrder[] {
     ...padsBack.map((id): MemberOrder => ({ how: 'replace', id })),
     ...removals(roster.pads.filter(({ id }) => !retired.includes(id))),
   ];
+}
+
+/** A file that lists only removed robots, or only retired pads, can only mean that they return. */
+function ifAllOut(listed: readonly { readonly id: string }[], out: readonly string[]): string[] {
+  return listed.every(({ id }) => out.includes(id)) ? listed.map(({ id }) => id) : [];
 }
 
 /** The best change that is possible now. `hasFailed` excludes those that were already tried. */

@@ -21,7 +21,7 @@ import { repairFor } from './repair.ts';
 import { assumingConsent, deletedLocalRobots, isSafeUnconfirmed } from './unattended.ts';
 import { POLL_INTERVAL_MS, REAL_TIME } from './zone-clock.ts';
 import { openZoneConnection, type ZoneConnection } from './zone-connection.ts';
-import { newestRoster } from './zone-states.ts';
+import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface ReconcileOptions {
   /** The members that were just started, and are therefore awaited. */
@@ -43,6 +43,8 @@ const PATIENCE_MS = 60_000;
 /** A new disk may be unable to join, so the wait for that is short. */
 const JOIN_BEATS = 30;
 const RETURN_PROBES = 3;
+/** How often refused changes are tried again. */
+const RETRIES = 2;
 const NO_ROBOT =
   'cannot change the members: no robot reports its state; start the robots, check their telemetry, and run this command again';
 const NOTHING_TO_DO: Reconciled = { problems: [], stranded: [] };
@@ -56,7 +58,7 @@ export async function reconcileMembers(
   const lock = localLock(config);
   const { roster, telemetry } = config;
   const leaving = (lock?.members ?? []).filter(({ unlisted }) => unlisted).map(({ id }) => id);
-  const wanted = { roster, returning: lock?.returning ?? [], leaving };
+  const wanted = { roster, returning: lock?.returning ?? [], leaving, reranked: lock?.reranked };
   const unchecked = (code: MemberProblem['code'], text: string): Reconciled =>
     differences(wanted, new Map()).length > 0
       ? { problems: [{ code, text }], stranded: [] }
@@ -85,8 +87,8 @@ export async function reconcileMembers(
     if (left?.isFork) return forked(zone, left.text);
     if (left) options.say(`warning: ${left.text}`);
     const failures = await applyChanges(zone, config, wanted, options);
-    if (lock?.returning && differences(wanted, states).length === 0)
-      saveLock({ config, lock: { ...lock, returning: undefined } });
+    if ((lock?.returning || lock?.reranked) && differences(wanted, states).length === 0)
+      saveLock({ config, lock: { ...lock, returning: undefined, reranked: undefined } });
     if (failures.length > 0 && isForked(zone)) return forked(zone, failures[0]!.text);
     const problems = [...failures, ...remainingProblems(wanted, states)];
     return { problems, stranded: problems.length > 0 ? strandedRobots(wanted, states) : [] };
@@ -171,12 +173,21 @@ async function applyChanges(
   const version = (): number => newestRoster(states, roster).version;
   /** The failures under the current roster version, by order. */
   const failures = new Map<string, MemberProblem>();
-  const next = () => nextChange(wanted, states, (order) => failures.has(memberOrderText(order)));
+  let retries = 0;
+  const next = async (): Promise<MemberOrder | undefined> => {
+    const order = nextChange(wanted, states, (one) => failures.has(memberOrderText(one)));
+    if (order || failures.size === 0 || retries === RETRIES) return order;
+    // On a slow or lossy link, the leader may not have heard a new robot yet.
+    retries += 1;
+    failures.clear();
+    await (zone.clock ?? REAL_TIME).sleep(zone.rollCallMs);
+    return nextChange(wanted, states);
+  };
   const isSafe = (order: MemberOrder): boolean => {
     const repair = repairFor(order, states, roster);
     return repair !== null && isSafeUnconfirmed(repair, roster, local);
   };
-  for (let order = next(); order; order = next()) {
+  for (let order = await next(); order; order = await next()) {
     const current = order;
     const line = changeLine(order, roster);
     const before = version();
@@ -187,13 +198,22 @@ async function applyChanges(
     if (outcome.done) say(`done: ${line}`);
     if (outcome.done || version() !== before) {
       failures.clear();
+      retries = 0;
       await awaitCalm(zone, config);
       continue;
     }
-    const text = `cannot ${line}: ${outcome.why}`;
+    const text = `cannot ${line}: ${outcome.why}${hintFor(order, states)}`;
     failures.set(memberOrderText(order), { code: 'failed', id: order.id, text });
     // A leader with an earlier file may refuse one change, and accept another that replaces it.
     if (!outcome.isRefused) break;
   }
-  return [...failures.values()];
+  return [...new Map([...failures.values()].map((one) => [one.text, one])).values()];
+}
+
+/** The members' own messages cannot tell a robot that is off from one that they do not hear. */
+function hintFor({ id }: MemberOrder, states: ZoneStates): string {
+  const leader = leaderOf(states);
+  return leader !== null && states.get(id)?.leader === null
+    ? `. ${id} is running, but does not hear ${leader}: check its link and its key, and run this command again`
+    : '';
 }

@@ -2,7 +2,7 @@
 import { commandFor } from '../../firmware/index.ts';
 import { listedPads, majority } from '../../src/protocol/index.ts';
 import { changeLine, differences, listedVoters, type Wanted } from './differences.ts';
-import { withOtherRank } from './ranks.ts';
+import { temporaryRank, withOtherRank } from './ranks.ts';
 import { newestRoster, type ZoneStates } from './zone-states.ts';
 
 export interface MemberProblem {
@@ -15,17 +15,15 @@ export interface MemberProblem {
 
 export function remainingProblems(wanted: Wanted, states: ZoneStates): MemberProblem[] {
   const { roster, leaving } = wanted;
-  const { robots: ranks, retired = [] } = newestRoster(states, roster);
+  const { robots: ranks } = newestRoster(states, roster);
   const listed = listedVoters(roster);
   const orders = differences(wanted, states);
   const isPlanned = ({ id }: { readonly id: string }): boolean =>
     orders.some((order) => order.id === id);
   const off = listed.filter(({ id }) => !states.has(id));
-  const pads = listedPads(roster).filter(({ corridor }) => !corridor);
-  const removed = [
-    ...listed.filter(({ id }) => states.has(id) && !Object.hasOwn(ranks, id)),
-    ...(pads.every(({ id }) => retired.includes(id)) ? pads : []),
-  ].filter((member) => !isPlanned(member));
+  const removed = listed.filter(
+    (robot) => states.has(robot.id) && !Object.hasOwn(ranks, robot.id) && !isPlanned(robot),
+  );
   const kept = Object.keys(ranks).filter(
     (id) => !listed.some((robot) => robot.id === id) && !leaving.includes(id),
   );
@@ -38,16 +36,16 @@ export function remainingProblems(wanted: Wanted, states: ZoneStates): MemberPro
       const text = `cannot ${changeLine(blocked, roster)}: ${id} is not running; start it, and run this command again`;
       return { code: 'not-running', id, text };
     }),
-    ...removed.map((member): MemberProblem => {
-      const { id } = member;
-      const fix = commandFor('guard' in member ? 'member replace' : 'member add', id);
+    ...removed.map(({ id, rank }): MemberProblem => {
+      const isTaken = Object.values(ranks).includes(rank);
+      const fix = `${commandFor('member add', id)}${isTaken ? ` ${temporaryRank(listed, ranks)}` : ''}`;
       const text = `${id} was removed from the swarm, but has a line in the swarm file; delete the line, or bring it back with: ${fix}`;
       return { code: 'removed', id, text };
     }),
     ...withOtherRank(listed, ranks)
       .filter((robot) => !isPlanned(robot))
       .map(({ id, rank }): MemberProblem => {
-        const text = `${id} has rank ${ranks[id]} in the swarm, but ${rank} in the swarm file; to apply the file, run: ${commandFor('member rank', id)} ${rank}`;
+        const text = `${id} has rank ${ranks[id]} in the swarm, but ${rank} in the swarm file; correct its line, or run: ${commandFor('member rank', id)} ${rank}`;
         return { code: 'other-rank', id, text };
       }),
   ];
