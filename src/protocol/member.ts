@@ -31,7 +31,14 @@ import { Pad, type PadFacts } from './pad.ts';
 import { MAX_BOOT } from './peers.ts';
 import { asGuess, Presence } from './presence.ts';
 import { RollCall } from './roll-call.ts';
-import { isAcceptor, isRobot, type MemberIndex, outranks, type PadIndex } from './roster.ts';
+import {
+  isAcceptor,
+  isRobot,
+  type MemberIndex,
+  outranks,
+  type PadIndex,
+  robotCount,
+} from './roster.ts';
 import { Services } from './service.ts';
 import type { MemberInput, Output } from './step.ts';
 import { parseTimerKey, type ZoneTimer } from './timers.ts';
@@ -532,6 +539,11 @@ export class Member {
    */
   private checkReception(): void {
     const { context, join, election, pads } = this.layers;
+    const { roster, votes } = context;
+    // The only robot guards a passive pad by itself, and may have no member to hear.
+    const isAlone =
+      votes && robotCount(roster) === 1 && roster.pads.some(({ guard }) => guard === 'robots');
+    if (isAlone) context.isDeaf = false;
     const askedMs = context.now - join.helloAtMs;
     if (
       join.helloAtMs <= context.heardAtMs ||
@@ -540,6 +552,7 @@ export class Member {
       join.sendHello(true);
       return;
     }
+    if (isAlone) return;
     if (context.isDeaf || askedMs < passTimeoutMs(context) + 2 * context.answersMs) return;
     context.isDeaf = true;
     election.stepDown();

@@ -43,6 +43,13 @@ test('after a repair, only the robot that holds a lease can end it', () => {
   expect(admits(pad.hear(1, exit), fence(5000, 3), 0)).toBe(true);
 });
 
+test('a robot that has heard no member leads once a repair makes it the only robot', () => {
+  const robot = new Actor(0, { ...PASSIVE, robots: 2 }).step({ type: 'want', pad: 0, urgency: 0 });
+  expect(robot.wait(60_000).state.context.isDeaf).toBe(true);
+  robot.step({ type: 'repair', change: { do: 'remove', place: 1 } });
+  expect(robot.wait(60_000).member.isLeading).toBe(true);
+});
+
 test('a repair completes a pending change instead of replacing it', () => {
   const robot = Actor.ready(0, { durable: { agreed: { epoch: 1, change: REMOVE } } });
   robot.step({ type: 'repair', change: { do: 'remove', place: 1 } });
