@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { memberOrderText } from '../../firmware/telemetry/index.ts';
-import { dockedLeaseOf, listedPads } from '../../src/protocol/index.ts';
+import { allRobots, dockedLeaseOf, listedPads } from '../../src/protocol/index.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { type Confirm, changeMembers, GATHER_MS } from './ask-leader.ts';
 import {
@@ -21,7 +21,7 @@ import { repairFor } from './repair.ts';
 import { assumingConsent, deletedLocalRobots, isSafeUnconfirmed } from './unattended.ts';
 import { POLL_INTERVAL_MS, REAL_TIME } from './zone-clock.ts';
 import { openZoneConnection, type ZoneConnection } from './zone-connection.ts';
-import { leaderOf, newestRoster, type ZoneStates } from './zone-states.ts';
+import { leaderOf, newestRoster } from './zone-states.ts';
 
 export interface ReconcileOptions {
   /** The members that were just started, and are therefore awaited. */
@@ -60,7 +60,7 @@ export async function reconcileMembers(
   const leaving = (lock?.members ?? []).filter(({ unlisted }) => unlisted).map(({ id }) => id);
   const wanted = { roster, returning: lock?.returning ?? [], leaving, reranked: lock?.reranked };
   const unchecked = (code: MemberProblem['code'], text: string): Reconciled =>
-    differences(wanted, new Map()).length > 0
+    differences(wanted, new Map()).length + leaving.length + wanted.returning.length > 0
       ? { problems: [{ code, text }], stranded: [] }
       : NOTHING_TO_DO;
   if (telemetry === null)
@@ -87,7 +87,10 @@ export async function reconcileMembers(
     if (left?.isFork) return forked(zone, left.text);
     if (left) options.say(`warning: ${left.text}`);
     const failures = await applyChanges(zone, config, wanted, options);
-    if ((lock?.returning || lock?.reranked) && differences(wanted, states).length === 0)
+    const isComplete =
+      differences(wanted, states).length === 0 &&
+      listedVoters(roster).every(({ id }) => states.has(id));
+    if ((lock?.returning || lock?.reranked) && isComplete)
       saveLock({ config, lock: { ...lock, returning: undefined, reranked: undefined } });
     if (failures.length > 0 && isForked(zone)) return forked(zone, failures[0]!.text);
     const problems = [...failures, ...remainingProblems(wanted, states)];
@@ -202,7 +205,7 @@ async function applyChanges(
       await awaitCalm(zone, config);
       continue;
     }
-    const text = `cannot ${line}: ${outcome.why}${hintFor(order, states)}`;
+    const text = `cannot ${line}: ${outcome.why}${hintFor(order, zone)}`;
     failures.set(memberOrderText(order), { code: 'failed', id: order.id, text });
     // A leader with an earlier file may refuse one change, and accept another that replaces it.
     if (!outcome.isRefused) break;
@@ -210,10 +213,13 @@ async function applyChanges(
   return [...new Map([...failures.values()].map((one) => [one.text, one])).values()];
 }
 
-/** The members' own messages cannot tell a robot that is off from one that they do not hear. */
-function hintFor({ id }: MemberOrder, states: ZoneStates): string {
+/** Causes that the members' own messages cannot name. */
+function hintFor({ id }: MemberOrder, { states, roster }: ZoneConnection): string {
   const leader = leaderOf(states);
-  return leader !== null && states.get(id)?.leader === null
-    ? `. ${id} is running, but does not hear ${leader}: check its link and its key, and run this command again`
+  if (leader !== null && states.get(id)?.leader === null)
+    return `. ${id} is running, but does not hear ${leader}: check its link and its key, and run this command again`;
+  const deleted = allRobots(roster).filter((robot) => robot.unlisted && states.has(robot.id));
+  return deleted.length > 0
+    ? `. An earlier swarm file is still running on ${deleted.map((robot) => robot.id).join(', ')}: switch off the robots whose lines are deleted, and run this command again`
     : '';
 }

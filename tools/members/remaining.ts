@@ -29,12 +29,19 @@ export function remainingProblems(wanted: Wanted, states: ZoneStates): MemberPro
   );
   const problems: MemberProblem[] = [
     ...off.flatMap(({ id }): MemberProblem | [] => {
+      const text = `${id} is not running; start it, and run this command again`;
+      // It may be the only robot that knows of the removal, which would then take effect again.
+      if (wanted.returning.length > 0)
+        return {
+          code: 'not-running',
+          id,
+          text: `cannot finish bringing back ${wanted.returning.join(', ')}: ${text}`,
+        };
       // Without a running member, any listed robot can make the changes possible.
       const order = orders.find((one) => one.how === 'add' && one.id === id);
       const blocked = order ?? (off.length === listed.length ? orders[0] : undefined);
       if (!blocked) return [];
-      const text = `cannot ${changeLine(blocked, roster)}: ${id} is not running; start it, and run this command again`;
-      return { code: 'not-running', id, text };
+      return { code: 'not-running', id, text: `cannot ${changeLine(blocked, roster)}: ${text}` };
     }),
     ...removed.map(({ id, rank }): MemberProblem => {
       const isTaken = Object.values(ranks).includes(rank);

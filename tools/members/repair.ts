@@ -54,6 +54,8 @@ export function repairFor(
       pendingOf(b) - pendingOf(a) ||
       Number(isLeaving(b)) - Number(isLeaving(a)) ||
       Number(voters.includes(b)) - Number(voters.includes(a)) ||
+      // A robot whose line is deleted checks ranks against its earlier file.
+      Number(isListed(first, b)) - Number(isListed(first, a)) ||
       (a < b ? -1 : 1),
   );
   const informed = [...new Map([...offline, ...controllers, ...states])]

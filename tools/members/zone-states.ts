@@ -1,6 +1,6 @@
 /** What the published states of a zone's members say about its membership. */
 
-import type { Roster, Standing } from '../../src/protocol/index.ts';
+import { allRobots, type Roster, type Standing } from '../../src/protocol/index.ts';
 import type { RosterStatus } from '../../src/roles/index.ts';
 
 /** The part of a member's published state that is needed here (src/roles/describe.ts). */
@@ -47,11 +47,18 @@ export function joinEpochOf(roster: RosterStatus | undefined): number {
   return roster?.join?.epoch ?? 0;
 }
 
-/** A join outranks any version, because the members of a longer history adopt the joined one. */
+/**
+ * A join outranks any version, because the members of a longer history adopt the joined one. A robot
+ * whose line is deleted comes last among equals, because its earlier file has other ranks and pads.
+ */
 export function newestRoster(states: ZoneStates, first: Roster): RosterStatus {
-  const [newest] = [...states.values()].sort(
-    ({ roster: a }, { roster: b }) =>
-      joinEpochOf(b) - joinEpochOf(a) || (b?.version ?? 0) - (a?.version ?? 0),
+  const deleted = [...allRobots(first), ...first.pads].filter(({ unlisted }) => unlisted);
+  const isDeleted = (id: string): number => Number(deleted.some((member) => member.id === id));
+  const [newest] = [...states].sort(
+    ([one, { roster: a }], [other, { roster: b }]) =>
+      joinEpochOf(b) - joinEpochOf(a) ||
+      (b?.version ?? 0) - (a?.version ?? 0) ||
+      isDeleted(one) - isDeleted(other),
   );
-  return rosterOf(newest, first);
+  return rosterOf(newest?.[1], first);
 }

@@ -90,6 +90,25 @@ test('a removed robot returns without a restored line only if the file lists no 
   expect(edited('r1:1 r2:2', 'r1:1', { removed: ['r1'] }).apply()).toBe('add r1, remove r2');
 });
 
+test('a return stays unfinished while a listed robot is not running', () => {
+  const swarm = edited('r1:1 r2:2', 'r1:1 r2:2', { returning: ['r1'], off: ['r2'] });
+  expect([swarm.apply(), swarm.codes()]).toEqual(['', ['not-running']]);
+});
+
+test('a deleted robot that runs its earlier file neither gives the ranks nor makes a repair', () => {
+  const { wanted, states } = edited('r1:1 r2:2 r3:3 r4:4', 'r2:5 t1:2');
+  const state = states.get('r2')!;
+  const current = { version: 1, robots: { r1: 1, r2: 5, r3: 3, r4: 4 } };
+  const all = new Map([
+    ['r1', state],
+    ['r2', { ...state, roster: current }],
+    ['t1', { ...state, roster: current }],
+  ]);
+  const order = nextChange(wanted, all)!;
+  expect(order).toMatchObject({ how: 'add', id: 't1', rank: 2 });
+  expect(repairFor(order, all, wanted.roster)?.by).toBe('r2');
+});
+
 test('a newcomer that is not running strands no robot', () => {
   const swarm = edited('r1:1', 'r1:1 t1:2', { off: ['t1'], guard: 'robots' });
   expect([swarm.apply(), swarm.codes(), swarm.stranded()]).toEqual(['', ['not-running'], []]);
