@@ -6,8 +6,9 @@
  * fork therefore restarts the quarantine of the passive pads. A zone that was never repaired sends
  * none of these frames, unless an operator probes a member.
  */
+import type { CommittedChange } from './changes.ts';
 import type { Context } from './context.ts';
-import { type History, historyName, isRepaired, joinEpochOf } from './history.ts';
+import { type History, historyName, isJoin, isRepaired, joinEpochOf } from './history.ts';
 import type { Beat, Copy, HistoryNotice } from './message.ts';
 import type { Pad } from './pad.ts';
 import type { MemberIndex } from './roster.ts';
@@ -61,9 +62,9 @@ export class Forks {
     return Math.max(2 * this.roundMs, dockedLeaseOf(this.context.timing) / count);
   }
 
-  /** Whether a change from `peer` may extend this member's history. */
-  mayFollow(peer: MemberIndex): boolean {
-    return !(this.hearsConflict || this.isForked) || this.agreeing.has(peer);
+  /** Whether a change from `peer` may extend this member's history. A join implies a conflict. */
+  mayFollow(peer: MemberIndex, change: CommittedChange): boolean {
+    return !(this.hearsConflict || this.isForked || isJoin(change)) || this.agreeing.has(peer);
   }
 
   /** Precedes a CHANGE or HAVE, so that its receivers can tell whether it belongs to their history. */

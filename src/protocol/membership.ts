@@ -446,13 +446,14 @@ export class Membership {
       this.noteAgreed(from);
       return;
     }
-    if (made && version === this.catchUpVersion) {
+    // Release 0.4.0 forwards a join without vouching for it, which the peer would not follow.
+    if (made && version === this.catchUpVersion && !isJoin(message)) {
       this.catchUpVersion = null;
       context.clearTimer('news');
     }
     if (version > context.version + 1) this.requestChanges();
     else if (version === context.version + 1) {
-      if (made && this.forks.mayFollow(from)) {
+      if (made && this.forks.mayFollow(from, message)) {
         this.install(message);
         this.sendHave();
       } else if (!made && !this.forks.isForked) this.handleProposal(message);

@@ -49,7 +49,7 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     rule: 'during a fork, a member follows only peers with its own history',
     endangers: 'S7',
     file: 'src/protocol/membership.ts',
-    find: 'made && this.forks.mayFollow(from)',
+    find: 'made && this.forks.mayFollow(from, message)',
     replace: 'made',
     hunt: null,
     test: [FORKS, 'do not extend their history with the changes of a longer one'],

@@ -1,6 +1,7 @@
 /** Forced roster changes and retired pads (docs/protocol.md, "Repair"). */
 import { expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
+import { historyName } from '../../../src/protocol/history.ts';
 import { rollCallMs } from '../../../src/protocol/roll-call.ts';
 import { Cluster } from './cluster.ts';
 import { Actor, fence, LAN } from './stage.ts';
@@ -26,6 +27,17 @@ test('a robot waits out a docked lease after a forced removal, even if it restar
     expect(admits(acceptor.wait(1000))).toBe(true);
   }
   expect(admits(Actor.ready(0, PASSIVE).hear(1, made(REMOVE)))).toBe(true);
+});
+
+test('a member follows a join only after its sender has named the same history', () => {
+  const robot = Actor.ready(0, PASSIVE).hear(1, { ...made(REMOVE), forced: true });
+  const change = made({ do: 'replace', place: 1, disk: 9 }, 2);
+  const join = { ...change, epoch: 2 ** 16, forced: true } as const;
+  expect(robot.hear(1, join).disk.changes).toHaveLength(1);
+  const name = historyName(robot.disk.changes!);
+  const joinEpoch = join.epoch;
+  robot.hear(1, { kind: 'history', version: 1, name, joinEpoch, conflict: 'none', wants: 0 });
+  expect(robot.hear(1, join).disk.changes).toHaveLength(2);
 });
 
 test('a new card waits out a docked lease that the old card may have granted', () => {
