@@ -25,6 +25,7 @@ interface Commitments {
   /** The highest fence that was admitted or issued. */
   readonly fence: Fence;
   readonly leaseMs: number;
+  readonly foreign: boolean;
   readonly docked: Omit<DockedRecord, 'savedInBoot'> | null;
   /** Saved together with the lease, so that it costs no extra write. Null changes nothing. */
   readonly docking: Docking | null;
@@ -87,21 +88,28 @@ export class AcceptorStore {
   }
 
   /** Saves only if the stored record does not already cover these commitments. */
-  commit({ fence, leaseMs, docked, docking }: Commitments): void {
-    const { docked: before, ...record } = this.record;
+  commit({ fence, leaseMs, foreign, docked, docking }: Commitments): void {
+    const { docked: before, foreign: wasForeign = false, ...record } = this.record;
     const savedInBoot = this.context.durable.boot;
     const raises = isNewer(fence, record.ceiling);
     const hasDocked = docked
       ? before?.savedInBoot === savedInBoot && isSame(before.fence, docked.fence)
       : !before;
     const notes = this.changeFor(docking);
-    if (!raises && leaseMs === record.leaseMs && hasDocked && !notes) return;
+    const hasQuarantine = leaseMs === record.leaseMs && foreign === wasForeign;
+    if (!raises && hasQuarantine && hasDocked && !notes) return;
     const ceiling = raises
       ? { epoch: fence.epoch, counter: fence.counter + CEILING_STEP }
       : record.ceiling;
     const lease = docked && { robot: docked.robot, boot: docked.boot, fence: docked.fence };
     this.save(
-      { ...record, ceiling, leaseMs, ...(lease && { docked: { ...lease, savedInBoot } }) },
+      {
+        ...record,
+        ceiling,
+        leaseMs,
+        ...(foreign && { foreign }),
+        ...(lease && { docked: { ...lease, savedInBoot } }),
+      },
       notes,
     );
   }

@@ -126,6 +126,7 @@ export class Acceptor {
     }
     const unknownMs = Math.max(timing.leaseMs, restoredDocked ? 0 : record.leaseMs);
     this.quarantine = new Quarantine(context, pad, stoppedCleanly ? 0 : unknownMs);
+    if (record.foreign) this.quarantine.restart();
     // A controller with an empty disk will admit again, so it must outwait any forgotten lease. A
     // robot that lost its disk does not admit.
     if (isEmpty && !this.isRobot) this.quarantine.assumeDockedLease();
@@ -265,10 +266,11 @@ export class Acceptor {
   trackQuarantine(): void {
     const { context, pad, quarantine } = this;
     const { leaseMs } = context.timing;
-    const isLong = quarantine.pendingLeaseMs > leaseMs;
+    const isLong = quarantine.pendingLeaseMs > leaseMs || quarantine.awaitsForeignLease;
     if (isLong) context.setTimer('quarantine', quarantine.untilMs, pad);
     else context.clearTimer('quarantine', pad);
-    if (isLong || this.store.record.leaseMs > leaseMs) this.commit();
+    const { record } = this.store;
+    if (isLong || record.leaseMs > leaseMs || record.foreign) this.commit();
   }
 
   /** Admits from `epoch` on. The floor never decreases. */
@@ -425,6 +427,7 @@ export class Acceptor {
     this.store.commit({
       fence,
       leaseMs: Math.max(context.timing.leaseMs, lease?.lengthMs ?? 0, quarantine.pendingLeaseMs),
+      foreign: quarantine.awaitsForeignLease,
       docked: lease?.revoked ? null : longLease,
       docking,
     });

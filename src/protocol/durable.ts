@@ -31,6 +31,8 @@ export interface AcceptorRecord {
   /** The length of the longest lease that may be live. Sets the quarantine after a restart. */
   readonly leaseMs: number;
   readonly docked?: DockedRecord | undefined;
+  /** Another majority may have granted a lease, so the next start has a full quarantine. */
+  readonly foreign?: true | undefined;
   /** The lowest epoch that may be admitted. A controller admits none while this is 0. */
   readonly floorEpoch: number;
   /** Set by a planned stop that left no live lease, so the next start needs no quarantine. */

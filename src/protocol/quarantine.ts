@@ -50,6 +50,11 @@ export class Quarantine {
     return this.isOver ? 0 : this.leaseMs;
   }
 
+  /** The quarantine was restarted and is not over, so not even another start may shorten it. */
+  get awaitsForeignLease(): boolean {
+    return this.areReportsOld && !this.isOver;
+  }
+
   /** The disk cannot be trusted, so a docked lease may be live whatever it says. */
   assumeDockedLease(): void {
     this.leaseMs = Math.max(this.leaseMs, dockedLeaseOf(this.context.timing));

@@ -44,6 +44,7 @@ export const DURABLE: Shape = fields({
       ceiling: FENCE,
       leaseMs: DURATION,
       docked: maybe(fields({ robot: WHOLE, boot: WHOLE, fence: FENCE, savedInBoot: WHOLE })),
+      foreign: maybe(oneOf(true)),
       floorEpoch: WHOLE,
       atRest: maybe(oneOf(true)),
     }),

@@ -30,9 +30,8 @@ export const DOCKED: readonly Mutant[] = [
     rule: 'a docked lease is on disk before it is granted',
     endangers: 'S1',
     file: 'src/protocol/acceptor-store.ts',
-    find: '    if (!raises && leaseMs === record.leaseMs && hasDocked && !notes) return;',
-    replace:
-      '    if (docked || (!raises && leaseMs === record.leaseMs && hasDocked && !notes)) return;',
+    find: '    if (!raises && hasQuarantine && hasDocked && !notes) return;',
+    replace: '    if (docked || (!raises && hasQuarantine && hasDocked && !notes)) return;',
     hunt: within(20, { ...SLOW, ...PASSIVE, ...only('ambush') }),
     knownSeed: 4,
   },

@@ -29,6 +29,20 @@ test('a robot waits out a docked lease after a forced removal, even if it restar
   expect(admits(Actor.ready(0, PASSIVE).hear(1, made(REMOVE)))).toBe(true);
 });
 
+test('a restart does not let reports end the quarantine of a repair, but a later one does', () => {
+  const restart = ({ disk }: Actor): Actor => {
+    const robot = new Actor(0, { ...PASSIVE, durable: disk });
+    const answers = [{ to: 0, nonce: robot.state.join.nonce, boot: 0, otherDisk: false }];
+    for (const peer of [1, 2])
+      robot.hear(peer, { kind: 'welcome', answers, leases: { version: 1, pads: [] } });
+    return robot;
+  };
+  const repaired = Actor.ready(0, PASSIVE).hear(1, { ...made(REMOVE), forced: true });
+  const robot = restart(restart(repaired));
+  expect(admits(robot.wait(DOCKED_MS - 1))).toBe(false);
+  expect(admits(restart(robot.wait(1000)).wait(2 * LAN.leaseMs))).toBe(true);
+});
+
 test('a member follows a join only after its sender has named the same history', () => {
   const robot = Actor.ready(0, PASSIVE).hear(1, { ...made(REMOVE), forced: true });
   const change = made({ do: 'replace', place: 1, disk: 9 }, 2);
