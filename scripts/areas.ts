@@ -12,7 +12,12 @@ const REST = ['**/*'];
 export const AREAS: Readonly<Record<string, Area>> = {
   unit: { unit: REST },
   gate: {
-    campaigns: ['mutants/apply', 'sim/regressions', 'sim/campaign/gate.campaign'],
+    campaigns: [
+      'mutants/apply',
+      'sim/regressions',
+      'sim/campaign/gate.campaign',
+      'sim/explore/repairs',
+    ],
     integration: [
       'bin/up-reconcile',
       'processes/calm',

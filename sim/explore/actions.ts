@@ -4,7 +4,7 @@ import { type Fence, type Message, memberId, type Roster } from '../../src/proto
 /**
  * `tick` to `failDisk` apply to one member, and `pass` advances the time. A frame reaches all other
  * members except those in a mask (`deliver`), all with a duplicate to follow (`double`), or one
- * member only (`late`).
+ * member only (`late`). A robot forces a `repair` or a `join`, and `wait` lets the swarm run.
  */
 export const ACTION = {
   tick: 0,
@@ -19,6 +19,9 @@ export const ACTION = {
   deliver: 9,
   double: 10,
   late: 11,
+  join: 12,
+  repair: 13,
+  wait: 14,
 } as const;
 
 const KIND_BITS = 4;
@@ -32,6 +35,11 @@ export function actionOf(kind: number, part: number): number {
 /** Packs a delivery. `mask` has the members that miss the message or, for `late`, receive it. */
 export function frameAction(kind: number, message: number, mask: number): number {
   return (((message << MASK_BITS) | mask) << KIND_BITS) | kind;
+}
+
+/** Packs a repair by one robot that removes or adds another. */
+export function repairAction(by: number, robot: number): number {
+  return frameAction(ACTION.repair, by, robot);
 }
 
 export function kindOf(action: number): number {
@@ -54,6 +62,9 @@ export function maskOfAction(action: number): number {
 /** Stands for all members but the sender. */
 export const ALL = 7;
 
+/** The part of a `wait` is a member that is out of range, `ALL` in range, or this: every HISTORY is lost. */
+export const NO_HISTORY = 8;
+
 /** Packs a frame in flight to `ALL`, or a copy for one member that missed it. */
 export function copyCode(message: number, to: number): number {
   return (message << 3) | to;
@@ -73,6 +84,7 @@ export function messageText(message: Message, roster: Roster): string {
   if ('epoch' in message) parts.push(`epoch ${message.epoch}`);
   if ('fence' in message) parts.push(fenceText(message.fence));
   if ('attempt' in message) parts.push(`attempt ${message.attempt}`);
+  if ('version' in message) parts.push(`version ${message.version}`);
   if (message.kind === 'refuse') parts.push(message.reason);
   const addressee = addresseeOf(message);
   if (addressee !== null) parts.push(`for ${memberId(roster, addressee)}`);

@@ -23,6 +23,14 @@ export interface Bounds {
   readonly releases: number;
   /** How often a member's saves fail from then until its restart, 0 to 127. Default: 0. */
   readonly failedDisks?: number;
+  /** How often a robot removes or adds another one without a vote, 0 to 127. Default: 0. */
+  readonly repairs?: number;
+  /** How often an operator joins a fork, 0 to 127. Default: 0. */
+  readonly joins?: number;
+  /** How often the swarm runs undisturbed for longer than a docked lease, 0 to 127. Default: 0. */
+  readonly waits?: number;
+  /** Frames that are delivered one by one, outside a wait, 0 to 127. Default: unlimited. */
+  readonly deliveries?: number;
   /** The pad waits until it is clear, and S10 is checked. Needs `dockedLeaseMs`. */
   readonly waitUntilClear?: boolean;
   /** How long a lease lasts, in milliseconds; the leader beats every 300 ms. */
@@ -30,10 +38,11 @@ export interface Bounds {
   /** If set, a robot docks as soon as it is admitted, and asks for a lease of this length. */
   readonly dockedLeaseMs?: number;
   /**
-   * Starts where the controller and a leader have each made a token in the same epoch, or where r1
-   * has stayed on the pad beyond its docked lease.
+   * Starts where the controller and a leader have each made a token in the same epoch, where r1
+   * has stayed on the pad beyond its docked lease, where r2 has docked without r1's knowledge, or
+   * where r1 and the other robots have removed each other.
    */
-  readonly start?: 'two-tokens' | 'occupied';
+  readonly start?: 'two-tokens' | 'occupied' | 'unheard' | 'forked';
 }
 
 export const MAX_MODEL_ROBOTS = 6;
@@ -54,7 +63,7 @@ export const DEFAULT_BOUNDS: Bounds = {
   leaseMs: 2410,
 };
 
-/** Units of the 7-bit budgets within the two integers that hold what is left of them. */
+/** Units of the 7-bit budgets within the three integers that hold what is left of them. */
 export const TIME_OUT = 1;
 export const LOSS = 1 << 7;
 export const DUPLICATE = 1 << 14;
@@ -63,20 +72,26 @@ export const FREEZE = 1;
 export const REQUEST = 1 << 7;
 export const RELEASE = 1 << 14;
 export const FAILED_DISK = 1 << 21;
+export const REPAIR = 1;
+export const JOIN = 1 << 7;
+export const WAIT = 1 << 14;
+export const DELIVERY = 1 << 21;
 
-/** The rest of a budget: `TIME_OUT` to `CRASH` are in the first word, the others in the second. */
+/** The rest of a budget: each word holds four, in the order above. */
 export function remainingBudget(word: number, budget: number): number {
   return (word >> (31 - Math.clz32(budget))) & MAX_BUDGET;
 }
 
-/** The two words with all budgets unspent. */
-export function fullBudgets(bounds: Bounds): [number, number] {
+/** The words with all budgets unspent. */
+export function fullBudgets(bounds: Bounds): [number, number, number] {
   const { timeOuts, losses, duplicates, crashes, freezes, requests, releases } = bounds;
+  const { repairs = 0, joins = 0, waits = 0, deliveries = 0 } = bounds;
   return [
     timeOuts * TIME_OUT + losses * LOSS + duplicates * DUPLICATE + crashes * CRASH,
     freezes * FREEZE +
       requests * REQUEST +
       releases * RELEASE +
       (bounds.failedDisks ?? 0) * FAILED_DISK,
+    repairs * REPAIR + joins * JOIN + waits * WAIT + deliveries * DELIVERY,
   ];
 }

@@ -2,7 +2,7 @@
  * Describes a path through the model as text: each step, and the messages that it caused. Also
  * labels steps, so that they can be matched in a path from which other steps were removed.
  */
-import { memberId } from '../../src/protocol/index.ts';
+import { isRobotMember, memberId } from '../../src/protocol/index.ts';
 import {
   ACTION,
   ALL,
@@ -11,6 +11,7 @@ import {
   messageOf,
   messageOfAction,
   messageText,
+  NO_HISTORY,
   partOf,
   receiverOf,
 } from './actions.ts';
@@ -62,6 +63,7 @@ export function explain(model: SwarmModel, path: readonly number[]): string[] {
 function describe(model: SwarmModel, state: Int32Array, action: number): string {
   const kind = kindOf(action);
   if (kind === ACTION.pass) return describePass(model, state, partOf(action));
+  if (kind > ACTION.late) return describeLongStep(model, state, action);
   if (kind < ACTION.pass) {
     const id = memberId(model.roster, partOf(action));
     return `${id} ${VERBS[kind]}`;
@@ -84,6 +86,20 @@ const VERBS = [
   "receives an operator's release command",
   'can no longer write its disk',
 ];
+
+/** Describes a join, a repair or a wait. */
+function describeLongStep(model: SwarmModel, state: Int32Array, action: number): string {
+  const id = (member: number): string => memberId(model.roster, member);
+  const part = partOf(action);
+  if (kindOf(action) === ACTION.join) return `${id(part)} joins the fork`;
+  if (kindOf(action) === ACTION.wait) {
+    const loss = part === NO_HISTORY ? 'every HISTORY lost' : `${id(part)} out of range`;
+    return `wait for over a docked lease${part === ALL ? '' : `, with ${loss}`}`;
+  }
+  const [by, robot] = [messageOfAction(action), maskOfAction(action)];
+  const { roster } = model.locals.positions[state[AT.members + by]!]!;
+  return `${id(by)} ${isRobotMember(roster, robot) ? 'removes' : 'adds'} ${id(robot)} by force`;
+}
 
 function describePass(model: SwarmModel, state: Int32Array, target: number): string {
   const nowMs = model.timeMs(state[AT.time]!);
@@ -125,6 +141,7 @@ export function labelOf(model: SwarmModel, state: Int32Array, action: number): s
   const kind = kindOf(action);
   if (kind === ACTION.pass)
     return describePass(model, state, partOf(action)).replace(/.* ms to /, 'time-out ');
+  if (kind > ACTION.late) return describeLongStep(model, state, action);
   if (kind < ACTION.pass) return `${VERBS[kind]} ${partOf(action)}`;
   const { from, message } = model.locals.said(messageOfAction(action));
   return `${kind} ${message.kind} ${from} ${maskOfAction(action)}`;

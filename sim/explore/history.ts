@@ -9,28 +9,56 @@ import {
   type MemberIndex,
   type Output,
 } from '../../src/protocol/index.ts';
+import type { Side } from './sides.ts';
 
 /** An effect of a step that matters to an invariant. */
 export type Fact =
-  | { readonly kind: 'led' | 'minted' | 'issued'; readonly by: MemberIndex; readonly epoch: number }
-  | { readonly kind: 'admitted' | 'entered'; readonly by: MemberIndex; readonly fence: Fence }
+  | SideFact
+  | { readonly kind: 'issued'; readonly epoch: number }
+  | { readonly kind: 'admitted'; readonly by: MemberIndex; readonly fence: Fence }
+  | { readonly kind: 'branched' | 'adopted'; readonly side: Side }
   | {
       readonly kind: 'voted';
       readonly by: MemberIndex;
       readonly epoch: number;
       readonly candidate: MemberIndex;
     }
-  | { readonly kind: 'threw'; readonly by: MemberIndex; readonly error: string };
+  | { readonly kind: 'broke'; readonly what: string };
 
-interface History {
+/** A fact about S2 or S4, which hold only within each side of a fork. */
+type SideFact = { readonly side: Side } & (
+  | { readonly kind: 'led'; readonly by: MemberIndex; readonly epoch: number }
+  | { readonly kind: 'minted'; readonly epoch: number }
+  | { readonly kind: 'entered'; readonly fence: Fence }
+);
+
+/** The violations that are detected during a step. */
+export const BROKEN = {
+  exclusion: { kind: 'broke', what: 'S1: two robots believe that they may occupy the pad' },
+  fork: {
+    kind: 'broke',
+    what: 'S1: a robot grants a lease within a docked lease of hearing a fork',
+  },
+  join: { kind: 'broke', what: 'S7: members in range still have different histories after a join' },
+  endless: { kind: 'broke', what: 'crash: the members answer each other without end' },
+} as const satisfies Record<string, Fact>;
+
+/** What has happened under one history of the roster, including its earlier versions. */
+interface Ledger {
+  readonly side: Side;
   /** By epoch. */
   readonly leaders: Readonly<Record<number, MemberIndex>>;
   readonly minted: readonly number[];
+  readonly entered: Fence | null;
+}
+
+interface History {
+  /** One for version 0 and for each history that has branched off, sorted by side. */
+  readonly ledgers: readonly Ledger[];
   /** The last epoch in which the controller has issued a token. */
   readonly issued: number;
   /** By acceptor: the newest fence that it admitted. */
   readonly admitted: Readonly<Record<MemberIndex, Fence>>;
-  readonly entered: Fence | null;
   /** The candidate, by `ballotOf` a voter and an epoch. */
   readonly ballots: Readonly<Record<number, MemberIndex>>;
   /** The violated invariant, with a description. */
@@ -43,17 +71,15 @@ function ballotOf(voter: MemberIndex, epoch: number): number {
 }
 
 const NOTHING: History = {
-  leaders: {},
-  minted: [],
+  ledgers: [{ side: '', leaders: {}, minted: [], entered: null }],
   issued: 0,
   admitted: {},
-  entered: null,
   ballots: {},
   broken: null,
 };
 
 /** The fact in an output of member `by`, or null. */
-export function factOf(by: MemberIndex, output: Output): Fact | null {
+export function factOf(by: MemberIndex, side: Side, output: Output): Fact | null {
   if (output.do === 'send') {
     const { message } = output;
     if (message.kind === 'vote')
@@ -65,17 +91,15 @@ export function factOf(by: MemberIndex, output: Output): Fact | null {
   const { event } = output;
   switch (event.event) {
     case 'leader':
-      return event.leader === by ? { kind: 'led', by, epoch: event.epoch } : null;
+      return event.leader === by ? { kind: 'led', side, by, epoch: event.epoch } : null;
     case 'mint':
-      return {
-        kind: isControllerFence(event.fence) ? 'issued' : 'minted',
-        by,
-        epoch: event.fence.epoch,
-      };
+      return isControllerFence(event.fence)
+        ? { kind: 'issued', epoch: event.fence.epoch }
+        : { kind: 'minted', side, epoch: event.fence.epoch };
     case 'admit':
       return { kind: 'admitted', by, fence: event.fence };
     case 'enter':
-      return { kind: 'entered', by, fence: event.fence };
+      return { kind: 'entered', side, fence: event.fence };
     default:
       return null;
   }
@@ -114,15 +138,19 @@ export class Histories {
 function extend(history: History, fact: Fact): History {
   if (history.broken !== null) return history;
   switch (fact.kind) {
-    case 'led': {
-      const { [fact.epoch]: before = fact.by } = history.leaders;
-      if (before !== fact.by) return { ...history, broken: 'S2: two leaders in one epoch' };
-      return { ...history, leaders: { ...history.leaders, [fact.epoch]: fact.by } };
-    }
+    case 'led':
     case 'minted':
-      if (history.minted.includes(fact.epoch))
-        return { ...history, broken: 'S2: two tokens minted in one epoch' };
-      return { ...history, minted: [...history.minted, fact.epoch].sort((a, b) => a - b) };
+    case 'entered':
+      return extendLedgers(history, fact);
+    case 'branched':
+    case 'adopted': {
+      const parent = history.ledgers.findLast(({ side }) => fact.side.startsWith(side))!;
+      if (parent.side === fact.side) return history;
+      if (fact.kind === 'adopted')
+        return { ...history, broken: 'S7: a member combines the changes of two histories' };
+      const ledgers = [...history.ledgers, { ...parent, side: fact.side }];
+      return { ...history, ledgers: ledgers.sort((a, b) => (a.side < b.side ? -1 : 1)) };
+    }
     case 'issued':
       if (fact.epoch <= history.issued)
         return { ...history, broken: 'S2: the controller issues two tokens in one epoch' };
@@ -133,10 +161,6 @@ function extend(history: History, fact: Fact): History {
         return { ...history, broken: 'S3: an acceptor admits an outdated fencing token' };
       return { ...history, admitted: { ...history.admitted, [fact.by]: fact.fence } };
     }
-    case 'entered':
-      if (history.entered && compareFences(fact.fence, history.entered) <= 0)
-        return { ...history, broken: 'S4: a robot enters with an outdated fencing token' };
-      return { ...history, entered: fact.fence };
     case 'voted': {
       const ballot = ballotOf(fact.by, fact.epoch);
       const { [ballot]: before = fact.candidate } = history.ballots;
@@ -144,7 +168,36 @@ function extend(history: History, fact: Fact): History {
         return { ...history, broken: 'S5: two votes of one robot in one epoch' };
       return { ...history, ballots: { ...history.ballots, [ballot]: fact.candidate } };
     }
-    case 'threw':
-      return { ...history, broken: `crash: ${fact.error}` };
+    case 'broke':
+      return { ...history, broken: fact.what };
+  }
+}
+
+/** A member that is only behind belongs to every side that continues its history. */
+function extendLedgers(history: History, fact: SideFact): History {
+  const ledgers: Ledger[] = [];
+  for (const ledger of history.ledgers) {
+    const next = ledger.side.startsWith(fact.side) ? extendLedger(ledger, fact) : ledger;
+    if (typeof next === 'string') return { ...history, broken: next };
+    ledgers.push(next);
+  }
+  return { ...history, ledgers };
+}
+
+/** Returns the next ledger, or the violated invariant. */
+function extendLedger(ledger: Ledger, fact: SideFact): Ledger | string {
+  switch (fact.kind) {
+    case 'led': {
+      const { [fact.epoch]: before = fact.by } = ledger.leaders;
+      if (before !== fact.by) return 'S2: two leaders in one epoch';
+      return { ...ledger, leaders: { ...ledger.leaders, [fact.epoch]: fact.by } };
+    }
+    case 'minted':
+      if (ledger.minted.includes(fact.epoch)) return 'S2: two tokens minted in one epoch';
+      return { ...ledger, minted: [...ledger.minted, fact.epoch].sort((a, b) => a - b) };
+    case 'entered':
+      if (ledger.entered && compareFences(fact.fence, ledger.entered) <= 0)
+        return 'S4: a robot enters with an outdated fencing token';
+      return { ...ledger, entered: fact.fence };
   }
 }

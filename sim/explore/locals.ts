@@ -12,30 +12,32 @@ import {
   Member,
   type MemberConfig,
   type MemberIndex,
-  type MemberInput,
-  type Message,
   NO_FENCE,
   notesOf,
+  rosterAfter,
 } from '../../src/protocol/index.ts';
 import { whyNotTakePad } from '../../src/roles/index.ts';
 import { ACTION } from './actions.ts';
 import { hashHigh, hashLow } from './fingerprints.ts';
-import { type Fact, factOf } from './history.ts';
+import type { Fact } from './history.ts';
+import {
+  diskOf,
+  Incarnation,
+  type Lasting,
+  PAD,
+  repairOf,
+  type SentMessage,
+} from './incarnation.ts';
 import { IntegerTable } from './integer-table.ts';
 import { Restorable } from './restorable.ts';
+import { type Position, positionIn } from './sides.ts';
 import { Values } from './values.ts';
 
 /** One member between two steps. */
-interface Local {
+interface Local extends Lasting {
   readonly self: MemberIndex;
   /** The state of the current incarnation; null while the member is down. */
   readonly snapshot: Int32Array | null;
-  /** The last persisted state, which a restart loads. */
-  readonly disk: Durable;
-  /** An earlier incarnation has left the body on the pad. */
-  readonly onPad: boolean;
-  /** The pad has promised to wait for the body, which has not left since. */
-  readonly stays: boolean;
 }
 
 /** The side effects of a step, as interned numbers. */
@@ -46,17 +48,8 @@ interface Effects {
   readonly facts: number;
 }
 
-/** A frame without its tag and sequence number. */
-export interface SentMessage {
-  readonly from: MemberIndex;
-  readonly boot: number;
-  readonly message: Message;
-}
-
 /** Inputs below this are member actions (actions.ts). The rest are message numbers plus this. */
-export const FIRST_MESSAGE = 8;
-
-const PAD = 0;
+export const FIRST_MESSAGE = 128;
 
 /** What a member can do in a local state. */
 export const CAN = {
@@ -73,6 +66,7 @@ export const CAN = {
   stay: 64,
   /** The disk names an occupant of the pad. */
   remember: 128,
+  join: 256,
 } as const;
 
 export class Locals {
@@ -97,6 +91,9 @@ export class Locals {
   readonly untilMs: number[] = [];
   /** By local state: the epoch of the token that the robot holds, or 0. */
   readonly tokenEpoch: number[] = [];
+  /** By local state: a mask of the other robots that the robot can remove or add by force. */
+  readonly repairable: number[] = [];
+  readonly positions: Position[] = [];
 
   /** By step: the resulting local state. */
   readonly to: number[] = [];
@@ -114,8 +111,18 @@ export class Locals {
 
   /** The real member in that state, until the next step; null while it is down. */
   member(local: number): Member | null {
+    return this.open(local)?.member ?? null;
+  }
+
+  /** The incarnation in that state, until the member's next step; null while it is down. */
+  open(local: number): Incarnation | null {
     const { self, snapshot } = this.#locals[local]!;
-    return snapshot && this.#incarnations[self]!.restore(snapshot).member;
+    return snapshot && this.#incarnations[self]!.restore(snapshot);
+  }
+
+  /** Interns the state that an opened incarnation has reached. */
+  close(self: MemberIndex): number {
+    return this.#up(this.#incarnations[self]!);
   }
 
   /** The name of a timer that is due exactly at `atMs`. */
@@ -134,7 +141,8 @@ export class Locals {
 
   /** A member that is down, with a disk that was never written. */
   fresh(self: MemberIndex): number {
-    return this.#down(self, freshDurable(1000 + self), false, false);
+    const disk = freshDurable(diskOf(self));
+    return this.#down(self, { disk, onPad: false, stays: false, blockedUntilMs: 0 });
   }
 
   effects(did: number): Effects {
@@ -153,19 +161,18 @@ export class Locals {
   }
 
   #crash(local: number, nowMs: number): void {
-    const { self, disk, onPad, stays } = this.#locals[local]!;
-    this.to.push(this.#down(self, disk, onPad || stays || this.untilMs[local]! > nowMs, stays));
+    const before = this.#locals[local]!;
+    const onPad = before.onPad || before.stays || this.untilMs[local]! > nowMs;
+    this.to.push(this.#down(before.self, { ...before, onPad }));
     this.did.push(0);
   }
 
   #take(local: number, input: number, nowMs: number): void {
-    const { self, snapshot, disk, onPad, stays } = this.#locals[local]!;
+    const before = this.#locals[local]!;
+    const { self, snapshot } = before;
     const said = input >= FIRST_MESSAGE ? this.said(input - FIRST_MESSAGE) : null;
-    const restorable = snapshot
-      ? this.#incarnations[self]!
-      : this.#startIncarnation(self, disk, onPad);
+    const restorable = snapshot ? this.#incarnations[self]! : this.#startIncarnation(before);
     if (snapshot) restorable.restore(snapshot);
-    else restorable.whole.stays = stays;
     const { sends, facts } = restorable.whole.step(input, said, nowMs);
     this.to.push(this.#up(restorable));
     const isQuiet = sends.length === 0 && facts.length === 0;
@@ -180,32 +187,36 @@ export class Locals {
   }
 
   /** Starts an incarnation. Each member's first one is kept for restoring all later states. */
-  #startIncarnation(self: MemberIndex, disk: Durable, onPad: boolean): Restorable<Incarnation> {
+  #startIncarnation(local: Local): Restorable<Incarnation> {
+    const { self, disk } = local;
     const member = new Member(this.#configs[self]!, disk, seedOf(self, disk));
-    const born = new Restorable(this.#values, new Incarnation(self, member, disk, onPad));
+    const born = new Restorable(this.#values, new Incarnation(self, member, local));
     this.#incarnations[self] ??= born;
     return born;
   }
 
   #up(restorable: Restorable<Incarnation>): number {
-    const { self, member, disk, onPad, stays } = restorable.whole;
+    const { self, disk, onPad, stays, blockedUntilMs } = restorable.whole;
     const snapshot = restorable.state();
-    return this.#intern({ self, snapshot, disk, onPad, stays }, member, snapshot, restorable.width);
+    const local = { self, snapshot, disk, onPad, stays, blockedUntilMs };
+    return this.#intern(local, restorable.whole, snapshot, restorable.width);
   }
 
-  #down(self: MemberIndex, disk: Durable, onPad: boolean, stays: boolean): number {
-    const key = Int32Array.of(self, this.#values.numberOf(disk), Number(onPad) + Number(stays));
-    return this.#intern({ self, snapshot: null, disk, onPad, stays }, null, key, key.length);
+  #down(self: MemberIndex, { disk, onPad, stays, blockedUntilMs }: Lasting): number {
+    const lasting = { disk, onPad, stays, blockedUntilMs };
+    const key = Int32Array.of(self, this.#values.numberOf(lasting));
+    return this.#intern({ self, snapshot: null, ...lasting }, null, key, key.length);
   }
 
   /** Interns a local state, which the first `width` integers of `key` identify. */
-  #intern(local: Local, member: Member | null, key: Int32Array, width: number): number {
+  #intern(local: Local, running: Incarnation | null, key: Int32Array, width: number): number {
     const low = hashLow(key, width);
     const high = hashHigh(key, width);
     const known = this.#ids.get(low, high, width);
     if (known >= 0) return known;
     this.#ids.set(low, high, width, this.#locals.length);
-    this.#precompute(member, local);
+    this.#precompute(running?.member ?? null, local);
+    this.#precomputeRepairs(running, local);
     return this.#locals.push({ ...local, snapshot: local.snapshot?.slice() ?? null }) - 1;
   }
 
@@ -223,7 +234,8 @@ export class Locals {
         (stays ? CAN.stay : 0) |
         (notesOf(disk).dockings?.[PAD]?.hasLeft === false ? CAN.remember : 0) |
         (member && onPad ? CAN.sayOffPad : 0) |
-        (canRelease ? CAN.release : 0),
+        (canRelease ? CAN.release : 0) |
+        (isRobot && member?.isForked ? CAN.join : 0),
     );
     const timers = member?.layers.context.timers;
     const names = timers?.due(Number.POSITIVE_INFINITY) ?? [];
@@ -235,101 +247,24 @@ export class Locals {
     // Negated, to distinguish a controller's token from the leader's of the same epoch.
     this.tokenEpoch.push(isControllerFence(fence) ? -fence.epoch : fence.epoch);
   }
-}
 
-/** One incarnation of a member, with a minimal driver and link. */
-class Incarnation {
-  readonly self: MemberIndex;
-  readonly member: Member;
-  disk: Durable;
-  onPad: boolean;
-  stays = false;
-  /** The newest state is on disk, so promises may be sent. */
-  isSaved = true;
-  /**
-   * By peer: the boot number that the link has accepted, or 0. Unlike the real link, this one lets
-   * duplicates through, so the core must keep its guarantees without that help.
-   */
-  readonly believed: number[] = [];
-
-  constructor(self: MemberIndex, member: Member, disk: Durable, onPad: boolean) {
-    this.self = self;
-    this.member = member;
-    this.disk = disk;
-    this.onPad = onPad;
-  }
-
-  /** Returns the messages that were sent and the facts for the invariants. */
-  step(
-    input: number,
-    said: SentMessage | null,
-    nowMs: number,
-  ): { sends: SentMessage[]; facts: Fact[] } {
-    const sends: SentMessage[] = [];
-    const facts: Fact[] = [];
-    const { self } = this;
-    // The state may have been interned at a later time than this step's.
-    this.member.layers.context.now = 0;
-    try {
-      const first = said ? this.received(said) : this.own(input);
-      const inputs: MemberInput[] = first ? [first] : [];
-      for (let next = inputs.shift(); next; next = inputs.shift())
-        for (const output of this.member.step(next, nowMs)) {
-          if (output.do === 'assertion-failed') throw new Error(output.assumption);
-          if (output.do === 'persist') {
-            this.isSaved = !this.member.layers.context.saves.haveFailed;
-            if (this.isSaved) this.disk = output.durable;
-          }
-          if (output.do === 'send' && output.durable && !this.isSaved) continue;
-          const fact = factOf(self, output);
-          if (fact) facts.push(fact);
-          if (output.do === 'entered') inputs.push({ type: 'docked', pad: PAD });
-          if (output.do === 'prove')
-            this.believed[output.peer] = Math.max(this.believed[output.peer] ?? 0, output.boot);
-          if (output.do !== 'send') continue;
-          const own = { from: self, boot: this.disk.boot, message: output.message };
-          if (output.air) sends.push(own);
-          if (output.self) inputs.push({ type: 'message', ...own, sequence: 0, proven: true });
-        }
-    } catch (error) {
-      facts.push({ kind: 'threw', by: self, error: (error as Error).message });
-    }
-    this.stays ||= !!this.member.layers.pads[PAD]!.turn.entry?.isReserved;
-    return { sends, facts };
-  }
-
-  private own(input: number): MemberInput {
-    switch (input) {
-      case ACTION.want:
-        return { type: 'want', pad: PAD, urgency: 0 };
-      case ACTION.failDisk: {
-        const saved = this.member.layers.context.saves.newestSave;
-        return { type: 'disk', report: { saved, isSlow: false, saveMs: 0, error: 'failed' } };
-      }
-      case ACTION.leave:
-        this.stays = false;
-        return { type: this.member.isUnreleased(PAD) ? 'vacated' : 'leave', pad: PAD };
-      case ACTION.offPad:
-        this.onPad = false;
-        this.stays = false;
-        return { type: 'off-pad' };
-      case ACTION.release:
-        return { type: 'release', pad: PAD };
-      case ACTION.start:
-        return { type: 'start', offPad: !this.onPad, reason: 'start' };
-      default:
-        return { type: 'tick' };
-    }
-  }
-
-  /** Applies the link's rules (src/wire/link.ts). Returns null for a dropped frame. */
-  private received({ from, boot, message }: SentMessage): MemberInput | null {
-    const believed = this.believed[from] ?? 0;
-    const introduces = message.kind === 'hello' || message.kind === 'welcome';
-    if (believed === 0 && !introduces) return { type: 'stranger', from };
-    if (boot < believed && message.kind !== 'hello') return null;
-    if (believed !== 0) this.believed[from] = Math.max(believed, boot);
-    return { type: 'message', from, boot, sequence: 0, message, proven: believed !== 0 };
+  #precomputeRepairs(running: Incarnation | null, { self, disk }: Local): void {
+    const first = this.#configs[self]!.roster;
+    const history = disk.changes ?? [];
+    this.positions.push(
+      running?.position ?? {
+        isLive: false,
+        ...positionIn(history),
+        roster: rosterAfter(first, history),
+        untilMs: Number.NEGATIVE_INFINITY,
+      },
+    );
+    const member = self < first.robots.length ? running?.member : undefined;
+    let mask = 0;
+    for (let robot = 0; member && robot < first.robots.length; robot += 1)
+      if (robot !== self && member.validateRepair(repairOf(member, robot)) === null)
+        mask |= 1 << robot;
+    this.repairable.push(mask);
   }
 }
 

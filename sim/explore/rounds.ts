@@ -22,6 +22,10 @@ const FAULTLESS: Bounds = {
 
 const PROTECTED: Bounds = { ...FAULTLESS, waitUntilClear: true, leaseMs: 20, dockedLeaseMs: 900 };
 
+/** The docked lease outlasts an election, so that only a quarantine keeps a robot from the pad. */
+const REPAIRED: Bounds = { ...FAULTLESS, robots: 2, guard: 'robots', dockedLeaseMs: 9000 };
+const FORKED: Bounds = { ...REPAIRED, start: 'forked', joins: 1 };
+
 /** Deep enough for anything without time-outs: the search ends by itself. */
 const TO_THE_END = 100;
 
@@ -97,6 +101,46 @@ export const ROUNDS: readonly Round[] = [
     name: 'failed-saves',
     bounds: { ...PROTECTED, robots: 2, failedDisks: 1, crashes: 1, timeOuts: 1 },
     depth: 12,
+  },
+  {
+    name: 'repair',
+    bounds: { ...REPAIRED, robots: 3, start: 'unheard', requests: 1, repairs: 2, waits: 1 },
+    depth: 5,
+  },
+  {
+    name: 'repair-frames',
+    bounds: { ...REPAIRED, repairs: 2, joins: 1, crashes: 1, timeOuts: 1 },
+    depth: 8,
+  },
+  {
+    name: 'repair-waits',
+    bounds: { ...REPAIRED, repairs: 2, joins: 1, crashes: 1, waits: 2, deliveries: 0 },
+    depth: 6,
+  },
+  {
+    name: 'fork-frames',
+    bounds: { ...FORKED, crashes: 1, timeOuts: 2 },
+    depth: 8,
+  },
+  {
+    name: 'fork-waits',
+    bounds: { ...FORKED, crashes: 1, waits: 3, deliveries: 0 },
+    depth: 6,
+  },
+  {
+    name: 'fork-of-three',
+    bounds: { ...FORKED, robots: 3, waits: 2, deliveries: 0 },
+    depth: 5,
+  },
+  {
+    name: 'fork-controller',
+    bounds: { ...FORKED, guard: 'controller', losses: 1, timeOuts: 1 },
+    depth: 8,
+  },
+  {
+    name: 'fork-controller-waits',
+    bounds: { ...FORKED, guard: 'controller', waits: 2, deliveries: 0 },
+    depth: 5,
   },
   {
     name: 'everything',

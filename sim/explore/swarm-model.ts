@@ -2,33 +2,54 @@
  * The swarm as a searchable model: real members (`Locals`), frames in flight, a clock that jumps,
  * and budgets for faults and inputs.
  *
- * A state is a row of integers: the time, two words of budgets, the history for the invariants, one
+ * A state is a row of integers: the time, three words of budgets, the history for the invariants, one
  * number per member, and the sorted frames in flight. A frame can be delivered at any time and in
  * any order, to all other members at once except those that miss it and get it later or never. A
  * total loss needs no step: the frame stays in flight forever.
  */
-import type { MemberConfig, Roster, Timing } from '../../src/protocol/index.ts';
-import { ACTION, ALL, actionOf, copyCode, frameAction, messageOf, receiverOf } from './actions.ts';
+import {
+  dockedLeaseOf,
+  type MemberConfig,
+  type Roster,
+  type Timing,
+} from '../../src/protocol/index.ts';
+import {
+  ACTION,
+  ALL,
+  actionOf,
+  copyCode,
+  frameAction,
+  messageOf,
+  NO_HISTORY,
+  receiverOf,
+  repairAction,
+} from './actions.ts';
 import {
   type Bounds,
   CRASH,
+  DELIVERY,
   DUPLICATE,
   FAILED_DISK,
   FREEZE,
   fullBudgets,
+  JOIN,
   LOSS,
   RELEASE,
+  REPAIR,
   REQUEST,
   remainingBudget,
   TIME_OUT,
+  WAIT,
 } from './bounds.ts';
-import { type Fact, Histories } from './history.ts';
+import { BROKEN, type Fact, Histories } from './history.ts';
 import { IntegerTable } from './integer-table.ts';
 import { CAN, FIRST_MESSAGE, Locals } from './locals.ts';
 import type { Model } from './search.ts';
+import { areInConflict, hasStaleMajority, intrudes, type Position } from './sides.ts';
+import { Wait, type Waited } from './wait.ts';
 
 /** Offsets within a state. */
-export const AT = { time: 0, budgets: 1, more: 2, history: 3, members: 4 } as const;
+export const AT = { time: 0, budgets: 1, more: 2, repairs: 3, history: 4, members: 5 } as const;
 
 /**
  * Timing of a fast network, chosen to minimize the number of distinct instants: a retry coincides
@@ -47,6 +68,9 @@ function timingOf({ leaseMs, dockedLeaseMs }: Bounds): Timing {
 /** L2's bound; with so few robots it is never reached. */
 const MAX_OVERTAKES = 4;
 
+/** A wait outlasts a quarantine by this much, which suffices for a robot to be admitted. */
+const AFTER_QUARANTINE_MS = 1500;
+
 type Emit = (action: number, next: Int32Array, length: number) => void;
 
 export class SwarmModel implements Model {
@@ -63,6 +87,9 @@ export class SwarmModel implements Model {
   readonly #steps: number[] = [];
   #first: Int32Array = new Int32Array(0);
   readonly #draft: Draft;
+  readonly #waitMs: number;
+  /** Many states differ only in their budgets and frames in flight, which a wait ignores. */
+  readonly #waited = new Map<string, Waited | null>();
 
   /** A swarm that has never been started; `startFrom` gives the search its first state. */
   constructor(bounds: Bounds) {
@@ -79,6 +106,7 @@ export class SwarmModel implements Model {
     this.members = bounds.robots + (bounds.guard === 'controller' ? 1 : 0);
     const { roster } = this;
     const timing = timingOf(bounds);
+    this.#waitMs = dockedLeaseOf(timing) + AFTER_QUARANTINE_MS;
     const configs = Array.from(
       { length: this.members },
       (_, self): MemberConfig => ({
@@ -123,7 +151,7 @@ export class SwarmModel implements Model {
   }
 
   violation(state: Int32Array): string | null {
-    const { untilMs, tokenEpoch } = this.locals;
+    const { untilMs, tokenEpoch, positions } = this.locals;
     const nowMs = this.#timesMs[state[AT.time]!]!;
     let believers = 0;
     let stayers = 0;
@@ -132,11 +160,13 @@ export class SwarmModel implements Model {
       if (untilMs[local]! > nowMs) believers += 1;
       else if (this.locals.can[local]! & CAN.stay) stayers += 1;
       const epoch = tokenEpoch[local]!;
-      for (let other = 0; epoch !== 0 && other < robot; other += 1)
-        if (tokenEpoch[state[AT.members + other]!] === epoch)
+      for (let other = 0; epoch !== 0 && other < robot; other += 1) {
+        const rival = state[AT.members + other]!;
+        if (tokenEpoch[rival] !== epoch) continue;
+        if (!areInConflict(positions[local]!.side, positions[rival]!.side))
           return 'S2: two robots hold the token of one epoch';
+      }
     }
-    if (believers > 1) return 'S1: two robots believe that they may occupy the pad';
     const isReleased = remainingBudget(state[AT.more]!, RELEASE) < this.bounds.releases;
     if (believers > 0 && stayers > 0 && !isReleased)
       return 'S10: a robot is admitted while another is still on the pad';
@@ -149,10 +179,70 @@ export class SwarmModel implements Model {
   }
 
   successors(state: Int32Array, emit: Emit): void {
+    if ((this.bounds.repairs || this.bounds.joins) && hasStaleMajority(this.#positions(state)))
+      return;
     const asleep = this.#overdue(state, this.#timesMs[state[AT.time]!]!);
     this.#memberSteps(state, asleep, emit);
-    this.#deliveries(state, asleep, emit);
+    if (this.bounds.deliveries === undefined) this.#deliveries(state, asleep, emit);
+    else if (remainingBudget(state[AT.repairs]!, DELIVERY) > 0)
+      this.#deliveries(state, asleep, (action, next, length) => {
+        this.#draft.spend(AT.repairs, DELIVERY);
+        emit(action, next, length);
+      });
     if (remainingBudget(state[AT.budgets]!, TIME_OUT) > 0) this.#timeOuts(state, asleep, emit);
+    if (state[AT.repairs] === 0) return;
+    this.#repairs(state, emit);
+    if (remainingBudget(state[AT.repairs]!, WAIT) > 0) this.#waits(state, emit);
+  }
+
+  #positions(state: Int32Array): Position[] {
+    const members = state.subarray(AT.members, AT.members + this.members);
+    return Array.from(members, (local) => this.locals.positions[local]!);
+  }
+
+  /** An operator's repairs and joins, on robots that have handled their due timers. */
+  #repairs(state: Int32Array, emit: Emit): void {
+    const { can, earliestMs, repairable } = this.locals;
+    const force = (by: number, input: number, cost: number, action: number): void => {
+      if (remainingBudget(state[AT.repairs]!, cost) === 0) return;
+      this.#take(state, 1 << by, input);
+      this.#begin(state, -1, 1 << by);
+      this.#draft.spend(AT.repairs, cost);
+      emit(action, this.#draft.row, this.#draft.length);
+    };
+    for (let by = 0; by < this.bounds.robots; by += 1) {
+      const local = state[AT.members + by]!;
+      if (earliestMs[local]! <= this.#timesMs[state[AT.time]!]!) continue;
+      if (can[local]! & CAN.join) force(by, ACTION.join, JOIN, actionOf(ACTION.join, by));
+      for (let robot = 0; robot < this.bounds.robots; robot += 1)
+        if ((repairable[local]! >> robot) & 1)
+          force(by, actionOf(ACTION.repair, robot), REPAIR, repairAction(by, robot));
+    }
+  }
+
+  /** Every wait loses the frames in flight. */
+  #waits(state: Int32Array, emit: Emit): void {
+    const nowMs = this.#timesMs[state[AT.time]!]!;
+    const endMs = nowMs + this.#waitMs;
+    const members = [...state.subarray(AT.members, AT.members + this.members)];
+    const live = members.flatMap((local, member) =>
+      this.locals.can[local]! & CAN.live ? member : [],
+    );
+    // Of two members, it makes no difference which one is out of range.
+    const losses = [ALL, ...(live.length > 2 ? live : live.slice(1))];
+    if (live.length > 1 && this.#positions(state).some(({ side }) => side)) losses.push(NO_HISTORY);
+    for (const lost of losses) {
+      const key = `${nowMs} ${lost} ${members}`;
+      if (!this.#waited.has(key))
+        this.#waited.set(key, new Wait(this.locals, members, nowMs, lost).runUntil(endMs));
+      const waited = this.#waited.get(key);
+      if (!waited) continue;
+      const next = Int32Array.of(...state.subarray(0, AT.members), ...waited.members);
+      next[AT.time] = this.time(endMs);
+      next[AT.repairs]! -= WAIT;
+      next[AT.history] = this.#histories.after(state[AT.history]!, waited.facts);
+      emit(actionOf(ACTION.wait, lost), next, next.length);
+    }
   }
 
   /** Transitions that a member or its body initiates. */
@@ -276,11 +366,17 @@ export class SwarmModel implements Model {
   /** Starts the next state from the steps of `members`, without the frame at index `without`. */
   #begin(state: Int32Array, without: number, members: number): void {
     const draft = this.#draft;
+    const { untilMs, to } = this.locals;
+    const nowMs = this.#timesMs[state[AT.time]!]!;
     draft.begin(state, without);
     for (let member = 0; members >> member !== 0; member += 1) {
       if (!((members >> member) & 1)) continue;
       const step = this.#steps[member]!;
-      draft.set(AT.members + member, this.locals.to[step]!);
+      draft.set(AT.members + member, to[step]!);
+      const isAdmitted =
+        untilMs[to[step]!]! > nowMs && untilMs[state[AT.members + member]!]! <= nowMs;
+      if (isAdmitted && intrudes(member, this.#positions(draft.row), nowMs))
+        draft.set(AT.history, this.#histories.after(draft.at(AT.history), [BROKEN.exclusion]));
       const did = this.locals.did[step]!;
       if (did === 0) continue;
       const { sends, facts } = this.locals.effects(did);

@@ -6,10 +6,11 @@
  * Start-up itself is not searched, because its many steps would use up the depth.
  */
 import type { Member, MemberIndex } from '../../src/protocol/index.ts';
-import { ACTION } from './actions.ts';
+import { ACTION, actionOf } from './actions.ts';
 import type { Bounds } from './bounds.ts';
 import type { Fact } from './history.ts';
-import { FIRST_MESSAGE, type SentMessage } from './locals.ts';
+import type { SentMessage } from './incarnation.ts';
+import { FIRST_MESSAGE } from './locals.ts';
 import { SwarmModel } from './swarm-model.ts';
 
 /** The steady state takes a few hundred steps. */
@@ -25,6 +26,8 @@ export function warmedUpModel(bounds: Bounds): SwarmModel {
   calm.settle();
   if (bounds.start === 'two-tokens') calm.splitTokens();
   if (bounds.start === 'occupied') calm.outstayLease();
+  if (bounds.start === 'unheard') calm.dockUnheard();
+  if (bounds.start === 'forked') calm.fork();
   calm.startSearch();
   return model;
 }
@@ -83,6 +86,35 @@ class WarmUp {
     this.#reaches = ({ message }) => message.kind !== 'enter';
     const hasNoLease = (local: number): boolean => !locals.member(local)!.pads[0]!.acceptor?.lease;
     this.#runUntil(() => this.#inFlight.length === 0 && this.#members.every(hasNoLease));
+  }
+
+  /** r2 docks while r1 is out of range. Then the last robot is switched off. */
+  dockUnheard(): void {
+    this.#reaches = ({ from }, to) => from !== 0 && to !== 0;
+    this.#step(1, ACTION.want);
+    this.#runUntil(() => this.#inFlight.length === 0);
+    this.#step(this.#model.bounds.robots - 1, ACTION.crash);
+  }
+
+  /**
+   * r1 removes all other robots, and r2 removes r1. The sides stay out of range of each other and
+   * of the controller until each has a leader with a token, and may admit.
+   */
+  fork(): void {
+    const { robots } = this.#model.bounds;
+    this.#reaches = ({ from }, to) => Math.min(from, to) > 0 && Math.max(from, to) < robots;
+    for (let robot = 1; robot < robots; robot += 1) this.#step(0, actionOf(ACTION.repair, robot));
+    this.#step(1, actionOf(ACTION.repair, 0));
+    const { locals } = this.#model;
+    const isReady = (local: number): boolean => this.#isSettled(locals.member(local));
+    const leadsWithToken = (local: number): boolean =>
+      locals.tokenEpoch[local] !== 0 && locals.member(local)!.isLeading;
+    this.#runUntil(
+      () =>
+        this.#inFlight.length === 0 &&
+        this.#members.every(isReady) &&
+        this.#members.filter(leadsWithToken).length === 2,
+    );
   }
 
   startSearch(): void {

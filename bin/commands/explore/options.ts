@@ -25,6 +25,13 @@ export function addExploreCommand(program: Command): void {
     .option('--time-outs <number>', 'maximum timeouts per path', budget)
     .option('--freezes <number>', 'maximum deadlines missed by frozen members per path', budget)
     .option('--releases <number>', 'maximum release commands from an operator per path', budget)
+    .option('--repairs <number>', 'maximum robots removed or added by force per path', budget)
+    .option('--joins <number>', 'maximum joins of a fork per path', budget)
+    .option(
+      '--waits <number>',
+      'maximum undisturbed periods that outlast a quarantine per path',
+      budget,
+    )
     .option(
       '--lease-ms <ms>',
       'lease duration; the heartbeat interval is 300 ms',

@@ -1,4 +1,4 @@
-/** Mutants of the detection of forks, and of joins. */
+/** Mutants of repairs, of the detection of forks, and of joins. */
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
 const FORKS = 'test/sim/forks.test.ts';
@@ -63,5 +63,41 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     replace: 'void [now, waitMs]',
     hunt: null,
     test: ['test/sim/maintenance.test.ts', 'of a robot that missed its addition'],
+  },
+  {
+    name: 'no-quarantine-after-a-repair',
+    rule: 'a forced addition or removal restarts the quarantine of a passive pad',
+    endangers: 'S1',
+    file: 'src/protocol/pad.ts',
+    find: "if (isForced && change.do !== 'replace') acceptor.quarantine.restart();",
+    replace: "if (isForced && change.do !== 'replace') return;",
+    hunt: null,
+  },
+  {
+    name: 'restart-shortens-fork-quarantine',
+    rule: 'the quarantine has no early end, even after a restart',
+    endangers: 'S1',
+    file: 'src/protocol/acceptor.ts',
+    find: 'if (record.foreign) this.quarantine.restart();',
+    replace: '',
+    hunt: null,
+  },
+  {
+    name: 'join-followed-unchecked',
+    rule: 'a member follows a join only from a peer that has named its history',
+    endangers: 'S7',
+    file: 'src/protocol/forks.ts',
+    find: ' || isJoin(change)',
+    replace: '',
+    hunt: null,
+  },
+  {
+    name: 'join-not-adopted',
+    rule: 'the other side switches to the history that prevails',
+    endangers: 'S7',
+    file: 'src/protocol/dispatch.ts',
+    find: 'if (prevailing) membership.adopt(prevailing);',
+    replace: '',
+    hunt: null,
   },
 ];

@@ -32,6 +32,13 @@ const FOUND_BY: readonly (readonly [string, string, string, number])[] = [
   // The lease expires on the way to this round's first state.
   ['expiry-reported-as-departure', 'occupied', 'S10', 0],
   ['reserved-before-saved', 'failed-saves', 'S10', 6],
+  ['no-quarantine-after-a-repair', 'repair', 'S1', 4],
+  ['histories-not-compared', 'fork-waits', 'S1', 2],
+  ['fork-closes-no-pad', 'fork-frames', 'S1', 5],
+  ['restart-shortens-fork-quarantine', 'fork-waits', 'S1', 5],
+  ['join-followed-unchecked', 'fork-frames', 'S7', 5],
+  ['join-not-adopted', 'fork-waits', 'S7', 3],
+  ['admits-beside-a-lease', 'fork-controller', 'S1', 6],
 ];
 
 const caughtElsewhere = new Set(MUTANTS.filter(({ hunt }) => hunt).map(({ name }) => name));

@@ -64,6 +64,13 @@ test.each(['occupied', 'occupied-passive', 'failed-saves'])(
   },
 );
 
+test.each(ROUNDS.filter(({ bounds }) => bounds.repairs || bounds.joins))(
+  'the search $name finds no violation after repairs',
+  (repairs) => {
+    expect(counts(repairs)).toMatchObject({ depth: repairs.depth, complete: true, violations: [] });
+  },
+);
+
 test('a release of the pad at any moment violates no guarantee', () => {
   expect(counts(round('releases'))).toMatchInlineSnapshot(`
     {

@@ -36,6 +36,20 @@ test('--json is one document with the bounds in it', async () => {
   ]);
 });
 
+test('--repairs, --joins and --waits each add paths to a search', async () => {
+  const args = ['explore', '--robots', '2', '--depth', '4', '--json'];
+  for (const budget of ['requests', 'losses', 'duplicates', 'crashes', 'time-outs'])
+    args.push(`--${budget}`, '0');
+  let before = 1;
+  for (const budget of ['--repairs', '--waits', '--joins']) {
+    args.push(budget, '2');
+    const { states, violations } = JSON.parse((await roostHere(args)).stdout);
+    expect(violations).toEqual([]);
+    expect(states).toBeGreaterThan(before);
+    before = states;
+  }
+});
+
 test('a search that is given up says so', async () => {
   const { code, stdout } = await roostHere(['explore', '--depth', '9', '--max-states', '500']);
   expect(code).toBe(0);

@@ -1,0 +1,190 @@
+/** A running member of the model: the real `Member`, with a minimal driver and link. */
+import {
+  type Durable,
+  dockedLeaseOf,
+  historyName,
+  isJoin,
+  isRobotMember,
+  type Member,
+  type MemberIndex,
+  type MemberInput,
+  type Message,
+  type RosterChange,
+  robotAt,
+} from '../../src/protocol/index.ts';
+import { ACTION, kindOf, partOf } from './actions.ts';
+import { BROKEN, type Fact, factOf } from './history.ts';
+import { type Position, positionIn, sideOf } from './sides.ts';
+
+/** A frame without its tag and sequence number. */
+export interface SentMessage {
+  readonly from: MemberIndex;
+  readonly boot: number;
+  readonly message: Message;
+}
+
+/** What outlasts a crash of the member. */
+export interface Lasting {
+  /** The last persisted state, which a restart loads. */
+  readonly disk: Durable;
+  /** An earlier incarnation has left the body on the pad. */
+  readonly onPad: boolean;
+  /** The pad has promised to wait for the body, which has not left since. */
+  readonly stays: boolean;
+  /** The robot has received proof of a fork, and must grant no new lease before this time. */
+  readonly blockedUntilMs: number;
+}
+
+export const PAD = 0;
+
+export function diskOf(member: MemberIndex): number {
+  return 1000 + member;
+}
+
+/** The change that a repair of `robot` forces: its removal, or its return if it was removed. */
+export function repairOf({ facts: { roster } }: Member, robot: MemberIndex): RosterChange {
+  const { id, rank } = robotAt(roster, robot)!;
+  return isRobotMember(roster, robot)
+    ? { do: 'remove', place: robot }
+    : { do: 'add', place: robot, id, rank, disk: diskOf(robot) };
+}
+
+export class Incarnation implements Lasting {
+  readonly self: MemberIndex;
+  readonly member: Member;
+  disk: Durable;
+  onPad: boolean;
+  stays: boolean;
+  blockedUntilMs: number;
+  /** The newest state is on disk, so promises may be sent. */
+  isSaved = true;
+  /**
+   * By peer: the boot number that the link has accepted, or 0. Unlike the real link, this one lets
+   * duplicates through, so the core must keep its guarantees without that help.
+   */
+  readonly believed: number[] = [];
+
+  constructor(self: MemberIndex, member: Member, { disk, onPad, stays, blockedUntilMs }: Lasting) {
+    this.self = self;
+    this.member = member;
+    this.disk = disk;
+    this.onPad = onPad;
+    this.stays = stays;
+    this.blockedUntilMs = blockedUntilMs;
+  }
+
+  get untilMs(): number {
+    return this.member.layers.pads[PAD]!.turn.entry?.untilMs ?? Number.NEGATIVE_INFINITY;
+  }
+
+  get position(): Position {
+    const { history, roster } = this.member.facts;
+    return { isLive: true, ...positionIn(history), roster, untilMs: this.untilMs };
+  }
+
+  /** Returns the messages that were sent and the facts for the invariants. */
+  step(
+    input: number,
+    said: SentMessage | null,
+    nowMs: number,
+  ): { sends: SentMessage[]; facts: Fact[] } {
+    const sends: SentMessage[] = [];
+    const facts: Fact[] = [];
+    const { self, member } = this;
+    let { history } = member.facts;
+    let side = sideOf(history);
+    // The state may have been interned at a later time than this step's.
+    this.member.layers.context.now = 0;
+    try {
+      const first = said ? this.received(said) : this.own(input, nowMs);
+      if (first?.type === 'message' && this.provesFork(first.message))
+        this.blockedUntilMs = nowMs + dockedLeaseOf(member.facts.timing);
+      const inputs: MemberInput[] = first ? [first] : [];
+      for (let next = inputs.shift(); next; next = inputs.shift())
+        for (const output of this.member.step(next, nowMs)) {
+          if (member.facts.history !== history) {
+            ({ history } = member.facts);
+            side = sideOf(history);
+            facts.push({ kind: !said || this.mayBranch(nowMs) ? 'branched' : 'adopted', side });
+          }
+          if (output.do === 'assertion-failed') throw new Error(output.assumption);
+          if (output.do === 'persist') {
+            this.isSaved = !this.member.layers.context.saves.haveFailed;
+            if (this.isSaved) this.disk = output.durable;
+          }
+          if (output.do === 'send' && output.durable && !this.isSaved) continue;
+          const fact = factOf(self, side, output);
+          if (fact) facts.push(fact);
+          if (fact?.kind === 'admitted' && nowMs < this.blockedUntilMs) facts.push(BROKEN.fork);
+          if (output.do === 'entered') inputs.push({ type: 'docked', pad: PAD });
+          if (output.do === 'prove')
+            this.believed[output.peer] = Math.max(this.believed[output.peer] ?? 0, output.boot);
+          if (output.do !== 'send') continue;
+          const own = { from: self, boot: this.disk.boot, message: output.message };
+          if (output.air) sends.push(own);
+          if (output.self) inputs.push({ type: 'message', ...own, sequence: 0, proven: true });
+        }
+    } catch (error) {
+      facts.push({ kind: 'broke', what: `crash: ${(error as Error).message}` });
+    }
+    this.stays ||= !!this.member.layers.pads[PAD]!.turn.entry?.isReserved;
+    return { sends, facts };
+  }
+
+  /** Whether the message shows a guard of a passive pad a history that conflicts with its own. */
+  private provesFork(message: Message): boolean {
+    const { history, roster } = this.member.facts;
+    if (roster.pads[PAD]!.guard !== 'robots') return false;
+    if (message.kind !== 'history' || message.version > history.length) return false;
+    return message.name !== historyName(history, message.version);
+  }
+
+  /**
+   * Until it has heard a conflict, a member takes any repair for the next one of its own history,
+   * because release 0.4.0 names no history. That can create a third side.
+   */
+  private mayBranch(nowMs: number): boolean {
+    return nowMs >= this.blockedUntilMs && !isJoin(this.member.facts.history.at(-1)!);
+  }
+
+  private own(input: number, nowMs: number): MemberInput {
+    switch (kindOf(input)) {
+      case ACTION.repair:
+        // A roll call that hears no robot permits any repair, so its ten calls are left out.
+        this.member.layers.context.now = nowMs;
+        this.member.layers.membership.repair(repairOf(this.member, partOf(input)));
+        return { type: 'tick' };
+      case ACTION.join:
+        return { type: 'join' };
+      case ACTION.want:
+        return { type: 'want', pad: PAD, urgency: 0 };
+      case ACTION.failDisk: {
+        const saved = this.member.layers.context.saves.newestSave;
+        return { type: 'disk', report: { saved, isSlow: false, saveMs: 0, error: 'failed' } };
+      }
+      case ACTION.leave:
+        this.stays = false;
+        return { type: this.member.isUnreleased(PAD) ? 'vacated' : 'leave', pad: PAD };
+      case ACTION.offPad:
+        this.onPad = false;
+        this.stays = false;
+        return { type: 'off-pad' };
+      case ACTION.release:
+        return { type: 'release', pad: PAD };
+      case ACTION.start:
+        return { type: 'start', offPad: !this.onPad, reason: 'start' };
+      default:
+        return { type: 'tick' };
+    }
+  }
+
+  /** Applies the link's rules (src/wire/link.ts). Returns null for a dropped frame. */
+  private received({ from, boot, message }: SentMessage): MemberInput | null {
+    const believed = this.believed[from] ?? 0;
+    const introduces = message.kind === 'hello' || message.kind === 'welcome';
+    if (believed === 0 && !introduces) return { type: 'stranger', from };
+    if (boot < believed && message.kind !== 'hello') return null;
+    if (believed !== 0) this.believed[from] = Math.max(believed, boot);
+    return { type: 'message', from, boot, sequence: 0, message, proven: believed !== 0 };
+  }
+}
