@@ -4,6 +4,7 @@ import { isDisplayName } from '../../src/runtime/display-name.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type {
   FrameCounts,
+  JoinReport,
   LinkReport,
   MemberHealth,
   MemberState,
@@ -87,6 +88,11 @@ export const readState = read.fields<MemberState>({
   member: read.flag,
   roster: read.fields<NonNullable<MemberState['roster']>>({
     version: read.count,
+    history: read.id,
+    join: read.fields<JoinReport>({
+      epoch: read.count,
+      out: read.list(read.id, MAX_ROBOTS + MAX_PADS),
+    }),
     removed: read.list(read.id, MAX_ROBOTS),
     retired: read.list(read.id, MAX_PADS),
     robots: read.table(read.id, read.number, MAX_ROBOTS),

@@ -43,6 +43,12 @@ export type Telemetry =
       readonly stateT?: number;
     };
 
+/** The last join of a fork, and the members that have been out since before it. */
+export interface JoinReport {
+  readonly epoch?: number;
+  readonly out?: readonly string[];
+}
+
 /** The state topic (docs/reference/mqtt.md). Other versions may omit fields. */
 export interface MemberState {
   /** The display name. Null if it is invalid. */
@@ -96,6 +102,9 @@ export interface MemberState {
   /** Present once the roster has been changed. */
   readonly roster?: {
     readonly version?: number;
+    /** Names the changes. Absent up to release 0.4.0. */
+    readonly history?: string;
+    readonly join?: JoinReport;
     /** Ranks by robot id. */
     readonly robots?: Readonly<Record<string, number>>;
     /** The ids of removed robots, and of retired pads. */

@@ -15,7 +15,7 @@ import { longStay, noCharge, outOfService, overlap, stalledQueue } from './pad-c
 import { unansweredRobot, unansweringPad } from './radio-conditions.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
-import { zoneConditions } from './zone-conditions.ts';
+import { blameFork, zoneConditions } from './zone-conditions.ts';
 
 type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
 
@@ -71,7 +71,7 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   };
   run(registry.pads.values(), PAD_CHECKS);
   run(registry.robots.values(), ROBOT_CHECKS);
-  return found;
+  return found.map((condition) => blameFork(condition, registry.zones.get(condition.zone ?? '')));
 }
 
 function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Condition {

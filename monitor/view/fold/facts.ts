@@ -220,6 +220,8 @@ export interface ZoneFacts {
   online: number;
   /** The zone's robots according to its members; null if the roster was never changed. */
   roster: ReadonlySet<string> | null;
+  /** Members have conflicting histories. They close their passive pads only if they have `heard` that. */
+  fork: 'heard' | 'unheard' | null;
 }
 
 const NO_HEALTH: HealthView = {
@@ -334,7 +336,14 @@ export function newPad(id: string, expected: boolean): PadFacts {
 }
 
 export function newZone(id: string): ZoneFacts {
-  const nobody = { leader: null, epoch: 0, leaderSinceMs: null, online: 0, roster: null };
+  const nobody = {
+    leader: null,
+    epoch: 0,
+    leaderSinceMs: null,
+    online: 0,
+    roster: null,
+    fork: null,
+  };
   return { id, members: new Set(), outage: null, ...nobody };
 }
 

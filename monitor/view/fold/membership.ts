@@ -1,5 +1,6 @@
 /** Decides which robots and pads belong to a zone, from the rosters that its members publish. */
 import { isDown, isLive, isUnconfirmed, isUp, type MemberFacts, type ZoneFacts } from './facts.ts';
+import { forkAmong } from './forks.ts';
 import type { Registry } from './registry.ts';
 import { markPadsDirty } from './take-state.ts';
 
@@ -8,13 +9,17 @@ type Roster = MemberFacts['roster'];
 export function settleMembership(registry: Registry, zone: ZoneFacts): void {
   const witnesses = witnessesOf([...zone.members]);
   const roster = newestRoster(witnesses);
+  zone.fork = forkAmong(witnesses);
   const voters = roster?.robots ? new Set(Object.keys(roster.robots)) : null;
   zone.roster = voters;
   for (const one of zone.members) {
     const isDeleted = registry.deleted.has(one.id) && !isUp(one);
     const isListed = belongs(one, roster);
     const isDisputed =
-      !isListed && !registry.deleted.has(one.id) && !isConfirmedOut(one, witnesses);
+      !isListed &&
+      (zone.fork === null
+        ? !registry.deleted.has(one.id) && !isConfirmedOut(one, witnesses)
+        : witnesses.some((other) => other.roster !== null && belongs(one, other.roster)));
     if (isDisputed && one.kind === 'robots') voters?.add(one.id);
     // A robot counts in majorities until it is removed, but no robot uses a pad that is not listed.
     const member = (isListed || isDisputed) && !(isDeleted && one.kind === 'pads');
@@ -47,14 +52,20 @@ function isConfirmedOut(one: MemberFacts, witnesses: readonly MemberFacts[]): bo
 
 function newestRoster(witnesses: readonly MemberFacts[]): Roster {
   let newest: Roster = null;
-  for (const { roster } of witnesses)
-    if (roster && (!newest || (roster.version ?? 0) > (newest.version ?? 0))) newest = roster;
+  for (const { roster } of witnesses) {
+    if (!roster) continue;
+    // A join outranks any version, because the members of a longer history adopt the joined one.
+    const joinLead: number = (roster.join?.epoch ?? 0) - (newest?.join?.epoch ?? 0);
+    if (!newest || (joinLead || (roster.version ?? 0) - (newest.version ?? 0)) > 0) newest = roster;
+  }
   return newest;
 }
 
 function belongs(one: MemberFacts, roster: Roster): boolean {
   const { id, kind, expected, claimsMembership } = one;
-  const { robots, removed = [], retired = [] } = roster ?? {};
+  const { robots, removed = [], retired = [], join } = roster ?? {};
+  // After a join, the swarm file brings back the members that only one side had removed.
+  if (expected && join?.out?.includes(id)) return true;
   if (removed.includes(id) || retired.includes(id)) return false;
   if (!robots) return claimsMembership;
   // A member that was taken back while it was off has not learned that yet.

@@ -14,8 +14,14 @@ const MAX_ALARMS = 32;
 
 export const LINK_CODES = ['link-down', 'all-links-down'] as const;
 export const LEFT_ON_PAD: AlarmCode = 'robot-left-on-pad';
+export const FORK_CODE: AlarmCode = 'members-disagree';
 /** These are reported for the whole zone, together with their reason, or for their pad. */
-const SHOWN_ELSEWHERE: readonly string[] = [...LINK_CODES, 'battery-critical', LEFT_ON_PAD];
+const SHOWN_ELSEWHERE: readonly string[] = [
+  ...LINK_CODES,
+  FORK_CODE,
+  'battery-critical',
+  LEFT_ON_PAD,
+];
 export const UNREACHED_CODES = ['dock-missed', 'approach-timeout'] as const;
 /** The robot's last turn ended without a charge. */
 export const FAILED_TURN_CODES = [

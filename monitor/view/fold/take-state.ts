@@ -107,6 +107,9 @@ function takeCommon(
   const { boot = null, standing = null, fault = null, via = null } = state;
   const { leader = null, epoch = null, at = member.at, health, links = null } = state;
   Object.assign(member, { boot, standing, fault, via, at, links });
+  // The two leaders were those of a fork, which this join has ended.
+  if (state.roster?.join?.epoch !== member.roster?.join?.epoch)
+    member.alarms = member.alarms.filter(({ code }) => code !== 'two-leaders');
   member.roster = state.roster ?? null;
   member.claimsMembership = state.member ?? true;
   registry.names.take(member.id, state.name ?? null);

@@ -14,6 +14,7 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
+import { forkId } from './forks.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
 import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds, LEFT_ON_PAD } from './take-alarms.ts';
 
@@ -248,6 +249,8 @@ export class ZoneAnalysis {
         causes: [leftBehindId(pad)],
         text: `${pad.leftBehind.robot ?? 'a robot'} may be blocking ${nameOf(pad)}`,
       };
+    if (pad.guard === 'robots' && this.zone?.fork === 'heard')
+      return { causes: [forkId(this.zone)], text: `${id} is closed while the robots disagree` };
     const missing = pad.guard === 'robots' ? this.missingVoters : [];
     if (missing.length > 0)
       return {

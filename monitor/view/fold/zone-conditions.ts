@@ -1,5 +1,6 @@
-/** Alarm conditions of a whole zone: no leader, two leaders, lost links and mismatched keys. */
+/** Alarm conditions of a whole zone: a fork, no leader, two leaders, lost links and mismatched keys. */
 
+import { alarmFix, alarmText } from '../../../src/protocol/index.ts';
 import { formatList } from '../format.ts';
 import { compareIds } from '../order.ts';
 import type { Condition } from './alarm-board.ts';
@@ -13,9 +14,10 @@ import {
   nameOf,
   type ZoneFacts,
 } from './facts.ts';
+import { forkId } from './forks.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
 import { radioId } from './radio-conditions.ts';
-import { alarmOf, LINK_CODES } from './take-alarms.ts';
+import { alarmOf, FORK_CODE, LINK_CODES } from './take-alarms.ts';
 import { ALL_LINKS_DOWN, type ZoneAnalysis } from './zone-analysis.ts';
 
 const LEADER_GRACE_MS = 10_000;
@@ -33,6 +35,7 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
   const about = { ...NO_SUBJECT, zone: zone.id };
   const members = [...zone.members];
   const found = lostLinks(members, analysis);
+  if (zone.fork !== null) found.push(fork(zone, analysis));
   const leaderless = noLeader(zone, analysis);
   if (leaderless) found.push(leaderless);
   const leaders = twoLeaders(members);
@@ -58,6 +61,47 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
   const misfits = keyMismatch(members, analysis.context.nowMs);
   if (misfits) found.push({ ...about, id: `key-mismatch:${zone.id}`, ...misfits });
   return found;
+}
+
+function fork(zone: ZoneFacts, analysis: ZoneAnalysis): Condition {
+  const guarded = analysis.pads.filter(({ guard }) => guard === 'robots');
+  const isHeard = zone.fork === 'heard';
+  const fix = alarmFix(FORK_CODE, '');
+  return {
+    ...NO_SUBJECT,
+    zone: zone.id,
+    id: forkId(zone),
+    kind: 'member-alarm',
+    code: FORK_CODE,
+    severity: 'critical',
+    text: `${alarmText(FORK_CODE, '')}${analysis.where}`,
+    mend: isHeard ? fix : `Bring the robots within range of each other. ${fix}`,
+    effects: isHeard
+      ? analysis.effectsOf(guarded, 'until the robots agree')
+      : guarded.map((pad) => `Two robots could be sent onto ${nameOf(pad)}`),
+    mode: [...zone.members].every(isUnconfirmed) ? 'unconfirmed' : undefined,
+    graceMs: 0,
+    holdMs: 2000,
+  };
+}
+
+/** Each side of a fork has its own leader and members, and ignores the other's requests. */
+const FORK_CONSEQUENCES: ReadonlySet<string> = new Set([
+  'two-leaders',
+  'stale-leader',
+  'no-leader',
+  'no-majority',
+  'not-a-member',
+  'radio-silent',
+  'queue-stalled',
+  'long-wait',
+]);
+
+/** Makes a fork the cause of a condition that follows from it, whose own advice would mislead. */
+export function blameFork(condition: Condition, zone: ZoneFacts | undefined): Condition {
+  if (!zone?.fork || !FORK_CONSEQUENCES.has(condition.code)) return condition;
+  const causes = [forkId(zone), ...(condition.causes ?? [])];
+  return { ...condition, causes, mend: alarmFix(FORK_CODE, '') };
 }
 
 function noLeader(

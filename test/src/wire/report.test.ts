@@ -426,6 +426,15 @@ it('alarm codes reach the gateway in states and events', () => {
   expect(unpackEvent(event)?.fields).toEqual(fields);
 });
 
+it('carries a fork, its alarm and a join through a gateway', () => {
+  const alarms = [{ code: 'members-disagree', reason: alarmText('members-disagree', 'r3') }];
+  const join = { epoch: 2 ** 16, out: ['r2'] };
+  const roster = { version: 2, history: '0badf00d', robots: { r3: 3 }, removed: ['r2'], join };
+  const state = { ...ROBOT_STATE, alarm: alarms[0]!.reason, alarms, forked: true, roster };
+  const { fields } = codec.decode(encoded('state', packState(ROSTER, ROBOT, state)))!;
+  expect(unpackState(ROSTER, ROBOT, fields[0]!)).toMatchObject({ alarms, forked: true, roster });
+});
+
 describe('the alarms of a state', () => {
   const carried = (alarms: readonly PlainFields[]) => {
     const state = { ...ROBOT_STATE, alarm: alarms[0]!.reason, alarms };
