@@ -72,7 +72,11 @@ test.each(RELEASES)(
 
     const after = states();
     expect(robots.map((id) => after.get(id)!.standing)).toEqual(robots.map(() => 'member'));
-    for (const [id, { disk }] of before) expect(after.get(id)!.disk, id).toBe(disk);
+    for (const [id, { disk, boot }] of before) {
+      expect(after.get(id)!.disk, id).toBe(disk);
+      // r1 is no longer started.
+      expect(after.get(id)!.boot, id).toBeGreaterThanOrEqual(id === 'r1' ? boot : boot + 1);
+    }
     const { changes, closures } = after.get('r2')!;
     expect(closures?.guests).toEqual(before.get('r2')!.closures!.guests);
     expect(changes!.slice(0, 2)).toEqual(before.get('r2')!.changes);
