@@ -3,6 +3,7 @@
  * The alarm excuses the pad only if the robot could not report its departure, and only until the
  * operator has followed it.
  */
+import type { History } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { serves } from '../faults/servable.ts';
@@ -18,6 +19,8 @@ const MAX_RELEASES = 20;
 
 interface Departure {
   readonly atMs: number;
+  /** Another side of a split swarm may have missed it. */
+  readonly history: History;
   /** The robot has had time to report it. */
   isKnown: boolean;
   /** No fault can have hidden even its first report. */
@@ -49,14 +52,19 @@ export class EmptyPads implements Check {
 
   onUndock(host: Host): void {
     if (!host.awake || host.program?.isUnsure) return;
-    this.departures.set(host, { atMs: this.swarm.schedule.nowMs, isKnown: false, wasHeard: false });
+    this.departures.set(host, {
+      atMs: this.swarm.schedule.nowMs,
+      history: host.history,
+      isKnown: false,
+      wasHeard: false,
+    });
   }
 
   /** A prompt operator would hide a false alarm by releasing the pad. */
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);
-    if (robot && this.departures.get(robot)?.wasHeard)
+    if (robot && this.departureOf(robot, host)?.wasHeard)
       this.swarm.fail(
         'L7',
         `${host.name} is waiting for ${robot.name}, which has reported its departure`,
@@ -74,6 +82,13 @@ export class EmptyPads implements Check {
 
   onCommand(host: Host, verb: Verb): void {
     if (verb === 'release') this.releases.set(host, (this.releases.get(host) ?? 0) + 1);
+  }
+
+  private departureOf(robot: Host, { history }: Host): Departure | undefined {
+    const departure = this.departures.get(robot);
+    return departure && this.swarm.members.sides.areApart(departure.history, history)
+      ? undefined
+      : departure;
   }
 
   private poll(): void {
@@ -136,7 +151,7 @@ export class EmptyPads implements Check {
     return swarm.acceptorsOf(pad).some((acceptor) => {
       const robot = swarm.leftRobotOf(acceptor, pad);
       if (!robot || (this.releases.get(acceptor) ?? 0) > MAX_RELEASES) return false;
-      return acceptor.disk.lost || !this.departures.get(robot)?.isKnown;
+      return acceptor.disk.lost || !this.departureOf(robot, acceptor)?.isKnown;
     });
   }
 }

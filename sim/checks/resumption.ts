@@ -28,6 +28,8 @@ export class Resumption implements Check {
   private sinceMs: number | null = null;
   private extraMs = 0;
   private servable: readonly Host[] = [];
+  /** The servable robots that have not been on a pad since the heal. */
+  private offPad = new Set<Host>();
   /** Robots that have been busy since the deadline began, and so need not have asked. */
   private readonly deferring = new Set<Host>();
 
@@ -38,8 +40,15 @@ export class Resumption implements Check {
   onHeal(servable: readonly Host[]): void {
     this.extraMs = controllerDelayMs(this.swarm, servable) + repeatGapMs(this.swarm);
     this.servable = servable;
-    // Robots that are all docked may finish their charges without another admission.
-    if (servable.some(({ body }) => body?.onPad == null)) this.await();
+    this.offPad = new Set(servable.filter(({ body }) => body?.onPad == null));
+    if (this.offPad.size > 0) this.await();
+  }
+
+  /** Robots that are all docked may finish their charges without another admission. */
+  onDock(host: Host): void {
+    if (this.sinceMs === null) return;
+    const wasAdmitted = host.role?.describe().phase === 'approaching';
+    if (wasAdmitted && this.offPad.delete(host) && this.offPad.size === 0) this.interrupt();
   }
 
   onReport(host: Host, { activity }: BodyReport): void {
