@@ -39,7 +39,7 @@ export const REPAIR_EVENTS = {
   }),
   reconcile: event({
     target: robot(
-      'An operator joins a fork, preferring this robot, and adds removed robots again.',
+      'An operator joins a fork, preferring this robot, adds removed robots again, and ends holds.',
     ),
     fields: {},
     describe: (it) => `an operator reconciles the members, starting with ${it.robot}`,
@@ -72,6 +72,7 @@ function reconcile(effects: FaultEffects, preferred: Host, heals: number): void 
     .sort((a, b) => joinEpochOf(b.history) - joinEpochOf(a.history));
   if (by) force(by, { how: 'join', id: by.name });
   else if (!swarm.members.isSplit) restore(swarm);
+  for (const id of closedPads(swarm)) effects.operator.order(id, 'resume');
   const waitMs = RETRY_BEATS * swarm.options.timing.beatMs;
   swarm.schedule.after(waitMs, () => reconcile(effects, preferred, heals));
 }
@@ -79,7 +80,8 @@ function reconcile(effects: FaultEffects, preferred: Host, heals: number): void 
 /** Accepts a robot that has lost its vote, or adds one. Only the former can create a majority. */
 function restore(swarm: Swarm): void {
   const [blank] = blankRobots(swarm);
-  const host = blank ?? removedRobots(swarm)[0]!;
+  const host = blank ?? removedRobots(swarm)[0];
+  if (!host) return;
   const order = orderFor(swarm, blank ? 'replace' : 'add', host.name, FREE_RANK + host.index);
   host.command('member', undefined, { how: 'probe', id: host.name });
   if (blank && !swarm.members.canElect) force(blank, order);
@@ -91,7 +93,20 @@ function force(by: Host, order: MemberOrder): void {
 }
 
 export function isReconciled(swarm: Swarm): boolean {
-  return !swarm.members.isSplit && blankRobots(swarm).length + removedRobots(swarm).length === 0;
+  const left = [blankRobots, removedRobots, closedPads].some((find) => find(swarm).length > 0);
+  return !swarm.members.isSplit && !left;
+}
+
+/** Each side keeps its own holds, so one that the operator has ended can come back with a robot. */
+function closedPads({ roster, robots }: Swarm): string[] {
+  const shown = robots.flatMap(({ role }) => role?.describe().pads ?? []);
+  return roster.pads
+    .filter(
+      ({ id, guard }) =>
+        guard === 'robots' &&
+        shown.some(({ pad, service = 'open' }) => pad === id && service !== 'open'),
+    )
+    .map(({ id }) => id);
 }
 
 /** When the operator gives up. Without a majority, no robot can be added. */
