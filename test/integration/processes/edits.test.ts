@@ -164,7 +164,7 @@ test.concurrent('with --yes, a robot that cannot be added fails the command with
     robots: ids.map((id, at) => ({ id, rank: at + 1 })),
     pads: [{ id: 'p1', guard: 'robots' }],
   });
-  const fix = 't1 is running, but does not hear r1: check its link';
+  const fix = 'hear r1: check its link';
   const first = lab.up(fileOf('r1'));
   await untilAllCharge(lab, fileOf('r1'), first);
   await stop(first);

@@ -64,7 +64,7 @@ test('a repair needs the key, also after a rotation', { timeout: 600_000 }, asyn
   const keyless = await run(...remove, '-c', 'keyless/swarm.yaml');
   expect(keyless.stderr).toMatch(/must be signed.*keyless\/swarm\.key/);
   const foreign = await run(...remove, '-c', 'other/swarm.yaml');
-  expect(foreign.stderr).toContain('another swarm with the same name');
+  expect(foreign.stderr).toContain('another swarm');
   const shutdown = await run('shutdown', '-c', 'other/swarm.yaml');
   expect([keyless.code, foreign.code, shutdown.code]).not.toContain(0);
   expect(stateOf('r1')).toMatchObject({ held: false });

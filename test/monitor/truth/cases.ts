@@ -183,5 +183,6 @@ export const NOT_SINGLE: readonly FaultName[] = [
   'lasting',
   'batteries',
   'people',
+  'repairs',
   'everything',
 ];

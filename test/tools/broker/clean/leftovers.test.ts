@@ -216,10 +216,12 @@ test('then to all that those who left something usually leave, by name', () => {
   ).toEqual([
     'roost/orchard/robots/r9/availability',
     'roost/orchard/robots/r9/state',
+    'roost/orchard/robots/r9/cmd/numbering/reply',
     'roost/orchard/robots/r9/update/progress',
     'roost/orchard/robots/r9/update/board',
     'roost/orchard/pads/r9/availability',
     'roost/orchard/pads/r9/state',
+    'roost/orchard/pads/r9/cmd/numbering/reply',
     'roost/orchard/pads/r9/update/progress',
     'roost/orchard/pads/r9/update/board',
     'homeassistant/device/orchard_r9/config',
