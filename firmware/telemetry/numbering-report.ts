@@ -1,6 +1,5 @@
 /**
- * The retained message in which a member publishes its zone's numbering. It uses a reply topic,
- * because the access lists of earlier releases let a member write to no other new topic. Any client
+ * The retained message in which a member publishes its zone's numbering. Any client
  * may publish there, so the message is signed with the swarm key.
  */
 

@@ -25,5 +25,5 @@ export function commandTopic(owner: TopicOwner, verb: string): string {
 
 /** Retained (numbering-report.ts). */
 export function numberingTopic(owner: TopicOwner): string {
-  return `${commandTopic(owner, 'numbering')}/reply`;
+  return `${memberTopic(owner)}/numbering`;
 }

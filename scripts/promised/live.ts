@@ -110,7 +110,7 @@ async function openBroker() {
   const messages: Message[] = [];
   aedes.on('publish', ({ topic, payload, retain }, client) => {
     // Frames, numbering reports and broker probes are internal.
-    if (client && !/\/(radio|doctor|numbering)\//.test(topic) && payload.length > 0)
+    if (client && !/\/(radio\/|doctor\/|numbering$)/.test(topic) && payload.length > 0)
       messages.push({ topic, text: payload.toString(), retained: retain });
   });
   return {

@@ -56,7 +56,7 @@ async function newSwarm() {
     client.publishAsync(`roost/lab/robots/r1/${leaf}`, text, { retain: true, qos: 1 });
   const report = (isDeployed: boolean, ring = loadKeyFile(first).ring) =>
     retain(
-      'cmd/numbering/reply',
+      'numbering',
       reportText(
         { members: numberingOf(first.roster), isGiven: true, isDeployed },
         { swarm: 'lab', zone: 'main', kind: 'robots', id: 'r1' },

@@ -150,6 +150,7 @@ function telemetryRights({ swarm, telemetry }: SwarmConfig, { kind, id }: Member
     ['write', `${base}/availability`],
     ['write', `${base}/state`],
     ['write', `${base}/event`],
+    ['write', `${base}/numbering`],
     ['read', `${base}/cmd/+`],
     ['write', `${base}/cmd/+/reply`],
     ['write', discoveryTopic({ swarm, id })],
