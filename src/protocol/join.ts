@@ -401,6 +401,8 @@ export class Join {
       this.noteLostDiskBoot(answer.boot);
       return false;
     }
+    // Other new disks have vouched for this one. Its requests would count as served for good.
+    if (answer.otherDisk && answer.boot > context.durable.boot) this.noteLostDiskBoot(answer.boot);
     if (isWitness(context, from)) this.witnesses.add(from);
     return this.becomeMember();
   }
@@ -432,7 +434,8 @@ export class Join {
     }
     this.lostDiskBoot = null;
     if (durable.boot > known) return false;
-    this.advanceBoot(known, this.offPad);
+    // A full member may be on a pad by now.
+    this.advanceBoot(known, this.offPad && durable.standing !== 'member');
     return true;
   }
 }

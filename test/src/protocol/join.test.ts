@@ -24,6 +24,14 @@ describe('a new disk', () => {
     expect(standing(robot)).toBe('member');
   });
 
+  it('moves beyond the boot of its lost disk even if other new disks have vouched for it', () => {
+    const robot = new Actor(0, NEW);
+    robot.hear(1, welcome(robot)).hear(3, welcome(robot)).take();
+    robot.hear(2, welcome(robot, { otherDisk: true, boot: 2 })).wait(LAN.leaseMs);
+    expect([standing(robot), robot.disk.boot]).toEqual(['member', 3]);
+    expect(robot.messages('hello').filter(({ offPad }) => offPad)).toEqual([]);
+  });
+
   it('is nobody’s while answers are to another HELLO', () => {
     const robot = new Actor(0, NEW);
     const stale: Message = {
