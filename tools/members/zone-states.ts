@@ -58,6 +58,8 @@ export function newestRoster(states: ZoneStates, first: Roster): RosterStatus {
     ([one, { roster: a }], [other, { roster: b }]) =>
       joinEpochOf(b) - joinEpochOf(a) ||
       (b?.version ?? 0) - (a?.version ?? 0) ||
+      // A robot with an earlier numbering cannot name every retired pad.
+      (b?.retired?.length ?? 0) - (a?.retired?.length ?? 0) ||
       isDeleted(one) - isDeleted(other),
   );
   return rosterOf(newest?.[1], first);

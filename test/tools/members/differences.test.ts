@@ -109,6 +109,15 @@ test('a deleted robot that runs its earlier file neither gives the ranks nor mak
   expect(repairFor(order, all, wanted.roster)?.by).toBe('r2');
 });
 
+test('a pad is not retired again because one robot does not know its name', () => {
+  const { wanted, states } = edited('r1:1 r2:2', 'r1:1 r2:2', { leaving: ['p2'] });
+  const state = states.get('r2')!;
+  states.set('r2', { ...state, roster: { ...state.roster!, retired: ['p2'] } });
+  const p2 = { id: 'p2', guard: 'controller', unlisted: true, addedAt: 3 } as const;
+  const roster = { ...wanted.roster, pads: [...wanted.roster.pads, p2] };
+  expect(nextChange({ ...wanted, roster }, states)).toBeUndefined();
+});
+
 test('a newcomer that is not running strands no robot', () => {
   const swarm = edited('r1:1', 'r1:1 t1:2', { off: ['t1'], guard: 'robots' });
   expect([swarm.apply(), swarm.codes(), swarm.stranded()]).toEqual(['', ['not-running'], []]);
