@@ -185,6 +185,14 @@ export class EditRun {
     };
     if (isOldMajority || processes.some(passesAsNew))
       for (const code of ['S2', 'S3', 'S4', 'S5', 'S7']) this.waived.add(code);
+    // A controller with a new card learns the old fences from the robots, if any still knows them.
+    const isCurrent = (robot: Host): boolean =>
+      stored(robot) !== null && (stored(robot)!.changes?.length ?? 0) >= members.version;
+    if (
+      !running.some(isCurrent) &&
+      processes.some((host) => !host.isRobot && !stored(host) && host.disk.lost)
+    )
+      for (const code of ['S2', 'S3', 'S4']) this.waived.add(code);
   }
 
   /** The owner continues on another computer, if a board can tell it the numbering. */
