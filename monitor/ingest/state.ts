@@ -86,9 +86,9 @@ export const readState = read.fields<MemberState>({
   epoch: read.count,
   via: read.id,
   member: read.flag,
+  history: read.id,
   roster: read.fields<NonNullable<MemberState['roster']>>({
     version: read.count,
-    history: read.id,
     join: read.fields<JoinReport>({
       epoch: read.count,
       out: read.list(read.id, MAX_ROBOTS + MAX_PADS),

@@ -99,11 +99,11 @@ export interface MemberState {
   readonly via?: string;
   /** False if the robot was removed from the swarm or has not been added yet. */
   readonly member?: boolean;
+  /** Names the changes of the roster. Absent up to release 0.4.0. */
+  readonly history?: string;
   /** Present once the roster has been changed. */
   readonly roster?: {
     readonly version?: number;
-    /** Names the changes. Absent up to release 0.4.0. */
-    readonly history?: string;
     readonly join?: JoinReport;
     /** Ranks by robot id. */
     readonly robots?: Readonly<Record<string, number>>;

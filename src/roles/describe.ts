@@ -49,7 +49,11 @@ export function describeMember(
     leader: name(leader?.member),
     epoch: leader?.epoch ?? 0,
     ...(isMember(roster, self) ? {} : { member: false }),
-    ...(version === 0 ? {} : { roster: describeRoster(roster, durable.changes!) }),
+    ...(version > 0 && {
+      roster: describeRoster(roster, durable.changes!),
+      // Members with the same version and different names have forked.
+      history: historyName(durable.changes!).toString(16).padStart(8, '0'),
+    }),
     ...(isForked && { forked: true }),
     ...(durable.agreed && { pendingChange: durable.agreed.epoch }),
     pads: pads.map(({ index, view, acceptor, service }) => ({
@@ -67,8 +71,6 @@ export function describeMember(
 /** The roster after a membership change. */
 export interface RosterStatus {
   readonly version: number;
-  /** Names the changes. Members with the same version and different names have forked. */
-  readonly history?: string;
   /** Ranks by id. */
   readonly robots: Readonly<Record<string, number>>;
   readonly removed?: readonly string[];
@@ -90,7 +92,6 @@ function describeRoster(roster: Roster, changes: History): RosterStatus {
   const out = [...removed, ...retired].filter((id) => !changedSince.includes(id));
   return {
     version: changes.length,
-    history: historyName(changes).toString(16).padStart(8, '0'),
     robots: Object.fromEntries(robots.map(({ id, rank }) => [id, rank])),
     ...(removed.length > 0 && { removed }),
     ...(retired.length > 0 && { retired }),

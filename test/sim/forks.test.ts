@@ -5,7 +5,8 @@ import type { Host } from '../../sim/world/host.ts';
 import { rollCallMs } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
-import type { MemberOrder, RosterStatus } from '../../src/roles/index.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
+import { shownStateOf } from '../../tools/members/zone-states.ts';
 import { makeStage, type StageOptions } from './stage.ts';
 
 const DOCKED_MS = 180_000;
@@ -29,7 +30,7 @@ function swarmOf(profile: 'lan' | 'wifi' | 'hc12', options: StageOptions = {}) {
   const callMs = rollCallMs(swarm.roster, timing);
   const host = (id: string): Host => swarm.hostOf(id)!;
   const stateOf = (id: string) => host(id).role!.describe();
-  const rosterOf = (id: string) => stateOf(id).roster as RosterStatus | undefined;
+  const rosterOf = (id: string) => shownStateOf(stateOf(id)).roster;
   const admitted: string[] = [];
   swarm.observers.push({
     onEvent: ({ name }, { event }) => event === 'enter' && admitted.push(name),

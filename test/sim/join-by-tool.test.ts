@@ -6,7 +6,7 @@ import { timingOf } from '../../src/radio/timing.ts';
 import { differences, nextChange } from '../../tools/members/differences.ts';
 import { disagreementOf } from '../../tools/members/histories.ts';
 import { repairFor } from '../../tools/members/repair.ts';
-import type { ShownState } from '../../tools/members/zone-states.ts';
+import { shownStateOf } from '../../tools/members/zone-states.ts';
 import { makeStage } from './stage.ts';
 
 const DOCKED_MS = 180_000;
@@ -34,7 +34,7 @@ function forkedSwarm(profile: 'lan' | 'hc12', robots: number, seed: number) {
   const statesNow = () =>
     new Map(
       swarm.robots.flatMap(({ name, role, alive }) =>
-        alive ? [[name, role!.describe() as unknown as ShownState] as const] : [],
+        alive ? [[name, shownStateOf(role!.describe())] as const] : [],
       ),
     );
   const wanted = { roster: swarm.roster, returning: [], leaving: [] };

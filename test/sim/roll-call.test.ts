@@ -6,7 +6,7 @@ import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
 import { repairFor } from '../../tools/members/repair.ts';
-import type { ShownState } from '../../tools/members/zone-states.ts';
+import { shownStateOf } from '../../tools/members/zone-states.ts';
 import { makeStage } from './stage.ts';
 
 describe.each(['lan', 'lora-sf9'] as const)('a repair over %s', (profile) => {
@@ -36,7 +36,7 @@ describe.each(['lan', 'lora-sf9'] as const)('a repair over %s', (profile) => {
       new Map(
         swarm.robots
           .filter(({ alive }) => alive)
-          .map(({ name, role }) => [name, role!.describe() as unknown as ShownState]),
+          .map(({ name, role }) => [name, shownStateOf(role!.describe())]),
       );
     return {
       swarm,

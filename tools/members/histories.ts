@@ -1,8 +1,9 @@
 /** Compares the histories that members publish, and plans a join (docs/protocol.md, "Forks"). */
 import { listedPads, listedRobots, type Roster } from '../../src/protocol/index.ts';
-import type { MemberOrder, RosterStatus } from '../../src/roles/index.ts';
+import type { MemberOrder } from '../../src/roles/index.ts';
 import {
   joinEpochOf,
+  type NamedRoster,
   NO_WITNESSES,
   newestRoster,
   rosterOf,
@@ -28,7 +29,7 @@ const RECONCILE = 'run roost flash --all or roost up';
 export const FORKED = `the robots disagree about who belongs to the swarm; switch them all on, and ${RECONCILE}`;
 
 /** How the history behind `other` relates to that behind `own`. */
-export function relationTo(own: RosterStatus, other: RosterStatus | undefined): Relation {
+export function relationTo(own: NamedRoster, other: NamedRoster | undefined): Relation {
   if (other === undefined) return own.version === 0 ? 'same' : 'earlier';
   if (own.version === 0) return 'later';
   const areNamed = own.history !== undefined && other.history !== undefined;
@@ -46,7 +47,7 @@ export function relationTo(own: RosterStatus, other: RosterStatus | undefined): 
 }
 
 /** Whether the member knows a change that `own` lacks, and would not give it up. */
-export function knowsMore(own: RosterStatus, { roster }: ShownState): boolean {
+export function knowsMore(own: NamedRoster, { roster }: ShownState): boolean {
   return ['later', 'conflicting'].includes(relationTo(own, roster));
 }
 
@@ -117,7 +118,7 @@ export function disagreementOf(
 }
 
 /** The listed members that were out at the last join. Only one side of the fork removed them. */
-export function returningAfterJoin({ join }: RosterStatus, file: Roster): string[] {
+export function returningAfterJoin({ join }: NamedRoster, file: Roster): string[] {
   return (join?.out ?? []).filter((id) => isListed(file, id));
 }
 
@@ -134,7 +135,7 @@ function isOldRelease({ roster }: ShownState): boolean {
   return roster !== undefined && roster.history === undefined;
 }
 
-function changesToMatch({ robots, retired = [] }: RosterStatus, file: Roster): number {
+function changesToMatch({ robots, retired = [] }: NamedRoster, file: Roster): number {
   const wanted = listedRobots(file).flatMap(({ id, visitor }) => (visitor ? [] : id));
   const deleted = file.pads.flatMap(({ id, unlisted }) => (unlisted ? id : []));
   return countDifferent(Object.keys(robots), wanted) + countDifferent(retired, deleted);

@@ -11,7 +11,7 @@ import {
 } from '../../src/runtime/command-sender.ts';
 import { byName, FLAG, fields, list, maybe, orNull, TEXT, WHOLE } from '../../src/runtime/shape.ts';
 import type { ZoneClient } from './ask-leader.ts';
-import type { ShownState } from './zone-states.ts';
+import { type ShownState, shownStateOf } from './zone-states.ts';
 
 export interface ZoneConnection extends ZoneClient {
   /** Why the connection is down, once that is known. */
@@ -28,10 +28,10 @@ const STATE = fields({
   epoch: WHOLE,
   pendingChange: maybe(WHOLE),
   forked: maybe(FLAG),
+  history: maybe(TEXT),
   roster: maybe(
     fields({
       version: WHOLE,
-      history: maybe(TEXT),
       robots: byName(orNull(WHOLE)),
       removed: IDS,
       retired: IDS,
@@ -85,7 +85,7 @@ export function openZoneConnection(
       else if (topic.endsWith('/availability'))
         offline[new TextDecoder().decode(payload) === 'offline' ? 'add' : 'delete'](member);
       else if (said.zone === config.zone && STATE(said) === null)
-        latest.set(member, said as unknown as ShownState);
+        latest.set(member, shownStateOf(said));
       else latest.delete(member);
       const running = kind === 'pads' ? witnesses.controllers : states;
       const [now, before] = offline.has(member)

@@ -3,6 +3,11 @@
 import { allRobots, type Roster, type Standing } from '../../src/protocol/index.ts';
 import type { RosterStatus } from '../../src/roles/index.ts';
 
+/** A roster with the name of its history, which releases up to 0.4.0 do not publish. */
+export interface NamedRoster extends RosterStatus {
+  readonly history?: string;
+}
+
 /** The part of a member's published state that is needed here (src/roles/describe.ts). */
 export interface ShownState {
   readonly leader: string | null;
@@ -13,7 +18,13 @@ export interface ShownState {
   /** The member hears a history that conflicts with its own. */
   readonly forked?: boolean;
   /** Absent while the roster has never changed. */
-  readonly roster?: RosterStatus;
+  readonly roster?: NamedRoster;
+}
+
+/** Reads a published state, in which the history's name is beside the roster. */
+export function shownStateOf(published: object): ShownState {
+  const { history, ...state } = published as ShownState & Pick<NamedRoster, 'history'>;
+  return state.roster && history ? { ...state, roster: { ...state.roster, history } } : state;
 }
 
 /** By id, for the robots that are not known to be offline. */
@@ -38,7 +49,7 @@ export function leaderOf(states: ZoneStates): string | null {
 }
 
 /** The roster that a member reports. `first` is the configured one. */
-export function rosterOf(state: ShownState | undefined, first: Roster): RosterStatus {
+export function rosterOf(state: ShownState | undefined, first: Roster): NamedRoster {
   const robots = Object.fromEntries(first.robots.map(({ id, rank }) => [id, rank]));
   return state?.roster ?? { version: 0, robots };
 }
@@ -51,7 +62,7 @@ export function joinEpochOf(roster: RosterStatus | undefined): number {
  * A join outranks any version, because the members of a longer history adopt the joined one. A robot
  * whose line is deleted comes last among equals, because its earlier file has other ranks and pads.
  */
-export function newestRoster(states: ZoneStates, first: Roster): RosterStatus {
+export function newestRoster(states: ZoneStates, first: Roster): NamedRoster {
   const deleted = [...allRobots(first), ...first.pads].filter(({ unlisted }) => unlisted);
   const isDeleted = (id: string): number => Number(deleted.some((member) => member.id === id));
   const [newest] = [...states].sort(

@@ -38,6 +38,7 @@ export interface MemberFacts {
   isGone: boolean;
   /** What its own last state says about the swarm's members, and about itself. */
   roster: NonNullable<MemberState['roster']> | null;
+  history: string | null;
   claimsMembership: boolean;
   zone: string | null;
   online: boolean | null;
@@ -241,6 +242,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     member: true,
     isGone: false,
     roster: null,
+    history: null,
     claimsMembership: true,
     zone: null,
     online: null,

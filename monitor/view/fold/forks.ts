@@ -11,8 +11,9 @@ export function forkAmong(witnesses: readonly MemberFacts[]): ZoneFacts['fork'] 
   if (witnesses.some((one) => alarmOf(one, FORK_CODE))) return 'heard';
   const names = new Map<number | undefined, string>();
   for (const one of witnesses) {
-    const { version, history } = one.roster ?? {};
-    if (history === undefined || isUnconfirmed(one)) continue;
+    const { history } = one;
+    const version = one.roster?.version;
+    if (history === null || isUnconfirmed(one)) continue;
     if ((names.get(version) ?? history) !== history) return 'unheard';
     names.set(version, history);
   }

@@ -111,6 +111,7 @@ function takeCommon(
   if (state.roster?.join?.epoch !== member.roster?.join?.epoch)
     member.alarms = member.alarms.filter(({ code }) => code !== 'two-leaders');
   member.roster = state.roster ?? null;
+  member.history = state.history ?? null;
   member.claimsMembership = state.member ?? true;
   registry.names.take(member.id, state.name ?? null);
   member.health = {

@@ -10,7 +10,7 @@ import { updateMembers } from '../../../bin/commands/flash/members.ts';
 import { createFlashReporter } from '../../../bin/commands/flash/reporter.ts';
 import { loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { writeNewKey } from '../../../firmware/config/key.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
+import { type ShownState, shownStateOf } from '../../../tools/members/zone-states.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 import {
   editSequence,
@@ -49,7 +49,7 @@ async function openLab({ onTestFinished }: TestContext) {
   client.on('message', (_, payload) => {
     if (payload.length === 0) return;
     const state = JSON.parse(String(payload));
-    states.set(state.id, state);
+    states.set(state.id, shownStateOf(state));
     if (state.phase === 'charging') charged.add(state.id);
   });
   await client.subscribeAsync('roost/lab/robots/+/state');

@@ -25,6 +25,7 @@ interface Published {
   readonly standing: string;
   readonly forked?: true;
   readonly roster?: RosterStatus;
+  readonly history?: string;
 }
 
 /** Runs a scenario after two stopped robots have each removed the other. `former` run 0.4.0. */
@@ -62,10 +63,10 @@ async function bothCharge(swarm: Swarm): Promise<void> {
   const histories = new Map<string, string | undefined>();
   const client = await swarm.connect();
   client.subscribe('roost/processes/robots/+/state').on('message', (_, payload) => {
-    const { id, phase, standing, forked, roster }: Published = JSON.parse(String(payload));
+    const { id, phase, standing, forked, roster, history }: Published = JSON.parse(String(payload));
     const isWhole = roster?.join && Object.keys(roster.robots).length === 2;
     if (isWhole && !forked && standing === 'member' && phase === 'charging')
-      histories.set(id, roster.history);
+      histories.set(id, history);
   });
   await swarm.until('both robots charge', () => histories.size === 2);
   expect(histories.get('r1')).toBe(histories.get('r2'));

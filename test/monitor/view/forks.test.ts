@@ -15,7 +15,6 @@ const EXPECTED = [
 const DISAGREES = { alarm: 'disagree', alarms: [{ code: 'members-disagree' }] };
 const JOINED = {
   version: 2,
-  history: 'c',
   robots: { r1: 1 },
   removed: ['r2', 'r3'],
   join: { epoch: 65_536, out: ['r2', 'r3'] },
@@ -24,12 +23,19 @@ const JOINED = {
 /** Each robot has removed the others, and leads itself. */
 function sideOf(id: string, version = 2): MemberState {
   const removed = IDS.filter((other) => other !== id);
-  const roster = { version, history: id, robots: { [id]: 1 }, removed };
-  return { zone: 'east', leader: id, epoch: 1002, roster };
+  const roster = { version, robots: { [id]: 1 }, removed };
+  return { zone: 'east', leader: id, epoch: 1002, roster, history: id };
 }
 
 function joinedState(id: string): MemberState {
-  return { zone: 'east', leader: 'r1', epoch: 65_537, roster: JOINED, member: id === 'r1' };
+  return {
+    zone: 'east',
+    leader: 'r1',
+    epoch: 65_537,
+    roster: JOINED,
+    history: 'c',
+    member: id === 'r1',
+  };
 }
 
 function forked(more: MemberState = DISAGREES): Stage {

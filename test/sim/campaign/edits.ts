@@ -30,7 +30,7 @@ import { type BoardFiles, boardLockText, planForBoards } from '../../../tools/me
 import { type Reconciled, reconcileMembers } from '../../../tools/members/reconcile.ts';
 import type { MemberProblem } from '../../../tools/members/remaining.ts';
 import type { ZoneConnection } from '../../../tools/members/zone-connection.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
+import { type ShownState, shownStateOf } from '../../../tools/members/zone-states.ts';
 import { makeStage, type Stage } from '../stage.ts';
 import {
   type EditSequence,
@@ -398,7 +398,7 @@ export class EditRun {
 }
 
 function shownState({ role }: Host): ShownState {
-  return role!.describe() as unknown as ShownState;
+  return shownStateOf(role!.describe());
 }
 
 function textOf(file: Lines): string {

@@ -11,7 +11,7 @@ import { majority, type Roster } from '../../../src/protocol/index.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import type { ShownState } from '../../../tools/members/zone-states.ts';
+import { shownStateOf } from '../../../tools/members/zone-states.ts';
 import { makeStage, type Stage } from '../stage.ts';
 
 const STEP_MS = 500;
@@ -179,9 +179,7 @@ export class Maintenance {
   private isReconciled(): boolean {
     const { swarm } = this.stage;
     const running = swarm.robots.filter((robot) => robot.alive && robot !== this.stray);
-    const states = new Map(
-      running.map(({ name, role }) => [name, role!.describe() as unknown as ShownState]),
-    );
+    const states = new Map(running.map(({ name, role }) => [name, shownStateOf(role!.describe())]));
     const wanted = { roster: this.file, returning: [], leaving: this.leaving };
     const order = nextChange(wanted, states);
     const repair = order && repairFor(order, states, this.file);

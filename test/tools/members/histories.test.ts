@@ -2,13 +2,16 @@
 import { describe, expect, test } from 'vitest';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
-import type { RosterStatus } from '../../../src/roles/index.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { disagreementOf, joinOrder, relationTo } from '../../../tools/members/histories.ts';
-import { newestRoster, type ShownState } from '../../../tools/members/zone-states.ts';
+import {
+  type NamedRoster,
+  newestRoster,
+  type ShownState,
+} from '../../../tools/members/zone-states.ts';
 
 /** `members` has one digit per robot. Without a name, the state is that of release 0.4.0. */
-function rosterOf(version: number, members: string, history?: string, epoch = 0): RosterStatus {
+function rosterOf(version: number, members: string, history?: string, epoch = 0): NamedRoster {
   const ids = (digits: string[]) => digits.map((digit) => `r${digit}`);
   const removed = ids([...'123'].filter((digit) => !members.includes(digit)));
   return {
@@ -20,7 +23,7 @@ function rosterOf(version: number, members: string, history?: string, epoch = 0)
   };
 }
 
-function statesOf(rosters: Record<string, RosterStatus | undefined>, forked = true) {
+function statesOf(rosters: Record<string, NamedRoster | undefined>, forked = true) {
   const base = { leader: null, epoch: 0, standing: 'member', forked } as const;
   return new Map<string, ShownState>(
     Object.entries(rosters).map(([id, roster]) => [id, { ...base, ...(roster && { roster }) }]),

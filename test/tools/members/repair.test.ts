@@ -4,12 +4,16 @@ import { describe, expect, test, vi } from 'vitest';
 import { memberOrderOf, memberOrderText } from '../../../firmware/telemetry/member-order.ts';
 import { makeRoster } from '../../../sim/world/rosters.ts';
 import type { Roster } from '../../../src/protocol/index.ts';
-import type { RosterStatus } from '../../../src/roles/index.ts';
 import { plainOf } from '../../../src/wire/report.ts';
 import { changeMembers, GATHER_MS } from '../../../tools/members/ask-leader.ts';
 import { differences, nextChange } from '../../../tools/members/differences.ts';
 import { repairFor } from '../../../tools/members/repair.ts';
-import { leaderOf, NO_WITNESSES, type ShownState } from '../../../tools/members/zone-states.ts';
+import {
+  leaderOf,
+  type NamedRoster,
+  NO_WITNESSES,
+  type ShownState,
+} from '../../../tools/members/zone-states.ts';
 
 /** One letter per robot: it votes (v), has a new card (c), or is off (-). */
 function statesOf(robots: string, more: Partial<ShownState> = {}) {
@@ -93,8 +97,8 @@ test.concurrent.each([
 );
 
 describe('a repair that another member knows to be a fork', () => {
-  const stateWith = (roster: RosterStatus): ShownState => ({ leader: null, epoch: 0, roster });
-  const offline = (id: string, roster: RosterStatus) => ({
+  const stateWith = (roster: NamedRoster): ShownState => ({ leader: null, epoch: 0, roster });
+  const offline = (id: string, roster: NamedRoster) => ({
     ...NO_WITNESSES,
     offline: new Map([[id, stateWith(roster)]]),
   });
