@@ -429,10 +429,11 @@ it('alarm codes reach the gateway in states and events', () => {
 it('carries a fork, its alarm and a join through a gateway', () => {
   const alarms = [{ code: 'members-disagree', reason: alarmText('members-disagree', 'r3') }];
   const join = { epoch: 2 ** 16, out: ['r2'] };
-  const roster = { version: 2, history: '0badf00d', robots: { r3: 3 }, removed: ['r2'], join };
-  const state = { ...ROBOT_STATE, alarm: alarms[0]!.reason, alarms, forked: true, roster };
+  const roster = { version: 2, robots: { r3: 3 }, removed: ['r2'], join };
+  const fork = { alarms, forked: true, roster, history: '0badf00d' };
+  const state = { ...ROBOT_STATE, alarm: alarms[0]!.reason, ...fork };
   const { fields } = codec.decode(encoded('state', packState(ROSTER, ROBOT, state)))!;
-  expect(unpackState(ROSTER, ROBOT, fields[0]!)).toMatchObject({ alarms, forked: true, roster });
+  expect(unpackState(ROSTER, ROBOT, fields[0]!)).toMatchObject(fork);
 });
 
 describe('the alarms of a state', () => {
