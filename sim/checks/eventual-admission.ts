@@ -27,6 +27,7 @@ export class EventualAdmission implements Check {
   private readonly swarm: Swarm;
   private unserved = new Set<Host>();
   private heals = 0;
+  private interruptions = 0;
   private entries = 0;
   private handOverMs = 0;
   /** Watched robots with a pending request. */
@@ -120,13 +121,13 @@ export class EventualAdmission implements Check {
   private wait(host: Host): void {
     if (this.waiting.has(host)) return;
     const { schedule } = this.swarm;
-    const { entries } = this;
+    const { entries, interruptions } = this;
     const request = { isWithdrawn: false };
     this.waiting.set(host, request);
     const boundMs = servedWithinMs(this.swarm, this.handOverMs);
     const within = `${boundMs.toFixed(0)} ms`;
     schedule.after(boundMs, () => {
-      if (request.isWithdrawn) return;
+      if (request.isWithdrawn || interruptions !== this.interruptions) return;
       if (this.waiting.get(host) === request)
         this.swarm.fail('L1', `${host.name} requested a pad but was not admitted within ${within}`);
       // The robot's battery may have run empty, but some robot must have been admitted.
@@ -140,6 +141,7 @@ export class EventualAdmission implements Check {
 
   /** Cancels all deadlines, because new faults begin. */
   interrupt(): void {
+    this.interruptions += 1;
     this.done = true;
     this.unserved.clear();
     this.waiting.clear();

@@ -80,15 +80,15 @@ describe('L1 and L3, after a heal', () => {
 
 describe('L1, in a run without faults', () => {
   /** r2 has asked for the pad. */
-  function asked(undisturbed: boolean): { scene: Scene; serveMs: number } {
+  function asked(undisturbed: boolean) {
     const scene = new Scene();
     const { swarm, run } = scene.stage;
     swarm.observers.length = 0;
-    installChecks(swarm, { clocksWithinBound: true, undisturbed });
+    const { served } = installChecks(swarm, { clocksWithinBound: true, undisturbed });
     run(2000);
     const request = { pad: 0, epoch: 50, number: [1, 1], urgency: 1 } as const;
     swarm.onEvent(scene.robot(2), { event: 'request', ...request });
-    return { scene, serveMs: servedWithinMs(swarm) };
+    return { scene, served, serveMs: servedWithinMs(swarm) };
   }
 
   test('is broken by a request that is not served', () => {
@@ -111,6 +111,14 @@ describe('L1, in a run without faults', () => {
     expect(scene.what.replace(String(serveMs), 'BOUND')).toMatchInlineSnapshot(
       `"r2 requested a pad, but no robot was admitted within BOUND ms"`,
     );
+  });
+
+  test.each([false, true])('has no deadline once new faults begin (robot down: %s)', (isDown) => {
+    const { scene, served, serveMs } = asked(true);
+    if (isDown) scene.robot(2).crash('battery empty', false);
+    served.interrupt();
+    scene.stage.run(serveMs + 1);
+    expect(scene.broken).toBeNull();
   });
 
   test('is kept by an entry, and not asked for while faults may come', () => {
