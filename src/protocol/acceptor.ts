@@ -226,8 +226,13 @@ export class Acceptor {
     if (!this.isRobot && !this.mayAdmit)
       context.setTimer('epoch', context.now + context.timing.beatMs, pad);
     if (this.lease) this.outputLease();
-    if (this.missing.length > 0) this.record.hurry(!this.leftBehind);
+    this.askForMissing();
     this.trackQuarantine();
+  }
+
+  /** The record is out of date if a robot left while this member was off, or was no acceptor. */
+  askForMissing(): void {
+    if (this.missing.length > 0) this.record.hurry(!this.leftBehind);
   }
 
   /**

@@ -397,6 +397,7 @@ export class Pad implements PadFacts {
       this.acceptor?.resign();
       this.acceptor = null;
     }
+    this.acceptor?.askForMissing();
     this.formerRosterUntilMs = this.acceptor?.lease?.untilMs ?? 0;
     this.noteEpoch(epoch);
     this.turn.entry?.forgetAnswers();

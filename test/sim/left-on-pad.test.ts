@@ -160,3 +160,23 @@ test('a robot without a majority reports the passive pad itself', () => {
   lab.run(EXPIRY_MS);
   expect(lab.alarms()).toMatchObject([ALARM]);
 });
+
+test.each([
+  ['running', false],
+  ['switched off', true],
+])('a guard that is added again learns of a departure while it was out and %s', (_, isOff) => {
+  const lab = makeLab({ guard: 'robots', waitUntilClear: true });
+  const { r1, r2, r3 } = lab;
+  lab.dock(r1);
+  r3.command('member', undefined, { how: 'remove', id: 'r2' });
+  lab.run(EXPIRY_MS);
+  if (isOff) r2.crash('switched off', false);
+  r1.command('release');
+  lab.run(EXPIRY_MS);
+  r2.start();
+  lab.run(20_000);
+  r3.command('member', undefined, { how: 'add', id: 'r2', place: r2.index, rank: 9 });
+  lab.run(2 * EXPIRY_MS);
+  expect(r2.role!.describe().leader).toBe('r2');
+  expect(lab.raised).toEqual([]);
+});
