@@ -110,9 +110,9 @@ export class Forks {
 
   handleHistory(from: MemberIndex, notice: HistoryNotice): void {
     const { history } = this.context;
-    const { version, name, joinEpoch, conflict, wants } = notice;
+    const { version, name, joinEpoch, conflict, conflictAgoMs, wants } = notice;
     const lead = joinEpoch - joinEpochOf(history);
-    if (conflict !== 'none') this.block(conflict === 'open' && lead === 0);
+    if (conflict !== 'none') this.block(conflict === 'open' && lead === 0, conflictAgoMs);
     if (wants > 0 && lead < 0) this.sendCopy(wants);
     if (version > history.length) this.schedule(this.announcedAtMs + this.roundMs);
     else if (name !== historyName(history, version)) {
@@ -169,24 +169,28 @@ export class Forks {
     this.context.news += 1;
   }
 
-  private block(needsOperator: boolean): void {
+  /** `agoMs` is the age of a peer's report, which is repeated for a whole docked lease. */
+  private block(needsOperator: boolean, agoMs = 0): void {
     const { context } = this;
     // The prevailing side waits one docked lease from now, so this side must not renew one.
-    for (const pad of this.pads) pad.awaitForeignLeases(this.copy ? 'any' : 'approaching');
+    for (const pad of this.pads) pad.awaitForeignLeases(this.copy ? 'any' : 'approaching', agoMs);
     if (!needsOperator) return;
     this.isForked = true;
     context.news += 1;
-    context.setTimer('fork', context.now + dockedLeaseOf(context.timing));
+    const untilMs = context.now + Math.max(0, dockedLeaseOf(context.timing) - agoMs);
+    context.setTimer('fork', Math.max(untilMs, context.timers.get('fork') ?? untilMs));
   }
 
   private notice(version: number): HistoryNotice {
-    const { history } = this.context;
+    const { history, now } = this.context;
+    const heard = this.hearsConflict ? this.heard : null;
     return {
       kind: 'history',
       version,
       name: historyName(history, version),
       joinEpoch: joinEpochOf(history),
-      conflict: !this.hearsConflict ? 'none' : this.heard!.isOpen ? 'open' : 'settled',
+      conflict: !heard ? 'none' : heard.isOpen ? 'open' : 'settled',
+      conflictAgoMs: heard ? Math.floor(now - heard.atMs) : 0,
       wants: this.copy ? this.copy.history.length + 1 : 0,
     };
   }

@@ -277,6 +277,8 @@ export interface HistoryNotice {
   readonly joinEpoch: number;
   /** What the sender has heard itself within the last docked lease. */
   readonly conflict: Conflict;
+  /** How long ago the sender last heard it, or 0. */
+  readonly conflictAgoMs: number;
   /** The version of the prevailing history that the sender needs next, or 0. */
   readonly wants: number;
 }

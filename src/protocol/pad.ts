@@ -375,14 +375,14 @@ export class Pad implements PadFacts {
   }
 
   /**
-   * Another majority may be granting leases on this passive pad (forks.ts). Waits them out, and sends
-   * away a robot that has not docked yet, or any robot.
+   * Another majority may have granted leases on this passive pad until `agoMs` ago (forks.ts). Waits
+   * them out, and sends away a robot that has not docked yet, or any robot.
    */
-  awaitForeignLeases(revokes: 'approaching' | 'any'): void {
+  awaitForeignLeases(revokes: 'approaching' | 'any', agoMs = 0): void {
     const { acceptor, context, index } = this;
     if (!acceptor || context.roster.pads[index]!.guard !== 'robots') return;
     const { lease, quarantine } = acceptor;
-    quarantine.restart();
+    quarantine.restart(agoMs);
     acceptor.trackQuarantine();
     if (lease && !lease.revoked && (revokes === 'any' || !lease.docked)) acceptor.revoke();
   }

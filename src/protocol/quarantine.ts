@@ -19,8 +19,8 @@ export class Quarantine {
   /** Robots of releases that send no report. These never ask for a docked lease. */
   private readonly unreported = new Set<MemberIndex>();
   private startedAtMs: number;
-  /** The robots' reports answer a HELLO from before the period. */
-  private areReportsOld = false;
+  /** The robots' reports answer a HELLO from before a restart, so they shorten nothing. */
+  private isRestarted = false;
   private readonly context: Context;
   private readonly pad: PadIndex;
 
@@ -52,7 +52,7 @@ export class Quarantine {
 
   /** The quarantine was restarted and is not over, so not even another start may shorten it. */
   get awaitsForeignLease(): boolean {
-    return this.areReportsOld && !this.isOver;
+    return this.isRestarted && !this.isOver;
   }
 
   /** The disk cannot be trusted, so a docked lease may be live whatever it says. */
@@ -61,10 +61,10 @@ export class Quarantine {
     this.shorten();
   }
 
-  /** Starts again for a whole docked lease, which other acceptors may have granted until now. */
-  restart(): void {
-    this.startedAtMs = this.context.now;
-    this.areReportsOld = true;
+  /** Waits out a docked lease that other acceptors may have granted until `agoMs` ago. */
+  restart(agoMs = 0): void {
+    this.startedAtMs = Math.max(this.startedAtMs, this.context.now - agoMs);
+    this.isRestarted = true;
     this.assumeDockedLease();
   }
 
@@ -77,7 +77,7 @@ export class Quarantine {
 
   /** A robot with another version of the roster may know of robots that this acceptor does not. */
   private shorten(): void {
-    if (this.areReportsOld) return;
+    if (this.isRestarted) return;
     const { roster, version, timing } = this.context;
     const robots = allRobots(roster).length;
     const clear = [...this.clear.values()].filter((reported) => reported === version).length;

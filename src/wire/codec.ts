@@ -307,13 +307,21 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   },
   history: {
     number: 36,
-    write: (m) => [m.version, m.name, m.joinEpoch, CONFLICTS.indexOf(m.conflict), m.wants],
+    write: (m) => [
+      m.version,
+      m.name,
+      m.joinEpoch,
+      CONFLICTS.indexOf(m.conflict),
+      m.conflictAgoMs,
+      m.wants,
+    ],
     read: (f) => ({
       kind: 'history',
       version: f.uint(),
       name: f.uint(),
       joinEpoch: f.uint(),
       conflict: CONFLICTS[f.index(CONFLICTS.length)]!,
+      conflictAgoMs: f.uint(),
       wants: f.uint(),
     }),
   },

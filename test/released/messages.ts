@@ -110,6 +110,7 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
       name: 0x9e3779b9,
       joinEpoch: 65_536,
       conflict: 'open',
+      conflictAgoMs: 1500,
       wants: 1,
     },
   ],

@@ -271,6 +271,31 @@ describe('members', () => {
     expect([rosterOf('r3'), alarmsOf('r3'), swarm.failure]).toEqual([rosterOf('r1'), [], null]);
   });
 
+  test.each([
+    ['is switched off', false],
+    ['adopts a join', true],
+  ])('admit a robot one docked lease after the other side %s', (_, isJoined) => {
+    const { swarm, host, force, runOnly, run, admitted, alarmsOf } = swarmOf('lan', { robots: 3 });
+    runOnly('r2', 'r3');
+    host('r3').command('member', undefined, { how: 'remove', id: 'r1' });
+    run(10_000);
+    runOnly('r1');
+    force('r1', { how: 'remove', id: 'r2' });
+    runOnly('r1', 'r2', 'r3');
+    if (isJoined) {
+      runOnly('r2', 'r3');
+      force('r3', { how: 'join', id: 'r3' });
+      run(2 * DOCKED_MS);
+      runOnly('r1', 'r2', 'r3');
+    } else runOnly('r2', 'r3');
+    host('r2').command('charge');
+    run(0.7 * DOCKED_MS);
+    expect(admitted).toEqual([]);
+    run(0.4 * DOCKED_MS);
+    expect([admitted, alarmsOf('r2'), alarmsOf('r3')]).toEqual([['r2'], [], []]);
+    expect(swarm.failure).toBeNull();
+  });
+
   test('cancel a repair when a pad controller knows a later change', () => {
     const { host, force, runOnly, run, isolate, rosterOf } = swarmOf('lan', {
       guard: 'controller',

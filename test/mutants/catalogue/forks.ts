@@ -20,7 +20,7 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     rule: 'a member that hears a conflict keeps its passive pads in quarantine',
     endangers: 'S7',
     file: 'src/protocol/forks.ts',
-    find: "pad.awaitForeignLeases(this.copy ? 'any' : 'approaching')",
+    find: "pad.awaitForeignLeases(this.copy ? 'any' : 'approaching', agoMs)",
     replace: 'void pad',
     hunt: within(20, { ...REPAIRED, ...only('repairs') }),
   },

@@ -177,6 +177,7 @@ describe('words', () => {
       name: 0x9e3779b9,
       joinEpoch: 65_536,
       conflict: 'open',
+      conflictAgoMs: 1500,
       wants: 1,
     },
     copy: {

@@ -50,7 +50,15 @@ test('a member follows a join only after its sender has named the same history',
   expect(robot.hear(1, join).disk.changes).toHaveLength(1);
   const name = historyName(robot.disk.changes!);
   const joinEpoch = join.epoch;
-  robot.hear(1, { kind: 'history', version: 1, name, joinEpoch, conflict: 'none', wants: 0 });
+  robot.hear(1, {
+    kind: 'history',
+    version: 1,
+    name,
+    joinEpoch,
+    conflict: 'none',
+    conflictAgoMs: 0,
+    wants: 0,
+  });
   expect(robot.hear(1, join).disk.changes).toHaveLength(2);
 });
 

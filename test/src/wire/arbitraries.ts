@@ -181,6 +181,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
     name: uint(),
     joinEpoch: uint(),
     conflict: fc.constantFrom('none', 'settled', 'open'),
+    conflictAgoMs: uint(),
     wants: uint(),
   }),
   copy: of('copy', {

@@ -91,6 +91,7 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
     name: 0x9e3779b9,
     joinEpoch: 65_536,
     conflict: 'open',
+    conflictAgoMs: 1500,
     wants: 1,
   },
   copy: {
@@ -134,7 +135,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   beat: [U, 3, U, U, 64, U, U, 64],
   change: [U, U, 1, 3, BOUNDS.members - 1, 0xffff, U],
   have: [U, U],
-  history: [U, U, U, 2, U],
+  history: [U, U, U, 2, U, U],
   copy: [U, U, U, 3, BOUNDS.members - 1, 0xffff, U, 1],
   closed: [U, U, null, null],
   docking: [63, 0xffff, U, U, 1],
