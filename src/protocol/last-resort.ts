@@ -153,7 +153,7 @@ export class LastResort {
     const { quietMs: now } = this.context;
     const found = this.requesters.get(from);
     const known = found?.boot === boot ? found : null;
-    const sinceMs = known && this.isRequesting(known) ? known.sinceMs : now;
+    const sinceMs = known && this.continuesRequest(known) ? known.sinceMs : now;
     const requester = {
       boot,
       sinceMs,
@@ -167,6 +167,13 @@ export class LastResort {
 
   private isRequesting({ lastMs }: Requester): boolean {
     return this.context.quietMs - lastMs <= timeoutMs(this.context) / 2;
+  }
+
+  /** A robot pauses its requests while a holder has queued it, even one that cannot reach the pad. */
+  private continuesRequest(requester: Requester): boolean {
+    const { lastMs } = requester;
+    const isPause = this.context.quietMs - lastMs <= lastResortMs(this.context);
+    return this.isRequesting(requester) || (isPause && this.activeAtMs < lastMs);
   }
 
   /**
