@@ -56,6 +56,8 @@ interface PlanContext {
   readonly isPartial?: boolean;
 }
 
+const DAMAGED_ON_BOARD = `${MEMBERS_LOCK} is damaged on a board, and no member has reported its numbers, so a new SD card is numbered by the swarm file's order; if lines were ever added, moved or deleted, flash again while another member is online`;
+
 /** What is known about the swarm before the plan. */
 type Before = Pick<ZoneLock, 'members' | 'returning' | 'reranked'>;
 
@@ -83,7 +85,9 @@ export function planForBoards(
     ...knownFrom(cached),
   ];
   const known = extended(sources.flatMap((one) => one ?? []));
-  return planFrom(config, known, { ...context, deploys: true });
+  const plan = planFrom(config, known, { ...context, deploys: true });
+  const isGuess = !known && boards.some(({ lock }) => lock !== null && parseLock(lock) === null);
+  return isGuess ? { ...plan, warnings: [...plan.warnings, DAMAGED_ON_BOARD] } : plan;
 }
 
 function knownFrom(members: Numbering | null | undefined): KnownNumbering[] {

@@ -86,6 +86,16 @@ test('a new computer takes the numbering from the boards, after an interrupted r
   expect(next.order()).toBe('r1 r2 p1 r4 r3');
 });
 
+test('a damaged lock on a board gives a warning, unless another board has the numbers', async () => {
+  const first = newLab();
+  const swarmFile = swarmText('r1 r2 p1');
+  await first.apply(swarmFile);
+  const intact = { swarmFile, lock: boardLockText([first.load()]) };
+  const damaged = { swarmFile, lock: intact.lock!.slice(0, 99) };
+  expect((await newLab().apply(swarmFile, [damaged])).warnings).toHaveLength(1);
+  expect((await newLab().apply(swarmFile, [damaged, intact])).warnings).toEqual([]);
+});
+
 test('a bench test does not number the boards, and deleted state starts a new swarm', async () => {
   for (const boards of [[], 'up'] as ([] | 'up')[]) {
     const lab = newLab();
