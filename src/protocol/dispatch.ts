@@ -38,8 +38,8 @@ export interface Layers {
   readonly rollCall: RollCall;
 }
 
-/** Zone messages that are accepted from pad controllers as well as from robots. */
-const CONTROLLER_KINDS: ReadonlySet<MessageKind> = new Set([
+/** Zone messages that are also accepted from pad controllers, and from robots that the roster lacks. */
+const ANY_SENDER_KINDS: ReadonlySet<MessageKind> = new Set([
   'hello',
   'welcome',
   'vote',
@@ -47,6 +47,7 @@ const CONTROLLER_KINDS: ReadonlySet<MessageKind> = new Set([
   'have',
   'history',
   'copy',
+  'present',
 ]);
 
 const ELECTION_KINDS: ReadonlySet<MessageKind> = new Set(['election', 'answer', 'claim', 'vote']);
@@ -72,7 +73,7 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
   if (isPadMessage(message)) {
     const pad = pads[message.pad];
     if (pad?.maySend(from, message)) dispatchPadMessage(layers, pad, heard, message);
-  } else if (isRobot(context.roster, from) || CONTROLLER_KINDS.has(message.kind))
+  } else if (isRobot(context.roster, from) || ANY_SENDER_KINDS.has(message.kind))
     dispatchZoneMessage(layers, heard, message);
 }
 
@@ -196,6 +197,8 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
       const left = presence.handlePresent(heard, message.pads);
       if (!left) break;
       for (const pad of left) pads[pad]?.view.noteCleared();
+      // An alarm could not name a robot that the roster lacks, so it only blocks while it is heard.
+      if (!isRobot(context.roster, from)) break;
       for (const { acceptor } of pads)
         acceptor?.notePresent(from, boot, heard.sequence, message.pads);
       break;
