@@ -65,6 +65,9 @@ export class RobotMotion {
       this.mustRepeatStop = true;
     if (filtered.place !== 'away') this.doubtUntilMs = null;
     if (filtered.place === 'approaching') this.isUnderWay = true;
+    // A body that turns around while it leaves may dock at any pad.
+    const hasTurned = before.place === 'leaving' && filtered.place === 'approaching';
+    if (hasTurned && this.lastCommand.do === 'leave') this.boundFor = null;
     if (clearAtMs !== null && this.lastCommand.do === 'leave') this.deadline.awaitClear(clearAtMs);
   }
 

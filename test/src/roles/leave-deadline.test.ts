@@ -6,8 +6,10 @@ import { ALARM, BLOCKING } from './alarms.ts';
 import { RobotActor, UNDOCK_MS } from './stage.ts';
 
 /** A robot that was told to leave its pad just now, and has started to move. */
-function leavingRobot() {
-  const robot = new RobotActor({ batteryPercent: 30 }, 1, undefined, SETTLE_MS).wait(100).admit();
+function leavingRobot(pads = 1) {
+  const robot = new RobotActor({ batteryPercent: 30 }, pads, undefined, SETTLE_MS)
+    .wait(100)
+    .admit();
   robot.body({ place: 'approaching' }).body({ place: 'docked' }).wait(100).renew(180_000).wait(100);
   robot.command('release');
   expect(robot.take(/^body/).at(-1)).toBe('body {"do":"leave"}');
@@ -30,4 +32,17 @@ test('a flickering away postpones the alarm only once', () => {
   for (let flickers = 0; flickers < 3; flickers += 1)
     robot.body({ place: 'away' }).wait(400).body({ place: 'leaving' });
   expect(robot.take(/^\* alarm/)).toEqual([ALARM + BLOCKING]);
+});
+
+test.each([
+  [['away', 'approaching', 'docked'], [[0, 1]]],
+  [['approaching', 'docked'], [[0, 1]]],
+  [['away', 'docked'], []],
+] as const)('a leaving robot that reports %j in time announces the pads %j', (places, pads) => {
+  const robot = leavingRobot(2);
+  for (const place of places) robot.wait(50).body({ place });
+  const announced = robot.outputs.flatMap((output) =>
+    output.do === 'send' && output.message.kind === 'present' ? [output.message.pads] : [],
+  );
+  expect(announced).toEqual(pads);
 });
