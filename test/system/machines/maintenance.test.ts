@@ -226,8 +226,8 @@ test('moves to another broker while the old one is running', async () => {
 test("replaces a rotated key after the administrator's computer was lost", async () => {
   await run('rotate');
   const sinceMs = Date.now();
-  for (const lost of ['swarm.key', 'swarm.master', 'state'])
-    rmSync(join(lab, lost), { recursive: true });
+  for (const lost of ['swarm.key', 'swarm.master', 'members.lock', 'swarm.deployed'])
+    rmSync(join(lab, lost));
   await createKeys();
   await flash();
   await chargeAndVote('r3', 'r4');
