@@ -56,7 +56,8 @@ export class Forks {
     return this.context.timing.beatMs + 2 * this.context.answersMs;
   }
 
-  private get intervalMs(): number {
+  /** The time between two announcements. */
+  get intervalMs(): number {
     if (this.copy) return this.roundMs;
     const count = this.hearsConflict ? ANNOUNCEMENTS.inFork : ANNOUNCEMENTS.usual;
     return Math.max(2 * this.roundMs, dockedLeaseOf(this.context.timing) / count);

@@ -389,7 +389,9 @@ export class Membership {
    */
   private requestChanges(): void {
     const { now, timing } = this.context;
-    if (now - this.askedAtMs < timing.beatMs) return;
+    // In a fork, every frame of the other side seems to show a missing change.
+    const gapMs = this.forks.isForked ? this.forks.intervalMs : timing.beatMs;
+    if (now - this.askedAtMs < gapMs) return;
     this.askedAtMs = now;
     this.askForChanges();
   }

@@ -257,6 +257,22 @@ describe('members', () => {
     ]);
   });
 
+  test('ask for the changes of a conflicting history no more often than they announce it', () => {
+    const { swarm, fork, host, runOnly, run } = swarmOf('lan');
+    fork();
+    host('r2').command('member', undefined, { how: 'rank', id: 'r2', rank: 8 });
+    run(10_000);
+    runOnly('r1', 'r2');
+    let requests = 0;
+    swarm.observers.push({
+      onSay(_, { kind }) {
+        if (kind === 'have') requests += 1;
+      },
+    });
+    run(DOCKED_MS);
+    expect(requests).toBeLessThanOrEqual(2 * 12);
+  });
+
   test('adopt a join that they missed, without an operator', () => {
     const { swarm, host, force, runOnly, run, alarmsOf, rosterOf } = swarmOf('lan', { robots: 3 });
     runOnly('r2', 'r3');
