@@ -77,14 +77,16 @@ function reconcile(effects: FaultEffects, preferred: Host, heals: number): void 
   swarm.schedule.after(waitMs, () => reconcile(effects, preferred, heals));
 }
 
-/** Accepts a robot that has lost its vote, or adds one. Only the former can create a majority. */
+/** Accepts a robot that has lost its vote, or adds one, by force if no robot can lead. */
 function restore(swarm: Swarm): void {
   const [blank] = blankRobots(swarm);
   const host = blank ?? removedRobots(swarm)[0];
   if (!host) return;
   const order = orderFor(swarm, blank ? 'replace' : 'add', host.name, FREE_RANK + host.index);
   host.command('member', undefined, { how: 'probe', id: host.name });
-  if (blank && !swarm.members.canElect) force(blank, order);
+  // A pending change can block elections too, if it adds a disk that has since been lost.
+  const by = blank ?? swarm.members.robots.find(({ role }) => role?.describe().pendingChange);
+  if (by && !swarm.members.canElect) force(by, order);
   else for (const asked of swarm.robots) asked.command('member', undefined, order);
 }
 
