@@ -23,12 +23,14 @@ describe('who may do what', () => {
       topic write roost/orchard/pads/p1/availability
       topic write roost/orchard/pads/p1/state
       topic write roost/orchard/pads/p1/event
+      topic write roost/orchard/pads/p1/numbering
       topic read roost/orchard/pads/p1/cmd/+
       topic write roost/orchard/pads/p1/cmd/+/reply
       topic write homeassistant/device/orchard_p1/config
       topic write roost/orchard/robots/r1/availability
       topic write roost/orchard/robots/r1/state
       topic write roost/orchard/robots/r1/event
+      topic write roost/orchard/robots/r1/numbering
       topic read roost/orchard/robots/r1/cmd/+
       topic write roost/orchard/robots/r1/cmd/+/reply
       topic write homeassistant/device/orchard_r1/config
@@ -94,6 +96,7 @@ describe('who may do what', () => {
       topic write roost/orchard/robots/r1/availability
       topic write roost/orchard/robots/r1/state
       topic write roost/orchard/robots/r1/event
+      topic write roost/orchard/robots/r1/numbering
       topic read roost/orchard/robots/r1/cmd/+
       topic write roost/orchard/robots/r1/cmd/+/reply
       topic write homeassistant/device/orchard_r1/config
