@@ -328,9 +328,10 @@ class MemberProcess implements RunningMember, ResourceListener {
     const leaveMs = this.undockMs + LEAVE_SLACK_MS;
     this.resources.service.stopping(leaveMs + this.lingerMs + END_MS);
     const { platform, body } = this.resources;
-    const keepsCharge =
-      !this.commandedEnd && !(body as Body).mustUndock && isUpdating(platform.disk);
-    this.feed({ type: 'stop', reason, now: this.stops > 1, ...(keepsCharge && { keepsCharge }) });
+    const mustUndock = (body as Body).mustUndock || this.commandedEnd?.how === 'travel';
+    const isUpdate = !this.commandedEnd && isUpdating(platform.disk);
+    const charge = (mustUndock || isUpdate) && { keepsCharge: !mustUndock };
+    this.feed({ type: 'stop', reason, now: this.stops > 1, ...charge });
     if (this.stops > 1) return;
     this.overdue = this.timers.setTimeout(() => {
       this.options.log.warn(stopOverdueText(leaveMs));
@@ -346,8 +347,9 @@ class MemberProcess implements RunningMember, ResourceListener {
     const { durable, service } = this.resources;
     const input = this.resources.report();
     const offPad = input.type === 'body' && input.report.place === 'away';
-    this.feed({ type: 'start', offPad, reason: durable.boot === 0 ? 'first start' : 'restart' });
-    this.resources.startSchedule();
+    const reason = durable.boot === 0 ? 'first start' : 'restart';
+    const levels = this.resources.startSchedule();
+    this.feed({ type: 'start', offPad, reason, ...(levels && { levels }) });
     this.feed(this.resources.report());
     service.running();
   }

@@ -79,7 +79,7 @@ export interface MemberResources {
   /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
   attach(listener: ResourceListener): void;
   /** Starts sending the schedule's levels to the listener. Call it once, after the role's start. */
-  startSchedule(): void;
+  startSchedule(): LevelOverrides | null;
   close(): Promise<void>;
 }
 
@@ -178,7 +178,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
         listener = given;
       },
       startSchedule() {
-        if (!robot || closers.length === 0) return;
+        if (!robot || closers.length === 0) return null;
         let levels: LevelOverrides | null = null;
         const onLevels = (next: LevelOverrides | null): void => {
           levels = next;
@@ -196,6 +196,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
           stop();
           stop = follow();
         });
+        return levels;
       },
     };
   } catch (error) {

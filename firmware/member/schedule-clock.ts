@@ -68,7 +68,9 @@ export function followSchedule(
     const next = isClockSet ? overridesAt(schedule, minuteOfWeek(format, nowMs)) : null;
     if (isDeepStrictEqual(next, levels)) return;
     levels = next;
-    const texts = Object.entries(next ?? {}).map(([key, percent]) => `${key} ${percent} %`);
+    const texts = Object.entries(next ?? {}).map(([key, value]) =>
+      typeof value === 'number' ? `${key} ${value} %` : `${key}: ${value}`,
+    );
     const { timeZone: zone } = format.resolvedOptions();
     log.info(
       `schedule: using ${texts.join(', ') || 'the default levels'} (${format.format(nowMs)}, ${zone})`,

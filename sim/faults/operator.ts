@@ -109,7 +109,7 @@ export class Operator {
 
   /** Sends the robot to another zone. Returns the function that brings it back. */
   send(robot: Host): () => void {
-    robot.stop('travels to another zone');
+    robot.stop('travels to another zone', false);
     return this.starterOf(robot);
   }
 

@@ -97,7 +97,7 @@ const charging = z.object({
   standbyPower: z.boolean().optional(),
   staleMs: count.optional(),
 });
-const levelOverrides = z.object(chargingNumbers);
+const levelOverrides = z.object({ ...chargingNumbers, park: z.boolean().optional() });
 
 const padReport = z.object({
   contact: z.boolean().nullable(),
@@ -152,7 +152,12 @@ const memberOrder = z.discriminatedUnion('how', [
 ]);
 
 const input = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('start'), offPad: z.boolean(), reason: z.string() }),
+  z.object({
+    type: z.literal('start'),
+    levels: levelOverrides.optional(),
+    offPad: z.boolean(),
+    reason: z.string(),
+  }),
   z.object({ type: z.literal('body'), report: bodyReport }),
   z.object({ type: z.literal('pad-body'), report: padReport }),
   z.object({

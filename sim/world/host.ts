@@ -506,9 +506,14 @@ export class Host implements BodyOwner, SlotHost {
   }
 
   /** Stops the member gracefully: a robot leaves the pad first, unless it `keepsCharge`. */
-  stop(reason: string, keepsCharge?: true): void {
+  stop(reason: string, keepsCharge?: boolean): void {
     this.act(this.incarnation, () =>
-      this.driver?.feed({ type: 'stop', reason, now: false, ...(keepsCharge && { keepsCharge }) }),
+      this.driver?.feed({
+        type: 'stop',
+        reason,
+        now: false,
+        ...(keepsCharge !== undefined && { keepsCharge }),
+      }),
     );
   }
 

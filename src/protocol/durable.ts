@@ -110,6 +110,8 @@ export function isStray({ fence }: Docking): boolean {
 export interface Notes {
   /** An operator has put this robot on hold. */
   readonly held?: true | undefined;
+  /** An operator has parked this robot. */
+  readonly parked?: true | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
   /** The occupancy record: the last docking under a lease, and each robot's last one without. */

@@ -353,8 +353,8 @@ export class Member {
       case 'continue':
         pads[input.charge.pad]?.turn.continue(input.charge);
         break;
-      case 'held':
-        context.persist(withNotes(context.durable, { held: input.isHeld || undefined }));
+      case 'note':
+        context.persist(withNotes(context.durable, { [input.name]: input.isOn || undefined }));
         break;
       case 'off-pad':
         join.leftPad(input.isGuessed ?? false);

@@ -69,9 +69,9 @@ export interface BodyReport extends ProblemCodes {
 export type BodyCommand =
   /**
    * Work, away from the pads. `ready` repeats the reported `needPercent` once the robot has that
-   * charge, or its battery takes no more.
+   * charge, or its battery takes no more. `held` means that it will not be called to a pad.
    */
-  | { readonly do: 'work'; readonly ready?: number }
+  | { readonly do: 'work'; readonly ready?: number; readonly held?: true }
   /**
    * Save battery until called to the pad, after `ahead` other robots. Waiting near the pad, without
    * blocking it, shortens the handover.

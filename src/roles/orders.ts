@@ -62,11 +62,17 @@ const TABLE = {
       pad: 'is on hold and will not admit robots until you resume it',
     },
   },
+  park: {
+    isStored: true,
+    robot: ({ machine }) => machine.park(),
+    help: 'stop a robot from working, and keep it charged',
+    result: { robot: 'is parked: it stops working, and is kept charged until you resume it' },
+  },
   resume: {
     isStored: true,
     robot: ({ machine }) => machine.resume(),
     pad: (member, pad) => setService('open', member, pad),
-    help: "cancel a hold, or acknowledge a robot's fault",
+    help: "end a hold or parking, or acknowledge a robot's fault",
     result: {
       robot: 'has resumed and will request a pad when it needs one',
       pad: 'is back in service',
@@ -137,6 +143,7 @@ export interface OrderedRobot extends OrderedPad {
     withdrawCharge(): boolean;
     commandRelease(): boolean;
     hold(lasts: boolean): undefined;
+    park(): undefined;
     resume(): undefined;
   };
 }

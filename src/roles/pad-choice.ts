@@ -63,6 +63,13 @@ export class PadChoice {
     return (use === null || use === 'standby') && !this.avoids(pad, nowMs);
   }
 
+  /** Whether no other robot uses or wants the pad, so that this one could stand by there. */
+  isEmpty(pad: PadIndex): boolean {
+    const { view, service } = this.member.pads[pad]!;
+    const isUnused = view.use === null && !this.isServing(pad) && this.waiting(pad) === 0;
+    return isUnused && service === 'open' && this.seemsClear(pad);
+  }
+
   /** Whether a robot that has docked at `pad` may give up its turn at `intended` to charge there. */
   mayReplace(intended: PadIndex, pad: PadIndex): boolean {
     const { member } = this;

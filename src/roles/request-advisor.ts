@@ -2,6 +2,7 @@
 import type { Member, PadIndex } from '../protocol/index.ts';
 import type { RequestReason } from './charging/request-timing.ts';
 import { PadChoice } from './pad-choice.ts';
+import type { Parking } from './parking.ts';
 import type { QueuePlanner } from './queue-planner.ts';
 import type { RobotBattery } from './robot-battery.ts';
 import type { Demand, Queued } from './robot-state.ts';
@@ -13,6 +14,7 @@ export interface AdvisorParts {
   readonly battery: RobotBattery;
   readonly sensors: Sensors;
   readonly queue: QueuePlanner;
+  readonly parking: Parking;
 }
 
 interface Advice {
@@ -88,7 +90,11 @@ export class RequestAdvisor {
     let reason = this.reason(null, false, nowMs);
     const pad = reason === null || reason === 'top-up' ? null : choice.bestNow(nowMs);
     if (pad !== null) reason = this.reason(pad, false, nowMs);
-    if (reason === 'top-up') return adviceOf(this.topUp.pad(nowMs), reason);
+    if (reason === 'top-up') {
+      // Charged robots must not take the pad from each other.
+      const needsEmptyPad = this.parts.parking.isOn && !battery.isWorthTopUp;
+      return adviceOf(this.topUp.pad(needsEmptyPad, nowMs), reason);
+    }
     this.topUp.reset();
     return reason && adviceOf(pad, reason);
   }
@@ -104,7 +110,9 @@ export class RequestAdvisor {
     );
     if (reason !== null && reason !== 'top-up') return reason;
     if (this.savesForOutage(isQueued, nowMs)) return 'early';
-    return maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued) ? 'early' : reason;
+    if (maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued)) return 'early';
+    // A parked robot goes to a pad at any level.
+    return this.parts.parking.isOn && battery.percent !== null ? 'top-up' : reason;
   }
 
   private savesForOutage(isSaving: boolean, nowMs: number): boolean {

@@ -34,6 +34,7 @@ import {
 } from './charging/levels.ts';
 import { MAX_URGENCY, POLICIES, type Policy } from './charging/policy.ts';
 import {
+  couldTopUp,
   type LastVisit,
   lacksCharge,
   type RequestReason,
@@ -136,6 +137,13 @@ export class RobotBattery {
     const { levels, targets, estimator, percent } = this;
     const top = Math.min(levels.chargeTo, targets.chargeTo, estimator.limit ?? 100);
     return (percent ?? top) <= top - 2 * WORTHWHILE_PERCENT;
+  }
+
+  /** Whether the robot would top up if it were idle, even where top-ups are disabled. */
+  get isWorthTopUp(): boolean {
+    const { percent, lastVisit } = this;
+    const targets = { ...this.targets, idleTopsUp: true };
+    return percent !== null && couldTopUp({ percent, targets, activity: 'idle', lastVisit });
   }
 
   get hasEnough(): boolean {
@@ -364,5 +372,6 @@ export function activityOf(
   if (place === 'docked') return phase === 'charging' && charging !== false ? 'charging' : null;
   if (place !== 'away') return null;
   if (lastCommand === 'work') return activity === 'idle' ? null : 'working';
-  return lastCommand === 'wait' || phase === 'parked' ? 'resting' : null;
+  const isResting = lastCommand === 'wait' || (lastCommand === 'stop' && phase !== 'fault');
+  return isResting ? 'resting' : null;
 }

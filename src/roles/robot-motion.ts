@@ -72,10 +72,14 @@ export class RobotMotion {
   }
 
   /** A working body moves away from the pads without a separate `leave`. */
-  work(ready?: number): void {
+  work(ready: number | undefined, isHeld: boolean): void {
     const { lastCommand } = this;
-    if (lastCommand.do !== 'work' || lastCommand.ready !== ready)
-      this.drive(ready === undefined ? { do: 'work' } : { do: 'work', ready });
+    if (lastCommand.do !== 'work' || lastCommand.ready !== ready || !!lastCommand.held !== isHeld)
+      this.drive({
+        do: 'work',
+        ...(ready !== undefined && { ready }),
+        ...(isHeld && { held: true }),
+      });
     else if (lastCommand === NO_COMMAND) this.lastCommand = { do: 'work' };
   }
 

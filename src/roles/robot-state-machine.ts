@@ -153,6 +153,12 @@ export class RobotStateMachine {
     return (this.isHeld && this.demand.command !== 'standing') || this.stopping !== null;
   }
 
+  /** The robot stands still between its turns. */
+  private get mustStandStill(): boolean {
+    const { battery, parking } = this.parts;
+    return battery.isUnknown || parking.isOn;
+  }
+
   /** When `decide` must run again without new input; null for never. */
   get dueMs(): number | null {
     const { state, nowMs } = this;
@@ -270,12 +276,12 @@ export class RobotStateMachine {
     // Between two visits, the queue position is briefly unknown.
     const isWaiting = lastCommand.do === 'wait' && lastCommand.pad === pad;
     const isStopped = lastCommand.do === 'wait' || lastCommand.do === 'stop';
-    if (battery.isUnknown) motion.park();
+    if (this.mustStandStill) motion.park();
     else if (isWaiting && !member.pads[pad]!.view.inside) return;
     else if (this.advisor.mustWait(this.demand, pad, lastCommand.do === 'wait', this.nowMs))
       motion.wait(pad, member.lines.before(pad));
     else if (lastCommand.do === 'work' || (isStopped && this.state.name !== 'stray'))
-      motion.work(battery.ready);
+      motion.work(battery.ready, this.isHeld);
   }
 
   /** Other members have heard the request. */
@@ -376,7 +382,7 @@ export class RobotStateMachine {
   }
 
   private charge({ turn, use }: AtPad & { name: 'charging' }): void {
-    const { battery, member, alarms, queue } = this.parts;
+    const { battery, member, alarms, queue, parking } = this.parts;
     const { pad } = turn;
     const others = {
       hasOtherPad: this.advisor.choice.hasOther(pad, this.nowMs),
@@ -384,7 +390,8 @@ export class RobotStateMachine {
     };
     const verdict = battery.verdict(member, pad, this.demand, others, this.nowMs);
     const isLeased = turn.lease !== 'over';
-    const mayStandBy = isLeased && !this.isHeld && battery.mayStandBy(member, pad);
+    const mayStandBy =
+      isLeased && (parking.isOn || !this.isHeld) && battery.mayStandBy(member, pad);
     battery.turn.noteVerdict(verdict, mayStandBy);
     if (battery.turn.isOnStandby) {
       battery.planner.chargeEnds(this.nowMs);
@@ -463,11 +470,11 @@ export class RobotStateMachine {
   private workOrPark(): void {
     const { motion, battery } = this.parts;
     const isStranded = !this.isHeld && this.advisor.isStranded(this.phase === 'parked', this.nowMs);
-    const name = battery.isCritical || battery.isUnknown || isStranded ? 'parked' : 'working';
+    const name = battery.isCritical || this.mustStandStill || isStranded ? 'parked' : 'working';
     if (this.phase !== name) this.continueAs({ name });
     if (name === 'parked' && this.isHeld) motion.stop();
     else if (name === 'parked') motion.park();
-    else motion.work(battery.ready);
+    else motion.work(battery.ready, this.isHeld);
   }
 
   // The methods below handle what can go wrong, and then the operator's commands.
@@ -642,7 +649,7 @@ export class RobotStateMachine {
     this.change({ name: 'stray', during, isDocked, untilMs });
     const pad = this.claimablePad;
     if (isDocked) motion.stop();
-    const mustPark = !isDocked && (battery.isUnknown || battery.isCritical);
+    const mustPark = !isDocked && (this.mustStandStill || battery.isCritical);
     if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
     else if (pad !== null) this.claim(pad);
     return true;
@@ -849,22 +856,28 @@ export class RobotStateMachine {
     this.want({ command, isUnfinished: false });
   }
 
+  /** A hold stays in effect, because its robot may be on a workbench. */
+  park(): undefined {
+    this.parts.parking.command(true);
+  }
+
   resume(): undefined {
-    this.parts.hold.end();
-    if (this.phase === 'fault') this.parts.motion.acknowledgeFault();
+    const { hold, parking, motion } = this.parts;
+    // A repair during the night must not send the robot to work.
+    if (this.phase === 'fault') motion.acknowledgeFault();
+    else if (!hold.isOn) parking.endWindow();
+    hold.end();
+    parking.command(false);
   }
 
   /** Stops the role once the body is clear. With `now`, a pad under the body is not released. */
-  stop(reason: string, now: boolean, keepsCharge = false): void {
+  stop(reason: string, now: boolean, keepsCharge = this.parts.parking.isOn): void {
     const { state, isTopUp } = this;
-    const { battery, submit } = this.parts;
+    const { battery, member, parking, submit } = this.parts;
     this.stopping = reason;
+    const mayStay = keepsCharge && state.name === 'charging' && member.isReserved(state.turn.pad);
     const keeps =
-      keepsCharge &&
-      state.name === 'charging' &&
-      state.turn.lease === 'live' &&
-      this.parts.member.isReserved(state.turn.pad) &&
-      !this.parts.member.isRenewalOverdue(state.turn.pad);
+      mayStay && state.turn.lease === 'live' && !member.isRenewalOverdue(state.turn.pad);
     if (keeps) {
       const isCommanded = this.demand.command !== null;
       const batteryPercent = battery.percent && Math.max(0, Math.round(battery.percent));
@@ -873,7 +886,8 @@ export class RobotStateMachine {
         charge: { pad: state.turn.pad, isTopUp, isCommanded, batteryPercent },
       });
     }
-    if (now || keeps) this.finish();
+    // A parked robot also stays if the pad's controller was shut down first.
+    if (now || keeps || (mayStay && parking.isOn)) this.finish();
   }
 
   private finish(): void {

@@ -2,7 +2,7 @@
 import type { KeptCharge, LeaveReason, PadIndex, PadUse, Urgency } from '../protocol/index.ts';
 import type { RequestReason } from './charging/request-timing.ts';
 
-/** The robot is not involved with any pad. It parks to save its battery, or without a level. */
+/** The robot is not involved with any pad. A `parked` one has been told to stop. */
 export interface Free {
   readonly name: 'working' | 'parked';
 }

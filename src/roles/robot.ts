@@ -19,7 +19,12 @@ import { ActiveAlarms } from './active-alarms.ts';
 import { BatteryAlarms } from './battery-alarms.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
 import { Estimator, type Learned } from './charging/estimator.ts';
-import { type ChargingSettings, SETTLE_MS, withReserve } from './charging/levels.ts';
+import {
+  type ChargingSettings,
+  type LevelOverrides,
+  SETTLE_MS,
+  withReserve,
+} from './charging/levels.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { describeMember, type MemberStatus } from './describe.ts';
 import { Forecasts } from './forecasts.ts';
@@ -29,6 +34,7 @@ import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
 import { executeRobotCommand } from './orders.ts';
 import { OverheardQueues } from './overheard-queues.ts';
+import { Parking } from './parking.ts';
 import { QueuePlanner } from './queue-planner.ts';
 import { activityOf, RobotBattery } from './robot-battery.ts';
 import { RobotMotion } from './robot-motion.ts';
@@ -46,6 +52,7 @@ export class Robot implements Role {
   private readonly alarms: ActiveAlarms;
   private readonly membershipAlarm: MembershipAlarm;
   private readonly hold: Hold;
+  private readonly parking: Parking;
   private readonly keptCharge: KeptCharge | null;
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
@@ -92,11 +99,14 @@ export class Robot implements Role {
     this.alarms = new ActiveAlarms(config, emit);
     const { settleMs = SETTLE_MS } = charging;
     const estimator = new Estimator(report.batteryPercent, settleMs, learned);
-    this.sensors = new Sensors(report, settleMs, estimator);
+    const { held = false, parked = false, charge } = notesOf(durable);
+    this.hold = new Hold(held, (isOn) => this.submit({ type: 'note', name: 'held', isOn }));
+    this.parking = new Parking(parked, (isOn) =>
+      this.submit({ type: 'note', name: 'parked', isOn }),
+    );
+    this.sensors = new Sensors(report, settleMs, estimator, this.parking);
     this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
     this.membershipAlarm = new MembershipAlarm(this.member, this.alarms);
-    const { held = false, charge } = notesOf(durable);
-    this.hold = new Hold(held, (isHeld) => this.submit({ type: 'held', isHeld }));
     this.keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
     this.occupancy = new Occupancy(this.member, this.keptCharge?.pad ?? null);
     this.battery = new RobotBattery(withReserve(charging), this.sensors, estimator, learned);
@@ -113,6 +123,7 @@ export class Robot implements Role {
     const parts = {
       queue: this.queue,
       hold: this.hold,
+      parking: this.parking,
       member,
       sensors,
       battery,
@@ -167,6 +178,7 @@ export class Robot implements Role {
     return {
       ...own,
       ...this.battery.describe(),
+      ...(this.parking.isOn && { parkedBy: this.parking.by }),
       ...standby,
       ...working,
       ...(waiting && { waiting }),
@@ -175,7 +187,8 @@ export class Robot implements Role {
   }
 
   step(input: RoleInput, nowMs: number): readonly RoleOutput[] {
-    const { member, machine } = this;
+    const { member, machine, parking } = this;
+    const wasParked = parking.isOn;
     this.nowMs = nowMs;
     switch (input.type) {
       case 'body':
@@ -195,7 +208,7 @@ export class Robot implements Role {
         break;
       case 'levels':
         this.submit({ type: 'tick' });
-        this.battery.override(input.levels);
+        this.applySchedule(input.levels);
         break;
       case 'charging':
         this.submit({ type: 'tick' });
@@ -211,6 +224,7 @@ export class Robot implements Role {
         if (this.queues.hasChanged) this.refreshQueues();
         if (input.type !== 'start') this.stepMember(input);
         else {
+          this.applySchedule(input.levels ?? null);
           this.isClearByGuess = input.offPad && !!this.sensors.raw.isPlaceGuessed;
           this.stepMember({ ...input, isGuessed: this.isClearByGuess });
           this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
@@ -219,13 +233,18 @@ export class Robot implements Role {
         if (input.type === 'message') this.overhear(input);
     }
     if (!this.isSettled) this.planRecheck();
-    if (nowMs >= this.recheckAtMs) this.noteBody(this.sensors.raw);
+    if (nowMs >= this.recheckAtMs || parking.isOn !== wasParked) this.noteBody(this.sensors.raw);
     if (!this.isSettled || member.news !== this.seenChanges) this.decide();
     this.waitStatus.update(this.route.asked ?? machine.request?.pad ?? null, nowMs);
     if (this.outputs.length === 0) return NOTHING;
     const outputs = this.outputs;
     this.outputs = [];
     return outputs;
+  }
+
+  private applySchedule(levels: LevelOverrides | null): void {
+    this.battery.override(levels);
+    this.parking.noteSchedule(levels?.park ?? false);
   }
 
   private overhear({ from, message }: MemberInput & { type: 'message' }): void {

@@ -40,8 +40,10 @@ export type RoleInput =
   // The role itself makes the protocol's other inputs.
   | Extract<
       MemberInput,
-      { type: 'start' | 'message' | 'stranger' | `own-${string}` | 'disk' | 'rest' | 'tick' }
+      { type: 'message' | 'stranger' | `own-${string}` | 'disk' | 'rest' | 'tick' }
     >
+  /** The schedule applies from the start, so that a parked robot is never told to work. */
+  | (Extract<MemberInput, { type: 'start' }> & { readonly levels?: LevelOverrides | undefined })
   | { readonly type: 'body'; readonly report: BodyReport }
   | { readonly type: 'pad-body'; readonly report: PadReport }
   /** The schedule's overrides from now on; null for none. A pad ignores this input. */
@@ -54,7 +56,7 @@ export type RoleInput =
       readonly type: 'stop';
       readonly reason: string;
       readonly now: boolean;
-      /** The member restarts immediately, so a charging robot stays docked and continues afterward. */
+      /** Whether a charging robot stays docked and continues after a restart. Default: if parked. */
       readonly keepsCharge?: boolean | undefined;
     };
 

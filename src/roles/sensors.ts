@@ -4,6 +4,7 @@
  */
 import type { BodyCommand, BodyReport, DockState } from './body.ts';
 import type { Estimator } from './charging/estimator.ts';
+import type { Parking } from './parking.ts';
 
 /** Fractions of `settleMs`. Contact bounce is shorter than battery sag. */
 const SIGNAL_SHARE = 1 / 3;
@@ -11,6 +12,8 @@ const SIGNAL_SHARE = 1 / 3;
 const CLEAR_SHARE = 1 / 6;
 /** After this many consecutive false `docked` readings, a single one no longer blocks the pads. */
 const FALSE_DOCKINGS = 3;
+/** A parked robot is idle, whatever its program had planned. */
+const WITHOUT_JOBS = { activity: 'idle', needPercent: undefined } as const;
 
 /** A value whose changes take effect after a delay. */
 class Debounced<Value> {
@@ -44,8 +47,15 @@ export class Sensors {
   /** Until this time, an `away` that was accepted immediately may turn out to be a bounce. */
   private mayBounceUntilMs = Number.NEGATIVE_INFINITY;
   private readonly settleMs: number;
+  private readonly parking: Pick<Parking, 'isOn'>;
 
-  constructor(report: BodyReport, settleMs: number, estimator: Estimator) {
+  constructor(
+    report: BodyReport,
+    settleMs: number,
+    estimator: Estimator,
+    parking: Pick<Parking, 'isOn'>,
+  ) {
+    this.parking = parking;
     this.raw = report;
     this.filtered = report;
     this.estimator = estimator;
@@ -109,6 +119,7 @@ export class Sensors {
       place: place.value,
       charging: charging.value,
       batteryPercent: estimator.percent,
+      ...(this.parking.isOn && WITHOUT_JOBS),
     };
   }
 

@@ -38,12 +38,13 @@ export class TopUpTimer {
   }
 
   /** The pad to request for a top-up now, if any. */
-  pad(nowMs: number): PadIndex | null {
+  pad(needsEmptyPad: boolean, nowMs: number): PadIndex | null {
     const { member, battery, choice, spareSinceMs } = this;
     const { settleMs } = battery;
     this.wantedSinceMs ??= nowMs;
     for (const { index: pad } of member.pads)
-      if (!choice.isSpare(pad, nowMs)) spareSinceMs.delete(pad);
+      if (!choice.isSpare(pad, nowMs) || (needsEmptyPad && !choice.isEmpty(pad)))
+        spareSinceMs.delete(pad);
       else if (!spareSinceMs.has(pad)) spareSinceMs.set(pad, nowMs);
     const readyMs = this.wantedSinceMs + settleMs * SHORT_TOP_UP_FACTOR ** battery.turn.shortTopUps;
     const dueMsOf = (pad: PadIndex): number => {

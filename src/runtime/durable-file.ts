@@ -65,6 +65,7 @@ export const DURABLE: Shape = fields({
     fields({
       savedInBoot: WHOLE,
       held: maybe(oneOf(true)),
+      parked: maybe(oneOf(true)),
       dockings: maybe(byIndex(DOCKING)),
       strays: maybe(byIndex(list(DOCKING))),
       charge: maybe(

@@ -87,6 +87,7 @@ const COMMANDS: Readonly<Record<OrderName | 'looked', string>> = {
   member: 'membership change requested',
   travel: 'sent to another zone',
   cancel: 'charge request canceled',
+  park: 'parked',
   quiesce: 'put on hold for a shutdown',
   looked: 'acknowledged as offline',
 };

@@ -60,8 +60,10 @@ export type NameIn<S> = {
 }[keyof Table];
 export type NumbersIn<S> = { readonly [K in NameIn<S>]?: number | undefined };
 
-/** The levels that a schedule window replaces. */
-export type LevelOverrides = NumbersIn<'window'>;
+/** The levels that a schedule window replaces, and whether it parks the robots. */
+export interface LevelOverrides extends NumbersIn<'window'> {
+  readonly park?: boolean | undefined;
+}
 
 /** One robot's charging settings. criticalBelow < requestBelow < chargeTo. */
 export interface ChargingSettings extends NumbersIn<Scope> {

@@ -120,7 +120,12 @@ function mayAskEarly({ percent, levels, lastVisit }: Situation): boolean {
   return percent <= midpointOf(levels) && usedSince(lastVisit) >= USED_SINCE_VISIT;
 }
 
-function couldTopUp({ percent, targets, activity, lastVisit }: Situation): boolean {
+export function couldTopUp({
+  percent,
+  targets,
+  activity,
+  lastVisit,
+}: Pick<Situation, 'percent' | 'targets' | 'activity' | 'lastVisit'>): boolean {
   const { topUpBelow, chargeTo, idleTopsUp } = targets;
   const isIdle = activity === 'idle';
   const level = isIdle && idleTopsUp ? Math.max(topUpBelow, chargeTo - TOP_UP_PERCENT) : topUpBelow;
