@@ -78,7 +78,7 @@ export interface MemberResources {
   report(): BodyInput;
   /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
   attach(listener: ResourceListener): void;
-  /** Starts sending the schedule's levels to the listener. Call it once, after the role's start. */
+  /** Returns the schedule's current levels, and sends later ones to the listener. Call it once. */
   startSchedule(): LevelOverrides | null;
   close(): Promise<void>;
 }

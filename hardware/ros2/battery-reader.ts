@@ -65,32 +65,3 @@ function isMeasured(value: unknown): value is number {
 function wholePercent(share: number): number {
   return Math.min(100, Math.round(share * 100));
 }
-
-/** Longer than a spike from braking, or one bad message. */
-const STEADY_MS = 2000;
-/** A battery that loses this much is not charging, whatever its driver reports. */
-const REFUTING_DROP_PERCENT = 5;
-
-/** Notices that a charge has begun, which shows that the robot is on a pad or a cable. */
-export class ChargeDetector {
-  private start: { readonly atMs: number; readonly percent: number } | null = null;
-  private isStale = false;
-
-  /** Called on undocking. A lagging or stuck "charging" counts only after a "not charging". */
-  reset(): void {
-    this.start = null;
-    this.isStale = true;
-  }
-
-  update({ charging, batteryPercent }: BatteryReading, nowMs: number): 'no' | 'started' | 'steady' {
-    if (this.start && this.start.percent - (batteryPercent ?? 100) >= REFUTING_DROP_PERCENT)
-      this.reset();
-    if (charging === false) this.isStale = false;
-    if (charging !== true || this.isStale) {
-      this.start = null;
-      return 'no';
-    }
-    this.start ??= { atMs: nowMs, percent: batteryPercent ?? 0 };
-    return nowMs - this.start.atMs >= STEADY_MS ? 'steady' : 'started';
-  }
-}

@@ -394,9 +394,9 @@ const DRIVER = {
   },
   'charging-off-dock': {
     ...DETAILED_WARNING,
-    text: 'A ROS 2 robot may be charging by cable, so Roost does not drive it',
-    fix: 'Unplug {id}, or correct its localization.',
-    see: 'start/ros2.md#where-the-robot-is',
+    text: '{id} may be charging by cable, so Roost does not drive it',
+    fix: 'Unplug {id} when it has enough charge. If it has no cable, run `roost release {id}`, or correct its ROS 2 localization.',
+    see: 'run/supervision.md#charging-by-cable',
   },
   'docking-failed': { ...DETAILED_WARNING, text: 'Nav2 could not dock the robot', fix: CHECK_LOG },
   'undocking-failed': {

@@ -20,6 +20,7 @@ const TOPICS = [
   'pad',
   'left',
   'body',
+  'cable',
   'battery',
   'charge',
   'member',

@@ -76,11 +76,11 @@ export class QueuePlanner {
    * Whether the robot must join a queue now to outlast it. The longest queue counts, because a pad
    * that the other robots avoid may have failed.
    */
-  mustQueue(pads: readonly PadIndex[], isQueued: boolean): boolean {
+  mustQueue(pads: readonly PadIndex[], isQueued: boolean, isParked: boolean): boolean {
     const { member, battery } = this;
     const isTooLong = (pad: PadIndex): boolean =>
       member.lines.ahead(pad) > 1 && this.isShort(this.waitMs(pad, false), isQueued);
-    return battery.hasRoom && (pads.some(isTooLong) || this.missesTopUp(pads));
+    return battery.hasRoom && (pads.some(isTooLong) || (!isParked && this.missesTopUp(pads)));
   }
 
   /** A top-up starts only at a free pad, which then idles for the drive. A queue keeps it busy. */

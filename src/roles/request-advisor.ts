@@ -92,7 +92,7 @@ export class RequestAdvisor {
     if (pad !== null) reason = this.reason(pad, false, nowMs);
     if (reason === 'top-up') {
       // Charged robots must not take the pad from each other.
-      const needsEmptyPad = this.parts.parking.isOn && !battery.isWorthTopUp;
+      const needsEmptyPad = this.parts.parking.isOn && !battery.isWorthSwap;
       return adviceOf(this.topUp.pad(needsEmptyPad, nowMs), reason);
     }
     this.topUp.reset();
@@ -101,7 +101,7 @@ export class RequestAdvisor {
 
   /** Why to request `pad`, or for null the pad with the longest queue. */
   private reason(pad: PadIndex | null, isQueued: boolean, nowMs: number): RequestReason | null {
-    const { battery, member, queue } = this.parts;
+    const { battery, member, queue, parking } = this.parts;
     const { maxAhead } = member.lines;
     const reason = battery.reasonToRequest(
       pad === null ? maxAhead : this.choice.ahead(pad),
@@ -110,9 +110,10 @@ export class RequestAdvisor {
     );
     if (reason !== null && reason !== 'top-up') return reason;
     if (this.savesForOutage(isQueued, nowMs)) return 'early';
-    if (maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued)) return 'early';
+    if (maxAhead > 0 && queue.mustQueue(this.choice.fitting, isQueued, parking.isOn))
+      return 'early';
     // A parked robot goes to a pad at any level.
-    return this.parts.parking.isOn && battery.percent !== null ? 'top-up' : reason;
+    return parking.isOn && battery.percent !== null ? 'top-up' : reason;
   }
 
   private savesForOutage(isSaving: boolean, nowMs: number): boolean {

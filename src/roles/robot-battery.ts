@@ -34,11 +34,11 @@ import {
 } from './charging/levels.ts';
 import { MAX_URGENCY, POLICIES, type Policy } from './charging/policy.ts';
 import {
-  couldTopUp,
   type LastVisit,
   lacksCharge,
   type RequestReason,
   requestReason,
+  TOP_UP_PERCENT,
 } from './charging/request-timing.ts';
 import { TurnRecord } from './charging/turn-record.ts';
 import type { Demand, Phase } from './robot-state.ts';
@@ -66,8 +66,8 @@ export class RobotBattery {
   private saved: Learned | undefined;
   /** A visit has ended, and the gauge has yet to show its result. */
   private review: { readonly wasBlind: boolean } | null = null;
-  /** The goal at which standby began. */
-  private standbyGoal = 0;
+  /** The goal of the last visit, or the one at which standby began. */
+  private lastGoal = 0;
   private nowMs = 0;
   private readonly estimator: Estimator;
   private askedAtPercent = 0;
@@ -89,6 +89,11 @@ export class RobotBattery {
   /** When `observe` must be called again with the same report; infinite for never. */
   get dueMs(): number {
     return this.estimator.nextPointMs(this.nowMs);
+  }
+
+  /** What was learned up to the last charge. */
+  get learned(): Learned {
+    return this.saved ?? this.estimator.learned;
   }
 
   /** The learned times for a whole battery, as of the last charge. */
@@ -139,11 +144,17 @@ export class RobotBattery {
     return (percent ?? top) <= top - 2 * WORTHWHILE_PERCENT;
   }
 
-  /** Whether the robot would top up if it were idle, even where top-ups are disabled. */
-  get isWorthTopUp(): boolean {
-    const { percent, lastVisit } = this;
-    const targets = { ...this.targets, idleTopsUp: true };
-    return percent !== null && couldTopUp({ percent, targets, activity: 'idle', lastVisit });
+  /** Whether a robot at rest would gain enough to take a pad from a robot on standby. */
+  get isWorthSwap(): boolean {
+    const { percent, targets, estimator } = this;
+    const { lastVisit } = this.turn;
+    // A visit that no queue has shortened shows how high this battery and its gauge get.
+    const reached =
+      lastVisit?.isComplete && this.lastGoal >= targets.chargeTo ? lastVisit.percent : null;
+    const top = Math.min(targets.chargeTo, reached ?? estimator.limit ?? 100);
+    if (percent === null || percent > top - TOP_UP_PERCENT) return false;
+    // A coarse gauge shows a whole step as soon as one point is gone.
+    return reached === null || reached - percent > estimator.gauge.step;
   }
 
   get hasEnough(): boolean {
@@ -255,10 +266,10 @@ export class RobotBattery {
   }
 
   /**
-   * Reviews the last visit once the robot is away and its gauge has settled. Returns what to save,
-   * and whether a wrong or missing reading has ended the charge far too early.
+   * Reviews the last visit once the robot is away and its gauge has settled. Returns whether
+   * a wrong or missing reading has ended the charge far too early.
    */
-  reviewVisit(): { readonly learned: Learned; readonly isShort: boolean } | null {
+  reviewVisit(): { readonly isShort: boolean } | null {
     const { review, percent, estimator, turn, nowMs } = this;
     const isOver = review && turn.isOver && !estimator.offset.isSettling;
     if (!isOver || percent === null) return null;
@@ -269,7 +280,7 @@ export class RobotBattery {
     if (wasGuessed)
       turn.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
     const isShort = wasGuessed && turn.wasMeantFull && !this.hasEnough && !isAtLimit;
-    return { learned: this.saved, isShort };
+    return { isShort };
   }
 
   /** Remembers the level at the time of a request. */
@@ -319,7 +330,7 @@ export class RobotBattery {
     member: Member,
     pad: PadIndex,
     demand: Demand,
-    others: Pick<Purpose, 'hasOtherPad' | 'mustGiveWay'>,
+    others: Pick<Purpose, 'hasOtherPad' | 'mustGiveWay' | 'isParked'>,
     nowMs: number,
   ): ChargeVerdict {
     const { planner, turn, needGoal: needPercent } = this;
@@ -328,12 +339,11 @@ export class RobotBattery {
     const queue = this.queueDemand(member, pad);
     planner.noteReachability(!member.isRenewalOverdue(pad), nowMs);
     if (turn.isOnStandby && this.levels.standbyPower === false) {
-      const isCharged =
-        queue.goal <= this.standbyGoal && planner.lostPercent(nowMs) < STANDBY_PERCENT;
+      const isCharged = queue.goal <= this.lastGoal && planner.lostPercent(nowMs) < STANDBY_PERCENT;
       if (isCharged) return turn.verdict;
       planner.docked(this.report, pad, nowMs);
     }
-    this.standbyGoal = queue.goal;
+    this.lastGoal = queue.goal;
     const isIdle = this.report.activity === 'idle';
     return planner.verdict({ ...queue, ...others, isTopUp, isCalled, isIdle, needPercent }, nowMs);
   }

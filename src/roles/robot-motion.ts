@@ -41,6 +41,11 @@ export class RobotMotion {
     this.send = send;
   }
 
+  /** The body has been told to work since the start. */
+  get isWorking(): boolean {
+    return this.lastCommand.do === 'work' && this.lastCommand !== NO_COMMAND;
+  }
+
   /** The body started its approach, but reports `away` again. */
   get hasMissed(): boolean {
     return this.sensors.filtered.place === 'away' && this.isUnderWay;

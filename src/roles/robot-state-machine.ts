@@ -14,6 +14,7 @@ import {
 } from '../protocol/index.ts';
 import type { ActiveAlarms } from './active-alarms.ts';
 import type { BodyReport } from './body.ts';
+import type { Cable } from './cable.ts';
 import type { Hold } from './hold.ts';
 import type { Occupancy } from './occupancy.ts';
 import { type AdvisorParts, RequestAdvisor } from './request-advisor.ts';
@@ -53,6 +54,7 @@ interface Parts extends AdvisorParts {
   readonly motion: RobotMotion;
   readonly occupancy: Occupancy;
   readonly hold: Hold;
+  readonly cable: Cable;
   readonly alarms: ActiveAlarms;
   /** How long a body may move or dock uncommanded. The robot can claim the turn meanwhile. */
   readonly graceMs: number;
@@ -149,14 +151,21 @@ export class RobotStateMachine {
   /** The robot must neither request nor wait for a pad. */
   private get mustKeepOff(): boolean {
     const { alarmCode } = this.report;
+    if (this.parts.cable.isAttached) return true;
     if (alarmCode === 'charging-off-dock' || alarmCode === 'docking-unavailable') return true;
     return (this.isHeld && this.demand.command !== 'standing') || this.stopping !== null;
   }
 
+  private get mayRequest(): boolean {
+    const { battery, cable } = this.parts;
+    return !this.mustKeepOff && !battery.isUnknown && !cable.mayBeAttached;
+  }
+
   /** The robot stands still between its turns. */
   private get mustStandStill(): boolean {
-    const { battery, parking } = this.parts;
-    return battery.isUnknown || parking.isOn;
+    const { battery, parking, cable, motion } = this.parts;
+    const isOnCable = motion.isWorking ? cable.isAttached : cable.mayBeAttached;
+    return battery.isUnknown || parking.isOn || isOnCable;
   }
 
   /** When `decide` must run again without new input; null for never. */
@@ -241,11 +250,10 @@ export class RobotStateMachine {
    * did. `kept` is a pad at which the robot still has its turn.
    */
   private requestPad(kept: PadIndex | null): boolean {
-    const { advisor } = this;
-    const mustKeepOff = this.mustKeepOff || this.parts.battery.isUnknown;
-    if (!mustKeepOff && this.demand.isUnfinished && this.parts.battery.isFull)
+    const { advisor, mayRequest } = this;
+    if (mayRequest && this.demand.isUnfinished && this.parts.battery.isFull)
       this.want({ isUnfinished: false });
-    const next = advisor.nextRequest(mustKeepOff ? null : this.demand, kept, this.nowMs);
+    const next = advisor.nextRequest(mayRequest ? this.demand : null, kept, this.nowMs);
     if (next === null) return false;
     this.want({ reason: next.reason });
     this.change({ name: 'requesting', pad: next.pad, second: null, urgency: this.urgency });
@@ -304,8 +312,8 @@ export class RobotStateMachine {
       }
       return;
     }
-    this.prepare(advisor.likelyPad(request));
     this.alarmIfCritical(`is waiting for ${member.padId(pad)}`);
+    this.prepare(advisor.likelyPad(request));
     if (this.isTopUp) return;
     if (battery.isMoreUrgentThan(request.urgency)) this.sendRequests({ urgency: this.urgency });
     const better = advisor.secondPad(request, nowMs);
@@ -328,6 +336,11 @@ export class RobotStateMachine {
     this.assert(isRequested, 'a lease is granted only for a requested pad');
     if (!isRequested) {
       submit({ type: 'leave', pad });
+      return;
+    }
+    if (this.parts.cable.mayBeAttached) {
+      submit({ type: 'leave', pad });
+      this.giveUp(request);
       return;
     }
     if (this.state.name !== 'stray' && this.advisor.takePass(this.demand, pad, this.nowMs)) {
@@ -387,6 +400,7 @@ export class RobotStateMachine {
     const others = {
       hasOtherPad: this.advisor.choice.hasOther(pad, this.nowMs),
       mustGiveWay: queue.timeToGiveWayMs(pad, this.nowMs) === 0,
+      isParked: parking.isOn,
     };
     const verdict = battery.verdict(member, pad, this.demand, others, this.nowMs);
     const isLeased = turn.lease !== 'over';
@@ -460,7 +474,7 @@ export class RobotStateMachine {
     motion.cleared();
     if (this.demand.command === 'this-turn') this.want({ command: null });
     if (pad === undefined) return null;
-    const mayAsk = isFree(this.state) && !this.mustKeepOff && !battery.isUnknown && !battery.isFull;
+    const mayAsk = isFree(this.state) && this.mayRequest && !battery.isFull;
     const isInterrupted = reason === 'not-renewed' || reason === 'pad-occupied';
     const resumes = mayAsk && isInterrupted && !this.isTopUp && !battery.isBusy;
     submit({ type: 'leave', pad, reason, resumes });
@@ -472,7 +486,7 @@ export class RobotStateMachine {
     const isStranded = !this.isHeld && this.advisor.isStranded(this.phase === 'parked', this.nowMs);
     const name = battery.isCritical || this.mustStandStill || isStranded ? 'parked' : 'working';
     if (this.phase !== name) this.continueAs({ name });
-    if (name === 'parked' && this.isHeld) motion.stop();
+    if (name === 'parked' && (this.isHeld || this.parts.cable.mayBeAttached)) motion.stop();
     else if (name === 'parked') motion.park();
     else motion.work(battery.ready, this.isHeld);
   }
@@ -487,8 +501,10 @@ export class RobotStateMachine {
   }
 
   private alarmIfCritical(what: string): void {
-    const { battery, alarms } = this.parts;
-    if (!battery.isCritical || alarms.has('battery')) return;
+    const { battery, alarms, cable, motion } = this.parts;
+    if (!battery.isCritical || alarms.has('battery') || cable.mayBeAttached) return;
+    // A program may ignore `wait`, and the alarm says that the robot has stopped.
+    motion.stop();
     const level = battery.percent === null ? 'is critical' : `at ${Math.floor(battery.percent)} %`;
     const reason = `battery ${level}: ${alarms.id} has parked and ${what}`;
     alarms.set('battery', 'battery-critical', null, reason);
@@ -545,6 +561,7 @@ export class RobotStateMachine {
   private superviseApproach({ name, turn }: AtPad): void {
     const { motion, member, alarms, battery } = this.parts;
     if (member.isOccupied(turn.pad)) this.leave('pad-occupied');
+    else if (this.parts.cable.mayBeAttached) this.leave('paused');
     else if (battery.isCalledOff(this.demand)) this.leave('done');
     else if (name === 'charging') this.slip(turn);
     else if (motion.hasMissed) this.retry(turn);
@@ -837,9 +854,12 @@ export class RobotStateMachine {
     return true;
   }
 
-  /** Sends the robot off its pad. Returns false if it is not at one. */
+  /** Sends the robot off its pad, or off a supposed cable. Returns false if it is at neither. */
   commandRelease(): boolean {
+    const { cable } = this.parts;
     if (this.isAtPad) this.leave('released');
+    // A shutdown holds and releases every robot, which says nothing about a cable.
+    else if (cable.isAttached && !this.isHeld) cable.dismiss(this.report, this.nowMs);
     else if (this.state.name === 'staying') {
       this.withoutCharge(this.state);
       this.parts.alarms.set('pad', null);

@@ -18,6 +18,7 @@ import {
 import { ActiveAlarms } from './active-alarms.ts';
 import { BatteryAlarms } from './battery-alarms.ts';
 import type { BodyCommand, BodyReport } from './body.ts';
+import { Cable } from './cable.ts';
 import { Estimator, type Learned } from './charging/estimator.ts';
 import {
   type ChargingSettings,
@@ -53,6 +54,9 @@ export class Robot implements Role {
   private readonly membershipAlarm: MembershipAlarm;
   private readonly hold: Hold;
   private readonly parking: Parking;
+  private readonly cable: Cable;
+  /** Whether the saved battery file trusts the signal of a cable. */
+  private detectsCable: boolean;
   private readonly keptCharge: KeptCharge | null;
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
@@ -105,6 +109,8 @@ export class Robot implements Role {
       this.submit({ type: 'note', name: 'parked', isOn }),
     );
     this.sensors = new Sensors(report, settleMs, estimator, this.parking);
+    this.detectsCable = learned?.detectsCable ?? false;
+    this.cable = new Cable(estimator, settleMs, this.detectsCable);
     this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
     this.membershipAlarm = new MembershipAlarm(this.member, this.alarms);
     this.keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
@@ -124,6 +130,7 @@ export class Robot implements Role {
       queue: this.queue,
       hold: this.hold,
       parking: this.parking,
+      cable: this.cable,
       member,
       sensors,
       battery,
@@ -156,6 +163,7 @@ export class Robot implements Role {
     const { sensors, battery, batteryAlarms, forecasts } = this;
     this.recheckAtMs = Math.min(
       sensors.dueMs,
+      this.cable.dueMs,
       battery.dueMs,
       batteryAlarms.dueMs,
       forecasts.dueMs,
@@ -280,6 +288,9 @@ export class Robot implements Role {
     this.announceForecast();
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
+    // A body that knows its pose raises the same alarm, with more detail.
+    const isReported = this.sensors.raw.alarmCode === 'charging-off-dock';
+    this.alarms.set('cable', this.cable.needsAlarm && !isReported ? 'charging-off-dock' : null);
     this.membershipAlarm.update(this.nowMs);
     this.alarms.noteMember(this.member);
     this.planRecheck();
@@ -289,7 +300,10 @@ export class Robot implements Role {
   private reviewVisit(): void {
     const { battery, alarms } = this;
     const review = battery.reviewVisit();
-    if (review) this.outputs.push({ do: 'remember', learned: review.learned });
+    const detectsCable = this.cable.isSignalTrusted;
+    if (review || detectsCable !== this.detectsCable)
+      this.outputs.push({ do: 'remember', learned: { ...battery.learned, detectsCable } });
+    this.detectsCable = detectsCable;
     if (review?.isShort) this.machine.chargeAgain();
     const measured = review && battery.planner.measured;
     if (measured) alarms.set('charge', measured.problem, measured.pad);
@@ -381,9 +395,11 @@ export class Robot implements Role {
     occupancy.update(sensors, isCarried ? null : motion.boundFor);
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
     motion.noteReport(before);
-    const activity = activityOf(report, phase, motion.lastCommand.do);
+    const { cable } = this;
+    cable.update(sensors, motion.isWorking, nowMs);
+    const activity = cable.isAttached ? null : activityOf(report, phase, motion.lastCommand.do);
     if (battery.observe(activity, turn?.pad ?? null, nowMs)) alarms.set('charge', null);
-    if (!battery.isCritical) alarms.set('battery', null);
+    if (!battery.isCritical || cable.isAttached) alarms.set('battery', null);
     this.reviewVisit();
     alarms.noteBody(raw);
     alarms.set('signal', sensors.isDockErratic ? 'dock-signal-erratic' : null);

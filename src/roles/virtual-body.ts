@@ -75,6 +75,7 @@ export class VirtualBody {
   private task: 'work' | 'wait' | 'stop' = 'work';
   /** The pad under the body supplies power. */
   private powered = true;
+  private isPlugged = false;
   private currentShare = 1;
   private isIdle = false;
   private percent: number;
@@ -136,6 +137,12 @@ export class VirtualBody {
   setPower(on: boolean, nowMs: number): void {
     this.advance(nowMs);
     this.powered = on;
+  }
+
+  /** A cable charges the body wherever it is. */
+  setPlugged(isPlugged: boolean, nowMs: number): void {
+    this.advance(nowMs);
+    this.isPlugged = isPlugged;
   }
 
   /** Scales the charging current. A negative share is a share of the resting consumption. */
@@ -248,7 +255,7 @@ export class VirtualBody {
   }
 
   private get isCharging(): boolean {
-    return this.dockState === 'docked' && this.powered;
+    return this.isPlugged || (this.dockState === 'docked' && this.powered);
   }
 
   private advance(nowMs: number): void {

@@ -14,6 +14,7 @@ export const LEARNED: Shape = fields({
   limit: orNull(PERCENT),
   pointMs: byName(TIME),
   tripMs: maybe(between(0, Number.MAX_SAFE_INTEGER)),
+  detectsCable: maybe(FLAG),
 });
 
 const FORMAT: Format = { name: 'roost-battery', writes: 1, steps: [], shape: LEARNED };

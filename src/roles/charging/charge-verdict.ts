@@ -47,6 +47,7 @@ export interface Purpose extends QueueDemand {
   /** The program has stopped being idle, or has become busy, during this turn. */
   readonly isCalled: boolean;
   readonly isIdle: boolean;
+  readonly isParked?: boolean;
   /** The robot leaves below this level only for a robot that is about to run empty. */
   readonly needPercent: number;
   /** A waiting robot would run empty if this one stayed (scarcity.ts). */
@@ -92,6 +93,8 @@ const NEAR = 5;
 const FAR = 10;
 /** A hot battery has cooled down after this time. */
 const MAX_PAUSE_MS = 30 * 60_000;
+/** Longer than the usual pause of a charger. */
+const CHARGER_PAUSE_MS = 15 * 60_000;
 const NOW = Number.NEGATIVE_INFINITY;
 
 export function endOfCharge(state: ChargeState): Ending {
@@ -177,6 +180,9 @@ function endOfStall(state: ChargeState, top: number): Ending {
     return [verdict, flows && !isWanted ? sureMs : guessMs];
   }
   if (lostPercent > FAR) return ['stalled', doubtMs];
+  // Other parked robots wait for standby without a request, and a guess costs this one nothing.
+  if (state.isParked && hasEnough && !isWanted)
+    return ['refused', Math.max(guessMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
   if (mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL)
     return ['limit', sureMs];
   // A robot without enough outlasts a pause of the charger, or it would have to queue again.

@@ -28,6 +28,8 @@ export interface Learned {
    */
   readonly pointMs: Readonly<Record<string, number>>;
   readonly tripMs?: number | undefined;
+  /** A charge away from the pads means a cable, even if it is reported from the start (cable.ts). */
+  readonly detectsCable?: boolean | undefined;
 }
 
 /** A level at a time. */

@@ -62,7 +62,7 @@ const MARGIN = 1.25;
  */
 const USED_SINCE_VISIT = 5;
 /** Contacts wear, so a top-up should have room for this many percent. */
-const TOP_UP_PERCENT = 10;
+export const TOP_UP_PERCENT = 10;
 /** A busy robot gives up its job this many percent above `criticalBelow`. */
 const BUSY_RESERVE = 3;
 /** Hysteresis: a battery recovers slightly once the job has stopped. */
@@ -120,12 +120,7 @@ function mayAskEarly({ percent, levels, lastVisit }: Situation): boolean {
   return percent <= midpointOf(levels) && usedSince(lastVisit) >= USED_SINCE_VISIT;
 }
 
-export function couldTopUp({
-  percent,
-  targets,
-  activity,
-  lastVisit,
-}: Pick<Situation, 'percent' | 'targets' | 'activity' | 'lastVisit'>): boolean {
+function couldTopUp({ percent, targets, activity, lastVisit }: Situation): boolean {
   const { topUpBelow, chargeTo, idleTopsUp } = targets;
   const isIdle = activity === 'idle';
   const level = isIdle && idleTopsUp ? Math.max(topUpBelow, chargeTo - TOP_UP_PERCENT) : topUpBelow;

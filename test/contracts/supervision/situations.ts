@@ -28,6 +28,7 @@ export type Situation =
   | 'silent gauge'
   | 'dock signal'
   | 'charging signal'
+  | 'cable'
   | 'bad field'
   | 'garbage'
   | 'announced pause'
@@ -51,6 +52,7 @@ const DOCKING_SERVER = {
 /** A test runs for a body unless it needs a situation that is listed here. */
 export const CANNOT_EXPRESS: Readonly<Record<BodyKind, Partial<Record<Situation, string>>>> = {
   virtual: {
+    cable: 'No person can plug in a virtual robot.',
     'level above 100': NOT_PARSED,
     'silent gauge': 'The level is computed, so it is never stale.',
     'bad field': NOT_PARSED,

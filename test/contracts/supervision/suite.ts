@@ -9,6 +9,7 @@ import { DEADLINES } from './rules/deadlines.ts';
 import { DESIRED_STATE } from './rules/desired-state.ts';
 import { JOBS } from './rules/jobs.ts';
 import { PAUSES } from './rules/pauses.ts';
+import { PEOPLE } from './rules/people.ts';
 import { PRESENCE } from './rules/presence.ts';
 import { READINGS } from './rules/readings.ts';
 import { REPORTS } from './rules/reports.ts';
@@ -25,6 +26,7 @@ const RULES: Readonly<Record<string, readonly Scenario[]>> = {
   'valid fields of a report count': REPORTS,
   'a pause is not a finished charge': PAUSES,
   'robots charge between jobs': JOBS,
+  'a person can take over': PEOPLE,
 };
 
 const LOG_LINES = 30;

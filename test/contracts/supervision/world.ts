@@ -29,6 +29,8 @@ export interface Defects {
   readonly dockSignal: boolean | 'position';
   /** The charging signal is off although charge flows. */
   readonly isChargingSignalOff: boolean;
+  /** A cable charges the robot, wherever it is. */
+  readonly isOnCable: boolean;
   /** Every report has an invalid `charging` field. */
   readonly hasBadField: boolean;
   /** The robot sends only unreadable data. */
@@ -48,6 +50,7 @@ export const NO_DEFECTS: Defects = {
   isGaugeSilent: false,
   dockSignal: 'position',
   isChargingSignalOff: false,
+  isOnCable: false,
   hasBadField: false,
   sendsGarbage: false,
   pause: null,

@@ -32,7 +32,9 @@ describe('a battery below the critical level', () => {
     const { alarm } = robot.role.describe();
     expect(alarm).toMatchInlineSnapshot(`"battery at 10 %: r1 has parked and is waiting for p1"`);
     expect(robot.take(/alarm|> request|body/)).toEqual([
+      'body {"do":"stop"}',
       ALARM + alarm,
+      'body {"do":"wait","pad":0,"ahead":0}',
       expect.stringContaining('urgency=3'),
     ]);
   });
@@ -60,7 +62,10 @@ describe('a battery below the critical level', () => {
     for (const batteryPercent of [10, 11, 12, 10, 9]) robot.body({ batteryPercent });
     expect(robot.take(/alarm|phase/)).toHaveLength(4);
     robot.body({ batteryPercent: 13 });
-    expect(robot.take(/alarm|phase|body/)).toEqual(['phase working 13', 'body {"do":"work"}']);
+    expect(robot.take(/alarm|phase|body/)).toEqual([
+      'phase working 13',
+      'body {"do":"work","held":true}',
+    ]);
     expect(robot.role.describe()).toMatchObject({ alarm: null });
     expect(robot.body({ batteryPercent: 10 }).take(/alarm/)).toHaveLength(1);
   });
@@ -71,7 +76,9 @@ describe('a battery below the critical level', () => {
       'phase requesting 8',
       'body {"do":"leave"}',
       'body {"do":"wait","pad":0,"ahead":0}',
+      'body {"do":"stop"}',
       expect.stringMatching(/^\* alarm .*\b8 %.*\bp1\b/),
+      'body {"do":"wait","pad":0,"ahead":0}',
       'phase approaching 8',
       'body {"do":"approach","pad":0}',
       'phase charging 8',

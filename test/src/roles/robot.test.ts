@@ -164,7 +164,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     for (const place of ['approaching', 'docked', 'leaving'] as const) robot.body({ place });
     expect(robot.take(/^body|exit/)).toEqual([]);
     expect(robot.body({ place: 'away' }).take(/^body|\* exit/)).toEqual([
-      'body {"do":"work"}',
+      'body {"do":"work","held":true}',
       expect.stringContaining('exit'),
     ]);
   });
@@ -174,7 +174,7 @@ describe('a word of the body that is older than its way to the pad', () => {
     robot.take();
     expect(robot.wait(LAN.leaseMs).take(/^(body|phase)/)).toEqual([
       'phase working 30',
-      'body {"do":"work"}',
+      'body {"do":"work","held":true}',
     ]);
   });
 

@@ -99,6 +99,7 @@ export class RobotActor extends RoleActor<Robot> {
     policy?: PolicyName,
     settleMs = 0,
     notes?: ReturnType<typeof notesOf>,
+    learned?: ConstructorParameters<typeof Robot>[5],
   ) {
     const full = { ...AWAY, ...report };
     const durable = settled(rosterOf({ pads }));
@@ -108,6 +109,7 @@ export class RobotActor extends RoleActor<Robot> {
       42,
       { ...CHARGING, policy, settleMs },
       full,
+      learned,
     );
     super(robot, full.place === 'away');
     this.report = full;
@@ -126,7 +128,7 @@ export class RobotActor extends RoleActor<Robot> {
     return this.step({ type: 'body', report: this.report });
   }
 
-  command(verb: 'charge' | 'cancel' | 'release' | 'hold' | 'resume', ticket = 1): this {
+  command(verb: 'charge' | 'cancel' | 'release' | 'hold' | 'park' | 'resume', ticket = 1): this {
     return this.step({ type: 'command', verb, ticket });
   }
 

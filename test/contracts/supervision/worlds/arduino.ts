@@ -168,6 +168,7 @@ class ArduinoWorld implements World {
     if (shown !== null) robot.battery.charge = shown / 100;
     // They see no charger if its signal is off, or if an offset replaces its natural lift of the volts.
     if (defects.isChargingSignalOff || defects.chargerOffset !== 0) robot.supply = null;
+    if (defects.isOnCable) robot.supply = { volts: robot.battery.spec.fullVolts, limitAmps: 2 };
     this.wiring.inputs(
       {
         drive: (pin, level) => io.drive(devicePin(pin), level),

@@ -133,7 +133,8 @@ export class Chassis {
   }
 
   private get isCharging(): boolean {
-    return this.isOnContacts && this.hasPower && this.defects.pause === null;
+    const { isOnCable, pause } = this.defects;
+    return isOnCable || (this.isOnContacts && this.hasPower && pause === null);
   }
 
   private setDefects(defects: Defects): void {

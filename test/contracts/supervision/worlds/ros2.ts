@@ -96,7 +96,11 @@ class Ros2World implements World {
     const { time, pads, situations, onReport } = this.options;
     const dockPoses = Object.fromEntries(pads.map((id, pad) => [id, poseOf(pad)]));
     const board: Ros2Board = {
-      ...{ ...BOARD, detectDocking: true, leaveMs: defaultRos2LeaveMs(false) },
+      ...{
+        ...BOARD,
+        detectDocking: !situations.includes('cable'),
+        leaveMs: defaultRos2LeaveMs(false),
+      },
       ...((situations.includes('names its pad') || this.robot instanceof TurtleBot4) && {
         dockPoses,
       }),
@@ -180,7 +184,7 @@ class Ros2World implements World {
     const { robot, defects, battery } = this;
     const isDocked = robot.where === 'docked';
     const isPaused = isDocked && defects.pause !== null;
-    const isCharging = isDocked && robot.hasPower && !isPaused;
+    const isCharging = defects.isOnCable || (isDocked && robot.hasPower && !isPaused);
     battery.use(isCharging, robot.motors !== 'off' || (!isDocked && this.isCommandedToWork));
     robot.isStuck = isDocked ? defects.refusesLeave : robot.where === 'away' && defects.isBlocked;
     if (defects.misses) robot.failure = MISSED;
