@@ -24,6 +24,7 @@ import { Resumption } from './resumption.ts';
 import { RosterAgreement } from './roster-agreement.ts';
 import { SettledEpochs } from './settled-epochs.ts';
 import { SlotOwnership } from './slot-ownership.ts';
+import { StandsStill } from './stands-still.ts';
 import { StopHolds } from './stop-holds.ts';
 
 export interface Checks {
@@ -66,6 +67,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new PowerUnderLease(swarm),
     new RosterAgreement(swarm),
     new ClosedPads(swarm),
+    new StandsStill(swarm),
     checks.served,
     checks.overtaking,
     checks.resumption,

@@ -53,9 +53,9 @@ export class Operator {
     };
   }
 
-  /** Puts the robot on hold. Returns the function that resumes it. */
-  hold(robot: Host): () => void {
-    robot.command('hold');
+  /** Holds or parks the robot. Returns the function that resumes it. */
+  suspend(robot: Host, verb: 'hold' | 'park'): () => void {
+    robot.command(verb);
     return () => this.insist((confirm) => robot.command('resume', undefined, undefined, confirm));
   }
 
@@ -131,7 +131,7 @@ export class Operator {
     const generation = this.next();
     for (const robot of robots) {
       robot.command('quiesce');
-      robot.command('release');
+      if (!isParked(robot)) robot.command('release');
     }
     const leader = leaderOf(robots);
     const groups = [
@@ -139,7 +139,8 @@ export class Operator {
       leader ? [leader] : [],
       processes.filter(({ isRobot }) => !isRobot),
     ];
-    const isOff = () => robots.every(({ alive, body }) => !alive || body?.onPad == null);
+    const isOff = () =>
+      robots.every((robot) => !robot.alive || robot.body?.onPad == null || isParked(robot));
     this.waitFor(generation, isOff, () => this.stop(generation, groups));
   }
 
@@ -191,6 +192,10 @@ export class Operator {
 
 function isUp({ alive, disk }: Host): boolean {
   return alive && !disk.lost;
+}
+
+function isParked({ role }: Host): boolean {
+  return role?.describe().parkedBy !== undefined;
 }
 
 function leaderOf(robots: readonly Host[]): Host | null {

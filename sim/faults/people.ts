@@ -1,4 +1,4 @@
-/** What people do to robots: they carry, hold, update, retire and switch them off. */
+/** What people do to robots: they carry, hold, park, plug in, update, retire and switch them off. */
 
 import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
@@ -40,7 +40,24 @@ export const PEOPLE_EVENTS = {
     fields: { for: lasting },
     describe: (it) => `${it.robot} is on hold`,
     apply: ({ robot: member, forMs }, effects) =>
-      effects.applyToMember({ member, forMs }, (host) => effects.operator.hold(host)),
+      effects.applyToMember({ member, forMs }, (host) => effects.operator.suspend(host, 'hold')),
+  }),
+  'park-robot': event({
+    target: robot('An operator parks this robot.'),
+    fields: { for: lasting },
+    describe: (it) => `${it.robot} is parked`,
+    apply: ({ robot: member, forMs }, effects) =>
+      effects.applyToMember({ member, forMs }, (host) => effects.operator.suspend(host, 'park')),
+  }),
+  'plug-in': event({
+    target: robot('A person charges this robot by cable, if it is away from the pads.'),
+    fields: { for: lasting },
+    describe: (it) => `a person plugs ${it.robot} in`,
+    apply(it, effects) {
+      const body = effects.bodyOf(effects.host(it.robot));
+      body?.setPlugged(true);
+      effects.endAfter(() => body?.setPlugged(false), it.forMs);
+    },
   }),
   'charge-robot': event({
     target: robot('An operator tells this robot to charge.'),
@@ -83,7 +100,7 @@ const FAILED_CARD_SHARE = 0.25;
 export const PEOPLE_FAULTS = {
   people: {
     description:
-      'people carry robots on and off pads, switch them off, hold, release, update and retire them, and follow alarms late',
+      'people carry robots on and off pads, plug them in, switch them off, hold, park, release, update and retire them, and follow alarms late',
     trigger(context) {
       if (!context.effects.operator.isAway && context.random.happens(0.5))
         inject(context, { do: 'ignore-alarms', forMs: randomBodyMinutes(context, 5, 180) });
@@ -147,11 +164,32 @@ const ACTIONS: readonly Action[] = [
   (context, robot) => inject(context, { do: 'carry', robot, pad: randomPad(context) }),
   (context, robot) => inject(context, { do: 'travel', robot, forMs: aWhile(context) }),
   (context, robot) => inject(context, { do: 'hold-robot', robot, forMs: aWhile(context) }),
+  (context, robot) => inject(context, { do: 'park-robot', robot, forMs: aWhile(context) }),
+  (context, robot) => inject(context, { do: 'plug-in', robot, forMs: aWhile(context) }),
   (context, robot) => inject(context, { do: 'release-robot', robot }),
   (context, robot) => inject(context, { do: 'update', robot, forMs: aWhile(context) }),
   (context) => inject(context, { do: 'hold-pad', pad: randomPad(context), forMs: aWhile(context) }),
+  parkFleet,
+  plugInLowest,
   ...MISHAPS,
 ];
+
+/** Some owners also shut a robot down for the night. */
+function parkFleet(context: Context, robot: string): void {
+  const forMs = aWhile(context);
+  for (const { name } of context.effects.swarm.robots)
+    inject(context, { do: 'park-robot', robot: name, forMs });
+  if (context.random.happens(0.5))
+    injectLater(context, forMs / 2, { do: 'update', robot, forMs: aWhile(context) });
+}
+
+/** An alarm advises this for a robot that waits with a low battery. */
+function plugInLowest(context: Context): void {
+  const { effects } = context;
+  const levelOf = (host: Host): number => effects.bodyOf(host)?.batteryPercent ?? 100;
+  const [lowest] = effects.swarm.robots.toSorted((a, b) => levelOf(a) - levelOf(b));
+  inject(context, { do: 'plug-in', robot: lowest!.name, forMs: aWhile(context) });
+}
 
 function switchOff(context: Context, member: string): void {
   inject(context, { do: 'switch-off', member, forMs: aWhile(context) });

@@ -73,6 +73,8 @@ export class RobotBody implements SimulatedBody {
   defects: Defects = NO_DEFECTS;
   /** A defect or a person, not the role, has moved the body. Reset once the body is away. */
   isOutOfControl = false;
+  /** A cable charges the body. It comes off when the body sets out for a pad or is carried. */
+  isPlugged = false;
   onPad: number | null = null;
   /** The pad that the body is heading for or visited last. */
   pad = 0;
@@ -151,7 +153,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   private get supply(): Supply {
-    return this.owner.supplyOf?.(this.pad) ?? 1;
+    return this.isPlugged ? 1 : (this.owner.supplyOf?.(this.pad) ?? 1);
   }
 
   /** Applies the current that the pad delivers and the battery takes. */
@@ -165,7 +167,7 @@ export class RobotBody implements SimulatedBody {
         isDriving: !isDocked && place !== 'away',
         isWorking: model.isWorking(nowMs),
       };
-      const powered = isDocked && this.takesCharge ? supply : null;
+      const powered = this.isPlugged || (isDocked && this.takesCharge) ? supply : null;
       battery.update({ percent: batteryPercent!, supply: powered, ...motors }, nowMs);
     }
     const current = battery?.current ?? (typeof supply === 'number' ? supply : WEAK_SHARE);
@@ -187,6 +189,14 @@ export class RobotBody implements SimulatedBody {
   setPower(on = this.hasPower): void {
     this.hasPower = on;
     this.model.setPower(this.takesCharge, this.owner.nowMs);
+    this.owner.schedule.after(0, () => this.update());
+  }
+
+  /** A person plugs in a body that is away from the pads, or unplugs it. */
+  setPlugged(isPlugged: boolean): void {
+    if (isPlugged === this.isPlugged || (isPlugged && this.currentDockState() !== 'away')) return;
+    this.isPlugged = isPlugged;
+    this.model.setPlugged(isPlugged, this.owner.nowMs);
     this.owner.schedule.after(0, () => this.update());
   }
 
@@ -235,6 +245,7 @@ export class RobotBody implements SimulatedBody {
 
   private obey(command: BodyCommand): void {
     if (command.do === 'approach' && this.onPad === null) this.pad = command.pad;
+    if (command.do === 'approach') this.setPlugged(false);
     this.isSelfDocking &&= command.do !== 'approach';
     if (command.do !== 'work' && command.do !== 'leave') this.jobs?.interrupt(this.workedMs);
     this.goal = command;
@@ -300,6 +311,7 @@ export class RobotBody implements SimulatedBody {
     this.pad = pad;
     this.namesPad = namesPad;
     this.isOutOfControl = true;
+    this.setPlugged(false);
     this.model.putOnPad(this.owner.nowMs);
     this.truth = { ...this.truth, place: 'away' };
     this.update();
@@ -319,6 +331,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   private replaceModel(batteryPercent: number): void {
+    this.setPlugged(false);
     this.workedBeforeMs = this.workedMs;
     this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
     this.current = 1;

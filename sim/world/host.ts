@@ -17,7 +17,7 @@ import {
   type Standing,
 } from '../../src/protocol/index.ts';
 import type { TransmitQueue } from '../../src/radio/transmit.ts';
-import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import type { ChargingSettings, LevelOverrides } from '../../src/roles/charging/index.ts';
 import type {
   BodyReport,
   DockState,
@@ -81,6 +81,7 @@ export interface HostEnvironment {
     readonly anonymous: boolean;
     readonly minimalPrograms?: boolean | undefined;
   };
+  readonly scheduleFeed?: { levelsOf(host: Host): LevelOverrides | null };
   chargingOf(host: Host): ChargingSettings;
   makeBody(host: Host): SimulatedBody;
   /** The queue that paces the member's frames on a shared radio; null if none is needed. */
@@ -204,6 +205,11 @@ export class Host implements BodyOwner, SlotHost {
     return this.alive ? (this.durable?.standing ?? null) : null;
   }
 
+  /** The state that the process has loaded or last saved holds an operator's `park`. */
+  get isParked(): boolean {
+    return this.durable !== null && notesOf(this.durable).parked === true;
+  }
+
   fits(pad: number): boolean {
     return this.charging.pads?.includes(pad) ?? true;
   }
@@ -290,7 +296,8 @@ export class Host implements BodyOwner, SlotHost {
     environment.onStart(this);
     if (startRecord.role === 'pad') environment.onPadReport(this, startRecord.report);
     const offPad = this.isRobot && report.place === 'away';
-    this.driver.feed({ type: 'start', offPad, reason: 'start' });
+    const levels = this.isRobot && environment.scheduleFeed?.levelsOf(this);
+    this.driver.feed({ type: 'start', offPad, reason: 'start', ...(levels && { levels }) });
   }
 
   private startProgram(durable: Durable): MinimalProgram | null {

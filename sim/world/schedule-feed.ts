@@ -1,5 +1,6 @@
 /** The schedule that each simulated robot derives from its own wall clock. */
 import {
+  type LevelOverrides,
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
@@ -34,6 +35,14 @@ export class ScheduleFeed implements Observer {
     this.feedAfter(host, 0);
   }
 
+  levelsOf(host: Host): LevelOverrides | null {
+    return overridesAt(this.windows, this.minuteOf(host));
+  }
+
+  private minuteOf(host: Host): number {
+    return this.clock.minuteAt(host.nowMs) + (this.errors.get(host) ?? 0);
+  }
+
   private feedAfter(host: Host, delayMs: number): void {
     if (!host.isRobot || this.windows.length === 0 || !Number.isFinite(delayMs)) return;
     const timer = (this.timers.get(host) ?? 0) + 1;
@@ -45,8 +54,8 @@ export class ScheduleFeed implements Observer {
 
   private feed(host: Host): void {
     const { windows, clock } = this;
-    const minute = clock.minuteAt(host.nowMs) + (this.errors.get(host) ?? 0);
-    const levels = overridesAt(windows, minute);
+    const minute = this.minuteOf(host);
+    const levels = this.levelsOf(host);
     host.act(host.incarnation, () => host.driver?.feed({ type: 'levels', levels }));
     this.feedAfter(host, clock.afterMs(minutesUntilChange(windows, minute)));
   }

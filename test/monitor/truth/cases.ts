@@ -167,6 +167,12 @@ export const CASES: readonly Case[] = [
   row('release-pad: p1', null),
   row('carry: r2', null),
   row('hold-robot: r2', null, SHORT),
+  row('park-robot: r2', null, LONG),
+  row('plug-in: r2', 'charging-off-dock r2', {
+    ...SHORT,
+    ...WORKING,
+    settings: 'battery: { sensor: true }',
+  }),
   row('charge-robot: r2', null, WORKING),
   row('release-robot: r2', null),
   row('ignore-alarms: all', null, SHORT),

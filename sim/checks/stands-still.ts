@@ -1,0 +1,100 @@
+/**
+ * S9, for causes that a person has set: a parked robot is not told to work, and a robot that reports
+ * its cable is not told to drive.
+ */
+import type { BodyCommand, BodyReport, Verb } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { robotBodyOf } from '../world/body.ts';
+import type { Host } from '../world/host.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Check } from './check.ts';
+import { isResponsive } from './mutual-exclusion.ts';
+
+/** What one incarnation has been told. */
+interface Knowledge {
+  command: BodyCommand['do'] | null;
+  parkedAtMs: number;
+  pluggedAtMs: number;
+  /** Since when the robot has been away with a working current sensor, which has read "off". */
+  awaySinceMs: number;
+  /** A sensor has misread, or an operator has denied the cable, so the robot may doubt it. */
+  mayDoubt: boolean;
+}
+
+const NEVER = Number.POSITIVE_INFINITY;
+/** A reading counts after the settle time by the robot's clock, which may be slow. */
+const SETTLE_MARGIN = 2;
+
+export class StandsStill implements Check {
+  readonly promise = 'S9';
+  private readonly swarm: Swarm;
+  private readonly known = new Map<Host, Knowledge>();
+
+  constructor(swarm: Swarm) {
+    this.swarm = swarm;
+  }
+
+  private get settledMs(): number {
+    return SETTLE_MARGIN * this.swarm.options.charging.settleMs!;
+  }
+
+  onStart(host: Host): void {
+    if (!robotBodyOf(host)) return;
+    const parkedAtMs = host.isParked ? Number.NEGATIVE_INFINITY : NEVER;
+    const cable = { pluggedAtMs: NEVER, awaySinceMs: NEVER, mayDoubt: false };
+    this.known.set(host, { ...cable, command: null, parkedAtMs });
+  }
+
+  onEvent(host: Host, { event }: TraceEvent): void {
+    if (event === 'stop') this.known.delete(host);
+  }
+
+  onDown(host: Host): void {
+    this.known.delete(host);
+  }
+
+  onCommand(host: Host, verb: Verb, pad?: number): void {
+    const known = this.known.get(host);
+    if (!known || pad !== undefined) return;
+    if (verb === 'park') known.parkedAtMs = Math.min(known.parkedAtMs, host.nowMs);
+    if (verb === 'resume') known.parkedAtMs = NEVER;
+    known.mayDoubt ||= verb === 'release' && known.pluggedAtMs !== NEVER;
+  }
+
+  onReport(host: Host, { place, charging }: BodyReport): void {
+    const known = this.known.get(host);
+    if (!known) return;
+    const { isPlugged, defects } = robotBodyOf(host)!;
+    const atMs = host.nowMs + host.slowMs;
+    const misreads = defects.gaugeOffset !== 0 || defects.gaugeFrozenAt !== null;
+    known.mayDoubt ||= defects.chargingInverted || defects.dockInverted || (isPlugged && misreads);
+    if (place !== 'away' || host.program) known.awaySinceMs = NEVER;
+    else if (charging === false) known.awaySinceMs = Math.min(known.awaySinceMs, atMs);
+    known.pluggedAtMs = isPlugged && charging ? Math.min(known.pluggedAtMs, atMs) : NEVER;
+    // A robot that works keeps reporting its level, so no timer is needed.
+    this.check(host, known);
+  }
+
+  onDrive(host: Host, command: BodyCommand): void {
+    const known = this.known.get(host);
+    if (!known) return;
+    known.command = command.do;
+    this.check(host, known);
+  }
+
+  private check(host: Host, known: Knowledge): void {
+    const { command, parkedAtMs, pluggedAtMs, awaySinceMs, mayDoubt } = known;
+    if (command === 'stop' || command === 'leave' || !isResponsive(host)) return;
+    const { settledMs } = this;
+    const hasLasted = (sinceMs: number): boolean =>
+      host.nowMs > Math.max(sinceMs, host.awakeSinceMs) + settledMs;
+    const fail = (cause: string): void =>
+      this.swarm.fail(
+        'S9',
+        `${host.name} was commanded to ${command ?? 'work'}, although ${cause}`,
+      );
+    if ((command ?? 'work') === 'work' && hasLasted(parkedAtMs)) fail('it was parked');
+    if (!mayDoubt && pluggedAtMs > awaySinceMs + settledMs && hasLasted(pluggedAtMs))
+      fail('it was on a cable');
+  }
+}
