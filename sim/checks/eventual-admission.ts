@@ -74,6 +74,7 @@ export class EventualAdmission implements Check {
       this.wait(host);
     if (event.event === 'roster') this.forget(event.who);
     if (event.event === 'body' && event.phase === 'working') this.withdraw(host);
+    if (event.event === 'body' && event.phase === 'parked' && host.isParked) this.withdraw(host);
     // A robot that was docked at the heal may stand by, and so never ask again.
     if (event.event === 'renew' && this.mayStandBy(host)) this.noteServed(host);
     if (!this.isServed(event)) return;

@@ -5,6 +5,7 @@
  */
 import { isCorridor } from '../../src/protocol/index.ts';
 import { midpointOf } from '../../src/roles/charging/index.ts';
+import type { Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
@@ -34,6 +35,8 @@ export class RealCharges implements Check {
   private readonly charging = new Set<Host>();
   /** Robots whose last charge ended in a reported pause. They may judge the pad after leaving it. */
   private readonly endedPaused = new Set<Host>();
+  /** Robots that were parked during this turn. The end of that calls them to work, as a job does. */
+  private readonly parked = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -88,6 +91,10 @@ export class RealCharges implements Check {
     return gaugeOffset !== 0 || chargerOffset !== 0 || gaugeFrozenAt !== null;
   }
 
+  onCommand(host: Host, verb: Verb): void {
+    if (verb === 'park') this.parked.add(host);
+  }
+
   onDown(host: Host): void {
     this.charging.delete(host);
     this.hops.delete(host);
@@ -103,6 +110,7 @@ export class RealCharges implements Check {
         `${host.name} reported a pad problem while its own charging was paused: ${event.reason}`,
       );
     if (event.event === 'enter') this.leftPaused.delete(host);
+    if (event.event === 'enter') this.parked[host.isParked ? 'add' : 'delete'](host);
     if (event.event === 'enter' && !this.misreads(host)) this.misled.delete(host);
     if (event.event === 'body') this.notePhase(host, event.phase);
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
@@ -123,7 +131,9 @@ export class RealCharges implements Check {
     const { chargeTo, requestBelow, policy = 'level' } = host.charging;
     const hasEnough = batteryPercent! > midpointOf(host.charging);
     const mayGiveWay = hasEnough && this.swarm.robots.some(isWaiting);
-    const isCalled = batteryPercent! > requestBelow && !!jobs?.couldWorkWith(batteryPercent!);
+    const isResumed = this.parked.has(host) && !host.isParked;
+    const hasWork = isResumed || !!jobs?.couldWorkWith(batteryPercent!);
+    const isCalled = batteryPercent! > requestBelow && hasWork;
     const isComplete =
       batteryPercent! >= chargeTo - 1 || mayGiveWay || isCalled || policy !== 'level';
     if (this.isPaused(host) && !isComplete && !this.misled.has(host)) this.leftPaused.add(host);

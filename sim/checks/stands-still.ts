@@ -40,7 +40,7 @@ export class StandsStill implements Check {
 
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
-    const parkedAtMs = host.isParked ? Number.NEGATIVE_INFINITY : NEVER;
+    const parkedAtMs = host.hasStoredPark ? Number.NEGATIVE_INFINITY : NEVER;
     const cable = { pluggedAtMs: NEVER, awaySinceMs: NEVER, mayDoubt: false };
     this.known.set(host, { ...cable, command: null, parkedAtMs });
   }

@@ -131,7 +131,7 @@ export class Operator {
     const generation = this.next();
     for (const robot of robots) {
       robot.command('quiesce');
-      if (!isParked(robot)) robot.command('release');
+      if (!robot.isParked) robot.command('release');
     }
     const leader = leaderOf(robots);
     const groups = [
@@ -140,7 +140,7 @@ export class Operator {
       processes.filter(({ isRobot }) => !isRobot),
     ];
     const isOff = () =>
-      robots.every((robot) => !robot.alive || robot.body?.onPad == null || isParked(robot));
+      robots.every((robot) => !robot.alive || robot.body?.onPad == null || robot.isParked);
     this.waitFor(generation, isOff, () => this.stop(generation, groups));
   }
 
@@ -192,10 +192,6 @@ export class Operator {
 
 function isUp({ alive, disk }: Host): boolean {
   return alive && !disk.lost;
-}
-
-function isParked({ role }: Host): boolean {
-  return role?.describe().parkedBy !== undefined;
 }
 
 function leaderOf(robots: readonly Host[]): Host | null {

@@ -205,8 +205,13 @@ export class Host implements BodyOwner, SlotHost {
     return this.alive ? (this.durable?.standing ?? null) : null;
   }
 
-  /** The state that the process has loaded or last saved holds an operator's `park`. */
+  /** What the robot publishes, whether an operator or the schedule has parked it. */
   get isParked(): boolean {
+    return this.role?.describe().parkedBy !== undefined;
+  }
+
+  /** The state that the process has loaded or last saved holds an operator's `park`. */
+  get hasStoredPark(): boolean {
     return this.durable !== null && notesOf(this.durable).parked === true;
   }
 
