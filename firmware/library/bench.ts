@@ -89,6 +89,8 @@ class BenchSession {
   private hasStopHandler = false;
   /** The program has reported `activity` or `need`. Until then, the bench does not show them. */
   private usesJobKeys = false;
+  /** The reported keys that start with `roost`, which the bench gets unchanged. */
+  private markers: RobotFields = {};
 
   constructor(robot: Robot, socket: Socket, ports: OwnRobotPorts) {
     this.robot = robot;
@@ -121,9 +123,12 @@ class BenchSession {
       ...joined,
       report: (values) => {
         if (values.battery !== undefined) this.battery = values.battery;
-        for (const { what, fix } of readReport(parseRobotReport, values).ignored)
-          this.reportMistake(`${what}; ${fix}`);
+        const reading = readReport(parseRobotReport, values);
+        for (const { what, fix } of reading.ignored) this.reportMistake(`${what}; ${fix}`);
+        const markers = Object.entries(reading.values).filter(([key]) => key.startsWith('roost'));
+        this.markers = { ...this.markers, ...Object.fromEntries(markers) };
         joined.report(values);
+        if (markers.length > 0) this.report();
       },
       onTurn: (take) => {
         this.hasTurnHandler = true;
@@ -180,6 +185,7 @@ class BenchSession {
       fault: place === 'approaching' && !this.hasTurnHandler ? NO_TURN_HANDLER : fault,
       ...{ charging, alarm, leaveMs },
       ...(this.usesJobKeys && { activity, need }),
+      ...this.markers,
     });
   }
 

@@ -8,8 +8,11 @@ import { plainLine } from '../../src/runtime/plain-text.ts';
 
 /** A command to a robot. */
 export type RobotOrder =
-  /** `ready` repeats the reported `need` once the robot has that charge: its job may start. */
-  | { readonly do: 'work'; readonly ready?: number }
+  /**
+   * `ready` repeats the reported `need` once the robot has that charge: its job may start. `held`
+   * means that an operator has put the robot on hold, so it requests no pad.
+   */
+  | { readonly do: 'work'; readonly ready?: number; readonly held?: true }
   /** The robot will be called to `pad` after `ahead` other robots. */
   | { readonly do: 'wait'; readonly pad: string; readonly ahead: number }
   | { readonly do: 'approach'; readonly pad: string }
@@ -52,6 +55,10 @@ export interface RobotFields {
   readonly activity?: 'idle' | 'busy' | null;
   /** The charge in percent that the next job needs. A `work` command with `ready` confirms it. */
   readonly need?: number | null;
+  /** The program's work is running. Only `roost bench --check` reads this. */
+  readonly roostWorking?: boolean | null;
+  /** The readings come from simulated motors, so what Roost learns from them is temporary. */
+  readonly roostSimulated?: boolean | null;
 }
 
 /** Meters to the right and up, on the map of the pads. */

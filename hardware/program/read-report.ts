@@ -120,10 +120,17 @@ const optional =
     value === null ? { value } : rule(value);
 
 /**
- * Releases before 0.3.0 ignored these keys, so a program may use them for something else. An invalid
+ * Earlier releases ignored these keys, so a program may use them for something else. An invalid
  * value counts as null, and gets only a warning.
  */
-const SHARED_KEYS: readonly string[] = ['pad', 'paused', 'activity', 'need'];
+const SHARED_KEYS: readonly string[] = [
+  'pad',
+  'paused',
+  'activity',
+  'need',
+  'roostWorking',
+  'roostSimulated',
+];
 
 const PROBLEMS = { fault: problem('a fault'), alarm: problem('an alarm') };
 const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
@@ -137,6 +144,8 @@ const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   at: optional(at),
   activity: optional(activity),
   need: optional(need),
+  roostWorking: optional(flag),
+  roostSimulated: optional(flag),
   ...PROBLEMS,
 };
 const PAD: Readonly<Record<keyof PadFields, Rule>> = { contact: optional(flag), ...PROBLEMS };

@@ -13,6 +13,11 @@ import { SocketPathError } from '../../../hardware/program/socket-path.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
 import type { HarnessOptions } from '../../../tools/bench/trial/harness.ts';
 import { createBenchSocket, runLauncher } from '../../../tools/bench/trial/library-program.ts';
+import {
+  leaveAdvice,
+  recommendedLeaveMs,
+  type Verdict,
+} from '../../../tools/bench/trial/verdict.ts';
 import { runCommandOf } from '../../../tools/up/run-command.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { LIBRARY_URL } from '../../library-location.ts';
@@ -51,7 +56,7 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
     });
   if (!check)
     return await opened(runManualTest({ ...context, pads, input: process.stdin, say }, onEnd));
-  const mistakes = await opened(
+  const verdict = await opened(
     checkProgram({
       ...context,
       pad: pads[0]!,
@@ -60,24 +65,41 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
       onStderr: (line) => void process.stderr.write(`${id}: ${line}\n`),
     }),
   );
-  return printVerdict(id, `the program of ${id}`, mistakes, json);
+  return printVerdict(
+    { id, subject: `the program of ${id}`, leaveMs: board.leaveMs },
+    verdict,
+    json,
+  );
+}
+
+interface CheckedRobot {
+  readonly id: string;
+  readonly subject: string;
+  /** From the swarm file; null if it is not set. */
+  readonly leaveMs: number | null;
 }
 
 export function printVerdict(
-  id: string,
-  subject: string,
-  mistakes: string[],
+  { id, subject, leaveMs }: CheckedRobot,
+  { mistakes, warnings, measuredLeaveMs: measuredMs }: Verdict,
   json: boolean,
 ): ExitCode {
-  if (json) say(JSON.stringify({ schemaVersion: 1, ok: mistakes.length === 0, id, mistakes }));
-  else if (mistakes.length === 0) say(`${id} passed all checks`);
-  else
-    say(
-      ['', `Problems found in ${subject}:`, ...mistakes.map((mistake) => `- ${mistake}`)].join(
-        '\n',
-      ),
-    );
-  return mistakes.length === 0 ? EXIT.done : EXIT.timeout;
+  const ok = mistakes.length === 0;
+  if (json) {
+    const recommendedMs = measuredMs === null ? null : recommendedLeaveMs(measuredMs);
+    const leave = { measuredMs, configuredMs: leaveMs, recommendedMs };
+    say(JSON.stringify({ schemaVersion: 1, ok, id, mistakes, warnings, leave }));
+  } else {
+    printList('Warnings:', warnings);
+    if (measuredMs !== null) say(`\n${leaveAdvice(id, measuredMs, leaveMs)}`);
+    printList(`Problems found in ${subject}:`, mistakes);
+    if (ok) say(`${id} passed all checks${warnings.length > 0 ? ', with warnings' : ''}`);
+  }
+  return ok ? EXIT.done : EXIT.timeout;
+}
+
+function printList(heading: string, items: readonly string[]): void {
+  if (items.length > 0) say(['', heading, ...items.map((item) => `- ${item}`)].join('\n'));
 }
 
 function libraryConnection({

@@ -33,8 +33,7 @@ export async function benchRos2({ id, config, json, onEnd }: Options): Promise<E
   const pad = config.roster.pads.findIndex((one) => one.id === padId);
   const say = (text: string): void => void (json || process.stdout.write(`${text}\n`));
   return printVerdict(
-    id,
-    `the setup of ${id}`,
+    { id, subject: `the setup of ${id}`, leaveMs: body.undockMs },
     await checkRos2Robot({ body, pad, clock, sleep, say }),
     json,
   );

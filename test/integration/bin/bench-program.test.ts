@@ -1,4 +1,4 @@
-/** `roost bench --check` names each mistake that is put into the Python example. */
+/** `roost bench --check` names each mistake that is put into a hand-written line program. */
 
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,21 +6,25 @@ import { expect, test, vi } from 'vitest';
 import { monotonicClock } from '../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../firmware/platform/timer.ts';
 import { checkProgram } from '../../../tools/bench/trial/check.ts';
-import { LINE_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
+import {
+  MISTAKES as TEXTS,
+  WARNINGS,
+  LINE_WORDING as WORDING,
+} from '../../../tools/bench/trial/wording.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 // The checks mostly wait.
 vi.setConfig({ maxConcurrency: 10 });
 
 const scratch = scratchFolder();
-const EXAMPLES = join(import.meta.dirname, '../../../examples');
-const PROGRAM = readFileSync(join(EXAMPLES, 'drive.py'), 'utf8');
+const RELEASED = join(import.meta.dirname, '../../released/programs/generated');
+const PROGRAM = readFileSync(join(RELEASED, 'drive.py'), 'utf8');
 
-/** The mistakes that the check finds after `right` is replaced with `broken`. */
-async function mistakesWith(name: string, [right, broken]: readonly [string, string]) {
+/** The verdict after `right` is replaced with `broken`. */
+async function checkWith(name: string, [right, broken]: readonly [string, string]) {
   const folder = join(scratch, name);
   mkdirSync(folder);
-  copyFileSync(join(EXAMPLES, 'motors.py'), join(folder, 'motors.py'));
+  copyFileSync(join(RELEASED, 'motors.py'), join(folder, 'motors.py'));
   expect(PROGRAM).toContain(right);
   writeFileSync(
     join(folder, 'drive.py'),
@@ -112,23 +116,63 @@ const MISTAKES: Readonly<
   },
 };
 
-// The short pause lets the cases meet both an idle robot and one with a need.
-const JOBS = readFileSync(join(EXAMPLES, 'jobs.py'), 'utf8').replace('10, 20', '10, 2');
-
 test.concurrent.for<[name: string, right: string, replacement: string]>([
-  ['the unchanged example', '', ''],
-  ['the example with jobs', PROGRAM, JOBS],
+  ['the program of earlier releases', '', ''],
   ["Python's repr in place of JSON", 'json.dumps(state)', 'state'],
 ])('the check accepts %s', async ([name, right, replacement], { expect }) => {
-  expect(await mistakesWith(name, [right, replacement])).toEqual([]);
+  expect(await checkWith(name, [right, replacement])).toMatchObject({
+    mistakes: [],
+    warnings: [WARNINGS.ownLeaveMs(900), WORDING.mayNotRest],
+  });
 });
 
 test.concurrent.for(Object.entries(MISTAKES))(
   'the check reports %s',
   async ([name, { change, named }], { expect }) => {
     // A busy machine may add complaints about slow answers.
-    expect(await mistakesWith(name, change)).toContainEqual(
+    expect((await checkWith(name, change)).mistakes).toContainEqual(
       typeof named === 'string' ? expect.stringContaining(named) : expect.stringMatching(named),
     );
   },
 );
+
+/** A program whose work runs after each command for which the Python `condition` holds. */
+const working = (condition: string): string =>
+  PROGRAM.replace('do = None', 'do = last = None\nworks = False')
+    .replace('    state =', `    if do not in (None, "report"): works, last = ${condition}, do\n$&`)
+    .replace('"leaveMs": 900', '"roostWorking": works');
+
+test.concurrent.for([
+  ...['wait', 'stop', 'approach'].map((command) => ({
+    name: `work that continues after ${command}`,
+    condition: `do == "work" or works and do == "${command}"`,
+    mistake: TEXTS.keepsWorking(command),
+  })),
+  {
+    name: 'work that does not resume',
+    condition: 'do == "work" and last != "stop"',
+    mistake: TEXTS.neverResumes('stop'),
+  },
+])('the check reports $name', async ({ name, condition, mistake }, { expect }) => {
+  expect((await checkWith(name, [PROGRAM, working(condition)])).mistakes).toContain(mistake);
+});
+
+test.concurrent.for([
+  { name: 'rests and resumes', condition: 'do == "work"', warnings: [] },
+  { name: 'never works', condition: 'False', warnings: [WARNINGS.noWork] },
+])('the check accepts a program that $name', async ({ name, condition, warnings }, { expect }) => {
+  const verdict = await checkWith(name, [PROGRAM, working(condition)]);
+  expect(verdict).toMatchObject({ mistakes: [], warnings });
+});
+
+test.concurrent('the check measures a departure that takes many times leaveMs', async ({
+  expect,
+}) => {
+  // Only the first departure takes 12 s.
+  const program = working('do == "work"')
+    .replace('        motors.drive_to(', '        motors.SPEED = 2\n$&')
+    .replace('        motors.stop()', '$&\n        if "resume" in command: motors.SPEED = 1 / 12');
+  const { mistakes, measuredLeaveMs } = await checkWith('slow', [PROGRAM, program]);
+  expect(measuredLeaveMs).toBeGreaterThan(11_000);
+  expect(mistakes).toContain(TEXTS.leavesSlowly('while docked', measuredLeaveMs!, 900));
+});

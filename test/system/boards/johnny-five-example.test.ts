@@ -46,7 +46,7 @@ async function startExample(boardCommand = 'stats') {
 test('the example passes the checks for a robot program', OPTIONS, async () => {
   const { boards, port } = await startBoard();
   const clock = monotonicClock();
-  const mistakes = await checkProgram({
+  const { mistakes } = await checkProgram({
     connection: {
       kind: 'program',
       program: [process.execPath, 'johnny-five.mjs', port],

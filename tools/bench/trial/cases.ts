@@ -5,13 +5,21 @@
 
 import { forLog } from '../../../hardware/program/messages.ts';
 import { type ProgramHarness, START_MS } from './harness.ts';
-import { MISTAKES } from './wording.ts';
+import { MISTAKES, WARNINGS } from './wording.ts';
+
+export interface Findings {
+  fail(mistake: string): void;
+  /** For anything that an earlier release accepted, or that the check cannot prove. */
+  warn(warning: string): void;
+  /** The robot has cleared the pad, from its contacts or from an approach. */
+  noteLeave(tookMs: number, wasOnPad: boolean): void;
+}
 
 interface ConformanceCase {
   readonly title: string;
   /** The case restarts the program, so it needs one that Roost launches. */
   readonly restarts?: boolean;
-  play(harness: ProgramHarness, pad: string, report: (mistake: string) => void): Promise<void>;
+  play(harness: ProgramHarness, pad: string, findings: Findings): Promise<void>;
 }
 
 /** The robot cannot be brought to the next case's starting position. */
@@ -23,6 +31,10 @@ const SOON_MS = 1000;
 const HEARD_MS = 350;
 /** Extra wait for a slow program, so that its actual time can be reported. */
 const SLOW_MS = 5000;
+/** A real robot may take far longer than the sample's `leaveMs`, and must still be measured. */
+const MEASURE_LEAVE_MS = { unconfirmed: 20_000, moving: 180_000 };
+/** The time for work to start, or to end. */
+const WORK_CHANGE_MS = 5000;
 /** Upper bound for driving to a pad and docking. */
 const LONGEST_WAY_MS = 600_000;
 /** After this time on the way, the user is told what the case is waiting for. */
@@ -39,98 +51,132 @@ const END_MS = 1800;
 export const CASES: readonly ConformanceCase[] = [
   {
     title: "starts and reports the robot's position",
-    async play(harness, _pad, report) {
+    async play(harness, _pad, findings) {
       const says = await harness.until(() => harness.dockState !== null, harness.startMs);
       if (!says) {
-        report(harness.wording.noFirstReport);
+        findings.fail(harness.wording.noFirstReport);
         throw new CannotContinue();
       }
       await harness.until(() => typeof harness.state.battery === 'number', MEASURED_MS);
-      const { battery = null } = harness.state;
-      if (battery === null) report(harness.wording.noBattery);
-      else if (battery > 0 && battery <= 1) report(MISTAKES.fraction(battery));
-      if (!isAway(harness)) await leave(harness, report, 'at startup');
+      const { battery = null, leaveMs, roostSimulated } = harness.state;
+      if (battery === null) findings.fail(harness.wording.noBattery);
+      else if (battery > 0 && battery <= 1) findings.fail(MISTAKES.fraction(battery));
+      if (leaveMs) findings.warn(WARNINGS.ownLeaveMs(leaveMs));
+      if (roostSimulated) findings.warn(WARNINGS.simulated);
+      if (!isAway(harness)) await leave(harness, findings, 'at startup');
     },
   },
   {
     title: 'responds to status requests',
-    async play(harness, _pad, report) {
+    async play(harness, _pad, findings) {
       harness.send({ do: 'work' });
       for (let time = 0; time < REPORTS; time += 1) harness.requestReport();
       // Unsolicited reports are rarer than answers, and do not repeat the previous line.
       const answers = ({ lines }: ProgramHarness) =>
         lines.length >= REPORTS || lines.some((line, index) => line === lines[index - 1]);
       if (!(await harness.until(() => answers(harness), REPORTED_MS)))
-        report(harness.wording.noAnswer);
+        findings.fail(harness.wording.noAnswer);
     },
   },
   {
     title: 'stays off the pad while waiting',
-    async play(harness, pad, report) {
+    async play(harness, pad, findings) {
       harness.send({ do: 'wait', pad, ahead: 1 });
       if (await harness.until(() => isAtPad(harness), SOON_MS)) {
-        report(harness.wording.drivesWhileWaiting);
-        await leave(harness, report, 'after approaching without a turn');
+        findings.fail(harness.wording.drivesWhileWaiting);
+        await leave(harness, findings, 'after approaching without a turn');
+      }
+    },
+  },
+  {
+    title: 'rests when told to wait or stop, and resumes its work',
+    async play(harness, pad, findings) {
+      if (typeof harness.state.roostWorking !== 'boolean')
+        return findings.warn(harness.wording.mayNotRest);
+      if (!(await startsWork(harness))) return findings.warn(WARNINGS.noWork);
+      for (const order of [{ do: 'wait', pad, ahead: 1 }, { do: 'stop' }] as const) {
+        harness.send(order);
+        if (!(await rests(harness))) findings.fail(MISTAKES.keepsWorking(order.do));
+        // A program with jobs may have run out of them.
+        else if (!(await startsWork(harness)) && harness.state.activity !== 'idle')
+          findings.fail(MISTAKES.neverResumes(order.do));
       }
     },
   },
   {
     title: 'docks, and undocks when its turn ends',
-    async play(harness, pad, report) {
-      await approach(harness, pad, report);
+    async play(harness, pad, findings) {
+      await approach(harness, pad, findings);
+      if (harness.state.roostWorking) findings.fail(MISTAKES.keepsWorking('approach'));
       const named = harness.state.pad ?? pad;
-      if (named !== pad) report(MISTAKES.otherPad(pad, forLog(named)));
+      if (named !== pad) findings.fail(MISTAKES.otherPad(pad, forLog(named)));
       // A robot that docked on its own initiative gets `stop`, and charges where it is.
       harness.send({ do: 'stop', resume: true });
       if (await harness.until(() => harness.dockState !== 'docked', HEARD_MS))
-        report(harness.wording.leavesEarly);
-      await leave(harness, report, 'while docked');
+        findings.fail(harness.wording.leavesEarly);
+      await leave(harness, findings, 'while docked');
     },
   },
   {
     title: 'turns back if it loses its turn while approaching',
-    async play(harness, pad, report) {
+    async play(harness, pad, findings) {
       await startApproach(harness, pad);
       if (harness.dockState === 'docked') {
-        await leave(harness, report, 'while docked');
+        await leave(harness, findings, 'while docked');
         return;
       }
-      await leave(harness, report, 'while approaching');
+      await leave(harness, findings, 'while approaching');
     },
   },
   {
     title: 'stops when commanded',
-    async play(harness, pad, report) {
+    async play(harness, pad, findings) {
       // Stop as early as possible: a robot near the pad could dock while `stop` is on its way.
       harness.send({ do: 'approach', pad });
       await harness.until(() => harness.confirmsApproach && isAtPad(harness), HEARD_MS);
       if (harness.dockState !== 'docked') {
         harness.send({ do: 'stop' });
         if (await harness.until(() => harness.dockState === 'docked', HEARD_MS + SOON_MS))
-          report(harness.wording.ignoresStop);
+          findings.fail(harness.wording.ignoresStop);
       }
-      await leave(harness, report, 'after a stop');
+      await leave(harness, findings, 'after a stop');
     },
   },
   {
     title: 'recovers when Roost restarts while the robot is docked',
     restarts: true,
-    async play(harness, pad, report) {
-      await approach(harness, pad, report);
-      if ((await harness.close()) > END_MS) report(harness.wording.keepsRunning);
+    async play(harness, pad, findings) {
+      await approach(harness, pad, findings);
+      if ((await harness.close()) > END_MS) findings.fail(harness.wording.keepsRunning);
       await harness.open();
       if (!(await harness.until(() => harness.dockState !== null, START_MS))) {
-        report('the program sends no report after a restart while the robot is docked');
+        findings.fail('the program sends no report after a restart while the robot is docked');
         throw new CannotContinue();
       }
-      await leave(harness, report, 'after a restart on the pad');
+      await leave(harness, findings, 'after a restart on the pad');
     },
   },
 ];
 
 const isAway = ({ dockState }: ProgramHarness): boolean => dockState === 'away';
+const isWorking = ({ state }: ProgramHarness): boolean => state.roostWorking === true;
 const isAtPad = ({ dockState }: ProgramHarness): boolean =>
   dockState === 'approaching' || dockState === 'docked';
+
+async function startsWork(harness: ProgramHarness): Promise<boolean> {
+  const { need } = harness.state;
+  harness.send({ do: 'work', ...(need && { ready: need }) });
+  harness.requestReport();
+  return await harness.until(() => harness.hasWorked || isWorking(harness), WORK_CHANGE_MS);
+}
+
+/** The work must also stay off, because a gap between two of its steps is no rest. */
+async function rests(harness: ProgramHarness): Promise<boolean> {
+  await harness.until(() => false, HEARD_MS);
+  await awaitFreshReport(harness);
+  if (!(await harness.until(() => !isWorking(harness), WORK_CHANGE_MS))) return false;
+  return !(await harness.until(() => isWorking(harness), SOON_MS));
+}
 
 /** Sends `approach` and waits until the robot is under way or docked. */
 async function startApproach(harness: ProgramHarness, pad: string): Promise<void> {
@@ -138,34 +184,26 @@ async function startApproach(harness: ProgramHarness, pad: string): Promise<void
   await harness.until(() => false, HEARD_MS);
 }
 
-async function approach(
-  harness: ProgramHarness,
-  pad: string,
-  report: (mistake: string) => void,
-): Promise<void> {
+async function approach(harness: ProgramHarness, pad: string, findings: Findings): Promise<void> {
   await startApproach(harness, pad);
   if (isAway(harness)) await awaitFreshReport(harness);
   const gaveUp = isAway(harness);
-  if (gaveUp) report(harness.wording.awayOnApproach);
+  if (gaveUp) findings.fail(harness.wording.awayOnApproach);
   const isThere = () => harness.dockState === 'docked' || !!harness.state.fault;
   const hasEnded = () => isThere() || (!gaveUp && isAway(harness));
   if (!(await harness.until(hasEnded, LONG_WAY_MS)))
     harness.showProgress(harness.wording.stillApproaching);
   await harness.until(hasEnded, gaveUp ? GAVE_UP_TIMEOUT_MS : LONGEST_WAY_MS);
   if (harness.dockState === 'docked') return;
-  report(
+  findings.fail(
     `the robot did not dock: ${harness.state.fault ?? `the program reports ${harness.dockState}`}`,
   );
-  if (!isAway(harness)) await leave(harness, report, 'while approaching');
+  if (!isAway(harness)) await leave(harness, findings, 'while approaching');
   throw new CannotContinue();
 }
 
 /** Sends `leave`, on the pad or during the approach, and reports mistakes in the reaction. */
-async function leave(
-  harness: ProgramHarness,
-  report: (mistake: string) => void,
-  when: string,
-): Promise<void> {
+async function leave(harness: ProgramHarness, findings: Findings, when: string): Promise<void> {
   const { leaveMs } = harness;
   const wasOnPad = harness.dockState === 'docked';
   const fromMs = performance.now();
@@ -175,13 +213,25 @@ async function leave(
   if (isAway(harness)) await awaitFreshReport(harness);
   const isClear = () => isAway(harness);
   const inTime = await harness.until(isClear, leaveMs + HEARD_MS);
-  if (!inTime) await harness.until(isClear, 4 * leaveMs + SLOW_MS);
+  if (!inTime) await awaitSlowLeave(harness);
   const tookMs = Math.ceil(performance.now() - fromMs);
-  if (!wasOnPad && harness.dockStates.includes('docked')) report(harness.wording.ignoresLeave);
-  else if (isClear() && !inTime) report(MISTAKES.leavesSlowly(when, tookMs, leaveMs));
-  if (isClear()) return;
-  report(MISTAKES.neverLeaves(when, harness.dockState, harness.wording));
+  if (!wasOnPad && harness.dockStates.includes('docked'))
+    findings.fail(harness.wording.ignoresLeave);
+  else if (isClear() && !inTime) findings.fail(MISTAKES.leavesSlowly(when, tookMs, leaveMs));
+  if (isClear()) return findings.noteLeave(tookMs, wasOnPad);
+  findings.fail(MISTAKES.neverLeaves(when, harness.dockState, harness.wording));
+  const problem = harness.state.fault ?? harness.state.alarm;
+  if (problem) findings.fail(`the robot did not leave: ${problem}`);
   throw new CannotContinue();
+}
+
+async function awaitSlowLeave(harness: ProgramHarness): Promise<void> {
+  if (await harness.until(() => isAway(harness), 4 * harness.leaveMs + SLOW_MS)) return;
+  harness.showProgress('waiting for the robot to clear the pad');
+  const { moving, unconfirmed } = MEASURE_LEAVE_MS;
+  const isMoving = harness.dockState === 'leaving' && !harness.state.alarm;
+  const hasEnded = () => isAway(harness) || !!harness.state.fault;
+  await harness.until(hasEnded, isMoving ? moving : unconfirmed);
 }
 
 /** Requests a new report, because the last one may predate the last command. */

@@ -1,7 +1,8 @@
 /** Runs all conformance cases against a user's robot program and collects its mistakes. */
 
-import { CASES, CannotContinue } from './cases.ts';
+import { CASES, CannotContinue, type Findings } from './cases.ts';
 import { type HarnessOptions, ProgramHarness, ProgramLost } from './harness.ts';
+import type { Verdict } from './verdict.ts';
 
 interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
   /** The pad that the robot is sent to. */
@@ -11,35 +12,42 @@ interface CheckOptions extends Omit<HarnessOptions, 'onNotice'> {
   onOpen?(close: () => Promise<unknown>): void;
 }
 
-/**
- * Returns each distinct mistake as a message. Rejects with a user-readable error if the program can
- * never be reached.
- */
+/** Rejects with a user-readable error if the program can never be reached. */
 export async function checkProgram({
   pad,
   say,
   onOpen,
   ...options
-}: CheckOptions): Promise<string[]> {
+}: CheckOptions): Promise<Verdict> {
   const mistakes = new Set<string>();
+  const warnings: string[] = [];
+  let measuredLeaveMs: number | null = null;
+  const findings: Findings = {
+    fail: (mistake) => void mistakes.add(mistake),
+    warn: (warning) => void warnings.push(warning),
+    noteLeave(tookMs, wasOnPad) {
+      // Turning back may be much quicker than undocking, so it can only lengthen a measurement.
+      if (wasOnPad || measuredLeaveMs !== null)
+        measuredLeaveMs = Math.max(tookMs, measuredLeaveMs ?? 0);
+    },
+  };
   const harness = new ProgramHarness({
     ...options,
     onProgress: say,
-    onNotice: (text) => void mistakes.add(text),
+    onNotice: findings.fail,
   });
   onOpen?.(() => harness.close());
   await harness.open();
   const cases = CASES.filter(({ restarts }) => !restarts || harness.canRestart);
   try {
     for (const [index, { title, play }] of cases.entries()) {
-      const before = mistakes.size;
-      const end = await play(harness, pad, (mistake) => void mistakes.add(mistake)).catch(
-        (error: unknown) => error,
-      );
+      const before = { mistakes: mistakes.size, warnings: warnings.length };
+      const end = await play(harness, pad, findings).catch((error: unknown) => error);
       if (end instanceof ProgramLost) mistakes.add(end.message);
       else if (end !== undefined && !(end instanceof CannotContinue)) throw end;
-      const isRight = mistakes.size === before && end === undefined;
-      say(`${index + 1}/${cases.length} ${title}: ${isRight ? 'ok' : 'FAILED'}`);
+      const isRight = mistakes.size === before.mistakes && end === undefined;
+      const passed = warnings.length === before.warnings ? 'ok' : 'warning';
+      say(`${index + 1}/${cases.length} ${title}: ${isRight ? passed : 'FAILED'}`);
       if (end === undefined) continue;
       say('any remaining checks were skipped');
       break;
@@ -47,5 +55,5 @@ export async function checkProgram({
   } finally {
     await harness.close();
   }
-  return [...mistakes];
+  return { mistakes: [...mistakes], warnings, measuredLeaveMs };
 }

@@ -51,6 +51,8 @@ export class ProgramHarness {
   lines: string[] = [];
   /** Dock states reported since the last command. */
   dockStates: DockState[] = [];
+  /** Work was reported as running since the last command, however briefly. */
+  hasWorked = false;
   private readonly options: HarnessOptions;
   private reported = new Reported<RobotFields>();
   private program: Program<RobotOrder, RobotFields> | null = null;
@@ -132,6 +134,7 @@ export class ProgramHarness {
   send(order: RobotOrder): void {
     this.lines = [];
     this.dockStates = [];
+    this.hasWorked = false;
     this.program!.send(order);
   }
 
@@ -199,6 +202,7 @@ export class ProgramHarness {
       bad.filter(({ key }) => key !== 'place'),
     );
     this.lines.push(line);
+    this.hasWorked ||= update.roostWorking === true;
     if (update.place !== undefined) this.dockStates.push(update.place);
     if (line !== this.lastLine) this.options.onLine?.(line);
     this.lastLine = line;

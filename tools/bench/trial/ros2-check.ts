@@ -3,6 +3,8 @@
 import type { PadIndex } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/index.ts';
 import type { Body, Clock } from '../../../src/runtime/ports.ts';
+import type { Verdict } from './verdict.ts';
+import { MISTAKES } from './wording.ts';
 
 interface Trial {
   readonly body: Body;
@@ -17,7 +19,7 @@ interface Step {
   /** The next step can run even if this one fails. */
   readonly mayContinue?: true;
   /** Returns a problem, or null. */
-  run(trial: Trial): Promise<string | null>;
+  run(trial: Trial, noteLeave: (tookMs: number) => void): Promise<string | null>;
 }
 
 const POLL_MS = 100;
@@ -73,27 +75,31 @@ const STEPS: readonly Step[] = [
   },
   {
     title: 'clears the pad within leaveMs',
-    async run(trial) {
+    async run(trial, noteLeave) {
       const { clock, body } = trial;
       const fromMs = clock.nowMs();
       const problem = await leave(trial);
       const tookMs = Math.ceil(clock.nowMs() - fromMs);
+      if (problem === null) noteLeave(tookMs);
       if (problem !== null || tookMs <= body.undockMs) return problem;
-      return `the robot took ${tookMs} ms to clear the pad, but leaveMs is ${body.undockMs}: increase leaveMs in its board settings`;
+      return MISTAKES.leavesSlowly('while docked', tookMs, body.undockMs);
     },
   },
 ];
 
-export async function checkRos2Robot(trial: Trial): Promise<string[]> {
+export async function checkRos2Robot(trial: Trial): Promise<Verdict> {
+  let measuredLeaveMs: number | null = null;
   const problems = new Set<string>();
   for (const [index, { title, run, mayContinue }] of STEPS.entries()) {
-    const problem = await run(trial);
+    const problem = await run(trial, (tookMs) => {
+      measuredLeaveMs = tookMs;
+    });
     trial.say(`${index + 1}/${STEPS.length} ${title}: ${problem === null ? 'ok' : 'FAILED'}`);
     if (problem === null) continue;
     problems.add(problem);
     if (!mayContinue) break;
   }
-  return [...problems];
+  return { mistakes: [...problems], warnings: [], measuredLeaveMs };
 }
 
 async function leave(trial: Trial): Promise<string | null> {

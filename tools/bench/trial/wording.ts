@@ -1,5 +1,7 @@
 /** How the mistakes that the cases find are described, in terms of the interface that a program uses. */
 
+import { recommendedLeaveMs } from './verdict.ts';
+
 export interface Wording {
   readonly noFirstReport: string;
   readonly noBattery: string;
@@ -12,6 +14,8 @@ export interface Wording {
   readonly ignoresLeave: string;
   readonly ignoresStop: string;
   readonly keepsRunning: string;
+  /** A warning: the program gives no evidence that it rests. */
+  readonly mayNotRest: string;
   /** The fix for a robot that never gets clear of the pad. */
   readonly howToLeave: string;
 }
@@ -36,6 +40,8 @@ export const LINE_WORDING: Wording = {
     'the robot keeps driving after {"do":"stop"}: switch the motors off immediately and stay in place',
   keepsRunning:
     'the program keeps running after Roost exits: when stdin closes, stop the motors and exit',
+  mayNotRest:
+    'the program does not show that it rests, and a robot that works while it waits can run empty: use the current drive.py of roost init, or pause on {"do":"wait"} and {"do":"stop"}, resume on {"do":"work"}, and report "roostWorking" as true or false',
   howToLeave: 'drive clear of the pad, then report away',
 };
 
@@ -58,6 +64,8 @@ export const LIBRARY_WORDING: Wording = {
     'the robot keeps driving after a stop: abort the drive on turn.signal, and switch the motors off in robot.onStop',
   keepsRunning:
     'the program keeps running after SIGTERM: when robot.ended resolves, stop the motors and clear all timers',
+  mayNotRest:
+    'the program does not show that it rests, and a robot that works while it waits can run empty: use runRobot, or pause and resume in robot.onTask and robot.onStop, and report roostWorking as true or false',
   howToLeave:
     'drive clear of the pad and return from the turn handler, and pass getClear to joinSwarm for a restart on the pad',
 };
@@ -69,7 +77,20 @@ export const MISTAKES = {
   otherPad: (pad: string, reported: string): string =>
     `the robot was sent to ${pad}, but the program reports the pad "${reported}": use the pad ID from the swarm file`,
   leavesSlowly: (when: string, tookMs: number, leaveMs: number): string =>
-    `when told to leave ${when}, the robot took ${tookMs} ms to clear the pad, but leaveMs is ${leaveMs}: increase leaveMs in the robot's board settings in the swarm file, and in the program if it reports one`,
+    `when told to leave ${when}, the robot took ${tookMs} ms to clear the pad, but leaveMs is ${leaveMs}: set leaveMs to at least ${recommendedLeaveMs(tookMs)} under the robot's board in the swarm file`,
+  keepsWorking: (command: string): string =>
+    `the robot keeps working after the command ${command}: end the work as soon as it is interrupted`,
+  neverResumes: (command: string): string =>
+    `the robot rests after the command ${command}, but does not resume: start the work again on the command work`,
   neverLeaves: (when: string, place: string | null, { howToLeave }: Wording): string =>
     `when told to leave ${when}, the program keeps reporting ${place}: ${howToLeave}`,
+};
+
+export const WARNINGS = {
+  noWork:
+    'the program started no work, so resting and resuming were not tested: if the robot works between charges, do that in a work function',
+  simulated:
+    'the motors are marked as simulated, so Roost does not save what it learns about the battery: remove SIMULATED (the report key roostSimulated) once they are real',
+  ownLeaveMs: (leaveMs: number): string =>
+    `the program reports a leaveMs of ${leaveMs}, which overrides the swarm file: remove it from the program`,
 };

@@ -5,9 +5,10 @@ import { MODELS, openStage, type StageOptions } from '../../../hardware/ros2/sta
 
 async function check(options: StageOptions) {
   const { body, time, pass, robot, reports } = await openStage({ remembered: null, ...options });
-  const problems = await checkRos2Robot({ body, pad: 0, clock: time, sleep: pass, say() {} });
+  const verdict = await checkRos2Robot({ body, pad: 0, clock: time, sleep: pass, say() {} });
   return {
-    problems,
+    problems: verdict.mistakes,
+    measuredMs: verdict.measuredLeaveMs,
     where: robot.where,
     hasDocked: reports.some(({ place }) => place === 'docked'),
   };
@@ -16,7 +17,7 @@ async function check(options: StageOptions) {
 test.each(Object.entries(MODELS))(
   'a healthy robot docks, leaves and passes: %s',
   async (_, model) => {
-    expect(await check(model)).toEqual({ problems: [], where: 'away', hasDocked: true });
+    expect(await check(model)).toMatchObject({ problems: [], where: 'away', hasDocked: true });
   },
 );
 
@@ -33,6 +34,7 @@ test.each<[string, Partial<Nav2Robot>]>([
 });
 
 test('a departure that takes longer than leaveMs is reported', async () => {
-  const { problems } = await check({ board: { leaveMs: 3000 } });
+  const { problems, measuredMs } = await check({ board: { leaveMs: 3000 } });
+  expect(measuredMs).toBeGreaterThan(3000);
   expect(problems).toEqual([expect.stringContaining('leaveMs is 3000')]);
 });

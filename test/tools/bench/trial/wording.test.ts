@@ -11,7 +11,13 @@ import {
 import { monotonicClock } from '../../../../firmware/platform/clock.ts';
 import { clockTimer } from '../../../../firmware/platform/timer.ts';
 import { checkProgram } from '../../../../tools/bench/trial/check.ts';
-import { LIBRARY_WORDING, LINE_WORDING, MISTAKES } from '../../../../tools/bench/trial/wording.ts';
+import { leaveAdvice } from '../../../../tools/bench/trial/verdict.ts';
+import {
+  LIBRARY_WORDING,
+  LINE_WORDING,
+  MISTAKES,
+  WARNINGS,
+} from '../../../../tools/bench/trial/wording.ts';
 import { scratchFolder } from '../../../support/scratch.ts';
 
 const folder = scratchFolder();
@@ -31,7 +37,19 @@ test('a mistake about a value names that value and the fix', () => {
     MISTAKES.otherPad('p1', 'north'),
     MISTAKES.leavesSlowly('while docked', 800, 100),
     MISTAKES.neverLeaves('while docked', 'docked', LINE_WORDING),
+    MISTAKES.keepsWorking('wait'),
+    MISTAKES.neverResumes('stop'),
   ]).toMatchSnapshot();
+});
+
+test('each warning names its fix', () => {
+  expect([WARNINGS.noWork, WARNINGS.simulated, WARNINGS.ownLeaveMs(900)]).toMatchSnapshot();
+});
+
+test('the advised leaveMs is 1.5 times the measured time, rounded up to 100 ms', () => {
+  const advice = [null, 6000, 6100].map((configuredMs) => leaveAdvice('r1', 4010, configuredMs));
+  for (const text of advice) expect(text).toContain('leaveMs: 6100');
+  expect(advice).toMatchSnapshot();
 });
 
 test('the check reports invalid output, and an exit with the last line on stderr', async () => {
@@ -42,7 +60,7 @@ while read -r line; do case $line in *work*) exit 1 ;; esac; done`;
   writeFileSync(join(folder, 'drive.sh'), script);
   // With the clock stopped, no step times out on a slow machine.
   const clock = { ...monotonicClock(), nowMs: () => 0 };
-  const mistakes = await checkProgram({
+  const { mistakes } = await checkProgram({
     connection: { kind: 'program', program: ['sh', 'drive.sh'], folder },
     ports: { clock, makeTimer: (ring) => clockTimer(clock, ring) },
     leaveMs: 900,
