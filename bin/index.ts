@@ -7,6 +7,8 @@
 import type {
   JoinOptions,
   JoinRobotOptions,
+  Motors,
+  RunningRobot,
   SwarmPad,
   SwarmRobot,
 } from '../firmware/library/index.ts';
@@ -16,12 +18,16 @@ export type {
   JoinEnd,
   JoinOptions,
   JoinRobotOptions,
+  Motion,
+  Motors,
   Power,
   RobotStop,
   RobotTask,
+  RunningRobot,
   SwarmPad,
   SwarmRobot,
   Turn,
+  Work,
 } from '../firmware/library/index.ts';
 /** Published at `roost/SWARM/robots/ID/cmd/VERB/reply`, and likewise for pads. */
 export type { CommandReply } from '../firmware/telemetry/index.ts';
@@ -43,6 +49,12 @@ const OLDEST_NODE = 20;
 export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRobot> {
   requireSupportedNode();
   return (await import('../firmware/library/index.ts')).joinSwarm(options).catch(rethrow);
+}
+
+/** Like `joinSwarm`, but Roost calls the functions of `motors`, and handles errors and signals. */
+export async function runRobot(motors: Motors, options: JoinOptions = {}): Promise<RunningRobot> {
+  requireSupportedNode();
+  return (await import('../firmware/library/index.ts')).runRobot(motors, options).catch(rethrow);
 }
 
 /** Runs the controller of the pad `id` of the swarm file in this process, like `roost pad ID`. */

@@ -15,6 +15,7 @@ import { SerialPort } from 'serialport';
 // The dock contact closes to ground. Do not use pins 0 to 7: a write to the motor pins on that port
 // would disable its pull-up.
 const CONTACT = 8;
+const TOOL = 3; // switches the robot's work, such as a brush
 const MAX_DRIVE_MS = { forward: 15_000, reverse: 3000 };
 const CLEAR_MS = 300; // reversing continues this long after the contact has opened
 const START_TIMEOUT_MS = 30_000;
@@ -27,22 +28,26 @@ const state = {
   place: undefined,
   battery: null,
   fault: 'the Arduino is not responding',
-  leaveMs: 900,
+  roostWorking: false,
 };
 const report = (changes) => console.log(JSON.stringify(Object.assign(state, changes)));
 let motors = [];
+let tool = null;
 let direction = 'stop';
 let driveStartMs = 0;
 let isClosed = false;
 let contactChangedMs = 0;
+let isPlaceKnown = false; // after a restart, an open contact does not prove that the pad is clear
 let hasQuit = false;
 let watchdog = setTimeout(quit, START_TIMEOUT_MS, 'the Arduino is not responding');
 
 port.on('close', () => quit('the Arduino was disconnected'));
 io.on('error', (error) => quit(error.message));
+process.on('uncaughtException', (error) => quit(error?.stack ?? String(error)));
 
 board.on('ready', () => {
   motors = [5, 6].map((pwm) => new five.Motor({ pins: { pwm, dir: pwm === 5 ? 4 : 7 } }));
+  tool = new five.Relay(TOOL);
   drive('stop');
   board.pinMode(CONTACT, five.Pin.INPUT);
   board.digitalWrite(CONTACT, 1);
@@ -50,7 +55,8 @@ board.on('ready', () => {
   setTimeout(() => state.place ?? onContact(0), 500); // Firmata assumes 0 and reports only changes
   new five.Sensor({ pin: 'A0', freq: 1000 }).on('data', function () {
     const volts = (this.value / 1023) * 5 * 3; // measured through a 3:1 voltage divider
-    state.battery = Math.round(Math.min(100, Math.max(0, ((volts - 6.4) / 1.9) * 100)));
+    const percent = Math.round(Math.min(100, Math.max(0, ((volts - 6.4) / 1.9) * 100)));
+    state.battery = volts > 1 ? percent : null; // a loose wire is not an empty battery
   });
   // A Sensor repeats its last value after the board disconnects, so only raw readings count.
   board.analogRead(0, onReading);
@@ -75,14 +81,23 @@ function onReading() {
   else if (direction === 'reverse' && isOverdue) arrive('docked');
 }
 
-/** A repeated command does not extend the current drive. */
+/** Replace this with the robot's job. It must not block. */
+function setWorking(isOn) {
+  tool?.[isOn ? 'close' : 'open']();
+  state.roostWorking = isOn;
+}
+
+/** Every drive or stop ends the work. A repeated command does not extend the current drive. */
 function drive(newDirection) {
+  if (newDirection !== 'stop') setWorking(false);
   if (newDirection !== direction) driveStartMs = performance.now();
   direction = newDirection;
   for (const motor of motors) motor[direction](150);
+  if (direction === 'stop') setWorking(false); // last, so that an error there cannot prevent a stop
 }
 
 function arrive(place) {
+  isPlaceKnown = true;
   drive('stop');
   report({ place });
 }
@@ -93,10 +108,9 @@ function quit(fault) {
   hasQuit = true;
   process.exitCode = fault ? 1 : 0;
   if (fault) console.error(fault);
-  if (port.isOpen) drive('stop');
-  motors = [];
-  port.drain(() => process.exit());
   setTimeout(() => process.exit(), 500); // a lost port never drains
+  if (port.isOpen) drive('stop');
+  port.drain(() => process.exit());
 }
 
 const commands = {
@@ -106,14 +120,16 @@ const commands = {
     drive(isClosed ? 'stop' : 'forward');
   },
   leave() {
-    if (state.place === 'away' || state.fault) return;
+    if (state.fault || (state.place === 'away' && isPlaceKnown)) return;
     report({ place: 'leaving' });
     drive('reverse');
   },
+  work: () => setWorking(state.place === 'away'),
+  wait: () => drive('stop'),
   stop: () => drive('stop'),
   report: () => report({}),
 };
 createInterface({ input: process.stdin })
-  .on('line', (line) => commands[JSON.parse(line).do]?.())
+  .on('line', (line) => hasQuit || commands[JSON.parse(line).do]?.())
   .on('close', () => quit());
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => quit());
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => quit());

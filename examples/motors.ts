@@ -1,37 +1,47 @@
-/** A simulated robot that runs faster than real time. Replace it with your hardware. */
+/**
+ * A simulated robot that runs faster than real time. Replace it with your hardware. Pass `signal`
+ * to everything that you await, so that Roost can interrupt it.
+ */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Motion } from 'roost';
 
-const TRIP_MS = 700;
+/** Delete this when the motors are real, so that Roost saves what it learns about the battery. */
+export const SIMULATED = true;
+
+const TRIP_MS = 500;
+const PERCENT_PER_SECOND = { charging: 20, working: -2, resting: -0.2 };
+let state: keyof typeof PERCENT_PER_SECOND = 'resting';
 let charge = 50;
-let isDocked = false;
 let sinceMs = performance.now();
-let motors = new AbortController();
 
-/** Rejects when the signal is aborted; the robot has stopped by then. */
-export async function driveTo(_pad: string, options: { signal: AbortSignal }): Promise<void> {
-  await sleep(TRIP_MS, undefined, options);
-  battery();
-  isDocked = true;
+/** Returns when the robot is docked. */
+export async function driveTo(_pad: string, { signal }: Motion): Promise<void> {
+  await sleep(TRIP_MS, undefined, { signal });
+  state = 'charging';
 }
 
-/** Drives clear of the pad, from wherever it is. */
-export async function backOff(): Promise<void> {
-  battery();
-  isDocked = false;
-  await sleep(TRIP_MS, undefined, { signal: motors.signal });
+/** Returns when the robot is clear of the pad, from wherever it was. */
+export async function backOff({ signal }: Partial<Motion> = {}): Promise<void> {
+  state = 'resting';
+  await sleep(TRIP_MS, undefined, { signal });
 }
 
-/** Switches the motors off. A `backOff` in progress rejects. */
+/** Does the robot's job between charges. Roost calls it again if it returns. */
+export async function work({ signal }: Motion): Promise<void> {
+  state = 'working';
+  await sleep(60_000, undefined, { signal });
+}
+
+/** Switches the motors off. */
 export function stop(): void {
-  motors.abort();
-  motors = new AbortController();
+  if (state === 'working') state = 'resting';
 }
 
 /** Returns the battery level in percent. */
 export function battery(): number {
   const nowMs = performance.now();
-  charge += ((isDocked ? 20 : -2) * (nowMs - sinceMs)) / 1000;
+  charge += (PERCENT_PER_SECOND[state] * (nowMs - sinceMs)) / 1000;
   charge = Math.min(100, Math.max(0, charge));
   sinceMs = nowMs;
   return charge;

@@ -1,4 +1,4 @@
-/** `roost bench --check` names each beginner's mistake in the program of `init --board typescript`. */
+/** `roost bench --check` passes the generated programs, and names each mistake in a use of `joinSwarm`. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,13 +6,14 @@ import { cpSync, lstatSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { LEAVES_EARLY, NO_STOP_HANDLER, NO_TURN_HANDLER } from '../../../firmware/library/bench.ts';
-import { LIBRARY_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
+import { WARNINGS, LIBRARY_WORDING as WORDING } from '../../../tools/bench/trial/wording.ts';
 import { cleanEnvironment, ROOST, roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { until } from '../../support/until.ts';
 
 const scratch = scratchFolder();
 const template = join(scratch, 'template');
+const RELEASED = join(import.meta.dirname, '../../released/programs/generated');
 const CHECK = ['bench', 'r1', '--check', '--json'];
 
 beforeAll(async () => {
@@ -21,9 +22,15 @@ beforeAll(async () => {
 
 type Change = readonly [right: string, wrong: string];
 
-function projectWith(name: string, [right, wrong]: Change): string {
+/** A new project in which the `released` files are those that earlier releases generated. */
+function projectWith(
+  name: string,
+  [right, wrong]: Change,
+  released = ['rover.ts', 'motors.ts'],
+): string {
   const cwd = join(scratch, name);
   cpSync(template, cwd, { recursive: true });
+  for (const file of released) cpSync(join(RELEASED, file), join(cwd, file));
   const program = readFileSync(join(cwd, 'rover.ts'), 'utf8');
   expect(program).toContain(right);
   writeFileSync(join(cwd, 'rover.ts'), program.replace(right, wrong));
@@ -75,13 +82,23 @@ test.concurrent.for(Object.entries(MISTAKES))(
   },
 );
 
-test('the unchanged program passes, and leaves no trace in the state of its member', async () => {
-  const cwd = projectWith('unchanged', ['', '']);
-  const { code, stdout } = await roost(CHECK, { cwd });
-  expect([code, JSON.parse(stdout).mistakes]).toEqual([0, []]);
-  for (const name of ['r1.bench', 'r1.pad', 'r1.state'])
-    expect(lstatSync(join(cwd, 'state', name), { throwIfNoEntry: false })).toBeUndefined();
-});
+test.each([
+  { released: [], warnings: [WARNINGS.simulated] },
+  { released: ['motors.ts'], warnings: [WARNINGS.noWork] },
+  { released: ['rover.ts', 'motors.ts'], warnings: [WARNINGS.ownLeaveMs(900), WORDING.mayNotRest] },
+])(
+  'a project with the released files $released passes, and leaves no state',
+  async ({ released, warnings }) => {
+    const cwd = projectWith(`unchanged-${released.length}`, ['', ''], released);
+    const { code, stdout } = await roost(CHECK, { cwd });
+    const verdict = JSON.parse(stdout);
+    expect([code, verdict]).toMatchObject([0, { mistakes: [], warnings }]);
+    expect(verdict.leave.measuredMs).toBeGreaterThan(450);
+    expect(verdict.leave.recommendedMs).toBeGreaterThanOrEqual(1.5 * verdict.leave.measuredMs);
+    for (const name of ['r1.bench', 'r1.pad', 'r1.state'])
+      expect(lstatSync(join(cwd, 'state', name), { throwIfNoEntry: false })).toBeUndefined();
+  },
+);
 
 test('the bench shows a reported job, confirms its need, and offers only the pads that fit', async () => {
   const job = `robot.report({ activity: 'idle', need: 60 });
@@ -118,4 +135,30 @@ test('without run, the bench tests a program that the user starts', async () => 
   const exited = once(program, 'exit');
   expect(JSON.parse((await bench).stdout).mistakes).toEqual([]);
   expect(await exited).toEqual([0, null]);
+});
+
+test.concurrent.for([
+  ...['SIGTERM', 'SIGINT', 'SIGHUP'].map((name) => [name, `process.kill(process.pid, '${name}')`]),
+  ['an uncaught exception', 'setImmediate(() => null.read())'],
+  ['an unhandled rejection', "Promise.reject(new Error('bus error'))"],
+  ['process.exit', 'isSlow = false; process.exit(1)'],
+])('runRobot stops the motors before it exits on %s', async ([name, code], { expect }) => {
+  const cwd = projectWith(name!, ['', ''], []);
+  const motors = `import { writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+export const driveTo = () => {}, backOff = () => {}, battery = () => 80;
+let isSlow = true, hasWorked = false;
+export async function stop() {
+  if (isSlow) await sleep(10);
+  if (hasWorked) writeFileSync('motor', 'off');
+}
+export async function work({ signal }) {
+  hasWorked = true;
+  writeFileSync('motor', 'on');
+  ${code};
+  await sleep(600_000, null, { signal });
+}`;
+  writeFileSync(join(cwd, 'motors.ts'), motors);
+  expect(await roost(CHECK, { cwd })).toMatchObject({ code: 5 });
+  expect(readFileSync(join(cwd, 'motor'), 'utf8')).toBe('off');
 });

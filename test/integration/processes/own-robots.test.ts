@@ -14,7 +14,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const OWN = join(import.meta.dirname, 'own');
 const PACKAGE = `import * as roost from '${join(ROOT, 'bin/index.ts')}';
 const { TRACE: trace } = process.env;
-export const joinSwarm = (options) => roost.joinSwarm({ ...options, trace });
+export const runRobot = (motors) => roost.runRobot(motors, { trace });
 `;
 
 /** The examples, with motors that drive in the world of the test. */

@@ -46,7 +46,7 @@ async function startExample(boardCommand = 'stats') {
 test('the example passes the checks for a robot program', OPTIONS, async () => {
   const { boards, port } = await startBoard();
   const clock = monotonicClock();
-  const { mistakes } = await checkProgram({
+  const { mistakes, warnings } = await checkProgram({
     connection: {
       kind: 'program',
       program: [process.execPath, 'johnny-five.mjs', port],
@@ -55,7 +55,7 @@ test('the example passes the checks for a robot program', OPTIONS, async () => {
     ports: { clock, makeTimer: (ring) => clockTimer(clock, ring) },
     ...{ leaveMs: 900, pad: 'pad', say: () => {}, onStderr: () => {} },
   });
-  expect(mistakes).toEqual([]);
+  expect([...mistakes, ...warnings]).toEqual([]);
   const seen = boards.lines().map(({ event }) => event);
   expect(seen).toContain('motors');
   expect(seen).toContain('contact');
@@ -102,4 +102,20 @@ test('the example stops the motors when it is terminated', OPTIONS, async () => 
   program.signal('SIGTERM');
   expect((await program.ended).code).toBe(0);
   await until('the motors stop', () => speed() === 0, WAIT_MS);
+});
+
+test('the example stops the motors after an exception', OPTIONS, async () => {
+  const { program, order, speed } = await startExample('contact robot open');
+  order('approach');
+  await until('the robot drives', () => speed() > 0, WAIT_MS);
+  program.send('not JSON');
+  expect((await program.ended).code).toBe(1);
+  await until('the motors stop', () => speed() === 0, WAIT_MS);
+});
+
+test('after a restart with an open contact, the example reverses on leave', OPTIONS, async () => {
+  const { places, order } = await startExample('contact robot open');
+  order('leave');
+  await until('the drive ends', () => places().length >= 3, WAIT_MS);
+  expect(places().slice(1)).toEqual(['leaving', 'away']);
 });

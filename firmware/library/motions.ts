@@ -1,0 +1,101 @@
+/** Runs a program's motion functions one at a time, and stops the motors if one is cut short. */
+
+import type { Timer } from '../../src/runtime/ports.ts';
+import type { WatchPorts } from './silence-watch.ts';
+
+/** An interrupted function, and `stop` itself, must return within this time. */
+export const RETURN_WITHIN_MS = 3000;
+
+interface MotionPorts extends WatchPorts {
+  stopMotors(): unknown;
+  /** Logs an exception, and returns one line about it. */
+  logError(name: string, error: unknown): string;
+  /** Why the robot cannot drive; null once it can again. */
+  onFault(fault: string | null): void;
+}
+
+export class Motions {
+  private readonly ports: MotionPorts;
+  private readonly overdue: Timer;
+  /** Cancels the newest motion, which may still be waiting for the one before it. */
+  private newest: AbortController | null = null;
+  /** The name of the motion function that has been called and has not returned. */
+  private running: string | null = null;
+  /** Resolves when all motions and stops so far have ended. */
+  private idle: Promise<unknown> = Promise.resolve();
+  private pendingHalts = 0;
+  private stopFailure: string | null = null;
+  private fault: string | null = null;
+
+  constructor(ports: MotionPorts) {
+    this.ports = ports;
+    this.overdue = ports.makeTimer(() => {
+      const { running } = this;
+      const fix = running === null ? 'check the motor controller' : 'it must honor its signal';
+      this.setFault(`${running ?? 'stop'}() does not return; ${fix}`);
+    });
+  }
+
+  /** Interrupts any other motion. Resolves to whether this one ran to its end without interruption. */
+  run(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
+    if (this.newest !== null) void this.halt();
+    const abort = new AbortController();
+    this.newest = abort;
+    const result = this.idle
+      .then(() => this.execute(name, move, abort.signal))
+      .finally(() => {
+        if (this.newest === abort) this.newest = null;
+      });
+    this.idle = result.catch(() => {});
+    return result;
+  }
+
+  /** Stops the motors immediately, and cancels the motion. Resolves when both have ended. */
+  async halt(): Promise<void> {
+    this.idle = Promise.all([this.idle, this.stop()]);
+    this.newest?.abort();
+    this.newest = null;
+    if (this.pendingHalts++ === 0) this.overdue.set(this.ports.clock.nowMs() + RETURN_WITHIN_MS);
+    await this.idle;
+    if (--this.pendingHalts > 0) return;
+    this.overdue.set(null);
+    this.setFault(this.stopFailure);
+  }
+
+  private async execute(
+    name: string,
+    move: (signal: AbortSignal) => unknown,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    if (signal.aborted || this.stopFailure !== null) return false;
+    this.running = name;
+    try {
+      await move(signal);
+    } catch (error) {
+      if (!signal.aborted) {
+        void this.halt();
+        throw error;
+      }
+    } finally {
+      this.running = null;
+    }
+    // The function may have switched a motor on after the interruption.
+    if (signal.aborted) await this.stop();
+    return !signal.aborted;
+  }
+
+  private async stop(): Promise<void> {
+    try {
+      await this.ports.stopMotors();
+      this.stopFailure = null;
+    } catch (error) {
+      this.stopFailure = this.ports.logError('stop', error);
+      this.setFault(this.stopFailure);
+    }
+  }
+
+  private setFault(fault: string | null): void {
+    if (fault !== this.fault) this.ports.onFault(fault);
+    this.fault = fault;
+  }
+}

@@ -1,0 +1,183 @@
+/** The calls that a program's motors receive under `runRobot`. */
+
+import { expect, test } from 'vitest';
+import { runRobot } from '../../../bin/index.ts';
+import { MotorDriver, type Motors, type Work } from '../../../firmware/library/motor-driver.ts';
+import { Robot } from '../../../firmware/library/robot.ts';
+import { OwnRobot } from '../../../hardware/program/own-robot.ts';
+import { Chance } from '../../../sim/world/chance.ts';
+import type { BodyCommand } from '../../../src/roles/body.ts';
+import { HandTime } from '../../hardware/hand-time.ts';
+import { SEED } from '../../support/seed.ts';
+
+const WORK = { do: 'work' } as const;
+const WAIT = { do: 'wait', pad: 0, ahead: 1 } as const;
+const STOP = { do: 'stop' } as const;
+const APPROACH = { do: 'approach', pad: 0 } as const;
+const LEAVE = { do: 'leave' } as const;
+
+function fail(): never {
+  throw new Error('bus error');
+}
+
+/** A drive takes 1 s. An interrupted motion switches its motor on again, and returns after 50 ms. */
+async function start(changes: Partial<Motors> = {}, { wasAtPad = false, isDocked = false } = {}) {
+  const time = HandTime.withoutIo();
+  const truth = { motor: 'off', running: 0, overlaps: 0, calls: [] as string[] };
+  const move = async (name: string, ms: number, signal: AbortSignal): Promise<void> => {
+    truth.calls.push(name);
+    truth.overlaps += truth.running++;
+    truth.motor = name;
+    await new Promise<void>((resolve) => {
+      const timer = time.makeTimer(resolve);
+      timer.set(time.nowMs() + ms);
+      signal.onabort = () => timer.set(time.nowMs() + 50);
+    });
+    truth.motor = signal.aborted ? name : 'off';
+    truth.running -= 1;
+  };
+  const motors: Motors = {
+    driveTo: (_pad, { signal }) => move('driveTo', 1000, signal),
+    backOff: ({ signal }) => move('backOff', 1000, signal),
+    work: ({ signal }) => move('work', 60_000, signal),
+    stop: () => (truth.motor = 'off'),
+    battery: () => 50,
+    ...changes,
+  };
+  const warnings: string[] = [];
+  const ports = {
+    clock: time,
+    makeTimer: time.makeTimer,
+    pads: ['p1'],
+    crossingMs: 0,
+    leaveMs: 2000,
+    maxLeaveMs: 2000,
+    memory: { remembered: Uint8Array.of(+wasAtPad), store: { save: async () => {} } },
+    onReport() {},
+    warn: (text: string) => warnings.push(text),
+  };
+  const library = new Robot(async () => (await driver).backOff());
+  const body = library.createBody((say) => new OwnRobot(ports, say, 'no program yet'));
+  const robot = library.joined({ ended: new Promise(() => {}), close: async () => {} });
+  const driver: MotorDriver = new MotorDriver(motors, robot, ports);
+  driver.start(isDocked);
+  await time.pass(100);
+  const command = (given: BodyCommand, ms = 100) => {
+    body.command(given);
+    return time.pass(ms);
+  };
+  return { time, truth, motors, body, driver, command, warnings };
+}
+
+test.each([WAIT, STOP])('$do stops the work immediately, and work resumes it', async (rest) => {
+  const { time, truth, command } = await start();
+  expect(truth.motor).toBe('work');
+  await command(rest, 0);
+  expect(truth.motor).toBe('off');
+  await time.pass(10_000);
+  expect(truth.motor).toBe('off');
+  await command(WORK);
+  expect(truth.motor).toBe('work');
+});
+
+test('running work sees a hold and a met need without being restarted', async () => {
+  const seen: Work[] = [];
+  const { command } = await start({ work: (work) => new Promise(() => seen.push(work)) });
+  expect(seen).toMatchObject([{ held: false, ready: null }]);
+  await command({ do: 'work', held: true, ready: 60 });
+  expect(seen).toMatchObject([{ held: true, ready: 60, signal: { aborted: false } }]);
+});
+
+test('motions never overlap, and stop always holds, in any order of commands', async () => {
+  const chance = new Chance(SEED, 'commands');
+  const { truth, command } = await start();
+  for (let step = 0; step < 1000; step += 1) {
+    const next = chance.pick([WORK, WAIT, STOP, APPROACH, LEAVE]);
+    await command(next, chance.pick([0, 20, 100, 1200]));
+    if (next === STOP) expect(truth.motor).toBe('off');
+  }
+  expect([truth.overlaps, new Set(truth.calls).size]).toEqual([0, 3]);
+});
+
+test.each(['work', 'driveTo', 'backOff'] as const)(
+  'an exception in %s stops the motors, and the alarm names its line until it succeeds',
+  async (name) => {
+    const { truth, motors, body, command } = await start();
+    const healthy = { ...motors };
+    const cycle = async () => {
+      for (const next of [LEAVE, WAIT, WORK, APPROACH, LEAVE]) await command(next, 1200);
+    };
+    motors.stop = () => truth.calls.push('stop');
+    const calledNext = Promise.withResolvers<unknown>();
+    motors[name] = () => {
+      const index = truth.calls.length;
+      setImmediate(() => calledNext.resolve(truth.calls[index]));
+      fail();
+    };
+    await cycle();
+    expect(await calledNext.promise).toBe('stop');
+    expect(body.report().alarm).toMatch(/\(\) failed at motor-driver.test.ts:\d+: bus error/);
+    expect(body.report().place).toBe(name === 'backOff' ? 'leaving' : 'away');
+    Object.assign(motors, healthy);
+    await cycle();
+    expect(body.report()).toMatchObject({ place: 'away', alarm: null, fault: null });
+  },
+);
+
+test('work that ignores its signal is a fault, and no drive starts until it returns', async () => {
+  const hang = Promise.withResolvers<void>();
+  const { time, truth, body, command } = await start({ work: () => hang.promise });
+  await command(APPROACH, 3100);
+  expect([body.report().fault, truth.calls]).toEqual([expect.stringContaining('work()'), []]);
+  await command(STOP);
+  hang.resolve();
+  await time.pass(100);
+  expect([body.report().fault, truth.calls]).toEqual([null, []]);
+});
+
+test('a stop that throws is a fault until a later one succeeds', async () => {
+  const { truth, motors, body, command } = await start({ stop: fail });
+  await command(APPROACH);
+  expect([body.report().fault, truth.calls]).toEqual([expect.stringContaining('stop()'), ['work']]);
+  motors.stop = () => {};
+  await command({ do: 'stop', resume: true });
+  expect(body.report().fault).toBeNull();
+});
+
+test.each([
+  { how: 'throws', battery: fail, logged: 1 },
+  { how: 'hangs', battery: () => new Promise<number>(() => {}), logged: 1 },
+  { how: 'returns NaN', battery: () => Number.NaN, logged: 0 },
+])('a battery function that $how only makes the level unknown', async ({ battery, logged }) => {
+  const { time, truth, motors, body, warnings } = await start();
+  motors.battery = battery;
+  await time.pass(6000);
+  expect(body.report()).toMatchObject({ batteryPercent: null, alarm: null, fault: null });
+  expect([truth.motor, warnings.length]).toEqual(['work', logged]);
+});
+
+test.each([{ wasAtPad: true }, { isDocked: true }])(
+  'a robot that starts with %o neither works nor is away until it has fully backed off',
+  async (position) => {
+    const { truth, body, command } = await start({}, position);
+    await command(LEAVE);
+    await command(STOP, 2000);
+    expect([body.report().place, truth.calls]).toEqual(['leaving', ['backOff']]);
+    await command(LEAVE, 1100);
+    await command(WORK);
+    expect([body.report().place, truth.motor]).toEqual(['away', 'work']);
+  },
+);
+
+test('a robot that is closing leaves its pad, but does not work again', async () => {
+  const { truth, driver, command } = await start();
+  await command(APPROACH, 1200);
+  driver.beginClosing();
+  await command(LEAVE, 1200);
+  await command(WORK);
+  expect(truth.calls).toEqual(['work', 'driveTo', 'backOff']);
+});
+
+test('runRobot names the functions that the motors lack', async () => {
+  await expect(runRobot({ stop() {} } as Motors)).rejects.toThrow('driveTo, backOff, battery;');
+});
