@@ -4,7 +4,9 @@ import type { Timer } from '../../src/runtime/ports.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
 /** An interrupted function, and `stop` itself, must return within this time. */
-export const RETURN_WITHIN_MS = 3000;
+const RETURN_WITHIN_MS = 3000;
+/** A function that ignores its signal may keep switching the motors on. */
+const REPEAT_STOP_MS = 1000;
 
 interface MotionPorts extends WatchPorts {
   stopMotors(): unknown;
@@ -33,6 +35,8 @@ export class Motions {
       const { running } = this;
       const fix = running === null ? 'check the motor controller' : 'it must honor its signal';
       this.setFault(`${running ?? 'stop'}() does not return; ${fix}`);
+      if (running !== null) void this.stop();
+      this.overdue.set(ports.clock.nowMs() + REPEAT_STOP_MS);
     });
   }
 
@@ -90,7 +94,7 @@ export class Motions {
       this.stopFailure = null;
     } catch (error) {
       this.stopFailure = this.ports.logError('stop', error);
-      this.setFault(this.stopFailure);
+      this.setFault(this.fault ?? this.stopFailure);
     }
   }
 

@@ -39,7 +39,7 @@ interface DriverPorts extends WatchPorts {
   warn(text: string): void;
 }
 
-const BATTERY_MS = { interval: 200, timeout: 5000 };
+const BATTERY_MS = { interval: 200, timeout: 5000, glitch: 2000 };
 const WORK_AGAIN_MS = { afterReturn: 100, afterError: 5000 };
 
 export class MotorDriver {
@@ -48,11 +48,11 @@ export class MotorDriver {
   private readonly ports: DriverPorts;
   private readonly motions: Motions;
   private readonly timers: Record<'work' | 'battery' | 'batteryTimeout', Timer>;
-  /** The last error of each motion function, until it succeeds. */
+  /** The last error of each function, until it succeeds. */
   private readonly errors = new Map<string, string>();
   private task: (RobotTask & { do: 'work' }) | null = null;
   private isStillDocked = false;
-  private hasBatteryFailed = false;
+  private batteryFailure: { readonly text: string; readonly alarmAtMs: number } | null = null;
   private state: 'running' | 'closing' | 'closed' = 'running';
 
   constructor(motors: Motors, robot: SwarmRobot, ports: DriverPorts) {
@@ -68,7 +68,7 @@ export class MotorDriver {
     this.timers = {
       work: ports.makeTimer(() => void this.work()),
       battery: ports.makeTimer(() => void this.readBattery()),
-      batteryTimeout: ports.makeTimer(() => this.loseBattery('it does not return')),
+      batteryTimeout: ports.makeTimer(() => this.loseBattery('it does not return', 0)),
     };
   }
 
@@ -172,8 +172,9 @@ export class MotorDriver {
     this.setTimer('batteryTimeout', BATTERY_MS.timeout);
     try {
       const battery = (await this.motors.battery()) ?? null;
-      this.robot.report({ battery: Number.isNaN(battery) ? null : battery });
-      this.hasBatteryFailed = false;
+      this.robot.report({ battery });
+      this.batteryFailure = null;
+      this.setError('battery', null);
     } catch (error) {
       this.loseBattery(error);
     }
@@ -181,11 +182,12 @@ export class MotorDriver {
     this.setTimer('battery', BATTERY_MS.interval);
   }
 
-  /** An alarm would park the robot at the first failed reading. */
-  private loseBattery(error: unknown): void {
-    if (!this.hasBatteryFailed) this.logError('battery', error);
-    this.hasBatteryFailed = true;
+  /** The alarm is delayed, because it parks a robot whose level is unknown. */
+  private loseBattery(error: unknown, delayMs = BATTERY_MS.glitch): void {
+    const nowMs = this.ports.clock.nowMs();
+    this.batteryFailure ??= { text: this.logError('battery', error), alarmAtMs: nowMs + delayMs };
     this.robot.report({ battery: null });
+    if (nowMs >= this.batteryFailure.alarmAtMs) this.setError('battery', this.batteryFailure.text);
   }
 
   private setTimer(name: keyof MotorDriver['timers'], delayMs: number): void {

@@ -129,6 +129,9 @@ test('work that ignores its signal is a fault, and no drive starts until it retu
   const { time, truth, body, command } = await start({ work: () => hang.promise });
   await command(APPROACH, 3100);
   expect([body.report().fault, truth.calls]).toEqual([expect.stringContaining('work()'), []]);
+  truth.motor = 'work';
+  await time.pass(1000);
+  expect(truth.motor).toBe('off');
   await command(STOP);
   hang.resolve();
   await time.pass(100);
@@ -148,13 +151,19 @@ test.each([
   { how: 'throws', battery: fail, logged: 1 },
   { how: 'hangs', battery: () => new Promise<number>(() => {}), logged: 1 },
   { how: 'returns NaN', battery: () => Number.NaN, logged: 0 },
-])('a battery function that $how only makes the level unknown', async ({ battery, logged }) => {
-  const { time, truth, motors, body, warnings } = await start();
-  motors.battery = battery;
-  await time.pass(6000);
-  expect(body.report()).toMatchObject({ batteryPercent: null, alarm: null, fault: null });
-  expect([truth.motor, warnings.length]).toEqual(['work', logged]);
-});
+])(
+  'a battery function that $how gives an unknown level, and later an alarm',
+  async ({ battery, logged }) => {
+    const { time, truth, motors, body, warnings } = await start();
+    motors.battery = battery;
+    await time.pass(1000);
+    expect(body.report().alarm).toBeNull();
+    await time.pass(5000);
+    expect(body.report().alarm).toContain('battery');
+    expect(body.report()).toMatchObject({ batteryPercent: null, fault: null });
+    expect([truth.motor, warnings.length]).toEqual(['work', logged]);
+  },
+);
 
 test.each([{ wasAtPad: true }, { isDocked: true }])(
   'a robot that starts with %o neither works nor is away until it has fully backed off',

@@ -41,7 +41,7 @@ export const LINE_WORDING: Wording = {
   keepsRunning:
     'the program keeps running after Roost exits: when stdin closes, stop the motors and exit',
   mayNotRest:
-    'the program does not show that it rests, and a robot that works while it waits can run empty: use the current drive.py of roost init, or pause on {"do":"wait"} and {"do":"stop"}, resume on {"do":"work"}, and report "roostWorking" as true or false',
+    'the program does not show that it rests, and a robot that works while it waits can run empty: use the Python module with a work function, or pause on {"do":"wait"} and {"do":"stop"}, resume on {"do":"work"}, and report "roostWorking" as true or false',
   howToLeave: 'drive clear of the pad, then report away',
 };
 
