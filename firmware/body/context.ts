@@ -33,6 +33,8 @@ export interface BodyContext {
   readonly memory?: PadMemory;
   /** Set if the previous incarnation left the robot docked, to continue its charge. */
   readonly keptCharge?: KeptCharge | undefined;
+  /** Resolves after the role's first decision. */
+  readonly roleStarted?: Promise<void>;
   /** Loads the GPIO driver, and rejects with a hint if it is missing. Tests replace it. */
   readonly needGpio?: () => Promise<unknown>;
 }
@@ -76,6 +78,7 @@ export function ownRobotPorts(context: BodyContext, onReport: (report: BodyRepor
     memory,
     leaveMs,
     maxLeaveMs,
+    roleStarted: context.roleStarted,
     startsDocked: context.keptCharge !== undefined,
   };
 }

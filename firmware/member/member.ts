@@ -351,6 +351,7 @@ class MemberProcess implements RunningMember, ResourceListener {
     const levels = this.resources.startSchedule();
     this.feed({ type: 'start', offPad, reason, ...(levels && { levels }) });
     this.feed(this.resources.report());
+    this.resources.noteRoleStarted();
     service.running();
   }
 

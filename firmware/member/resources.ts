@@ -76,6 +76,8 @@ export interface MemberResources {
   readonly spot: PositionFilter;
   /** Returns the body's current report. */
   report(): BodyInput;
+  /** The role has made its first decision, so a body without a command may work. */
+  noteRoleStarted(): void;
   /** Sends all later reports to this listener. Use `report` to catch up on earlier ones. */
   attach(listener: ResourceListener): void;
   /** Returns the schedule's current levels, and sends later ones to the listener. Call it once. */
@@ -153,10 +155,12 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => battery?.close());
 
     const spot = new PositionFilter(() => listener?.moved());
+    const roleStarted = Promise.withResolvers<void>();
     const body = await openBody(
       {
         ...{ config, self, clock, timers, makeBody: options.makeBody },
         ...(memory ? { memory } : {}),
+        roleStarted: roleStarted.promise,
         keptCharge: notesOf(durable).charge,
         onNotice: (text) => log.warn(`board: ${text}`),
         onStderr: (line) => log.info(`program: ${line}`),
@@ -170,6 +174,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     return {
       ...{ platform, service, settings, store: watch, battery, trace, body, spot, close },
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
+      noteRoleStarted: roleStarted.resolve,
       report: () =>
         robot
           ? { type: 'body', report: (body as Body).report() }

@@ -45,6 +45,8 @@ export interface OwnRobotPorts {
   /** The robot was left docked for a restart, which its restarted program may not know. */
   readonly startsDocked?: boolean;
   readonly mustUndock?: boolean;
+  /** Resolves after the role's first decision. Until then, the robot may be held or parked. */
+  readonly roleStarted?: Promise<void> | undefined;
 }
 
 export class OwnRobot implements Body {
@@ -64,6 +66,7 @@ export class OwnRobot implements Body {
   private desired: BodyCommand = { do: 'work' };
   /** The running program has been sent `desired`. */
   private isSent = false;
+  private hasRoleStarted: boolean;
   /** An approach that is waiting for the disk write, and the dock state before it. */
   private pendingApproach: { readonly from: DockState } | null = null;
   private remembersPad: boolean;
@@ -86,6 +89,8 @@ export class OwnRobot implements Body {
     this.namedPad = new NamedPad(ports.pads, (text) => ports.onNotice?.(text));
     this.timer = ports.makeTimer(() => this.update());
     this.reports = new ReportQueue(this.report());
+    this.hasRoleStarted = ports.roleStarted === undefined;
+    void ports.roleStarted?.then(() => this.noteRoleStarted());
   }
 
   report(): BodyReport {
@@ -116,6 +121,8 @@ export class OwnRobot implements Body {
 
   command(command: BodyCommand): void {
     if (!this.isOpen) return;
+    // Existing programs may rely on a first `work`, even if their robot requests a pad immediately.
+    if (command.do === 'wait' || command.do === 'approach') this.noteRoleStarted();
     const isRepeated = isDeepStrictEqual(command, this.desired);
     if (isRepeated && command.do === 'approach' && this.tracker.place === 'approaching') return;
     this.cancelPendingApproach();
@@ -169,6 +176,12 @@ export class OwnRobot implements Body {
     this.timer.set(null);
   }
 
+  private noteRoleStarted(): void {
+    if (this.hasRoleStarted || !this.isOpen) return;
+    this.hasRoleStarted = true;
+    this.sendDesired();
+  }
+
   private handleDockState(reported: DockState): void {
     // The approach has not been sent yet, so this is not a missed docking.
     if (reported === 'away' && this.pendingApproach !== null) return;
@@ -214,7 +227,7 @@ export class OwnRobot implements Body {
     if (this.isSent || this.lostReason !== null || desired.do === 'approach') return;
     const isAway = this.tracker.place === 'away';
     const isTask = desired.do === 'work' || desired.do === 'wait';
-    if (isTask && (!isAway || this.report().fault !== null)) return;
+    if (isTask && (!this.hasRoleStarted || !isAway || this.report().fault !== null)) return;
     this.isSent = true;
     if (desired.do === 'wait') this.send({ ...desired, pad: this.ports.pads[desired.pad]! });
     else if (desired.do !== 'leave') this.send(desired);

@@ -8,6 +8,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
+import type { MakeBody } from '../../../firmware/body/open-body.ts';
 import { findMember } from '../../../firmware/config/find-member.ts';
 import { loadSwarm } from '../../../firmware/config/load.ts';
 import { type SwarmConfig, serialLink } from '../../../firmware/config/swarm-config.ts';
@@ -53,6 +54,8 @@ export interface SwarmOptions {
   readonly telemetry?: boolean;
   /** Settings as `--set` takes them. */
   readonly set?: readonly string[];
+  /** Replaces the virtual bodies of these members. */
+  readonly bodies?: Readonly<Record<string, MakeBody>>;
   readonly traceFrames?: boolean;
   readonly seed?: number;
 }
@@ -148,6 +151,7 @@ export class VirtualSwarm implements World {
       platform: this.machine(id).platform(),
       log: { debug() {}, info() {}, warn: record, error: record },
       version: '0.0.0',
+      ...(options.bodies?.[id] && { makeBody: options.bodies[id] }),
       trace: 'trace.ndjson',
       traceFrames: options.traceFrames ?? false,
       onStopped: (end) => {
