@@ -1,7 +1,7 @@
 /** The file ID.battery. A robot can relearn all of it, so no problem with it stops the member. */
 
 import { statSync } from 'node:fs';
-import type { Learned } from '../../src/roles/index.ts';
+import { isSimulated, type Learned } from '../../src/roles/index.ts';
 import { decodeLearned, encodeLearned } from '../../src/runtime/battery-file.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
@@ -20,14 +20,20 @@ export interface BatteryMemory {
 const MAX_BYTES = 100_000;
 /** A robot that docks again and again must not write at each visit. */
 const MIN_INTERVAL_MS = 10_000;
+/** The sample motors charge a point much faster, so a slower battery is probably real. */
+const LOOKS_REAL_POINT_MS = 1000;
 
+/** Only `board: virtual` (`isVirtual`) saves and loads simulated rates. */
 export function openBatteryMemory(
   where: Omit<FileStoreOptions, 'kind' | 'onError'>,
   log: Pick<Log, 'warn'>,
+  { isVirtual }: { readonly isVirtual: boolean },
 ): BatteryMemory {
   const onError = (message: string | null) => message !== null && log.warn(message);
   const store = openFileStore({ ...where, kind: 'battery', onError });
-  const loaded = load(store);
+  const fits = (learned: Learned): boolean => isVirtual || !isSimulated(learned);
+  const found = load(store);
+  const loaded = typeof found === 'object' && !fits(found) ? 'its rates were simulated' : found;
   if (typeof loaded === 'string')
     log.warn(`${store.path} is ignored, and the robot will relearn its battery: ${loaded}`);
   const { timers = systemTimers } = where;
@@ -42,7 +48,11 @@ export function openBatteryMemory(
   return {
     learned: typeof loaded === 'string' ? undefined : loaded,
     save(learned) {
-      unsaved = learned;
+      if (fits(learned)) unsaved = isVirtual ? { ...learned, simulated: true } : learned;
+      else if ((learned.pointMs.charging ?? 0) > LOOKS_REAL_POINT_MS)
+        log.warn(
+          'the battery rates are not saved, because the motors are marked as simulated; if they are real, remove SIMULATED from the program',
+        );
       if (pause === null) flush();
     },
     close() {

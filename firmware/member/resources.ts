@@ -151,7 +151,10 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     );
     closers.push(() => memory?.store.close());
 
-    const battery = robot ? openBatteryMemory({ folder, id, files: disk, timers }, log) : null;
+    const isVirtual = config.boards.get(id)?.kind === 'virtual';
+    const battery = robot
+      ? openBatteryMemory({ folder, id, files: disk, timers }, log, { isVirtual })
+      : null;
     closers.push(() => battery?.close());
 
     const spot = new PositionFilter(() => listener?.moved());

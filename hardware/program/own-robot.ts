@@ -94,7 +94,7 @@ export class OwnRobot implements Body {
   }
 
   report(): BodyReport {
-    const { leaveMs, reachMs } = this.reported.values;
+    const { leaveMs, reachMs, roostSimulated } = this.reported.values;
     // The measurements and the job of a program that does not answer are not current.
     const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused, activity, need } = current;
@@ -116,6 +116,7 @@ export class OwnRobot implements Body {
       ...(leaveMs ? { leaveMs } : {}),
       ...(activity ? { activity } : {}),
       ...(need ? { needPercent: need } : {}),
+      ...(roostSimulated ? { isSimulated: true } : {}),
     };
   }
 

@@ -66,6 +66,7 @@ const timing = z.object({
 const bodyReport = z.object({
   place: z.enum(['away', 'approaching', 'docked', 'leaving']),
   pad: count.optional(),
+  isSimulated: z.boolean().optional(),
   isPlaceGuessed: z.boolean().optional(),
   batteryPercent: z.number().nullable(),
   paused: z.boolean().optional(),

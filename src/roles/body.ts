@@ -60,6 +60,8 @@ export interface BodyReport extends ProblemCodes {
   readonly activity?: 'idle' | 'busy' | undefined;
   /** The battery level, 0..100, that the next job needs. */
   readonly needPercent?: number | undefined;
+  /** A program's motors are simulated, and may be replaced with real ones at any time. */
+  readonly isSimulated?: boolean | undefined;
 }
 
 /**

@@ -3,7 +3,7 @@
  * pad.ts. The settings have a lighter entry point, charging/index.ts.
  */
 export * from './body.ts';
-export type { Learned } from './charging/estimator.ts';
+export { isSimulated, type Learned } from './charging/estimator.ts';
 export type { MemberStatus, RosterStatus } from './describe.ts';
 export type { MemberOrder } from './member-orders.ts';
 export * from './orders.ts';

@@ -283,6 +283,14 @@ export class RobotBattery {
     return { isShort };
   }
 
+  forgetEndedSimulation(raw: BodyReport): void {
+    if (!this.estimator.hasSimulationEnded(raw)) return;
+    this.estimator.forget();
+    this.planner.forget();
+    this.saved = undefined;
+    this.review = null;
+  }
+
   /** Remembers the level at the time of a request. */
   noteRequest(): void {
     this.askedAtPercent = this.percent ?? 0;

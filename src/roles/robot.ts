@@ -388,6 +388,7 @@ export class Robot implements Role {
     const { motion, machine, sensors, occupancy, battery, alarms, nowMs } = this;
     const { phase, turn } = machine;
     const { filtered: before } = sensors;
+    battery.forgetEndedSimulation(raw);
     // A stuck or faulty robot may be carried to any pad, and one `away` does not show that it was.
     const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
     sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending' && !isCarried, nowMs);

@@ -8,6 +8,7 @@ const PERCENT = between(0, 100);
 const TIME = between(Number.MIN_VALUE, Number.MAX_SAFE_INTEGER);
 
 export const LEARNED: Shape = fields({
+  simulated: maybe(FLAG),
   gauge: fields({ changes: list(PERCENT), noise: between(0, 5), isIntermittent: FLAG }),
   offset: orNull(PERCENT),
   highest: PERCENT,

@@ -57,7 +57,7 @@ export class ChargePlanner {
   private readonly estimator: Estimator;
   private turns = UNKNOWN_DURATION;
   /** Turn durations overheard on the radio. */
-  readonly overheardTurns = new OverheardTurns();
+  overheardTurns = new OverheardTurns();
   private backOff: BackOff = NO_BACK_OFF;
   private visit: (Visit & { readonly pad: PadIndex }) | null = null;
   private lastPercent: number | null = null;
@@ -86,6 +86,16 @@ export class ChargePlanner {
 
   setLevels(levels: ChargingSettings): void {
     this.levels = levels;
+  }
+
+  /** Drops all that past turns have shown, and the measurements in progress. */
+  forget(): void {
+    this.turns = UNKNOWN_DURATION;
+    this.overheardTurns = new OverheardTurns();
+    this.idleness = NEVER_IDLE;
+    this.unmeasured = null;
+    this.turnSinceMs = null;
+    this.tripStartMs = null;
   }
 
   /** Learns from a body report. `activity` is what the battery was being used for. */

@@ -15,6 +15,8 @@ import { Trips } from './trips.ts';
 export type Activity = 'working' | 'resting' | 'charging' | null;
 
 export interface Learned {
+  /** The body has declared itself simulated. Ask `isSimulated`, which also recognizes others. */
+  readonly simulated?: boolean | undefined;
   readonly gauge: GaugeTraits;
   /** How many points too high the gauge reads on the charger; null if not measured yet. */
   readonly offset: number | null;
@@ -70,6 +72,12 @@ const FIRST_USE_SETTLES = 40;
 const TAPER_FACTOR = 1.4;
 /** After a change of load, a reading may follow the voltage for this many `settleMs`. */
 export const LOAD_SETTLES = 5;
+/** No real battery fills in ten seconds. The unmarked samples of earlier releases take five. */
+const MIN_REAL_POINT_MS = 100;
+
+export function isSimulated({ simulated, pointMs }: Learned): boolean {
+  return simulated || (meanChargePointMs(pointMs) ?? MIN_REAL_POINT_MS) < MIN_REAL_POINT_MS;
+}
 
 export class Estimator {
   readonly gauge: Gauge;
@@ -93,6 +101,7 @@ export class Estimator {
   private taperStart: number | null = null;
   /** The gauge has been unreadable at work. */
   private hadGap = false;
+  private isBodySimulated = false;
   private readonly settleMs: number;
 
   constructor(reading: number | null, settleMs: number, learned?: Learned) {
@@ -109,7 +118,19 @@ export class Estimator {
     const { gauge, offset, highest, limit } = this;
     const tripMs = typicalMs(this.trips.all) ?? undefined;
     const pointMs = { ...this.pointMs };
-    return { gauge: gauge.traits, offset: offset.points, highest, limit, pointMs, tripMs };
+    const mark = this.isBodySimulated && { simulated: true };
+    return { gauge: gauge.traits, offset: offset.points, highest, limit, pointMs, tripMs, ...mark };
+  }
+
+  /** The readings were simulated, and their program has gone, so real motors may follow. */
+  hasSimulationEnded(report: BodyReport): boolean {
+    if (this.isBodySimulated) return !report.isSimulated;
+    return report.faultCode === 'program-unavailable' && isSimulated(this.learned);
+  }
+
+  /** Copies a new instance, so that no field can be left out. */
+  forget(): void {
+    Object.assign(this, new Estimator(null, this.settleMs));
   }
 
   /** The true level, or a lower bound on it while the charger lifts the reading; null if unknown. */
@@ -132,6 +153,7 @@ export class Estimator {
   read(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number): void {
     const { gauge, settleMs } = this;
     const { batteryPercent: raw, place, fault, alarm } = report;
+    this.isBodySimulated = report.isSimulated === true;
     const before = gauge.level;
     const isDocked = place === 'docked';
     const isDriving = !isDocked && place !== 'away';
