@@ -47,6 +47,14 @@ export const scheduleSchema = z
         ),
         days: daysSchema.optional(),
         ...windowLevels,
+        park: z
+          .boolean()
+          .optional()
+          .meta({
+            description:
+              'Parks the robots during the window: they stop working, and are kept charged.',
+            examples: [true],
+          }),
       })
       .meta({ examples: [EXAMPLE_WINDOW] }),
   )
@@ -55,7 +63,7 @@ export const scheduleSchema = z
   })
   .meta({
     description:
-      'Time windows with different charging levels. Where windows overlap, the later entry takes precedence.',
+      'Time windows that change the charging levels or park the robots. Where windows overlap, the later entry takes precedence.',
     examples: [[EXAMPLE_WINDOW]],
     maxItems: MAX_WINDOWS,
   });

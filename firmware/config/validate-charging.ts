@@ -3,7 +3,6 @@
  * of the schedule's active windows. Values of the wrong type are skipped; the schema reports them.
  */
 
-import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import {
   MINUTES_PER_DAY,
   MINUTES_PER_WEEK,
@@ -109,7 +108,7 @@ function merged(value: unknown, layers: readonly Path[]): [Merged, Merged, Merge
 
 function windowMistakes(value: unknown): Finding[] {
   return windowsOf(value).flatMap(({ path, window }): Finding[] => {
-    const { from, to, requestBelow, topUpBelow, chargeTo } = window;
+    const { from, to, requestBelow, topUpBelow, chargeTo, park } = window;
     if (minuteOfDay(from) === MINUTES_PER_DAY) {
       const mend = 'use from: "00:00" on the next day';
       return [{ path: [...path, 'from'], what: 'a window cannot start at 24:00', mend }];
@@ -119,8 +118,8 @@ function windowMistakes(value: unknown): Finding[] {
       const what = `the window starts and ends at ${from}`;
       return [{ path: [...path, 'to'], also: [[...path, 'from']], what, mend }];
     }
-    if ((requestBelow ?? topUpBelow ?? chargeTo) !== undefined) return [];
-    const mend = 'add requestBelow, topUpBelow or chargeTo';
+    if ((requestBelow ?? topUpBelow ?? chargeTo ?? park) !== undefined) return [];
+    const mend = 'add requestBelow, topUpBelow, chargeTo or park: true';
     return [{ path, what: `the window from ${from} to ${to} does not set a charging level`, mend }];
   });
 }
@@ -177,11 +176,12 @@ function ineffectiveLevels(value: unknown): Finding[] {
 function hiddenWindows(value: unknown): Finding[] {
   const periods = periodsOf(value);
   return windowsOf(value).flatMap(({ path, window }): Finding[] => {
-    const keys: Level[] = LEVELS.filter((key) => window[key as keyof LevelOverrides] !== undefined);
+    const sets = (layer: Path, key: string) => valueAt(value, [...layer, key]) !== undefined;
+    const keys = [...LEVELS, 'park'].filter((key) => sets(path, key));
     const winners = periods
       .filter((layers) => layers.some((layer) => layer.at(-1) === path.at(-1)))
-      .flatMap((layers) => merged(value, layers).filter(({ key }) => keys.includes(key)))
-      .map(({ layer }) => pathText(layer));
+      .flatMap((layers) => keys.map((key) => layers.findLast((layer) => sets(layer, key))!))
+      .map((layer) => pathText(layer));
     if (winners.includes(pathText(path))) return [];
     const what = `the window from ${window.from} to ${window.to} has no effect, because ${winners[0]} overrides it`;
     return [

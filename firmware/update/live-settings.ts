@@ -90,10 +90,11 @@ function areLevels(value: unknown): value is object {
 
 function isWindow(value: unknown): boolean {
   if (!isMapping(value)) return false;
-  const { from, to, days = [], ...levels } = value;
+  const { from, to, days = [], park = false, ...levels } = value;
   return (
     [from, to].every((time) => isText(time) && minuteOfDay(time) !== null) &&
     isListOf(days, (day) => WEEKDAYS.some((known) => known === day)) &&
+    typeof park === 'boolean' &&
     areLevels(levels)
   );
 }

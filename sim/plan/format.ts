@@ -57,12 +57,20 @@ function planText(plan: Plan): string {
   ].join('\n');
 }
 
-function windowText({ from, to, usualPercent, endPercent, isLongEnough }: WindowOutlook): string {
+function windowText({
+  from,
+  to,
+  usualPercent,
+  endPercent,
+  isLongEnough,
+  park,
+}: WindowOutlook): string {
   const levels = `from ${Math.round(usualPercent)} % to ${Math.round(endPercent)} %`;
-  const hint = isLongEnough
-    ? ''
-    : ' To reach a higher level, start the window earlier or add a pad.';
-  return `Between ${from} and ${to}, the average battery level goes ${levels} if the robots keep working.${hint}`;
+  const fix =
+    park && endPercent < usualPercent ? 'add a pad' : 'start the window earlier or add a pad';
+  const hint = isLongEnough ? '' : ` To reach a higher level, ${fix}.`;
+  const activity = park ? 'while the robots are parked' : 'if the robots keep working';
+  return `Between ${from} and ${to}, the average battery level goes ${levels} ${activity}.${hint}`;
 }
 
 function moreText(more: number): string {
@@ -154,6 +162,11 @@ export function assumptionsText(
     ...(ownLevels.length > 0
       ? [
           `Custom battery thresholds are set for ${ownLevels.join(', ')}, so the estimate uses the average thresholds.`,
+        ]
+      : []),
+    ...(schedule?.some(({ park }) => park)
+      ? [
+          'Waits and pad use cover only the hours in which robots are not parked, and ignore the charge gained while parked.',
         ]
       : []),
     `There are enough pads if robots spend at most ${percent(MAX_WAIT_SHARE)} of their time waiting.`,

@@ -32,7 +32,7 @@ export interface DutyProfile {
   readonly battery?: Battery;
 }
 
-/** What a window of the schedule does to the fleet's mean battery level, while robots work. */
+/** What a window of the schedule does to the fleet's mean battery level. */
 export interface WindowOutlook {
   readonly from: string;
   readonly to: string;
@@ -40,6 +40,8 @@ export interface WindowOutlook {
   readonly endPercent: number;
   /** A longer window would not raise the level further. */
   readonly isLongEnough: boolean;
+  /** Present if the robots are parked during the window. Otherwise they keep working. */
+  readonly park?: true;
 }
 
 /** Identical simulated bodies with this profile, for a scenario with the profile's levels. */
@@ -95,7 +97,7 @@ export function reserveMs({ batteryMs, requestBelow, battery }: DutyProfile): nu
   return (batteryMs * Math.max(0, requestBelow - (battery?.emptyAt ?? 0))) / 100;
 }
 
-/** The mean over the week, with each period of the schedule in its steady state. */
+/** The mean over the working hours, with each period of the schedule in its steady state. */
 function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
   const periods = periodsOf(profile).map(({ levels, share }) => ({
     ...steadyState(robots, pads, levels).outlook,
@@ -114,20 +116,24 @@ function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
   };
 }
 
-/** The distinct levels of a week, each with its share of the time. */
+/** The distinct levels of a week's working hours, each with its share of the time. */
 function periodsOf(profile: DutyProfile): { levels: DutyProfile; share: number }[] {
   const { schedule = [] } = profile;
-  const periods = new Map<string, { levels: DutyProfile; share: number }>();
+  const periods = new Map<string, { levels: DutyProfile; minutes: number }>();
   for (let minute = 0; minute < MINUTES_PER_WEEK; ) {
     const left = MINUTES_PER_WEEK - minute;
     const minutes = Math.min(minutesUntilChange(schedule, minute) ?? left, left);
     const overrides = overridesAt(schedule, minute);
     const key = JSON.stringify(overrides);
-    const share = (periods.get(key)?.share ?? 0) + minutes / MINUTES_PER_WEEK;
-    periods.set(key, { levels: withOverrides(profile, overrides), share });
+    const sum = (periods.get(key)?.minutes ?? 0) + minutes;
+    if (!overrides?.park)
+      periods.set(key, { levels: withOverrides(profile, overrides), minutes: sum });
     minute += minutes;
   }
-  return [...periods.values()];
+  const total = [...periods.values()].reduce((sum, { minutes }) => sum + minutes, 0);
+  // Robots that are parked all week work only when an operator resumes them.
+  if (total === 0) return [{ levels: withOverrides(profile, null), share: 1 }];
+  return [...periods.values()].map(({ levels, minutes }) => ({ levels, share: minutes / total }));
 }
 
 function withOverrides(profile: DutyProfile, overrides: LevelOverrides | null): DutyProfile {
@@ -171,6 +177,9 @@ function steadyState(
   return { outlook: outlookAt(high), dockPercent: high };
 }
 
+/** A parked robot without a pad charges again this far below `chargeTo`. */
+const PARKED_SAG_PERCENT = 10;
+
 /** The fleet's mean battery level before a window of the schedule, and at its end. */
 function windowOutlookOf(
   robots: number,
@@ -178,23 +187,37 @@ function windowOutlookOf(
   profile: DutyProfile,
   window: ScheduleWindow,
 ): WindowOutlook {
-  const { batteryMs, chargeMs, wayMs } = profile;
+  const { batteryMs, chargeMs, wayMs, battery } = profile;
+  const { from, to, park } = window;
+  const docked = Math.min(pads, robots) / robots;
   const levels = withOverrides(profile, window);
   const usual = steadyState(robots, pads, withOverrides(profile, null));
   const usualPercent = (usual.dockPercent + profile.chargeTo) / 2;
-  const steadyPercent = (steadyState(robots, pads, levels).dockPercent + levels.chargeTo) / 2;
+  const steadyPercent = park
+    ? levels.chargeTo - ((1 - docked) * PARKED_SAG_PERCENT) / 2
+    : (steadyState(robots, pads, levels).dockPercent + levels.chargeTo) / 2;
   const minutes =
     (minuteOfDay(window.to)! - minuteOfDay(window.from)! + MINUTES_PER_DAY) % MINUTES_PER_DAY;
   const windowMs = (minutes || MINUTES_PER_DAY) * 60_000;
-  // The most that the pads can add, if they are never free and all other robots work.
+  // The most that the pads can add, if they are never free.
   const chargingMs = ((levels.chargeTo - usualPercent) / 100) * chargeMs;
-  const docked = Math.min(pads, robots) / robots;
+  const drain = park ? (battery?.rest ?? USUAL_PACE.restShare) : 1;
   const gainPerMs =
-    (docked * chargingMs) / (chargingMs + wayMs) / chargeMs - (1 - docked) / batteryMs;
-  const reachablePercent = usualPercent + Math.max(0, 100 * gainPerMs * windowMs);
+    (docked * chargingMs) / (chargingMs + wayMs) / chargeMs - ((1 - docked) * drain) / batteryMs;
+  // Working robots rest if the pads cannot keep up, but parked ones cannot save any more.
+  const reachablePercent = Math.max(
+    park ? 0 : usualPercent,
+    usualPercent + 100 * gainPerMs * windowMs,
+  );
   const endPercent = chargingMs > 0 ? Math.min(steadyPercent, reachablePercent) : steadyPercent;
-  const { from, to } = window;
-  return { from, to, usualPercent, endPercent, isLongEnough: endPercent >= steadyPercent };
+  return {
+    from,
+    to,
+    usualPercent,
+    endPercent,
+    isLongEnough: endPercent >= steadyPercent,
+    ...(park && { park }),
+  };
 }
 
 /** The fewest pads that are enough. `isEnough` is monotonic, so a binary search finds them. */

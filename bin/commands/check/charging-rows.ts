@@ -41,5 +41,8 @@ function robotRows({ robots = [] }: Charging): Row[] {
 }
 
 function levelTexts(levels: object): string[] {
-  return Object.entries(levels).map(([key, percent]) => `${key} ${percent} %`);
+  return Object.entries(levels).map(([key, value]) => {
+    if (key === 'park') return value ? 'robots are parked' : 'robots are not parked';
+    return `${key} ${value} %`;
+  });
 }

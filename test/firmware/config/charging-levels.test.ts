@@ -33,7 +33,7 @@ const MIXED = {
   - { id: p2, board: virtual }
   - { id: p3, board: virtual, addedAfter: r4 }`,
   corridors: 'corridors: [{ id: way }]',
-  charging: `charging: { topUpBelow: 60, timeZone: Asia/Tokyo, schedule: [{ ${NIGHT}, chargeTo: 100 }] }`,
+  charging: `charging: { topUpBelow: 60, timeZone: Asia/Tokyo, schedule: [{ ${NIGHT}, chargeTo: 100, park: true }] }`,
 };
 const SHARED = { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 };
 
@@ -52,7 +52,7 @@ test("each robot gets the swarm's levels with its own, and its pads by roster in
 test('a compiled configuration keeps all charging settings', () => {
   const { charging } = load(MIXED);
   writeFileSync(compiledPath(file), compileSwarm({ path: file, at: file, set: [], release: '1' }));
-  expect(charging.schedule).toEqual([{ from: '22:00', to: '4:00', chargeTo: 100 }]);
+  expect(charging.schedule).toEqual([{ from: '22:00', to: '4:00', chargeTo: 100, park: true }]);
   expect(readCompiled(file, { release: '1', set: [] }, {})).toHaveProperty('charging', charging);
 });
 
@@ -203,4 +203,15 @@ test('emptyAt can differ per robot, and must be below requestBelow', () => {
     --set charging.emptyAt=35: emptyAt (35) must be less than requestBelow (35); raise requestBelow, or a robot would switch itself off before it requests a pad
     "
   `);
+});
+
+test.each([
+  ['chargeTo: 100', 0],
+  ['park: false, days: [fri]', 0],
+  ['park: false', 1],
+])('a parking window followed by one with %s has %i warnings', (later, count) => {
+  const { warnings = [] } = load({}, [
+    `charging.schedule=[{ ${NIGHT}, park: true }, { ${NIGHT}, ${later} }]`,
+  ]);
+  expect(warnings).toHaveLength(count);
 });

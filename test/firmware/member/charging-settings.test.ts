@@ -66,3 +66,18 @@ test('a replay keeps the pad and the pause of a body report', () => {
   };
   expect(validateInput({ type: 'body', report })).toEqual({ value: { type: 'body', report } });
 });
+
+test('a window with only park parks the robot from its start until the window ends', async () => {
+  const set = [
+    'charging.timeZone=UTC',
+    'charging.schedule=[{ from: "23:00", to: "00:03", park: true }]',
+  ];
+  await withSwarm({ batteries: [85], set }, async (swarm) => {
+    await swarm.startAll();
+    await swarm.run(2 * MINUTE_MS);
+    expect(swarm.status('r1')).toMatchObject({ parkedBy: 'schedule', place: 'docked' });
+    expect(swarm.lines({ phase: 'working' })).toEqual([]);
+    await swarm.line({ phase: 'working' });
+    expect(swarm.status('r1')).not.toHaveProperty('parkedBy');
+  });
+});

@@ -11,7 +11,7 @@ const UPDATE: SettingsUpdate = {
   serial: 1,
   settings: {
     levels: { requestBelow: 30, chargeTo: 90, criticalBelow: 10 },
-    schedule: [{ from: '22:00', to: '6:00', days: ['mon'], chargeTo: 100 }],
+    schedule: [{ from: '22:00', to: '6:00', days: ['mon'], chargeTo: 100, park: true }],
     names: [['r1', 'Rover']],
   },
 };
