@@ -116,6 +116,7 @@ export class History {
     const id = this.insert('events', atMs, zone, from, event.event, pad, JSON.stringify(what));
     const numbered = { id, ...event };
     this.stays.event(numbered, zone, this.clock.runningAt(atMs));
+    this.alarms.event(numbered, zone);
     const mark = markOf(numbered);
     if (mark) this.mark(mark, zone);
     return numbered;
@@ -187,6 +188,7 @@ export class History {
     const { clock, rows } = this;
     const nowMs = clock.read();
     this.stays.settle();
+    this.alarms.settle(nowMs);
     if (this.writeError !== null && nowMs - this.failedAtMs < TRY_AGAIN_MS) {
       rows.drop();
       return;

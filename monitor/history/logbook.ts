@@ -11,10 +11,12 @@ import {
   waitedText,
 } from '../../src/runtime/logbook-text.ts';
 import { waitText } from '../../src/runtime/reason-text.ts';
+import { parkedByText } from '../view/format.ts';
 import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 import { memberOf, namesOf } from '../view/members.ts';
 import type { Severity, SwarmView } from '../view/view.ts';
 import type { HistoryCommand } from '../view/wire.ts';
+import { PROGRAM_CODES } from './alarms.ts';
 import type { Statements } from './rows.ts';
 import type { SpellKind } from './spells.ts';
 
@@ -140,7 +142,8 @@ function spells(query: LogbookQuery): LogbookEntry[] {
   const known = rows.filter((row) => row.until_ms !== null || query.ongoingSpells.includes(row.id));
   return known.map((row) => {
     const { id, at_ms: atMs, until_ms: untilMs, kind, pad, reason } = row;
-    const isRoutine = pad && reason && !waitText({ pad, reason, position: 1 }).needsAction;
+    const isRoutine =
+      reason && (kind === 'parked' || (pad && !waitText({ pad, reason, position: 1 }).needsAction));
     return {
       id: `${kind}:${id}`,
       kind,
@@ -169,7 +172,7 @@ function spellText(query: LogbookQuery, row: SpellRow): string {
         Object.hasOwn(query.view.pads, query.member) ? 'accepts no requests' : 'requests no pad'
       }`;
     case 'parked':
-      return `parked${length}${battery === null ? '' : `, starting${batteryText(battery)}`}`;
+      return `parked${reason === null ? '' : ` ${parkedByText(reason)}`}${length}${battery === null ? '' : `, starting${batteryText(battery)}`}`;
     case 'offline':
       return `offline${length}${battery === null ? '' : `, last seen${batteryText(battery)}`}`;
   }
@@ -232,6 +235,12 @@ function alarms(query: LogbookQuery): LogbookEntry[] {
   );
   return rows.map((row) => {
     const { id, at_ms: atMs, until_ms: untilMs, severity, code, text } = row;
+    // A program's later texts have their own entries.
+    const live = PROGRAM_CODES.has(code)
+      ? undefined
+      : view.alarms.find((one) => one.id === row.alarm);
+    const length =
+      untilMs === null || untilMs === atMs ? '' : ` (lasted ${formatDuration(untilMs - atMs)})`;
     return {
       id: `alarm:${id}`,
       kind: 'alarm',
@@ -240,10 +249,7 @@ function alarms(query: LogbookQuery): LogbookEntry[] {
       severity,
       code,
       other: [row.member, row.pad].find((one) => one !== null && one !== member) ?? null,
-      text:
-        untilMs === null
-          ? (view.alarms.find((live) => live.id === row.alarm)?.text ?? text)
-          : `${text} (lasted ${formatDuration(untilMs - atMs)})`,
+      text: untilMs === null ? (live?.text ?? text) : text + length,
     };
   });
 }

@@ -1,10 +1,11 @@
 /** Records the spells in which a member waits, is on hold, is parked or is offline. */
 
+import { isOnCable } from '../view/members.ts';
 import type { PadView, RobotView } from '../view/view.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
 
-/** A member has at most one of these at a time. A hold is independent of them. */
+/** A member has at most one of these at a time. A hold and commanded parking are independent of them. */
 interface Activity {
   readonly kind: 'wait' | 'parked' | 'offline';
   readonly pad?: string;
@@ -25,9 +26,11 @@ const HOLD: Spell = { kind: 'hold' };
 export class SpellRecorder {
   private readonly rows: RowQueue;
   private readonly clock: HistoryClock;
-  /** Both by member. */
+  /** All by member. */
   private readonly activities: OpenSpells = new Map();
   private readonly holds: OpenSpells = new Map();
+  /** Their `reason` is who parked the robot. A robot that parks for its battery has none. */
+  private readonly parkings: OpenSpells = new Map();
 
   constructor(rows: RowQueue, clock: HistoryClock) {
     this.rows = rows;
@@ -38,6 +41,7 @@ export class SpellRecorder {
   begin(statements: Statements): void {
     this.activities.clear();
     this.holds.clear();
+    this.parkings.clear();
     const open = statements
       .of('SELECT id, at_ms, member, kind FROM spells WHERE until_ms IS NULL ORDER BY id DESC')
       .all() as { id: number; at_ms: number; member: string; kind: SpellKind }[];
@@ -54,13 +58,17 @@ export class SpellRecorder {
 
   /** The row ids of the member's spells in progress. */
   ongoing(id: string): number[] {
-    return [this.activities, this.holds].flatMap((spells) => spells.get(id)?.row ?? []);
+    return [this.activities, this.holds, this.parkings].flatMap(
+      (spells) => spells.get(id)?.row ?? [],
+    );
   }
 
   /** `member` is null if it has left the view. */
   take(id: string, member: RobotView | PadView | null, atMs: number): void {
     const battery = member && 'battery' in member ? member.battery : null;
     this.set(this.activities, id, member && activityOf(member), battery, atMs);
+    const reason = member && 'battery' in member ? member.parkedBy : undefined;
+    this.set(this.parkings, id, reason ? { kind: 'parked', reason } : null, battery, atMs);
     const isHeld = member !== null && isOnHold(member);
     if (isHeld !== null) this.set(this.holds, id, isHeld ? HOLD : null, battery, atMs);
   }
@@ -90,7 +98,9 @@ function activityOf(member: RobotView | PadView): Activity | null {
   if (member.unknown !== undefined) return null;
   if (member.online === false) return { kind: 'offline' };
   if ('queue' in member) return null;
-  const { waiting, wait, phase } = member;
+  const { waiting, wait, phase, parkedBy } = member;
+  // Taking turns is part of parking, and a cable has its own alarm.
+  if ((parkedBy && (waiting?.reason ?? 'queue') === 'queue') || isOnCable(member)) return null;
   if (waiting) return { kind: 'wait', pad: waiting.pad, reason: waiting.reason };
   // Robots of the first release report no reason.
   if (wait) return { kind: 'wait', pad: wait.pad, reason: 'queue' };

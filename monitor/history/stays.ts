@@ -49,7 +49,12 @@ const WILL_WITHIN_MS = 120_000;
 const DELIVERY_MS = 5000;
 const LONGEST_LEASE_MS = 3_600_000;
 const RESUME_WITHIN_MS = 86_400_000;
-const OFF_PAD_PHASES: ReadonlySet<unknown> = new Set(['working', 'requesting', 'waiting']);
+const OFF_PAD_PHASES: ReadonlySet<unknown> = new Set([
+  'working',
+  'parked',
+  'requesting',
+  'waiting',
+]);
 
 const TIMES = 'until_ms = at_ms + ?, lease_ms = at_ms + ?';
 const UPDATE_PASSAGE = `UPDATE passages SET ${TIMES} WHERE id = ?`;

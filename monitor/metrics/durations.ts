@@ -12,6 +12,7 @@ interface Measurement {
 }
 
 interface Robot {
+  isParked: boolean;
   askedAtMs: number | null;
   stay: { readonly pad: string; readonly atMs: number } | null;
 }
@@ -29,7 +30,7 @@ export class Durations {
     if (robot === null) return null;
     switch (event) {
       case 'request':
-        robot.askedAtMs ??= atMs;
+        if (!robot.isParked) robot.askedAtMs ??= atMs;
         return null;
       case 'enter': {
         if (typeof pad !== 'string' || pad.length > MAX_PAD_CHARACTERS) return null;
@@ -47,16 +48,24 @@ export class Durations {
       }
       default:
         // A restarted robot has forgotten its request and its stay.
-        this.robots.delete(from);
+        Object.assign(robot, { askedAtMs: null, stay: null });
         return null;
     }
+  }
+
+  /** A parked robot loses no work in a queue, so its waits are not measured. */
+  noteParking(id: string, isParked: boolean): void {
+    const robot = isParked ? this.robot(id) : this.robots.get(id);
+    if (!robot) return;
+    robot.isParked = isParked;
+    if (isParked) robot.askedAtMs = null;
   }
 
   private robot(id: string): Robot | null {
     const known = this.robots.get(id);
     if (known) return known;
     if (this.robots.size >= MAX_ROBOTS) return null;
-    const robot = { askedAtMs: null, stay: null };
+    const robot = { isParked: false, askedAtMs: null, stay: null };
     this.robots.set(id, robot);
     return robot;
   }

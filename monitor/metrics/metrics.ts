@@ -60,6 +60,8 @@ export class Metrics {
   }
 
   onTelemetry(telemetry: Telemetry, atMs: number): void {
+    if (telemetry.what === 'state')
+      this.durations.noteParking(telemetry.id, telemetry.state.parkedBy !== undefined);
     if (telemetry.what !== 'event') return;
     const { event } = telemetry.event;
     if (this.events.has(event)) increment(this.events, event);
@@ -153,6 +155,11 @@ function writeRobots(out: Exposition, robots: readonly RobotView[]): void {
     { robot: id, phase: phase ?? '' },
     phase !== null && phase.length <= MAX_PHASE_CHARACTERS ? 1 : null,
   ]);
+  gauge(
+    'roost_robot_parked',
+    '1 while parked by an operator or the schedule',
+    ({ id, parkedBy }) => [{ robot: id }, Number(parkedBy !== undefined)],
+  );
   gauge('roost_robot_retries', 'Frames retransmitted since the robot started', ({ id, health }) => [
     { robot: id },
     health.retries,

@@ -1,7 +1,7 @@
 /** Formats the robot table: a header and one line per robot. */
 
 import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
-import { type NameOf, withNames } from '../view/members.ts';
+import { isOnCable, type NameOf, withNames } from '../view/members.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
 import {
@@ -44,7 +44,7 @@ export function robotLine(robot: RobotView, frame: RobotFrame, paint: Paint): st
   const { width } = frame;
   const absence = absenceOf(robot, frame);
   const name = nameCell(robot.id, frame);
-  const tone = absence?.tone ?? (robot.working ? 'plain' : PHASE_TONES[robot.phase ?? '']);
+  const tone = absence?.tone ?? toneOf(robot);
   const status: Part = [tone ?? 'plain', `${statusLabel(robot).padEnd(CELLS[0]!)} `];
   const rest: Part[] = absence ? [['plain', absence.detail]] : restOf(robot, frame);
   const parts = [name, status, ...rest];
@@ -55,10 +55,18 @@ export function robotLine(robot: RobotView, frame: RobotFrame, paint: Paint): st
   );
 }
 
-export function statusLabel({ online, unknown, standby, working, phase }: RobotView): string {
+function toneOf(robot: RobotView): Tone | undefined {
+  const { working, phase, parkedBy } = robot;
+  if (working || (phase === 'parked' && parkedBy) || isOnCable(robot)) return 'plain';
+  return PHASE_TONES[phase ?? ''];
+}
+
+export function statusLabel(robot: RobotView): string {
+  const { online, unknown, standby, working, phase } = robot;
   if (unknown === 'no-data') return 'No data';
   if (unknown || online === null) return 'Unknown';
   if (!online) return 'Offline';
+  if (isOnCable(robot)) return 'On cable';
   return standby ? 'Standby' : phaseLabel(working ? 'working' : phase);
 }
 
@@ -87,7 +95,9 @@ function restOf(robot: RobotView, { nowMs, nameOf, padCells }: RobotFrame): Part
         `  ${problem ?? withNames(reported.hint ?? '', nameOf)}`,
       ],
     ];
-  return [gauge, ['plain', `${cells.join(' ')} ${robot.held ? 'Held' : ''}`.trimEnd()]];
+  const marks = [robot.held && 'Held', robot.parkedBy && 'Parked'].filter(Boolean).join(', ');
+  // The marks use the padding of the last column, so that one of them fits 80 columns.
+  return [gauge, ['plain', `${cells.join(' ').trimEnd()} ${marks}`.trimEnd()]];
 }
 
 /** What replaces the columns of a robot whose data is not current; null while it is online. */

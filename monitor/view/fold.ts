@@ -309,8 +309,9 @@ export class SwarmFold {
     settle(this.registry, this.nowMs);
     const waitingSinceMs: number[] = [];
     for (const robot of this.registry.robots.values()) {
-      if (robot.wait === null || !isUp(robot)) continue;
-      waitingSinceMs.push(robot.wait.sinceMs ?? robot.phaseSeenAtMs ?? this.nowMs);
+      if (robot.wait === null || !isUp(robot) || robot.parkedBy) continue;
+      const sinceMs = robot.wait.sinceMs ?? robot.phaseSeenAtMs ?? this.nowMs;
+      waitingSinceMs.push(Math.max(sinceMs, robot.resumedAtMs));
     }
     // Without the broker, it is unknown whether the robots are still waiting.
     const figures = this.figures.view(this.nowMs, this.broker.up ? waitingSinceMs : []);

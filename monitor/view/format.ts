@@ -26,6 +26,11 @@ export function phaseLabel(phase: string | null): string {
   return Object.hasOwn(PHASES, phase) ? PHASES[phase]! : phase;
 }
 
+/** Completes `parked ...`. */
+export function parkedByText(parkedBy: string): string {
+  return parkedBy === 'schedule' ? 'by the schedule' : 'by an operator';
+}
+
 const MAX_NAMED = 4;
 
 /** `r1`, `r1 and r2`, `r1, r2, r3, r4 and 5 more`. */

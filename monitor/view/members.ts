@@ -43,3 +43,16 @@ export function withNames(
     return pending.delete(token) ? `${token} (${name})` : token;
   });
 }
+
+interface ChargingReport extends Pick<RobotView, 'charging' | 'phase'> {
+  readonly alarms?: readonly { readonly code: string }[];
+}
+
+/** Whether the robot stands still because it is being charged away from the pads. */
+export function isOnCable({ phase, charging, alarms }: ChargingReport): boolean {
+  return (
+    phase === 'parked' &&
+    charging !== false &&
+    !!alarms?.some(({ code }) => code === 'charging-off-dock')
+  );
+}

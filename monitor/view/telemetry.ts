@@ -84,6 +84,7 @@ export interface MemberState {
     readonly robot?: string | null;
   }[];
   readonly held?: boolean;
+  readonly parkedBy?: string;
   readonly standby?: boolean;
   /** The learned times to use up a full battery at work, and to charge an empty one. */
   readonly runSeconds?: number;

@@ -98,6 +98,8 @@ export interface RobotView extends MemberView {
   readonly place: string | null;
   readonly charging: boolean | null;
   readonly held: boolean;
+  /** `operator` or `schedule`. Present in any phase while the robot has been told to park. */
+  readonly parkedBy?: string;
   /** Present while the robot is charged, and stays docked only because it is idle. */
   readonly standby?: true;
   /** The learned times to use up a full battery at work, and to charge an empty one. */

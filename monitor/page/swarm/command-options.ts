@@ -1,6 +1,7 @@
 /** The commands available for each member, with the texts shown before the user confirms one. */
 
-import { isRemoved, type NameOf } from '../../view/members.ts';
+import { formatList, plural } from '../../view/format.ts';
+import { isOnCable, isRemoved, type NameOf } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
@@ -26,7 +27,51 @@ export function commandsTo(member: RobotView | PadView, nameOf: NameOf): readonl
       ? []
       : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
   if (isPad) return member.retired ? [] : padCommands(member, nameOf);
-  return robotCommands(nameOf(member.id));
+  return robotCommands(member, nameOf(member.id));
+}
+
+export interface FleetCommand extends CommandText {
+  readonly verb: Verb;
+  readonly ids: readonly string[];
+}
+
+/** The commands for several robots at once. They never end a hold or acknowledge a fault. */
+export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
+  const robots = listed.filter((robot) => !isRemoved(robot) && !robot.looked);
+  const offline = robots.filter(({ online }) => online === false);
+  const running = robots.filter(({ online }) => online !== false);
+  const toPark = running.filter(({ parkedBy }) => parkedBy !== 'operator');
+  const parked = running.filter(({ parkedBy }) => parkedBy);
+  const inRepair = parked.filter(({ held, phase }) => held || phase === 'fault');
+  const toResume = parked.filter((robot) => !inRepair.includes(robot));
+  const note = (label: string, some: readonly RobotView[]) =>
+    some.length === 0 ? '' : ` ${label}: ${formatList(some.map(({ id, name = id }) => name))}.`;
+  const command = (verb: Verb, label: string, some: readonly RobotView[], does: string) => ({
+    verb,
+    ids: some.map(({ id }) => id),
+    title: `${label} all`,
+    button: `${label} ${plural(some.length, 'robot')}`,
+    does: does + note('Skipped because offline', offline),
+  });
+  const held = note(
+    'Not charged while on hold',
+    toPark.filter((robot) => robot.held),
+  );
+  const skipped = note('Skipped because of a hold or a fault', inRepair);
+  return [
+    command(
+      'park',
+      'Park',
+      toPark,
+      `The robots in this list stop working, and are kept charged until you resume them.${held}`,
+    ),
+    command(
+      'resume',
+      'Resume',
+      toResume,
+      `The parked robots in this list return to work.${skipped}`,
+    ),
+  ];
 }
 
 function acknowledgeCommand({ id, name = id }: RobotView): CommandOption {
@@ -39,7 +84,7 @@ function dismissCommand({ id, name = id }: PadView): CommandOption {
   return ['looked', { title: 'Dismiss', button: `Dismiss ${name}`, does }];
 }
 
-function robotCommands(name: string): readonly CommandOption[] {
+function robotCommands(robot: RobotView, name: string): readonly CommandOption[] {
   return [
     [
       'charge',
@@ -51,11 +96,17 @@ function robotCommands(name: string): readonly CommandOption[] {
     ],
     [
       'release',
-      {
-        title: 'Release',
-        button: `Send ${name} off the pad`,
-        does: `${name} leaves its pad now, even if it has not finished charging. It refuses if it is not at a pad.`,
-      },
+      isOnCable(robot)
+        ? {
+            title: 'Release',
+            button: `Let ${name} drive`,
+            does: `Confirms that ${name} is not on a cable, so that it drives again unless it is on hold. First check that nothing is plugged in.`,
+          }
+        : {
+            title: 'Release',
+            button: `Send ${name} off the pad`,
+            does: `${name} leaves its pad now, even if it has not finished charging. It refuses if it is not at a pad.`,
+          },
     ],
     [
       'hold',
@@ -66,11 +117,21 @@ function robotCommands(name: string): readonly CommandOption[] {
       },
     ],
     [
+      'park',
+      {
+        title: 'Park',
+        button: `Park ${name}`,
+        does: robot.held
+          ? `${name} stops working until you resume it. It is on hold, so it will not request a pad: to keep it charged, resume it first.`
+          : `${name} stops working, and is kept charged until you resume it, even after a restart.`,
+      },
+    ],
+    [
       'resume',
       {
         title: 'Resume',
         button: `Resume ${name}`,
-        does: `Ends a hold and acknowledges a fault, so that ${name} requests a pad when it needs one.`,
+        does: `Ends a hold or parking, and acknowledges a fault, so that ${name} works and requests a pad when it needs one.`,
       },
     ],
     [

@@ -22,7 +22,7 @@ interface Props {
   readonly access: Access;
 }
 
-type Outcome = { readonly ok: boolean; readonly text: string } | null;
+export type Outcome = { readonly ok: boolean; readonly text: string } | null;
 
 export function Commands({ member, store, access }: Props) {
   const { id } = member;
@@ -126,7 +126,7 @@ interface ConfirmProps {
   readonly cancel: () => void;
 }
 
-function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmProps) {
+export function Confirm({ commandText, busy, live, confirm, cancel }: ConfirmProps) {
   const [reason, setReason] = useState('');
   const field = useId();
   const does = useId();

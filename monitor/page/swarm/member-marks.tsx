@@ -1,6 +1,6 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
-import { phaseLabel } from '../../view/format.ts';
+import { parkedByText, phaseLabel } from '../../view/format.ts';
 import { isRemoved } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Store } from '../store.ts';
@@ -44,6 +44,9 @@ export function MemberMarks({ member, store }: Props) {
       {!isAway && standing === 'joining' && <span class="mark">Joining</span>}
       {standing === 'outsider' && <span class="mark">Stored state lost</span>}
       {!isPad && member.held && <span class="mark">On hold</span>}
+      {!isPad && member.parkedBy && (
+        <span class="mark">{`Parked ${parkedByText(member.parkedBy)}`}</span>
+      )}
       {isPad && member.waking && <span class="mark warn">Waking a robot</span>}
       {isPad && !member.retired && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>

@@ -111,6 +111,7 @@ const PHASES = [
   'standby',
   'leaving',
   'parked',
+  'cable',
   'fault',
 ] as const;
 

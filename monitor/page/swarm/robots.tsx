@@ -8,12 +8,14 @@ import { type ReadonlySignal, useSignal } from '@preact/signals';
 import { plural } from '../../view/format.ts';
 import { queuePositionOf } from '../../view/order.ts';
 import type { RobotView } from '../../view/view.ts';
+import type { Access } from '../access.ts';
 import { lookup } from '../lookup.ts';
 import { MemberLink } from '../member-name.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected } from './ages.tsx';
 import { Battery } from './battery.tsx';
+import { FleetCommands } from './fleet-commands.tsx';
 import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
@@ -43,12 +45,13 @@ const COLUMNS: readonly Column[] = [
 
 interface Props {
   readonly store: Store;
+  readonly access: Access;
   readonly zone: string | null;
   readonly text: string;
   readonly phase: string | null;
 }
 
-export function Robots({ store, zone, text, phase }: Props) {
+export function Robots({ store, access, zone, text, phase }: Props) {
   const sorting = useSignal<Sorting>({ by: 'id', descending: false });
   const turned = useSignal(0);
   const ids = useOrder(store, { zone, text, phase }, sorting);
@@ -78,6 +81,7 @@ export function Robots({ store, zone, text, phase }: Props) {
         <h2 id="robots-title">Robots</h2>
         {pager('top')}
       </div>
+      <FleetCommands ids={ids} store={store} access={access} />
       <div class="scroll">
         <table class="robots">
           <caption class={isCut ? '' : 'visually-hidden'}>

@@ -1,5 +1,6 @@
 /** What the page may state about a member, given how current its data is. */
 import { phaseLabel } from '../../view/format.ts';
+import { isOnCable } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 
 /** Whether the member's last state can be shown as its present one. */
@@ -20,7 +21,9 @@ export function statusOf(robot: RobotView): string | null {
 }
 
 /** The status according to the robot's last state, however old. `docked` is without a current. */
-export function reportedStatusOf({ phase, standby, working, charging }: RobotView): string | null {
+export function reportedStatusOf(robot: RobotView): string | null {
+  const { phase, standby, working, charging } = robot;
+  if (isOnCable(robot)) return 'cable';
   if (working) return 'working';
   if (standby) return 'standby';
   return phase === 'charging' && charging === false ? 'docked' : phase;
@@ -29,6 +32,7 @@ export function reportedStatusOf({ phase, standby, working, charging }: RobotVie
 const LABELS = new Map([
   ['offline', 'Offline'],
   ['standby', 'Standby'],
+  ['cable', 'On cable'],
   ['docked', 'Docked'],
 ]);
 

@@ -39,7 +39,13 @@ export function SwarmView({ store, access, member }: Props) {
         <Pads store={store} zone={zone.value} text={text.value} />
         <SwarmMap store={store} zone={zone.value} />
       </div>
-      <Robots store={store} zone={zone.value} text={text.value} phase={phase.value} />
+      <Robots
+        store={store}
+        access={access}
+        zone={zone.value}
+        text={text.value}
+        phase={phase.value}
+      />
       <Statistics store={store} />
       <p class="foot">
         <a href="manual/">Manual</a> · <a href="#protocol">Protocol diagnostics</a>

@@ -101,6 +101,9 @@ export interface RobotFacts extends MemberFacts {
   place: string | null;
   charging: boolean | null;
   held: boolean;
+  parkedBy: string | null;
+  /** When its parking last ended. The statistics count a wait only from then on. */
+  resumedAtMs: number;
   standby: boolean;
   runSeconds?: number | undefined;
   chargeSeconds?: number | undefined;
@@ -289,6 +292,8 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     place: null,
     charging: null,
     held: false,
+    parkedBy: null,
+    resumedAtMs: 0,
     standby: false,
     working: false,
     stay: null,

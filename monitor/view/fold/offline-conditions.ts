@@ -60,6 +60,8 @@ export function offlineCondition(
     member.kind === 'pads' ? padWording(member, zone, behind) : robotWording(member, zone);
   const isInOutage = zone.zone?.outage?.members.has(member) ?? false;
   const isOnPad = member.kind === 'robots' && wording.pad !== undefined;
+  const staysDocked =
+    isOnPad && member.parkedBy !== null && member.stopped !== null && member.place === 'docked';
   return {
     ...common,
     ...wording,
@@ -69,7 +71,7 @@ export function offlineCondition(
     }),
     ...(isInOutage && {
       causes: [`all-silent:${member.zone}`],
-      mode: isOnPad ? undefined : 'covered',
+      mode: isOnPad && !staysDocked ? undefined : 'covered',
       effects: [],
     }),
     ...(mayComeBack(member, context) && { mode: 'unconfirmed' }),

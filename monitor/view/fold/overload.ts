@@ -1,5 +1,6 @@
 /** The alarm that a zone's robots need more charge than its working pads can give. */
 import { formatList } from '../format.ts';
+import { isOnCable } from '../members.ts';
 import type { Condition } from './alarm-board.ts';
 import { NO_SUBJECT } from './alarm-context.ts';
 import { isDown, isUnconfirmed, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
@@ -12,7 +13,9 @@ const HOLD_MS = 30 * 60_000;
 
 export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
   if (![...members].some((one) => one.kind === 'robots' && one.waiting)) return null;
-  const robots = zone.robots.filter((robot) => !isDown(robot) && !robot.held);
+  const robots = zone.robots.filter(
+    (robot) => !isDown(robot) && !robot.held && !robot.parkedBy && !isOnCable(robot),
+  );
   const pads = zone.pads.filter(({ corridor }) => !corridor);
   const queued = robots.filter(({ waiting }) => waiting?.reason === 'queue');
   const failed = pads.filter((pad) => hasFailed(pad, queued, zone));

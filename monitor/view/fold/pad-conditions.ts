@@ -1,6 +1,7 @@
 /** Alarm conditions of a pad that its controller does not report itself. */
 
 import { formatDuration, formatList, waitText } from '../format.ts';
+import { isOnCable } from '../members.ts';
 import type { MonitorCode } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
@@ -88,6 +89,7 @@ export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
       ? DEFAULT_LONG_STAY_MS
       : Math.max(MIN_LONG_STAY_MS, 2 * Math.max(...staysMs));
   if (nowMs - occupant.sinceMs <= limitMs || zone.obstacleAt(pad)) return null;
+  if (queue.every(({ robot }) => canAffordToWait(robot, zone))) return null;
   return {
     ...about(pad, 'long-wait', 'long-stay'),
     severity: 'warning',
@@ -101,6 +103,12 @@ export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   };
 }
 
+/** A parked robot loses no work in a queue, so its wait matters only once its battery is low. */
+function canAffordToWait(id: string, zone: ZoneAnalysis): boolean {
+  const robot = zone.context.registry.robots.get(id);
+  return !!robot?.parkedBy && (robot.battery ?? 0) > zone.rulesOf(robot).requestBelow;
+}
+
 /** A pad is out of service on purpose. That is an alarm only if it leaves a robot without a pad. */
 export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   if (pad.service === 'open') return null;
@@ -109,8 +117,8 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
     if (battery === null || battery > zone.rulesOf(robot).requestBelow) return false;
     // A robot that has run empty still needs the pad.
     const isFlat = battery <= zone.rulesOf(robot).criticalBelow && robot.stopped === null;
-    if (held || isBeingServed(robot) || (isDown(robot) && (!isFlat || isAcknowledged(robot))))
-      return false;
+    if (held || isOnCable(robot) || isBeingServed(robot)) return false;
+    if (isDown(robot) && (!isFlat || isAcknowledged(robot))) return false;
     // A robot counts at one pad only, so that several closed pads raise one alarm.
     return zone.obstaclesFor(robot).find(({ closed }) => closed)?.closed === pad;
   });

@@ -170,7 +170,10 @@ function takeStay(
   }
   detectOverlap(registry, pad, atMs);
   if (!isEntry) return null;
-  const waitedMs = robot.ask?.pad === pad.id ? atMs - robot.ask.sinceMs : null;
+  const waitedMs =
+    robot.ask?.pad === pad.id && !robot.parkedBy
+      ? atMs - Math.max(robot.ask.sinceMs, robot.resumedAtMs)
+      : null;
   endRequest(registry, robot);
   if (!pad.corridor) robot.entries += 1;
   pad.entries += 1;

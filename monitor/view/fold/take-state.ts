@@ -176,6 +176,8 @@ function takeRobot(
 ): void {
   const { phase = null, battery = null, place = null, charging = null, held = false } = state;
   Object.assign(robot, { place, charging, held, standby: state.standby ?? false });
+  if (robot.parkedBy && !state.parkedBy) robot.resumedAtMs = atMs;
+  robot.parkedBy = state.parkedBy ?? null;
   robot.runSeconds = state.runSeconds;
   robot.chargeSeconds = state.chargeSeconds;
   robot.working = state.working ?? false;

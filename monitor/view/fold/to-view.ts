@@ -72,6 +72,7 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
     place,
     charging,
     held,
+    ...(robot.parkedBy !== null && { parkedBy: robot.parkedBy }),
     ...(robot.standby && phase === 'charging' && { standby: true }),
     ...(robot.runSeconds !== undefined && { runSeconds: robot.runSeconds }),
     ...(robot.chargeSeconds !== undefined && { chargeSeconds: robot.chargeSeconds }),

@@ -1,5 +1,6 @@
 /** Alarm conditions of a robot that needs a charge and does not get it. */
 import { formatList, waitText } from '../format.ts';
+import { isOnCable } from '../members.ts';
 import type { WaitingView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
@@ -27,7 +28,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   const { id, battery, phase } = robot;
   const isLow = battery !== null && battery <= zone.rulesOf(robot).criticalBelow;
   if (!isLow && !alarmOf(robot, 'battery-critical')) return null;
-  if (isDown(robot) || robot.fault !== null) return null;
+  if (isDown(robot) || robot.fault !== null || isOnCable(robot)) return null;
   const isServed = isBeingServed(robot);
   // Turns that keep failing must not clear and raise the alarm each time.
   if (isServed && !failedTurnOf(robot)) return null;

@@ -279,3 +279,56 @@ test('no command, reply or request breaks the hub or its history', () => {
   expect(stage.history.status()).toMatchObject({ trouble: null, lost: 0 });
   expect(texts(stage, 'r1').length).toBeGreaterThan(100);
 });
+
+test('a night of parking is one routine entry, whatever turns the robot takes', async () => {
+  const stage = connected();
+  const parked = { phase: 'parked', battery: 60, parkedBy: 'schedule' };
+  await remain(stage, 1, parked);
+  await remain(stage, 1, {
+    ...parked,
+    phase: 'waiting',
+    waiting: { pad: 'p1', reason: 'queue', position: 1 },
+  });
+  await remain(stage, 1, parked);
+  await remain(stage, 1, { phase: 'working' });
+  expect(entries(stage, 'r1').filter(({ kind }) => kind !== 'alarm')).toMatchObject([
+    {
+      kind: 'parked',
+      code: 'schedule',
+      severity: 'info',
+      text: 'parked by the schedule for 3 min, starting with 60 % battery',
+    },
+  ]);
+});
+
+describe.each(['fault', 'alarm'])("a program's %s", (key) => {
+  const code = `program-${key}`;
+  const errorAt = (line: number) => `OSError: no reply (motors.py, line ${line})`;
+  function raise(stage: HubStage, line: number): void {
+    stage.event('r1', 'alarm', { code, reason: errorAt(line) });
+    stage.state('r1', { [key]: errorAt(line), [`${key}Code`]: code });
+  }
+  const logged = (stage: HubStage) =>
+    entries(stage, 'r1')
+      .filter((entry) => entry.code === code)
+      .map(({ text }) => text.replace(/^.*?: | \(lasted.*/g, ''))
+      .sort();
+
+  test.each([0, 300, 10_000])('is logged once if it lasts %i ms', async (lengthMs) => {
+    const stage = connected();
+    raise(stage, 1);
+    if (lengthMs > 0) await stage.wait(lengthMs);
+    stage.state('r1', { [key]: null });
+    await stage.wait(5000);
+    expect(logged(stage)).toEqual([errorAt(1)]);
+  });
+
+  test('is logged with its first five texts if it keeps changing', async () => {
+    const stage = connected();
+    for (const line of [1, 2, 1, 3, 4, 5, 6, 7]) {
+      raise(stage, line);
+      await stage.wait(2000);
+    }
+    expect(logged(stage)).toEqual([1, 2, 3, 4, 5].map(errorAt));
+  });
+});

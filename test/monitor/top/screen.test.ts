@@ -107,7 +107,7 @@ describe('the screen', () => {
        r2    Waiting    ██········  21 % #2 for p1 40 s       3 min 40 s    2
        r4    Offline    for 2 min 05 s
        r5    Fault      ··········   ? % the motors draw too much
-       r10   Working    ████████··  80 %                                    2    Held
+       r10   Working    ████████··  80 %                                    2 Held
 
 
 

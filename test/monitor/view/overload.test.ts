@@ -50,3 +50,18 @@ test('a queue is no alarm if the pad has capacity, or if its robots keep working
   expect(queueFor(['p1'], 4)(10)).toEqual([]);
   expect(queueFor(['p1'], 2, { working: true })(10)).toEqual([]);
 });
+
+test('parked robots that take turns do not overload a pad', () => {
+  expect(queueFor(['p1'], 2, { parkedBy: 'schedule' })(10)).toEqual([]);
+});
+
+test.each([
+  [40, false],
+  [5, true],
+])(
+  'with parked robots at %i percent in the queue, a long stay is an alarm: %s',
+  (battery, isAlarm) => {
+    const alarms = queueFor(['p1'], 2, { parkedBy: 'schedule', battery })(370);
+    expect(alarms.some((alarm) => alarm.startsWith('long-stay'))).toBe(isAlarm);
+  },
+);

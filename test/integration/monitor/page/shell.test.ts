@@ -383,3 +383,15 @@ describe('the history view', () => {
     expect(to).toBeLessThan(Date.now() + 60_000);
   });
 });
+
+test('Park all commands every robot, and names those that refuse', async () => {
+  await passTokenInAddress();
+  answer = { schemaVersion: 1, ok: false, error: 'REASON' };
+  const before = hub.commands.length;
+  const fleet = page.locator('.fleet-commands');
+  await fleet.getByRole('button', { name: 'Park all' }).click();
+  await submit(fleet);
+  await fleet.locator('[data-ok="no"]').getByText('r2 (REASON)').waitFor();
+  const sent = hub.commands.slice(before).map(({ verb, member }) => `${verb} ${member}`);
+  expect(sent.sort()).toEqual(Object.keys(hub.view.robots).map((id) => `park ${id}`));
+});

@@ -1,0 +1,94 @@
+/** The buttons that park or resume all robots of the robot table. */
+import { useRef, useState } from 'preact/hooks';
+import { formatList, plural } from '../../view/format.ts';
+import type { Access } from '../access.ts';
+import { lookup } from '../lookup.ts';
+import type { Store } from '../store.ts';
+import { type FleetCommand, fleetCommands } from './command-options.ts';
+import { Confirm, type Outcome } from './commands.tsx';
+
+interface Props {
+  readonly ids: readonly string[];
+  readonly store: Store;
+  readonly access: Access;
+}
+
+/** This pace stays within the monitor's rate limit for commands (web/server.ts). */
+const BURST = 10;
+const INTERVAL_MS = 550;
+
+export function FleetCommands({ ids, store, access }: Props) {
+  const [chosen, setChosen] = useState<FleetCommand | null>(null);
+  const [busy, setBusy] = useState(false);
+  const [outcome, setOutcome] = useState<Outcome>(null);
+  const opener = useRef<HTMLElement | null>(null);
+  if (!store.commands.value || access.token.value === null) return null;
+  const commands = fleetCommands(ids.flatMap((id) => lookup(store.view.peek()?.robots, id) ?? []));
+  // The robots may have changed since the form was opened.
+  const current = busy ? chosen : commands.find(({ verb }) => verb === chosen?.verb);
+  const close = () => {
+    setChosen(null);
+    opener.current?.focus();
+  };
+  const send = async (command: FleetCommand, reason: string | null) => {
+    setChosen(command);
+    setBusy(true);
+    setOutcome({ ok: true, text: 'Sending. Keep this page open...' });
+    setOutcome(await sendToAll(access, command, reason));
+    setBusy(false);
+    close();
+  };
+  return (
+    <div class="fleet-commands">
+      <p class="buttons">
+        {commands.map((command) => (
+          <button
+            key={command.verb}
+            type="button"
+            aria-expanded={current?.verb === command.verb}
+            onClick={({ currentTarget }) => {
+              if (busy) return;
+              opener.current = currentTarget;
+              setOutcome(null);
+              setChosen(current?.verb === command.verb ? null : command);
+            }}
+          >
+            {command.title}
+          </button>
+        ))}
+      </p>
+      {current && (
+        <Confirm
+          key={current.verb}
+          commandText={current}
+          busy={busy}
+          live={store.live.value.up}
+          confirm={(reason) => void send(current, reason)}
+          cancel={close}
+        />
+      )}
+      <p aria-live="polite" class="fleet-outcome" data-ok={outcome?.ok === false ? 'no' : 'yes'}>
+        {outcome?.text}
+      </p>
+    </div>
+  );
+}
+
+async function sendToAll(
+  access: Access,
+  { verb, ids, title }: FleetCommand,
+  reason: string | null,
+): Promise<Outcome> {
+  const sent = [];
+  for (const member of ids) {
+    if (sent.length >= BURST) await new Promise((resolve) => setTimeout(resolve, INTERVAL_MS));
+    sent.push(access.command({ verb, member, reason }));
+  }
+  const failed = (await Promise.all(sent)).flatMap(({ ok, error }, at) =>
+    ok ? [] : `${ids[at]} (${error})`,
+  );
+  const text = `${title}: accepted by ${plural(ids.length - failed.length, 'robot')}`;
+  return failed.length === 0
+    ? { ok: true, text }
+    : { ok: false, text: `${text}, but not by ${formatList(failed)}` };
+}
