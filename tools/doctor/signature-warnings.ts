@@ -11,6 +11,7 @@ export function signatureWarnings(config: SwarmConfig): string[] {
   const buttons = [...buttonCommands('robots'), ...buttonCommands('pads')];
   return [
     ...unsignedRepairs(config),
+    ...unsignedParking(config),
     ...(telemetry.homeAssistant ? lockedOut(config, "Home Assistant's buttons", buttons) : []),
     ...(telemetry.vda5050 ? lockedOut(config, 'VDA 5050 actions', VDA_COMMANDS) : []),
   ];
@@ -24,6 +25,16 @@ function unsignedRepairs({ roster, signedCommands = [] }: SwarmConfig): string[]
   return [
     `any client that may publish commands can force a membership change without the key, which could put two robots on ${guarded.map(({ id }) => id).join(' or ')}; ` +
       `update all members to 0.5.0 or later, then set signedCommands: [${[...signedCommands, 'repair'].join(', ')}]`,
+  ];
+}
+
+/** An owner who protects these commands does not want any client to take robots out of work. */
+function unsignedParking({ signedCommands = [] }: SwarmConfig): string[] {
+  const related = signedCommands.find((name) => name === 'hold' || name === 'resume');
+  if (related === undefined || signedCommands.includes('park')) return [];
+  return [
+    `${related} must be signed, but any client that may publish commands can still park the robots; ` +
+      `set signedCommands: [${[...signedCommands, 'park'].join(', ')}]`,
   ];
 }
 

@@ -12,6 +12,7 @@ import {
   CHARGING,
   field,
   onOff,
+  PARKED,
   PROBLEM,
   padOccupied,
   padQueueLength,
@@ -78,6 +79,13 @@ export function robotEntities(): readonly Entity[] {
       template: onOff('held'),
     },
     {
+      platform: 'binary_sensor',
+      key: 'parked',
+      name: 'Parked',
+      icon: 'mdi:parking',
+      template: PARKED,
+    },
+    {
       platform: 'button',
       key: 'charge',
       name: 'Charge now',
@@ -97,6 +105,14 @@ export function robotEntities(): readonly Entity[] {
       name: 'Hold',
       icon: 'mdi:pause',
       verb: 'hold',
+      isSetting: true,
+    },
+    {
+      platform: 'button',
+      key: 'park',
+      name: 'Park',
+      icon: 'mdi:parking',
+      verb: 'park',
       isSetting: true,
     },
     {

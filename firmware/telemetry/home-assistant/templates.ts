@@ -21,6 +21,9 @@ export const CHARGING =
   "{{ {true: 'ON', false: 'OFF'}.get(phase == 'charging' and not value_json.get('standby')" +
   ' if flows is none and phase else flows) }}';
 
+/** ON while an operator or the schedule has parked the robot, in any phase. */
+export const PARKED = `{{ 'ON' if value_json.get('parkedBy') else 'OFF' }}`;
+
 /** ON if there is a fault or an alarm. */
 export const PROBLEM = `{{ 'ON' if value_json.get('fault') or value_json.get('alarm') else 'OFF' }}`;
 

@@ -1,18 +1,18 @@
 /**
- * Handles a message of instant actions. Two action types become commands to the member, three
+ * Handles a message of instant actions. Four action types become commands to the member, three
  * concern only this feed, and all others are refused in the state, as the standard requires.
  */
 
 import { errorMessage } from '../../../src/runtime/format.ts';
 import type { CommandOutcome } from '../command.ts';
 import type { Dialect } from './dialect.ts';
-import type { InstantActionTracker } from './instant-action-tracker.ts';
+import type { ActionVerb, InstantActionTracker } from './instant-action-tracker.ts';
 import { type InstantAction, parseInstantActions } from './instant-actions.ts';
 import type { MessageErrors } from './message-errors.ts';
 import type { RobotFacts } from './robot-facts.ts';
 
 /** The commands that instant actions become. */
-export const VDA_COMMANDS = ['charge', 'cancel', 'release'] as const;
+export const VDA_COMMANDS = ['charge', 'cancel', 'release', 'park', 'resume'] as const;
 
 export type CommandRunner = (
   verb: (typeof VDA_COMMANDS)[number],
@@ -32,6 +32,8 @@ interface InstantActionsOptions {
 }
 
 const NO_ORDER = 'there is no order to cancel: this robot does not accept orders';
+const NEEDS_OPERATOR =
+  'the robot is on hold, has a fault or has not reported yet; use roost resume';
 const TOO_MANY = 'too many actions are in progress';
 /** How a robot behind a gateway answers a command that its older version does not know. */
 const UNKNOWN_COMMAND = /^use charge\|/;
@@ -57,14 +59,21 @@ export function instantActionsHandler(
     const isUnknown = outcome.status === 'error' && UNKNOWN_COMMAND.test(outcome.error);
     return isUnknown ? options.onCommand('release') : outcome;
   };
-  const command = (action: InstantAction, verb: 'charge' | 'release') => {
+  const execute = (verb: ActionVerb): ReturnType<CommandRunner> => {
+    const facts = options.facts();
+    // A robot on a workbench must not be started by a fleet manager.
+    if (verb === 'resume' && (!facts || facts.held || facts.phase === 'fault'))
+      return { status: 'error', error: NEEDS_OPERATOR };
+    return verb === 'release' ? stop() : options.onCommand(verb);
+  };
+  const command = (action: InstantAction, verb: ActionVerb) => {
     if (tracker.begin(action, verb)) lastCommand = lastCommand.then(() => run(action, verb));
     else refuse(action, TOO_MANY);
   };
-  const run = async (action: InstantAction, verb: 'charge' | 'release') => {
+  const run = async (action: InstantAction, verb: ActionVerb) => {
     let outcome: CommandOutcome;
     try {
-      outcome = await (verb === 'charge' ? options.onCommand(verb) : stop());
+      outcome = await execute(verb);
     } catch (error) {
       outcome = { status: 'error', error: errorMessage(error) };
     }
@@ -83,6 +92,12 @@ export function instantActionsHandler(
         break;
       case 'stopCharging':
         command(action, 'release');
+        break;
+      case 'startParking':
+        command(action, 'park');
+        break;
+      case 'stopParking':
+        command(action, 'resume');
         break;
       case 'stateRequest':
         tracker.note(action, 'FINISHED', null);
@@ -123,7 +138,14 @@ export function instantActionsHandler(
   };
 }
 
-const SUPPORTED_TYPES = ['startCharging', 'stopCharging', 'stateRequest', 'clearInstantActions'];
+const SUPPORTED_TYPES = [
+  'startCharging',
+  'stopCharging',
+  'startParking',
+  'stopParking',
+  'stateRequest',
+  'clearInstantActions',
+];
 const SUPPORTED = SUPPORTED_TYPES.join(', ');
 
 function isSupported(actionType: string): boolean {

@@ -14,6 +14,8 @@ import type { RobotFacts } from './robot-facts.ts';
 /** These actions have no INITIALIZING state (VDA 5050, table of predefined actions). */
 type ActionStatus = 'RUNNING' | 'FINISHED' | 'FAILED';
 
+export type ActionVerb = 'charge' | 'release' | 'park' | 'resume';
+
 export interface ActionState {
   readonly actionId: string;
   readonly actionType: string;
@@ -24,7 +26,7 @@ export interface ActionState {
 
 interface Entry {
   readonly action: InstantAction;
-  readonly verb: 'charge' | 'release' | null;
+  readonly verb: ActionVerb | null;
   status: ActionStatus;
   result: string | null;
   /** The robot has accepted the command. */
@@ -82,7 +84,7 @@ export class InstantActionTracker {
   }
 
   /** Records an action that becomes a command. Returns false if too many are running. */
-  begin(action: InstantAction, verb: 'charge' | 'release'): boolean {
+  begin(action: InstantAction, verb: ActionVerb): boolean {
     const underWay = this.entries.filter(({ status }) => status === 'RUNNING');
     if (underWay.length >= MAX_UNDER_WAY) return false;
     this.push({
@@ -103,6 +105,7 @@ export class InstantActionTracker {
     if (entry?.status !== 'RUNNING') return;
     if (outcome.status === 'ok') {
       entry.taken = true;
+      if (entry.verb === 'park' || entry.verb === 'resume') this.end(entry, 'FINISHED', null);
       if (entry.verb === 'release') {
         this.supersede('canceled by stopCharging');
         this.outdated = facts;

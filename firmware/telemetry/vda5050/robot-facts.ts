@@ -18,6 +18,7 @@ export interface RobotFacts {
   readonly faultCode: string | null;
   readonly alarms: readonly { readonly code: string; readonly reason: string }[];
   readonly held: boolean;
+  readonly parkedBy: string | null;
   readonly standing: string | null;
   readonly leader: string | null;
   readonly epoch: number | null;
@@ -52,6 +53,7 @@ export function robotFacts(id: string, state: object): RobotFacts {
     faultCode: text(fields.faultCode),
     alarms: alarmsOf(fields),
     held: fields.held === true,
+    parkedBy: text(fields.parkedBy),
     standing: text(fields.standing),
     leader: text(fields.leader),
     epoch: typeof fields.epoch === 'number' && Number.isFinite(fields.epoch) ? fields.epoch : null,

@@ -109,7 +109,7 @@ function robotErrors(dialect: Dialect, { facts, actionsFull }: StateInput): VdaE
 
 /** For display only. The standard forbids basing decisions on it. */
 function information({ infoDescription }: Dialect, facts: RobotFacts): object[] {
-  const { phase, queued, waiting, pad, held, leader, epoch, via } = facts;
+  const { phase, queued, waiting, pad, held, parkedBy, leader, epoch, via } = facts;
   const found: object[] = [];
   const add = (
     infoType: string,
@@ -138,6 +138,8 @@ function information({ infoDescription }: Dialect, facts: RobotFacts): object[] 
   if (waiting !== null)
     add('waiting', 'INFO', waitSentence(waiting), { pad: waiting.pad, reason: waiting.reason });
   if (held) add('hold', 'INFO', 'on hold: the robot does not request a pad automatically');
+  if (parkedBy !== null)
+    add('parked', 'INFO', 'parked: the robot does not work until it is resumed', { by: parkedBy });
   if (leader !== null) add('leader', 'DEBUG', leader, { epoch: String(epoch ?? 0) });
   if (via !== null) add('gateway', 'DEBUG', via);
   return found;

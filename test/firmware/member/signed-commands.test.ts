@@ -50,3 +50,17 @@ test.each([
     expect(isHeld()).toBeFalsy();
   });
 });
+
+test('a gateway forwards only a signed park, and publishes who parked the robot', async () => {
+  await withSwarm({ ...OPTIONS, serial: true, set: ['signedCommands=[park]'] }, async (swarm) => {
+    const operator = new Operator(swarm);
+    const parkedBy = () => operator.json(topicOf('r1', 'state')).at(-1)?.parkedBy;
+    await swarm.startAll();
+    await swarm.run(60_000);
+    expect(await operator.command('r1', 'park')).toMatchObject({ code: 'signature-required' });
+    expect((await sendSigned(swarm, operator, 'r1', 'park')).reply).toEqual({ error: null });
+    await swarm.until('the state shows the parking', () => parkedBy() === 'operator');
+    await operator.command('r1', 'resume');
+    await swarm.until('the state shows its end', () => parkedBy() === undefined);
+  });
+});

@@ -84,7 +84,7 @@ describe('what is announced', () => {
 
   test('keys, which stand in databases and may not change', () => {
     expect(Object.keys(robot.payload.components).join(' ')).toBe(
-      'battery charging phase queue_place held charge release hold resume problem alarm alarm_code leader epoch',
+      'battery charging phase queue_place held parked charge release hold park resume problem alarm alarm_code leader epoch',
     );
     expect(Object.keys(pad.payload.components).join(' ')).toBe(
       'occupied robot queue_length phase power problem alarm alarm_code leader epoch',

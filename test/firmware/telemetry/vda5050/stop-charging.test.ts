@@ -1,4 +1,4 @@
-/** What `stopCharging` withdraws, with real members in virtual time. */
+/** What `stopCharging` withdraws, and the parking actions, with real members in virtual time. */
 
 import { describe, expect, test } from 'vitest';
 import type { VdaVersion } from '../../../../firmware/config/swarm-config.ts';
@@ -69,6 +69,22 @@ describe.each(
       },
     );
   }
+
+  test('startParking parks the robot, and stopParking resumes it unless it is on hold', () =>
+    scenario([30, 90], async (swarm, tool) => {
+      const act = async (id: string, type: string) => {
+        tool.send({ [id]: type });
+        await tool.ended(id);
+        return [tool.statuses()[id], 'parkedBy' in swarm.status('r2')];
+      };
+      expect(await act('a', 'startParking')).toEqual(['FINISHED', true]);
+      await tool.sees('operator');
+      expect(await act('b', 'stopParking')).toEqual(['FINISHED', false]);
+      await act('c', 'startParking');
+      await tool.operator.command('r2', 'hold');
+      await tool.sees('hold');
+      expect(await act('d', 'stopParking')).toEqual(['FAILED', true]);
+    }));
 
   test.each([
     ['waiting', 30],

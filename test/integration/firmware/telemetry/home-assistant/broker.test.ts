@@ -148,11 +148,11 @@ test('each button sends its command with Home Assistant as the sender', async ()
   for (const { command_topic, payload_press, qos, retain } of buttons) {
     await home.publishAsync(command_topic, payload_press!, { qos: qos!, retain: retain! });
   }
-  await until('all are obeyed', () => obeyed.length === 4);
-  expect(obeyed.map(({ verb }) => verb)).toEqual(['charge', 'release', 'hold', 'resume']);
+  await until('all are obeyed', () => obeyed.length === buttons.length);
+  expect(obeyed.map(({ verb }) => verb)).toEqual(['charge', 'release', 'hold', 'park', 'resume']);
   expect(new Set(obeyed.map(({ by }) => by))).toEqual(new Set(['Home Assistant']));
-  await until('all are answered', () => replies().length === 4);
-  expect(replies().map(({ text }) => JSON.parse(text).status)).toEqual(Array(4).fill('ok'));
+  await until('all are answered', () => replies().length === buttons.length);
+  expect(replies().map(({ text }) => JSON.parse(text).status)).toEqual(buttons.map(() => 'ok'));
 });
 
 const replies = () => seen.filter(({ topic }) => topic.endsWith('/reply'));
