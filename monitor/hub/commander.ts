@@ -9,6 +9,7 @@ import {
   type ReceivedReply,
   receivedReply,
 } from '../../src/runtime/command-sender.ts';
+import { memberOf } from '../view/members.ts';
 import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import type { HubPorts } from './ports.ts';
@@ -44,6 +45,8 @@ interface CommanderOptions {
 const MAX_PENDING = 64;
 const MAX_REPLY_BYTES = 8192;
 const STOP_REPLY = /\/(?:robots|pads)\/([\w-]{1,32})\/cmd\/stop\/reply$/;
+/** How released members and gateways refuse a newer command. They send no code. */
+const UNKNOWN_COMMAND = /^unknown command; |^use \w+\|/;
 
 interface PendingCommand {
   readonly topic: string;
@@ -108,6 +111,8 @@ export class Commander {
       const reply = await signer({ recipient: target.who, topic, payload }, exchange);
       if (reply === null) return failed('no-answer', await failure.promise);
       const { error, code } = reply;
+      if (UNKNOWN_COMMAND.test(error ?? ''))
+        return failed('refused', outdatedText(target.who, request, view));
       if (error !== null) return { ...failed('refused', error), ...(code && { code }) };
       return { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
     } finally {
@@ -137,6 +142,12 @@ export class Commander {
     const error = 'the monitor stopped before the reply arrived';
     for (const { fail } of this.waiting.values()) fail(error);
   }
+}
+
+function outdatedText(id: string, { verb }: MemberCommand, view: SwarmView): string {
+  const via = memberOf(view, id)?.via;
+  const subject = via && via !== id ? `${id} or its gateway ${via}` : id;
+  return `${subject} runs an older release of Roost that has no ${verb} command; update it with roost flash`;
 }
 
 const sendUnsigned: CommandSender = ({ payload }, exchange) => exchange(payload);

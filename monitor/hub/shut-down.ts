@@ -1,6 +1,7 @@
 /**
  * Shuts down a whole swarm gracefully. First all robots are held, then those on pads leave, and
  * only then do members stop: the other robots, the leader, the pads, and finally the gateway.
+ * A parked robot stays on a pad that keeps the others out.
  *
  * Each step is a command to the member itself. Every member that is not known to be offline is
  * asked, since a broker may have lost or withheld its status. A member counts as stopped only when
@@ -25,6 +26,8 @@ export interface ShutdownPlan {
   readonly robots: readonly string[];
   /** Only pads with a controller. */
   readonly pads: readonly string[];
+  /** The pads with the setting of that name. */
+  readonly waitUntilClear?: readonly string[];
   /** The member that forwards the others' telemetry and commands, or null if there is none. */
   readonly gateway: string | null;
   /** The time allowed for robots to leave their pads, and for each group to stop. */
@@ -73,6 +76,8 @@ export class Shutdown {
         );
       // A robot that refuses this sender's signature would not leave either.
       await this.clearPads(up.filter((id) => !isWrongKey(answers.get(id)!)));
+      for (const id of up.filter((one) => this.mayStayDocked(one)))
+        ports.log(`${id} is parked, and may stay on ${this.robot(id)!.pad ?? 'its pad'}`);
     }
     const leader = this.leaderOf(up);
     const last = (id: string) => id === leader || id === gateway;
@@ -98,7 +103,7 @@ export class Shutdown {
     const untilMs = ports.nowMs() + plan.timeoutMs;
     const released = new Set<string>();
     for (;;) {
-      const there = robots.filter((id) => isAtPad(this.robot(id)));
+      const there = robots.filter((id) => isAtPad(this.robot(id)) && !this.mayStayDocked(id));
       if (there.length === 0) return;
       if (ports.nowMs() > untilMs) {
         ports.log(`still at a pad: ${there.join(', ')}; stopping the swarm anyway`);
@@ -112,6 +117,19 @@ export class Shutdown {
       await this.all(toRelease, (id) => ports.command('release', id));
       await ports.sleep(POLL_MS);
     }
+  }
+
+  /**
+   * The robot decides when it stops. One that surely cannot stay must leave earlier, while the
+   * members that guard its way still run.
+   */
+  private mayStayDocked(id: string): boolean {
+    const robot = this.robot(id);
+    if (!robot?.parkedBy || robot.phase !== 'charging') return false;
+    const { pads, waitUntilClear = [] } = this.plan;
+    const sensing = pads.filter((pad) => typeof this.ports.view().pads[pad]?.contact === 'boolean');
+    // The view may not know the robot's pad yet.
+    return [...sensing, ...waitUntilClear].some((pad) => pad === (robot.pad ?? pad));
   }
 
   private async stop(members: readonly string[]): Promise<void> {

@@ -51,13 +51,15 @@ export class Tally {
     this.corridors = new Set(pads.filter(({ corridor }) => corridor).map(({ id }) => id));
   }
 
-  event(record: TraceRecord): void {
+  /** A parked robot loses no work in a queue, so its waits are not counted. */
+  event(record: TraceRecord, { isParked = false } = {}): void {
     const { from, pad } = record;
     const zone = this.zones.get(from);
     const isController = from === pad && this.stays.has(pad);
     if (record.event === 'mint' && (zone !== undefined || isController)) this.tokens += 1;
     if (zone === undefined) return;
     this.noteGap(record);
+    if (isParked) this.asking.delete(`${from} ${pad}`);
     if (['enter', 'renew', 'exit'].includes(record.event)) this.stays.get(pad)?.take(record);
     switch (record.event) {
       case 'leader':
@@ -66,7 +68,7 @@ export class Tally {
         this.leaders += 1;
         break;
       case 'request':
-        this.asking.set(`${from} ${pad}`, record.mono);
+        if (!isParked) this.asking.set(`${from} ${pad}`, record.mono);
         break;
       case 'enter':
         this.enter(record);

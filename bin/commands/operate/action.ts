@@ -1,13 +1,17 @@
-/** `roost hold`, `resume`, `charge`, `release`, `drain` and `lead`: one command to one member. */
+/** Operator commands, such as `roost hold`, to one member. */
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor, onFile } from '../../../firmware/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { ORDERS } from '../../../src/roles/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
 import { defaultReplyTimeout, openCommandConnection } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import { parkWarnings } from './park-warnings.ts';
 import { findTarget, type Target } from './targets.ts';
+
+const PARKED_ON_HOLD = 'is parked, and stands still until you resume it';
 
 export async function run(typed: string, command: OperatorCommand): Promise<void> {
   const { verb } = command;
@@ -20,12 +24,15 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
   const swarm = openCommandConnection(zones, verb, {
     replyWithinMs: timeoutMs,
-    members: involvedMembers(zones, target),
+    members: [...involvedMembers(zones, target), ...(verb === 'park' ? padIds(zones) : [])],
   });
   try {
     const reply =
       (await whyNotReady(swarm)) ?? (await deliver(swarm, target, { ...command, timeoutMs }));
-    printReply(target, reply, { ...command, accepted });
+    const view = swarm.view();
+    const staysHeld = verb === 'park' && view.robots[target.id]?.held;
+    printReply(target, reply, { ...command, accepted: staysHeld ? PARKED_ON_HOLD : accepted });
+    if (verb === 'park') for (const text of parkWarnings([target], view, command.config)) say(text);
   } finally {
     await swarm.close();
   }
@@ -60,9 +67,15 @@ function involvedMembers(zones: readonly SwarmConfig[], { id, kind }: Target): s
   return [id, ...gateways, ...leaders];
 }
 
+function padIds(zones: readonly SwarmConfig[]): string[] {
+  return zones.flatMap(({ roster }) => roster.pads.map(({ id }) => id));
+}
+
 function mismatchMessage({ id, kind }: Target, { verb, config }: OperatorCommand): string {
   if (verb === 'charge')
     return `${id} has no controller to switch its power (guard: robots); specify the robot that should charge instead`;
+  if (verb === 'park')
+    return `${id} is a pad, and only a robot can be parked; to take it out of service, run: ${commandFor('hold', id, onFile(config))}`;
   return kind === 'robot'
     ? `${id} is a robot, and only a pad can be drained; to keep it off the pads, run: ${commandFor('hold', id, onFile(config))}`
     : `${id} is a pad, and ${verb} applies only to robots`;

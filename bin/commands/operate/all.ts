@@ -1,10 +1,11 @@
-/** `roost hold --all` and `roost resume --all`: one command to every robot and pad. */
+/** `roost hold`, `park` and `resume` with `--all`: one command to every member that it applies to. */
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { onFile } from '../../../firmware/index.ts';
 import { hasNoTrace } from '../../../monitor/hub/shut-down.ts';
 import { isRemoved, memberOf } from '../../../monitor/view/members.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
+import { type OperatorVerb, PAD_ORDERS } from '../../../src/roles/index.ts';
 import { ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import {
@@ -13,6 +14,7 @@ import {
   openCommandConnection,
 } from './connection.ts';
 import { deliver, EXIT_CODES, type OperatorCommand, type Reply, whyNotReady } from './deliver.ts';
+import { parkWarnings } from './park-warnings.ts';
 import { findTarget, type Target, targetsOf } from './targets.ts';
 
 interface Result extends Target, Reply {
@@ -22,6 +24,11 @@ interface Result extends Target, Reply {
 
 /** Per zone. A leader, which executes the commands for bare pads, accepts no more at once. */
 const MAX_CONCURRENT = 16;
+const HEADINGS: Partial<Record<OperatorVerb, string>> = {
+  hold: 'On hold',
+  park: 'Parked',
+  resume: 'Resumed',
+};
 
 export async function run(without: readonly string[], command: OperatorCommand): Promise<void> {
   const { verb } = command;
@@ -44,7 +51,15 @@ export async function run(without: readonly string[], command: OperatorCommand):
     const members = results.map(({ id, outcome, error, code }) => ({ id, outcome, error, code }));
     const document = { schemaVersion: 1, verb, ok: outcome === 'ok', outcome, error, members };
     if (command.json) process.stdout.write(`${JSON.stringify(document)}\n`);
-    else printResults(results, before, command);
+    else printResults(results, command);
+    const done = results.filter((result) => result.outcome === 'ok');
+    if (verb === 'park') for (const text of parkWarnings(done, before, command.config)) say(text);
+    if (verb !== 'resume' && !command.json) {
+      const unaddressed = recipients
+        .flat()
+        .filter(({ id }) => !results.some((one) => one.id === id));
+      noteEarlierHolds([...done, ...unaddressed], before, command);
+    }
     if (error !== null) throw new ExitError(error, EXIT_CODES[outcome]);
   } finally {
     await swarm.close();
@@ -83,7 +98,7 @@ async function sendToZone(
     return { ...target, ...reply, isExcused: isSpare || member?.looked === true };
   };
   const robots = targets.filter(({ kind }) => kind === 'robot');
-  const pads = targets.filter(({ kind }) => kind !== 'robot');
+  const pads = targets.filter(({ kind }) => kind !== 'robot' && PAD_ORDERS.includes(command.verb));
   const results: Result[] = [];
   for (const group of command.verb === 'hold' ? [robots, pads] : [pads, robots])
     for (let from = 0; from < group.length; from += MAX_CONCURRENT)
@@ -101,23 +116,25 @@ function summaryOf(results: readonly Result[], { verb }: OperatorCommand): Reply
   };
 }
 
-function printResults(
-  results: readonly Result[],
-  before: SwarmView,
-  { verb, config }: OperatorCommand,
-): void {
+function printResults(results: readonly Result[], { verb }: OperatorCommand): void {
   const done = results.filter(({ outcome }) => outcome === 'ok');
-  if (done.length > 0)
-    process.stdout.write(`${verb === 'hold' ? 'On hold' : 'Resumed'}: ${labelsOf(done)}\n`);
+  if (done.length > 0) process.stdout.write(`${HEADINGS[verb]}: ${labelsOf(done)}\n`);
   for (const { label, outcome, error, isExcused } of results) {
     if (outcome === 'refused') say(`${label} refused: ${error}`);
     else if (error !== null) say(isExcused ? `skipped ${label}, which is not running` : error);
   }
-  // Such a robot may be on a workbench, and must not drive off with the others in the morning.
-  const held = done.filter(
+}
+
+/** Such a robot may be on a workbench, and must not drive off with the others in the morning. */
+function noteEarlierHolds(
+  members: readonly Target[],
+  before: SwarmView,
+  { config }: OperatorCommand,
+): void {
+  const held = members.filter(
     ({ id }) => before.robots[id]?.held ?? (before.pads[id]?.service ?? 'open') !== 'open',
   );
-  if (verb !== 'hold' || held.length === 0 || held.length === done.length) return;
+  if (held.length === 0 || held.length === members.length) return;
   const ids = held.map(({ id }) => id).join(',');
   say(
     `already on hold: ${labelsOf(held)}; to resume only the others, run: roost resume --all --without ${ids}${onFile(config)}`,

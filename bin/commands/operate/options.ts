@@ -35,14 +35,15 @@ export function addOperatorCommands(program: Command): void {
 
 function addVerb(program: Command, verb: OperatorVerb): void {
   const { help, result } = ORDERS[verb];
-  const takesAll = verb === 'hold' || verb === 'resume';
+  const takesAll = ['hold', 'park', 'resume'].includes(verb);
+  const kinds = Object.keys(result!);
   const command = addSwarmOptions(program.command(verb))
     .description(help!)
-    .argument(takesAll ? '[id]' : '<id>', `ID or name of a ${Object.keys(result!).join(' or ')}`)
+    .argument(takesAll ? '[id]' : '<id>', `ID or name of a ${kinds.join(' or ')}`)
     .option('--reason <text>', 'reason to record in the logbook', reasonText);
   if (takesAll)
     command
-      .option('--all', `${verb} every robot and pad`)
+      .option('--all', `${verb} every ${kinds.join(' and ')}`)
       .option(
         '--without <ids>',
         'with --all: skip these members (comma-separated)',
@@ -52,7 +53,7 @@ function addVerb(program: Command, verb: OperatorVerb): void {
     .addHelpText('after', HELP)
     .action(async (id, { patience: timeoutMs, all = false, without = [], ...options }) => {
       if (all === (id !== undefined))
-        command.error('error: specify either one robot or pad, or --all');
+        command.error(`error: specify either one ${kinds.join(' or ')}, or --all`);
       if (!all && without.length > 0) command.error('error: --without requires --all');
       const order = { set: [], ...options, verb, timeoutMs };
       if (all) await (await import('./all.ts')).run(without, order);

@@ -67,6 +67,7 @@ function planOf(
     pads: listedPads(roster)
       .filter(({ guard }) => guard === 'controller')
       .map(({ id }) => id),
+    waitUntilClear: roster.pads.filter((pad) => pad.waitUntilClear).map(({ id }) => id),
     gateway: telemetry?.gateway ?? null,
     timeoutMs: patience ?? TIMEOUT_MS,
   };

@@ -5,6 +5,9 @@ import { duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
 const HELP = `
+Robots leave their pads first, but a parked robot stays on a pad that has a
+contact sensor or waitUntilClear.
+
 Members that run as systemd services stay stopped until you start the service
 or reboot the board. If some members do not stop, the command lists them and
 exits with code 5.`;

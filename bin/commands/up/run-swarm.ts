@@ -72,7 +72,8 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const watch = watchSwarm(zones, 'up', {
     onEvent(event) {
       hasEvents = true;
-      tally.event(event);
+      const isOfWait = event.event === 'request' || event.event === 'enter';
+      tally.event(event, { isParked: isOfWait && !!watch.view().robots[event.from]?.parkedBy });
       if (isDrawn || json) return;
       const line = plainLine(event, watch.view().pads[String(event.pad)]);
       if (line !== null) stdout.write(line);
@@ -116,7 +117,13 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const summary = tally.summary((performance.now() - startedMs) / 1000);
   const isBlind = !hasEvents && !watch.view().broker.up;
   if (isBlind) say('warning: no telemetry was received, so the summary is empty');
-  say('stopping after the robots have left their pads (press Ctrl-C to stop immediately)');
+  const { robots: views } = watch.view();
+  const exception = robots.some((id) => views[id]?.parkedBy)
+    ? ', except parked robots that can stay docked'
+    : '';
+  say(
+    `stopping after the robots have left their pads${exception} (press Ctrl-C to stop immediately)`,
+  );
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => supervisor.hurry());
   await supervisor.stop();
   await watch.link.close();

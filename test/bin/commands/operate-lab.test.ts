@@ -148,3 +148,54 @@ describe('acknowledge', () => {
     expect((await roost('acknowledge r1', '50ms')).code).toBe(5);
   });
 });
+
+describe('park', () => {
+  test.each(['park r2', 'park --all'])(
+    '%s goes only to robots, and warns of nothing',
+    async (line) => {
+      const { roost, sent } = await openLab();
+      expect(await roost(line)).toMatchObject({ code: 0, stderr: '' });
+      expect(sent).toEqual(line === 'park r2' ? ['r2'] : ['r1', 'r2', 'r3']);
+    },
+  );
+
+  test.each(['park r1', 'park --all'])('%s names the holds that prevent charging', async (line) => {
+    const { roost, report } = await openLab();
+    report('r1', 'online', { held: true });
+    report('p2', 'online', { phase: 'held', pads: [{ pad: 'p2', service: 'held', lease: null }] });
+    const { code, stdout, stderr } = await roost(line);
+    expect(code).toBe(0);
+    expect(
+      stdout + stderr.replace(/\S*\/roost /g, 'roost ').replace(/ -c \S+/g, ''),
+    ).toMatchSnapshot();
+  });
+
+  test('a pad is a usage error, and an offline robot is unreachable', async () => {
+    const { roost, report, sent } = await openLab();
+    report('r2', 'offline');
+    expect(await roost('park p1')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('hold p1'),
+    });
+    expect(await roost('park r2')).toMatchObject({
+      code: 4,
+      stderr: expect.stringContaining('r2 is offline'),
+    });
+    expect(sent).toEqual([]);
+  });
+
+  test.each([
+    'unknown command; it is one of charge, release',
+    'unknown command; use one of charge, release',
+    'unknown command; this member may need an update',
+    'use charge|release',
+  ])('the refusal %j of an older release becomes the advice to update', async (error) => {
+    const { roost, answers } = await openLab();
+    answers.r2 = { status: 'error', error };
+    expect(await roost('park --all')).toMatchObject({
+      code: 3,
+      stdout: 'Parked: Rosie (r1), r3\n',
+      stderr: expect.stringMatching(/r2 runs an older release.*roost flash/),
+    });
+  });
+});

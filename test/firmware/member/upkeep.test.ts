@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { newFold } from '../../../monitor/host/new-fold.ts';
 import { Commander } from '../../../monitor/hub/commander.ts';
 import { Shutdown, type ShutdownResult } from '../../../monitor/hub/shut-down.ts';
-import { Operator } from './operator.ts';
+import { Operator, topicOf } from './operator.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
 const OPTIONS = { batteries: [30, 30, 30], telemetry: true };
@@ -77,10 +77,40 @@ test('a shutdown stops the leader and the pad last, and the next start needs no 
   });
 });
 
+test.each([
+  [
+    'stays on a pad that waits until it is clear, on standby',
+    { batteries: [95, 95, 95], waitUntilClear: true },
+  ],
+  ['stays on such a pad during a top-up', { batteries: [60, 95, 95], waitUntilClear: true }],
+  ['stays on such a pad while others wait', { waitUntilClear: true }],
+  ['stays on such a pad without a controller', { waitUntilClear: true, guard: 'robots' }],
+  ['leaves any other pad, also through a corridor', { waitUntilClear: false, corridor: true }],
+] as const)('in a shutdown, a parked robot %s', async (_what, options) => {
+  await withSwarm({ ...OPTIONS, ...options }, async (swarm) => {
+    const operator = new Operator(swarm);
+    await swarm.startAll();
+    await swarm.leads('r3');
+    for (const id of swarm.robots) await operator.command(id, 'park');
+    await swarm.run(3 * MINUTE_MS);
+    const startMs = swarm.nowMs;
+
+    expect((await shutDown(swarm)).left).toEqual({});
+    expect(swarm.nowMs - startMs).toBeLessThan(options.waitUntilClear ? 5000 : MINUTE_MS);
+    const places = swarm.robots.map((id) => operator.json(topicOf(id, 'state')).at(-1)!.place);
+    expect(places.sort()).toEqual(['away', 'away', options.waitUntilClear ? 'docked' : 'away']);
+
+    await swarm.startAll();
+    await swarm.run(1000);
+    for (const id of swarm.robots)
+      expect(swarm.status(id)).toMatchObject({ parkedBy: 'operator', held: false });
+  });
+});
+
 /** The parts of `roost shutdown`, on the swarm's broker and clock. */
 async function shutDown(swarm: VirtualSwarm): Promise<ShutdownResult> {
   const { schedule, config, robots } = swarm;
-  const { wallMs } = swarm.machine('p1').platform();
+  const { wallMs } = swarm.machine('r1').platform();
   const { fold, ingest } = newFold([config]);
   let transactions = 0;
   const commander = new Commander({
@@ -112,7 +142,13 @@ async function shutDown(swarm: VirtualSwarm): Promise<ShutdownResult> {
   // The retained states arrive meanwhile.
   await swarm.run(400);
   const shutdown = new Shutdown(
-    { robots, pads: ['p1'], gateway: null, timeoutMs: MINUTE_MS },
+    {
+      robots,
+      pads: swarm.members.filter((id) => !robots.includes(id)),
+      waitUntilClear: config.roster.pads.filter((pad) => pad.waitUntilClear).map(({ id }) => id),
+      gateway: null,
+      timeoutMs: MINUTE_MS,
+    },
     {
       view: () => fold.view(),
       command: (verb, member) =>

@@ -94,3 +94,12 @@ test("a controller's token counts as minted", () => {
   for (const from of ['p1', 'r1', 'stranger']) emit('mint', from, 'p1', 1000);
   expect(summary().tokens).toBe(2);
 });
+
+test.each(['request', 'enter'])('a wait is not counted if the robot is parked at its %s', (at) => {
+  const { tally, summary } = tallyOf();
+  for (const event of ['request', 'enter']) {
+    const record = { v: 1, t: 0, boot: 1, seq: 1, event, from: 'r1', pad: 'p1', mono: 0 } as const;
+    tally.event(record, { isParked: event === at });
+  }
+  expect(summary()).toMatchObject({ entries: 1, waitMaxMs: null });
+});

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandResult } from '../../../../monitor/hub/commander.ts';
 import { Shutdown, type ShutdownPlan } from '../../../../monitor/hub/shut-down.ts';
-import type { MemberView, RobotView, SwarmView } from '../../../../monitor/view/view.ts';
+import type { PadView, RobotView, SwarmView } from '../../../../monitor/view/view.ts';
 import { pad, robot, view } from '../../../monitor/top/a-view.ts';
 
 const OK: CommandResult = { schemaVersion: 1, ok: true, error: null, outcome: 'ok' };
@@ -24,7 +24,7 @@ class Stage {
   /** A member that refuses the sender's signature. */
   foreign: string | null = null;
   /** Overrides for members that have not gone offline. */
-  readonly shown: Record<string, Partial<MemberView>> = {};
+  readonly shown: Record<string, Partial<RobotView & PadView>> = {};
   private readonly offline = new Set<string>();
   private readonly deaf: ReadonlySet<string>;
   private clearAtMs = Number.POSITIVE_INFINITY;
@@ -106,6 +106,20 @@ describe('a swarm is shut down', () => {
     expect((await stage.run()).left).toEqual({ r2: 'wrong key' });
     expect(stage.asked.filter((line) => line.endsWith('r2'))).toEqual(['quiesce r2', 'stop r2']);
   });
+
+  it.each([
+    [true, false],
+    [null, true],
+  ])(
+    'with a parked robot on a pad whose contact is %s, which is released: %s',
+    async (contact, isReleased) => {
+      const stage = new Stage();
+      stage.shown.r2 = { parkedBy: 'operator' };
+      stage.shown.p1 = { contact };
+      await stage.run();
+      expect(stage.asked.includes('release r2')).toBe(isReleased);
+    },
+  );
 
   it('without those that are not there', async () => {
     const end = await new Stage([], ['r1', 'p1']).run();
