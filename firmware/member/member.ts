@@ -28,7 +28,7 @@ import type { OpenedRadio, RadioOpener } from '../radio/transport.ts';
 import { type CommandedEnd, Commands } from '../telemetry/commands.ts';
 import { type MemberHealth, memberHealth } from '../telemetry/health.ts';
 import type { ListenAddress, Metrics, MetricsOptions } from '../telemetry/metrics.ts';
-import { isUpdating } from '../update/flashed.ts';
+import { successorKeepsCharge } from '../update/flashed.ts';
 import { withLevels } from '../update/live-settings.ts';
 import { AlarmLimit } from './alarm-limit.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
@@ -329,8 +329,9 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.resources.service.stopping(leaveMs + this.lingerMs + END_MS);
     const { platform, body } = this.resources;
     const mustUndock = (body as Body).mustUndock || this.commandedEnd?.how === 'travel';
-    const isUpdate = !this.commandedEnd && isUpdating(platform.disk);
-    const charge = (mustUndock || isUpdate) && { keepsCharge: !mustUndock };
+    const byGuard = this.commandedEnd ? undefined : successorKeepsCharge(platform.disk);
+    const keepsCharge = !mustUndock && byGuard;
+    const charge = keepsCharge !== undefined && { keepsCharge };
     this.feed({ type: 'stop', reason, now: this.stops > 1, ...charge });
     if (this.stops > 1) return;
     this.overdue = this.timers.setTimeout(() => {

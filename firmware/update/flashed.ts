@@ -27,12 +27,16 @@ export function readFlashed(swarmFile: string, disk: Pick<Disk, 'read'>): Flashe
   return { digest, fixedDigest: value('FIXED'), stamp: `${digest}-${value('FLASHED') ?? 0}` };
 }
 
-/** Whether the guard is stopping this member only to start its next deployment. */
-export function isUpdating(
+/**
+ * Whether the deployment for which the guard is stopping this member can continue a charge.
+ * Undefined for any other stop.
+ */
+export function successorKeepsCharge(
   disk: Pick<Disk, 'exists'>,
   env: NodeJS.ProcessEnv = process.env,
-): boolean {
-  return (
-    env.ROOST_HEALTH !== undefined && disk.exists(join(env.ROOST_ROOT || '/', 'run/roost-updating'))
-  );
+): boolean | undefined {
+  const isMarked = (name: string): boolean =>
+    env.ROOST_HEALTH !== undefined && disk.exists(join(env.ROOST_ROOT || '/', 'run', name));
+  if (isMarked('roost-updating')) return true;
+  return isMarked('roost-replacing') ? false : undefined;
 }

@@ -121,7 +121,7 @@ member_unit() {
 stop_members() {
   # shellcheck disable=SC2086 # Several units.
   systemctl_ stop $MEMBER_UNITS || true
-  rm -f "$UPDATING"
+  rm -f "$UPDATING" "$REPLACING"
 }
 
 # Those of the current deployment; doesn't wait until they are ready.

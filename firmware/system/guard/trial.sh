@@ -177,6 +177,7 @@ switch_to_trial() {
 # A docked robot keeps charging if deployment $1 runs the same member and must rejoin its peers. With a new link or key, it
 # could not renew its lease.
 stop_for() {
+  : >"$REPLACING"
   case $(get need "$TRIAL") in
     *radio=joined*) [ "$(get ROOST_ID "$DEPLOYMENTS/$1/etc/member.env")" != "$(get id "$HEALTH")" ] || : >"$UPDATING" ;;
   esac

@@ -142,3 +142,21 @@ describe('settings from MQTT', () => {
     expect(log.warn).toHaveBeenCalledOnce();
   });
 });
+
+test.each([true, false])(
+  'a parked robot undocks only for a new identity: %s',
+  async (isReplaced) => {
+    vi.stubEnv('ROOST_HEALTH', join(scratch, 'health'));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const set = ['charging.schedule=[{ from: "00:00", to: "24:00", park: true }]'];
+    await withSwarm({ batteries: [34], waitUntilClear: true, set }, async (swarm) => {
+      await swarm.startAll();
+      await swarm.nextCharge();
+      await swarm.run(MINUTE_MS);
+      if (isReplaced) swarm.machine('r1').files.set('/run/roost-replacing', Buffer.alloc(0));
+      swarm.stop('r1', 'SIGTERM');
+      await swarm.stopped('r1');
+      expect(swarm.lines({ event: 'release' })).toHaveLength(isReplaced ? 1 : 0);
+    });
+  },
+);
