@@ -57,7 +57,7 @@ export class FleetLedger implements Observer {
         );
         break;
       case 'request':
-        if (!this.isPad(event.pad) || this.askedMs.has(host)) break;
+        if (!this.isPad(event.pad) || this.askedMs.has(host) || host.isParked) break;
         this.askedMs.set(host, this.nowMs);
         break;
       case 'enter':
@@ -70,6 +70,11 @@ export class FleetLedger implements Observer {
         this.endWait(host);
         break;
     }
+  }
+
+  /** A parked robot has no work to lose, so it does not count as waiting. */
+  onDrive(host: Host): void {
+    if (host.isParked) this.endWait(host);
   }
 
   onDock(host: Host): void {

@@ -21,6 +21,8 @@ export interface RobotHistory {
   /** Exact, whereas `waiting` may have merged neighbouring spans. */
   readonly waitingMs: number;
   readonly longestWaitMs: number;
+  /** A parked robot has no work to lose, so it never counts as waiting. */
+  readonly parkedMs: number;
   readonly lowestBattery: number;
   readonly workedMs: number;
   readonly dockings: number;

@@ -28,6 +28,8 @@ class RobotTrack {
   sinceMs = 0;
   pad = 0;
   isToldToWait = false;
+  /** The time of the last update, if the robot was parked then. */
+  parkedAtMs: number | null = null;
   battery: Point[] = [];
   readonly spans = { waiting: [] as [number, number][], charging: [] as [number, number][] };
   readonly interruptions: Point[] = [];
@@ -35,6 +37,7 @@ class RobotTrack {
   readonly totals = {
     waitingMs: 0,
     longestWaitMs: 0,
+    parkedMs: 0,
     lowestBattery: 100,
     dockings: 0,
     chargesInterrupted: 0,
@@ -163,7 +166,9 @@ export class HistoryRecorder implements Observer {
     track.totals.lowestBattery = Math.min(track.totals.lowestBattery, percent);
     track.battery.push([this.nowMs, percent]);
     if (track.battery.length > 8 * CURVE_INTERVALS) track.battery = this.thin(track.battery);
-    const away = track.isToldToWait && host.alive ? 'waiting' : 'away';
+    track.totals.parkedMs += this.nowMs - (track.parkedAtMs ?? this.nowMs);
+    track.parkedAtMs = host.isParked ? this.nowMs : null;
+    const away = track.isToldToWait && host.alive && !host.isParked ? 'waiting' : 'away';
     const { dockState } = body;
     const state = dockState === 'away' ? away : dockState === 'docked' ? 'charging' : 'driving';
     if (state === track.state) return;

@@ -8,6 +8,7 @@ import {
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
+  TOP_UP_PERCENT,
   targetsOf,
 } from '../../src/roles/charging/index.ts';
 import { USUAL_PACE } from '../../src/roles/index.ts';
@@ -177,9 +178,6 @@ function steadyState(
   return { outlook: outlookAt(high), dockPercent: high };
 }
 
-/** A parked robot without a pad charges again this far below `chargeTo`. */
-const PARKED_SAG_PERCENT = 10;
-
 /** The fleet's mean battery level before a window of the schedule, and at its end. */
 function windowOutlookOf(
   robots: number,
@@ -194,7 +192,7 @@ function windowOutlookOf(
   const usual = steadyState(robots, pads, withOverrides(profile, null));
   const usualPercent = (usual.dockPercent + profile.chargeTo) / 2;
   const steadyPercent = park
-    ? levels.chargeTo - ((1 - docked) * PARKED_SAG_PERCENT) / 2
+    ? levels.chargeTo - ((1 - docked) * TOP_UP_PERCENT) / 2
     : (steadyState(robots, pads, levels).dockPercent + levels.chargeTo) / 2;
   const minutes =
     (minuteOfDay(window.to)! - minuteOfDay(window.from)! + MINUTES_PER_DAY) % MINUTES_PER_DAY;

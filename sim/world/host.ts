@@ -205,9 +205,9 @@ export class Host implements BodyOwner, SlotHost {
     return this.alive ? (this.durable?.standing ?? null) : null;
   }
 
-  /** What the robot publishes, whether an operator or the schedule has parked it. */
+  /** The running robot knows that an operator or the schedule has parked it. */
   get isParked(): boolean {
-    return this.role?.describe().parkedBy !== undefined;
+    return this.role?.isParked ?? false;
   }
 
   /** The state that the process has loaded or last saved holds an operator's `park`. */

@@ -27,6 +27,7 @@ import {
   midpointOf,
   SETTLE_MS,
   type Targets,
+  TOP_UP_PERCENT,
   targetsOf,
   topsUp,
   urgencyOf,
@@ -38,7 +39,6 @@ import {
   lacksCharge,
   type RequestReason,
   requestReason,
-  TOP_UP_PERCENT,
 } from './charging/request-timing.ts';
 import { TurnRecord } from './charging/turn-record.ts';
 import type { Demand, Phase } from './robot-state.ts';

@@ -152,6 +152,10 @@ export class Robot implements Role {
     );
   }
 
+  get isParked(): boolean {
+    return this.parking.isOn;
+  }
+
   nextDeadlineMs(): number | null {
     const never = Number.POSITIVE_INFINITY;
     const ownMs = this.isSettled ? null : this.machine.dueMs;

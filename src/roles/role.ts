@@ -75,6 +75,8 @@ export type RoleOutput =
   | { readonly do: 'finished' };
 
 export interface Role {
+  /** Only for a robot. Unlike `describe`, this is cheap enough to ask at every step. */
+  readonly isParked?: boolean;
   /** Processes one input at `nowMs`, and returns the resulting outputs in order. */
   step(input: RoleInput, nowMs: number): readonly RoleOutput[];
   /** When the role needs a `tick`; null for never. */

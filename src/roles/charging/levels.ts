@@ -132,6 +132,8 @@ export interface Targets {
   readonly idleTopsUp: boolean;
 }
 
+/** Contacts wear, so a top-up should have room for this many percent. */
+export const TOP_UP_PERCENT = 10;
 /** A top-up that starts closer than this to `chargeTo` would end as soon as it has begun. */
 const MIN_TOP_UP_PERCENT = 5;
 

@@ -3,7 +3,7 @@
  * the robot's own state. When a docked robot leaves is decided in charge-verdict.ts.
  */
 import type { BodyReport } from '../body.ts';
-import { type ChargingSettings, midpointOf, type Targets } from './levels.ts';
+import { type ChargingSettings, midpointOf, type Targets, TOP_UP_PERCENT } from './levels.ts';
 
 export type RequestReason =
   /** The battery is low. The robot stops working while it waits. */
@@ -61,8 +61,6 @@ const MARGIN = 1.25;
  * Percent to use after a visit before the next early request, or the robot would return at once.
  */
 const USED_SINCE_VISIT = 5;
-/** Contacts wear, so a top-up should have room for this many percent. */
-export const TOP_UP_PERCENT = 10;
 /** A busy robot gives up its job this many percent above `criticalBelow`. */
 const BUSY_RESERVE = 3;
 /** Hysteresis: a battery recovers slightly once the job has stopped. */

@@ -56,3 +56,13 @@ if (isCampaign())
       result.outcomes.chargesCompleted,
     );
   });
+
+test('parked robots do not count as waiting', () => {
+  const schedule = [{ from: '00:00', to: '24:00', park: true }];
+  const { history, fleet } = record({ robots: 3, speed: 600, forMs: 20_000, schedule });
+  for (const { waitingMs, parkedMs } of history.robots) {
+    expect(waitingMs).toBe(0);
+    expect(parkedMs / history.endMs).toBeGreaterThan(0.9);
+  }
+  expect(fleet.robots.map(({ longestWaitMs }) => longestWaitMs)).toEqual([0, 0, 0]);
+});

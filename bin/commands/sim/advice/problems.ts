@@ -9,7 +9,7 @@ export interface Measures {
   readonly critical: number;
   /** How far all batteries stayed above `criticalBelow`, in points. */
   readonly reserve: number;
-  /** Shares of all robots' time. */
+  /** Shares of the time in which the robots were not parked. */
   readonly waitShare: number;
   readonly workShare: number;
   readonly leasesLost: number;
@@ -20,7 +20,7 @@ export interface Measures {
 export function measure({ robots, endMs }: ZoneHistory): Measures {
   const sum = (of: (robot: ZoneHistory['robots'][number]) => number): number =>
     robots.reduce((total, robot) => total + of(robot), 0);
-  const totalMs = Math.max(1, robots.length * endMs);
+  const totalMs = Math.max(1, robots.length * endMs - sum(({ parkedMs }) => parkedMs));
   return {
     ranEmpty: sum(({ ranEmpty }) => ranEmpty),
     critical: sum(({ lowestBattery, levels }) => Number(lowestBattery <= levels.criticalBelow)),
