@@ -12,13 +12,14 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { getPriority, setPriority } from 'node:os';
-import { join, resolve } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import type { ProgramConnection } from './link.ts';
 
 type Command = ProgramConnection & { kind: 'program' };
 
 const OOM_SCORE = '/proc/self/oom_score_adj';
 const KILLED_FIRST = '1000';
+const PYTHON_MODULE_FOLDER = join(import.meta.dirname, '../../python/src');
 
 export function launch(command: Command): ChildProcessWithoutNullStreams {
   const [file, ...args] = command.program;
@@ -43,7 +44,7 @@ function withOomScore<T>(score: string, start: () => T): T {
   }
 }
 
-/** Omits Roost's secrets and systemd variables, and turns off Python's output buffering. */
+/** Omits Roost's secrets and systemd variables, and sets up Python's output and module path. */
 function environment(command: Command): NodeJS.ProcessEnv {
   const { folder, hiddenVariables = [], dataFolder, mirrorFolder } = command;
   const own = /^(?:ROOST_|NOTIFY_SOCKET$|WATCHDOG_)/;
@@ -59,6 +60,8 @@ function environment(command: Command): NodeJS.ProcessEnv {
     PYTHONUNBUFFERED: '1',
     ...(isMirrored && { LG_WD: mirrorFolder }),
     ...Object.fromEntries(others),
+    // Last, so that the user's own modules take precedence.
+    PYTHONPATH: [process.env.PYTHONPATH, PYTHON_MODULE_FOLDER].filter(Boolean).join(delimiter),
     ...(dataFolder && { ROOST_DATA: dataFolder }),
   };
 }

@@ -24,6 +24,7 @@ const READERS: readonly string[] = [
   'bin/manual.ts',
   'bin/commands/init/example-file.ts',
   'firmware/config/default-boards.ts',
+  'hardware/program/launch.ts',
   'scripts/package/prebuilt.ts',
   'tools/flash/build/npm-package.ts',
   'tools/flash/build/packages.ts',

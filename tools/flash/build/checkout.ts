@@ -16,6 +16,7 @@ const SOURCES = [
   'firmware',
   'hardware',
   'monitor',
+  'python',
   'sim',
   'src',
   'tools',
@@ -26,7 +27,7 @@ const SOURCES = [
   'tsconfig.base.json',
 ];
 /** Build output inside `SOURCES`, excluded from the fingerprint. */
-const BUILT = 'monitor/page/dist';
+const BUILT = /^monitor\/page\/dist\/|\/__pycache__\//;
 
 interface LockedPackage {
   readonly version: string;
@@ -77,5 +78,5 @@ async function sourcePaths(): Promise<string[]> {
         found.push(relative(CHECKOUT, join(entry.parentPath, entry.name)).replaceAll(sep, '/'));
     }
   }
-  return found.filter((path) => !path.startsWith(`${BUILT}/`)).sort(byPath);
+  return found.filter((path) => !BUILT.test(path)).sort(byPath);
 }
