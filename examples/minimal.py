@@ -1,0 +1,19 @@
+import roost_robot as roost
+from gpiozero import MCP3008, Button, Motor
+
+motor, contacts, gauge = Motor(17, 18), Button(4), MCP3008(0)
+stop = motor.stop
+
+def dock(pad: str) -> None:
+    motor.forward(0.3)
+    while not contacts.is_pressed:
+        roost.sleep(0.02)
+
+def undock() -> None:
+    motor.backward(0.3)
+    roost.sleep(2)
+
+def battery() -> float:
+    return 100 * float(gauge.value)
+
+roost.run()
