@@ -27,6 +27,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       'processes/notify',
       'processes/stop',
       'processes/udp',
+      'python/supply',
       'scripts/promised',
     ],
   },
@@ -58,6 +59,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
     system: ['{firmware,released,tools}/**/*'],
   },
+  python: { integration: ['python/*'] },
   processes: { integration: REST },
   kernel: { nightly: ['kernel/*'] },
 };

@@ -4,6 +4,7 @@ export type BodyKind =
   | 'virtual'
   | 'Arduino'
   | 'program'
+  | 'Python'
   | 'library'
   | 'ROS 2'
   | 'ROS 2 Humble'
@@ -73,6 +74,7 @@ export const CANNOT_EXPRESS: Readonly<Record<BodyKind, Partial<Record<Situation,
     'reports its job': 'It has no program.',
   },
   program: {},
+  Python: { garbage: 'Only the module can write to the connection.' },
   library: {
     garbage: 'The program shares the process with Roost, and report() throws.',
   },

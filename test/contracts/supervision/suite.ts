@@ -32,11 +32,15 @@ const RULES: Readonly<Record<string, readonly Scenario[]>> = {
 const LOG_LINES = 30;
 
 /** The unit tier runs every scenario with the virtual body, and one for each rule with the others. */
-export function supervisionContract(kind: BodyKind, openWorld: OpenWorld): void {
+export function supervisionContract(
+  kind: BodyKind,
+  openWorld: OpenWorld,
+  select = (all: readonly Scenario[]) => sample(all, kind === 'virtual' ? all.length : 1),
+): void {
   const canExpress = ({ needs = [] }: Scenario): boolean =>
     needs.every((situation) => !(situation in CANNOT_EXPRESS[kind]));
   for (const [rule, all] of Object.entries(RULES)) {
-    const scenarios = sample(all.filter(canExpress), kind === 'virtual' ? all.length : 1);
+    const scenarios = select(all.filter(canExpress));
     if (scenarios.length === 0) continue;
     describe(`supervision of the ${kind} body: ${rule}`, () => {
       for (const scenario of scenarios) test(scenario.title, () => play(scenario, openWorld));

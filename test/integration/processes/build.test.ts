@@ -39,6 +39,7 @@ const SOURCES = [
   'firmware',
   'hardware',
   'monitor',
+  'python',
   'scripts',
   'sim',
   'src',
@@ -296,6 +297,29 @@ describe('the installed npm package', () => {
     expect(readdirSync(cache)).not.toEqual([]);
     return () => void process.umask(before);
   }, LONG_MS);
+
+  test('supplies the Python module to a generated program', () => {
+    expect(run(['init', 'rover', '--board', 'program']).status).toBe(0);
+    const options = ['-c', 'rover/swarm.yaml', '--set', 'robots.r1.board.leaveMs=9000'];
+    const { status, stdout, stderr } = run(['bench', 'r1', '--check', ...options]);
+    expect(status, stdout + stderr).toBe(0);
+  });
+
+  test('has a Python module that pip installs offline', () => {
+    const site = join(scratch, 'site');
+    const pip = spawnSync('pip3', [
+      'install',
+      '--no-index',
+      '--target',
+      site,
+      join(installed, 'python'),
+    ]);
+    expect(pip.status, String(pip.stderr)).toBe(0);
+    const code =
+      'from roost_robot import run; import importlib.metadata as m; print(m.version("roost-robot"))';
+    const { version } = JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8'));
+    expect(String(spawnSync('python3', ['-c', code], { cwd: site }).stdout)).toBe(`${version}\n`);
+  });
 
   test('names its manual, which has every page that the program cites', () => {
     expect(run(['--help']).stdout).toContain(join(installed, 'docs'));

@@ -222,7 +222,7 @@ export function testReleases(releases: readonly Release[]): void {
       await withSwarm({ ...options, timing: PATIENT, launch }, async (swarm) => {
         const at = (name: string): string => join(swarm.folder, name);
         const motors = readFileSync(
-          join(import.meta.dirname, '../../../examples/motors.py'),
+          join(import.meta.dirname, '../../released/programs/generated/motors.py'),
           'utf8',
         );
         writeFileSync(at('motors.py'), motors.replace('else -2', 'else 0'));

@@ -10,10 +10,15 @@ import { onTestFinished } from 'vitest';
 import type { RobotOrder } from '../../../../hardware/program/messages.ts';
 import { openProgramRobot } from '../../../../hardware/program/program-robot.ts';
 import { until } from '../../../support/until.ts';
-import { OFF_PAD_MEMORY, type OpenWorld, type WorldOptions } from '../world.ts';
+import { OFF_PAD_MEMORY, type OpenWorld, type World, type WorldOptions } from '../world.ts';
 import { Chassis, LEAVE_MS } from './chassis.ts';
 
-export const openProgramWorld: OpenWorld = async (options) => {
+export const openProgramWorld: OpenWorld = (options) => openSocketWorld(options, runProgram);
+
+export async function openSocketWorld(
+  options: WorldOptions,
+  run: (chassis: Chassis, socket: Socket, options: WorldOptions) => unknown,
+): Promise<World> {
   const { time, pads, onReport } = options;
   const folder = mkdtempSync(join(tmpdir(), 'roost-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -30,7 +35,7 @@ export const openProgramWorld: OpenWorld = async (options) => {
   await until('the socket exists', () => existsSync(path));
   const chassis = new Chassis(options);
   const socket = connect(path);
-  runProgram(chassis, socket, options);
+  await run(chassis, socket, options);
   const body = await opening;
   return {
     ...chassis.world,
@@ -40,7 +45,7 @@ export const openProgramWorld: OpenWorld = async (options) => {
       socket.destroy();
     },
   };
-};
+}
 
 function runProgram(chassis: Chassis, socket: Socket, { time, pads }: WorldOptions): void {
   let lastLine = '';

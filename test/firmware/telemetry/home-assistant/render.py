@@ -1,6 +1,6 @@
 """Renders templates with Jinja itself, in the sandbox that Home Assistant uses, for rendered.json:
 
-    node states.ts | python3 render.py > rendered.json
+node states.ts | python3 render.py > rendered.json
 """
 
 import json

@@ -1,4 +1,5 @@
-"""examples/drive.py with the job that a test writes to job.json. Appends each task to tasks.ndjson."""
+"""A line program with the job that a test writes to job.json. Appends each task to tasks.ndjson."""
+
 import json
 import queue
 import sys
@@ -6,7 +7,7 @@ import threading
 
 import motors
 
-orders = queue.Queue()
+orders: queue.Queue[dict[str, object]] = queue.Queue()
 
 
 def listen():

@@ -1,4 +1,5 @@
 """The robot of examples/drive.py in a world that outlasts its program: it stands where it stood, and the program has forgotten it."""
+
 import os
 import time
 
@@ -7,7 +8,11 @@ ROBOT = os.environ["ROBOT"]
 PAD = os.path.join(WORLD, "pad")
 SPEED = 2.0
 CLEAR = 0.2  # from here on it touches nothing
-LOW, FULL, STEP_S = 30, 90, 0.5  # the battery takes one step after each arrival, as in stepped-robot.ts
+LOW, FULL, STEP_S = (
+    30,
+    90,
+    0.5,
+)  # the battery takes one step after each arrival, as in stepped-robot.ts
 at, goal, charge, since = 0.0, 0.0, LOW, time.monotonic()
 moved = since
 PID = os.path.join(WORLD, ROBOT + ".pid")

@@ -1,4 +1,5 @@
 """The program of a pad with a contact, in the world of motors.py. Of robots that are only computed it sees nothing."""
+
 import json
 import os
 import sys

@@ -1,4 +1,5 @@
 """The program behind stepped-robot.ts, whose options are its argument."""
+
 import json
 import os
 import select
@@ -28,7 +29,10 @@ def plan():
     now = time.monotonic()
     if place == "away":
         return [(now + OPTIONS["workMs"] / 1000, min(battery, OPTIONS["low"]))]
-    return [(now + n * OPTIONS["chargeMs"] / 1000, level) for n, level in enumerate(OPTIONS["charged"], 1)]
+    return [
+        (now + n * OPTIONS["chargeMs"] / 1000, level)
+        for n, level in enumerate(OPTIONS["charged"], 1)
+    ]
 
 
 steps = plan()
@@ -44,7 +48,9 @@ while True:
     line = commands.readline()
     if not line:
         break
-    move = {"approach": ("approaching", "docked"), "leave": ("leaving", "away")}.get(json.loads(line)["do"])
+    move = {"approach": ("approaching", "docked"), "leave": ("leaving", "away")}.get(
+        json.loads(line)["do"]
+    )
     if move:
         place = move[0]
         report()

@@ -1,0 +1,107 @@
+"""Runs roost_robot in virtual time: one tick for each line from python.ts, and one thread at a time."""
+
+import json
+import queue
+import sys
+from pathlib import Path
+from typing import Any
+
+import roost_robot as roost
+
+world: dict[str, Any] = {"nowMs": 0}
+actions: list[list[object]] = []
+paused: list[queue.SimpleQueue[None]] = []
+yielded: queue.SimpleQueue[None] = queue.SimpleQueue()
+
+
+class LockstepCall(roost._Call):
+    def start(self):
+        # Most calls are readings that return immediately, and a thread for each would be slow.
+        if self.name in roost._CONVERSIONS and self.name not in world["mishaps"]:
+            super().run()
+        else:
+            super().start()
+            yielded.get()
+
+    def run(self):
+        super().run()
+        yielded.put(None)
+
+
+def next_tick():
+    resumed: queue.SimpleQueue[None] = queue.SimpleQueue()
+    paused.append(resumed)
+    yielded.put(None)
+    resumed.get()
+
+
+def misbehave(name):
+    print(name, '{"place": "away"}')
+    if world["mishaps"].get(name) == "raises":
+        raise OSError(121, "Remote I/O error")
+    if world["mishaps"].get(name) == "hangs":
+        while True:
+            next_tick()
+
+
+def move(name, *arguments):
+    actions.append([name, *arguments])
+    while True:
+        misbehave(name)
+        next_tick()
+        roost.sleep(0)
+        if name != "work" and not world["isDriving"]:
+            return world["place"]
+
+
+def sensor(name):
+    def read():
+        misbehave(name)
+        return world["readings"].get(name)
+
+    return read
+
+
+def dock(pad):
+    return move("dock", pad) == "docked"
+
+
+def undock():
+    return move("undock") == "away"
+
+
+def work():
+    move("work")
+
+
+def stop():
+    misbehave("stop")
+    actions.append(["stop"])
+
+
+battery, charging, status = sensor("battery"), sensor("charging"), sensor("status")
+docked, docked_at = sensor("docked"), sensor("docked_at")
+
+vars(roost).update(_Call=LockstepCall, _now=lambda: world["nowMs"] / 1000)
+robot = roost._robot = roost._Robot(sys.modules[__name__], Path(sys.argv[1]))
+ticks, replies = roost._claim_stdio()
+output = open(replies, "w")
+for line in open(ticks):
+    world = json.loads(line)
+    for command in world["commands"]:
+        robot.hear(command)
+    waiting, paused = paused, []
+    for thread in waiting:
+        thread.put(None)
+        yielded.get()
+    # The contract's deadlines count from the instant of a change.
+    for each in robot.sensors.values():
+        each.due_at = 0
+    robot.step()
+    while not roost._events.empty():
+        roost._events.get()()
+        robot.step()
+    assert robot.exit_code is None
+    reply = {"report": robot.report(), "actions": actions, "ready": roost.ready()}
+    print(json.dumps(reply), file=output, flush=True)
+    actions.clear()

@@ -1,0 +1,43 @@
+/** The examples pass `roost bench --check`, also when mixed with the files of earlier releases. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { roost } from '../../bin/run-roost.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { ROOT } from './program.ts';
+
+const scratch = scratchFolder();
+const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
+const RELEASED = 'test/released/programs/generated';
+
+const GPIOZERO = `
+import motors
+class Motor:
+    def __init__(self, *pins): self.stop = motors.stop
+    def forward(self, speed): motors.drive_to("")
+    def backward(self, speed): motors.back_off()
+class Button(Motor): is_pressed = property(lambda _: motors.place() == "docked")
+class MCP3008(Motor): value = 0.5
+`;
+
+test.concurrent.for<[string, Record<string, string>]>([
+  ['the generated files', {}],
+  ['an earlier motors.py', { 'motors.py': read(`${RELEASED}/motors.py`) }],
+  ['an earlier drive.py', { 'drive.py': read(`${RELEASED}/drive.py`).replace(': 900', ': 9000') }],
+  ['jobs.py', { 'drive.py': read('examples/jobs.py').replace('10, 20', '10, 0') }],
+  ['minimal.py', { 'drive.py': read('examples/minimal.py'), 'gpiozero.py': GPIOZERO }],
+])('the bench accepts %s', async ([name, files]) => {
+  const cwd = join(scratch, name.replace(/\W/g, '-'));
+  await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(cwd, file), text);
+  const argv = ['bench', 'r1', '--check', '--set', 'robots.r1.board.leaveMs=9000'];
+  const { code, stdout, stderr } = await roost(argv, { cwd });
+  expect(code, stdout + stderr).toBe(0);
+});
+
+test('the manual shows minimal.py, which has at most 20 lines', () => {
+  const program = read('examples/minimal.py');
+  expect(program.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+  expect(read('docs/reference/python.md')).toContain(program);
+});

@@ -1,0 +1,432 @@
+/** roost_robot with real threads, descriptors and signals. */
+
+import { once } from 'node:events';
+import { mkdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import fc from 'fast-check';
+import { describe, expect, type TestContext, test } from 'vitest';
+import { SEED } from '../../support/seed.ts';
+import { BLOCKING, PythonProgram, RECORDER } from './program.ts';
+
+async function start(context: TestContext, code = '', base = BLOCKING): Promise<PythonProgram> {
+  const robot = new PythonProgram(context, `${base}${code}\n`).start();
+  await robot.shows({ place: /./ });
+  return robot;
+}
+
+const MOTIONS = [
+  ['work', 'work'],
+  ['dock', 'approach'],
+  ['undock', 'leave'],
+] as const;
+/** Several polling intervals, in which something must not happen. */
+const QUIET_MS = 500;
+
+describe.concurrent('commands', () => {
+  test('wait interrupts work, work resumes it, and a repeated command restarts nothing', async (context) => {
+    const robot = await start(context);
+    const steps = [
+      ['work', /^stop work$/],
+      ['wait', /\/work stop/],
+      ['work', / work$/],
+      ['approach', /stop dock$/],
+      ['leave', /stop undock$/],
+    ] as const;
+    for (const [command, calls] of steps) {
+      robot.send(command);
+      await robot.called(calls);
+      robot.send(command);
+      await sleep(QUIET_MS);
+      await robot.shows({ roostWorking: command === 'work' });
+    }
+    await robot.shows({ place: 'leaving' });
+    robot.write('undock');
+    await robot.shows({ place: 'away' });
+    robot.send('leave');
+    await sleep(QUIET_MS);
+    expect(robot.motions).toBe('work /work work /work dock /dock undock /undock');
+  });
+
+  test('random commands and invalid lines never overlap two motions', async (context) => {
+    const robot = await start(
+      context,
+      `
+def work():
+    note("work")
+    while not roost.cancelled(): time.sleep(0.01)
+    time.sleep(0.2)
+    note("/work")`,
+    );
+    robot.send('work');
+    await robot.called(/work/);
+    robot.send('approach');
+    await robot.called(/dock/);
+    const command = fc.constantFrom('work', 'wait', 'approach', 'leave', 'stop', 'dance');
+    const noise = fc.oneof(
+      fc.string(),
+      fc.json(),
+      fc.json().map((value) => `{"do":${value}}`),
+    );
+    for (const [name, line, ms] of fc.sample(fc.tuple(command, noise, fc.nat(40)), {
+      seed: SEED,
+      numRuns: 200,
+    })) {
+      if (ms % 3 === 0) robot.write('undock');
+      robot.child.stdin.write(`${line}\n`);
+      robot.send(name);
+      await sleep(ms);
+    }
+    await robot.dock();
+    expect(robot.motions).toMatch(/^(?:(\w+) \/\1 ?)+$/);
+  });
+
+  test('a work() that returns immediately is repeated, and sees held and ready', async (context) => {
+    const robot = await start(context, 'def work(): note(f"{roost.held()}-{roost.ready()}")');
+    robot.send('work');
+    await robot.called(/False-None False-None/);
+    robot.send('work', { held: true, ready: 60 });
+    await robot.called(/True-60/);
+    robot.send('approach');
+    await robot.called(/True-60 stop dock$/);
+  });
+
+  test('each job waits for its own confirmation, and an interrupted job starts again', async (context) => {
+    const robot = await start(
+      context,
+      'def next_job(): return 60 if os.path.exists("job") else None',
+    );
+    robot.send('work');
+    await robot.shows({ activity: 'idle', need: null });
+    robot.write('job');
+    await robot.shows({ activity: null, need: 60 });
+    await sleep(QUIET_MS);
+    expect(robot.motions).toBe('');
+    for (const end of [() => robot.send('wait'), () => robot.write('work')]) {
+      robot.send('work', { ready: 60 });
+      await robot.shows({ activity: 'busy', need: null });
+      end();
+      await robot.shows({ activity: null, need: 60 });
+    }
+    await sleep(QUIET_MS);
+    expect(robot.motions).toBe('work /work work /work');
+  });
+});
+
+describe.concurrent('errors', () => {
+  for (const code of ['raise OSError(121)', 'sys.exit()', 'subprocess.check_call("false")'])
+    test.for(MOTIONS)(
+      `${code} in %s() stops the motors, and names the line`,
+      async ([name, command], context) => {
+        const robot = await start(context, `def ${name}(*_): note("on"); ${code} # here`);
+        robot.send(command);
+        await robot.shows({ [name === 'work' ? 'alarm' : 'fault']: robot.markedLine });
+        await robot.called(/on stop/);
+        expect(robot.reports.at(-1)!.place === 'away').toBe(name === 'work');
+        await robot.shows({ fault: null });
+      },
+    );
+
+  const loop = (wait: string, caught: string) => `
+def work():
+    while True:
+        note("on")
+        try: ${wait} # here
+        except ${caught}: time.sleep(0.01)`;
+
+  test('except Exception does not swallow a cancellation', async (context) => {
+    const robot = await start(context, loop('roost.sleep(1000)', 'Exception'));
+    robot.send('work');
+    await robot.called(/on/);
+    await robot.dock();
+    expect(robot.reports.filter(({ fault }) => fault)).toEqual([]);
+  });
+
+  test('a loop that never checks is a fault, is ended, and the robot then docks', async (context) => {
+    const robot = await start(context, loop('time.sleep(0.7)', 'Exception'));
+    robot.send('work');
+    await robot.called(/on/);
+    robot.send('wait');
+    await robot.shows({ fault: /work\(\).*motors\.py:\d/ });
+    await robot.shows({ fault: null });
+    await robot.dock();
+    expect(robot.calls).toMatch(/stop dock \/dock/);
+  });
+
+  test.for([
+    ['blocks in C code', loop('time.sleep(1000)', 'Exception')],
+    [
+      'swallows every exception',
+      loop(
+        '\n            try: roost.sleep(1)\n            except BaseException: time.sleep(0.01)',
+        'BaseException',
+      ),
+    ],
+  ])(
+    'a work() that %s exits the program, whose next run charges first',
+    async ([, code], context) => {
+      const robot = await start(context, code);
+      robot.send('work');
+      await robot.called(/on/);
+      robot.send('approach');
+      await robot.shows({ fault: /work\(\)/ });
+      expect(await robot.exited).toEqual([1, null]);
+      expect(robot.calls).toMatch(/^[^d]*( stop){3}$/);
+      robot.write('calls');
+      robot.start().send('work');
+      await robot.shows({ alarm: /work\(\)/, fault: null });
+      await sleep(QUIET_MS);
+      await robot.dock();
+      await robot.shows({ alarm: null });
+      expect(robot.motions).toBe('dock /dock');
+    },
+  );
+
+  test.for(['raise OSError(5)', 'time.sleep(1000)'])(
+    'no motion starts after %s in stop()',
+    async (code, context) => {
+      const robot = await start(context, `def stop(): ${code} # here`);
+      robot.send('approach');
+      await robot.shows({ fault: robot.markedLine });
+      await robot.kill('SIGTERM');
+      expect(robot.calls).toBe('');
+    },
+  );
+
+  test.for<[string, number | null, RegExp | null]>([
+    ['__import__("decimal").Decimal("61.5")', 61.5, null],
+    ['"76%\\n"', 76, null],
+    ['None', null, null],
+    ['float("nan")', null, /nan/],
+    ['"low"', null, /low/],
+    ['1 / 0', null, /motors\.py:\d+: ZeroDivisionError/],
+    ['time.sleep(1000)', null, /motors\.py:\d+/],
+  ])(
+    'a battery() of %s reports %s, and does not disturb a move',
+    async ([code, battery, alarm], context) => {
+      const robot = await start(
+        context,
+        `def battery(): return ${code}\ndef charging(): return -0.4`,
+      );
+      robot.send('approach');
+      await robot.shows({ battery, alarm, fault: null, charging: false });
+      await robot.called(/^stop dock$/);
+    },
+  );
+
+  test.for([
+    ['del undock', 'undock()'],
+    ['async def dock(pad): pass', 'async'],
+    ['def work(): yield', 'yield'],
+    ['def dock(): pass', 'dock(pad)'],
+  ])('%s is rejected at the start', async ([code, hint], context) => {
+    const robot = new PythonProgram(context, BLOCKING + code).start();
+    expect(await robot.exited).toEqual([1, null]);
+    expect(robot.log).toMatch(/^motors\.py: .*\n$/);
+    expect(robot.log).toContain(hint);
+  });
+});
+
+describe.concurrent('the connection', () => {
+  test('neither output nor reading stdin touches the protocol', async (context) => {
+    const robot = await start(
+      context,
+      `
+def chatter(*_):
+    print("python", end="")
+    __import__("ctypes").CDLL(None).write(1, b"native", 6)
+    os.system("echo shell; cat")
+    sys.stdin.read()
+dock = chatter
+chatter()`,
+    );
+    await robot.dock();
+    await robot.kill('SIGTERM');
+    expect(robot.log).toBe('pythonnativeshell\n'.repeat(2));
+    expect(robot.reports.filter(({ line }) => line)).toEqual([]);
+  });
+
+  test.for(['SIGTERM', 'SIGINT', 'SIGHUP', 'the death of Roost'] as const)(
+    '%s calls stop(), and exits despite other threads',
+    async (cause, context) => {
+      const robot = await start(
+        context,
+        `
+import signal
+signal.signal(signal.SIGHUP, signal.SIG_DFL)
+threading.Thread(target=time.sleep, args=[1000]).start()
+def stop(): print("stopping"); note("stop")
+def dock(pad): note("on"); time.sleep(1000)`,
+      );
+      const { child } = robot;
+      robot.send('approach');
+      await robot.called(/on/);
+      if (cause !== 'the death of Roost') child.kill(cause);
+      else for (const stream of [child.stderr, child.stdout, child.stdin]) stream.destroy();
+      expect(await robot.exited).toEqual([0, null]);
+      expect(robot.calls).toMatch(/on stop/);
+    },
+  );
+
+  test('a socket is awaited, its loss stops the robot, and the place outlasts the program', async (context) => {
+    const robot = new PythonProgram(context, `${BLOCKING}roost.run(socket="r1.sock")`);
+    const command = [
+      'env',
+      '-u',
+      'ROOST_DATA',
+      `XDG_STATE_HOME=${robot.folder}`,
+      'python3',
+      'motors.py',
+    ];
+    await robot.start(command).called(/stop/);
+    const server = createServer().listen(join(robot.folder, 'r1.sock'));
+    context.onTestFinished(() => void server.close());
+    const accept = async () => {
+      const [socket] = await once(server, 'connection');
+      robot.attach(socket, socket);
+      return socket;
+    };
+    const first = await accept();
+    robot.send('approach');
+    await robot.called(/dock/);
+    first.destroy();
+    await accept();
+    await robot.called(/\/dock stop/);
+    await robot.shows({ place: 'approaching' });
+    await robot.dock();
+    await robot.kill('SIGTERM');
+    robot.start(command);
+    await accept();
+    await robot.shows({ place: 'docked' });
+  });
+});
+
+describe.concurrent('the place', () => {
+  const damages: Record<string, (robot: PythonProgram) => void> = {
+    intact() {},
+    empty: (robot) => robot.write('data/roost-place'),
+    'outdated and unwritable'(robot) {
+      robot.write('data/roost-place', 'away\n');
+      rmSync(join(robot.folder, 'data/roost-place.new'), { force: true });
+      mkdirSync(join(robot.folder, 'data/roost-place.new'));
+    },
+  };
+  test.for(Object.entries(damages))(
+    'after a kill on the dock, only undock() leads to away (the file is %s)',
+    async ([, damage], context) => {
+      const robot = await start(context);
+      expect(robot.reports[0]!.place).toBe('away');
+      await robot.dock();
+      await robot.kill();
+      damage(robot);
+      await robot.start().shows({ place: /docked|leaving/ });
+      robot.send('leave');
+      await robot.called(/undock$/);
+      expect(robot.reports.map(({ place }) => place)).not.toContain('away');
+      robot.write('undock');
+      await robot.shows({ place: 'away' });
+      await robot.dock();
+    },
+  );
+
+  test('real motors do not inherit the place of simulated ones', async (context) => {
+    const robot = await start(context, 'SIMULATED = True');
+    await robot.dock();
+    await robot.shows({ roostSimulated: true });
+    await robot.kill('SIGTERM');
+    robot.write('motors.py', BLOCKING);
+    await robot.start().shows({ place: 'away', roostSimulated: undefined });
+  });
+
+  test.for([
+    ['gives up', 'def dock(pad): return False'],
+    ['misses the contacts', 'def dock(pad): pass\ndef docked(): return False'],
+  ])('a robot that %s is away only after undock()', async ([, code], context) => {
+    const robot = await start(context, code);
+    robot.send('approach');
+    await robot.called(/undock$/);
+    await robot.shows({ place: 'approaching' });
+    robot.write('undock');
+    await robot.shows({ place: 'away', fault: null });
+    expect(robot.reports.map(({ place }) => place)).not.toContain('docked');
+  });
+
+  test('closed contacts mean docked, from the first report and after undock()', async (context) => {
+    const robot = await start(context, 'def docked(): time.sleep(0.3); return True');
+    robot.write('undock');
+    robot.send('leave');
+    await robot.called(/\/undock/);
+    await robot.shows({ place: 'docked' });
+    expect(robot.reports.map(({ place }) => place)).not.toContain('away');
+  });
+});
+
+describe.concurrent('a motors.py with the five nonblocking functions', () => {
+  const FIVE = `${RECORDER}
+where = "away"
+def go(to):
+    global where
+    where = to; note(to)
+def drive_to(pad): go("docked")
+def back_off(): go("away")
+def place(): return where
+`;
+
+  test('rests on wait, and keeps its helpers to itself', async (context) => {
+    const robot = await start(
+      context,
+      'dock = undock = work = status = lambda: note("helper")',
+      FIVE,
+    );
+    robot.send('work');
+    await sleep(QUIET_MS);
+    robot.send('wait');
+    await robot.dock();
+    robot.send('leave');
+    await robot.shows({ place: 'away' });
+    expect(robot.calls).toBe('stop docked away');
+  });
+
+  test('gains work() by importing the module', async (context) => {
+    const robot = await start(
+      context,
+      'from roost_robot import sleep\ndef work(): note("on")',
+      FIVE,
+    );
+    robot.send('work');
+    await robot.called(/on/);
+    await robot.dock();
+  });
+
+  test('keeps reporting while drive_to() blocks', async (context) => {
+    const robot = await start(
+      context,
+      `
+def battery(): return 40 if os.path.exists("low") else 50
+def drive_to(pad):
+    note("on")
+    while not os.path.exists("dock"): time.sleep(0.01)
+    go("docked")`,
+      FIVE,
+    );
+    robot.send('approach');
+    await robot.called(/on/);
+    robot.write('low');
+    await robot.shows({ place: 'approaching', battery: 40 });
+    await robot.dock();
+  });
+
+  test.for([
+    [
+      'its driving thread dies',
+      'def drive_to(pad): go("approaching"); threading.Thread(target=lambda: 1 / 0).start()',
+    ],
+    ['place() fails', 'def place(): return where if where == "away" else 1 / 0'],
+  ])('is stopped when %s', async ([, code], context) => {
+    const robot = await start(context, `${code} # here`, FIVE);
+    robot.send('approach');
+    await robot.shows({ fault: robot.markedLine, place: 'approaching' });
+    await robot.called(/stop$/);
+  });
+});

@@ -1,0 +1,132 @@
+/** Runs the generated drive.py as a real process, with a motors.py that records its calls. */
+
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import type { TestContext } from 'vitest';
+import { launch } from '../../../hardware/program/launch.ts';
+import { until } from '../../support/until.ts';
+
+export const ROOT = join(import.meta.dirname, '../../..');
+
+export const RECORDER = `
+import os, subprocess, sys, threading, time
+def note(text):
+    with open("calls", "a") as file: file.write(text + "\\n")
+def stop(): note("stop")
+def battery(): return 50
+`;
+
+/** A motion lasts until the test creates its file. Later definitions replace these. */
+export const BLOCKING = `${RECORDER}
+import roost_robot as roost
+def move(name):
+    note(name)
+    try:
+        while not os.path.exists(name): roost.sleep(0.01)
+        os.remove(name)
+    finally: note("/" + name)
+def dock(pad): move("dock")
+def undock(): move("undock")
+def work(): move("work")
+`;
+
+type Report = Record<string, unknown>;
+
+export class PythonProgram {
+  readonly folder = mkdtempSync(join(tmpdir(), 'roost-'));
+  child!: ReturnType<typeof launch>;
+  exited!: Promise<unknown[]>;
+  reports: Report[] = [];
+  log = '';
+  private input!: Writable;
+  private readonly motors: string;
+
+  constructor({ onTestFinished }: Pick<TestContext, 'onTestFinished'>, motors: string) {
+    this.motors = motors;
+    cpSync(join(ROOT, 'examples/drive.py'), join(this.folder, 'drive.py'));
+    this.write('motors.py', motors);
+    this.write('calls');
+    onTestFinished(async () => {
+      if (this.child) await this.kill();
+      rmSync(this.folder, { recursive: true, force: true });
+    });
+  }
+
+  start(program = ['python3', 'drive.py']): this {
+    const { folder } = this;
+    this.child = launch({ kind: 'program', program, folder, dataFolder: join(folder, 'data') });
+    this.exited = once(this.child, 'close');
+    this.child.stderr.on('data', (chunk) => {
+      this.log += chunk;
+    });
+    this.attach(this.child.stdout, this.child.stdin);
+    return this;
+  }
+
+  attach(output: Readable, input: Writable): void {
+    this.reports = [];
+    this.input = input.on('error', () => {});
+    createInterface({ input: output })
+      .on('error', () => {})
+      .on('line', (line) => this.reports.push(line.startsWith('{"') ? JSON.parse(line) : { line }));
+  }
+
+  kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<unknown[]> {
+    this.child.kill(signal);
+    return this.exited;
+  }
+
+  write(name: string, text = ''): void {
+    writeFileSync(join(this.folder, name), text);
+  }
+
+  send(command: string, keys: object = {}): void {
+    this.input.write(`${JSON.stringify({ do: command, pad: 'p1', ...keys })}\n`);
+  }
+
+  get calls(): string {
+    return readFileSync(join(this.folder, 'calls'), 'utf8').trim().replaceAll('\n', ' ');
+  }
+
+  get motions(): string {
+    return this.calls.replace(/ ?stop/g, '').trim();
+  }
+
+  /** Matches the file and line of the code that ends with `# here`. */
+  get markedLine(): RegExp {
+    const index = this.motors.split('\n').findIndex((line) => line.endsWith('# here'));
+    return new RegExp(String.raw`motors\.py:${index + 1}\b`);
+  }
+
+  called(pattern: RegExp): Promise<void> {
+    return this.until(`${pattern}`, () => pattern.test(this.calls));
+  }
+
+  /** Waits until the latest report has these values. */
+  shows(wanted: Report): Promise<void> {
+    return this.until(Object.entries(wanted).join(' '), () =>
+      Object.entries(wanted).every(([key, value]) => {
+        const actual = this.reports.at(-1)?.[key];
+        return value instanceof RegExp ? value.test(String(actual ?? '')) : actual === value;
+      }),
+    );
+  }
+
+  async dock(): Promise<void> {
+    this.write('dock');
+    this.send('approach');
+    await this.shows({ place: 'docked' });
+  }
+
+  private async until(what: string, holds: () => boolean): Promise<void> {
+    await until(what, holds).catch(({ message }) => {
+      throw new Error(
+        [message, this.calls, JSON.stringify(this.reports.at(-1)), this.log].join('\n'),
+      );
+    });
+  }
+}
