@@ -26,6 +26,7 @@ jobs:
           - .ci/full installation
           - .ci/full machines
           - .ci/full flash
+          - .ci/full python
           - .ci/full processes
           - .ci/full kernel
           - scripts/nightly exhaustive
