@@ -69,7 +69,7 @@ class PythonProgram {
         this.requestTick();
       });
     const { flush } = options.time;
-    options.time.flush = () => flush().then(() => this.isDue && this.tick());
+    options.time.flush = () => flush().then(() => (this.isDue ? this.tick() : undefined));
   }
 
   async tick(): Promise<void> {
