@@ -310,6 +310,8 @@ export class Membership {
       // Void older tokens. The new acceptors may include none of those that admitted the highest
       // fence, and must not admit an older one after it (S4).
       if (roster.pads[pad.index]!.guard === 'robots') pad.changeAcceptors(epoch + 1);
+      // Both sides of a fork may have made a token in the same epoch (S2).
+      else if (isJoin(last)) pad.noteEpoch(epoch + 1);
     }
     this.forks.noteNewHistory(isJoin(last));
     this.awaitAddition();

@@ -290,7 +290,7 @@ export class Pad implements PadFacts {
   }
 
   /** Records a token epoch. A newer epoch voids older tokens (S4). */
-  private noteEpoch(epoch: number): void {
+  noteEpoch(epoch: number): void {
     this.context.noteEpoch(epoch);
     this.acceptor?.raiseEpoch(epoch);
     if (epoch <= this.view.fence.epoch) return;

@@ -336,3 +336,19 @@ describe('members', () => {
     expect([rosterOf('r2'), alarmsOf('r1'), alarmsOf('r2')]).toEqual([rosterOf('r1'), [], []]);
   });
 });
+
+test("a join voids both sides' tokens for a pad with a controller", () => {
+  const { swarm, fork, host, run, force, stateOf, admitted } = swarmOf('lan', {
+    guard: 'controller',
+  });
+  fork();
+  for (const id of ['r1', 'p1']) host(id).start();
+  run(DOCKED_MS);
+  force('r1', { how: 'join', id: 'r1' });
+  host('r1').command('charge');
+  run(DOCKED_MS);
+  const { epoch } = host('r1').history.at(-1)!;
+  expect(admitted).toEqual(['r1']);
+  expect(stateOf('p1').pads[0]!.fence[0]).toBeGreaterThan(epoch);
+  expect(swarm.failure).toBeNull();
+});
