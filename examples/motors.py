@@ -44,7 +44,7 @@ def work() -> None:
 
 # The rest simulates a robot, faster than real time. Delete it once nothing above uses it.
 
-SPEED = 1.5  # trips to the pad per second
+SPEED = 2.0  # trips to the pad per second
 ACTIVE, RESTING = 1.0, 0.02  # shares of the full power consumption
 at, charge, since = 0.0, 50.0, time.monotonic()  # at: 0 is away, 1 is the pad
 direction, load = 0, ACTIVE
