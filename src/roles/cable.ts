@@ -14,7 +14,7 @@ const RISE = { points: 2, pointMs: 7 * MINUTE_MS } as const;
 /** The loss that refutes a cable. A charger lets a battery that it has filled sink further. */
 const LOSS = { unconfirmed: 2, confirmed: 10 } as const;
 /** Within this many points of the battery's limit, a charger slows down, and then switches off. */
-const TOP = { tapers: 10, full: 5 } as const;
+const FULL_POINTS = 5;
 /** A robot that works for this long while it reports a charge has another source of power. */
 const WORKS_CHARGING_MS = 5 * MINUTE_MS;
 /** A refuted signal counts again once it has been off for longer than a night. */
@@ -125,15 +125,15 @@ export class Cable {
   /** When the robot counts as unplugged, unless its report changes. */
   private endMs({ sinceMs, from, peak, offSinceMs }: Session, report: BodyReport): number {
     const { limit, uncertainty, gauge } = this.estimator;
-    const room = (limit ?? 100) - peak;
+    const isFull = peak >= (limit ?? 100) - FULL_POINTS;
     const lost = peak - (report.batteryPercent ?? peak) - 2 * gauge.noise;
     if (offSinceMs !== NEVER) {
       // Without current or a reading, only a falling level shows that the cable is gone.
-      const isUnclear = report.charging === null || room <= TOP.full;
+      const isUnclear = report.charging === null || isFull;
       return isUnclear && lost < 1 ? NEVER : offSinceMs + this.settleMs;
     }
     const points = RISE.points + uncertainty;
-    const isConfirmed = !from || room <= TOP.tapers || peak - from.percent >= points;
+    const isConfirmed = !from || isFull || peak - from.percent >= points;
     const isRefuted = report.charging && this.charge === 'no';
     if (isRefuted || lost >= (isConfirmed ? LOSS.confirmed : LOSS.unconfirmed)) return sinceMs;
     return isConfirmed || report.paused

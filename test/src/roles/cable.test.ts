@@ -136,6 +136,10 @@ describe('a robot that reports a charge without a cable', () => {
     expect([commands(robot), isOnCable(robot)]).toEqual([['stop', 'work'], false]);
   });
 
+  test('works after 21 minutes if the sun comes out just after a charge', () => {
+    expect(commands(plugged(91).wait(21 * MINUTE_MS))).toEqual(['stop', 'work']);
+  });
+
   test('is not stopped after a cloud if it has started in the sun', () => {
     const robot = drift(start({ batteryPercent: 61, charging: true }), 68, MINUTE_MS);
     robot.body({ charging: false }).wait(MINUTE_MS).body({ charging: true }).wait(MINUTE_MS);
