@@ -74,7 +74,8 @@ export const MEMORY: readonly Mutant[] = [
     endangers: 'S5',
     file: 'src/protocol/join.ts',
     find: "if (answer.otherDisk && context.durable.standing !== 'member') {",
-    replace: "if (answer.otherDisk && context.durable.standing === 'member') {",
+    replace:
+      'if (isWitness(context, from)) this.witnesses.add(from);\nif (true) return this.becomeMember();\nelse {',
     hunt: within(10),
   },
   {
