@@ -110,7 +110,7 @@ const EXITS: Readonly<Record<ExitReason, string>> = {
   'gauge-lost': 'its battery level was unknown',
   shutdown: 'it is shutting down',
   'lease-over': 'its lease expired',
-  restart: 'it stays docked while Roost restarts',
+  restart: 'it stays docked until Roost starts again',
   stopped: 'it was stopped before it could leave',
 };
 
