@@ -115,6 +115,18 @@ def work():
 });
 
 describe.concurrent('errors', () => {
+  test.for(['raise OSError(121)', '__import__("time").sleep(1000)'])(
+    '%s in next_job() names the line, and the robot still docks',
+    async (code, context) => {
+      const robot = await start(context, `def next_job(): ${code} # here`);
+      robot.send('work');
+      await robot.shows({ alarm: robot.markedLine, fault: null, activity: null });
+      robot.send('approach');
+      await robot.called(/dock$/);
+      expect(robot.motions).toBe('dock');
+    },
+  );
+
   for (const code of ['raise OSError(121)', 'sys.exit()', 'subprocess.check_call("false")'])
     test.for(MOTIONS)(
       `${code} in %s() stops the motors, and names the line`,
