@@ -114,7 +114,11 @@ export class Turn {
 
   /** Withdraws the request. The body must not be on the pad. */
   cancel(): void {
-    if (this.entry?.isInherited) this.disinherit(this.entry);
+    if (this.entry?.isInherited) {
+      // The pad may have renewed the lease for this incarnation, whose HELLO cannot end it.
+      this.unreleased = this.entry.fence;
+      this.disinherit(this.entry);
+    }
     if (!this.want) return;
     this.context.assert(!this.entry?.untilMs, 'a lease ends with `leave`, never with `cancel`');
     // An acceptor may already have admitted an attempt, so the entry must be released.

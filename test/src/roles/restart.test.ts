@@ -84,3 +84,10 @@ test.each([
 ])('a robot leaves at once if %s', (_, times) => {
   expect(start({ charge: { ...charge, ...times } }, DOCKED).take(LEAVE)).toHaveLength(1);
 });
+
+test('a robot that gives up a continued charge releases the pad once it is clear', () => {
+  const robot = start({ charge }, DOCKED).step({ type: 'command', verb: 'release', ticket: 1 });
+  expect(robot.wait(100).take(/^> exit/)).toEqual([]);
+  robot.step({ type: 'body', report: AWAY }).wait(1000);
+  expect(robot.take(/^> exit/)).toEqual([expect.stringContaining('(5,11)')]);
+});
