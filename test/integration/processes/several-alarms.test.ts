@@ -18,7 +18,7 @@ createInterface({ input: process.stdin }).on('close', () => process.exit()).on('
   if (order === 'approach' || order === 'leave') goal = order;
 });
 setInterval(() => {
-  const { drive, level, charges, report, flicker } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
+  const { drive, level, charges, report, onPad, flicker } = JSON.parse(readFileSync(process.argv[2], 'utf8'));
   if (goal === 'leave' && !(drive === 'stuck' && place === 'docked')) place = 'away';
   if (goal === 'approach' && place === 'away') place = 'approaching';
   else if (goal === 'approach' && drive === 'misses') [place, goal] = ['away', null];
@@ -26,7 +26,7 @@ setInterval(() => {
   if (level) battery = level;
   if (charges && place === 'docked' && ticks % 2) battery = Math.min(battery + 1, 100);
   const usual = { place, battery, charging: null, fault: null, alarm: 'dust bin is full' };
-  console.log(JSON.stringify({ ...usual, ...report, ...(++ticks % 2 && flicker) }));
+  console.log(JSON.stringify({ ...usual, ...report, ...(place === 'docked' && onPad), ...(++ticks % 2 && flicker) }));
 }, 100);
 `;
 
@@ -35,6 +35,8 @@ interface Failure {
   readonly level?: number;
   readonly charges?: true;
   readonly report?: object;
+  /** Replaces values while the robot is docked. */
+  readonly onPad?: object;
   /** Replaces values of every second report. */
   readonly flicker?: object;
 }
@@ -57,7 +59,7 @@ const STORIES: Record<string, readonly (readonly [AlarmCode | null, Failure])[]>
     ['charge-paused', { level: 30, report: { charging: false } }],
     [null, { charges: true }],
     ['no-charge', { level: 30, report: { charging: false } }],
-    ['gauge-not-rising', { level: 30, report: { charging: true } }],
+    ['gauge-not-rising', { level: 30, onPad: { charging: true } }],
   ],
 };
 
