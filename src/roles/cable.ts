@@ -13,6 +13,8 @@ const NEVER = Number.POSITIVE_INFINITY;
 const RISE = { points: 2, pointMs: 7 * MINUTE_MS } as const;
 /** The loss that refutes a cable. A charger lets a battery that it has filled sink further. */
 const LOSS = { unconfirmed: 2, confirmed: 10 } as const;
+/** At first, a small loss may be noise that the robot has not learned yet. */
+const NOISE_SETTLES = 100;
 /** Within this many points of the battery's limit, a charger slows down, and then switches off. */
 const FULL_POINTS = 5;
 /** A robot that works for this long while it reports a charge has another source of power. */
@@ -134,10 +136,9 @@ export class Cable {
     }
     const points = RISE.points + uncertainty;
     const isConfirmed = !from || isFull || peak - from.percent >= points;
-    const isRefuted = report.charging && this.charge === 'no';
-    if (isRefuted || lost >= (isConfirmed ? LOSS.confirmed : LOSS.unconfirmed)) return sinceMs;
-    return isConfirmed || report.paused
-      ? NEVER
-      : from.atMs + (points + uncertainty - 1) * RISE.pointMs;
+    if (lost >= LOSS.confirmed) return sinceMs;
+    if (isConfirmed) return NEVER;
+    if (lost >= LOSS.unconfirmed) return sinceMs + NOISE_SETTLES * this.settleMs;
+    return report.paused ? NEVER : from.atMs + (points + uncertainty - 1) * RISE.pointMs;
   }
 }

@@ -68,6 +68,11 @@ describe('a robot on a cable', () => {
     expect(codes).not.toContain('battery-critical');
   });
 
+  test('stays although a noisy gauge first shows a loss', () => {
+    const robot = drift(drift(plugged(61), 55), 65).wait(10 * MINUTE_MS);
+    expect(commands(robot)).toEqual(['stop']);
+  });
+
   test('stays on a charger that takes ten hours', () => {
     expect(commands(drift(plugged(61), 68, 6 * MINUTE_MS))).toEqual(['stop']);
   });
@@ -125,7 +130,7 @@ describe('a robot that reports a charge without a cable', () => {
   });
 
   test.each<[string, (robot: RobotActor) => RobotActor]>([
-    ['it has lost two points', (robot) => drift(robot, 59)],
+    ['it has lost two points in five minutes', (robot) => drift(robot, 59, 2.5 * MINUTE_MS)],
     ['a slow rise for 21 minutes', (robot) => drift(robot, 63, 10.5 * MINUTE_MS)],
     ['a rise and a loss of ten points', (robot) => drift(drift(robot, 80), 70)],
     ['an operator has released it', (robot) => robot.command('release')],
