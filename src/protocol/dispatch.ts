@@ -118,7 +118,10 @@ function dispatchPadMessage(
   if (loss === 'pad-lost-disk' && message.kind === 'stuck')
     leader.handleEpochRequest(pad, message.disk);
   else if (loss) leader.replaceToken(pad, loss);
-  if (message.kind === 'refuse') pad.handleRefuse(from, message);
+  if (message.kind === 'refuse') {
+    pad.handleRefuse(from, message);
+    layers.services.noteRefusal(message, election.isLeading);
+  }
   const isRequest =
     message.kind === 'request' || (message.kind === 'enter' && !pad.acceptor?.mayAdmit);
   if (isRequest) pad.serveAsLastResort(from, boot, election.hearsLeader);

@@ -179,6 +179,13 @@ export class Services {
     context.setTimer('closed', context.now + 2 * slotMs + turnMs + context.self * context.frameMs);
   }
 
+  /** An acceptor that cannot hear the leader misses the end of a hold, but it hears this robot. */
+  noteRefusal({ pad, robot, reason }: Refuse, leads: boolean): void {
+    const { roster, self } = this.context;
+    if (reason !== 'held' || robot !== self || roster.pads[pad]!.guard !== 'robots') return;
+    if (this.of(pad) === 'open') this.sendClosed(leads);
+  }
+
   handleClosed({ at, held, draining }: ClosedPads, leads: boolean): void {
     const { context } = this;
     if (!this.isShared) return;

@@ -231,6 +231,16 @@ describe('a pad that robots guard', () => {
     expect(robot.messages('closed')).toMatchObject([{ at: fence(5, 2), held: [0] }]);
   });
 
+  it('is reopened by the refused robot at an acceptor that cannot hear the leader', () => {
+    const acceptor = Actor.ready(1, guarded)
+      .hear(2, closed(5, 1, [0]))
+      .hear(0, enter(5));
+    const robot = Actor.ready(0, guarded).hear(2, closed(5, 2, []));
+    robot.hear(1, acceptor.messages('refuse')[0]!);
+    for (const message of robot.messages('closed')) acceptor.hear(0, message);
+    expect(acceptor.hear(0, enter(5, 2)).messages('admit')).toHaveLength(1);
+  });
+
   it('is made known to a new leader by one that knows, unless another was quicker', () => {
     const elected = { kind: 'coordinator', epoch: 6, disk: 0 } as const;
     const robot = Actor.ready(1, guarded)
