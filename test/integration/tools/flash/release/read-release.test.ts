@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import {
   PACKAGE_KINDS,
@@ -118,9 +119,9 @@ test('a flipped bit in a package is detected', async () => {
       const file = join(scratch, `turned.${kind}`);
       writeFileSync(file, bytes);
       const said = await refusal(file);
-      // What the release holds is untouched where only the control part of the package was hit.
-      if (kind !== 'deb' || !said.startsWith('was taken'))
-        expect(said, `${kind} at ${at}`).toMatch(/^ConfigError: /);
+      // A flip is harmless in a .deb's control part, or if it decompresses to the same bytes.
+      if (!said.startsWith('was taken')) expect(said, `${kind} at ${at}`).toMatch(/^ConfigError: /);
+      else if (kind !== 'deb') expect(gunzipSync(bytes).equals(gunzipSync(whole))).toBe(true);
     }
   }
 });
