@@ -58,7 +58,7 @@ export class StandsStill implements Check {
     if (!known || pad !== undefined) return;
     if (verb === 'park') known.parkedAtMs = Math.min(known.parkedAtMs, host.nowMs);
     if (verb === 'resume') known.parkedAtMs = NEVER;
-    known.mayDoubt ||= verb === 'release' && known.pluggedAtMs !== NEVER;
+    known.mayDoubt ||= verb === 'release' && robotBodyOf(host)!.isPlugged;
   }
 
   onReport(host: Host, { place, charging }: BodyReport): void {
