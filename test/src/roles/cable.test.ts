@@ -73,6 +73,11 @@ describe('a robot on a cable', () => {
     expect(commands(robot)).toEqual(['stop']);
   });
 
+  test('stays when a slower charger lowers the reading of a voltage gauge', () => {
+    const robot = drift(drift(plugged(61), 92), 78, 500).wait(MINUTE_MS);
+    expect(commands(robot.body({ batteryPercent: 62 }).wait(MINUTE_MS))).toEqual(['stop']);
+  });
+
   test('stays on a charger that takes ten hours', () => {
     expect(commands(drift(plugged(61), 68, 6 * MINUTE_MS))).toEqual(['stop']);
   });
@@ -132,7 +137,7 @@ describe('a robot that reports a charge without a cable', () => {
   test.each<[string, (robot: RobotActor) => RobotActor]>([
     ['it has lost two points in five minutes', (robot) => drift(robot, 59, 2.5 * MINUTE_MS)],
     ['a slow rise for 21 minutes', (robot) => drift(robot, 63, 10.5 * MINUTE_MS)],
-    ['a rise and a loss of ten points', (robot) => drift(drift(robot, 80), 70)],
+    ['a rise and a loss of ten points', (robot) => drift(drift(robot, 80), 70, MINUTE_MS)],
     ['an operator has released it', (robot) => robot.command('release')],
   ])('works after %s, also when the sun comes out again', (_, refute) => {
     const robot = refute(plugged(61));

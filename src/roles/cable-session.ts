@@ -1,0 +1,74 @@
+/** Follows one charge away from the pads, and decides from the battery level when it is over. */
+import type { BodyReport } from './body.ts';
+import { type Estimator, LOAD_SETTLES, type Mark } from './charging/estimator.ts';
+import { SUDDEN } from './charging/gauge.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+/** A cable adds this many points beyond the gauge's uncertainty, at a rate that fills a battery in 12 hours. */
+const RISE = { points: 2, pointMs: 7 * 60_000 } as const;
+/** The loss that refutes a cable. A charger lets a battery that it has filled sink further. */
+const LOSS = { unconfirmed: 2, confirmed: 10 } as const;
+/** At first, a small loss may be noise that the robot has not learned yet. */
+const NOISE_SETTLES = 100;
+/** Within this many points of the battery's limit, a charger slows down, and then switches off. */
+const FULL_POINTS = 5;
+
+export class CableSession {
+  readonly sinceMs: number;
+  /** The level once the battery has recovered from its load; null while the gauge is silent. */
+  private from: Mark | null = null;
+  private peak = 0;
+  private percent = 0;
+  private fellAtMs = Number.NEGATIVE_INFINITY;
+  private offSinceMs = NEVER;
+  /** The level has risen, or has no room to. */
+  private isConfirmed = false;
+  private readonly estimator: Estimator;
+  private readonly settleMs: number;
+
+  constructor(estimator: Estimator, settleMs: number, nowMs: number) {
+    this.estimator = estimator;
+    this.settleMs = settleMs;
+    this.sinceMs = nowMs;
+  }
+
+  private get isFull(): boolean {
+    return this.peak >= (this.estimator.limit ?? 100) - FULL_POINTS;
+  }
+
+  update({ charging, paused, batteryPercent: percent }: BodyReport, nowMs: number): void {
+    this.offSinceMs = charging || paused ? NEVER : Math.min(this.offSinceMs, nowMs);
+    if (percent === null) return;
+    const { gauge, uncertainty } = this.estimator;
+    const loadMs = LOAD_SETTLES * this.settleMs;
+    const fall = this.percent - percent;
+    this.percent = percent;
+    if (!this.from || nowMs <= this.sinceMs + loadMs) {
+      this.from = { percent, atMs: nowMs };
+      this.peak = percent;
+    } else if (fall > 0) {
+      // A gauge that follows the voltage falls quickly when the charger slows down, which is no loss.
+      const isQuick = nowMs < this.fellAtMs + loadMs || fall > Math.max(SUDDEN, gauge.maxStep);
+      if (isQuick && this.isConfirmed && this.offSinceMs === NEVER) this.peak -= fall;
+      this.fellAtMs = nowMs;
+    }
+    this.peak = Math.max(this.peak, percent);
+    this.isConfirmed ||= this.isFull || this.peak - this.from.percent >= RISE.points + uncertainty;
+  }
+
+  /** When the robot counts as unplugged, unless its report changes. */
+  endMs({ charging, paused }: BodyReport): number {
+    const { sinceMs, from, offSinceMs, settleMs } = this;
+    const { uncertainty, gauge } = this.estimator;
+    const lost = this.peak - this.percent - 2 * gauge.noise;
+    if (offSinceMs !== NEVER) {
+      // Without current or a reading, only a falling level shows that the cable is gone.
+      const isUnclear = charging === null || this.isFull;
+      return isUnclear && lost < 1 ? NEVER : offSinceMs + settleMs;
+    }
+    if (lost >= LOSS.confirmed) return sinceMs;
+    if (this.isConfirmed || !from) return NEVER;
+    if (lost >= LOSS.unconfirmed) return sinceMs + NOISE_SETTLES * settleMs;
+    return paused ? NEVER : from.atMs + (RISE.points + 2 * uncertainty - 1) * RISE.pointMs;
+  }
+}
