@@ -139,7 +139,7 @@ test('an update over MQTT is installed, and a build that exits is rolled back', 
 test('a changed program arrives, and a broken one is rolled back with its error', async () => {
   const image = ['--image', join(scratch, 'next')];
   const motors = join(scratch, 'motors.py');
-  const working = readFileSync(motors, 'utf8').replace('SPEED = 1.5', 'SPEED = 1.6');
+  const working = readFileSync(motors, 'utf8').replace('SPEED = 2.0', 'SPEED = 1.6');
   const deployed = () => machine.run('cat /etc/roost/motors.py');
   await poll('the update folder is clear', isClear);
   writeFileSync(motors, working);
