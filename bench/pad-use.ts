@@ -8,7 +8,7 @@ import { Run } from '../sim/run/run.ts';
 import { scenarioWith } from '../sim/scenario/defaults.ts';
 import type { Observer } from '../sim/world/observer.ts';
 import { LAN_TIMING } from '../src/radio/timing.ts';
-import type { Phase } from '../src/roles/robot-state.ts';
+import type { Phase } from '../src/roles/robot/robot-state.ts';
 import type { TraceEvent } from '../src/runtime/trace.ts';
 import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';

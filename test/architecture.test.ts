@@ -51,13 +51,13 @@ describe('the checker finds', () => {
     ],
     [
       'roles that reach for the runtime',
-      'src/roles/robot.ts',
+      'src/roles/role.ts',
       "import {\n  type Clock,\n} from '../runtime/ports.ts';",
-      /src\/roles\/robot\.ts:3: src\/roles may not import src\/runtime/,
+      /src\/roles\/role\.ts:3: src\/roles may not import src\/runtime/,
     ],
     [
       "a role that assigns another object's field",
-      'src/roles/robot.ts',
+      'src/roles/role.ts',
       'this.machine.nowMs = nowMs;',
       /'nowMs' belongs to another object/,
     ],

@@ -1,6 +1,6 @@
 /** The names in the setting `signedCommands`, and the commands that each one covers. */
 
-import { ORDER_NAMES, type OrderName } from '../../src/roles/orders.ts';
+import { ORDER_NAMES, type OrderName } from '../../src/roles/member/orders.ts';
 import { memberOrderOf } from './member-order.ts';
 
 interface Covered {

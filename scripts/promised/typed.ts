@@ -35,9 +35,9 @@ const NAMED_TYPES: readonly (readonly [title: string, file: string, type: string
 
 /** Documents built as object literals, which are recognized by one of their keys. */
 const LITERALS: readonly (readonly [title: string, file: string, key: string])[] = [
-  ['robot state', 'src/roles/robot.ts', 'held'],
-  ['pad state', 'src/roles/pad.ts', 'power'],
-  ['member state', 'src/roles/describe.ts', 'standing'],
+  ['robot state', 'src/roles/robot/robot.ts', 'held'],
+  ['pad state', 'src/roles/pad/pad.ts', 'power'],
+  ['member state', 'src/roles/member/describe.ts', 'standing'],
   ['hub health', 'monitor/hub/health.ts', 'cpuShare'],
   ['hub problem', 'monitor/host/problem-sensor.ts', 'problem'],
   ['roost up --json', 'bin/commands/up/action.ts', 'leftOut'],

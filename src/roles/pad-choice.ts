@@ -9,8 +9,8 @@ import {
 import type { ChargePlanner } from './charging/charge-planner.ts';
 import type { ChargingSettings } from './charging/levels.ts';
 import { choosePad, type PadOffer, weightOf } from './charging/pad-selection.ts';
+import type { Sensors } from './robot/sensors.ts';
 import type { RobotBattery } from './robot-battery.ts';
-import type { Sensors } from './sensors.ts';
 
 /** A second request is worth its frames only if it gains this many queue positions. */
 const MIN_POSITIONS_GAINED = 2;

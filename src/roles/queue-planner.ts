@@ -3,13 +3,13 @@
  * when to move near the pad, and when to give the pad up.
  */
 import type { Forecast, Member, PadIndex } from '../protocol/index.ts';
-import { WORTHWHILE_PERCENT } from './charging/charge-verdict.ts';
-import { typicalMs } from './charging/duration-estimate.ts';
-import type { Estimator } from './charging/estimator.ts';
+import { WORTHWHILE_PERCENT } from './battery/charge-verdict.ts';
+import { typicalMs } from './battery/duration-estimate.ts';
+import type { Estimator } from './battery/estimator.ts';
 import { topsUp } from './charging/levels.ts';
 import { MAX_URGENCY } from './charging/policy.ts';
 import { type Prospect, shouldPass, timeToGiveWayMs } from './charging/scarcity.ts';
-import type { Forecasts } from './forecasts.ts';
+import type { Forecasts } from './queue/forecasts.ts';
 import type { RobotBattery } from './robot-battery.ts';
 
 /** A battery is almost empty this many points above its cut-off, plus the gauge's noise. */

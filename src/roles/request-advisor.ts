@@ -2,11 +2,11 @@
 import type { Member, PadIndex } from '../protocol/index.ts';
 import type { RequestReason } from './charging/request-timing.ts';
 import { PadChoice } from './pad-choice.ts';
-import type { Parking } from './parking.ts';
 import type { QueuePlanner } from './queue-planner.ts';
+import type { Parking } from './robot/parking.ts';
+import type { Demand, Queued } from './robot/robot-state.ts';
+import type { Sensors } from './robot/sensors.ts';
 import type { RobotBattery } from './robot-battery.ts';
-import type { Demand, Queued } from './robot-state.ts';
-import type { Sensors } from './sensors.ts';
 import { TopUpTimer } from './top-up-timer.ts';
 
 export interface AdvisorParts {

@@ -3,22 +3,22 @@
  * pads' queues into answers for the state machine.
  */
 import type { Member, PadIndex, Urgency } from '../protocol/index.ts';
-import type { BodyCommand, BodyReport } from './body.ts';
-import { ChargePlanner } from './charging/charge-planner.ts';
 import {
   type ChargeVerdict,
   type Purpose,
   type QueueDemand,
   targetPercent,
   WORTHWHILE_PERCENT,
-} from './charging/charge-verdict.ts';
+} from './battery/charge-verdict.ts';
 import {
   type Activity,
   type Estimator,
   type Learned,
   meanChargePointMs,
   SAME_LEVEL,
-} from './charging/estimator.ts';
+} from './battery/estimator.ts';
+import type { BodyCommand, BodyReport } from './body.ts';
+import { ChargePlanner } from './charging/charge-planner.ts';
 import {
   type ChargingSettings,
   isCritical,
@@ -40,9 +40,9 @@ import {
   type RequestReason,
   requestReason,
 } from './charging/request-timing.ts';
-import { TurnRecord } from './charging/turn-record.ts';
-import type { Demand, Phase } from './robot-state.ts';
-import type { Sensors } from './sensors.ts';
+import type { Demand, Phase } from './robot/robot-state.ts';
+import type { Sensors } from './robot/sensors.ts';
+import { TurnRecord } from './robot/turn-record.ts';
 
 /** The robot charges this far beyond a stated need, because undocking uses some. */
 const NEED_MARGIN = 2;

@@ -1,11 +1,11 @@
 /** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
+import type { Learned } from './battery/estimator.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
-import type { Learned } from './charging/estimator.ts';
 import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
-import type { MemberStatus } from './describe.ts';
-import type { CommandInput } from './orders.ts';
-import type { Phase } from './robot-state.ts';
+import type { MemberStatus } from './member/describe.ts';
+import type { CommandInput } from './member/orders.ts';
+import type { Phase } from './robot/robot-state.ts';
 
 /** Why a robot that has requested a pad is not yet approaching it. */
 export type WaitReason =

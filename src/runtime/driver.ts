@@ -48,7 +48,7 @@ interface DriverListener {
   onDuplicateIdentity(reason: string): void;
   /** A bug has broken an assumption of the role or the protocol. The driver continues. */
   onAssertionFailed(assumption: string): void;
-  /** A robot has changed its state (src/roles/robot-state.ts). */
+  /** A robot has changed its state (src/roles/robot/robot-state.ts). */
   onTransition?(transition: string): void;
   /** A robot's next incarnation should start with this. Nothing waits for it to be saved. */
   onLearned?(learned: Learned): void;

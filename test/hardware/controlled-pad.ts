@@ -2,7 +2,7 @@
 
 import { DOCKED_ATTEMPTS, type Fence, type Message } from '../../src/protocol/index.ts';
 import { LAN_TIMING, withDockedLease } from '../../src/radio/timing.ts';
-import { PadController } from '../../src/roles/pad.ts';
+import { PadController } from '../../src/roles/pad/pad.ts';
 import type { RoleInput } from '../../src/roles/role.ts';
 import type { PadUnderTest } from '../contracts/pad-body.ts';
 import { fence, rosterOf, settled } from '../src/protocol/stage.ts';

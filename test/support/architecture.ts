@@ -35,7 +35,7 @@ const pure = { pure: true, packages: [] } as const;
 const part = { pure: false, packages: 'any' } as const;
 /** Tests and benchmarks exercise single parts, so they may import internal files. */
 const withEntryPoints = {
-  entryPoint: /\/index\.ts$|^firmware\/config\/choices\.ts$|^src\/roles\/orders\.ts$/,
+  entryPoint: /\/index\.ts$|^firmware\/config\/choices\.ts$|^src\/roles\/member\/orders\.ts$/,
   openTo: ['test', 'bench'],
 } as const;
 

@@ -8,7 +8,7 @@ export interface NamedRoster extends RosterStatus {
   readonly history?: string;
 }
 
-/** The part of a member's published state that is needed here (src/roles/describe.ts). */
+/** The part of a member's published state that is needed here (src/roles/member/describe.ts). */
 export interface ShownState {
   readonly leader: string | null;
   readonly epoch: number;

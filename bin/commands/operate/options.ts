@@ -1,7 +1,7 @@
 /** Arguments, options and help of the operator commands, such as `roost hold`. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { OPERATOR_VERBS, type OperatorVerb, ORDERS } from '../../../src/roles/orders.ts';
+import { OPERATOR_VERBS, type OperatorVerb, ORDERS } from '../../../src/roles/member/orders.ts';
 import { isPrintable } from '../../../src/runtime/plain-text.ts';
 import { commaSeparated, duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';

@@ -3,6 +3,35 @@
  * it. The planner only advises: robot-state-machine.ts acts.
  */
 import type { AlarmCode, PadIndex } from '../../protocol/index.ts';
+import {
+  type ChargeVerdict,
+  endOfCharge,
+  leavingPercent,
+  type Outlook,
+  type Purpose,
+  stallTimes,
+} from '../battery/charge-verdict.ts';
+import {
+  addDuration,
+  longestMs,
+  OverheardTurns,
+  typicalMs,
+  UNKNOWN_DURATION,
+} from '../battery/duration-estimate.ts';
+import {
+  type Activity,
+  type BlindCharge,
+  type Estimator,
+  LOAD_SETTLES,
+} from '../battery/estimator.ts';
+import {
+  beginVisit,
+  excludeInterval,
+  hasGainedDuringAlarm,
+  rebaseVisit,
+  updateVisit,
+  type Visit,
+} from '../battery/visit.ts';
 import type { BodyReport } from '../body.ts';
 import {
   type BackOff,
@@ -14,34 +43,10 @@ import {
   recordOtherSuccess,
   recordPadFailure,
   recordPadSuccess,
-} from './back-off.ts';
-import {
-  type ChargeVerdict,
-  endOfCharge,
-  leavingPercent,
-  type Outlook,
-  type Purpose,
-  stallTimes,
-} from './charge-verdict.ts';
-import {
-  addDuration,
-  longestMs,
-  OverheardTurns,
-  typicalMs,
-  UNKNOWN_DURATION,
-} from './duration-estimate.ts';
-import { type Activity, type BlindCharge, type Estimator, LOAD_SETTLES } from './estimator.ts';
+} from '../queue/back-off.ts';
 import { type ChargingSettings, SETTLE_MS, urgencyOf } from './levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from './policy.ts';
 import { expectedWaitMs, type Forecast } from './request-timing.ts';
-import {
-  beginVisit,
-  excludeInterval,
-  hasGainedDuringAlarm,
-  rebaseVisit,
-  updateVisit,
-  type Visit,
-} from './visit.ts';
 
 /** A resting robot draws at least this share of its working power. */
 const MIN_REST_SHARE = 0.1;

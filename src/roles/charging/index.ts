@@ -1,6 +1,6 @@
 /** The charging settings, for code that reads or checks them. */
 
-export { ChargeDetector } from './charge-detector.ts';
+export { ChargeDetector } from '../battery/charge-detector.ts';
 export * from './levels.ts';
 export { POLICY_NAMES, type PolicyName } from './policy.ts';
 export * from './schedule.ts';

@@ -8,9 +8,9 @@ import { freshDurable, memberId, type PadIndex, type Roster } from '../../../src
 import { sharersOf, withDockedLease } from '../../../src/radio/timing.ts';
 import type { BodyCommand } from '../../../src/roles/body.ts';
 import type { ChargingSettings } from '../../../src/roles/charging/levels.ts';
-import type { Verb } from '../../../src/roles/orders.ts';
-import { PadController } from '../../../src/roles/pad.ts';
-import { Robot } from '../../../src/roles/robot.ts';
+import type { Verb } from '../../../src/roles/member/orders.ts';
+import { PadController } from '../../../src/roles/pad/pad.ts';
+import { Robot } from '../../../src/roles/robot/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import type { Timer } from '../../../src/runtime/ports.ts';
 import { rosterOf } from '../../src/protocol/stage.ts';

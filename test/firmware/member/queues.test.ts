@@ -1,7 +1,7 @@
 /** The queues that members publish, at real-life speed and with default timing. */
 
 import { describe, expect, test } from 'vitest';
-import type { MemberStatus } from '../../../src/roles/describe.ts';
+import type { MemberStatus } from '../../../src/roles/member/describe.ts';
 import { isCampaign, sample } from '../../support/campaign.ts';
 import { Operator, topicOf } from './operator.ts';
 import {

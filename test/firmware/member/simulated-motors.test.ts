@@ -1,7 +1,7 @@
 /** What a robot has learned from simulated motors ends with them, and real rates last. */
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { Estimator } from '../../../src/roles/charging/estimator.ts';
+import { Estimator } from '../../../src/roles/battery/estimator.ts';
 import { encodeLearned } from '../../../src/runtime/battery-file.ts';
 import { ScriptedProgram } from './scripted-program.ts';
 import { type VirtualSwarm, withSwarm } from './virtual-swarm.ts';

@@ -19,7 +19,7 @@ import {
 } from '../../../firmware/member/member.ts';
 import { Chance } from '../../../sim/world/chance.ts';
 import { Schedule } from '../../../sim/world/schedule.ts';
-import type { MemberStatus } from '../../../src/roles/describe.ts';
+import type { MemberStatus } from '../../../src/roles/member/describe.ts';
 import {
   compare,
   type JudgeOptions,

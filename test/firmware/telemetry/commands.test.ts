@@ -1,7 +1,7 @@
 /** Commands on their way to the role: by name, once each, and answered once. */
 import { describe, expect, it, test, vi } from 'vitest';
 import { Commands, orderOf, orderText } from '../../../firmware/telemetry/commands.ts';
-import type { OrderName } from '../../../src/roles/orders.ts';
+import type { OrderName } from '../../../src/roles/member/orders.ts';
 import type { RoleInput } from '../../../src/roles/role.ts';
 import { rosterOf } from '../../src/protocol/stage.ts';
 

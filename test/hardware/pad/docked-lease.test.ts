@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { OwnPad } from '../../../hardware/program/own-pad.ts';
 import type { PadReport } from '../../../src/roles/body.ts';
-import { WAKE_MS } from '../../../src/roles/pad.ts';
+import { WAKE_MS } from '../../../src/roles/pad/pad.ts';
 import type { PadUnderTest } from '../../contracts/pad-body.ts';
 import { ControlledPad, TIMING } from '../controlled-pad.ts';
 import { HandTime } from '../hand-time.ts';

@@ -1,7 +1,7 @@
 /** A smart plug under its real controller, while the network between them fails. */
 
 import { describe, expect, test } from 'vitest';
-import { WAKE_MS } from '../../../src/roles/pad.ts';
+import { WAKE_MS } from '../../../src/roles/pad/pad.ts';
 import { ControlledPad, TIMING } from '../controlled-pad.ts';
 import type { Tasmota } from './plug-double.ts';
 import { MAKES, openPad, type PlugStage, plugOnStage } from './stage.ts';

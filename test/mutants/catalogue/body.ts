@@ -7,7 +7,7 @@ export const BODY: readonly Mutant[] = [
     name: 'exit-before-the-body',
     rule: '5: EXIT says that the body is off the pad',
     endangers: 'S1',
-    file: 'src/roles/robot-state-machine.ts',
+    file: 'src/roles/robot/robot-state-machine.ts',
     find: "    if (!motion.isClear(this.nowMs)) return;\n    alarms.set('pad', null);",
     // PRESENT would still keep others off.
     replace: '    this.announcePresence = () => {};',
@@ -17,7 +17,7 @@ export const BODY: readonly Mutant[] = [
     name: 'stays-until-the-end',
     rule: '5: the time to drive off is part of the lease',
     endangers: 'S1',
-    file: 'src/roles/robot.ts',
+    file: 'src/roles/robot/robot.ts',
     find: "      case 'must-leave':\n        this.machine.onLeaseEnding(output.revoked ? 'released' : 'not-renewed');\n        break;",
     replace: "      case 'must-leave':\n        break;",
     hunt: within(20, {

@@ -145,7 +145,7 @@ export const FEW_ROBOTS: readonly Mutant[] = [
     name: 'missing-majority-not-reported',
     rule: 'a robot reports that the majority of its guards is missing',
     endangers: 'L1',
-    file: 'src/roles/wait-status.ts',
+    file: 'src/roles/queue/wait-status.ts',
     find: 'return !isMajority(roster, { has });',
     replace: 'return false;',
     hunt: null,

@@ -2,8 +2,8 @@
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
-const MACHINE = 'src/roles/robot-state-machine.ts';
-const HOW_FAR = 'src/roles/charging/charge-verdict.ts';
+const MACHINE = 'src/roles/robot/robot-state-machine.ts';
+const HOW_FAR = 'src/roles/battery/charge-verdict.ts';
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
 const BODIES: Partial<Scenario> = { ...PASSIVE, ...only('bodies'), speed: 300, forMs: 120_000 };
 /** Slow enough that an approach outlasts the delivery of an announcement. */
@@ -23,7 +23,7 @@ export const SUPERVISION: readonly Mutant[] = [
     name: 'presence-not-announced',
     rule: 'a robot that stands on a pad without a lease tells the swarm',
     endangers: 'S8',
-    file: 'src/roles/occupancy.ts',
+    file: 'src/roles/robot/occupancy.ts',
     find: '!isOnPad || (pad !== null && pad === leased);',
     replace: 'true;',
     hunt: within(10, SLOW),
@@ -77,7 +77,7 @@ export const SUPERVISION: readonly Mutant[] = [
     name: 'fault-does-not-stop',
     rule: 'a robot with a drive fault is told to stop',
     endangers: 'S9',
-    file: 'src/roles/robot-motion.ts',
+    file: 'src/roles/robot/robot-motion.ts',
     find: "this.turnBack(nowMs);\n    this.drive({ do: 'stop' });",
     replace: 'this.turnBack(nowMs);',
     hunt: within(10, BODIES),
@@ -86,7 +86,7 @@ export const SUPERVISION: readonly Mutant[] = [
     name: 'approach-without-a-deadline',
     rule: 'a robot that does not arrive is called off and named',
     endangers: 'L5',
-    file: 'src/roles/move-deadline.ts',
+    file: 'src/roles/robot/move-deadline.ts',
     find: 'approachLimitMs(tripMs, this.timeouts);\n    this.dueMs = nowMs + this.limitMs;',
     replace: '0;',
     hunt: within(3, {
@@ -134,7 +134,7 @@ export const SUPERVISION: readonly Mutant[] = [
     name: 'gauge-jump-believed',
     rule: 'a gauge that jumps on the charger is compensated, so the robot does not hop',
     endangers: 'L6',
-    file: 'src/roles/charging/charger-offset.ts',
+    file: 'src/roles/battery/charger-offset.ts',
     find: 'this.points = Math.max(size, peak >= FULL ? (this.points ?? 0) : 0);',
     replace: 'this.points = 0;',
     hunt: within(

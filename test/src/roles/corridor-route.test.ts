@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MemberInput, PadIndex, Roster } from '../../../src/protocol/index.ts';
 import type { BodyCommand, DockState } from '../../../src/roles/body.ts';
-import { CorridorRoute } from '../../../src/roles/corridor-route.ts';
+import { CorridorRoute } from '../../../src/roles/robot/corridor-route.ts';
 
 const ROSTER: Roster = {
   robots: [{ id: 'r1', rank: 1 }],

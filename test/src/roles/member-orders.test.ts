@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { rollCallMs } from '../../../src/protocol/index.ts';
-import { changeInput, type MemberOrder } from '../../../src/roles/member-orders.ts';
+import { changeInput, type MemberOrder } from '../../../src/roles/member/member-orders.ts';
 import { Actor, LAN, rosterOf } from '../protocol/stage.ts';
 
 /** r1 has disk 7 and roster version 0, and has heard r2 with disk 101. */

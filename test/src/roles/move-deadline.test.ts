@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MoveDeadline } from '../../../src/roles/move-deadline.ts';
+import { MoveDeadline } from '../../../src/roles/robot/move-deadline.ts';
 
 function approachS(tripS: number | null, timeouts = 0, approachMs?: number): number {
   const deadline = new MoveDeadline(approachMs);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { DockStateTracker } from '../../../hardware/program/dock-state-tracker.ts';
 import { DOCKED_ATTEMPTS, type notesOf } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
-import { Robot } from '../../../src/roles/robot.ts';
+import { Robot } from '../../../src/roles/robot/robot.ts';
 import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
 import { AWAY, RoleActor } from './stage.ts';
 

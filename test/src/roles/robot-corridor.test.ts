@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Enter, Roster } from '../../../src/protocol/index.ts';
-import { Robot } from '../../../src/roles/robot.ts';
+import { Robot } from '../../../src/roles/robot/robot.ts';
 import { fence, LAN, rosterOf, settled } from '../protocol/stage.ts';
 import { AWAY, RoleActor, UNDOCK_MS } from './stage.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Chance } from '../../../sim/world/chance.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
-import { TRANSITIONS } from '../../../src/roles/robot-state.ts';
+import { TRANSITIONS } from '../../../src/roles/robot/robot-state.ts';
 import { fence, LAN } from '../protocol/stage.ts';
 import { RobotActor } from './stage.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { Estimator } from '../../../src/roles/battery/estimator.ts';
 import type { DockState } from '../../../src/roles/body.ts';
-import { Estimator } from '../../../src/roles/charging/estimator.ts';
-import { Sensors } from '../../../src/roles/sensors.ts';
+import { Sensors } from '../../../src/roles/robot/sensors.ts';
 
 const at = (place: DockState) => ({
   place,

@@ -2,8 +2,8 @@
 import type { Enter, Fence, Message, notesOf, Output } from '../../../src/protocol/index.ts';
 import type { BodyReport } from '../../../src/roles/body.ts';
 import type { PolicyName } from '../../../src/roles/charging/policy.ts';
-import { PadController } from '../../../src/roles/pad.ts';
-import { Robot } from '../../../src/roles/robot.ts';
+import { PadController } from '../../../src/roles/pad/pad.ts';
+import { Robot } from '../../../src/roles/robot/robot.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
 import { fence, LAN, line, rosterOf, settled } from '../protocol/stage.ts';
 

@@ -1,7 +1,7 @@
 /** A person takes a pad that robots guard: the leader does it, and the robot that is on the pad goes. */
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../../src/protocol/index.ts';
-import { whyNotTakePad } from '../../../src/roles/orders.ts';
+import { whyNotTakePad } from '../../../src/roles/member/orders.ts';
 import { Actor, fence, type StageOptions } from '../protocol/stage.ts';
 import { RobotActor } from './stage.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
-import { Estimator } from '../../../src/roles/charging/estimator.ts';
+import { Estimator } from '../../../src/roles/battery/estimator.ts';
 import { decodeLearned, encodeLearned } from '../../../src/runtime/battery-file.ts';
 import { SEED } from '../../support/seed.ts';
 

@@ -1,7 +1,7 @@
 /** A connection to a broker that only notes what it is given, and answers commands when asked to. */
 import type { Command, CommandOutcome } from '../../../../firmware/telemetry/command.ts';
 import type { Telemetry, TelemetryOptions } from '../../../../firmware/telemetry/telemetry.ts';
-import type { OrderName } from '../../../../src/roles/orders.ts';
+import type { OrderName } from '../../../../src/roles/member/orders.ts';
 
 export class FakeTelemetry implements Telemetry {
   readonly options: TelemetryOptions;

@@ -1,7 +1,7 @@
 /** What a robot has learned of one visit counts in the next: how long turns take, which pads are dead, where it left. */
 import { describe, expect, it } from 'vitest';
+import { Estimator } from '../../../../src/roles/battery/estimator.ts';
 import { ChargePlanner } from '../../../../src/roles/charging/charge-planner.ts';
-import { Estimator } from '../../../../src/roles/charging/estimator.ts';
 import { targetsOf } from '../../../../src/roles/charging/levels.ts';
 import { requestReason } from '../../../../src/roles/charging/request-timing.ts';
 import { activityOf } from '../../../../src/roles/robot-battery.ts';

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
+import { Estimator } from '../../../../src/roles/battery/estimator.ts';
+import { shouldPass, timeToGiveWayMs } from '../../../../src/roles/charging/scarcity.ts';
 import {
   isSuspect,
   NO_BACK_OFF,
   recordOtherSuccess,
   recordPadFailure,
-} from '../../../../src/roles/charging/back-off.ts';
-import { Estimator } from '../../../../src/roles/charging/estimator.ts';
-import { shouldPass, timeToGiveWayMs } from '../../../../src/roles/charging/scarcity.ts';
+} from '../../../../src/roles/queue/back-off.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const OCCUPANT = { spentMs: 10, lastsMs: 300, swapMs: 1 };

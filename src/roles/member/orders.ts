@@ -15,7 +15,7 @@ import {
   memberId,
   type PadIndex,
   type Service,
-} from '../protocol/index.ts';
+} from '../../protocol/index.ts';
 import { changeInput, type MemberOrder } from './member-orders.ts';
 
 interface Order {

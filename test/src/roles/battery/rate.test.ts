@@ -6,7 +6,7 @@ import {
   perMsOf,
   type Rate,
   UNKNOWN_RATE,
-} from '../../../../src/roles/charging/rate.ts';
+} from '../../../../src/roles/battery/rate.ts';
 
 const MINUTE_MS = 60_000;
 /** One percent a minute. */

@@ -7,7 +7,7 @@ import {
   OverheardTurns,
   typicalMs,
   UNKNOWN_DURATION,
-} from '../../../../src/roles/charging/duration-estimate.ts';
+} from '../../../../src/roles/battery/duration-estimate.ts';
 import { fence } from '../../protocol/stage.ts';
 
 const seen = (...times: number[]) => times.reduce(addDuration, UNKNOWN_DURATION);

@@ -11,13 +11,14 @@ import {
   type LeaveReason,
   type MemberInput,
   type PadIndex,
-} from '../protocol/index.ts';
-import type { ActiveAlarms } from './active-alarms.ts';
-import type { BodyReport } from './body.ts';
+} from '../../protocol/index.ts';
+import type { BodyReport } from '../body.ts';
+import type { ActiveAlarms } from '../member/active-alarms.ts';
+import { type AdvisorParts, RequestAdvisor } from '../request-advisor.ts';
+import type { RoleOutput } from '../role.ts';
 import type { Cable } from './cable.ts';
 import type { Hold } from './hold.ts';
 import type { Occupancy } from './occupancy.ts';
-import { type AdvisorParts, RequestAdvisor } from './request-advisor.ts';
 import type { RobotMotion } from './robot-motion.ts';
 import {
   type AtPad,
@@ -36,7 +37,6 @@ import {
   TRANSITIONS,
   type Turn,
 } from './robot-state.ts';
-import type { RoleOutput } from './role.ts';
 
 /** The most phase changes that one input can cause, which is the number of phases. */
 const MAX_ROUNDS = 8;

@@ -2,10 +2,11 @@
  * Decides whether a robot is on a cable: a charge has begun away from the pads. A solar panel or a
  * sloppy program reports the same, so the battery level has to confirm it.
  */
-import type { BodyReport } from './body.ts';
+
+import { type Charge, ChargeDetector } from '../battery/charge-detector.ts';
+import type { Estimator } from '../battery/estimator.ts';
+import type { BodyReport } from '../body.ts';
 import { CableSession } from './cable-session.ts';
-import { type Charge, ChargeDetector } from './charging/charge-detector.ts';
-import type { Estimator } from './charging/estimator.ts';
 import type { Sensors } from './sensors.ts';
 
 const MINUTE_MS = 60_000;

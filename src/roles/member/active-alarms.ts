@@ -8,9 +8,9 @@ import {
   type MemberConfig,
   memberId,
   type PadIndex,
-} from '../protocol/index.ts';
-import { type Problems, problemFields, withCode } from './body.ts';
-import type { RoleOutput } from './role.ts';
+} from '../../protocol/index.ts';
+import { type Problems, problemFields, withCode } from '../body.ts';
+import type { RoleOutput } from '../role.ts';
 
 /** What an alarm can be about, most severe first. Only `left` can have several alarms. */
 const TOPICS = [

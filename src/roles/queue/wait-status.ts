@@ -16,9 +16,9 @@ import {
   padOf,
   type RefuseReason,
   type Timing,
-} from '../protocol/index.ts';
+} from '../../protocol/index.ts';
+import type { Wait, WaitReason } from '../role.ts';
 import type { OverheardQueues } from './overheard-queues.ts';
-import type { Wait, WaitReason } from './role.ts';
 
 const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   quarantine: 'pad-starting',

@@ -2,8 +2,9 @@
  * Debounces the reports of a robot's body. No decision rests on a single reading: a change that the
  * last command does not explain must persist before it is accepted.
  */
-import type { BodyCommand, BodyReport, DockState } from './body.ts';
-import type { Estimator } from './charging/estimator.ts';
+
+import type { Estimator } from '../battery/estimator.ts';
+import type { BodyCommand, BodyReport, DockState } from '../body.ts';
 import type { Parking } from './parking.ts';
 
 /** Fractions of `settleMs`. Contact bounce is shorter than battery sag. */

@@ -1,8 +1,8 @@
 /** Raises and clears a robot's alarms about its gauge and about a worn battery. */
-import type { AlarmCode } from '../protocol/index.ts';
-import type { ActiveAlarms } from './active-alarms.ts';
-import type { BodyReport } from './body.ts';
-import { type Estimator, SAME_LEVEL } from './charging/estimator.ts';
+import type { AlarmCode } from '../../protocol/index.ts';
+import type { BodyReport } from '../body.ts';
+import type { ActiveAlarms } from '../member/active-alarms.ts';
+import { type Estimator, SAME_LEVEL } from './estimator.ts';
 
 /**
  * A gauge is frozen when work that usually takes `percent` has not moved it. That time is bounded in

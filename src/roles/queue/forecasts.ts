@@ -10,8 +10,8 @@ import {
   type MemberIndex,
   type Message,
   type PadIndex,
-} from '../protocol/index.ts';
-import type { Prospect } from './charging/scarcity.ts';
+} from '../../protocol/index.ts';
+import type { Prospect } from '../charging/scarcity.ts';
 import type { OverheardQueues } from './overheard-queues.ts';
 
 /** A forecast is repeated this often within the battery's life, and within the rest of a charge. */

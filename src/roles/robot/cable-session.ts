@@ -1,7 +1,8 @@
 /** Follows one charge away from the pads, and decides from the battery level when it is over. */
-import type { BodyReport } from './body.ts';
-import { type Estimator, LOAD_SETTLES, type Mark } from './charging/estimator.ts';
-import { SUDDEN } from './charging/gauge.ts';
+
+import { type Estimator, LOAD_SETTLES, type Mark } from '../battery/estimator.ts';
+import { SUDDEN } from '../battery/gauge.ts';
+import type { BodyReport } from '../body.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 /** A cable adds this many points beyond the gauge's uncertainty, at a rate that fills a battery in 12 hours. */

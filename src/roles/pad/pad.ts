@@ -18,14 +18,14 @@ import {
   type Output,
   type PadIndex,
   padOf,
-} from '../protocol/index.ts';
-import { ActiveAlarms } from './active-alarms.ts';
-import type { PadCommand, PadReport } from './body.ts';
-import { describeMember, type MemberStatus } from './describe.ts';
-import { MAX_DOUBLED_MS } from './move-deadline.ts';
-import { type CommandInput, executePadCommand } from './orders.ts';
-import { OverheardQueues } from './overheard-queues.ts';
-import type { Role, RoleInput, RoleOutput } from './role.ts';
+} from '../../protocol/index.ts';
+import type { PadCommand, PadReport } from '../body.ts';
+import { ActiveAlarms } from '../member/active-alarms.ts';
+import { describeMember, type MemberStatus } from '../member/describe.ts';
+import { type CommandInput, executePadCommand } from '../member/orders.ts';
+import { OverheardQueues } from '../queue/overheard-queues.ts';
+import { MAX_DOUBLED_MS } from '../robot/move-deadline.ts';
+import type { Role, RoleInput, RoleOutput } from '../role.ts';
 
 type Lease = (Output & { readonly do: 'lease' })['lease'];
 

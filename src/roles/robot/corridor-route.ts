@@ -14,8 +14,8 @@ import {
   type Output,
   type PadIndex,
   type Roster,
-} from '../protocol/index.ts';
-import type { BodyCommand, DockState } from './body.ts';
+} from '../../protocol/index.ts';
+import type { BodyCommand, DockState } from '../body.ts';
 
 interface Parts {
   readonly roster: Roster;

@@ -1,6 +1,6 @@
 /** The states of a robot, the legal transitions between them, and why the robot wants a pad. */
-import type { KeptCharge, LeaveReason, PadIndex, PadUse, Urgency } from '../protocol/index.ts';
-import type { RequestReason } from './charging/request-timing.ts';
+import type { KeptCharge, LeaveReason, PadIndex, PadUse, Urgency } from '../../protocol/index.ts';
+import type { RequestReason } from '../charging/request-timing.ts';
 
 /** The robot is not involved with any pad. A `parked` one has been told to stop. */
 export interface Free {

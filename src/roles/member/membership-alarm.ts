@@ -5,7 +5,7 @@ import {
   isMember,
   isRobotMember,
   type Member,
-} from '../protocol/index.ts';
+} from '../../protocol/index.ts';
 import type { ActiveAlarms } from './active-alarms.ts';
 
 /** The protocol reports each of these once, when it finds out. */

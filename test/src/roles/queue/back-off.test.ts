@@ -6,7 +6,7 @@ import {
   nextTryMs,
   recordPadFailure,
   recordPadSuccess,
-} from '../../../../src/roles/charging/back-off.ts';
+} from '../../../../src/roles/queue/back-off.ts';
 
 it('keeps off for as long as it took to notice, then twice as long each time, up to eight times', () => {
   let known = NO_BACK_OFF;

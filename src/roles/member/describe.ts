@@ -13,7 +13,7 @@ import {
   robotAt,
   robotMembers,
   type Service,
-} from '../protocol/index.ts';
+} from '../../protocol/index.ts';
 
 /** What a member has overheard of one pad. */
 interface PadStatus {

@@ -1,5 +1,11 @@
 /** Tracks which pad a robot's body is on, and which pads it must therefore announce as blocked. */
-import { asGuess, isCorridor, isRetired, type Member, type PadIndex } from '../protocol/index.ts';
+import {
+  asGuess,
+  isCorridor,
+  isRetired,
+  type Member,
+  type PadIndex,
+} from '../../protocol/index.ts';
 import type { Sensors } from './sensors.ts';
 
 const NONE: readonly PadIndex[] = [];

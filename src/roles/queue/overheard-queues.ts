@@ -32,7 +32,7 @@ import {
   type Request,
   type Roster,
   type Urgency,
-} from '../protocol/index.ts';
+} from '../../protocol/index.ts';
 
 /** A waiting robot that no holder names repeats its request after two idle beats at most. */
 const SILENT_IDLE_BEATS = 12;

@@ -3,8 +3,8 @@ import {
   type ChargeState,
   endOfCharge,
   targetPercent,
-} from '../../../../src/roles/charging/charge-verdict.ts';
-import { beginVisit, updateVisit } from '../../../../src/roles/charging/visit.ts';
+} from '../../../../src/roles/battery/charge-verdict.ts';
+import { beginVisit, updateVisit } from '../../../../src/roles/battery/visit.ts';
 
 const MINUTE_MS = 60_000;
 

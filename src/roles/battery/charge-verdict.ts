@@ -3,8 +3,9 @@
  * `chargeTo`. The robot leaves earlier if it has enough and is needed, or if charging has stalled.
  * It leaves on a guess only if that helps, and blames a part only on evidence against it.
  */
+
+import { type ChargingSettings, midpointOf } from '../charging/levels.ts';
 import { type Mark, SAME_LEVEL } from './estimator.ts';
-import { type ChargingSettings, midpointOf } from './levels.ts';
 import { gainOf, type Visit } from './visit.ts';
 
 export type ChargeVerdict =

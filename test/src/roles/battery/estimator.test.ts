@@ -1,10 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { type Activity, Estimator, type Learned } from '../../../../src/roles/battery/estimator.ts';
 import type { BodyCommand, DockState } from '../../../../src/roles/body.ts';
-import {
-  type Activity,
-  Estimator,
-  type Learned,
-} from '../../../../src/roles/charging/estimator.ts';
 import { SETTLE_MS } from '../../../../src/roles/charging/levels.ts';
 import { AWAY } from '../stage.ts';
 

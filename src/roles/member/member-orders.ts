@@ -7,7 +7,7 @@ import {
   padOf,
   type RosterChange,
   robotAt,
-} from '../protocol/index.ts';
+} from '../../protocol/index.ts';
 
 export type MemberOrder = {
   readonly id: string;

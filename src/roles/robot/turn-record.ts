@@ -3,10 +3,10 @@
  * back, and how the visit ended.
  */
 import type { PadUse } from '../../protocol/index.ts';
+import { type ChargeVerdict, WORTHWHILE_PERCENT } from '../battery/charge-verdict.ts';
+import { type Mark, SAME_LEVEL } from '../battery/estimator.ts';
 import type { BodyReport } from '../body.ts';
-import { type ChargeVerdict, WORTHWHILE_PERCENT } from './charge-verdict.ts';
-import { type Mark, SAME_LEVEL } from './estimator.ts';
-import type { LastVisit } from './request-timing.ts';
+import type { LastVisit } from '../charging/request-timing.ts';
 
 /** Limits the delay of the next top-up to about 50 minutes by default (top-up-timer.ts). */
 const MAX_SHORT_TOP_UPS = 5;

@@ -1,7 +1,7 @@
 /** A reported pause explains a stall only while the battery really takes no charge. */
 
 import { expect, test } from 'vitest';
-import { beginVisit, updateVisit } from '../../../../src/roles/charging/visit.ts';
+import { beginVisit, updateVisit } from '../../../../src/roles/battery/visit.ts';
 
 const paused = (batteryPercent: number, charging: boolean | null) => ({
   batteryPercent,

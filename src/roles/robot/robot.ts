@@ -14,35 +14,35 @@ import {
   type MemberInput,
   notesOf,
   type Output,
-} from '../protocol/index.ts';
-import { ActiveAlarms } from './active-alarms.ts';
-import { BatteryAlarms } from './battery-alarms.ts';
-import type { BodyCommand, BodyReport } from './body.ts';
-import { Cable } from './cable.ts';
-import { Estimator, type Learned } from './charging/estimator.ts';
+} from '../../protocol/index.ts';
+import { BatteryAlarms } from '../battery/battery-alarms.ts';
+import { Estimator, type Learned } from '../battery/estimator.ts';
+import type { BodyCommand, BodyReport } from '../body.ts';
 import {
   type ChargingSettings,
   type LevelOverrides,
   SETTLE_MS,
   withReserve,
-} from './charging/levels.ts';
+} from '../charging/levels.ts';
+import { ActiveAlarms } from '../member/active-alarms.ts';
+import { describeMember, type MemberStatus } from '../member/describe.ts';
+import { MembershipAlarm } from '../member/membership-alarm.ts';
+import { executeRobotCommand } from '../member/orders.ts';
+import { Forecasts } from '../queue/forecasts.ts';
+import { OverheardQueues } from '../queue/overheard-queues.ts';
+import { WaitStatus } from '../queue/wait-status.ts';
+import { QueuePlanner } from '../queue-planner.ts';
+import { activityOf, RobotBattery } from '../robot-battery.ts';
+import type { Role, RoleInput, RoleOutput } from '../role.ts';
+import { Cable } from './cable.ts';
 import { CorridorRoute } from './corridor-route.ts';
-import { describeMember, type MemberStatus } from './describe.ts';
-import { Forecasts } from './forecasts.ts';
 import { Hold } from './hold.ts';
-import { MembershipAlarm } from './membership-alarm.ts';
 import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
-import { executeRobotCommand } from './orders.ts';
-import { OverheardQueues } from './overheard-queues.ts';
 import { Parking } from './parking.ts';
-import { QueuePlanner } from './queue-planner.ts';
-import { activityOf, RobotBattery } from './robot-battery.ts';
 import { RobotMotion } from './robot-motion.ts';
 import { RobotStateMachine } from './robot-state-machine.ts';
-import type { Role, RoleInput, RoleOutput } from './role.ts';
 import { Sensors } from './sensors.ts';
-import { WaitStatus } from './wait-status.ts';
 
 const NOTHING: readonly RoleOutput[] = [];
 /** Time for the token to reach a robot that is already on a free pad. */

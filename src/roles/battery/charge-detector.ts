@@ -1,6 +1,6 @@
 /** Notices that a charge has begun, which shows that the robot is on a pad or a cable. */
 import type { BodyReport } from '../body.ts';
-import { SETTLE_MS } from './levels.ts';
+import { SETTLE_MS } from '../charging/levels.ts';
 
 /** A fraction of `settleMs`. Braking can make a driver report charging for a moment. */
 const STEADY_SHARE = 2 / 3;

@@ -2,8 +2,8 @@
  * Commands a robot's body, and tracks the last command and its progress. Whether the robot may
  * drive to a pad is decided in robot-state-machine.ts.
  */
-import type { PadIndex } from '../protocol/index.ts';
-import type { BodyCommand, BodyReport } from './body.ts';
+import type { PadIndex } from '../../protocol/index.ts';
+import type { BodyCommand, BodyReport } from '../body.ts';
 import type { MoveDeadline } from './move-deadline.ts';
 import type { Sensors } from './sensors.ts';
 
