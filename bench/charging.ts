@@ -5,6 +5,7 @@
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { columns } from '../sim/compare/columns.ts';
 import {
+  DISPATCHERS,
   DOCKING_BUDGET,
   dispatcherRow,
   ledgerOf,
@@ -38,20 +39,38 @@ export async function policies(): Promise<Figure[]> {
   const weeks = SEEDS.map((seed) => {
     const week = SETTINGS['recommended rules']({ ...WEEK, seed });
     const before = rowOf(SETTINGS['level rule']({ ...WEEK, seed }));
-    const dispatcher = dispatcherRow(week, DOCKING_BUDGET * before.visits);
-    return { seed, limit: noWaitingLimit(week), before, after: rowOf(week), dispatcher };
+    const dispatchers = DISPATCHERS.map(({ variant }) =>
+      dispatcherRow(week, DOCKING_BUDGET * before.visits, variant),
+    );
+    return { seed, limit: noWaitingLimit(week), before, after: rowOf(week), dispatchers };
   });
-  const rows = weeks.map(({ seed, limit, before, after, dispatcher }) => [
+  const rows = weeks.map(({ seed, limit, before, after, dispatchers }) => [
     ...[seed, percent(limit.padLoad), percent(limit.workShare)],
-    ...[before, after, dispatcher].map(
+    ...[before, after, ...dispatchers].map(
       ({ workShare, ranEmpty, visits }) => `${percent(workShare)} / ${ranEmpty} / ${visits}`,
     ),
   ]);
-  const head = ['seed', 'pad load', 'limit', 'level', 'init', 'dispatcher'];
+  const head = [
+    'seed',
+    'pad load',
+    'limit',
+    'level',
+    'init',
+    ...DISPATCHERS.map(({ name }) => name),
+  ];
   progress(`time at work (%) / empty batteries / dockings\n${columns(head, rows)}`);
   const feasible = weeks.filter(({ limit }) => limit.hasCapacity);
   const of = (name: string, unit: string, value: (week: (typeof weeks)[number]) => number) =>
     figure(`17 robots, enough capacity: ${name}`, unit, feasible.map(value));
+  const overloaded = weeks.filter(({ limit }) => !limit.hasCapacity);
+  const gaps = (group: string, some: typeof weeks) =>
+    DISPATCHERS.map(({ name }, at) =>
+      figure(
+        `17 robots, ${group}: gap to a ${name}`,
+        'points',
+        some.map(({ dispatchers, after }) => 100 * (dispatchers[at]!.workShare - after.workShare)),
+      ),
+    );
   return [
     of('time at work, level rule', '%', ({ before }) => 100 * before.workShare),
     of('time at work, recommended rules', '%', ({ after }) => 100 * after.workShare),
@@ -60,17 +79,14 @@ export async function policies(): Promise<Figure[]> {
       'points',
       ({ limit, after }) => 100 * (limit.workShare - after.workShare),
     ),
-    of(
-      'gap to a central dispatcher',
-      'points',
-      (week) => 100 * (week.dispatcher.workShare - week.after.workShare),
-    ),
+    ...gaps('enough capacity', feasible),
     of('empty batteries', 'times', ({ after }) => after.ranEmpty),
     of(
       'dockings, recommended rules relative to level rule',
       'ratio',
       ({ before, after }) => after.visits / before.visits,
     ),
+    ...gaps('overloaded', overloaded),
   ];
 }
 

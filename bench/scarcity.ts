@@ -2,7 +2,7 @@
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { columns } from '../sim/compare/columns.ts';
 import { quantile } from '../sim/compare/statistics.ts';
-import { DOCKING_BUDGET, dispatcherRow, ledgerOf } from '../sim/plan/compare.ts';
+import { DISPATCHERS, DOCKING_BUDGET, dispatcherRow, ledgerOf } from '../sim/plan/compare.ts';
 import { SITE_FAILURES, type SiteFailure, siteOf, withLoad } from '../sim/plan/sites.ts';
 import { weekWith } from '../sim/plan/week.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
@@ -73,17 +73,21 @@ export async function sites(): Promise<Figure[]> {
 
 /** The week of `roost compare policies` with a tapering charger, at several pad loads. */
 export async function loads(): Promise<Figure[]> {
-  return [80, 100, 115, 130].map((load) => {
+  return [80, 100, 115, 130].flatMap((load) => {
     const weeks = SEEDS.map((seed) => {
       const week = weekWith(RECOMMENDED_CHARGING, { seed, robots: 17, pads: 1, days: 7 });
       const bodies = { ...week.bodies!, restShare: 0.6 };
       return withLoad({ ...week, bodies, battery: { chemistry: 'li-ion' } }, load / 100);
     });
     const own = weeks.map(resultOf);
-    const best = weeks.map((week, at) => dispatcherRow(week, DOCKING_BUDGET * own[at]!.visits));
-    progress(`load ${load} %: Roost ${cell(own)}, dispatcher ${cell(best)}`);
-    const gaps = own.map(({ workShare }, at) => 100 * (best[at]!.workShare - workShare));
-    return figure(`gap to a central dispatcher at a load of ${load} %`, 'points', gaps);
+    return DISPATCHERS.map(({ name, variant }) => {
+      const best = weeks.map((week, at) =>
+        dispatcherRow(week, DOCKING_BUDGET * own[at]!.visits, variant),
+      );
+      progress(`load ${load} %: Roost ${cell(own)}, ${name} ${cell(best)}`);
+      const gaps = own.map(({ workShare }, at) => 100 * (best[at]!.workShare - workShare));
+      return figure(`gap to a ${name} at a load of ${load} %`, 'points', gaps);
+    });
   });
 }
 

@@ -17,7 +17,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { taperFactor } from '../world/battery-kinds.ts';
 import type { Failure } from '../world/failure.ts';
 import { bodyModelOf } from '../world/pace.ts';
-import { DISPATCH_RULES, type DispatchResult, dispatch } from './dispatcher.ts';
+import { DISPATCH_RULES, type DispatchResult, type DispatchRule, dispatch } from './dispatcher.ts';
 import { type WeekOptions, weekOf, weekWith } from './week.ts';
 
 export interface WeekFigures {
@@ -60,6 +60,12 @@ export interface PolicyComparison {
 
 /** The dispatcher may dock this many times as often as `level` without top-ups. */
 export const DOCKING_BUDGET = 1.7;
+
+/** The dispatcher's variants. `clear-pad` obeys the rule that a robot approaches only a clear pad. */
+export const DISPATCHERS = [
+  { name: 'central dispatcher', variant: {} },
+  { name: 'clear-pad dispatcher', variant: { waitsUntilClear: true } },
+] as const;
 
 /** `onProgress` receives the number of finished runs and their total. */
 export function comparePolicies(
@@ -112,8 +118,12 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
 }
 
 /** The dispatcher with the levels that, in hindsight, suit this week best within `maxVisits`. */
-export function dispatcherRow(week: Scenario, maxVisits: number): WeekFigures {
-  const tried = DISPATCH_RULES.map((rule) => figuresOf(dispatch(week, rule)));
+export function dispatcherRow(
+  week: Scenario,
+  maxVisits: number,
+  variant: Pick<DispatchRule, 'waitsUntilClear'> = {},
+): WeekFigures {
+  const tried = DISPATCH_RULES.map((rule) => figuresOf(dispatch(week, { ...rule, ...variant })));
   const excess = ({ visits }: WeekFigures): number => Math.max(0, visits - maxVisits);
   return tried.sort(
     (a, b) => excess(a) - excess(b) || a.ranEmpty - b.ranEmpty || b.workShare - a.workShare,

@@ -26,6 +26,8 @@ export interface DispatchRule {
   readonly lead: number;
   /** A docked robot makes room for any other from this level on, to avoid a taper. */
   readonly enough?: number;
+  /** As in a swarm, a robot approaches only a clear pad, and waits near it until then. */
+  readonly waitsUntilClear?: boolean;
 }
 
 /** Rules that put survival before work, the most cautious first. */
@@ -73,11 +75,11 @@ interface Member {
 interface Robot extends Member {
   readonly body: RobotBody;
   readonly levels: ChargingSettings;
-  /** The times per point of battery, and of the drive to a pad. */
+  /** The times per point of battery, and of the part of the drive that needs no clear pad. */
   readonly ms: Readonly<Record<'work' | 'rest' | 'charge' | 'drive', number>>;
   pad: Pad | null;
   lowSinceMs: number | null;
-  task: 'work' | 'stop' | 'approach' | 'leave';
+  task: 'work' | 'stop' | 'wait' | 'approach' | 'leave';
 }
 
 interface Pad extends Member {
@@ -117,6 +119,11 @@ export function avoidablyEmpty({ zones }: Run): number {
 
 function has({ outages }: Member, outage: Outage): boolean {
   return outages.size > 0 && [...outages.values()].includes(outage);
+}
+
+/** A robot that stops on a pad blocks it, so the robot behind it turns back too. */
+function isDisrupted(pad: Pad): boolean {
+  return [pad, ...pad.robots].some(({ outages }) => outages.size > 0);
 }
 
 function goalOf({ levels, body }: Robot): number {
@@ -177,16 +184,20 @@ class Dispatcher {
     const { pace = USUAL_PACE, speed, chargeTo, requestBelow } = model;
     const points = speed * (chargeTo - requestBelow);
     const work = pace.workMs / points;
+    const { waitsUntilClear } = this.rule;
+    const { driveMs } = pace;
+    // A robot that sets off for an occupied pad must never arrive early.
+    const nearMs = waitsUntilClear ? (pace.nearMs ?? driveMs) : driveMs;
     const robot: Robot = {
       name,
       outages: new Map(),
-      body: new RobotBody(owner, { ...model, pace: { ...pace, nearMs: pace.driveMs } }),
+      body: new RobotBody(owner, { ...model, pace: { ...pace, nearMs } }),
       levels: withReserve({ ...profile.charging, emptyAt: battery?.emptyAt }),
       ms: {
         work,
         rest: work / Math.max(pace.restShare, Number.EPSILON ** 0.5),
         charge: pace.chargeMs / points,
-        drive: pace.driveMs / speed,
+        drive: (waitsUntilClear ? driveMs - nearMs : driveMs) / speed,
       },
       pad: null,
       lowSinceMs: null,
@@ -233,16 +244,16 @@ class Dispatcher {
     // A report may predate a call, so the model decides where the robot is.
     const { place } = body.report();
     if ((body.isEmpty ?? percent === 0) && !outages.has('empty')) this.rescue(robot);
-    if (place === 'away') this.release(robot);
+    const isNext = robot.task === 'wait' && !isDisrupted(robot.pad!);
+    if (place === 'away' && !isNext) this.release(robot);
     const { pad } = robot;
     if (pad === null) {
       if (percent <= levels.requestBelow) robot.lowSinceMs ??= this.schedule.nowMs;
       const mustRest = has(robot, 'down') || percent <= levels.criticalBelow + this.rule.reserve;
       this.command(robot, mustRest ? 'stop' : 'work');
     } else if (place === 'approaching') {
-      // A robot that stops on a pad blocks it, so the robot behind it turns back.
-      if ([pad, ...pad.robots].some((one) => one.outages.size > 0)) this.command(robot, 'leave');
-    } else if (!has(robot, 'down')) {
+      if (isDisrupted(pad)) this.command(robot, 'leave');
+    } else if (!isNext && !has(robot, 'down')) {
       if (percent >= goalOf(robot) || has(pad, 'dry') || has(robot, 'dry'))
         this.command(robot, 'leave');
     }
@@ -251,7 +262,9 @@ class Dispatcher {
   private command(robot: Robot, task: Robot['task']): void {
     if (robot.task === task) return;
     robot.task = task;
-    robot.body.command(task === 'approach' ? { do: task, pad: robot.pad!.index } : { do: task });
+    const { body, pad } = robot;
+    if (task === 'wait') body.command({ do: task, pad: pad!.index, ahead: 1 });
+    else body.command(task === 'approach' ? { do: task, pad: pad!.index } : { do: task });
   }
 
   /** As in a swarm, a person brings a fresh battery. */
@@ -275,6 +288,7 @@ class Dispatcher {
   private assign(pad: Pad): void {
     const [holder, follower] = pad.robots;
     if (pad.outages.size > 0 || follower) return;
+    if (holder?.task === 'wait') this.command(holder, 'approach');
     if (holder && (holder.outages.size > 0 || holder.body.onPad === null)) return;
     const next = this.mostUrgent(pad);
     if (!next || (holder && !this.makesRoom(holder, next))) return;
@@ -283,7 +297,7 @@ class Dispatcher {
     pad.robots.push(next);
     next.pad = pad;
     next.lowSinceMs = null;
-    this.command(next, 'approach');
+    this.command(next, holder && this.rule.waitsUntilClear ? 'wait' : 'approach');
   }
 
   private mostUrgent({ index }: Pad): Robot | null {

@@ -44,3 +44,18 @@ if (isCampaign())
     expect(tight.visits).toBeLessThan(free.visits);
     expect(tight.workShare).toBeLessThan(free.workShare);
   });
+
+test.each([10_000, 120_000, 300_000])(
+  'with waitsUntilClear, a busy pad is unused for the last %i ms of each drive',
+  (nearMs) => {
+    const week = weekWith(40, 1);
+    const bodies = { ...week.bodies!, driveMs: 300_000, nearMs, restShare: 0 };
+    const rule = { callBelow: 10, reserve: 0, lead: 100, waitsUntilClear: true };
+    const visits = (forMs: number) =>
+      dispatch({ ...week, bodies, script: [], forMs }, rule).waitsMs.length;
+    const turnMs = week.forMs / (visits(2 * week.forMs) - visits(week.forMs));
+    // In the second week, every robot charges from 10 to 90 %. The dispatcher plans in whole points.
+    const pointMs = bodies.chargeMs / 70;
+    expect(Math.abs(turnMs - 80 * pointMs - nearMs)).toBeLessThan(2 * pointMs);
+  },
+);
