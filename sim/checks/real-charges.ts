@@ -1,7 +1,7 @@
 /**
  * L6: robots really get charged, judged by the true battery level. After a heal each robot gets a
- * charge. No robot hops on and off a pad. A reported pause neither ends a charge nor blames the
- * pad.
+ * charge. No robot hops on and off a pad, although it may give way. A reported pause neither ends
+ * a charge nor blames the pad.
  */
 import { isCorridor } from '../../src/protocol/index.ts';
 import { midpointOf } from '../../src/roles/charging/index.ts';
@@ -18,14 +18,26 @@ import { isWaiting } from './pad-utilization.ts';
 import { controllerDelayMs } from './resumption.ts';
 import { afterPauses } from './role-pauses.ts';
 
-/** Consecutive visits that a robot reports as done although its battery is still low. */
+/** A hop is a visit that ends as done with a low battery, without giving way. */
 const MAX_HOPS = 4;
+/** A robot that gives way has gained this many true points. A single one may be rounding. */
+const MIN_GAIN = 2;
+
+interface Visit {
+  readonly pad: number;
+  readonly fromPercent: number;
+  /** Another robot was waiting for the pad when this one set off. */
+  wasWanted: boolean;
+}
 
 export class RealCharges implements Check {
   readonly promise = 'L6';
   private readonly swarm: Swarm;
   private uncharged = new Set<Host>();
+  /** By robot: its consecutive hops. */
   private readonly hops = new Map<Host, number>();
+  private readonly visits = new Map<Host, Visit>();
+  private readonly requestedPads = new Map<Host, number>();
   /** By robot: since when it has been reporting a pause. */
   private readonly pausedAtMs = new Map<Host, number>();
   /** Robots whose gauge has misread during this turn, so that they may believe they are full. */
@@ -100,9 +112,17 @@ export class RealCharges implements Check {
     this.hops.delete(host);
   }
 
+  onDock(host: Host): void {
+    const body = robotBodyOf(host);
+    if (body)
+      this.visits.set(host, { pad: body.pad, fromPercent: body.batteryPercent!, wasWanted: false });
+  }
+
   onEvent(host: Host, event: TraceEvent): void {
     if (!robotBodyOf(host)) return;
     if (event.event === 'roster') this.forgetRemoved();
+    if (event.event === 'request' && !isCorridor(this.swarm.roster, event.pad))
+      this.requestedPads.set(host, event.pad);
     const hadPause = this.charging.has(host) ? this.isPaused(host) : this.endedPaused.has(host);
     if (event.event === 'alarm' && event.code === 'no-charge' && hadPause)
       this.swarm.fail(
@@ -116,6 +136,7 @@ export class RealCharges implements Check {
     if (event.event !== 'exit' || isCorridor(this.swarm.roster, event.pad)) return;
     const wasPaused = this.leftPaused.delete(host);
     if (event.reason === 'done') this.checkDone(host, wasPaused);
+    if (event.reason !== 'restart') this.visits.delete(host);
   }
 
   /** A robot also enters `leaving` after a fault or a call-off, which does not count. */
@@ -126,7 +147,23 @@ export class RealCharges implements Check {
     else if (phase === 'leaving' && wasCharging) this.noteDeparture(host);
   }
 
+  private isWanted(pad: number, occupant: Host): boolean {
+    return this.swarm.robots.some(
+      (other) => other !== occupant && this.requestedPads.get(other) === pad && isWaiting(other),
+    );
+  }
+
+  /** A robot that got no current could gain nothing, and must make room all the same. */
+  private gaveWay(host: Host): boolean {
+    const visit = this.visits.get(host);
+    if (!visit?.wasWanted) return false;
+    const { batteryPercent, wasDeniedCharge } = robotBodyOf(host)!;
+    return wasDeniedCharge || batteryPercent! - visit.fromPercent >= MIN_GAIN;
+  }
+
   private noteDeparture(host: Host): void {
+    const visit = this.visits.get(host);
+    if (visit) visit.wasWanted = this.isWanted(visit.pad, host);
     const { batteryPercent, jobs } = robotBodyOf(host)!;
     const { chargeTo, requestBelow, policy = 'level' } = host.charging;
     const hasEnough = batteryPercent! > midpointOf(host.charging);
@@ -144,7 +181,8 @@ export class RealCharges implements Check {
     const percent = robotBodyOf(host)!.batteryPercent!;
     if (wasPaused)
       swarm.fail('L6', `${host.name} treated a paused charge as complete at ${percent} %`);
-    const count = percent <= host.charging.requestBelow ? (hops.get(host) ?? 0) + 1 : 0;
+    const isHop = percent <= host.charging.requestBelow && !this.gaveWay(host);
+    const count = isHop ? (hops.get(host) ?? 0) + 1 : 0;
     hops.set(host, count);
     if (count >= MAX_HOPS)
       swarm.fail('L6', `${host.name} left the pad ${count} times in a row with a low battery`);

@@ -101,7 +101,7 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
   L6: {
     name: 'batteries are actually charged',
     meaning:
-      'Once faults have ended, every battery is charged. No robot repeatedly leaves a pad with a low battery, and a reported charging pause counts neither as a completed charge nor as a pad problem.',
+      'Once faults have ended, every battery is charged. No robot repeatedly leaves a pad with a low battery, except to give way after a real gain, and a reported charging pause counts neither as a completed charge nor as a pad problem.',
     look: 'The battery charts show the true levels, and the transcript shows the levels that the robot reported. Compare them each time the robot leaves a pad.',
   },
   L7: {
