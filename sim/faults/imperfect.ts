@@ -1,7 +1,19 @@
 /** Imperfect robots: they get stuck, ignore commands, move on their own and misreport. */
 
 import { SETTLE_MS } from '../../src/roles/charging/index.ts';
-import { choice, count, flag, lasting, pad, points, robot, span } from '../scenario/fields.ts';
+import {
+  choice,
+  count,
+  delay,
+  flag,
+  lasting,
+  level,
+  optional,
+  pad,
+  points,
+  robot,
+  span,
+} from '../scenario/fields.ts';
 import type { RobotBody } from '../world/body.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
 import type { Host } from '../world/host.ts';
@@ -24,6 +36,7 @@ const onPad = {
   pad: pad('The pad that the robot ends up on.'),
   named: flag('named', 'Whether the robot reports which pad it is on. Default: false.'),
 };
+const after = optional(delay('The time from docking until the current stops. Default: 0s.'), 0);
 
 interface Lasting {
   readonly member: string;
@@ -78,6 +91,20 @@ export const IMPERFECT_EVENTS = {
     describe: (it) => `${it.member} misses the contacts every time it docks`,
     validate: (it, scriptState) => scriptState.begin(it, 'misaligned'),
     apply: (it, effects) => impair(effects, it, { missesDocks: true }),
+  }),
+  'slip-off': event({
+    target: target('This robot loses the current until it docks again, but still reports docked.'),
+    fields: { after },
+    describe: (it) => `${it.member} will slip off the contacts once`,
+    apply: (it, effects) =>
+      impair(effects, { ...it, forMs: null }, { slipsOnceAfterMs: it.afterMs }),
+  }),
+  'loosen-contacts': event({
+    target: target('This robot loses the current in every visit, but still reports docked.'),
+    fields: { after, for: lasting },
+    describe: (it) => `${it.member} slips off the contacts in every visit`,
+    validate: (it, scriptState) => scriptState.begin(it, 'slipping off the contacts'),
+    apply: (it, effects) => impair(effects, it, { slipsAfterMs: it.afterMs }),
   }),
   'swap-pads': event({
     target: target('The map of this robot has two pads swapped.'),
@@ -161,13 +188,18 @@ export const IMPERFECT_EVENTS = {
     apply: (it, effects) => impair(effects, it, { chargerOffset: it.points }),
   }),
   'freeze-gauge': event({
-    target: target('The battery gauge of this robot is stuck at its last reading.'),
-    fields: { for: lasting },
-    describe: (it) => `the battery gauge of ${it.member} is stuck`,
+    target: target('The battery gauge of this robot is stuck.'),
+    fields: {
+      percent: optional(level('The reading. Default: the last one.', 0), undefined),
+      for: lasting,
+    },
+    describe: (it) =>
+      `the battery gauge of ${it.member} is stuck${it.percent === undefined ? '' : ` at ${it.percent} %`}`,
     validate: (it, scriptState) => scriptState.begin(it, 'reporting a stuck battery level'),
     apply: (it, effects) =>
       impair(effects, it, (body) => ({
-        gaugeFrozenAt: body.report().batteryPercent ?? body.batteryPercent,
+        gaugeFrozenAt:
+          it.percent ?? Math.max(1, body.report().batteryPercent ?? body.batteryPercent!),
       })),
   }),
   'blank-gauge': event({
@@ -207,7 +239,7 @@ type Injected = EventOf<typeof IMPERFECT_EVENTS & typeof BODY_EVENTS & typeof SI
 export const IMPERFECT_FAULTS = {
   bodies: {
     description:
-      'robots get stuck, ignore commands, dock and undock without a command, and report wrong sensor values',
+      'robots get stuck, ignore commands, slip off the contacts, dock and undock without a command, and report wrong sensor values',
     trigger(context) {
       const strike = context.random.pick(DEFECTS);
       if (context.random.happens(0.5)) strike(context, victimOf(context));
@@ -257,6 +289,16 @@ const DEFECTS: readonly ((context: FaultContext<Injected>, member: string) => vo
     const pads = context.effects.swarm.padControllers;
     if (pads.length > 0)
       inject(context, { do: 'remove-sensor', member: context.random.pick(pads).name, forMs: null });
+  },
+  (context, member) => {
+    const { random } = context;
+    const percent = random.happens(0.5) ? random.pick([0, 100]) : random.below(101);
+    inject(context, { do: 'freeze-gauge', member, percent, forMs: long(context) });
+  },
+  (context, member) => {
+    const afterMs = context.random.happens(0.3) ? 0 : randomBodyMinutes(context, 0.1, 20);
+    if (context.random.happens(0.5)) inject(context, { do: 'slip-off', member, afterMs });
+    else inject(context, { do: 'loosen-contacts', member, afterMs, forMs: long(context) });
   },
 ];
 

@@ -46,6 +46,8 @@ export const DISPATCH_RULES: readonly DispatchRule[] = [
 
 export interface DispatchResult {
   readonly ranEmpty: number;
+  /** The robots whose battery ran empty at least once. */
+  readonly emptied: ReadonlySet<string>;
   /** By robot. */
   readonly workShares: readonly number[];
   /** For every visit, the time from `requestBelow` until the call; 0 if the call came first. */
@@ -63,7 +65,7 @@ type Outage = 'down' | 'dry';
 const OUTAGES: Readonly<Record<Outage, readonly EventName[]>> = {
   down: ['crash', 'lose-disk', 'restore', 'freeze', 'switch-off', 'travel', 'drive-fault', 'shut-down',
     'hold-pad', 'drain-pad', 'block-approach'],
-  dry: ['stick', 'misalign', 'pause-charge',
+  dry: ['stick', 'misalign', 'loosen-contacts', 'pause-charge',
     'break-pad', 'dead-charger', 'weak-charger'],
 };
 
@@ -137,7 +139,7 @@ class Dispatcher {
   private readonly robots: readonly Robot[];
   private readonly pads: readonly Pad[];
   private readonly waitsMs: number[] = [];
-  private ranEmpty = 0;
+  private readonly emptied: string[] = [];
 
   constructor(scenario: Scenario, rule: DispatchRule, { robots, pads }: Names) {
     this.scenario = scenario;
@@ -149,12 +151,17 @@ class Dispatcher {
   }
 
   run(): DispatchResult {
-    const { scenario, schedule, robots } = this;
+    const { scenario, schedule, robots, emptied } = this;
     for (const event of scenario.script)
       if (!isFrameFault(event)) schedule.at(event.atMs, () => this.apply(event));
     schedule.run(scenario.forMs);
     const workShares = robots.map(({ body }) => body.workedMs / scenario.forMs);
-    return { ranEmpty: this.ranEmpty, workShares, waitsMs: this.waitsMs };
+    return {
+      ranEmpty: emptied.length,
+      emptied: new Set(emptied),
+      workShares,
+      waitsMs: this.waitsMs,
+    };
   }
 
   private makeRobot(name: string, index: number): Robot {
@@ -191,7 +198,7 @@ class Dispatcher {
     const robot: Robot = {
       name,
       outages: new Map(),
-      body: new RobotBody(owner, { ...model, pace: { ...pace, nearMs } }),
+      body: new RobotBody(owner, { ...model, measures: true, pace: { ...pace, nearMs } }),
       levels: withReserve({ ...profile.charging, emptyAt: battery?.emptyAt }),
       ms: {
         work,
@@ -226,6 +233,11 @@ class Dispatcher {
         for (const { outages } of members) outages.delete(event);
         this.update(this.robots);
       });
+    for (const { name, body } of this.robots)
+      if (event.do === 'slip-off' && event.member === name)
+        body.setDefects({ slipsOnceAfterMs: event.afterMs });
+      else if (event.do === 'heal' && body.defects.slipsOnceAfterMs !== null)
+        body.setDefects({ slipsOnceAfterMs: null });
     if (event.do === 'heal' || event.do === 'settle' || event.do === 'set-batteries')
       for (const { body, levels } of this.robots)
         if (body.onPad === null)
@@ -254,7 +266,7 @@ class Dispatcher {
     } else if (place === 'approaching') {
       if (isDisrupted(pad)) this.command(robot, 'leave');
     } else if (!isNext && !has(robot, 'down')) {
-      if (percent >= goalOf(robot) || has(pad, 'dry') || has(robot, 'dry'))
+      if (percent >= goalOf(robot) || body.hasSlipped || has(pad, 'dry') || has(robot, 'dry'))
         this.command(robot, 'leave');
     }
   }
@@ -270,7 +282,7 @@ class Dispatcher {
   /** As in a swarm, a person brings a fresh battery. */
   private rescue(robot: Robot): void {
     const { rescueMs = RESCUE_MS, speed } = this.scenario;
-    this.ranEmpty += 1;
+    this.emptied.push(robot.name);
     robot.outages.set('empty', 'down');
     this.schedule.after(rescueMs / speed, () => {
       robot.body.carryAway(robot.levels.chargeTo);

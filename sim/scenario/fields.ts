@@ -59,8 +59,14 @@ export type Shape =
       readonly lacks?: (given: Readonly<Record<string, unknown>>) => string | null;
     };
 
-/** The values of a set of fields, by property name. */
-export type FieldValues<Given extends ScriptFields> = {
+/** The values of a set of fields, by property name. One that may be undefined may be omitted. */
+export type FieldValues<Given extends ScriptFields> = WithOptional<AllValues<Given>>;
+
+type WithOptional<Values> = Partial<Values> & {
+  [Key in keyof Values as undefined extends Values[Key] ? never : Key]: Values[Key];
+};
+
+type AllValues<Given extends ScriptFields> = {
   readonly [Key in keyof Given as Given[Key]['property'] extends string
     ? Given[Key]['property']
     : never]: ReturnType<Given[Key]['read']>;
@@ -219,6 +225,7 @@ const { nonNegative: MOMENT, positive: SPAN, signed: SHIFT } = DURATION_PATTERNS
 export const moment = time('atMs', MOMENT, timeHint, '12.5s');
 export const span = time('forMs', SPAN, spanHint, '3s');
 export const late = time('byMs', SPAN, spanHint, '200ms');
+export const delay = time('afterMs', MOMENT, timeHint, '5m');
 /** A signed duration. */
 export const shift = time('byMs', SHIFT, shiftHint, '3s');
 
@@ -267,8 +274,8 @@ export function points(help: string, example: number): ScriptField<'points', num
 }
 
 /** A battery level. */
-export function level(help: string): ScriptField<'percent', number> {
-  return number('percent', help, 15, [1, 100], true);
+export function level(help: string, min = 1): ScriptField<'percent', number> {
+  return number('percent', help, 15, [min, 100], true);
 }
 
 export function flag<Property extends string>(property: Property, help: string) {

@@ -64,6 +64,7 @@ export interface RobotBodyOptions extends VirtualBodyOptions {
 
 /** Added to each wake-up time so that rounding never wakes the body early. */
 const EPSILON_MS = 1e-6;
+const NEVER = Number.POSITIVE_INFINITY;
 const STOP: BodyCommand = { do: 'stop' };
 const WORK: BodyCommand = { do: 'work' };
 
@@ -82,6 +83,9 @@ export class RobotBody implements SimulatedBody {
   readonly battery: SimulatedBattery | null;
   /** Since it last docked, a defect or the pad has kept the body from charging. */
   wasDeniedCharge = false;
+  /** The body's contacts conduct no current, even if it is docked. */
+  hasSlipped = false;
+  private dockedAtMs = NEVER;
   private readonly owner: BodyOwner;
   private readonly options: RobotBodyOptions;
   private readonly listener: BodyListener | null;
@@ -129,7 +133,8 @@ export class RobotBody implements SimulatedBody {
 
   get isEmpty(): boolean | undefined {
     const { battery } = this;
-    if (!battery) return undefined;
+    if (!battery)
+      return this.defects.gaugeFrozenAt === null ? undefined : this.truth.batteryPercent === 0;
     return this.truth.batteryPercent! <= (battery.kind.emptyAt ?? 0) && battery.current <= 0;
   }
 
@@ -149,7 +154,24 @@ export class RobotBody implements SimulatedBody {
   }
 
   private get takesCharge(): boolean {
-    return this.hasPower && this.defects.pause === null && this.supply !== 'dead';
+    return (
+      this.hasPower && !this.hasSlipped && this.defects.pause === null && this.supply !== 'dead'
+    );
+  }
+
+  private get slipsAtMs(): number {
+    const { slipsOnceAfterMs, slipsAfterMs } = this.defects;
+    const afterMs = Math.min(slipsOnceAfterMs ?? NEVER, slipsAfterMs ?? NEVER);
+    // Without a delay, not even the first report of a visit shows a current.
+    return afterMs === 0 ? 0 : this.dockedAtMs + afterMs;
+  }
+
+  private updateSlip(): void {
+    const { nowMs } = this.owner;
+    const hasSlipped = nowMs >= this.slipsAtMs;
+    if (hasSlipped === this.hasSlipped) return;
+    this.hasSlipped = hasSlipped;
+    this.model.setPower(this.takesCharge, nowMs);
   }
 
   private get supply(): Supply {
@@ -335,7 +357,8 @@ export class RobotBody implements SimulatedBody {
     this.workedBeforeMs = this.workedMs;
     this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
     this.current = 1;
-    if (this.defects.pause !== null) this.model.setPower(false, this.owner.nowMs);
+    if (this.defects.pause !== null || this.hasSlipped)
+      this.model.setPower(false, this.owner.nowMs);
     if (this.jobs) this.model.setIdle(this.jobs.activity === 'idle', this.owner.nowMs);
     if (this.goal.do === 'approach' || this.goal.do === 'leave') this.goal = WORK;
     this.isHalted = false;
@@ -355,6 +378,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   private update(): void {
+    this.updateSlip();
     this.updateJobs();
     this.updateBattery();
     for (const report of this.model.reportsSince(this.truth, this.owner.nowMs))
@@ -400,6 +424,10 @@ export class RobotBody implements SimulatedBody {
     const onPad = this.model.isOnContacts(this.owner.nowMs) ? this.pad : null;
     if (onPad === this.onPad) return;
     this.onPad = onPad;
+    this.dockedAtMs = onPad === null ? NEVER : this.owner.nowMs;
+    if (onPad === null && this.hasSlipped)
+      this.defects = { ...this.defects, slipsOnceAfterMs: null };
+    this.updateSlip();
     if (onPad !== null) {
       this.hasPower = this.owner.givesCharge(onPad);
       this.model.setPower(this.takesCharge, this.owner.nowMs);
@@ -412,11 +440,11 @@ export class RobotBody implements SimulatedBody {
     const { model, jobs } = this;
     const { nowMs } = this.owner;
     const jobMs = jobs?.nextChangeMs(nowMs, this.workedMs, model.isWorking(nowMs));
-    const never = Number.POSITIVE_INFINITY;
     const changeMs = Math.min(
       model.nextChangeMs(nowMs),
-      jobMs ?? never,
-      this.battery?.dueMs ?? never,
+      jobMs ?? NEVER,
+      this.battery?.dueMs ?? NEVER,
+      this.hasSlipped ? NEVER : this.slipsAtMs,
     );
     if (!Number.isFinite(changeMs)) return;
     this.generation += 1;

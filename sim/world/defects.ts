@@ -28,6 +28,9 @@ interface DriveDefects {
   /** Sent to one of these pads, the robot drives to the other. If `named`, it reports where it is. */
   readonly swap: { readonly pads: readonly [number, number]; readonly named: boolean } | null;
   readonly driveFault: boolean;
+  /** This long after docking, the robot loses the current: in one visit, or in every visit. */
+  readonly slipsOnceAfterMs: number | null;
+  readonly slipsAfterMs: number | null;
   /** The battery takes no charge. */
   readonly pause: (typeof PAUSE_SIGNALS)[number] | null;
 }
@@ -48,6 +51,8 @@ export const NO_DEFECTS: Defects = {
   missesDocks: false,
   swap: null,
   driveFault: false,
+  slipsOnceAfterMs: null,
+  slipsAfterMs: null,
   pause: null,
 };
 
@@ -78,14 +83,14 @@ export function distort(truth: BodyReport, defects: Defects, flows: boolean): Bo
   };
 }
 
-/** Only an empty battery reads 0, because that reading switches the simulated computer off. */
+/** Unless the gauge is frozen, only an empty battery reads 0 (see `RobotBody.isEmpty`). */
 function gaugeReading(
   percent: number | null,
   defects: SensorDefects,
   flows: boolean,
 ): number | null {
-  if (percent === 0) return 0;
+  if (percent === 0 && defects.gaugeFrozenAt === null) return 0;
   if (percent === null || defects.gaugeLost || defects.gaugeBlank) return null;
   const offset = defects.gaugeOffset + (flows ? defects.chargerOffset : 0);
-  return Math.min(100, Math.max(1, defects.gaugeFrozenAt ?? percent + offset));
+  return defects.gaugeFrozenAt ?? Math.min(100, Math.max(1, percent + offset));
 }

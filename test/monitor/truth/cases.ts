@@ -139,6 +139,8 @@ export const CASES: readonly Case[] = [
     minutes: 35,
     note: 'pad not reported',
   }),
+  row('slip-off: r2', null),
+  nightly('loosen-contacts: r2', 'no-charge r2', LONG),
   row('miss-dock: r2', null, { atMinute: 1.1, covers: ['missed-dock'] }),
   row('ignore-stop: r2', null),
   row('self-dock: r2, pad: p1', null, WORKING),

@@ -36,6 +36,7 @@ function between(min: number, max: number): fc.Arbitrary<number> {
 const share = between(0, 1);
 /** From the least positive number on: no time is too short to be written. */
 const spanMs = fc.oneof(between(Number.MIN_VALUE, 1e9), fc.integer({ min: 1, max: 10_000_000 }));
+const afterMs = fc.oneof(fc.constant(0), spanMs);
 const forMs = fc.option(spanMs);
 
 function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEvent> {
@@ -60,6 +61,9 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
       ...ofBody,
       forMs,
     }),
+    fc.record({ do: one('freeze-gauge'), ...ofBody, percent: fc.nat(100), forMs }),
+    fc.record({ do: one('slip-off'), ...ofBody, afterMs }),
+    fc.record({ do: one('loosen-contacts'), ...ofBody, afterMs, forMs }),
     fc.record({ do: one('stick'), ...ofBody, both: fc.boolean(), forMs }),
     fc.record({ do: one('ignore-leave'), ...ofBody, count: fc.integer({ min: 1, max: 1000 }) }),
     fc.record({ do: one('ignore-stop', 'drive-off'), ...ofBody }),
