@@ -25,6 +25,8 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   'fleet-size': async () => (await import('./charging.ts')).fleetSize(),
   sites: async () => (await import('./scarcity.ts')).sites(),
   loads: async () => (await import('./scarcity.ts')).loads(),
+  faulty: async () => (await import('./scarcity.ts')).faulty(),
+  mixed: async () => (await import('./scarcity.ts')).mixed(),
   levels: async () => (await import('./scarcity.ts')).levels(),
   shift: async () => (await import('./charging.ts')).shift(),
   'token-wait': async () => (await import('./token-wait.ts')).tokenWait(),

@@ -2,8 +2,26 @@
 import { nodeCrypto } from '../firmware/platform/crypto.ts';
 import { columns } from '../sim/compare/columns.ts';
 import { quantile } from '../sim/compare/statistics.ts';
-import { DISPATCHERS, DOCKING_BUDGET, dispatcherRow, ledgerOf } from '../sim/plan/compare.ts';
-import { SITE_FAILURES, type SiteFailure, siteOf, withLoad } from '../sim/plan/sites.ts';
+import {
+  bestDispatch,
+  DISPATCHERS,
+  DOCKING_BUDGET,
+  dispatcherRow,
+  ledgerOf,
+} from '../sim/plan/compare.ts';
+import { harmOf } from '../sim/plan/faulty-robot.ts';
+import {
+  type FaultySite,
+  faultySiteOf,
+  mixedSiteOf,
+  ROBOT_DEFECTS,
+  type RobotDefect,
+  SITE_FAILURES,
+  type SiteFailure,
+  siteOf,
+  sizeAt,
+  withLoad,
+} from '../sim/plan/sites.ts';
 import { weekWith } from '../sim/plan/week.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { RECOMMENDED_CHARGING } from '../src/roles/charging/levels.ts';
@@ -14,16 +32,17 @@ import { type Figure, figure } from './figures.ts';
 const SEEDS = [5301, 5302, 5303];
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+const mean = (values: readonly number[]): number => sum(values) / values.length;
 
 function resultOf(scenario: Scenario) {
   const { ledger, failure } = ledgerOf(nodeCrypto, scenario);
   if (failure) throw new Error(`seed ${scenario.seed}: ${failure.promise}: ${failure.what}`);
   const { ranEmpty, waitsMs, swarm } = ledger;
-  const workShare = sum(ledger.workedMs()) / scenario.robots / scenario.forMs;
+  const workShares = ledger.workedMs().map((workedMs) => workedMs / scenario.forMs);
   const margins = ledger
     .robotLedgers()
     .map(({ lowestBattery }, at) => lowestBattery! - (swarm.robots[at]!.charging.emptyAt ?? 0));
-  return { workShare, ranEmpty, visits: waitsMs.length, margins };
+  return { workShare: mean(workShares), workShares, ranEmpty, visits: waitsMs.length, margins };
 }
 
 /** The mean time at work in percent, and the total of empty batteries. */
@@ -89,6 +108,89 @@ export async function loads(): Promise<Figure[]> {
       return figure(`gap to a ${name} at a load of ${load} %`, 'points', gaps);
     });
   });
+}
+
+/** Every combination, each with a separate seed. Every third has passive pads. */
+const FAULTY_SITES: readonly FaultySite[] = [
+  { robots: 3, pads: 1 },
+  { robots: 5, pads: 1 },
+  { robots: 8, pads: 2 },
+]
+  .flatMap((site) => [0.1, 0.6].map((restShare) => ({ ...site, restShare })))
+  .flatMap((site) => [false, true].map((sensor) => ({ ...site, sensor })))
+  .flatMap((site) => [false, true].map((hasCharged) => ({ ...site, hasCharged })))
+  .map((site, at) => ({
+    ...site,
+    seed: SEEDS[0]! + at,
+    guard: at % 3 === 2 ? 'robots' : 'controller',
+  }));
+
+/** Ordinary sites at which the gauge or the contacts of r1 fail. */
+export async function faulty(): Promise<Figure[]> {
+  const results = (Object.keys(ROBOT_DEFECTS) as RobotDefect[]).map((defect) => ({
+    defect,
+    runs: FAULTY_SITES.map((site) => {
+      const harm = harmOf(nodeCrypto, faultySiteOf(site, defect));
+      const { avoidablyEmpty, failure } = harm;
+      const name = `${defect}, ${JSON.stringify(site)}`;
+      if (failure) progress(`${name}: ${failure.promise}: ${failure.what}`);
+      if (avoidablyEmpty > 0) progress(`${name}: ${avoidablyEmpty} empty`);
+      return harm;
+    }),
+  }));
+  const rows = results.map(({ defect, runs }) => {
+    const percents = runs.map(({ padShare }) => 100 * padShare);
+    const codes = Map.groupBy(runs.flatMap(({ alarms }) => alarms).sort(), (code) => code);
+    return [
+      defect,
+      sum(runs.map((run) => run.avoidablyEmpty)),
+      runs.filter((run) => run.isFaultyEmpty).length,
+      `${mean(percents).toFixed(0)} / ${Math.max(...percents).toFixed(0)}`,
+      [...codes].map(([code, { length }]) => `${code} ${length}`).join(', '),
+    ];
+  });
+  const head = ['defect', 'healthy empty', 'r1 empty', 'pad time (%), mean / max', 'alarms of r1'];
+  progress(`${FAULTY_SITES.length} runs for each defect\n${columns(head, rows)}`);
+  const all = results.flatMap(({ runs }) => runs);
+  return [
+    figure(`avoidably empty healthy robots in ${all.length} runs`, 'robots', [
+      sum(all.map((run) => run.avoidablyEmpty)),
+    ]),
+    figure('runs with a faulty robot that violate a guarantee', 'runs', [
+      all.filter((run) => run.failure).length,
+    ]),
+    figure(
+      'pad time of the faulty robot',
+      '%',
+      all.map((run) => 100 * run.padShare),
+    ),
+  ];
+}
+
+/** Three small and three large robots on one overloaded pad. */
+export async function mixed(): Promise<Figure[]> {
+  const scenarios = SEEDS.map((seed) =>
+    mixedSiteOf({ seed, robots: 6, pads: 1, guard: 'controller', restShare: 0.1 }),
+  );
+  const own = scenarios.map(resultOf);
+  const dispatchers = DISPATCHERS.map(({ name, variant }) => ({
+    name,
+    runs: scenarios.map((site, at) =>
+      bestDispatch(site, DOCKING_BUDGET * own[at]!.visits, variant),
+    ),
+  }));
+  return [{ name: 'Roost', runs: own }, ...dispatchers].flatMap(({ name, runs }) => [
+    ...['small', 'large', 'all'].map((size) => {
+      const isCounted = (_: number, at: number): boolean => size === 'all' || sizeAt(at) === size;
+      const percents = runs.map(({ workShares }) => 100 * mean(workShares.filter(isCounted)));
+      return figure(`mixed sizes, ${name}: time at work of ${size} robots`, '%', percents);
+    }),
+    figure(
+      `mixed sizes, ${name}: empty batteries`,
+      'times',
+      runs.map((run) => run.ranEmpty),
+    ),
+  ]);
 }
 
 /** Candidates for the `requestBelow` of `roost init`, with five random batteries on two pads. */

@@ -118,16 +118,22 @@ export function policyRow(crypto: Crypto, scenario: Scenario): PolicyRow {
 }
 
 /** The dispatcher with the levels that, in hindsight, suit this week best within `maxVisits`. */
-export function dispatcherRow(
+export function bestDispatch(
   week: Scenario,
   maxVisits: number,
   variant: Pick<DispatchRule, 'waitsUntilClear'> = {},
-): WeekFigures {
-  const tried = DISPATCH_RULES.map((rule) => figuresOf(dispatch(week, { ...rule, ...variant })));
-  const excess = ({ visits }: WeekFigures): number => Math.max(0, visits - maxVisits);
+): DispatchResult {
+  const tried = DISPATCH_RULES.map((rule) => dispatch(week, { ...rule, ...variant }));
+  const excess = ({ waitsMs }: DispatchResult): number => Math.max(0, waitsMs.length - maxVisits);
+  const work = ({ workShares }: DispatchResult): number => workShares.reduce((a, b) => a + b, 0);
   return tried.sort(
-    (a, b) => excess(a) - excess(b) || a.ranEmpty - b.ranEmpty || b.workShare - a.workShare,
+    (a, b) => excess(a) - excess(b) || a.ranEmpty - b.ranEmpty || work(b) - work(a),
   )[0]!;
+}
+
+/** The figures of `bestDispatch`. */
+export function dispatcherRow(...given: Parameters<typeof bestDispatch>): WeekFigures {
+  return figuresOf(bestDispatch(...given));
 }
 
 /** For a scenario with `bodies`. Each robot works, drives to a pad and charges, without a pause. */
@@ -143,7 +149,11 @@ export function noWaitingLimit(week: Scenario): NoWaitingLimit {
   return { workShare: 1 - padTime / robots, padLoad: padTime / pads, hasCapacity: padTime <= pads };
 }
 
-function figuresOf({ ranEmpty, workShares, waitsMs }: DispatchResult): WeekFigures {
+function figuresOf({
+  ranEmpty,
+  workShares,
+  waitsMs,
+}: Omit<DispatchResult, 'emptied'>): WeekFigures {
   const waits = waitsMs.length > 0 ? waitsMs : [0];
   return {
     ranEmpty,

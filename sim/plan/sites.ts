@@ -59,6 +59,68 @@ export function siteOf(site: Site, failure: SiteFailure): Scenario {
   });
 }
 
+const stuckAt = (percent: number) => ({ do: 'freeze-gauge', percent, forMs: null }) as const;
+
+export const ROBOT_DEFECTS = {
+  'gauge at 0': stuckAt(0),
+  'gauge at 8': stuckAt(8),
+  'gauge at 25': stuckAt(25),
+  'gauge at 45': stuckAt(45),
+  'gauge at 70': stuckAt(70),
+  'gauge at 100': stuckAt(100),
+  'slips once': { do: 'slip-off', afterMs: 5 * MINUTE_MS },
+  'always slips': { do: 'loosen-contacts', afterMs: 5 * MINUTE_MS, forMs: null },
+  'never conducts': { do: 'loosen-contacts', afterMs: 0, forMs: null },
+} as const;
+
+export type RobotDefect = keyof typeof ROBOT_DEFECTS;
+
+export interface FaultySite extends Site {
+  /** The robots report whether current flows. */
+  readonly sensor: boolean;
+  /** The defect begins after r1's first charge, instead of at the start. */
+  readonly hasCharged: boolean;
+}
+
+/** A site that runs for 20 hours after r1 gets a defect. */
+export function faultySiteOf(
+  { sensor, hasCharged, ...site }: FaultySite,
+  defect: RobotDefect,
+): Scenario {
+  const atMs = hasCharged ? 8 * HOUR_MS : 1000;
+  return {
+    ...siteOf(site, 'none'),
+    forMs: atMs + 20 * HOUR_MS,
+    waitUntilClear: true,
+    battery: { chemistry: 'li-ion', sensor },
+    script: [{ ...ROBOT_DEFECTS[defect], member: 'r1', atMs }],
+  };
+}
+
+export const BATTERY_SIZES = {
+  small: { workMs: 2 * HOUR_MS, chargeMs: HOUR_MS },
+  large: { workMs: 10 * HOUR_MS, chargeMs: 3 * HOUR_MS },
+} as const;
+
+/** The size of the robot at `position` of a mixed site, counted from 0. */
+export function sizeAt(position: number): keyof typeof BATTERY_SIZES {
+  return position % 2 === 0 ? 'small' : 'large';
+}
+
+/** Three days of a site with small and large batteries. Four such robots overload a pad. */
+export function mixedSiteOf(site: Site): Scenario {
+  const robots = Array.from({ length: site.robots }, (_, at) => [
+    `r${at + 1}`,
+    { battery: BATTERY_SIZES[sizeAt(at)] },
+  ]);
+  return {
+    ...siteOf(site, 'none'),
+    forMs: 72 * HOUR_MS,
+    battery: { chemistry: 'li-ion' },
+    fleet: Object.fromEntries(robots),
+  };
+}
+
 /** Scales the robots' working time until they need `load` of the pads' time. */
 export function withLoad(scenario: Scenario, load: number): Scenario {
   const ratio = noWaitingLimit(scenario).padLoad / load;

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { dispatcherRow, noWaitingLimit } from '../../../sim/plan/compare.ts';
 import { dispatch } from '../../../sim/plan/dispatcher.ts';
+import { faultySiteOf } from '../../../sim/plan/sites.ts';
 import { weekOf } from '../../../sim/plan/week.ts';
 import { isCampaign, sample } from '../../support/campaign.ts';
 
@@ -59,3 +60,15 @@ test.each([10_000, 120_000, 300_000])(
     expect(Math.abs(turnMs - 80 * pointMs - nearMs)).toBeLessThan(2 * pointMs);
   },
 );
+
+test.each([
+  ['gauge at 0', []],
+  ['slips once', []],
+  ['always slips', ['r1']],
+  ['never conducts', ['r1']],
+] as const)('with the defect "%s" of r1, the robots %j run empty', (defect, emptied) => {
+  const site = { seed: 1, robots: 3, pads: 1, guard: 'controller', restShare: 0.6 } as const;
+  const scenario = faultySiteOf({ ...site, sensor: false, hasCharged: false }, defect);
+  for (const waitsUntilClear of [false, true])
+    expect([...dispatch(scenario, { ...RULE, waitsUntilClear }).emptied]).toEqual(emptied);
+});
