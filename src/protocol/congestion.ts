@@ -10,13 +10,15 @@ import type { MemberIndex } from './roster.ts';
 import type { Timing } from './timing.ts';
 
 /** These frames follow their cause at once, so the gap before one is time that the network took. */
-const ANSWER_KINDS: ReadonlySet<MessageKind> = new Set([
-  'welcome',
-  'vote',
-  'hold',
-  'admit',
-  'refuse',
-]);
+function isAnswerKind(kind: MessageKind): boolean {
+  return (
+    kind === 'welcome' ||
+    kind === 'vote' ||
+    kind === 'hold' ||
+    kind === 'admit' ||
+    kind === 'refuse'
+  );
+}
 
 /** The time per copy that is assumed at the start, and the most that a lone answer can indicate. */
 const COPY_MS = 2;
@@ -45,10 +47,11 @@ function isSameRound({ from, message }: PeerFrame, next: PeerFrame): boolean {
 export class Congestion {
   /** The time for one frame to reach all members; 0 while the timing already allows for it. */
   frameMs = 0;
-  /** The same without that threshold; null before the first frame. */
-  private measuredMs: number | null = null;
+  /** The same without that threshold; negative before the first frame. */
+  private measuredMs = -1;
   private samples = 0;
   private lastAtMs = Number.NEGATIVE_INFINITY;
+  /** The previous frame, if it was an answer. */
   private last: PeerFrame | null = null;
   private heardAtMs = Number.NEGATIVE_INFINITY;
   /** When frames last resumed after a silence, and how many answers have arrived since. */
@@ -93,8 +96,9 @@ export class Congestion {
     const assumedMs = (members - 1) * COPY_MS;
     // Heartbeats never pause, and must leave the timers time to run.
     const maxMs = timing.beatMs / 3;
-    let frameMs = this.measuredMs ?? Math.min(assumedMs, maxMs);
-    if (frame && this.isSample(frame.message.kind, timing, nowMs)) {
+    let frameMs = this.measuredMs < 0 ? Math.min(assumedMs, maxMs) : this.measuredMs;
+    const isAnswer = frame !== null && isAnswerKind(frame.message.kind);
+    if (frame && this.isSample(isAnswer, timing, nowMs)) {
       const gapMs = nowMs - this.lastAtMs;
       const share = this.shareOf(frame.message, members);
       // Latency and disks delay the first answer, but not the next one to the same frame.
@@ -106,7 +110,7 @@ export class Congestion {
     }
     this.measuredMs = frameMs;
     this.lastAtMs = nowMs;
-    this.last = frame;
+    this.last = isAnswer ? frame : null;
     return frameMs;
   }
 
@@ -117,13 +121,13 @@ export class Congestion {
     return this.overhearsWelcomes ? 1 : message.answers.length / members;
   }
 
-  private isSample(kind: MessageKind, { beatMs, slotMs }: Timing, nowMs: number): boolean {
+  private isSample(isAnswer: boolean, { beatMs, slotMs }: Timing, nowMs: number): boolean {
     if (nowMs - this.heardAtMs > 2 * beatMs && this.heardAtMs > Number.NEGATIVE_INFINITY) {
       this.resumedAtMs = nowMs;
       this.answers = 0;
     }
     this.heardAtMs = nowMs;
-    if (!ANSWER_KINDS.has(kind)) return false;
+    if (!isAnswer) return false;
     this.answers += 1;
     return this.answers <= SAMPLES_AFTER_SILENCE || nowMs - this.resumedAtMs > slotMs;
   }

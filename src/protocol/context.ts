@@ -84,7 +84,10 @@ const NO_CHANGES: History = [];
 const NO_MEMBERS: ReadonlySet<MemberIndex> = new Set();
 
 export class Context {
-  readonly config: MemberConfig;
+  /** A copy: the caller's `undockMs` may be a getter, which slows every read of its object. */
+  readonly config: Omit<MemberConfig, 'undockMs'> & {
+    readonly body: Pick<MemberConfig, 'undockMs'>;
+  };
   readonly timers = new Timers();
   readonly saves = new Saves();
   readonly stalls: Stalls;
@@ -129,14 +132,15 @@ export class Context {
   private readonly lastAnswers = new Map<TimerKey, { subject: string; atMs: number }>();
 
   constructor(config: MemberConfig, durable: Durable, seed: number) {
-    this.config = config;
-    this.congestion = new Congestion(config.self);
-    this.stalls = new Stalls(config.timing);
+    const { roster, timing, self, maxOvertakes } = config;
+    this.config = { roster, timing, self, maxOvertakes, body: config };
+    this.congestion = new Congestion(self);
+    this.stalls = new Stalls(timing);
     this.durable = durable;
     for (const [peer, { boot }] of Object.entries(durable.peers)) this.boots[Number(peer)] = boot;
     this.epochSeen = durable.epoch;
     this.random = { word: seed >>> 0 };
-    if (durable.changes) this.laterRoster = rosterAfter(config.roster, durable.changes);
+    if (durable.changes) this.laterRoster = rosterAfter(roster, durable.changes);
   }
 
   get self(): MemberIndex {
@@ -259,7 +263,8 @@ export class Context {
 
   /** Records a message from another member, which ends any deafness or outage. */
   notePeerHeard(from: MemberIndex): void {
-    if (this.departed.has(from)) this.departed = this.departedWithout(from);
+    if (this.departed.size > 0 && this.departed.has(from))
+      this.departed = this.departedWithout(from);
     const { beatMs, idleFactor } = this.timing;
     const isBack = this.now - this.heardAtMs > OUTAGE_BEATS * beatMs * idleFactor;
     if (isBack && Number.isFinite(this.heardAtMs)) this.reconnectedAtMs = this.now;
@@ -283,8 +288,8 @@ export class Context {
 
   output(output: Output): void {
     if (output.do === 'send' && output.air) this.noteFrame(null);
-    this.outputs ??= [];
-    this.outputs.push(output);
+    if (this.outputs) this.outputs.push(output);
+    else this.outputs = [output];
   }
 
   assert(holds: boolean, assumption: string): void {
@@ -388,7 +393,7 @@ export class Context {
 
   /** Cancels a pending staggered answer. */
   cancelAnswer(name: AnswerName, pad?: PadIndex): void {
-    if (!this.pendingAnswers) return;
+    if (!this.pendingAnswers?.size) return;
     const key = timerKey(`answer-${name}`, pad);
     if (this.pendingAnswers.delete(key)) this.timers.delete(key);
   }

@@ -50,22 +50,22 @@ const ANY_SENDER_KINDS: ReadonlySet<MessageKind> = new Set([
   'present',
 ]);
 
-const ELECTION_KINDS: ReadonlySet<MessageKind> = new Set(['election', 'answer', 'claim', 'vote']);
-
 export function dispatchMessage(layers: Layers, heard: Heard): void {
   const { context, join, pads, membership } = layers;
   const { from, boot, message } = heard;
+  // Messages have many shapes, so each read of a field is a slow lookup.
+  const { kind } = message;
   const isOwn = from === context.self;
   if (!isOwn) {
     context.noteFrame(heard);
     context.notePeerHeard(from);
     layers.rollCall.noteHeard(from);
   }
-  if (message.kind === 'beat') layers.forks.noteBeat(message);
+  if (kind === 'beat') layers.forks.noteBeat(message);
   if (!isMember(context.roster, from) && !membership.acceptsFromNonMember(from, message)) return;
   const isNewIncarnation = !isOwn && boot > (context.boots[from] ?? 0);
   context.stalls.noteHeard(from, isNewIncarnation, context.quietMs);
-  if (message.kind === 'hello') {
+  if (kind === 'hello') {
     if (join.handleHello(from, boot, message)) forgetAnswersOf(layers, from);
     if (!heard.proven) join.handleUnproven(from);
   }
@@ -73,7 +73,7 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
   if (isPadMessage(message)) {
     const pad = pads[message.pad];
     if (pad?.maySend(from, message)) dispatchPadMessage(layers, pad, heard, message);
-  } else if (isRobot(context.roster, from) || ANY_SENDER_KINDS.has(message.kind))
+  } else if (isRobot(context.roster, from) || ANY_SENDER_KINDS.has(kind))
     dispatchZoneMessage(layers, heard, message);
 }
 
@@ -107,25 +107,24 @@ function dispatchPadMessage(
   message: PadMessage,
 ): void {
   const { context, join, leader, election } = layers;
+  const { kind } = message;
   const isOwn = from === context.self;
   if (!isOwn) layers.presence.overhear(message);
-  const isRound = message.kind === 'enter' || message.kind === 'admit';
+  const isRound = kind === 'enter' || kind === 'admit';
   if (isRound && context.isStaggered && context.roster.pads[pad.index]!.guard === 'robots')
     for (const other of layers.pads) if (other !== pad) other.turn.entry?.giveWay();
-  if (message.kind === 'request') speedUpBeat(layers);
-  if (message.kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
+  if (kind === 'request') speedUpBeat(layers);
+  if (kind === 'token' && message.to === context.self) join.handleLaterBoot(message.toBoot);
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
-  if (loss === 'pad-lost-disk' && message.kind === 'stuck')
-    leader.handleEpochRequest(pad, message.disk);
+  if (loss === 'pad-lost-disk' && kind === 'stuck') leader.handleEpochRequest(pad, message.disk);
   else if (loss) leader.replaceToken(pad, loss);
-  if (message.kind === 'refuse') {
+  if (kind === 'refuse') {
     pad.handleRefuse(from, message);
     layers.services.noteRefusal(message, election.isLeading);
   }
-  const isRequest =
-    message.kind === 'request' || (message.kind === 'enter' && !pad.acceptor?.mayAdmit);
+  const isRequest = kind === 'request' || (kind === 'enter' && !pad.acceptor?.mayAdmit);
   if (isRequest) pad.serveAsLastResort(from, boot, election.hearsLeader);
-  if (!isOwn && election.isLeading) leader.noteSign(pad, from, message.kind);
+  if (!isOwn && election.isLeading) leader.noteSign(pad, from, kind);
 }
 
 /** A robot wants a pad: the leader leaves its idle pace, and followers expect it to. */
@@ -137,8 +136,10 @@ export function speedUpBeat({ leader, election }: Layers): void {
 function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage): void {
   const { context, services, presence, pads, election, leader, forks, membership } = layers;
   const { from, boot } = heard;
-  if (ELECTION_KINDS.has(message.kind)) election.noteVoter(from);
-  switch (message.kind) {
+  const { kind } = message;
+  if (kind === 'election' || kind === 'answer' || kind === 'claim' || kind === 'vote')
+    election.noteVoter(from);
+  switch (kind) {
     case 'hello':
       for (const { acceptor } of pads)
         if (acceptor?.missing.some(({ robot }) => robot === from))

@@ -267,7 +267,7 @@ export class Entry {
       untilMs,
       ...resumed,
     });
-    const departMs = untilMs - context.config.undockMs - timing.slotMs;
+    const departMs = untilMs - context.config.body.undockMs - timing.slotMs;
     context.clearTimer('retry', pad);
     if (this.mayRenew) this.planRenewal(leaseMs, departMs - now);
     else context.clearTimer('enter', pad);

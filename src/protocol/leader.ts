@@ -95,7 +95,7 @@ export class Leader {
 
   /** Drops pending mints and holder watches, because another robot leads. */
   private end(): void {
-    this.excusedAtMs.length = 0;
+    if (this.excusedAtMs.length > 0) this.excusedAtMs.length = 0;
     this.pending = NOTHING_PENDING;
     this.watched?.forEach((watched, pad) => {
       watched.watch = null;

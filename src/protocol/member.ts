@@ -179,7 +179,9 @@ export class Member {
     if (this.isOutOfBoots) return context.drain();
     context.now = Math.max(context.now, nowMs);
     if (context.timers.isDue(context.now)) this.catchUp();
-    this.handle(input);
+    const { type } = input;
+    if (type === 'message') dispatchMessage(this.layers, input);
+    else if (type !== 'tick') this.handle(input);
     return context.drain();
   }
 
@@ -259,12 +261,14 @@ export class Member {
    */
   robotToReport(pad: PadIndex): MemberIndex | null {
     const { context, pads, election, presence, join } = this.layers;
-    const { acceptor, leftRobot, view } = pads[pad]!;
+    const { acceptor, view } = pads[pad]!;
+    if (!acceptor || view.docked) return null;
+    const { leftRobot } = pads[pad]!;
     // A leader that claims a new epoch keeps reporting.
     const leads = election.leader?.member === context.self;
     const isUnsure = !join.offPad || join.isOffPadGuessed;
-    const robot = leftRobot ?? (leads && isUnsure ? acceptor?.leftBehind?.robot : undefined);
-    if (!acceptor || robot === undefined || view.docked || presence.isOn(pad, robot)) return null;
+    const robot = leftRobot ?? (leads && isUnsure ? acceptor.leftBehind?.robot : undefined);
+    if (robot === undefined || presence.isOn(pad, robot)) return null;
     // The lease may still be live, although it was not restored.
     if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
     const isController = !isRobot(context.roster, context.self);
@@ -306,15 +310,13 @@ export class Member {
     return this.facts.roster.pads[pad]!.id;
   }
 
+  /** Handles the rare inputs. */
   private handle(input: MemberInput): void {
     const { context, join, services, pads, election, membership, rollCall } = this.layers;
     switch (input.type) {
       case 'start':
         join.isOffPadGuessed = input.isGuessed ?? false;
         this.start(input.offPad, input.reason);
-        break;
-      case 'message':
-        dispatchMessage(this.layers, input);
         break;
       case 'disk':
         context.saves.noteReport(input.report);
@@ -396,8 +398,6 @@ export class Member {
         break;
       case 'rest':
         this.markCleanStop();
-        break;
-      case 'tick':
         break;
     }
   }

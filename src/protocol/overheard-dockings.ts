@@ -8,10 +8,11 @@ import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 
 /** A DOCKING is forgotten after this many announcements have not come. */
 const MISSED_DOCKINGS = 3.5;
+const NO_ROBOTS: readonly MemberIndex[] = [];
 
 export class OverheardDockings {
   /** The robots that the acceptors are waiting to hear from. */
-  missing: readonly MemberIndex[] = [];
+  missing: readonly MemberIndex[] = NO_ROBOTS;
   /** Another robot's docking, in case the controller loses its record. */
   private witnessed: Docking | null = null;
   private readonly context: Context;
@@ -25,10 +26,11 @@ export class OverheardDockings {
   overhear(message: PadMessage): void {
     const { context, pad } = this;
     if (!isRobot(context.roster, context.self)) return;
-    if (message.kind === 'docking') this.noteAnnounced(message);
-    if (message.kind === 'admit' && message.attempt >= DOCKED_ATTEMPTS) {
+    const { kind } = message;
+    if (kind === 'docking') this.noteAnnounced(message);
+    if (kind === 'admit' && message.attempt >= DOCKED_ATTEMPTS) {
       const { robot, fence } = message;
-      this.missing = [];
+      this.missing = NO_ROBOTS;
       this.witness({ robot, boot: context.boots[robot] ?? 0, fence, hasLeft: false });
     }
     if (!this.witnessed) return;
@@ -40,7 +42,7 @@ export class OverheardDockings {
 
   /** The announcements have stopped. */
   expire(): void {
-    this.missing = [];
+    this.missing = NO_ROBOTS;
   }
 
   private noteAnnounced({ robot, boot, fence, hasLeft }: Docking): void {

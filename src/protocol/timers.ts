@@ -99,7 +99,18 @@ type ParsedTimerKey =
   | { readonly timer: ZoneTimer; readonly pad: null }
   | { readonly timer: PadTimer; readonly pad: PadIndex };
 
+const parsedKeys = new Map<TimerKey, ParsedTimerKey>();
+
 export function parseTimerKey(key: TimerKey): ParsedTimerKey {
+  let parsed = parsedKeys.get(key);
+  if (!parsed) {
+    parsed = splitKey(key);
+    parsedKeys.set(key, parsed);
+  }
+  return parsed;
+}
+
+function splitKey(key: TimerKey): ParsedTimerKey {
   const [timer, pad] = key.split('/');
   return pad === undefined
     ? { timer: timer as ZoneTimer, pad: null }
@@ -111,12 +122,13 @@ export function parseTimerKey(key: TimerKey): ParsedTimerKey {
  * and the table changes far less often.
  */
 export class Timers<Key extends string = TimerKey> {
-  private readonly table = new Map<Key, number>();
+  /** Every beat moves a timer, which a mutable entry allows without an allocation. */
+  private readonly table = new Map<Key, { atMs: number }>();
   /** Infinity for an empty table; NaN if the cache is invalid. */
   private earliestMs = Number.POSITIVE_INFINITY;
 
   get(key: Key): number | undefined {
-    return this.table.get(key);
+    return this.table.get(key)?.atMs;
   }
 
   has(key: Key): boolean {
@@ -124,21 +136,22 @@ export class Timers<Key extends string = TimerKey> {
   }
 
   set(key: Key, atMs: number): void {
-    const before = this.table.get(key);
-    this.table.set(key, atMs);
+    const timer = this.table.get(key);
     if (atMs <= this.earliestMs) this.earliestMs = atMs;
-    else if (before === this.earliestMs) this.earliestMs = Number.NaN;
+    else if (timer && timer.atMs === this.earliestMs) this.earliestMs = Number.NaN;
+    if (timer) timer.atMs = atMs;
+    else this.table.set(key, { atMs });
   }
 
   delete(key: Key): void {
     const before = this.table.get(key);
     if (before === undefined) return;
     this.table.delete(key);
-    if (before === this.earliestMs) this.earliestMs = Number.NaN;
+    if (before.atMs === this.earliestMs) this.earliestMs = Number.NaN;
   }
 
   postpone(byMs: number, isAffected: (key: Key) => boolean): void {
-    for (const [key, atMs] of this.table) if (isAffected(key)) this.set(key, atMs + byMs);
+    for (const [key, { atMs }] of this.table) if (isAffected(key)) this.set(key, atMs + byMs);
   }
 
   /** Whether any timer is due at `nowMs`. */
@@ -148,7 +161,7 @@ export class Timers<Key extends string = TimerKey> {
 
   /** The timers that are due at `nowMs`. */
   due(nowMs: number): Key[] {
-    return [...this.table].filter(([, atMs]) => atMs <= nowMs).map(([key]) => key);
+    return [...this.table].filter(([, { atMs }]) => atMs <= nowMs).map(([key]) => key);
   }
 
   /** The earliest deadline in milliseconds, or null. */
@@ -161,7 +174,7 @@ export class Timers<Key extends string = TimerKey> {
   takeDue(nowMs: number): Key | null {
     const earliestMs = this.earliest();
     if (earliestMs > nowMs || earliestMs === Number.POSITIVE_INFINITY) return null;
-    for (const [key, atMs] of this.table) {
+    for (const [key, { atMs }] of this.table) {
       if (atMs !== earliestMs) continue;
       this.delete(key);
       return key;
@@ -172,7 +185,7 @@ export class Timers<Key extends string = TimerKey> {
   private earliest(): number {
     if (!Number.isNaN(this.earliestMs)) return this.earliestMs;
     let earliestMs = Number.POSITIVE_INFINITY;
-    for (const atMs of this.table.values()) if (atMs < earliestMs) earliestMs = atMs;
+    for (const { atMs } of this.table.values()) if (atMs < earliestMs) earliestMs = atMs;
     this.earliestMs = earliestMs;
     return earliestMs;
   }

@@ -224,7 +224,7 @@ export class Turn {
     const { entry, context } = this;
     if (!entry?.docked) return;
     const { now, config, timing } = context;
-    const leaveAtMs = Math.max(now, (entry.untilMs ?? now) - config.undockMs - timing.slotMs);
+    const leaveAtMs = Math.max(now, (entry.untilMs ?? now) - config.body.undockMs - timing.slotMs);
     const kept = {
       ...charge,
       fence: entry.fence,

@@ -286,10 +286,8 @@ export class Driver {
     const nowMs = this.ports.clock.nowMs();
     this.recorder?.input(input, nowMs, this.dueMs, input === RENEWAL);
     this.replies.noteInput(input);
-    for (const output of this.role.step(input, nowMs)) {
-      if (this.closed) return;
-      this.execute(output);
-    }
+    const outputs = this.role.step(input, nowMs);
+    for (let at = 0; at < outputs.length && !this.closed; at += 1) this.execute(outputs[at]!);
   }
 
   /** Processes the oldest arrival. Returns the role's input for it, if there is one. */

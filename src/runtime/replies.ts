@@ -18,8 +18,9 @@ export class Replies {
   }
 
   noteInput(input: RoleInput): void {
-    this.command = input.type === 'command' && ORDERS[input.verb].isStored ? input : null;
-    if (input.type !== 'disk') return;
+    const { type } = input;
+    this.command = type === 'command' && ORDERS[input.verb].isStored ? input : null;
+    if (type !== 'disk') return;
     this.diskError = input.report.error;
     this.flush();
   }

@@ -265,12 +265,13 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
   },
   beat: {
     number: 17,
-    write: (m) => [
-      m.epoch,
-      (m.idle ? 1 : 0) + (m.appointed ? 2 : 0),
-      ...m.pads.flatMap((pad) => [...fenceFields(pad.fence), indexOrNullField(pad.holder)]),
-      ...rosterFields(m.roster),
-    ],
+    write: (m) => {
+      // Most frames are beats, and `flatMap` is several times slower than this loop.
+      const fields: Field[] = [m.epoch, (m.idle ? 1 : 0) + (m.appointed ? 2 : 0)];
+      for (const { fence, holder } of m.pads)
+        fields.push(fence.epoch, fence.counter, indexOrNullField(holder));
+      return m.roster ? [...fields, ...rosterFields(m.roster)] : fields;
+    },
     read: (f, bounds) => {
       const epoch = f.uint();
       const flags = f.uint(3);

@@ -14,7 +14,14 @@ import {
   type Roster,
 } from '../protocol/index.ts';
 import { equalBytes, utf8 } from './bytes.ts';
-import { type Content, decodeBody, encodeBody, kindNumber, kindOf } from './codec.ts';
+import {
+  type Content,
+  type ContentKind,
+  decodeBody,
+  encodeBody,
+  kindNumber,
+  kindOf,
+} from './codec.ts';
 import type { Crypto } from './crypto.ts';
 import type { Bounds } from './fields.ts';
 import { type KeyRing, namespaceOf, ringOfOne, sendingKey } from './keyring.ts';
@@ -98,6 +105,7 @@ export class FrameCodec {
   private readonly resources = new Map<number, Uint8Array>();
   private readonly memberNames: readonly Uint8Array[];
   private readonly bounds: Bounds;
+  private lastBeat: { readonly body: Uint8Array; readonly message: Content | null } | null = null;
 
   constructor(options: FrameCodecOptions) {
     this.options = options;
@@ -286,15 +294,27 @@ export class FrameCodec {
     const tagAt = bytes.length - TAG_BYTES;
     // Copy: for so few bytes, `subarray` is several times slower.
     const covered = bytes.slice(0, tagAt);
-    const tag = this.options.crypto.hmacSha256(key, name, covered).slice(0, TAG_BYTES);
-    if (!equalBytes(bytes.slice(tagAt), tag)) return 'forged';
+    const tag = this.options.crypto.hmacSha256(key, name, covered);
+    if (!hasTag(bytes, tag)) return 'forged';
     const kind = kindOf(bytes[0]! & 0x3f)!;
     const resource = bytes[4]!;
-    const message = decodeBody(kind, covered.slice(HEADER_BYTES), resource, this.bounds);
+    const message = this.decode(kind, covered.slice(HEADER_BYTES), resource);
     if (message === null) return 'malformed';
     if (kind !== 'key' && isPadMessage(message) === (resource === ZONE)) return 'malformed';
     const { source, boot, sequence } = header;
     return { source, boot, sequence, message, tag: tagOf(bytes) };
+  }
+
+  /** Most frames are beats that equal the previous one, so that one is kept. */
+  private decode(kind: ContentKind, body: Uint8Array, resource: number): Content | null {
+    if (kind !== 'beat') return decodeBody(kind, body, resource, this.bounds);
+    if (!this.lastBeat || !equalBytes(this.lastBeat.body, body))
+      // Copy: the slice of a Buffer is a view, whose bytes the caller may reuse.
+      this.lastBeat = {
+        body: new Uint8Array(body),
+        message: decodeBody(kind, body, ZONE, this.bounds),
+      };
+    return this.lastBeat.message;
   }
 
   private tableOf(id: number, key: Uint8Array): KeyTable {
@@ -341,6 +361,12 @@ export function headerOf(bytes: Uint8Array): FrameHeader | null {
 export function tagOf(frame: Uint8Array): readonly [number, number] {
   const at = frame.length - TAG_BYTES;
   return [wordAt(frame, at), wordAt(frame, at + 4)];
+}
+
+/** Compares in constant time, so that timing does not reveal how much of a forged tag matches. */
+function hasTag(frame: Uint8Array, digest: Uint8Array): boolean {
+  const [high, low] = tagOf(frame);
+  return ((high ^ wordAt(digest, 0)) | (low ^ wordAt(digest, 4))) === 0;
 }
 
 function wordAt(bytes: Uint8Array, at: number): number {

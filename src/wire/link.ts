@@ -128,11 +128,12 @@ export class Link {
       if (verdict === 'unproven') return { type: 'stranger', from: source, frame };
       return { type: 'drop', reason: verdict, frame };
     }
-    const introduces = message.kind === 'hello' || message.kind === 'welcome';
     // HELLO always passes: its sender may be unverified, or may count from boot 1 again after
     // losing its disk and needs an answer to learn that. A replayed HELLO is harmless.
     const passes =
-      verdict === 'fresh' || message.kind === 'hello' || (verdict === 'unproven' && introduces);
+      verdict === 'fresh' ||
+      message.kind === 'hello' ||
+      (verdict === 'unproven' && message.kind === 'welcome');
     const proven = verdict !== 'unproven';
     if (passes) return { type: 'message', from: source, boot, sequence, message, proven };
     if (verdict === 'unproven') return { type: 'stranger', from: source, frame };

@@ -40,6 +40,8 @@ const CONTACT_LAG_MS = 20_000;
 /** Like a lease, a power command is refreshed after this fraction of its duration. */
 const REFRESH_AFTER = 1 / 3;
 
+const NO_OUTPUTS: readonly RoleOutput[] = [];
+
 /**
  * Produces the relay's power commands. Each covers at most one ordinary lease and is refreshed in
  * time, so if the controller dies or freezes, power ends as quickly under a docked lease as under
@@ -150,10 +152,11 @@ export class PadController implements Role {
     return service === 'open' ? 'free' : service;
   }
 
-  step(input: RoleInput, nowMs: number): RoleOutput[] {
+  step(input: RoleInput, nowMs: number): readonly RoleOutput[] {
     this.nowMs = nowMs;
     if (this.wakeUntilMs !== null && nowMs >= this.wakeUntilMs) this.setWake(null);
-    switch (input.type) {
+    const { type } = input;
+    switch (type) {
       case 'pad-body':
         this.noteReport(input.report);
         break;
@@ -174,16 +177,17 @@ export class PadController implements Role {
       case 'body':
         break;
       default:
-        if (input.type === 'disk') this.alarms.noteDisk(input.report);
-        if (input.type === 'message') this.overhear(input);
+        if (type === 'disk') this.alarms.noteDisk(input.report);
+        if (type === 'message') this.overhear(input);
         this.submit(input);
-        if (input.type === 'start') this.submitContact();
+        if (type === 'start') this.submitContact();
     }
     // Once the woken robot is admitted, only its lease may keep the power on.
     if (this.lease) this.setWake(null);
     this.switchPower();
     this.updateAlarms();
     const outputs = this.outputs;
+    if (outputs.length === 0) return NO_OUTPUTS;
     this.outputs = [];
     return outputs;
   }

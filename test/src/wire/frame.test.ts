@@ -38,6 +38,16 @@ function resealed(frame: Uint8Array, source = frame[5]!): Uint8Array {
 }
 
 describe('a frame', () => {
+  it('is decoded correctly when beats repeat and change in a reused buffer', () => {
+    const pads = [{ fence: { epoch: 1, counter: 1 }, holder: null }];
+    const beats = [1, 1, 2, 1].map((epoch): Message => ({ kind: 'beat', epoch, idle: true, pads }));
+    const buffer = Buffer.from(sealed(beats[0]!));
+    for (const beat of beats) {
+      buffer.set(sealed(beat));
+      expect(ours.open(buffer)).toMatchObject({ message: beat });
+    }
+  });
+
   it('brings its header and its message, whatever they are', () => {
     const headers = fc.record({
       source: fc.nat({ max: 65 }),
