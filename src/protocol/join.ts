@@ -303,7 +303,7 @@ export class Join {
       if (hello.disk !== disk) this.handleLaterBoot(boot);
       return false;
     }
-    if (boot < own) return false;
+    if (boot < own || (hello.disk === disk && this.isDiskUnchecked)) return false;
     // `offPad` was known only at the start. The body may be on a pad by now.
     this.advanceBoot(boot, false);
     return true;
@@ -320,8 +320,17 @@ export class Join {
       this.noteLostDiskBoot(boot);
       return false;
     }
+    if (this.isDiskUnchecked) {
+      if (this.context.now - this.helloAtMs >= this.context.timing.beatMs) this.sendHello();
+      return false;
+    }
     this.advanceBoot(boot, false);
     return true;
+  }
+
+  /** No peer has answered this process. A higher boot would hide a restored backup from them (S5). */
+  private get isDiskUnchecked(): boolean {
+    return this.mayBeBackup && this.answered.size === 0 && this.formerNonces.size === 0;
   }
 
   /**

@@ -258,7 +258,7 @@ describe('a twin', () => {
 
   it('is told apart from a recording of a life that no witness has heard', () => {
     const member = Actor.ready(0, { durable: { boot: 7 } });
-    const { boot } = member.disk;
+    const { boot } = member.hear(2, welcome(member)).disk;
     member.step({ type: 'own-frame', boot });
     expect(member.disk.boot).toBe(boot + 1);
     // A living twin hears this, and answers.
@@ -288,10 +288,32 @@ describe('a twin', () => {
     const member = Actor.ready(0, { durable: { boot: 7 } });
     member.step({ type: 'stranger', from: 1 }).wait(LAN.beatMs);
     const hello = member.messages('hello')[0]!;
-    const { boot } = member.disk;
+    const { boot } = member.hear(2, welcome(member)).disk;
     member.step({ type: 'own-frame', boot }).take();
     member.step({ type: 'own-hello', boot, hello });
     expect(member.messages('welcome')).toEqual([]);
+  });
+});
+
+describe('a restored backup that no peer has answered', () => {
+  const restored = () => Actor.ready(0, { durable: { boot: 3, disk: 55 } });
+  const hello = { kind: 'hello', nonce: 5, disk: 55, offPad: false } as const;
+
+  it.each([
+    { type: 'own-hello', boot: 5, hello },
+    { type: 'own-frame', boot: 5 },
+  ] as const)('is still detected after a replayed $type (S5)', (replay) => {
+    const robot = restored().step(replay);
+    const peer = Actor.ready(1, { durable: { peers: {} } }).hear(0, hello, 5);
+    peer.hear(0, { ...hello, nonce: robot.state.join.nonce }, robot.disk.boot).wait(LAN.beatMs);
+    robot.hear(1, peer.messages('welcome').at(-1)!);
+    expect(standing(robot)).toBe('outsider');
+  });
+
+  it('answers a burst of frames under its own ID with one HELLO, which a duplicate must answer', () => {
+    const robot = restored().wait(LAN.beatMs);
+    robot.step({ type: 'own-frame', boot: 5 }).step({ type: 'own-frame', boot: 5 });
+    expect(robot.messages('hello')).toHaveLength(1);
   });
 });
 
