@@ -237,6 +237,27 @@ describe('S5', () => {
     expect(scene.what).toMatchSnapshot();
   });
 
+  test.each([
+    [3, 'after', null],
+    [2, 'after', 'S5'],
+    [3, 'before', 'S5'],
+  ])(
+    'judges a lost disk if %i of 4 witnesses lost theirs %s its last frame: %s',
+    (count, when, broken) => {
+      const scene = new Scene();
+      scene.vote(1, 3, 48);
+      scene.stage.swarm.schedule.nowMs += 1;
+      for (const witness of scene.robots.slice(1, 1 + count)) {
+        witness.loseDisk();
+        witness.start();
+      }
+      if (when === 'before') scene.vote(1, 3, 49);
+      scene.robot(1).disk.wipe();
+      scene.vote(1, 2, 50);
+      expect(scene.broken).toBe(broken);
+    },
+  );
+
   test('is kept by who lost a disk that had promised nothing: it was no member yet', () => {
     const scene = new Scene();
     scene.robot(1).disk.wipe();
