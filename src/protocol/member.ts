@@ -323,7 +323,7 @@ export class Member {
         if (context.saves.haveFailed) election.stepDown();
         break;
       case 'stranger':
-        context.noteFrame(null);
+        context.noteFrame(input.message ? { from: input.from, message: input.message } : null);
         join.handleUnproven(input.from);
         rollCall.noteHeard(input.from);
         break;

@@ -33,8 +33,8 @@ export type MemberInput =
       readonly reason: string;
     }
   | ({ readonly type: 'message' } & Heard)
-  /** A frame arrived from an unverified peer. */
-  | { readonly type: 'stranger'; readonly from: MemberIndex }
+  /** A frame arrived from an unverified peer. Its message serves only to measure the network. */
+  | { readonly type: 'stranger'; readonly from: MemberIndex; readonly message?: Message }
   /** Another process sent a HELLO under this member's identity. */
   | { readonly type: 'own-hello'; readonly boot: number; readonly hello: Hello }
   /** Any other frame under this member's identity, from the current or a later boot. */

@@ -21,7 +21,12 @@ export type Received =
     }
   | { readonly type: 'aside'; readonly aside: ServiceFrame; readonly frame: Frame }
   /** The frame is authentic, but its sender is unverified, so it may be a replay. */
-  | { readonly type: 'stranger'; readonly from: MemberIndex; readonly frame: Frame }
+  | {
+      readonly type: 'stranger';
+      readonly from: MemberIndex;
+      readonly frame: Frame;
+      readonly message?: Message;
+    }
   | {
       readonly type: 'own-hello';
       readonly boot: number;
@@ -136,7 +141,7 @@ export class Link {
       (verdict === 'unproven' && message.kind === 'welcome');
     const proven = verdict !== 'unproven';
     if (passes) return { type: 'message', from: source, boot, sequence, message, proven };
-    if (verdict === 'unproven') return { type: 'stranger', from: source, frame };
+    if (verdict === 'unproven') return { type: 'stranger', from: source, frame, message };
     return { type: 'drop', reason: verdict, frame };
   }
 

@@ -318,6 +318,18 @@ describe('a restored backup that no peer has answered', () => {
 });
 
 describe('strangers', () => {
+  it('are asked within eight beats despite their steady traffic on a fast network', () => {
+    const robot = Actor.ready(0, { robots: 20, pads: 8 });
+    for (let beat = 0; beat < 8; beat += 1) {
+      for (let pad = 0; pad < 8; pad += 1) {
+        const message = { kind: 'hold', pad, fence: fence(1, 1), asking: [] } as const;
+        robot.step({ type: 'stranger', from: 1 + pad, message });
+      }
+      robot.wait(LAN.beatMs);
+    }
+    expect(robot.messages('hello')).not.toEqual([]);
+  });
+
   it('are asked again within eight beats while they go on speaking (L1)', () => {
     const robot = Actor.ready(0).step({ type: 'stranger', from: 1 });
     // Its HELLOs are lost, and become ever rarer.

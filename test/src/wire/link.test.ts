@@ -98,7 +98,7 @@ describe('what others say', () => {
 
   it('of an unproven peer is heard only when it introduces or answers', () => {
     const [a, b] = [link(0, 1), link(1, 5)];
-    expect(a.receive(b.seal(CLAIM)!)).toMatchObject({ type: 'stranger', from: 1 });
+    expect(a.receive(b.seal(CLAIM)!)).toMatchObject({ type: 'stranger', from: 1, message: CLAIM });
     expect(a.receive(b.seal(HELLO)!)).toMatchObject({ type: 'message', proven: false });
     expect(a.receive(b.seal(WELCOME)!)).toMatchObject({ type: 'message', proven: false });
     expect(a.receive(b.seal(CLAIM)!)).toMatchObject({ type: 'stranger', from: 1 });
