@@ -231,8 +231,8 @@ export class Acceptor {
   }
 
   /** The record is out of date if a robot left while this member was off, or was no acceptor. */
-  askForMissing(): void {
-    if (this.missing.length > 0) this.record.hurry(!this.leftBehind);
+  askForMissing(isPatient = !this.leftBehind): void {
+    if (this.missing.length > 0) this.record.hurry(isPatient);
   }
 
   /**

@@ -100,11 +100,19 @@ export class OccupancyRecord {
     const order = compare(report, known);
     if (order > 0) this.store.setDocking(report);
     const isOutdated = order < 0 && !hasLeft;
-    this.news = this.news.filter((each) => each !== known);
+    if (order >= 0 || isOutdated) this.news = this.news.filter((each) => each !== known);
     if (isOutdated && known!.hasLeft) this.news = [...this.news, known!];
     this.announcedAtMs = this.context.now;
     const hasNews = isOutdated || this.news.length > 0;
     this.schedule(hasNews ? 0 : dockingIntervalMs(this.context, this.pad));
+  }
+
+  /** A new acceptor needs the last departure, or it would believe any outdated report. */
+  repeatDeparture(): void {
+    const last = this.store.dockings.find((each) => each.hasLeft && !isStray(each));
+    if (!last || this.news.includes(last)) return;
+    this.news = [...this.news, last];
+    this.schedule(0);
   }
 
   /** Brings the next announcement forward. With `isPatient`, the robot has time to speak first. */

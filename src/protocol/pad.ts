@@ -31,7 +31,7 @@ type TokenLoss = 'token-stuck' | 'pad-lost-disk' | 'released';
 export interface PadFacts {
   readonly index: PadIndex;
   readonly view: Readonly<
-    Pick<View, 'fence' | 'holder' | 'served' | 'queue' | 'inside' | 'docked' | 'use'>
+    Pick<View, 'fence' | 'holder' | 'served' | 'lastServed' | 'queue' | 'inside' | 'docked' | 'use'>
   >;
   /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
@@ -397,7 +397,9 @@ export class Pad implements PadFacts {
       this.acceptor?.resign();
       this.acceptor = null;
     }
-    this.acceptor?.askForMissing();
+    // The acceptors that know of a departure speak first.
+    this.acceptor?.askForMissing(true);
+    this.acceptor?.record.repeatDeparture();
     this.formerRosterUntilMs = this.acceptor?.lease?.untilMs ?? 0;
     this.noteEpoch(epoch);
     this.turn.entry?.forgetAnswers();

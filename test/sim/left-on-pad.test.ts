@@ -180,3 +180,23 @@ test.each([
   expect(r2.role!.describe().leader).toBe('r2');
   expect(lab.raised).toEqual([]);
 });
+
+test('a guard that missed a whole visit does not believe one that missed only its end', () => {
+  const lab = makeLab({ guard: 'robots', waitUntilClear: true, robots: 5 });
+  const change = (how: 'add' | 'remove', place: number, rank = 0) => {
+    const order = { id: `r${place + 1}`, how, place, rank };
+    for (const robot of lab.swarm.robots) robot.command('member', undefined, order);
+    lab.run(2 * EXPIRY_MS);
+  };
+  change('remove', 1);
+  lab.dock(lab.r1);
+  change('remove', 2);
+  lab.r3.crash('switched off', false);
+  lab.r1.command('release');
+  change('add', 1, 9);
+  lab.r3.start();
+  lab.run(20_000);
+  change('add', 2, 3);
+  expect([lab.swarm.members.version, lab.r2.role!.describe().leader]).toEqual([4, 'r2']);
+  expect(lab.raised).not.toContain('robot-left-on-pad');
+});
