@@ -1,7 +1,7 @@
 /** Follows one charge away from the pads, and decides from the battery level when it is over. */
 
 import { type Estimator, LOAD_SETTLES, type Mark } from '../battery/estimator.ts';
-import { SUDDEN } from '../battery/gauge.ts';
+import { JUMP, SUDDEN } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -45,6 +45,8 @@ export class CableSession {
     const fall = this.percent - percent;
     this.percent = percent;
     if (!this.from || nowMs <= this.sinceMs + loadMs) {
+      // Only a real charger lifts a voltage this far, and the reading may sink from there.
+      this.isConfirmed ||= this.from !== null && -fall >= 2 * JUMP && -fall > gauge.step;
       this.from = { percent, atMs: nowMs };
       this.peak = percent;
     } else if (fall > 0) {

@@ -68,6 +68,11 @@ describe('a robot on a cable', () => {
     expect(codes).not.toContain('battery-critical');
   });
 
+  test('stays although a reading that the charger has lifted sinks a little', () => {
+    const robot = start({ batteryPercent: 68 }).body({ charging: true, batteryPercent: 93 });
+    expect(commands(drift(robot.wait(20_000), 90).wait(10 * MINUTE_MS))).toEqual(['stop']);
+  });
+
   test('stays although a noisy gauge first shows a loss', () => {
     const robot = drift(drift(plugged(61), 55), 65).wait(10 * MINUTE_MS);
     expect(commands(robot)).toEqual(['stop']);
