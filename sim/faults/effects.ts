@@ -145,6 +145,8 @@ export class FaultEffects {
       host.start();
       if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
       if (host.program?.seemsDocked) host.command('release');
+      // A backup may bring back a `park` that the operator had ended.
+      if (host.disk.lost && host.role?.describe().parkedBy === 'operator') host.command('resume');
     }
     // A split swarm needs an operator first.
     swarm.onHeal(swarm.members.isSplit ? [] : servableAfterHeal(swarm));
