@@ -39,12 +39,17 @@ export class Schedule implements Timeline {
 
   /** Runs all events up to `untilMs`, or until `stop` returns true. */
   run(untilMs: number, stop: () => boolean = () => false): void {
-    while (this.times.length > 0 && this.times[0]! <= untilMs && !stop()) {
-      this.nowMs = this.times[0]!;
-      this.eventCount += 1;
-      this.pop()();
-    }
+    while (this.runNext(untilMs, stop));
     if (!stop()) this.nowMs = Math.max(this.nowMs, untilMs);
+  }
+
+  /** Inside the loop of `run`, this code would be deoptimized at every call with a new `stop`. */
+  private runNext(untilMs: number, stop: () => boolean): boolean {
+    if (this.times.length === 0 || this.times[0]! > untilMs || stop()) return false;
+    this.nowMs = this.times[0]!;
+    this.eventCount += 1;
+    this.pop()();
+    return true;
   }
 
   private pop(): () => void {
