@@ -53,6 +53,7 @@ const CAUSES: Readonly<Record<Interruption, string>> = {
   released: 'an operator sent the robot off the pad',
   'no-charge': 'the battery did not charge',
   paused: 'the charge paused',
+  slipped: 'the robot lost the current, and docked again',
   'missed-dock': 'the robot missed the contacts',
   'timed-out': 'the robot did not arrive in time',
   'pad-occupied': 'a robot docked out of turn',

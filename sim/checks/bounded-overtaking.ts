@@ -50,7 +50,7 @@ export class BoundedOvertaking implements Check {
   }
 
   onEvent(host: Host, event: TraceEvent): void {
-    if (event.event === 'exit' && ['not-renewed', 'pad-occupied'].includes(event.reason))
+    if (event.event === 'exit' && ['not-renewed', 'pad-occupied', 'slipped'].includes(event.reason))
       this.interrupted[event.pad] = host;
     if (event.event !== 'token' && event.event !== 'enter') return;
     const { pad, fence } = event;

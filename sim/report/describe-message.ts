@@ -85,6 +85,8 @@ export function describeMessage(message: Message, participants: Participants): s
       const time = (ms: number): string => (ms === 0 ? 'an unknown time' : `${ms} ms`);
       return `${message.charging ? 'charging' : 'waiting'}, needs the pad for ${time(message.needsMs)}, battery lasts ${time(message.lastsMs)}`;
     }
+    case 'waiting':
+      return `waits for ${message.pads.map((one) => participants.pads[one] ?? 'a new pad').join(' or ') || 'no pad'}`;
     case 'docking':
       return `${names([message.robot], participants)} ${message.hasLeft ? 'has left' : 'may still be on'} ${pad}`;
     case 'present':

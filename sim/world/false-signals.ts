@@ -40,6 +40,8 @@ function isTrue(code: AlarmCode, host: Host, body: RobotBody): boolean {
     case 'no-charge':
     case 'charge-paused':
     case 'charger-weak':
+    case 'contacts-failed':
+    case 'charge-interrupted':
       return body.wasDeniedCharge;
     case 'battery-critical':
       return body.batteryPercent! <= withReserve(host.charging).criticalBelow + TOLERANCE;

@@ -160,6 +160,28 @@ const ROBOT = {
     text: 'The battery level of {id} did not rise on {pad}, although current flowed',
     fix: 'The charger of {pad} may deliver no more than {id} uses. If it is strong enough, check the battery gauge of {id}.',
   },
+  'gauge-stuck': {
+    ...WARNING,
+    text: 'The battery gauge of {id} does not move, although {pad} charges other robots',
+    details: 'The robot gets only short turns, without priority, until its level changes.',
+    fix: 'Check the battery gauge of {id}. If it is right, check the contacts of {id}.',
+    see: 'run/batteries.md#when-one-robot-fails',
+  },
+  'contacts-failed': {
+    ...WARNING,
+    text: 'The contacts of {id} take no charge on {pad}, which charges other robots',
+    details: 'The robot retries without priority, until it is almost empty.',
+    fix: 'Clean and align the contacts of {id}, and check its fuse. Then run `roost charge {id}`.',
+    see: 'run/batteries.md#when-one-robot-fails',
+  },
+  'charge-interrupted': {
+    ...WARNING,
+    text: 'The contacts of {id} keep losing the current on {pad}',
+    details:
+      'Its charge stopped again after a second docking. It has no priority until a charge succeeds.',
+    fix: 'Check that {id} cannot roll off the contacts. If other robots report this too, check {pad}.',
+    see: 'run/batteries.md#when-one-robot-fails',
+  },
   'dock-missed': {
     ...WARNING,
     text: '{id} cannot dock at {pad}: it misses the contacts',

@@ -44,7 +44,6 @@ import type { MemberInput, Output } from './step.ts';
 import { parseTimerKey, type ZoneTimer } from './timers.ts';
 import { dockedLeaseOf } from './timing.ts';
 import { passTimeoutMs } from './token.ts';
-import { WaitingLines } from './waiting-lines.ts';
 
 /** More timers than this in one step mean that a timer keeps rescheduling itself. */
 const MAX_TIMERS_A_STEP = 1000;
@@ -134,8 +133,6 @@ export class Member {
    * Only for tests and state-space searches of the protocol. Other code uses the member's methods.
    */
   readonly layers: Layers;
-  /** The waiting line of each pad. */
-  readonly lines: WaitingLines;
   /** The boot numbers are exhausted, so the member stays silent. */
   private isOutOfBoots = false;
 
@@ -153,10 +150,6 @@ export class Member {
     const membership = new Membership(context, election, leader, pads, forks);
     const join = new Join(context);
     const rollCall = new RollCall(context, join, election);
-    this.lines = new WaitingLines(
-      context,
-      pads.map(({ view }) => view),
-    );
     this.layers = {
       context,
       join,
@@ -273,6 +266,16 @@ export class Member {
     if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
     const isController = !isRobot(context.roster, context.self);
     return isController || leads || election.lacksMajority ? robot : null;
+  }
+
+  /** Another robot may need the pad's token. Unlike the hints, this keeps a robot that is unheard. */
+  isAwaited(pad: PadIndex): boolean {
+    const { pads, context } = this.layers;
+    const { view } = pads[pad]!;
+    // The holder of a newer token sends no REQUEST.
+    if (view.inside !== null && view.holder !== context.self) return true;
+    const served = [context.self, ...pads.map((each) => each.view.served)];
+    return view.waiting().some(({ robot }) => !served.includes(robot));
   }
 
   /** Another robot may stand on the pad without a lease. */

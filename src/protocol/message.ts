@@ -318,6 +318,12 @@ export interface Forecast {
   readonly needsMs: number;
 }
 
+/** A hint that the sender still waits for these pads, and for no others. The protocol ignores it. */
+interface Waiting {
+  readonly kind: 'waiting';
+  readonly pads: readonly PadIndex[];
+}
+
 export type PadMessage =
   | Request
   | TokenPass
@@ -345,7 +351,8 @@ export type ZoneMessage =
   | Copy
   | ClosedPads
   | Present
-  | Forecast;
+  | Forecast
+  | Waiting;
 
 export type Message = PadMessage | ZoneMessage;
 export type MessageKind = Message['kind'];

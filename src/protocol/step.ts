@@ -101,6 +101,7 @@ export type LeaveReason =
   | 'not-renewed' // its lease was about to end, because no renewal came
   | 'no-charge' // the battery gained nothing
   | 'paused' // the charge paused, and the robot returns later
+  | 'slipped' // the charge stopped for no known reason, so the robot docks again
   | 'missed-dock' // it did not find the contacts
   | 'timed-out' // it did not arrive in time
   | 'pad-occupied' // another robot has docked there without a turn

@@ -172,8 +172,10 @@ export class View {
   noteLease(robot: MemberIndex, fence: Fence, leaseMs: number): void {
     const { now, timing } = this.context;
     const isPast = fence.epoch === this.fence.epoch && isNewer(this.fence, fence);
+    const before = this.docked?.robot;
     if (leaseMs > timing.leaseMs && !isPast) this.lease = { robot, fence, untilMs: now + leaseMs };
     else if (this.lease && isNewer(fence, this.lease.fence)) this.lease = null;
+    if (this.docked?.robot !== before) this.noteChange();
   }
 
   /** Records that `holder` had the token at `fence`. The view's fence never decreases (S4). */

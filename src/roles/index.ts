@@ -1,6 +1,6 @@
 /**
- * The public API of the roles. Start reading at robot-state.ts and robot-state-machine.ts, or at
- * pad.ts. The settings have a lighter entry point, charging/index.ts.
+ * The public API of the roles. Start reading at robot/robot-state.ts, decisions/situation.ts or
+ * pad/pad.ts. The settings have a lighter entry point, charging/index.ts.
  */
 
 export { isSimulated, type Learned } from './battery/estimator.ts';

@@ -1,8 +1,12 @@
 /** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
+import type { ChargeVerdict } from './battery/charge-verdict.ts';
 import type { Learned } from './battery/estimator.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
 import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
+import type { PadReason } from './decisions/pad.ts';
+import type { RestReason } from './decisions/rest.ts';
+import type { RequestReason } from './decisions/situation.ts';
 import type { MemberStatus } from './member/describe.ts';
 import type { CommandInput } from './member/orders.ts';
 import type { Phase } from './robot/robot-state.ts';
@@ -29,8 +33,20 @@ export interface Wait {
   readonly secondsLeft?: number;
 }
 
+/** The reasons of the decisions that have led to a phase. */
+export interface Reasons {
+  /** With `requesting` and `charging`. It may change in between. */
+  readonly requestReason?: RequestReason;
+  /** With `requesting`. */
+  readonly padReason?: PadReason;
+  /** With `parked`, and with a repeated phase if a queued robot stops working early. */
+  readonly restReason?: RestReason;
+  /** With `leaving`. */
+  readonly leaveReason?: Exclude<ChargeVerdict, 'stay'>;
+}
+
 export type RoleEvent =
-  | { readonly event: 'body'; readonly phase: Phase; readonly battery: number | null }
+  | ({ readonly event: 'body'; readonly phase: Phase; readonly battery: number | null } & Reasons)
   /** The reason or the position has changed. */
   | ({ readonly event: 'waiting' } & Wait)
   /** An operator powers a flat robot for `seconds`; 0 means that this has ended. */

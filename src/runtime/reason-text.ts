@@ -103,6 +103,7 @@ const EXITS: Readonly<Record<ExitReason, string>> = {
   'not-renewed': 'its lease was not renewed in time',
   'no-charge': 'its battery gained no charge',
   paused: 'its charging was paused',
+  slipped: 'charging stopped and it had to dock again',
   'missed-dock': 'it missed the contacts',
   'timed-out': 'it did not arrive in time',
   'pad-occupied': 'another robot docked out of turn',

@@ -373,6 +373,11 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
       hasLeft: f.flag(),
     }),
   },
+  waiting: {
+    number: 38,
+    write: (m) => [packMembers(m.pads)],
+    read: (f) => ({ kind: 'waiting', pads: unpackMembers(f.bytes(), MAX_PADS) }),
+  },
   forecast: {
     number: 34,
     write: (m) => [m.charging ? 1 : 0, m.lastsMs, m.needsMs],

@@ -94,13 +94,13 @@ describe('a pad that breaks', () => {
     expect(stage.alarms(fault)).toEqual(['p1']);
   });
 
-  it('is left by the robot that stands on it, which treats the end of its charge as a pause', () => {
+  it('is left by the robot that stands on it, which tries to dock again', () => {
     expect(stage.alarms(NO_CHARGE)).toEqual([]);
     const left = stage.logged.find(
       ({ robot, atMs, event }) =>
         robot === onPad.name && atMs > brokenAtMs && event.event === 'exit',
     )!;
-    expect(left.event).toMatchObject({ reason: 'paused' });
+    expect(left.event).toMatchObject({ reason: 'slipped' });
     // Five seconds are the least that it waits for a relay; from its last percent, just before.
     expect(left.atMs - brokenAtMs).toBeGreaterThan(4900);
     expect(left.atMs - brokenAtMs).toBeLessThan(6000);

@@ -1,12 +1,11 @@
 /**
- * Decides when a docked robot stops charging, and why (docs/run/batteries.md). The target is
- * `chargeTo`. The robot leaves earlier if it has enough and is needed, or if charging has stalled.
- * It leaves on a guess only if that helps, and blames a part only on evidence against it.
+ * Diagnoses when a charge is over, and why (docs/run/batteries.md).
+ * The robot leaves on a guess only if that helps, and blames a part only on evidence against it.
  */
 
 import { type ChargingSettings, midpointOf } from '../charging/levels.ts';
 import { type Mark, SAME_LEVEL } from './estimator.ts';
-import { gainOf, type Visit } from './visit.ts';
+import type { Visit } from './visit.ts';
 
 export type ChargeVerdict =
   | 'stay'
@@ -16,6 +15,8 @@ export type ChargeVerdict =
   | 'limit'
   /** The level is sufficient, and another robot needs the pad more. */
   | 'give-way'
+  /** A waiting robot would run empty if this one stayed. */
+  | 'share'
   /** The level is sufficient, and the robot's program has a job for it. */
   | 'called'
   /** An optional charge makes no progress, which is normal for a battery that is almost full. */
@@ -26,45 +27,46 @@ export type ChargeVerdict =
   | 'paused'
   /** Charging has stopped, because of either the battery or the pad. */
   | 'stalled'
+  /** Charging has stopped, and docking again may restore it. */
+  | 'slipped'
   | 'no-charge'
   /** Current has flowed, but the level has stayed the same or has fallen. */
   | 'gauge-not-rising'
   | 'charger-weak';
 
-/** Demand from the robots that are waiting for this pad. */
-export interface QueueDemand {
+/** Why this robot is on the pad, and who else needs it. */
+interface Purpose {
+  readonly levels: ChargingSettings;
   /** A waiting robot is about to run empty. */
   readonly urgentWaits: boolean;
   /** At least one robot is waiting. */
   readonly isWanted: boolean;
   /** The level in percent at which this robot leaves. */
   readonly goal: number;
-}
-
-/** Why this robot is on the pad, and who else needs it. */
-export interface Purpose extends QueueDemand {
   /** The robot did not need this visit. */
   readonly isTopUp: boolean;
-  /** The program has stopped being idle, or has become busy, during this turn. */
-  readonly isCalled: boolean;
   readonly isIdle: boolean;
   readonly isParked?: boolean;
   /** The robot leaves below this level only for a robot that is about to run empty. */
   readonly needPercent: number;
-  /** A waiting robot would run empty if this one stayed (scarcity.ts). */
-  readonly mustGiveWay?: boolean;
   /** The robot could try another pad. */
   readonly hasOtherPad: boolean;
 }
 
 /** What the estimator knows about this visit. */
-export interface Outlook {
+export interface ChargeProgress {
+  readonly visit: Visit;
+  readonly turnSinceMs: number;
   readonly percent: number | null;
   /** The points lost since the visit's highest level. */
   readonly lostPercent: number;
   /** How far the level can move without the gauge showing it, and the part that is noise. */
   readonly uncertainty: number;
   readonly noise: number;
+  /** Like `uncertainty`, but without a coarse step that the gauge has never shown. */
+  readonly seenUncertainty: number;
+  /** The gauge has moved only in large steps. */
+  readonly isCoarse?: boolean;
   /** How old the reading may be. */
   readonly staleMs?: number | undefined;
   readonly pointMs: number | null;
@@ -78,16 +80,11 @@ export interface Outlook {
   readonly stop: Mark | null;
 }
 
-export interface ChargeState extends Purpose, Outlook {
-  readonly visit: Visit;
-  readonly levels: ChargingSettings;
-}
+type ChargeState = Purpose & ChargeProgress;
 
 /** The verdict that applies from `atMs` on, unless something changes. */
 export type Ending = readonly [verdict: ChargeVerdict, atMs: number];
 
-/** A docking is worth its wear once it has gained this many percent. */
-export const WORTHWHILE_PERCENT = 5;
 /** A level within this many points of a target or a limit is as good as reaching it. */
 const NEAR = 5;
 /** A battery that is more than this far below a level that it has reached on a pad is not full. */
@@ -96,16 +93,16 @@ const FAR = 10;
 const MAX_PAUSE_MS = 30 * 60_000;
 /** Longer than the usual pause of a charger. */
 const CHARGER_PAUSE_MS = 15 * 60_000;
+/** A charge that may only have paused gets this long before the robot docks again. */
+const SHORT_PAUSE_MS = 12 * 60_000;
 const NOW = Number.NEGATIVE_INFINITY;
 
-export function endOfCharge(state: ChargeState): Ending {
+export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending {
+  const state = { ...progress, ...purpose };
   const { percent, visit, goal, isWanted } = state;
   if (percent !== null && percent >= goal) return ['full', NOW];
-  if (state.mustGiveWay) return [visit.isPaused ? 'paused' : 'give-way', NOW];
-  const early = percent === null ? null : earlyVerdict(state, percent);
-  if (early !== null) return [early, NOW];
   const { doubtMs } = stallTimes(state);
-  // A robot without a gauge stays until an operator ends the visit.
+  // A robot without a gauge stays until an operator or a waiting robot ends the visit.
   if (visit.maxPercent === null)
     return ['no-charge', visit.dryAtMs === null ? Number.POSITIVE_INFINITY : doubtMs];
   // On standby, a charger lets the level sink before it starts again.
@@ -113,34 +110,7 @@ export function endOfCharge(state: ChargeState): Ending {
   if (visit.isPaused) return ['paused', doubtMs + (isWanted ? 0 : MAX_PAUSE_MS)];
   const isDead = visit.dryAtMs !== null && visit.flowedMs === 0;
   if (visit.blind && !isDead) return endOfBlindCharge(state, visit.blind);
-  const ending = endOfStall(state, visit.maxPercent);
-  // Finding the cause of a stall can take hours, which an almost empty robot does not have.
-  const isPressed = state.urgentWaits && (percent ?? 0) > midpointOf(state.levels);
-  return isPressed && doubtMs < ending[1] ? ['give-way', doubtMs] : ending;
-}
-
-/** Why the robot leaves before its goal although charging makes progress; null if it stays. */
-function earlyVerdict(state: ChargeState, percent: number): ChargeVerdict | null {
-  const { visit, levels, urgentWaits, isWanted, isTopUp, isCalled, needPercent } = state;
-  const hasEnough = percent > midpointOf(levels);
-  const isWorthwhile = gainOf(visit) >= WORTHWHILE_PERCENT;
-  const lacksCharge = percent < needPercent;
-  const isOptional = isTopUp && percent > levels.requestBelow && !lacksCharge;
-  // A robot that lacks charge for its job asks again at once, so each of its visits must gain some.
-  if (hasEnough && urgentWaits && (isWorthwhile || !lacksCharge))
-    return visit.isPaused ? 'paused' : 'give-way';
-  // A top-up that ended below the midpoint would soon be followed by a needed charge.
-  if (isOptional && (urgentWaits || (isWanted && isWorthwhile && hasEnough))) return 'give-way';
-  return isCalled && (isOptional || (hasEnough && !lacksCharge)) ? 'called' : null;
-}
-
-/** The level at which the robot will leave if nothing changes. */
-export function leavingPercent(state: ChargeState): number {
-  const { visit, goal, levels, urgentWaits, isWanted, isTopUp, needPercent } = state;
-  const enough = Math.floor(midpointOf(levels)) + 1;
-  if (urgentWaits) return Math.min(goal, enough);
-  const worthwhile = (visit.firstPercent ?? 0) + WORTHWHILE_PERCENT;
-  return isTopUp && isWanted ? Math.min(goal, Math.max(enough, worthwhile, needPercent)) : goal;
+  return endOfStall(state, visit.maxPercent);
 }
 
 /** The gauge is unreadable, or follows the charger. The result is measured after the robot has left. */
@@ -181,17 +151,35 @@ function endOfStall(state: ChargeState, top: number): Ending {
     return [verdict, flows && !isWanted ? sureMs : guessMs];
   }
   if (lostPercent > FAR) return ['stalled', doubtMs];
+  const isAtStop = mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL;
+  // On standby, a charger lets the level sink before it starts again.
+  const maySink = isAtStop || (state.isIdle && hasEnough && !lacksCharge);
+  // A slow fall on a precise gauge shows a slip. A voltage also drops when the charger pauses.
+  const isPrecise = state.seenUncertainty <= 1;
+  const pausedUntilMs = Math.max(visit.gainedAtMs, visit.dryAtMs ?? NOW) + SHORT_PAUSE_MS;
+  const slipMs = Math.min(sureMs, Math.max(doubtMs, pausedUntilMs));
+  const mustStay = hasEnough ? lacksCharge : visit.hasGained;
+  if (!flows && !maySink && lostPercent >= state.seenUncertainty && (mustStay || !isWanted))
+    return ['slipped', isPrecise && lostPercent < SAME_LEVEL ? doubtMs : slipMs];
   // Other parked robots wait for standby without a request, and a guess costs this one nothing.
   if (state.isParked && hasEnough && !isWanted)
     return ['refused', Math.max(guessMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
-  if (mayBeFull && stop !== null && Math.abs(top - stop.percent) <= SAME_LEVEL)
-    return ['limit', sureMs];
-  // A robot without enough outlasts a pause of the charger, or it would have to queue again.
-  const mayWait = visit.hasGained && (!state.urgentWaits || percent <= levels.requestBelow);
-  const mustStay = hasEnough ? lacksCharge : mayWait;
+  if (isAtStop) return ['limit', sureMs];
   if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessMs];
+  const hasStopped = visit.dryAtMs !== null || (isPrecise && !flows);
+  if (hasStopped && !hasEnough && visit.hasGained) return ['slipped', slipMs];
   // An idle robot gains nothing by leaving.
   return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureMs];
+}
+
+/** Whether a charge has stopped a while ago, and the battery has lost most of it again. */
+export function hasLostGain(
+  { visit, percent, lostPercent }: ChargeProgress,
+  nowMs: number,
+): boolean {
+  const hasStopped =
+    visit.hasGained && lostPercent > 0 && nowMs > visit.gainedAtMs + SHORT_PAUSE_MS;
+  return hasStopped && (percent ?? 100) < visit.firstPercent! + NEAR;
 }
 
 function hasFallen({ percent, visit, noise }: ChargeState): boolean {
@@ -220,19 +208,6 @@ function endOnDeadPad(state: ChargeState): Ending {
   if (visit.dryAtMs !== null || isSharp) return ['no-charge', doubtMs];
   const leavingHelps = !isPadKnown && (isWanted || hasOtherPad);
   return leavingHelps ? ['stalled', doubtMs] : ['no-charge', doubtMs + flatMs];
-}
-
-/** A queue of up to `short` robots keeps the target level, and `span` more lower it to the midpoint. */
-const QUEUE = { short: 1, span: 4 } as const;
-
-/**
- * The target level in percent while `waiting` robots are queued. Partial charges shorten the queue,
- * but robots also return sooner, so the target never falls below the midpoint.
- */
-export function targetPercent(levels: ChargingSettings, waiting: number): number {
-  const { chargeTo } = levels;
-  const share = Math.min(Math.max(waiting - QUEUE.short, 0) / QUEUE.span, 1);
-  return chargeTo - share * (chargeTo - midpointOf(levels));
 }
 
 /** Until the rate is known: a slow charge, and longer than a charger takes to test a battery. */

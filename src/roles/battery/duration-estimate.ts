@@ -3,8 +3,6 @@
  * estimates its timeouts (Jacobson 1988).
  */
 
-import { type Fence, isSame, type PadFacts, type PadIndex } from '../../protocol/index.ts';
-
 export interface DurationEstimate {
   readonly meanMs: number;
   readonly deviationMs: number;
@@ -40,35 +38,4 @@ export function typicalMs({ meanMs, samples }: DurationEstimate): number | null 
 /** The upper estimate; null without samples. */
 export function longestMs({ meanMs, deviationMs, samples }: DurationEstimate): number | null {
   return samples === 0 ? null : meanMs + DEVIATIONS * deviationMs;
-}
-
-interface Turn {
-  readonly fence: Fence;
-  readonly sinceMs: number;
-}
-
-/** Learns turn durations by overhearing, because a robot that has just started has had no turn. */
-export class OverheardTurns {
-  estimate: DurationEstimate = UNKNOWN_DURATION;
-  /** The current turn at each pad, if its start was overheard. */
-  private readonly turns: (Turn | null)[] = [];
-
-  /** When the current turn at this pad began; null if the pad is free or the start was missed. */
-  sinceMs(pad: PadIndex): number | null {
-    return this.turns[pad]?.sinceMs ?? null;
-  }
-
-  observe(pads: readonly PadFacts[], nowMs: number): void {
-    for (const { index: pad, view } of pads) {
-      const turn = this.turns[pad];
-      // A robot on standby leaves as soon as another one asks, so its turn counts as over.
-      const inside = view.use === 'standby' ? null : view.inside;
-      if (turn === undefined) this.turns[pad] = null;
-      else if (turn && !(inside && isSame(inside, turn.fence))) {
-        this.estimate = addDuration(this.estimate, nowMs - turn.sinceMs);
-        this.turns[pad] = null;
-      }
-      if (inside && turn !== undefined) this.turns[pad] ??= { fence: inside, sinceMs: nowMs };
-    }
-  }
 }

@@ -1,12 +1,12 @@
 /**
  * Everything that a robot knows about its battery: the true level behind the gauge's reading, how
- * fast it changes, and how high it gets. Decisions ask only this class, and `learned` is what
- * survives a restart.
+ * fast it changes, and how high it gets. Decisions see it only as a `BatteryForecast`, and
+ * `learned` is what survives a restart.
  */
 import { MAX_PADS, type PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
 import { ChargerOffset } from './charger-offset.ts';
-import { typicalMs } from './duration-estimate.ts';
+import type { BatteryForecast } from './forecast.ts';
 import { Gauge, type GaugeTraits, SUDDEN } from './gauge.ts';
 import { addReading, endSample, perMsOf, type Rate, UNKNOWN_RATE } from './rate.ts';
 import { Trips } from './trips.ts';
@@ -68,8 +68,6 @@ const UNLEARNED_WORK_MS = 60_000;
 const BRIDGE_SETTLES = { first: 20, max: 200 } as const;
 /** The time without a change of the reading says something after this many `settleMs`. */
 const FIRST_USE_SETTLES = 40;
-/** A charger has begun to taper where a point takes this many times longer than at low levels. */
-const TAPER_FACTOR = 1.4;
 /** After a change of load, a reading may follow the voltage for this many `settleMs`. */
 export const LOAD_SETTLES = 5;
 /** No real battery fills in ten seconds. The unmarked samples of earlier releases take five. */
@@ -79,7 +77,7 @@ export function isSimulated({ simulated, pointMs }: Learned): boolean {
   return simulated || (meanChargePointMs(pointMs) ?? MIN_REAL_POINT_MS) < MIN_REAL_POINT_MS;
 }
 
-export class Estimator {
+export class Estimator implements BatteryForecast {
   readonly gauge: Gauge;
   readonly offset: ChargerOffset;
   readonly trips: Trips;
@@ -97,8 +95,6 @@ export class Estimator {
   /** All time and points of each discharge so far. They bound a rate that is not learned yet. */
   private readonly used = { working: { ms: 0, points: 0 }, resting: { ms: 0, points: 0 } };
   private last: Mark | null = null;
-  /** Caches `tapersFrom` until the next sample of a charge. */
-  private taperStart: number | null = null;
   /** The gauge has been unreadable at work. */
   private hadGap = false;
   private isBodySimulated = false;
@@ -116,7 +112,7 @@ export class Estimator {
 
   get learned(): Learned {
     const { gauge, offset, highest, limit } = this;
-    const tripMs = typicalMs(this.trips.all) ?? undefined;
+    const tripMs = this.trips.usualMs ?? undefined;
     const pointMs = { ...this.pointMs };
     const mark = this.isBodySimulated && { simulated: true };
     return { gauge: gauge.traits, offset: offset.points, highest, limit, pointMs, tripMs, ...mark };
@@ -142,6 +138,10 @@ export class Estimator {
   /** How far the level can move without the gauge showing it. */
   get uncertainty(): number {
     return this.gauge.maxStep + 2 * this.gauge.noise + (this.offset.points ? SUDDEN : 0);
+  }
+
+  get isSettling(): boolean {
+    return this.offset.isSettling;
   }
 
   /** When `read` must be called again with the same report. */
@@ -222,7 +222,6 @@ export class Estimator {
     const [from, to] = [before.from!, rate.from!];
     const sampleMs = (to.atMs - from.atMs) / (to.percent - from.percent);
     this.highest = Math.max(this.highest, to.percent);
-    this.taperStart = null;
     for (let decile = decileOf(from.percent); decile <= decileOf(to.percent - 1); decile += 1)
       // The geometric mean forgets a very different battery within a few samples.
       for (const key of [`charging/${decile}`, `charging/${decile}/${pad}`])
@@ -254,11 +253,6 @@ export class Estimator {
     return perMsOf(this.rates.working) === null ? null : this.workPointMs;
   }
 
-  /** The time in which a point is charged, averaged over all levels; null if unknown. */
-  get meanChargePointMs(): number | null {
-    return meanChargePointMs(this.pointMs);
-  }
-
   /**
    * The longest time that the next point should take on this pad. It is null until the rate has been
    * measured since the start, because the battery may have been replaced.
@@ -285,12 +279,6 @@ export class Estimator {
       sumMs += points * (this.decileMs(decile, pad) ?? usualMs);
     }
     return sumMs;
-  }
-
-  /** The level from which charging is known to be much slower; 100 if there is none. */
-  get tapersFrom(): number {
-    this.taperStart ??= taperStartOf(this.pointMs);
-    return this.taperStart;
   }
 
   hasChargedOn(pad: PadIndex): boolean {
@@ -377,17 +365,28 @@ export class Estimator {
     return this.workPointMs ?? UNLEARNED_WORK_MS;
   }
 
-  /**
-   * The time from `percent` down to `floor`, if the robot rests from `restsBelow` on; null while the
-   * rate at work is unknown. A robot that has rarely rested may draw as much as at work.
-   */
-  timeLeftMs(percent: number, restsBelow: number, floor: number): number | null {
-    const { workPointMs } = this;
-    if (workPointMs === null) return null;
-    const toWork = Math.max(0, percent - restsBelow);
-    const toRest = Math.max(0, Math.min(percent, restsBelow) - floor);
-    return toWork * workPointMs + toRest * this.restPointMs!;
+  workMs(from: number, to: number): number | null {
+    return this.workPointMs && (from - to) * this.workPointMs;
   }
+
+  restMs(from: number, to: number): number | null {
+    const { restPointMs } = this;
+    return restPointMs && (from - to) * restPointMs;
+  }
+}
+
+/** The times for a whole battery, as the state topic shows them. */
+export function describeTimes(
+  learned: Learned | undefined,
+  emptyAt = 0,
+): { readonly runSeconds?: number; readonly chargeSeconds?: number } {
+  const { pointMs = {}, limit = null } = learned ?? {};
+  const seconds = (ms: number): number => Math.ceil((((limit ?? 100) - emptyAt) * ms) / 1000);
+  const chargeMs = meanChargePointMs(pointMs);
+  return {
+    ...(pointMs.working && { runSeconds: seconds(pointMs.working) }),
+    ...(chargeMs && { chargeSeconds: seconds(chargeMs) }),
+  };
 }
 
 function decileOf(percent: number): number {
@@ -400,21 +399,9 @@ const PAD_KEYS = Array.from({ length: MAX_PADS }, (_, pad) =>
   DECILE_KEYS.map((key) => `${key}/${pad}`),
 );
 
-function decilesOf(pointMs: Learned['pointMs']): (number | undefined)[] {
-  return DECILE_KEYS.map((key) => pointMs[key]);
-}
-
-function taperStartOf(pointMs: Learned['pointMs']): number {
-  const deciles = decilesOf(pointMs);
-  const known = deciles.filter((ms) => ms !== undefined).sort((a, b) => a - b);
-  const slowMs = TAPER_FACTOR * (known[Math.floor(known.length / 3)] ?? 0);
-  const next = deciles.findLastIndex((ms) => ms !== undefined && ms < slowMs) + 1;
-  return deciles[next] === undefined ? 100 : 10 * next;
-}
-
 /** Deciles without a sample count as the one below them, or else as the lowest known one. */
 export function meanChargePointMs(pointMs: Learned['pointMs']): number | null {
-  const deciles = decilesOf(pointMs);
+  const deciles = DECILE_KEYS.map((key) => pointMs[key]);
   let lastMs = deciles.find((ms) => ms !== undefined) ?? pointMs.blind;
   let sumMs = 0;
   for (const ms of deciles) {

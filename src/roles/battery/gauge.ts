@@ -9,6 +9,7 @@ export const JUMP = 10;
 export const SUDDEN = 5;
 /** The coarsest gauges have three steps. */
 const MAX_STEP = 34;
+const USUAL_STEPS: readonly number[] = [25, 20, 10, 5];
 /** The number of recent changes from which the step is learned. */
 const CHANGES = 4;
 /** A gauge is erratic after this many transient jumps within the given time. */
@@ -75,7 +76,13 @@ export class Gauge {
     const { changes } = this.traits;
     if (changes[0] === 1) return 1;
     if (changes.length > 0) return Math.max(1, Math.min(MAX_STEP, ...changes));
-    return [25, 20, 10, 5].find((step) => (this.reading ?? 1) % step === 0) ?? 1;
+    return USUAL_STEPS.find((step) => (this.reading ?? 1) % step === 0) ?? 1;
+  }
+
+  /** The smallest recent change, or 1. A single odd jump is more likely a failure than a step. */
+  get seenStep(): number {
+    const { changes } = this.traits;
+    return changes.length > 1 || USUAL_STEPS.includes(changes[0]!) ? this.maxStep : 1;
   }
 
   /** The step of a gauge that has proved to be coarse; otherwise 1. */

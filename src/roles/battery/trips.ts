@@ -1,6 +1,12 @@
 /** A robot's travel times to the pads. */
 import type { PadIndex } from '../../protocol/index.ts';
-import { addDuration, type DurationEstimate, UNKNOWN_DURATION } from './duration-estimate.ts';
+import {
+  addDuration,
+  type DurationEstimate,
+  longestMs,
+  typicalMs,
+  UNKNOWN_DURATION,
+} from './duration-estimate.ts';
 
 /** Decay factor applied to the slowest trip on every later trip. */
 const SLOWEST_DECAY = 0.9;
@@ -8,9 +14,9 @@ const SLOWEST_DECAY = 0.9;
 const FIRST_TRIPS = { count: 3, minMs: 12_000 } as const;
 
 export class Trips {
-  all: DurationEstimate;
+  private all: DurationEstimate;
   /** Only trips that started at work rather than near the pad. */
-  fromWork = UNKNOWN_DURATION;
+  private fromWork = UNKNOWN_DURATION;
   private readonly byPad = new Map<PadIndex, DurationEstimate>();
   /** Only since the start, because the robot may have been moved while it was off. */
   private slowestMs = 0;
@@ -28,7 +34,23 @@ export class Trips {
     this.byPad.set(pad, addDuration(this.to(pad), tookMs));
   }
 
-  to(pad: PadIndex): DurationEstimate {
+  get usualMs(): number | null {
+    return typicalMs(this.all);
+  }
+
+  get longestMs(): number | null {
+    return longestMs(this.all);
+  }
+
+  get fromWorkMs(): number | null {
+    return typicalMs(this.fromWork);
+  }
+
+  usualMsTo(pad: PadIndex): number | null {
+    return typicalMs(this.to(pad));
+  }
+
+  private to(pad: PadIndex): DurationEstimate {
     return this.byPad.get(pad) ?? UNKNOWN_DURATION;
   }
 

@@ -140,8 +140,3 @@ export function rebaseVisit(visit: Visit, { percent, atMs }: Mark): Visit {
 export function hasGainedDuringAlarm({ alarm, maxPercent }: Visit): boolean {
   return alarm !== null && (maxPercent ?? 0) - alarm.percent >= PROOF_PERCENT;
 }
-
-/** The charge gained during the visit, in percent. */
-export function gainOf({ firstPercent, maxPercent }: Visit): number {
-  return (maxPercent ?? 0) - (firstPercent ?? 0);
-}

@@ -118,6 +118,19 @@ export function midpointOf({ requestBelow, chargeTo }: ChargingSettings): number
   return (requestBelow + chargeTo) / 2;
 }
 
+/** A queue of up to `short` robots keeps the target level, and `span` more lower it to the midpoint. */
+const QUEUE = { short: 1, span: 4 } as const;
+
+/**
+ * The target level in percent while `waiting` robots are queued. Partial charges shorten the queue,
+ * but robots also return sooner, so the target never falls below the midpoint.
+ */
+export function targetPercent(levels: ChargingSettings, waiting: number): number {
+  const { chargeTo } = levels;
+  const share = Math.min(Math.max(waiting - QUEUE.short, 0) / QUEUE.span, 1);
+  return chargeTo - share * (chargeTo - midpointOf(levels));
+}
+
 /** Whether the robot tops up while it works, whatever the time of day. */
 export function topsUp({ topUpBelow = 0, requestBelow }: ChargingSettings): boolean {
   return topUpBelow > requestBelow;
@@ -132,10 +145,10 @@ export interface Targets {
   readonly idleTopsUp: boolean;
 }
 
+/** A smaller change of the level is worth neither a docking nor a change of plan. */
+export const WORTHWHILE_PERCENT = 5;
 /** Contacts wear, so a top-up should have room for this many percent. */
 export const TOP_UP_PERCENT = 10;
-/** A top-up that starts closer than this to `chargeTo` would end as soon as it has begun. */
-const MIN_TOP_UP_PERCENT = 5;
 
 /**
  * Applies a schedule's overrides so that a wrong clock costs only efficiency: a window's
@@ -144,7 +157,7 @@ const MIN_TOP_UP_PERCENT = 5;
 export function targetsOf(levels: ChargingSettings, overrides: LevelOverrides | null): Targets {
   const { requestBelow = 0, topUpBelow = levels.topUpBelow } = overrides ?? {};
   const chargeTo = Math.max(overrides?.chargeTo ?? levels.chargeTo, midpointOf(levels));
-  const level = Math.min(Math.max(topUpBelow ?? 0, requestBelow), chargeTo - MIN_TOP_UP_PERCENT);
+  const level = Math.min(Math.max(topUpBelow ?? 0, requestBelow), chargeTo - WORTHWHILE_PERCENT);
   return { topUpBelow: Math.max(0, level), chargeTo, idleTopsUp: topUpBelow !== 0 };
 }
 

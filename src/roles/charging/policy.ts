@@ -63,6 +63,14 @@ export type PolicyName = keyof typeof POLICIES;
 
 export const POLICY_NAMES = Object.keys(POLICIES) as PolicyName[];
 
+export function policyOf({
+  policy = 'level',
+}: {
+  readonly policy?: PolicyName | undefined;
+}): Policy {
+  return POLICIES[policy];
+}
+
 /** Idle and busy time, weighted toward recent visits: the input of the `fair` policy. */
 interface Idleness {
   readonly idleMs: number;

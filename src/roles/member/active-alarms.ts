@@ -23,6 +23,7 @@ const TOPICS = [
   'cable',
   'battery',
   'charge',
+  'contacts',
   'member',
   'map',
   'dock',
@@ -59,8 +60,9 @@ export class ActiveAlarms {
     return memberId(this.config.roster, this.config.self);
   }
 
-  has(topic: Topic): boolean {
-    return this.active.has(topic);
+  /** Whether the topic has an alarm, or that particular one. */
+  has(topic: Topic, code?: AlarmCode): boolean {
+    return code ? this.active.get(topic)?.code === code : this.active.has(topic);
   }
 
   /** Replaces the topic's alarm, or clears it for null. `reason` defaults to the code's text. */
@@ -70,11 +72,11 @@ export class ActiveAlarms {
     pad: PadIndex | null = null,
     reason?: string | null,
   ): void {
-    const before = this.active.get(topic);
     if (code === null) {
-      this.active.delete(topic);
+      if (this.active.size > 0) this.active.delete(topic);
       return;
     }
+    const before = this.active.get(topic);
     const text = reason ?? this.defaultText(code, pad);
     const alarm = { code, reason: text, ...(pad !== null && { pad }) };
     this.active.set(topic, alarm);
@@ -92,7 +94,7 @@ export class ActiveAlarms {
     for (const { index: pad } of member.pads) {
       const index = member.robotToReport(pad);
       if (index === null) {
-        this.left.delete(pad);
+        if (this.left.size > 0) this.left.delete(pad);
         continue;
       }
       const robot = memberId(member.facts.roster, index);

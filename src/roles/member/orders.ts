@@ -37,7 +37,7 @@ type Answer = MemberInput | string | null | undefined;
 
 const TABLE = {
   charge: {
-    robot: ({ machine }) => machine.commandCharge(),
+    robot: ({ commands }) => commands.charge(),
     pad: () => BARE_CONTACTS,
     help: 'send a robot to charge, or power a pad to wake a robot with an empty battery',
     result: {
@@ -47,14 +47,14 @@ const TABLE = {
   },
   release: {
     isStored: true,
-    robot: ({ machine }) => (machine.commandRelease() ? null : NOT_ON_A_PAD),
+    robot: ({ commands }) => (commands.release() ? null : NOT_ON_A_PAD),
     pad: takePad,
     help: 'end the current charging session of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
   },
   hold: {
     isStored: true,
-    robot: ({ machine }) => machine.hold(true),
+    robot: ({ commands }) => commands.hold(true),
     pad: (member, pad) => setService('held', member, pad),
     help: 'stop a robot from requesting pads, or take a pad out of service',
     result: {
@@ -64,13 +64,13 @@ const TABLE = {
   },
   park: {
     isStored: true,
-    robot: ({ machine }) => machine.park(),
+    robot: ({ commands }) => commands.park(),
     help: 'stop a robot from working, and keep it charged',
     result: { robot: 'is parked: it stops working, and is kept charged until you resume it' },
   },
   resume: {
     isStored: true,
-    robot: ({ machine }) => machine.resume(),
+    robot: ({ commands }) => commands.resume(),
     pad: (member, pad) => setService('open', member, pad),
     help: "end a hold or parking, or acknowledge a robot's fault",
     result: {
@@ -93,9 +93,9 @@ const TABLE = {
   stop: {},
   member: { robot: changeMembers, needs: 'change' },
   travel: { needs: 'zone' },
-  cancel: { robot: cancel },
+  cancel: { robot: ({ commands }) => commands.cancel() },
   /** The hold that precedes a shutdown. It ends with the next start. */
-  quiesce: { robot: ({ machine }) => machine.hold(false) },
+  quiesce: { robot: ({ commands }) => commands.hold(false) },
 } as const satisfies Record<string, Order>;
 
 export type OrderName = keyof typeof TABLE;
@@ -138,10 +138,13 @@ interface OrderedPad {
 
 /** The parts of a robot that commands use. */
 export interface OrderedRobot extends OrderedPad {
-  readonly machine: {
-    commandCharge(): string | null;
-    withdrawCharge(): boolean;
-    commandRelease(): boolean;
+  readonly commands: {
+    /** These two return the reason for a refusal, or null. */
+    charge(): string | null;
+    cancel(): string | null;
+    /** Returns false if the robot is neither at a pad nor on a supposed cable. */
+    release(): boolean;
+    /** A hold that `lasts` survives restarts. */
     hold(lasts: boolean): undefined;
     park(): undefined;
     resume(): undefined;
@@ -166,11 +169,6 @@ function applyAnswer({ submit }: OrderedPad, answer: Answer): string | null {
   if (!answer || typeof answer === 'string') return answer ?? null;
   submit(answer);
   return null;
-}
-
-function cancel({ machine }: OrderedRobot): Answer {
-  if (machine.withdrawCharge()) return null;
-  return 'the battery needs this charge, so the request cannot be canceled';
 }
 
 function lead({ member: { facts } }: OrderedRobot): Answer {

@@ -142,7 +142,7 @@ export class PadController implements Role {
       ...(this.wakeUntilMs !== null && { waking: true }),
       contact,
       ...this.alarms.describe(this.alarms.withDiskFault(this.report)),
-      ...describeMember(this.member, (pad) => this.queues.at(pad, false, nowMs)),
+      ...describeMember(this.member, (pad) => this.queues.at(pad, nowMs).map(({ robot }) => robot)),
     };
   }
 

@@ -3,8 +3,8 @@
  * result is for operators and for estimates of the wait. No guarantee depends on it.
  *
  * The protocol's view has only the queue of the last TOKEN, which is as old as the current charge.
- * This adds the REQUESTs and HOLDs since then. A robot sends no frame when it withdraws or dies, so
- * it stays listed until it restarts, enters another pad or misses its turn.
+ * This adds the REQUESTs, HOLDs and WAITINGs since then. A robot of an older release sends no
+ * WAITING, so it stays listed until it restarts, enters another pad or misses its turn.
  */
 import {
   type Admit,
@@ -29,13 +29,17 @@ import {
   type PadIndex,
   type Queue,
   type QueueEntry,
-  type Request,
-  type Roster,
+  requestNumber,
   type Urgency,
 } from '../../protocol/index.ts';
+import { MISSED, waitingIntervalMs } from './hints.ts';
 
 /** A waiting robot that no holder names repeats its request after two idle beats at most. */
 const SILENT_IDLE_BEATS = 12;
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+export type Listed = Pick<QueueEntry, 'robot' | 'urgency'>;
 
 interface Waiter {
   urgency: Urgency;
@@ -46,6 +50,12 @@ interface Waiter {
   isNamed: boolean;
   /** It no longer waits, although a holder that does not know this may still name it. */
   isDone: boolean;
+  /** When it counts as crashed, unless it repeats its WAITING. */
+  silentAtMs: number;
+}
+
+function newWaiter(entry: QueueEntry | null, urgency: Urgency, heardAtMs: number): Waiter {
+  return { urgency, entry, heardAtMs, isNamed: entry !== null, isDone: false, silentAtMs: NEVER };
 }
 
 /** An entry that overtakes no robot and that no robot overtakes. */
@@ -62,7 +72,7 @@ class PadQueue {
   private receiver: MemberIndex | null = null;
   /** Waiting robots are silent behind a docked robot, so none times out before its lease ends. */
   private quietUntilMs = Number.NEGATIVE_INFINITY;
-  private sorted: readonly MemberIndex[] | null = null;
+  private sorted: readonly Listed[] | null = null;
   /** No waiter in `sorted` times out before this. */
   private completeUntilMs = Number.NEGATIVE_INFINITY;
   /** The list that a holder sent last, and its waiters, while there are no others. */
@@ -76,35 +86,45 @@ class PadQueue {
     this.maxOvertakes = maxOvertakes;
   }
 
-  get hasChanged(): boolean {
-    return this.sorted === null;
+  /** Also true once a waiter has timed out. */
+  hasChanged(nowMs: number): boolean {
+    if (this.sorted === null) return true;
+    if (nowMs < this.completeUntilMs) return false;
+    this.completeUntilMs = NEVER;
+    for (const { robot } of this.sorted)
+      this.completeUntilMs = Math.min(this.completeUntilMs, this.listedUntilMs(robot));
+    return nowMs >= this.completeUntilMs;
   }
 
   /** The waiting robots in the order in which they will be served. */
-  robots(nowMs: number): readonly MemberIndex[] {
-    this.sorted ??= this.sort();
-    if (nowMs < this.quietUntilMs || nowMs < this.completeUntilMs) return this.sorted;
-    let oldestMs = nowMs;
-    for (const robot of this.sorted)
-      oldestMs = Math.min(oldestMs, this.waiters.get(robot)!.heardAtMs);
-    this.completeUntilMs = oldestMs + this.timeoutMs;
-    if (nowMs < this.completeUntilMs) return this.sorted;
-    return this.sorted.filter((robot) => !this.hasTimedOut(this.waiters.get(robot)!, nowMs));
+  robots(nowMs: number): readonly Listed[] {
+    if (this.sorted && !this.hasChanged(nowMs)) return this.sorted;
+    this.completeUntilMs = nowMs;
+    this.sorted = this.sort()
+      .filter(({ robot }) => nowMs < this.listedUntilMs(robot))
+      .map(({ robot }) => ({ robot, urgency: this.waiters.get(robot)!.urgency }));
+    return this.sorted;
   }
 
-  noteRequest(robot: MemberIndex, { urgency }: Request, nowMs: number): void {
+  private listedUntilMs(robot: MemberIndex): number {
+    const waiter = this.waiters.get(robot)!;
+    return waiter.isDone ? -NEVER : Math.min(this.timesOutAtMs(waiter), waiter.silentAtMs);
+  }
+
+  noteRequest(robot: MemberIndex, urgency: Urgency, silentAtMs: number, nowMs: number): void {
     if (robot === this.receiver) this.receiver = null;
-    const known = this.waiters.get(robot);
-    if (known && !known.isDone && !this.hasTimedOut(known, nowMs)) {
-      known.heardAtMs = nowMs;
-      if (urgency <= known.urgency) return;
-      known.urgency = urgency;
-    } else {
-      const waiter = { urgency, entry: null, heardAtMs: nowMs, isNamed: false, isDone: false };
+    let waiter = this.waiters.get(robot);
+    if (!waiter || waiter.isDone || nowMs >= this.timesOutAtMs(waiter)) {
+      waiter = newWaiter(null, urgency, nowMs);
       this.remove(robot);
       this.waiters.set(robot, waiter);
     }
-    this.sorted = null;
+    if (urgency > waiter.urgency || nowMs >= waiter.silentAtMs) this.sorted = null;
+    if (urgency > waiter.urgency) waiter.urgency = urgency;
+    // A repeated REQUEST keeps the deadline of the last WAITING, unless that has passed.
+    if (silentAtMs < NEVER || nowMs >= waiter.silentAtMs) waiter.silentAtMs = silentAtMs;
+    waiter.heardAtMs = nowMs;
+    this.completeUntilMs = Math.min(this.completeUntilMs, silentAtMs);
   }
 
   noteToken(to: MemberIndex, queue: Queue, nowMs: number): void {
@@ -116,7 +136,11 @@ class PadQueue {
       entries.map(({ robot }) => robot),
       nowMs,
     );
-    for (const entry of entries) this.waiters.get(entry.robot)!.entry = entry;
+    for (const entry of entries) {
+      const waiter = this.waiters.get(entry.robot)!;
+      waiter.entry = entry;
+      if (entry.robot !== to && entry.urgency > waiter.urgency) waiter.urgency = entry.urgency;
+    }
     this.sorted = null;
   }
 
@@ -131,12 +155,11 @@ class PadQueue {
     this.noteHolder(robot);
     if (this.turn && isSame(this.turn.fence, fence)) {
       const known = this.waiters.get(robot);
-      if (known) known.heardAtMs = nowMs;
+      if (known) this.noteAlive(known, nowMs);
       return;
     }
     this.turn = { fence, admitters: new Set() };
-    const entry = fixedEntry(robot);
-    const first: Waiter = { urgency: 0, entry, heardAtMs: nowMs, isNamed: true, isDone: false };
+    const first = newWaiter(fixedEntry(robot), 0, nowMs);
     const isFirst = this.waiters.keys().next().value === robot;
     if (!isFirst) this.waiters = new Map([[robot, first], ...this.waiters]);
     this.waiters.set(robot, first);
@@ -154,7 +177,7 @@ class PadQueue {
   noteDockedLease(leaseMs: number, nowMs: number): void {
     if (nowMs >= this.quietUntilMs)
       for (const [robot, waiter] of this.waiters)
-        if (this.hasTimedOut(waiter, nowMs)) this.remove(robot);
+        if (nowMs >= this.timesOutAtMs(waiter)) this.remove(robot);
     this.quietUntilMs = nowMs + leaseMs;
   }
 
@@ -162,6 +185,7 @@ class PadQueue {
   noteExit(robot: MemberIndex, fence: Fence, nowMs: number): void {
     if (!this.turn || !isSame(this.turn.fence, fence)) return;
     this.turn = null;
+    this.completeUntilMs = nowMs;
     this.quietUntilMs = Math.min(this.quietUntilMs, nowMs);
     this.markDone(robot);
   }
@@ -196,16 +220,14 @@ class PadQueue {
       named?.names.length === names.length &&
       names.every((robot, at) => robot === named.names[at])
     ) {
-      for (const waiter of named.waiters) waiter.heardAtMs = nowMs;
+      for (const waiter of named.waiters) this.noteAlive(waiter, nowMs);
       return;
     }
     const waiters = new Map<MemberIndex, Waiter>();
     for (const robot of names) {
       // The urgency of a request that this member missed is unknown.
-      const waiter = before.get(robot) ?? {
-        ...{ urgency: 0, entry: fixedEntry(robot), heardAtMs: nowMs, isNamed: true, isDone: false },
-      };
-      waiter.heardAtMs = nowMs;
+      const waiter = before.get(robot) ?? newWaiter(fixedEntry(robot), 0, nowMs);
+      this.noteAlive(waiter, nowMs);
       waiter.isNamed = true;
       waiters.set(robot, waiter);
     }
@@ -218,12 +240,17 @@ class PadQueue {
     this.named = waiters.size === names.length ? { names, waiters: [...waiters.values()] } : null;
   }
 
-  private hasTimedOut({ heardAtMs }: Waiter, nowMs: number): boolean {
-    return nowMs - Math.max(heardAtMs, this.quietUntilMs) >= this.timeoutMs;
+  private noteAlive(waiter: Waiter, nowMs: number): void {
+    if (nowMs >= this.timesOutAtMs(waiter)) this.sorted = null;
+    waiter.heardAtMs = nowMs;
+  }
+
+  private timesOutAtMs({ heardAtMs }: Waiter): number {
+    return Math.max(heardAtMs, this.quietUntilMs) + this.timeoutMs;
   }
 
   /** Sorts by urgency, as the holder will when it passes the token (protocol/token.ts). */
-  private sort(): readonly MemberIndex[] {
+  private sort(): Queue {
     const { waiters, maxOvertakes } = this;
     let queue: QueueEntry[] = [];
     waiters.forEach(({ entry, urgency }, robot) => {
@@ -234,23 +261,13 @@ class PadQueue {
       const { urgency } = waiters.get(entry.robot)!;
       if (urgency > entry.urgency) queue = [...enqueue(queue, { ...entry, urgency }, maxOvertakes)];
     }
-    return queue.map(({ robot }) => robot).filter((robot) => !waiters.get(robot)!.isDone);
+    return queue;
   }
-}
-
-/** A queue with this robot in it, and what it was computed from. */
-interface AwaitedQueue {
-  readonly robots: readonly MemberIndex[];
-  readonly all: readonly MemberIndex[];
-  readonly holds: boolean;
-  readonly roster: Roster;
 }
 
 export class OverheardQueues {
   private readonly member: Member;
   private readonly queues: readonly PadQueue[];
-  /** By pad. A waiting robot reads its queue at every frame. */
-  private readonly awaited: AwaitedQueue[] = [];
   private readonly boots: number[] = [];
 
   constructor(member: Member, { timing, roster, maxOvertakes }: MemberConfig) {
@@ -267,6 +284,12 @@ export class OverheardQueues {
     const known = this.boots[from] ?? boot;
     if (boot > known) for (const queue of this.queues) queue.markDone(from);
     this.boots[from] = Math.max(boot, known);
+    const { kind } = message;
+    if (kind === 'beat') return;
+    if (kind === 'request') {
+      const served = this.member.pads[message.pad]?.view.lastServed[from] ?? 0;
+      if (requestNumber(boot, message.n) <= served) return;
+    }
     this.observe(from, message, nowMs);
   }
 
@@ -274,32 +297,24 @@ export class OverheardQueues {
     this.observe(this.member.facts.self, message, nowMs);
   }
 
-  /** Whether a frame has changed a queue since it was last read. */
-  get hasChanged(): boolean {
-    return this.queues.some((queue) => queue.hasChanged);
+  /** Whether a queue has changed since it was last read. */
+  hasChanged(nowMs: number): boolean {
+    for (const queue of this.queues) if (queue.hasChanged(nowMs)) return true;
+    return false;
   }
 
-  /** The robots that wait for the pad, next first. `isAwaited`: this robot is one of them. */
-  at(pad: PadIndex, isAwaited: boolean, nowMs: number): readonly MemberIndex[] {
-    const { roster, self } = this.member.facts;
-    const all = this.queues[pad]!.robots(nowMs);
-    const holds = this.member.pads[pad]!.view.holder === self;
-    const last = isAwaited ? this.awaited[pad] : undefined;
-    if (last?.all === all && last.holds === holds && last.roster === roster) return last.robots;
-    const robots = all.filter((robot) =>
-      robot === self ? isAwaited : isRobotMember(roster, robot),
-    );
-    if (!isAwaited) return robots;
-    if (!robots.includes(self)) robots.splice(holds ? 0 : robots.length, 0, self);
-    this.awaited[pad] = { all, holds, roster, robots };
-    return robots;
+  /** The robots that wait for the pad, next first. */
+  at(pad: PadIndex, nowMs: number): readonly Listed[] {
+    const { roster } = this.member.facts;
+    return this.queues[pad]!.robots(nowMs).filter(({ robot }) => isRobotMember(roster, robot));
   }
 
   private observe(from: MemberIndex, message: Message, nowMs: number): void {
+    if (message.kind === 'waiting') this.noteWaiting(from, message.pads, nowMs);
     if (!isPadMessage(message)) return;
     const queue = this.queues[message.pad];
     if (!queue) return;
-    if (message.kind === 'request') queue.noteRequest(from, message, nowMs);
+    if (message.kind === 'request') queue.noteRequest(from, message.urgency, NEVER, nowMs);
     else if (message.kind === 'admit') this.noteAdmit(from, message, nowMs);
     else if (message.kind === 'exit') queue.noteExit(from, message.fence, nowMs);
     else if (message.kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS)
@@ -308,6 +323,15 @@ export class OverheardQueues {
     else if (message.kind === 'token') queue.noteToken(message.to, message.queue, nowMs);
     else if (message.kind === 'hold') queue.noteHold(from, message, nowMs);
     else if (message.kind === 'enter') queue.noteEnter(from, message, nowMs);
+  }
+
+  private noteWaiting(robot: MemberIndex, pads: readonly PadIndex[], nowMs: number): void {
+    const { facts } = this.member;
+    const silentAtMs = nowMs + MISSED * waitingIntervalMs(facts);
+    this.queues.forEach((queue, pad) => {
+      if (pads.includes(pad)) queue.noteRequest(robot, 0, silentAtMs, nowMs);
+      else queue.markDone(robot);
+    });
   }
 
   private noteAdmit(from: MemberIndex, admit: Admit, nowMs: number): void {

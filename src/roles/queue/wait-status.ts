@@ -7,7 +7,6 @@ import {
   dockedLeaseOf,
   isMajority,
   isMember,
-  isPadMessage,
   type Member,
   type MemberIndex,
   type Message,
@@ -18,7 +17,7 @@ import {
   type Timing,
 } from '../../protocol/index.ts';
 import type { Wait, WaitReason } from '../role.ts';
-import type { OverheardQueues } from './overheard-queues.ts';
+import type { PadOutlook } from './outlook.ts';
 
 const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   quarantine: 'pad-starting',
@@ -64,13 +63,11 @@ export class WaitStatus {
   /** By pad: the last answer, if it was a refusal with a lasting cause. */
   private readonly refusals: (Refusal | null)[] = [];
   private readonly member: Member;
-  private readonly queues: OverheardQueues;
   private readonly timing: Timing;
   private readonly emit: (wait: Wait) => void;
 
-  constructor(member: Member, queues: OverheardQueues, timing: Timing, emit: (wait: Wait) => void) {
+  constructor(member: Member, timing: Timing, emit: (wait: Wait) => void) {
     this.member = member;
-    this.queues = queues;
     this.timing = timing;
     this.emit = emit;
   }
@@ -84,7 +81,7 @@ export class WaitStatus {
     if (kind === 'refuse' && message.reason === 'lost-disk' && !this.isController(from)) return;
     if (VOTER_KINDS.has(kind) || kind === 'enter' || this.isController(from))
       this.heardAtMs[from] = nowMs;
-    if (!isPadMessage(message)) return;
+    if (kind !== 'admit' && kind !== 'exit' && kind !== 'refuse') return;
     const isOver = kind === 'exit' && this.refusals[message.pad]?.reason === 'occupant-silent';
     if (kind === 'admit' || isOver) this.refusals[message.pad] = null;
     if (kind !== 'refuse') return;
@@ -97,19 +94,20 @@ export class WaitStatus {
     this.refusals[message.pad] = reason ? { reason, untilMs: nowMs + lastsMs } : null;
   }
 
-  /** `pad` is the pad or corridor that the robot is waiting for, or null. Emits each change. */
-  update(pad: PadIndex | null, nowMs: number): void {
+  /** `outlook` is that of the awaited pad or corridor, or null. Emits each change. */
+  update(outlook: PadOutlook | null, nowMs: number): void {
     const before = this.wait;
-    if (pad === null) {
+    if (outlook === null) {
       this.wait = null;
       return;
     }
+    const { pad } = outlook;
     if (before?.pad !== pad) this.sinceMs = nowMs;
     const reason = this.reasonAt(pad, nowMs);
     // A position that lasts for milliseconds is of no use, and every waiting robot would report it.
     const isRecent = nowMs - this.movedAtMs < MIN_POSITION_MS;
     if (isRecent && before?.pad === pad && before.reason === reason) return;
-    const position = this.queues.at(pad, true, nowMs).indexOf(this.member.facts.self) + 1;
+    const position = outlook.before + 1;
     const isSame = before?.pad === pad && before.reason === reason && before.position === position;
     if (isSame && before.secondsLeft === undefined) return;
     const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
@@ -143,22 +141,25 @@ export class WaitStatus {
     const { member, timing } = this;
     const { roster, self, votes } = member.facts;
     const usualMs = SILENT_BEATS * timing.beatMs + 12 * member.facts.answersMs;
+    const isControlled = roster.pads[pad]!.guard === 'controller';
     // While the pad is occupied, acceptors send only at renewals, or after two missed ones.
     const { docked, inside } = member.pads[pad]!.view;
     const isDocked =
       docked !== null ||
       member.pads[pad]!.missing.length > 0 ||
       this.refusals[pad]?.reason === 'occupant-silent';
-    const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
-    const timeoutMs =
-      usualMs + (isDocked || inside ? 2 * member.facts.renewAfterMs(leaseMs, pad) : 0);
     // Silence that was normal during the last charge does not count against the next turn.
     if (this.wasDocked && !isDocked && this.wait?.reason === 'queue') this.sinceMs = nowMs;
     this.wasDocked = isDocked;
-    if (nowMs - this.sinceMs < timeoutMs) return false;
+    const heardAtMs = isControlled ? this.heardAtMs[controllerOf(roster, pad)] : undefined;
+    const silentMs = nowMs - Math.max(this.sinceMs, heardAtMs ?? this.sinceMs);
+    if (silentMs < usualMs) return false;
+    const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
+    const timeoutMs =
+      usualMs + (isDocked || inside ? 2 * member.facts.renewAfterMs(leaseMs, pad) : 0);
+    if (silentMs < timeoutMs || isControlled) return silentMs >= timeoutMs;
     const has = (other: MemberIndex): boolean =>
       other === self ? votes : nowMs - (this.heardAtMs[other] ?? this.sinceMs) < timeoutMs;
-    if (roster.pads[pad]!.guard === 'controller') return !has(controllerOf(roster, pad));
     return !isMajority(roster, { has });
   }
 

@@ -4,6 +4,7 @@ import {
   isCorridor,
   isRetired,
   type Member,
+  type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
 import type { Sensors } from './sensors.ts';
@@ -23,9 +24,11 @@ export class Occupancy {
   /** The body was at a pad before the start. Its program reports `away`, but may have forgotten. */
   isUnsure = false;
   private readonly member: Member;
+  private readonly submit: (input: MemberInput) => void;
 
   /** `keptPad` is the pad on which the previous incarnation left the body, if known. */
-  constructor(member: Member, keptPad: PadIndex | null) {
+  constructor(member: Member, keptPad: PadIndex | null, submit: (input: MemberInput) => void) {
+    this.submit = submit;
     this.arrivedAt = keptPad;
     this.reportedDocked = keptPad !== null;
     this.member = member;
@@ -56,17 +59,28 @@ export class Occupancy {
     this.isOnPad = isOnPad;
   }
 
-  /**
-   * The pads to announce, or null if unchanged. `leased` is the pad for which the robot has a
-   * lease.
-   */
-  takeAnnouncement(leased: PadIndex | null): readonly PadIndex[] | null {
+  /** A pad whose record still names this robot. */
+  get recordedPad(): PadIndex | null {
+    const { pads, facts } = this.member;
+    return pads.find(({ missing }) => missing.includes(facts.self))?.index ?? null;
+  }
+
+  /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
+  releaseVacated(isDocked: boolean, isClear: boolean): void {
+    for (const { index: pad } of this.member.pads) {
+      const hasLeft = isClear || (isDocked && (this.pad ?? pad) !== pad);
+      if (hasLeft && this.member.isUnreleased(pad)) this.submit({ type: 'vacated', pad });
+    }
+  }
+
+  /** Announces any change of the blocked pads. `leased` is the pad for which the robot has a lease. */
+  announce(leased: PadIndex | undefined): void {
     const { isOnPad, pad, announced } = this;
     const isCovered = !isOnPad || (pad !== null && pad === leased);
     const known = isCovered ? NONE : pad === null ? this.pads : [pad];
     const pads = this.isUnsure ? asGuess(this.member.facts.roster, this.pads) : known;
-    if (pads.length === announced.length && pads[0] === announced[0]) return null;
+    if (pads.length === announced.length && pads[0] === announced[0]) return;
     this.announced = pads;
-    return pads;
+    this.submit({ type: 'present', pads });
   }
 }

@@ -1,6 +1,6 @@
-/** The states of a robot, the legal transitions between them, and why the robot wants a pad. */
+/** The states of a robot, and the legal transitions between them. */
 import type { KeptCharge, LeaveReason, PadIndex, PadUse, Urgency } from '../../protocol/index.ts';
-import type { RequestReason } from '../charging/request-timing.ts';
+import type { Awaited } from '../decisions/pad.ts';
 
 /** The robot is not involved with any pad. A `parked` one has been told to stop. */
 export interface Free {
@@ -8,11 +8,8 @@ export interface Free {
 }
 
 /** The robot has requested a pad. It is `waiting` once other members have heard the request. */
-export interface Queued {
+export interface Queued extends Awaited {
   readonly name: 'requesting' | 'waiting';
-  readonly pad: PadIndex;
-  /** A second requested pad. The robot stays in both queues until either grants its turn. */
-  readonly second: PadIndex | null;
   readonly urgency: Urgency;
 }
 
@@ -22,6 +19,8 @@ export interface Turn {
   readonly lease: 'live' | 'ending' | 'over';
   /** How often the body has been sent to the pad. */
   readonly approaches: number;
+  /** The body has been on the pad during this turn. */
+  readonly hasDocked?: boolean;
 }
 
 export type AtPad =
@@ -106,17 +105,4 @@ export function isAtPad(state: RobotState): state is AtPad {
 /** The turn for which the protocol allows the robot on a pad, if any. */
 export function leasedTurnOf(state: RobotState): Turn | null {
   return 'turn' in state && state.turn?.lease !== 'over' ? state.turn : null;
-}
-
-/** Why the robot wants a pad. */
-export interface Demand {
-  /** The reason for the current request or turn. `command` means that there is no other. */
-  readonly reason: RequestReason | 'command';
-  /**
-   * An operator's `charge` command, during which the program cannot call the robot back. A
-   * `standing` one also makes the robot request a pad.
-   */
-  readonly command: 'standing' | 'this-turn' | null;
-  /** A charge was interrupted, so the robot returns to a pad regardless of its battery level. */
-  readonly isUnfinished: boolean;
 }

@@ -1,8 +1,8 @@
 /**
  * The robot role: it works, requests a pad when its battery runs low, waits, charges and leaves.
  *
- * The protocol decides when the robot may be on a pad, the body reports where it is, and charging/
- * decides what the battery needs. This class connects the three. It never approaches a pad without
+ * The protocol decides when the robot may be on a pad, the body reports where it is, and decisions/
+ * says what the battery needs. This class connects the three. It never approaches a pad without
  * a lease, and announces its departure only once it is clear.
  */
 
@@ -16,34 +16,38 @@ import {
   type Output,
 } from '../../protocol/index.ts';
 import { BatteryAlarms } from '../battery/battery-alarms.ts';
-import { Estimator, type Learned } from '../battery/estimator.ts';
+import { type Activity, describeTimes, Estimator, type Learned } from '../battery/estimator.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
-import {
-  type ChargingSettings,
-  type LevelOverrides,
-  SETTLE_MS,
-  withReserve,
-} from '../charging/levels.ts';
+import { type ChargingSettings, type LevelOverrides, SETTLE_MS } from '../charging/levels.ts';
+import { prospectInQueue } from '../decisions/leave.ts';
 import { ActiveAlarms } from '../member/active-alarms.ts';
 import { describeMember, type MemberStatus } from '../member/describe.ts';
 import { MembershipAlarm } from '../member/membership-alarm.ts';
-import { executeRobotCommand } from '../member/orders.ts';
-import { Forecasts } from '../queue/forecasts.ts';
+import { executeRobotCommand, type OrderedRobot } from '../member/orders.ts';
+import { HintSender } from '../queue/hints.ts';
+import { Lookout } from '../queue/lookout.ts';
+import type { PadOutlook, Prospect } from '../queue/outlook.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
 import { WaitStatus } from '../queue/wait-status.ts';
-import { QueuePlanner } from '../queue-planner.ts';
-import { activityOf, RobotBattery } from '../robot-battery.ts';
 import type { Role, RoleInput, RoleOutput } from '../role.ts';
 import { Cable } from './cable.ts';
+import { ChargeSession } from './charge-session.ts';
 import { CorridorRoute } from './corridor-route.ts';
+import { DemandRecord } from './demand.ts';
+import { DockingAlarms } from './docking-alarms.ts';
 import { Hold } from './hold.ts';
+import { LiveSituation } from './live-situation.ts';
 import { MoveDeadline } from './move-deadline.ts';
 import { Occupancy } from './occupancy.ts';
 import { Parking } from './parking.ts';
+import { commandsOf } from './robot-commands.ts';
 import { RobotMotion } from './robot-motion.ts';
+import type { Phase } from './robot-state.ts';
 import { RobotStateMachine } from './robot-state-machine.ts';
 import { Sensors } from './sensors.ts';
+import { TurnRecord } from './turn-record.ts';
 
+const NEVER = Number.POSITIVE_INFINITY;
 const NOTHING: readonly RoleOutput[] = [];
 /** Time for the token to reach a robot that is already on a free pad. */
 const CLAIM_BEATS = 8;
@@ -60,19 +64,32 @@ export class Robot implements Role {
   private readonly keptCharge: KeptCharge | null;
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
-  private readonly battery: RobotBattery;
+  /** What was last saved, or loaded at the start. */
+  private saved: Learned | undefined;
+  private readonly demand = new DemandRecord();
+  private readonly record: TurnRecord;
+  private readonly situation: LiveSituation;
+  private readonly session: ChargeSession;
+  private readonly commands: OrderedRobot['commands'];
   private readonly batteryAlarms: BatteryAlarms;
   private readonly motion: RobotMotion;
   private readonly machine: RobotStateMachine;
   private readonly route: CorridorRoute;
   private readonly queues: OverheardQueues;
-  private readonly forecasts: Forecasts;
-  private readonly queue: QueuePlanner;
+  private readonly lookout: Lookout;
+  private readonly hints: HintSender;
   private readonly waitStatus: WaitStatus;
   /** The time of the current or most recent step. */
   private nowMs = Number.NEGATIVE_INFINITY;
-  /** Nothing has changed since the last decision, and time alone cannot change it. */
+  /** Nothing has changed since the last decision. */
   private isSettled = false;
+  /** When the robot must decide again, and from when any step makes it do so. */
+  private dueMs = NEVER;
+  private staleAtMs = NEVER;
+  /** When the battery must be read again although the gauge has not moved. */
+  private rereadAtMs = NEVER;
+  /** The pad or corridor that the robot waits for. */
+  private awaited: PadOutlook | null = null;
   /** The member's change counter at the last decision. */
   private seenChanges = 0;
   /** The body has not been clear of the pads since the previous incarnation. */
@@ -80,7 +97,7 @@ export class Robot implements Role {
   /** The body has only guessed that it is clear. */
   private isClearByGuess = false;
   /** When the last report must be evaluated again. It cannot change while the robot is settled. */
-  private recheckAtMs = Number.POSITIVE_INFINITY;
+  private recheckAtMs = NEVER;
   private outputs: RoleOutput[] = [];
 
   constructor(
@@ -114,32 +131,42 @@ export class Robot implements Role {
     this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
     this.membershipAlarm = new MembershipAlarm(this.member, this.alarms);
     this.keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
-    this.occupancy = new Occupancy(this.member, this.keptCharge?.pad ?? null);
-    this.battery = new RobotBattery(withReserve(charging), this.sensors, estimator, learned);
-    const { member, sensors, battery, alarms, occupancy } = this;
+    const submit = (input: MemberInput): void => this.submit(input);
+    const nowMs = (): number => this.nowMs;
+    const { member, sensors, alarms, hold, parking, cable, demand } = this;
+    this.saved = learned;
+    this.occupancy = new Occupancy(member, this.keptCharge?.pad ?? null, submit);
     const deadline = new MoveDeadline(charging.approachMs);
     this.motion = new RobotMotion(sensors, deadline, config.timing.leaseMs, (command) =>
       this.route.command(command),
     );
-    const submit = (input: MemberInput): void => this.submit(input);
-    const graceMs = Math.max(battery.settleMs, CLAIM_BEATS * config.timing.beatMs);
     this.queues = new OverheardQueues(member, config);
-    this.forecasts = new Forecasts(member, this.queues, settleMs);
-    this.queue = new QueuePlanner(member, battery, estimator, this.forecasts);
+    this.lookout = new Lookout(member, this.queues, settleMs);
+    this.hints = new HintSender(member, settleMs, (message) => {
+      this.queues.sent(message, this.nowMs);
+      emit({ do: 'send', message, durable: false, air: true, self: false });
+    });
+    this.record = new TurnRecord(estimator, demand);
+    const { lookout, record, motion, occupancy } = this;
+    const shared = { member, sensors, parking, demand, record, alarms, nowMs };
+    const situation = new LiveSituation({ ...shared, estimator, lookout }, charging);
+    this.situation = situation;
+    this.session = new ChargeSession({ ...shared, situation, failures: lookout.failures });
     const parts = {
-      queue: this.queue,
-      hold: this.hold,
-      parking: this.parking,
-      cable: this.cable,
-      member,
-      sensors,
-      battery,
-      motion: this.motion,
-      alarms,
+      ...shared,
+      situation,
+      hold,
+      cable,
+      motion,
       occupancy,
+      submit,
+      emit,
+      session: this.session,
+      dockingAlarms: new DockingAlarms(alarms, situation),
+      graceMs: Math.max(settleMs, CLAIM_BEATS * config.timing.beatMs),
     };
-    const nowMs = (): number => this.nowMs;
-    this.machine = new RobotStateMachine({ ...parts, graceMs, nowMs, submit, emit });
+    this.machine = new RobotStateMachine(parts);
+    this.commands = commandsOf(this.machine, parts);
     this.route = new CorridorRoute({
       roster: config.roster,
       dockState: () => sensors.filtered.place,
@@ -147,7 +174,7 @@ export class Robot implements Role {
       drive: (command) => this.drive(command, leaving.undockMs),
       turnRound: () => this.machine.leave('not-renewed'),
     });
-    this.waitStatus = new WaitStatus(member, this.queues, config.timing, (wait) =>
+    this.waitStatus = new WaitStatus(member, config.timing, (wait) =>
       emit({ do: 'role-event', event: { event: 'waiting', ...wait } }),
     );
   }
@@ -157,39 +184,41 @@ export class Robot implements Role {
   }
 
   nextDeadlineMs(): number | null {
-    const never = Number.POSITIVE_INFINITY;
-    const ownMs = this.isSettled ? null : this.machine.dueMs;
-    const atMs = Math.min(this.member.nextDeadlineMs() ?? never, ownMs ?? never, this.recheckAtMs);
-    return atMs === never ? null : atMs;
+    const ownMs = Math.min(this.dueMs, this.recheckAtMs, this.hints.waitingDueMs);
+    const atMs = Math.min(this.member.nextDeadlineMs() ?? NEVER, ownMs);
+    return atMs === NEVER ? null : atMs;
   }
 
   private planRecheck(): void {
-    const { sensors, battery, batteryAlarms, forecasts } = this;
+    const { sensors, batteryAlarms, hints } = this;
     this.recheckAtMs = Math.min(
       sensors.dueMs,
       this.cable.dueMs,
-      battery.dueMs,
+      this.rereadAtMs,
       batteryAlarms.dueMs,
-      forecasts.dueMs,
+      hints.forecastDueMs,
       this.membershipAlarm.dueMs,
     );
   }
 
-  describe(nowMs = this.nowMs): MemberStatus {
-    const { phase, isHeld: held, request } = this.machine;
+  describe(): MemberStatus {
+    const { phase, isHeld: held, request, restReason } = this.machine;
     const report = this.sensors.filtered;
     const { batteryPercent: battery, place, charging } = report;
     const own = { phase, battery, place, charging, ...this.alarms.describe(report), held };
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
-    const standby = phase === 'charging' && this.battery.turn.isOnStandby && { standby: true };
+    const standby = phase === 'charging' && this.record.isOnStandby && { standby: true };
     const working = request && this.motion.lastCommand.do === 'work' && { working: true };
-    const common = describeMember(this.member, (pad) =>
-      this.queues.at(pad, pad === wait?.pad, nowMs),
-    );
+    const common = describeMember(this.member, (pad) => {
+      const { queue, before } = this.situation.outlookOf(pad);
+      const others = queue.map(({ robot }) => robot);
+      return pad === wait?.pad ? others.toSpliced(before, 0, this.member.facts.self) : others;
+    });
     return {
       ...own,
-      ...this.battery.describe(),
+      ...describeTimes(this.saved, this.situation.levels.emptyAt),
+      ...(request && restReason && { restReason }),
       ...(this.parking.isOn && { parkedBy: this.parking.by }),
       ...standby,
       ...working,
@@ -203,6 +232,10 @@ export class Robot implements Role {
     const wasParked = parking.isOn;
     this.nowMs = nowMs;
     switch (input.type) {
+      case 'message':
+        this.overhear(input);
+        this.stepMember(input);
+        break;
       case 'body':
         this.submit({ type: 'tick' });
         this.noteBody(input.report);
@@ -210,7 +243,7 @@ export class Robot implements Role {
       case 'command': {
         this.submit({ type: 'tick' });
         const submit = (next: MemberInput): void => this.submit(next);
-        const error = executeRobotCommand({ member, submit, machine }, input);
+        const error = executeRobotCommand({ member, submit, commands: this.commands }, input);
         this.outputs.push({ do: 'reply', ticket: input.ticket, error });
         break;
       }
@@ -224,7 +257,7 @@ export class Robot implements Role {
         break;
       case 'charging':
         this.submit({ type: 'tick' });
-        this.battery.configure(input.charging);
+        this.situation.configure(input.charging);
         this.noteBody(this.sensors.raw);
         break;
       case 'pad-body':
@@ -232,8 +265,6 @@ export class Robot implements Role {
       default:
         if (input.type === 'rest') this.hold.noteShutdown(nowMs);
         if (input.type === 'disk') this.alarms.noteDisk(input.report);
-        if (input.type === 'message') this.queues.heard(input, nowMs);
-        if (this.queues.hasChanged) this.refreshQueues();
         if (input.type !== 'start') this.stepMember(input);
         else {
           this.applySchedule(input.levels ?? null);
@@ -242,12 +273,14 @@ export class Robot implements Role {
           this.isOnPadSinceStart = this.applyReport(this.sensors.filtered).place !== 'away';
           machine.onStart(this.keptCharge);
         }
-        if (input.type === 'message') this.overhear(input);
     }
+    if (this.queues.hasChanged(nowMs)) this.refreshOutlooks();
     if (!this.isSettled) this.planRecheck();
     if (nowMs >= this.recheckAtMs || parking.isOn !== wasParked) this.noteBody(this.sensors.raw);
-    if (!this.isSettled || member.news !== this.seenChanges) this.decide();
-    this.waitStatus.update(this.route.asked ?? machine.request?.pad ?? null, nowMs);
+    if (!this.isSettled || member.news !== this.seenChanges || nowMs >= this.staleAtMs)
+      this.decide();
+    else if (nowMs >= this.hints.waitingDueMs) this.sendWaiting();
+    this.waitStatus.update(this.awaited, nowMs);
     if (this.outputs.length === 0) return NOTHING;
     const outputs = this.outputs;
     this.outputs = [];
@@ -255,41 +288,64 @@ export class Robot implements Role {
   }
 
   private applySchedule(levels: LevelOverrides | null): void {
-    this.battery.override(levels);
+    this.situation.override(levels);
     this.parking.noteSchedule(levels?.park ?? false);
   }
 
-  private overhear({ from, message }: MemberInput & { type: 'message' }): void {
-    const { member, nowMs } = this;
+  private overhear(input: MemberInput & { type: 'message' }): void {
+    const { from, message } = input;
+    const { queues, nowMs } = this;
+    const { kind } = message;
+    queues.heard(input, nowMs);
     this.waitStatus.observe(from, message, nowMs);
-    this.forecasts.overhear(from, message, nowMs);
-    if (message.kind !== 'forecast') return;
-    const pad = member.pads.find(({ view }) => view.served === from);
-    if (pad && message.charging) this.battery.planner.noteWorks(pad.index);
-    this.refreshQueues();
+    if (kind === 'enter') this.lookout.noteEnter(from, message);
+    if (kind !== 'forecast') return;
+    const isRepaired = this.lookout.noteForecast(from, message, nowMs);
+    // The occupant and the next robot act on each other's forecasts. The others can wait for a report.
+    if (message.charging ? this.awaited?.before === 0 || isRepaired : this.machine.isAtPad)
+      this.refreshOutlooks();
   }
 
-  private refreshQueues(): void {
-    this.forecasts.refresh(this.nowMs);
+  private refreshOutlooks(): void {
+    this.lookout.refresh(this.nowMs);
+    this.unsettle();
+  }
+
+  private unsettle(): void {
     this.isSettled = false;
+    this.situation.outdate();
   }
 
-  private announceForecast(): void {
+  private sendWaiting(): void {
+    const { request, phase } = this.machine;
+    const pads = request ? [request.pad, request.second].filter((pad) => pad !== null) : [];
+    this.hints.waiting(pads, phase, this.nowMs);
+  }
+
+  private sendForecast(): void {
+    const { situation, hints, nowMs } = this;
     const { phase, request, turn, isFinished } = this.machine;
     const pad = phase === 'charging' ? turn!.pad : phase === 'waiting' ? request!.pad : null;
-    const message = this.queue.announce(isFinished ? null : pad, phase === 'charging', this.nowMs);
-    if (message) this.outputs.push({ do: 'send', message, durable: false, air: true, self: false });
+    const outlook = pad === null || isFinished ? null : situation.outlookOf(pad);
+    const rivals = outlook ? outlook.queue.length + (outlook.occupant ? 1 : 0) : 0;
+    const leavesAtMs = this.session.plan?.expectedAtMs ?? null;
+    let own: Prospect | null = null;
+    if (rivals > 0 && phase === 'waiting') own = prospectInQueue(situation, outlook!);
+    else if (rivals > 0 && leavesAtMs !== null)
+      own = { lastsMs: null, needsMs: leavesAtMs - outlook!.atMs };
+    hints.forecast(own, phase === 'charging', rivals, nowMs);
   }
 
   private decide(): void {
     // Read before deciding: the robot's own inputs to the protocol count as changes too.
     this.seenChanges = this.member.news;
     this.isSettled = true;
-    this.battery.planner.overheardTurns.observe(this.member.pads, this.nowMs);
+    this.situation.observePads(this.session.hasGained);
     this.machine.decide();
-    this.reviewVisit();
+    this.saveLearned();
     this.route.settle();
-    this.announceForecast();
+    this.sendWaiting();
+    this.sendForecast();
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
     // A body that knows its pose raises the same alarm, with more detail.
@@ -298,35 +354,48 @@ export class Robot implements Role {
     this.membershipAlarm.update(this.nowMs);
     this.alarms.noteMember(this.member);
     this.planRecheck();
-    if (this.outputs.length > 0 || this.machine.dependsOnTime) this.isSettled = false;
+    const awaited = this.route.asked ?? this.machine.request?.pad ?? null;
+    this.awaited = awaited === null ? null : this.situation.outlookOf(awaited);
+    this.dueMs = this.machine.dueMs ?? NEVER;
+    this.staleAtMs = Math.min(this.dueMs, this.lookout.staleAtMs(this.nowMs));
+    if (this.outputs.length > 0 || !this.machine.isSteady) this.isSettled = false;
   }
 
-  private reviewVisit(): void {
-    const { battery, alarms } = this;
-    const review = battery.reviewVisit();
+  private saveLearned(): void {
+    const learned = this.session.takeLearned();
     const detectsCable = this.cable.isSignalTrusted;
-    if (review || detectsCable !== this.detectsCable)
-      this.outputs.push({ do: 'remember', learned: { ...battery.learned, detectsCable } });
+    if (!learned && detectsCable === this.detectsCable) return;
+    this.saved = learned ?? this.saved;
     this.detectsCable = detectsCable;
-    if (review?.isShort) this.machine.chargeAgain();
-    const measured = review && battery.planner.measured;
-    if (measured) alarms.set('charge', measured.problem, measured.pad);
+    const known = this.saved ?? this.situation.battery.learned;
+    this.outputs.push({ do: 'remember', learned: { ...known, detectsCable } });
+  }
+
+  private forgetSimulation(): void {
+    this.situation.battery.forget();
+    this.lookout.forgetTurns();
+    this.session.forget();
+    this.saved = undefined;
   }
 
   /** A move's timeout starts when the body receives the command, which a corridor may delay. */
   private drive(command: BodyCommand, leaveMs: number): void {
-    const { battery, nowMs } = this;
+    const { trips, report, nowMs } = this.situation;
     const { deadline } = this.motion;
-    if (command.do === 'approach') deadline.beginApproach(battery.tripMs(command.pad), nowMs);
+    if (command.do === 'approach')
+      deadline.beginApproach(trips.limitMs(report.reachMs?.[command.pad]), nowMs);
     if (command.do === 'leave') deadline.beginLeave(leaveMs, nowMs);
     this.outputs.push({ do: 'body', command });
   }
 
   /** Passes one of the robot's own requests or notifications to the protocol. */
   private submit(input: MemberInput): void {
-    this.isSettled = false;
-    if (input.type === 'stop') this.route.end();
+    if (input.type === 'stop') {
+      this.route.end();
+      this.sendWaiting();
+    }
     this.stepMember(input);
+    this.unsettle();
   }
 
   /** Steps the protocol and handles its outputs. */
@@ -335,9 +404,9 @@ export class Robot implements Role {
   }
 
   private handleOutput(output: Output): void {
-    this.isSettled = false;
+    if (!this.isRoutine(output)) this.unsettle();
     if (output.do === 'send') this.queues.sent(output.message, this.nowMs);
-    if (this.queues.hasChanged) this.refreshQueues();
+    if (this.queues.hasChanged(this.nowMs)) this.refreshOutlooks();
     if (this.route.handleOutput(output)) return;
     switch (output.do) {
       case 'named':
@@ -363,6 +432,14 @@ export class Robot implements Role {
     }
   }
 
+  /** Heartbeats and renewals are nearly all outputs, and call for no decision. */
+  private isRoutine(output: Output): boolean {
+    if (output.do !== 'send') return output.do === 'event' && output.event.event === 'renew';
+    const { message } = output;
+    if (message.kind === 'enter') return !this.member.isRenewalOverdue(message.pad);
+    return message.kind === 'beat' || message.kind === 'hold';
+  }
+
   private noteBody(raw: BodyReport): void {
     const { machine } = this;
     const { fault, place, isPlaceGuessed: isGuessed = false } = this.applyReport(raw);
@@ -374,7 +451,7 @@ export class Robot implements Role {
         !this.isOnPadSinceStart &&
         (machine.turn?.lease ?? 'over') === 'over'
       )
-        machine.chargeAgain();
+        this.demand.update({ isUnfinished: true });
       machine.onRecovery();
     }
     if (
@@ -389,10 +466,10 @@ export class Robot implements Role {
 
   /** Filters a raw report, passes it to all parts, and returns the filtered report. */
   private applyReport(raw: BodyReport): BodyReport {
-    const { motion, machine, sensors, occupancy, battery, alarms, nowMs } = this;
+    const { motion, machine, sensors, occupancy, situation, alarms, nowMs } = this;
     const { phase, turn } = machine;
     const { filtered: before } = sensors;
-    battery.forgetEndedSimulation(raw);
+    if (situation.battery.hasSimulationEnded(raw)) this.forgetSimulation();
     // A stuck or faulty robot may be carried to any pad, and one `away` does not show that it was.
     const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
     sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending' && !isCarried, nowMs);
@@ -403,12 +480,27 @@ export class Robot implements Role {
     const { cable } = this;
     cable.update(sensors, motion.isWorking, nowMs);
     const activity = cable.isAttached ? null : activityOf(report, phase, motion.lastCommand.do);
-    if (battery.observe(activity, turn?.pad ?? null, nowMs)) alarms.set('charge', null);
-    if (!battery.isCritical || cable.isAttached) alarms.set('battery', null);
-    this.reviewVisit();
+    this.session.observe(activity);
+    situation.observeLevel();
+    this.rereadAtMs = situation.battery.nextPointMs(nowMs);
+    if (!situation.isCritical || cable.isAttached) alarms.set('battery', null);
+    this.saveLearned();
     alarms.noteBody(raw);
     alarms.set('signal', sensors.isDockErratic ? 'dock-signal-erratic' : null);
-    this.refreshQueues();
+    this.refreshOutlooks();
     return report;
   }
+}
+
+/** Classifies the battery's load. `lastCommand` is the last command sent to the body. */
+function activityOf(
+  { place, charging, activity }: BodyReport,
+  phase: Phase,
+  lastCommand: BodyCommand['do'],
+): Activity {
+  if (place === 'docked') return phase === 'charging' && charging !== false ? 'charging' : null;
+  if (place !== 'away') return null;
+  if (lastCommand === 'work') return activity === 'idle' ? null : 'working';
+  const isResting = lastCommand === 'wait' || (lastCommand === 'stop' && phase !== 'fault');
+  return isResting ? 'resting' : null;
 }

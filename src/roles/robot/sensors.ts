@@ -72,6 +72,12 @@ export class Sensors {
     return this.falseDockings >= FALSE_DOCKINGS;
   }
 
+  /** The gauge is broken. Without an alarm, the first reading may just be pending. */
+  get hasNoLevel(): boolean {
+    const { batteryPercent, alarm } = this.filtered;
+    return batteryPercent === null && (alarm !== null || this.estimator.gauge.isLost);
+  }
+
   /** When a reported `away` will be accepted; null if none is being debounced. */
   get clearAtMs(): number | null {
     return this.raw.place === 'away' && this.place.value !== 'away' ? this.place.dueMs : null;

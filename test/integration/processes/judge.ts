@@ -256,6 +256,7 @@ const USUAL_EXITS: Readonly<Record<ExitReason, boolean>> = {
   'lease-over': true,
   'no-charge': false,
   paused: false,
+  slipped: false,
   'missed-dock': false,
   'timed-out': false,
   // A robot that thaws on the pad calls off the one that was admitted meanwhile.

@@ -257,7 +257,7 @@ export const DOCKED: readonly Mutant[] = [
     name: 'silent-controller-blames-the-pad',
     rule: 'time without a controller is not held against its pad',
     endangers: 'L4',
-    file: 'src/roles/robot-battery.ts',
+    file: 'src/roles/robot/charge-session.ts',
     find: '!member.isRenewalOverdue(pad)',
     replace: 'true',
     hunt: null,

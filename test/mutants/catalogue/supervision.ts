@@ -42,8 +42,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot parks while its battery level is unknown',
     endangers: 'S9',
     file: MACHINE,
-    find: 'battery.isCritical || this.mustStandStill || isStranded',
-    replace: 'battery.isCritical',
+    find: 'restReason || this.mustStandStill',
+    replace: 'situation.isCritical',
     hunt: within(10, BODIES),
   },
   {
@@ -51,8 +51,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot with a critical battery parks unless it is in a queue',
     endangers: 'S9',
     file: MACHINE,
-    find: 'battery.isCritical || this.mustStandStill || isStranded',
-    replace: 'battery.isUnknown',
+    find: 'restReason || this.mustStandStill',
+    replace: 'this.parts.sensors.hasNoLevel',
     hunt: within(3, scripted([{ do: 'misalign', atMs: 100, member: 'r1', forMs: null }])),
   },
   {

@@ -1,8 +1,9 @@
-/** The judge of the benchmark `faulty`. */
-import { expect, test } from 'vitest';
+/** A fleet with one faulty robot, and the judge of the benchmark `faulty`. */
+import { describe, expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { harmOf } from '../../../sim/plan/faulty-robot.ts';
-import { siteOf } from '../../../sim/plan/sites.ts';
+import { faultySiteOf, type RobotDefect, siteOf } from '../../../sim/plan/sites.ts';
+import { batteryDay, HOUR_MS } from '../battery-day.ts';
 
 const SITE = siteOf({ seed: 1, robots: 2, pads: 1, guard: 'controller', restShare: 0.1 }, 'none');
 
@@ -23,4 +24,49 @@ test('another robot that runs empty counts once, and r1 has its usual share of t
 
 test('an empty r1 does not count as harm to the others', () => {
   expect(withOverreading('r1')).toMatchObject({ avoidablyEmpty: 0, isFaultyEmpty: true });
+});
+
+describe.each([false, true])('with sensor: %s', (sensor) => {
+  /** The robots work for four hours, so that the pad has no time to spare. */
+  function yard(robots: number, defect: RobotDefect) {
+    const site = { seed: 3, robots, pads: 1, guard: 'controller', restShare: 0.6 } as const;
+    const battery = { sensor, workMs: 4 * HOUR_MS, chargeMs: 1.5 * HOUR_MS };
+    const day = faultySiteOf({ ...site, sensor, hasCharged: false }, defect);
+    return { ...day, battery, forMs: 12 * HOUR_MS };
+  }
+
+  test.each([
+    ['gauge at 0', 'gauge-stuck'],
+    ['gauge at 25', 'gauge-stuck'],
+    ['always slips', 'charge-interrupted'],
+    ['never conducts', 'contacts-failed'],
+  ] as const)('%s: the robot raises %s, and empties no other', (defect, code) => {
+    const { avoidablyEmpty, failure, alarms, padShare } = harmOf(nodeCrypto, yard(4, defect));
+    expect([avoidablyEmpty, failure]).toEqual([0, null]);
+    expect(alarms).toContain(code);
+    expect(padShare).toBeLessThan(1 / 4);
+  });
+
+  test('a first change from about 30 to 0 is not taken for the step of a coarse gauge', () => {
+    const day = yard(4, 'gauge at 0');
+    const battery = { ...day.battery, chemistry: 'li-ion', gauge: 'voltage' } as const;
+    const { avoidablyEmpty, alarms } = harmOf(nodeCrypto, { ...day, seed: 1021, battery });
+    expect([avoidablyEmpty, alarms.includes('gauge-stuck')]).toEqual([0, true]);
+  });
+
+  test('a robot that slips after 5 minutes docks again within 15 more, without an alarm', () => {
+    const { all, alarms } = batteryDay(yard(1, 'slips once'));
+    const [first, second] = all('dock');
+    expect(second!.minute - first!.minute).toBeLessThan(5 + 15);
+    expect(all('leave')[1]!.percent).toBeGreaterThanOrEqual(89);
+    expect(alarms).toEqual([]);
+  });
+
+  test('a charger that fails and is repaired is blamed on no robot', () => {
+    const script = [{ do: 'dead-charger', pad: 'p1', atMs: 0, forMs: 3 * HOUR_MS }] as const;
+    const { alarms } = batteryDay({ ...yard(3, 'slips once'), script });
+    expect(new Set(alarms.filter((code) => code !== 'battery-critical'))).toEqual(
+      new Set(['no-charge']),
+    );
+  });
 });

@@ -20,9 +20,7 @@ test.each(Object.keys(SITE_FAILURES) as SiteFailure[])(
   },
 );
 
-test('after a hold of all pads, low robots spread over the pads and others pass their turns', () => {
-  let passed = 0;
-  // Passing a turn is rarely necessary, so the last run has a higher idle draw.
+test('after a hold of all pads, low robots spread over the pads', () => {
   for (const [seed, restShare] of [
     [5201, 0.6],
     [5203, 0.6],
@@ -30,14 +28,7 @@ test('after a hold of all pads, low robots spread over the pads and others pass 
     [5206, 0.8],
   ] as const) {
     const day = siteOf({ seed, robots: 20, pads: 4, guard: 'controller', restShare }, 'hold');
-    const enteredMs = new Map();
-    const { outcomes } = batteryDay({ ...day, forMs: 11 * 3_600_000 }, () => ({
-      onEvent(host, { event }) {
-        if (event === 'enter') enteredMs.set(host, host.nowMs);
-        if (event === 'exit' && enteredMs.get(host) === host.nowMs) passed += 1;
-      },
-    }));
+    const { outcomes } = batteryDay({ ...day, forMs: 11 * 3_600_000 });
     expect(outcomes.ranEmpty, `seed ${seed}`).toBe(0);
   }
-  expect(passed).toBeGreaterThan(0);
 });

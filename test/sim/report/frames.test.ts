@@ -186,6 +186,7 @@ describe('words', () => {
       version: 1,
       committed: { epoch: 1002, change: { do: 'remove', place: 1 }, forced: true },
     },
+    waiting: { kind: 'waiting', pads: [0] },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
     docking: {
       kind: 'docking',

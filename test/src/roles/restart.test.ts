@@ -24,12 +24,13 @@ function start(
   notes: ReturnType<typeof notesOf>,
   report: BodyReport,
   savedInBoot = 4,
+  pads?: number[],
 ): RoleActor<Robot> {
-  const roster = rosterOf({});
+  const roster = rosterOf({ pads: pads ? 2 : 1 });
   const timing = { ...LAN, dockedLeaseMs: 180_000 };
   const config = { roster, timing, self: 0, maxOvertakes: 4, undockMs: 200 };
   const durable = { ...settled(roster), boot: 4, notes: { ...notes, savedInBoot } };
-  const levels = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
+  const levels = { requestBelow: 35, chargeTo: 90, criticalBelow: 10, pads };
   return new RoleActor(new Robot(config, durable, 42, levels, report), false);
 }
 
@@ -90,4 +91,19 @@ test('a robot that gives up a continued charge releases the pad once it is clear
   expect(robot.wait(100).take(/^> exit/)).toEqual([]);
   robot.step({ type: 'body', report: AWAY }).wait(1000);
   expect(robot.take(/^> exit/)).toEqual([expect.stringContaining('(5,11)')]);
+});
+
+test('a robot requests again after an interrupted charge on a pad that it no longer fits', () => {
+  const robot = start({ charge }, DOCKED, 4, [1]).wait(4000);
+  robot.hear(3, {
+    ...ENTRY,
+    kind: 'admit',
+    robot: 0,
+    leaseMs: 180_000,
+    attempt: ENTRY.attempt + 1,
+  });
+  while (robot.role.describe().phase === 'charging' && robot.now < 200_000) robot.wait(50);
+  robot.step({ type: 'body', report: { ...AWAY, place: 'leaving' } });
+  robot.step({ type: 'body', report: AWAY }).wait(1000);
+  expect(robot.role.describe().phase).toBe('requesting');
 });

@@ -66,16 +66,17 @@ describe('a robot on the pad', () => {
 describe('a robot that would be served sooner at another pad', () => {
   /** It waits for p1, where r3 is on its way and r2 comes next; p2 is free. */
   const waiting = (): RobotActor => {
-    const robot = new RobotActor({ batteryPercent: 30 }, 2);
+    const robot = new RobotActor({ batteryPercent: 35 }, 2);
     expect(requests(robot)).toEqual(['pad=0urgency=0']);
     robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 21), attempt: 1, released: null });
     return robot;
   };
 
-  it('asks there as well, and keeps its place in the first queue', () => {
+  it('asks there as well after 5 points, and keeps its place in the first queue', () => {
     const robot = waiting().hear(1, pass(0, 30, [1, 0]));
     robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 31), attempt: 1, released: null });
-    expect(requests(robot)).toEqual(['pad=1urgency=0']);
+    expect(requests(robot)).toEqual([]);
+    expect(requests(robot.body({ batteryPercent: 30 }))).toEqual(['pad=1urgency=0']);
     expect(robot.role.describe()).toMatchObject({
       phase: 'waiting',
       // r3 is listed until it is admitted.
@@ -86,7 +87,7 @@ describe('a robot that would be served sooner at another pad', () => {
   const second = (): RobotActor => {
     const robot = waiting().hear(1, pass(0, 30, [1, 0]));
     robot.hear(2, { kind: 'enter', pad: 0, fence: fence(5, 31), attempt: 1, released: null });
-    robot.take();
+    robot.body({ batteryPercent: 30 }).take();
     return robot;
   };
   /** The token of a pad comes to it. */

@@ -32,6 +32,8 @@ const asks = (urgency: Urgency) => ({ kind: 'request' as const, pad: 0, epoch: 5
 function occupy(robot: RobotActor): void {
   robot.hear(1, asks(0));
   robot.hear(1, { kind: 'enter', pad: 0, fence: fence(5, 100), attempt: 1, released: null });
+  const leaseMs = 60 * MINUTE_MS;
+  robot.hear(3, { kind: 'admit', pad: 0, robot: 1, fence: fence(5, 100), attempt: 1, leaseMs });
   robot.hear(2, asks(0));
 }
 
@@ -81,13 +83,13 @@ describe('a robot that knows what it draws', () => {
     expect(Number(percent)).toBeLessThanOrEqual(62);
     expect(request).toContain('urgency=0');
     expect(others.filter((line) => line.includes('body'))).toEqual([]);
-    expect(spend(robot, 35, 34, 1).take(/^body/)).toEqual(['body {"do":"wait","pad":0,"ahead":3}']);
+    expect(spend(robot, 35, 34, 1).take(/^body/)).toEqual(['body {"do":"wait","pad":0,"ahead":2}']);
   });
 
   it('works on while it is next, until it has just the time to come near', () => {
-    const robot = experienced();
+    const robot = spend(experienced(), 89, 60, 1);
     occupy(robot);
-    spend(robot, 89, 50, 1);
+    spend(robot, 59, 50, 1);
     expect(robot.take(/phase/)).toEqual([expect.stringMatching(/^phase requesting/)]);
     // r3 has the pad next, for half an hour, and then it is this robot's turn.
     robot.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 100) });
@@ -110,9 +112,9 @@ describe('a robot that knows what it draws', () => {
   });
 
   it('goes to the pad at once when it is its turn before that', () => {
-    const robot = experienced();
+    const robot = spend(experienced(), 89, 60, 1);
     occupy(robot);
-    spend(robot, 89, 50, 1);
+    spend(robot, 59, 50, 1);
     expect(robot.take(/phase/)).toEqual([expect.stringMatching(/^phase requesting/)]);
     robot.hear(1, pass(0, 102)).renew();
     expect(robot.take(/^(phase|body)/)).toEqual([
@@ -253,6 +255,17 @@ describe('a pad that is broken', () => {
     const repaired = broken().hear(3, { ...admit, leaseMs: LAN.leaseMs });
     repaired.hear(1, { kind: 'exit', pad: 0, fence: fence(5, 21) });
     expect(asked(repaired)).toContain('pad=0');
+  });
+
+  it('is requested for a top-up by the lowest battery first, once it may work again', () => {
+    const [lower, higher] = [40, 79].map((batteryPercent) => {
+      const robot = new RobotActor({ batteryPercent, activity: 'idle' }, 1, undefined, 3000);
+      robot.hear(3, refusal(0, 1));
+      while (robot.role.describe().phase === 'working' && robot.now < MINUTE_MS)
+        robot.wait(100).step({ type: 'tick' });
+      return robot.now;
+    });
+    expect(lower).toBeLessThan(higher!);
   });
 
   it('is left by a robot that a person has sent to a pad', () => {

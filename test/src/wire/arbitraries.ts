@@ -196,6 +196,7 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
   docking: of('docking', { pad, robot, boot: uint(0xffff), fence, hasLeft: fc.boolean() }),
   present: of('present', { pads: somePads }),
+  waiting: of('waiting', { pads: somePads }),
 };
 
 export const KINDS = Object.keys(MESSAGES) as MessageKind[];

@@ -101,6 +101,7 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
     committed: { epoch: 1002, change: { do: 'rank', place: 1, rank: 7 }, forced: true },
   },
   closed: { kind: 'closed', at: fence, held: [0], draining: [1] },
+  waiting: { kind: 'waiting', pads: [0, 1] },
   forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
   docking: {
     kind: 'docking',
@@ -140,6 +141,7 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   closed: [U, U, null, null],
   docking: [63, 0xffff, U, U, 1],
   present: [null],
+  waiting: [null],
   forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };
 

@@ -1,14 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type ChargeState,
-  endOfCharge,
-  targetPercent,
-} from '../../../../src/roles/battery/charge-verdict.ts';
-import { beginVisit, updateVisit } from '../../../../src/roles/battery/visit.ts';
+import { type ChargeProgress, endOfCharge } from '../../../../src/roles/battery/charge-verdict.ts';
+import { LEVELS, MINUTE_MS, progressOf, type Reading } from '../decisions/situation.ts';
 
-const MINUTE_MS = 60_000;
-
-type Reading = readonly [minute: number, percent: number | null, charging?: boolean];
+type ChargeState = ChargeProgress & Parameters<typeof endOfCharge>[1];
 type Case = readonly [
   title: string,
   readings: Reading[],
@@ -19,37 +13,15 @@ type Case = readonly [
 
 /** The verdict and its minute, for a battery that usually gains a point a minute. */
 function endOf(readings: readonly Reading[], change: Partial<ChargeState>): [string, number] {
-  const [first, ...others] = readings.map(([minute, batteryPercent, charging = null]) => ({
-    atMs: minute * MINUTE_MS,
-    report: { batteryPercent, charging },
-  }));
-  const visit = others.reduce(
-    (before, { atMs, report }) => updateVisit(before, atMs, report),
-    beginVisit(first!.atMs, first!.report),
-  );
-  const percent = readings.at(-1)![1];
-  const [verdict, atMs] = endOfCharge({
-    visit,
-    percent,
-    levels: { requestBelow: 35, chargeTo: 90, criticalBelow: 10 },
+  const [verdict, atMs] = endOfCharge(progressOf(readings, change), {
+    levels: LEVELS,
     goal: 90,
     urgentWaits: false,
     isWanted: false,
     isTopUp: false,
-    isCalled: false,
     isIdle: false,
     needPercent: 0,
     hasOtherPad: false,
-    lostPercent: (visit.maxPercent ?? 0) - (visit.percent ?? 0),
-    uncertainty: 1,
-    noise: 0,
-    pointMs: MINUTE_MS,
-    blindPointMs: MINUTE_MS,
-    restPointMs: 0,
-    isPadKnown: true,
-    highest: 0,
-    limit: null,
-    stop: null,
     ...change,
   });
   return [verdict, Math.max(0, atMs / MINUTE_MS)];
@@ -78,7 +50,6 @@ const STOPPED_NEARBY = { stop: { percent: 35, atMs: 0 } };
 const CASES: Record<string, readonly Case[]> = {
   'a charge ends': [
     ['at the goal', to(90), {}, 'full', 0],
-    ['above the midpoint for a robot that is about to run empty', to(63), URGENT, 'give-way', 0],
     ['just below the goal when the gauge stops', to(86), {}, 'full', 5],
     ['just below the goal when the current stops', to(86, false), {}, 'full', 2],
     ['just below a need only once it has surely stopped', to(86), NEED, 'full', 20],
@@ -88,7 +59,6 @@ const CASES: Record<string, readonly Case[]> = {
     ['when the pad has held that level for long', [[0, 75]], { ...STOP, ...NEED }, 'limit', 60],
     ['by time if the gauge is unreadable', [[0, 30], [5, null]], {}, 'timed', 70],
     ['at the estimated midpoint for an urgent robot', [[0, 30], [5, null]], URGENT, 'timed', 37.5],
-    ['at any level for a robot that would run empty meanwhile', to(40), { mustGiveWay: true }, 'give-way', 0],
     ['with an unreadable gauge when the current stops', BLIND_THEN_DRY, {}, 'timed', 12],
     ['much later if that stop would confirm a limit', BLIND_THEN_DRY, STOPPED_NEARBY, 'timed', 40],
     ['without that confirmation for an urgent robot', BLIND_THEN_DRY, { ...STOPPED_NEARBY, ...URGENT }, 'timed', 12],
@@ -101,10 +71,13 @@ const CASES: Record<string, readonly Case[]> = {
     ['is waited out far longer while current flows', to(70, true), {}, 'stalled', 100],
     ['is waited out longer with a coarse gauge', to(70), { uncertainty: 10 }, 'stalled', 92],
     ['is not full at another level than the last one', to(70), STOP, 'stalled', 20],
-    ['is not full near requestBelow', to(44), { stop: { percent: 44, atMs: 0 } }, 'stalled', 20],
+    ['is not full near requestBelow', to(44), { stop: { percent: 44, atMs: 0 } }, 'slipped', 12],
+    ['counts as a slip after 12 minutes below the midpoint', to(62), WANTED, 'slipped', 12],
+    ['counts as a slip when the level falls', [...to(70), [1, 69]], {}, 'slipped', 5],
+    ['is no slip while current flows', to(50, true), {}, 'stalled', 100],
+    ['is no slip if the level falls on standby', [...to(70), [1, 69]], { isIdle: true }, 'refused', 20],
     ['is not full if the level sinks on the retry', [[0, 74]], { ...STOP, ...NEED }, 'stalled', 20],
     ['makes room for a waiting robot', to(70), WANTED, 'give-way', 5],
-    ['makes room below the midpoint, to return later', to(62), URGENT, 'paused', 5],
     ['makes room late while current flows', to(70, true), WANTED, 'give-way', 20],
     ['becomes standby for an idle robot', to(70), { isIdle: true }, 'refused', 20],
     ['ends when the level has fallen far', [...to(70), [1, 59]], {}, 'stalled', 5],
@@ -130,12 +103,6 @@ describe.each(Object.entries(CASES))('%s', (_, cases) => {
   test.each(cases)('%s', (_title, readings, change, verdict, minute) => {
     expect(endOf(readings, change)).toEqual([verdict, minute]);
   });
-});
-
-test('a longer queue lowers the target, but not below the midpoint', () => {
-  const levels = { requestBelow: 30, chargeTo: 90, criticalBelow: 10 };
-  const goals = [0, 1, 2, 3, 4, 5, 50].map((waiting) => targetPercent(levels, waiting));
-  expect(goals).toEqual([90, 90, 82.5, 75, 67.5, 60, 60]);
 });
 
 test('a pad is not blamed before a hung body would have shown a fault', () => {

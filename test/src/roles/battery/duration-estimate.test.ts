@@ -1,14 +1,11 @@
 /** How long something takes: in the middle, at most, and not by a single odd case. */
-import { describe, expect, it } from 'vitest';
-import type { PadFacts } from '../../../../src/protocol/index.ts';
+import { expect, it } from 'vitest';
 import {
   addDuration,
   longestMs,
-  OverheardTurns,
   typicalMs,
   UNKNOWN_DURATION,
 } from '../../../../src/roles/battery/duration-estimate.ts';
-import { fence } from '../../protocol/stage.ts';
 
 const seen = (...times: number[]) => times.reduce(addDuration, UNKNOWN_DURATION);
 
@@ -37,40 +34,4 @@ it('what has become slower is learned within a few', () => {
   expect(typicalMs(seen(...new Array(10).fill(1000), ...new Array(15).fill(3000)))).toBeGreaterThan(
     2900,
   );
-});
-
-describe('how long a turn takes', () => {
-  const at = (counter: number | null): PadFacts[] => {
-    const inside = counter === null ? null : fence(1, counter);
-    const view = {
-      fence: fence(1, 9),
-      holder: 0,
-      queue: [],
-      inside,
-      docked: null,
-      use: null,
-      served: null,
-    };
-    return [{ index: 0, view, service: 'open', acceptor: null, leftRobot: null, missing: [] }];
-  };
-
-  it('is learned from those of others, from when they came until they were gone', () => {
-    const heard = new OverheardTurns();
-    heard.observe(at(null), 0);
-    heard.observe(at(5), 100);
-    // A renewal.
-    heard.observe(at(5), 300);
-    expect(typicalMs(heard.estimate)).toBeNull();
-    heard.observe(at(7), 500);
-    expect(typicalMs(heard.estimate)).toBe(400);
-    heard.observe(at(null), 900);
-    expect(typicalMs(heard.estimate)).toBe(400);
-  });
-
-  it('is not learned from a turn whose beginning nobody heard', () => {
-    const heard = new OverheardTurns();
-    heard.observe(at(5), 100);
-    heard.observe(at(7), 500);
-    expect(typicalMs(heard.estimate)).toBeNull();
-  });
 });

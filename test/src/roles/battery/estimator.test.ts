@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { type Activity, Estimator, type Learned } from '../../../../src/roles/battery/estimator.ts';
+import {
+  type Activity,
+  Estimator,
+  type Learned,
+  meanChargePointMs,
+} from '../../../../src/roles/battery/estimator.ts';
 import type { BodyCommand, DockState } from '../../../../src/roles/body.ts';
 import { SETTLE_MS } from '../../../../src/roles/charging/levels.ts';
 import { AWAY } from '../stage.ts';
@@ -180,12 +185,18 @@ describe('a gauge that is based on voltage', () => {
 });
 
 describe('rates', () => {
+  /** Until 10 %, if the robot rests from 35 % on. */
   const minutesLeft = ({ estimator }: Bench, percent: number) =>
-    Math.round(estimator.timeLeftMs(percent, 35, 10)! / MINUTE_MS);
+    Math.round(
+      (estimator.workMs(Math.max(percent, 35), 35)! +
+        estimator.restMs(Math.min(percent, 35), 10)!) /
+        MINUTE_MS,
+    );
   const worker = () => new Bench(90).ramp(90, 80, MINUTE_MS);
 
   test('the time left is unknown before the robot has worked', () => {
-    expect(new Bench(90).estimator.timeLeftMs(80, 35, 10)).toBeNull();
+    const { estimator } = new Bench(90);
+    expect([estimator.workMs(80, 35), estimator.restMs(35, 10)]).toEqual([null, null]);
   });
 
   test.each([
@@ -232,9 +243,9 @@ describe('rates', () => {
           .ramp(30, 90, pointMs, step);
       const bench = cycle(new Bench(90), MINUTE_MS);
       for (let charges = 0; charges < 3; charges += 1) cycle(bench, 3 * MINUTE_MS);
-      const { workPointMs, meanChargePointMs } = bench.estimator;
+      const { workPointMs, learned } = bench.estimator;
       expect(workPointMs! / (12 * MINUTE_MS)).toBeGreaterThan(0.85);
-      expect(meanChargePointMs! / (3 * MINUTE_MS)).toBeGreaterThan(0.85);
+      expect(meanChargePointMs(learned.pointMs)! / (3 * MINUTE_MS)).toBeGreaterThan(0.85);
     },
   );
 
@@ -264,11 +275,13 @@ test('a jump on the pad that partly falls back teaches the offset', () => {
   expect(offset.points).toBe(10);
 });
 
-test('the start of the taper follows the samples of a running charge', () => {
+test('the time to charge follows the samples of a running charge', () => {
   const bench = new Bench(20).at('docked').ramp(20, 80, MINUTE_MS);
-  expect(bench.estimator.tapersFrom).toBe(100);
+  const minutes = (from: number) =>
+    Math.round(bench.estimator.chargeMs(0, from, from + 1)! / MINUTE_MS);
+  expect([70, 85].map(minutes)).toEqual([1, 1]);
   bench.ramp(80, 98, 4 * MINUTE_MS);
-  expect(bench.estimator.tapersFrom).toBe(80);
+  expect([70, 85].map(minutes)).toEqual([1, 4]);
 });
 
 describe('a charge that the gauge did not show', () => {
@@ -308,4 +321,13 @@ describe('a charge that the gauge did not show', () => {
     expect(chargeTo(estimator, percent, { goal })).toBe(true);
     expect(estimator.blindPointMs(0)).toBeCloseTo(factor * beforeMs);
   });
+});
+
+test('a rest without a change of the reading bounds the resting draw', () => {
+  const estimator = new Estimator(31, 3000);
+  const bounds = [0, 60_000, 600_000].map((nowMs) => {
+    estimator.learn('resting', null, nowMs);
+    return estimator.restPointMs;
+  });
+  expect(bounds).toEqual([null, null, 600_000]);
 });

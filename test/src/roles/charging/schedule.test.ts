@@ -2,14 +2,15 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { targetsOf } from '../../../../src/roles/charging/levels.ts';
-import { requestReason } from '../../../../src/roles/charging/request-timing.ts';
 import {
   minuteOfDay,
   minutesUntilChange,
   overridesAt,
   type ScheduleWindow,
 } from '../../../../src/roles/charging/schedule.ts';
+import { needOf } from '../../../../src/roles/decisions/request.ts';
 import { SEED } from '../../../support/seed.ts';
+import { MINUTE_MS, occupiedPad, situationAt } from '../decisions/situation.ts';
 
 const at = (day: number, hour: number): number => (day * 24 + hour) * 60;
 const SUNDAY_NIGHT: ScheduleWindow = { from: '22:00', to: '06:00', days: ['sun'], chargeTo: 100 };
@@ -39,7 +40,7 @@ it('counts the minutes until the next edge', () => {
 
 it('never changes whether a robot needs a pad, and always leaves room for a real charge', () => {
   const levels = { requestBelow: 35, topUpBelow: 60, chargeTo: 90, criticalBelow: 10 };
-  const forecast = { criticalMs: 100, waitMs: 100, travelMs: 1, percentMs: 5 };
+  const pads = [occupiedPad(0, { waitMs: 200 * MINUTE_MS })];
   const level = fc.integer({ min: 0, max: 100 });
   const window = fc.record(
     { requestBelow: level, topUpBelow: level, chargeTo: level },
@@ -48,17 +49,8 @@ it('never changes whether a robot needs a pad, and always leaves room for a real
   const activities = fc.constantFrom(undefined, 'idle' as const, 'busy' as const);
   const property = fc.property(window, level, activities, (overrides, percent, activity) => {
     const [usual, scheduled] = [null, overrides].map((each) => {
-      const robot = {
-        percent,
-        step: 1,
-        activity,
-        levels,
-        forecast,
-        lastVisit: null,
-        isQueued: false,
-      };
-      const reason = requestReason({ ...robot, targets: targetsOf(levels, each) });
-      return reason === 'top-up' ? null : reason;
+      const change = { levels, pads, report: { activity }, targets: targetsOf(levels, each) };
+      return needOf(situationAt(percent, change), null);
     });
     expect(scheduled).toBe(usual);
     const { topUpBelow, chargeTo } = targetsOf(levels, overrides);

@@ -4,7 +4,7 @@ import {
   choosePad,
   type PadOffer,
   weightOf,
-} from '../../../../src/roles/charging/pad-selection.ts';
+} from '../../../../src/roles/decisions/pad-selection.ts';
 
 const MINUTE_MS = 60_000;
 const VISIT_MS = 30 * MINUTE_MS;

@@ -2,14 +2,7 @@
  * How robots share a pad that cannot keep all of them at work (docs/reference/charging-rules.md). Every swap
  * leaves the pad idle, so resting comes first, and a charge is cut short only if that is not enough.
  */
-
-/** What a robot expects, counted from now. Null where unknown. */
-export interface Prospect {
-  /** Until its battery is almost empty, if it rests. */
-  readonly lastsMs: number | null;
-  /** For how long it will occupy the pad. */
-  readonly needsMs: number | null;
-}
+import type { Prospect } from '../queue/outlook.ts';
 
 /** The robot on the pad. */
 export interface Occupant {
@@ -44,14 +37,4 @@ export function timeToGiveWayMs(occupant: Occupant, queue: readonly Prospect[]):
     othersMs += needsMs ?? never;
   }
   return Math.max(0, leftMs);
-}
-
-/**
- * Whether a robot should pass its turn on. Overtaking is bounded, so an almost empty robot can be
- * stuck behind robots that have plenty. `shortMs` is the length of the shortest useful visit.
- */
-export function shouldPass(ownMs: number, shortMs: number, queue: readonly Prospect[]): boolean {
-  const isTooLate = ({ lastsMs }: Prospect, before: number): boolean =>
-    lastsMs !== null && lastsMs < (before + 1) * shortMs;
-  return ownMs > 2 * (queue.length + 1) * shortMs && queue.some(isTooLate);
 }

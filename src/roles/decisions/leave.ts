@@ -1,0 +1,181 @@
+/**
+ * Decides when a robot leaves its pad: at its goal, for its program, or for the waiting robots, which
+ * limit every visit. Why a charge has stopped is diagnosed in battery/charge-verdict.ts.
+ */
+import {
+  type ChargeProgress,
+  type ChargeVerdict,
+  type Ending,
+  endOfCharge,
+  stallTimes,
+} from '../battery/charge-verdict.ts';
+import { midpointOf, targetPercent, WORTHWHILE_PERCENT } from '../charging/levels.ts';
+import { MAX_URGENCY, policyOf } from '../charging/policy.ts';
+import { isUsable, type PadOutlook, type Prospect } from '../queue/outlook.ts';
+import { timeToGiveWayMs } from './scarcity.ts';
+import { lastsMs, needGoal, type Situation } from './situation.ts';
+
+/** The robot leaves at `atMs`, unless something changes. */
+export interface Departure {
+  readonly reason: ChargeVerdict;
+  readonly atMs: number;
+  /** The level at which the charge is complete. */
+  readonly goal: number;
+  /** When it expects to leave; null unless the charge has made progress at a known rate. */
+  readonly expectedAtMs: number | null;
+}
+
+/** From this many waiting robots on, the pad has no time for the slow end of a charge. */
+const LONG_QUEUE = 2;
+/** A charge tapers where it is this much slower than the visit so far, including the drive. */
+const TAPER_FACTOR = 1.02;
+/** Waiting robots allow a visit this long without progress. */
+const MAX_STALL_MS = 30 * 60_000;
+/** A visit lasts at least as long as this many drives, during which the pad is idle. */
+const MIN_TRIPS = 3;
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** `isCalled`: the program has stopped being idle, or has become busy, during this turn. */
+export function decideLeave(
+  situation: Situation,
+  pad: PadOutlook,
+  progress: ChargeProgress,
+  isCalled: boolean,
+): Departure {
+  const { battery, levels, report, demand, pads, isParked, nowMs } = situation;
+  const { visit } = progress;
+  const goal = goalAt(situation, pad);
+  const [early, level] = earlyLevel(situation, pad, progress, isCalled);
+  const { limit, sharedAtMs } = limitOf(situation, pad, progress);
+  const own = endOfCharge(progress, {
+    levels,
+    goal,
+    isWanted: pad.queue.length > 0,
+    urgentWaits: urgentWaits(pad),
+    isTopUp: demand.reason === 'top-up',
+    isIdle: report.activity === 'idle',
+    isParked,
+    needPercent: needGoal(situation),
+    hasOtherPad: pads.some((other) => other.pad !== pad.pad && isUsable(other)),
+  });
+  const percent = battery.percent ?? -1;
+  const earliest = limit[1] < own[1] ? limit : own;
+  const [reason, atMs] = percent >= level && percent < goal ? [early, nowMs] : earliest;
+  const chargeMs = battery.chargeMs(pad.pad, visit.maxPercent ?? 0, Math.min(level, goal));
+  // A charge that is overdue is expected to take as long again.
+  const fullAtMs =
+    chargeMs === null ? NEVER : pad.atMs + Math.abs(visit.peakAtMs + chargeMs - pad.atMs);
+  const endsAtMs = visit.blind ? own[1] : fullAtMs;
+  const expectedAtMs = visit.hasGained && endsAtMs < NEVER ? Math.min(endsAtMs, sharedAtMs) : null;
+  return { reason, atMs: battery.isSettling ? NEVER : atMs, goal, expectedAtMs };
+}
+
+function urgentWaits({ queue }: PadOutlook): boolean {
+  return queue.some(({ urgency }) => urgency === MAX_URGENCY);
+}
+
+/** The level at which a charge is complete. A schedule cannot raise it while another robot waits. */
+export function goalAt(situation: Situation, { pad, queue }: PadOutlook): number {
+  const { levels, targets, battery, trips } = situation;
+  const limit = targetPercent(levels, policyOf(levels).looksAhead ? queue.length : 0);
+  let goal = queue.length > 0 ? Math.min(targets.chargeTo, limit) : targets.chargeTo;
+  const pointMs = (from: number, to: number, extraMs = 0): number =>
+    ((battery.chargeMs(pad, from, to) ?? 0) + extraMs) / (to - from);
+  if (queue.length >= LONG_QUEUE) {
+    const midpoint = midpointOf(levels);
+    const usualMs = pointMs(levels.requestBelow, midpoint, trips.usualMs ?? 0);
+    const top = Math.min(goal, battery.limit ?? goal);
+    for (let at = top; at - 1 > midpoint && pointMs(at - 1, at) > TAPER_FACTOR * usualMs; at -= 1)
+      goal = at - 1;
+  }
+  return Math.max(goal, needGoal(situation));
+}
+
+/** The level from which the robot has enough to leave before its goal, and for whom. */
+function earlyLevel(
+  situation: Situation,
+  pad: PadOutlook,
+  { visit }: ChargeProgress,
+  isCalled: boolean,
+): readonly [ChargeVerdict, number] {
+  const { levels, demand } = situation;
+  const need = needGoal(situation);
+  const enough = Math.floor(midpointOf(levels)) + 1;
+  const worthwhile = (visit.firstPercent ?? 0) + WORTHWHILE_PERCENT;
+  const isTopUp = demand.reason === 'top-up';
+  const optional = Math.max(isTopUp ? levels.requestBelow + 1 : enough, need);
+  if (urgentWaits(pad)) {
+    // A robot that lacks charge for its job asks again at once, so each of its visits must gain some.
+    const level = Math.min(optional, Math.max(enough, worthwhile));
+    return [visit.isPaused ? 'paused' : 'give-way', level];
+  }
+  if (isCalled && demand.command === null) return ['called', optional];
+  // A top-up that ended below the midpoint would soon be followed by a needed charge.
+  return ['give-way', isTopUp && pad.queue.length > 0 ? Math.max(enough, worthwhile, need) : NEVER];
+}
+
+/** When the waiting robots end the visit, whatever the gauge says, and when if it keeps charging. */
+function limitOf(
+  situation: Situation,
+  pad: PadOutlook,
+  progress: ChargeProgress,
+): { limit: Ending; sharedAtMs: number } {
+  if (pad.queue.length === 0) return { limit: ['share', NEVER], sharedAtMs: NEVER };
+  const { battery, levels, trips, defect } = situation;
+  const { visit, turnSinceMs, blindPointMs, seenUncertainty } = progress;
+  const { blind, firstPercent, hasGained, isPaused, sinceMs } = visit;
+  const uncertainty = defect ? battery.gauge.step : seenUncertainty;
+  const { doubtMs, fallenMs } = stallTimes({ ...progress, uncertainty });
+  const percent = blind ? blind.percent + (pad.atMs - blind.atMs) / blindPointMs : battery.percent;
+  const mayGain = hasGained || blind !== null;
+  const spentMs = pad.atMs - turnSinceMs;
+  // A critical robot without a forecast is assumed to have a battery like this robot's.
+  const criticalMs = (lastsMs(situation, levels.criticalBelow) ?? NEVER) - spentMs;
+  const queue = pad.queue.map((waiter) =>
+    waiter.lastsMs === null && waiter.urgency === MAX_URGENCY
+      ? { ...waiter, lastsMs: criticalMs }
+      : waiter,
+  );
+  const sharesAtMs = (ownMs: number | null): number =>
+    pad.atMs + timeToGiveWayMs({ spentMs, lastsMs: ownMs, swapMs: trips.usualMs ?? 0 }, queue);
+  // Even the shortest visit must be worth its docking, and a jump of the gauge does not show that.
+  const worthwhile = (firstPercent ?? 0) + WORTHWHILE_PERCENT;
+  const worthwhileMs = mayGain ? battery.chargeMs(pad.pad, firstPercent ?? 0, worthwhile) : null;
+  const shortestMs = Math.max(worthwhileMs ?? fallenMs - sinceMs, MIN_TRIPS * (trips.usualMs ?? 0));
+  const isCreeping = (percent ?? 0) < worthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
+  // The robot's own need counts only while its visit makes progress.
+  const ownMs = mayGain && !isCreeping && !defect ? lastsMs(situation, percent) : null;
+  const sharedAtMs = Math.max(sinceMs + Math.min(shortestMs, MAX_STALL_MS), sharesAtMs(ownMs));
+  const patientUntilMs =
+    urgentWaits(pad) || defect
+      ? doubtMs
+      : Math.min(visit.gainedAtMs + MAX_STALL_MS, sharesAtMs(null));
+  const stalledAtMs = blind ? NEVER : Math.max(doubtMs, patientUntilMs);
+  const atMs = Math.min(sharedAtMs, stalledAtMs);
+  const mayHideGain = progress.isCoarse || (percent ?? 0) > (firstPercent ?? 0);
+  const mayHaveGained = mayGain || (mayHideGain && atMs < stalledAtMs);
+  const hasEnough = atMs === stalledAtMs && (percent ?? 0) > midpointOf(levels);
+  const reason = hasEnough ? 'give-way' : mayHaveGained ? 'share' : 'stalled';
+  return { limit: [isPaused ? 'paused' : reason, atMs], sharedAtMs };
+}
+
+/** What a waiting robot tells the others; null if it knows nothing that would help them. */
+export function prospectInQueue(situation: Situation, pad: PadOutlook): Prospect | null {
+  const { battery, levels, trips, defect } = situation;
+  const { percent } = battery;
+  const ownMs = lastsMs(situation, percent);
+  if (percent === null || ownMs === null || defect) return null;
+  const used = (pad.turnInMs ?? 0) / (battery.workMs(percent, percent - 1) ?? NEVER);
+  const from = Math.max(percent - used, levels.criticalBelow);
+  const chargeMs = battery.chargeMs(pad.pad, from, goalAt(situation, pad));
+  return { lastsMs: ownMs, needsMs: chargeMs && chargeMs + (trips.usualMs ?? 0) };
+}
+
+/** Whether a robot that its program has called gives up the top-up to which it is driving. */
+export function isCalledOff(situation: Situation): boolean {
+  const { demand, battery, levels } = situation;
+  const percent = battery.percent ?? 0;
+  return (
+    demand.reason === 'top-up' && percent > levels.requestBelow && percent >= needGoal(situation)
+  );
+}

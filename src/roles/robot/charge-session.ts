@@ -1,0 +1,240 @@
+/** Applies the decision to leave, and records what each visit has shown: backoffs, alarms and rates. */
+import type { AlarmCode, LeaveReason, Member, PadIndex } from '../../protocol/index.ts';
+import {
+  type ChargeProgress,
+  type ChargeVerdict,
+  hasLostGain,
+  stallTimes,
+} from '../battery/charge-verdict.ts';
+import { ChargeWatch } from '../battery/charge-watch.ts';
+import { type Activity, type Learned, SAME_LEVEL } from '../battery/estimator.ts';
+import { midpointOf, WORTHWHILE_PERCENT } from '../charging/levels.ts';
+import { decideLeave, goalAt } from '../decisions/leave.ts';
+import type { ActiveAlarms } from '../member/active-alarms.ts';
+import { EVERY_PAD, type PadFailures } from '../queue/pad-failures.ts';
+import type { DemandRecord } from './demand.ts';
+import type { LiveSituation } from './live-situation.ts';
+import type { TurnRecord } from './turn-record.ts';
+
+interface Parts {
+  readonly member: Member;
+  readonly situation: LiveSituation;
+  readonly demand: DemandRecord;
+  readonly record: TurnRecord;
+  readonly failures: PadFailures;
+  readonly alarms: ActiveAlarms;
+}
+
+/** After this many visits without progress, the next one allows for a much larger battery. */
+const DOUBTED_AFTER = 3;
+/** The first backoff after a failed approach equals the length of that turn, up to this limit. */
+const MAX_FIRST_BACK_OFF_MS = 120_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class ChargeSession {
+  /** When `review` must run again without new input, and when the robot expects to leave. */
+  plan: { readonly dueMs: number; readonly expectedAtMs: number | null } | null = null;
+  /** A visit has ended, and the gauge has yet to show its result. */
+  private pending: { readonly wasBlind: boolean } | null = null;
+  private readonly watch: ChargeWatch;
+  private readonly parts: Parts;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+    this.watch = new ChargeWatch(parts.situation.battery, parts.situation.settleMs);
+  }
+
+  /** Whether the current visit has charged the battery. */
+  get hasGained(): boolean {
+    return this.watch.visit?.hasGained ?? false;
+  }
+
+  /** The current visit has made no progress for so long that charging has probably stopped. */
+  get isStalling(): boolean {
+    return !this.watch.visit || this.parts.situation.nowMs >= stallTimes(this.progress).doubtMs;
+  }
+
+  private get progress(): ChargeProgress {
+    const { situation, record, failures } = this.parts;
+    const { battery, levels, nowMs } = situation;
+    const { pad, sinceMs } = this.watch.visit!;
+    const isPadKnown = failures.has(pad) || battery.hasChargedOn(pad);
+    const turnSinceMs = record.start?.atMs ?? sinceMs;
+    return this.watch.progress({ turnSinceMs, isPadKnown, staleMs: levels.staleMs }, nowMs);
+  }
+
+  forget(): void {
+    this.watch.forget();
+    this.pending = null;
+  }
+
+  /** Learns from the latest report. `activity` is what the battery was being used for. */
+  observe(activity: Activity): void {
+    const { watch } = this;
+    const { situation, record, failures, alarms } = this.parts;
+    const { report, nowMs } = situation;
+    // The trickle on standby says nothing about the charge rate.
+    watch.observe(report, record.isOnStandby ? null : activity, nowMs);
+    record.observe(report, activity === 'resting', nowMs);
+    if (watch.visit?.hasGained) this.noteGain(watch.visit.pad);
+    if (!record.isGaugeFlat && alarms.has('charge', 'gauge-stuck')) alarms.set('charge', null);
+    const result = report.place === 'docked' ? null : watch.takeResult(nowMs);
+    if (result?.hasWorked) this.noteGain(result.pad);
+    else if (result) {
+      failures.noteFailure(result.pad, result.tookMs, nowMs);
+      this.noteNoGain(result.pad, result.hadAlarm ? 'charge-paused' : 'no-charge', null);
+    }
+  }
+
+  begin(pad: PadIndex): void {
+    const { report, nowMs } = this.parts.situation;
+    this.watch.begin(report, pad, nowMs);
+  }
+
+  /** Returns why the docked robot leaves now, or null if it stays. */
+  review(pad: PadIndex, isLeased: boolean, mayStandBy: boolean): LeaveReason | null {
+    const { watch } = this;
+    const { situation, member, record, demand, alarms } = this.parts;
+    const { levels, nowMs } = situation;
+    const outlook = situation.outlookOf(pad);
+    watch.noteReachability(!member.isRenewalOverdue(pad), nowMs);
+    if (record.isOnStandby && levels.standbyPower === false) {
+      const hasLost = this.progress.lostPercent >= WORTHWHILE_PERCENT;
+      if (!hasLost && goalAt(situation, outlook) <= record.goal) return mayStandBy ? null : 'done';
+      this.begin(pad);
+    }
+    const { progress } = this;
+    const { reason, atMs, goal, expectedAtMs } = decideLeave(
+      situation,
+      outlook,
+      progress,
+      record.isCalled,
+    );
+    const verdict = nowMs < atMs ? 'stay' : reason;
+    watch.noteVerdict(verdict, progress, nowMs);
+    record.noteVerdict(verdict, goal, mayStandBy);
+    const doubtMs = watch.isPauseUnclear && !demand.isTopUp ? stallTimes(progress).doubtMs : NEVER;
+    if (nowMs >= doubtMs && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
+    const dueMs = Math.min(...[atMs, doubtMs].filter((ms) => ms > nowMs));
+    this.plan = { dueMs, expectedAtMs };
+    if (verdict === 'stay') return null;
+    // A switched pad has cut the power with the lease, which is no fault.
+    if (!isLeased && ['no-charge', 'stalled', 'slipped'].includes(verdict)) return 'not-renewed';
+    const leaves = this.conclude(verdict, pad, progress);
+    return record.isOnStandby ? null : leaves;
+  }
+
+  private conclude(verdict: ChargeVerdict, pad: PadIndex, progress: ChargeProgress): LeaveReason {
+    const { record, alarms, situation } = this.parts;
+    const hasSlipped =
+      verdict === 'slipped' || (verdict === 'share' && hasLostGain(progress, situation.nowMs));
+    const hasHeld = this.hasGained && progress.lostPercent <= 0 && verdict !== 'stalled';
+    if (hasSlipped || hasHeld) {
+      record.noteSlip(hasSlipped);
+      alarms.set('contacts', record.defect === 'slipping' ? 'charge-interrupted' : null, pad);
+    }
+    switch (verdict) {
+      case 'slipped':
+        return verdict;
+      case 'paused':
+      case 'stalled':
+        this.noteStall(pad, progress, null);
+        return 'paused';
+      case 'no-charge':
+      case 'gauge-not-rising':
+      case 'charger-weak':
+        this.noteStall(pad, progress, verdict);
+        return 'no-charge';
+      default:
+        // A visit that is too short to blame anything still costs the priority.
+        if (verdict === 'share' && !this.hasGained && !record.defect)
+          record.noteFruitless({ sinceMs: progress.visit.sinceMs, blamed: null });
+        return verdict === 'timed' ? 'gauge-lost' : 'done';
+    }
+  }
+
+  /** A paused battery would pause anywhere, so it backs off from all pads. */
+  private noteStall(pad: PadIndex, progress: ChargeProgress, code: AlarmCode | null): void {
+    const { situation, failures } = this.parts;
+    const { isPaused, hasGained, dryAtMs, flowedMs, sinceMs } = progress.visit;
+    const delayMs = stallTimes(progress)[code === 'gauge-not-rising' ? 'flatMs' : 'dryMs'];
+    const times = failures.noteFailure(
+      isPaused ? EVERY_PAD : pad,
+      delayMs,
+      situation.nowMs,
+      hasGained,
+    );
+    if (code === 'no-charge' && dryAtMs === null && times === DOUBTED_AFTER && !situation.defect)
+      situation.battery.doubtChargeRate();
+    // Without an alarm, a battery that has enough may just be full.
+    const isFruitless = code !== null || !(isPaused || hasGained || this.hasEnough);
+    const mayBeGauge = dryAtMs === null || flowedMs > 0 || this.parts.record.isGaugeFlat;
+    // Waiting robots may end every visit before it has shown the cause.
+    const isDead = times > 1 && flowedMs === 0;
+    if (isFruitless)
+      this.noteNoGain(pad, code ?? (isDead ? 'no-charge' : null), mayBeGauge ? sinceMs : null);
+    situation.outdate();
+  }
+
+  /** `flatSinceMs` is the start of a visit that a stuck gauge could explain; otherwise null. */
+  private noteNoGain(pad: PadIndex, code: AlarmCode | null, flatSinceMs: number | null): void {
+    const { record, failures, alarms } = this.parts;
+    const isOwnFault = failures.chargesOnlyOthers(pad);
+    failures.noteFruitless(pad);
+    // Once the robot is known to be at fault, it blames no other pad.
+    if (record.defect === 'contacts' || alarms.has('charge', 'gauge-stuck')) return;
+    const isGauge = isOwnFault && flatSinceMs !== null && record.isGaugeFlat;
+    const isContacts = isOwnFault && !isGauge && code === 'no-charge';
+    const blamed = isGauge ? 'gauge-stuck' : isContacts ? 'contacts-failed' : code;
+    if (blamed) alarms.set('charge', blamed, pad);
+    if (isContacts || flatSinceMs !== null)
+      record.noteFruitless({ sinceMs: flatSinceMs ?? 0, blamed });
+  }
+
+  private noteGain(pad: PadIndex): void {
+    const { record, failures, alarms } = this.parts;
+    failures.noteSuccess(pad);
+    record.noteFruitless(null);
+    alarms.set('charge', null);
+  }
+
+  noteFailedApproach(pad: PadIndex): void {
+    const { situation, record, failures } = this.parts;
+    const { nowMs } = situation;
+    const spentMs = nowMs - (record.start?.atMs ?? nowMs);
+    failures.noteFailure(pad, Math.min(spentMs, MAX_FIRST_BACK_OFF_MS), nowMs);
+    situation.outdate();
+  }
+
+  /** The robot is off the contacts, or about to leave them. */
+  end(): void {
+    const { record, situation } = this.parts;
+    const wasBlind = !!this.watch.visit?.blind;
+    if (this.hasGained || wasBlind) this.pending = { wasBlind };
+    this.plan = null;
+    this.watch.end(record.goal, record.wasMeantFull, situation.nowMs);
+  }
+
+  get hasEnough(): boolean {
+    const { battery, levels } = this.parts.situation;
+    return (battery.percent ?? 0) > midpointOf(levels);
+  }
+
+  /** Reviews the last visit once the robot is away and its gauge has settled. Returns what to save. */
+  takeLearned(): Learned | null {
+    const { situation, record, demand } = this.parts;
+    const { battery, nowMs } = situation;
+    if (!this.pending || record.start || battery.isSettling || battery.percent === null)
+      return null;
+    const { percent, limit, offset } = battery;
+    if (this.pending.wasBlind || offset.points) {
+      const isAtLimit = record.verdict === 'limit' || percent >= (limit ?? 100) - SAME_LEVEL;
+      record.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
+      // A wrong or missing reading has ended the charge far too early.
+      if (record.wasMeantFull && !this.hasEnough && !isAtLimit)
+        demand.update({ isUnfinished: true });
+    }
+    this.pending = null;
+    return battery.learned;
+  }
+}

@@ -1,0 +1,60 @@
+/** Raises and clears the alarms of a robot that does not get onto its pad. */
+import type { PadIndex } from '../../protocol/index.ts';
+import type { Situation } from '../decisions/situation.ts';
+import type { ActiveAlarms } from '../member/active-alarms.ts';
+import type { Turn } from './robot-state.ts';
+
+/** Consecutive turns without finding the contacts after which the robot raises an alarm. */
+const MAX_MISSED_TURNS = 3;
+
+export class DockingAlarms {
+  private missedTurns = 0;
+  /** The pads that the alarm `wrong-pad` names. Reaching either of them as commanded clears it. */
+  private confusedPads: readonly PadIndex[] = [];
+  private readonly alarms: ActiveAlarms;
+  private readonly situation: Situation;
+
+  constructor(alarms: ActiveAlarms, situation: Situation) {
+    this.alarms = alarms;
+    this.situation = situation;
+  }
+
+  noteArrival({ pad, approaches }: Turn): void {
+    this.alarms.set('pad', null);
+    this.alarms.set('dock', null);
+    if (approaches > 0 && this.confusedPads.includes(pad)) this.alarms.set('map', null);
+    this.missedTurns = 0;
+  }
+
+  noteMissedTurn(pad: PadIndex): void {
+    this.missedTurns += 1;
+    if (this.missedTurns >= MAX_MISSED_TURNS) this.alarms.set('dock', 'dock-missed', pad);
+  }
+
+  noteTimeout(pad: PadIndex, limitMs: number): void {
+    const within = `${this.situation.padId(pad)} within ${Math.round(limitMs / 1000)} s`;
+    const reason = `${this.alarms.id} did not reach ${within}, so its turn was canceled`;
+    this.alarms.set('dock', 'approach-timeout', pad, reason);
+  }
+
+  /** `reached` is null if the body does not know where it has docked. */
+  noteWrongPad(intended: PadIndex, reached: PadIndex | null): void {
+    const { alarms, situation } = this;
+    if (reached === null) alarms.set('dock', 'dock-missed', intended);
+    else {
+      const reason = `${alarms.id} was sent to ${situation.padId(intended)}, but docked at ${situation.padId(reached)}`;
+      alarms.set('map', 'wrong-pad', intended, reason);
+      this.confusedPads = [intended, reached];
+    }
+  }
+
+  noteCritical(awaited: PadIndex | null, isHeld: boolean): void {
+    const { id, battery, pads } = this.situation;
+    const retries = !isHeld && pads.some(({ backOff }) => backOff);
+    const unqueued = retries ? 'will retry charging after a pause' : 'needs help';
+    const what = awaited === null ? unqueued : `is waiting for ${this.situation.padId(awaited)}`;
+    const level = battery.percent === null ? 'is critical' : `at ${Math.floor(battery.percent)} %`;
+    const reason = `battery ${level}: ${id} has parked and ${what}`;
+    this.alarms.set('battery', 'battery-critical', null, reason);
+  }
+}

@@ -1,0 +1,166 @@
+/** Presents a robot's parts to its decisions, and owns the settings and conditions that span them. */
+import { isCorridor, type Member, memberId, type PadIndex } from '../../protocol/index.ts';
+import type { Estimator } from '../battery/estimator.ts';
+import type { Trips } from '../battery/trips.ts';
+import type { BodyReport } from '../body.ts';
+import {
+  type ChargingSettings,
+  isCritical,
+  type LevelOverrides,
+  LIVE_SETTINGS,
+  SETTLE_MS,
+  type Targets,
+  targetsOf,
+  topsUp,
+  urgencyOf,
+  withReserve,
+} from '../charging/levels.ts';
+import type { Demand, LastVisit, Situation } from '../decisions/situation.ts';
+import type { Lookout } from '../queue/lookout.ts';
+import { type PadOutlook, works } from '../queue/outlook.ts';
+import type { DemandRecord } from './demand.ts';
+import type { Parking } from './parking.ts';
+import type { Sensors } from './sensors.ts';
+import type { TurnRecord } from './turn-record.ts';
+
+interface Parts {
+  readonly member: Member;
+  readonly estimator: Estimator;
+  readonly sensors: Sensors;
+  readonly lookout: Lookout;
+  readonly parking: Parking;
+  readonly demand: DemandRecord;
+  readonly record: TurnRecord;
+  readonly nowMs: () => number;
+}
+
+export class LiveSituation implements Situation {
+  readonly id: string;
+  readonly timing: Situation['timing'];
+  readonly settleMs: number;
+  readonly battery: Estimator;
+  levels: ChargingSettings;
+  targets: Targets;
+  isCritical = false;
+  private overrides: LevelOverrides | null = null;
+  private outageSinceMs: number | null = null;
+  private outlooks: readonly PadOutlook[] | null = null;
+  private readonly parts: Parts;
+
+  constructor(parts: Parts, settings: ChargingSettings) {
+    const { roster, self, timing } = parts.member.facts;
+    this.parts = parts;
+    this.id = memberId(roster, self);
+    this.timing = timing;
+    this.battery = parts.estimator;
+    this.settleMs = settings.settleMs ?? SETTLE_MS;
+    this.levels = withReserve(settings);
+    this.targets = targetsOf(this.levels, null);
+  }
+
+  get nowMs(): number {
+    return this.parts.nowMs();
+  }
+
+  get report(): BodyReport {
+    return this.parts.sensors.filtered;
+  }
+
+  get isParked(): boolean {
+    return this.parts.parking.isOn;
+  }
+
+  get demand(): Demand {
+    return this.parts.demand.current;
+  }
+
+  get defect(): Situation['defect'] {
+    return this.parts.record.defect;
+  }
+
+  get lastVisit(): LastVisit | null {
+    return this.parts.record.lastVisit;
+  }
+
+  get idleShare(): number {
+    return this.parts.record.idleShare;
+  }
+
+  get trips(): Trips {
+    return this.battery.trips;
+  }
+
+  get outageMs(): number {
+    return this.outageSinceMs === null
+      ? 0
+      : Math.max(0, this.outlookOf(0).atMs - this.outageSinceMs);
+  }
+
+  get visitMs(): number | null {
+    const { battery, levels, parts } = this;
+    return parts.lookout.turnMs ?? battery.chargeMs(0, levels.requestBelow, levels.chargeTo);
+  }
+
+  get pads(): readonly PadOutlook[] {
+    const { roster } = this.parts.member.facts;
+    const { pads } = this.levels;
+    return this.all.filter(({ pad }) => !isCorridor(roster, pad) && (pads?.includes(pad) ?? true));
+  }
+
+  private get all(): readonly PadOutlook[] {
+    if (this.outlooks) return this.outlooks;
+    const { battery, levels, visitMs, nowMs } = this;
+    const isUrgent = urgencyOf(battery.percent, levels) > 1;
+    this.outlooks = this.parts.lookout.outlooks(
+      { isUrgent, visitMs, topsUp: topsUp(levels) },
+      nowMs,
+    );
+    return this.outlooks;
+  }
+
+  /** Also for a corridor, or for a pad that the robot does not fit. */
+  outlookOf(pad: PadIndex): PadOutlook {
+    return this.all[pad]!;
+  }
+
+  padId(pad: PadIndex): string {
+    return this.parts.member.padId(pad);
+  }
+
+  /** Something that the outlooks depend on may have changed. */
+  outdate(): void {
+    this.outlooks = null;
+  }
+
+  /** Starts or ends an outage. A failed pad is soon presumed to work, so only a turn ends one. */
+  observePads(hasGained: boolean): void {
+    this.parts.lookout.observe(this.nowMs);
+    this.outdate();
+    const working = this.pads.filter(works);
+    if (working.length === 0) this.outageSinceMs ??= this.nowMs;
+    else if (hasGained || working.some(({ occupant }) => occupant)) this.outageSinceMs = null;
+  }
+
+  /** The noise filter must not delay parking, and noise must not end it. */
+  observeLevel(): void {
+    const { percent, gauge } = this.battery;
+    const lowest =
+      percent && Math.min(percent, gauge.reading!) - (this.isCritical ? gauge.noise : 0);
+    this.isCritical = isCritical(lowest, this.levels, this.isCritical);
+  }
+
+  configure(settings: ChargingSettings): void {
+    const live = Object.fromEntries(LIVE_SETTINGS.map((name) => [name, settings[name]]));
+    this.levels = withReserve({ ...this.levels, ...live });
+    this.override(this.overrides);
+  }
+
+  /** Applies the schedule's current overrides. */
+  override(overrides: LevelOverrides | null): void {
+    const { topUpBelow, chargeTo } = this.targets;
+    this.overrides = overrides;
+    this.targets = targetsOf(this.levels, overrides);
+    if (this.targets.topUpBelow > topUpBelow || this.targets.chargeTo > chargeTo)
+      this.parts.record.outdateLastVisit();
+  }
+}
