@@ -1,7 +1,14 @@
 /** Logs the member events that matter to an owner. Epochs and fences appear only in traces. */
 
 import type { Roster } from '../../src/protocol/index.ts';
-import { chargeText, NOTABLE_WAIT_MS, waitedText } from '../../src/runtime/logbook-text.ts';
+import {
+  chargeText,
+  NOTABLE_WAIT_MS,
+  noteOf,
+  notesAfter,
+  notesText,
+  waitedText,
+} from '../../src/runtime/logbook-text.ts';
 import { exitText, readWait, waitSentence, waitText } from '../../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { Log } from '../platform/log.ts';
@@ -38,6 +45,9 @@ export class EventLog {
   private readonly roster: Roster;
   private wait: TraceRecord | null = null;
   private turn: Turn | null = null;
+  private notes: readonly string[] = [];
+  /** The last reason to rest that was logged since the robot worked or had a turn. */
+  private restNote: string | null = null;
 
   constructor(log: Log, roster: Roster) {
     this.log = log;
@@ -48,10 +58,18 @@ export class EventLog {
     const { event, pad, mono } = record;
     const isCorridor = this.roster.pads.some(({ id, corridor }) => corridor && id === pad);
     this.trackWait(record);
-    if (event === 'body') this.trackBattery(record);
+    if (event === 'body') this.trackBody(record);
     if (event === 'enter' && !isCorridor) this.turn = { fromMs: mono, before: null, after: null };
     if (event === 'exit' && !isCorridor && this.turn) this.endTurn(this.turn, record);
     else reportEvent(this.log, record, `${isCorridor ? 'corridor' : 'pad'} ${pad}`);
+  }
+
+  /** Logs a notable reason to stop working, unless that would repeat the last one. */
+  takeRest(reason: unknown): void {
+    const note = noteOf('restReason', reason);
+    if (note === null || note === this.restNote) return;
+    this.restNote = note;
+    this.log.info(notesText([note]));
   }
 
   private trackWait(record: TraceRecord): void {
@@ -65,8 +83,12 @@ export class EventLog {
       this.log.info(waitedText(String(wait.pad), String(wait.reason), record.mono - wait.mono));
   }
 
-  private trackBattery({ phase, battery }: TraceRecord): void {
+  private trackBody(record: TraceRecord): void {
     const { turn } = this;
+    const { phase, battery } = record;
+    this.notes = notesAfter(this.notes, record);
+    if (phase === 'working' || phase === 'approaching') this.restNote = null;
+    this.takeRest(record.restReason);
     if (turn === null || typeof battery !== 'number') return;
     if (phase === 'charging') turn.before ??= battery;
     if (phase === 'leaving') turn.after = battery;
@@ -79,7 +101,7 @@ export class EventLog {
     // A robot that never docked has gained nothing.
     logExit(
       this.log,
-      chargeText({ pad, before: before ?? after, after, lengthMs, reason }),
+      chargeText({ pad, before: before ?? after, after, lengthMs, reason, notes: this.notes }),
       reason,
     );
   }

@@ -25,6 +25,7 @@ const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
   'charging',
   'contact',
   'hasBattery',
+  'restReason',
   'links',
   'leader',
   'epoch',

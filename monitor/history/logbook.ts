@@ -9,6 +9,7 @@ import {
   commandText,
   NOTABLE_WAIT_MS,
   waitedText,
+  withNotes,
 } from '../../src/runtime/logbook-text.ts';
 import { waitText } from '../../src/runtime/reason-text.ts';
 import { parkedByText } from '../view/format.ts';
@@ -45,6 +46,7 @@ interface StayRow extends Row {
   readonly standby: number | null;
   readonly battery_before: number | null;
   readonly battery_after: number | null;
+  readonly notes: string | null;
 }
 
 interface SpellRow extends Row {
@@ -52,6 +54,7 @@ interface SpellRow extends Row {
   readonly pad: string | null;
   readonly reason: string | null;
   readonly battery: number | null;
+  readonly notes: string | null;
 }
 
 interface CommandRow extends Row, Omit<HistoryCommand, 'by' | 'atMs'> {
@@ -125,9 +128,11 @@ function charges(query: LogbookQuery): LogbookEntry[] {
 
 function stayText(row: StayRow, pad: string, untilMs: number | null): string {
   const { battery_before: before, battery_after: after, reason } = row;
-  if (untilMs === null) return `started a turn on ${pad}${batteryText(before)}`;
+  const notes = notesOf(row);
+  if (untilMs === null) return withNotes(`started a turn on ${pad}${batteryText(before)}`, notes);
   const lengthMs = untilMs - row.at_ms;
-  const text = chargeText({ pad, before, after, lengthMs, reason, isStandby: row.standby === 1 });
+  const isStandby = row.standby === 1;
+  const text = chargeText({ pad, before, after, lengthMs, reason, isStandby, notes });
   return reason === null ? `${text}; the monitor missed the end` : text;
 }
 
@@ -152,7 +157,7 @@ function spells(query: LogbookQuery): LogbookEntry[] {
       severity: isRoutine ? 'info' : 'warning',
       code: reason,
       other: pad,
-      text: spellText(query, row),
+      text: withNotes(spellText(query, row), notesOf(row)),
     };
   });
 }
@@ -193,6 +198,10 @@ function holderText({ statements, toMs }: LogbookQuery, member: string, spell: R
   const reason = command.verb === 'quiesce' ? 'shutdown' : command.reason;
   const parts = [command.asked_by && `by ${command.asked_by}`, reason].filter(Boolean);
   return parts.length === 0 ? '' : ` (${parts.join(': ')})`;
+}
+
+function notesOf({ notes }: StayRow | SpellRow): string[] {
+  return notes?.split(' ') ?? [];
 }
 
 function batteryText(percent: number | null): string {

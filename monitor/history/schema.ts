@@ -25,10 +25,11 @@ CREATE TABLE IF NOT EXISTS frames (
 CREATE INDEX IF NOT EXISTS frames_at ON frames (at_ms);
 
 -- lease_ms: the end of the last reported lease. seen_ms: when the robot was last heard on the pad.
+-- notes, here and in spells: the robot's reasons as in logbook-text.ts, separated by spaces.
 CREATE TABLE IF NOT EXISTS stays (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, lease_ms INTEGER, zone TEXT,
   pad TEXT NOT NULL DEFAULT '', robot TEXT NOT NULL DEFAULT '', epoch INTEGER, counter INTEGER,
-  seen_ms INTEGER, reason TEXT, standby INTEGER, battery_before INTEGER, battery_after INTEGER);
+  seen_ms INTEGER, reason TEXT, standby INTEGER, battery_before INTEGER, battery_after INTEGER, notes TEXT);
 CREATE INDEX IF NOT EXISTS stays_at ON stays (at_ms);
 CREATE INDEX IF NOT EXISTS stays_pad ON stays (pad, at_ms);
 CREATE INDEX IF NOT EXISTS stays_robot ON stays (robot, at_ms);
@@ -55,7 +56,7 @@ CREATE INDEX IF NOT EXISTS alarms_pad ON alarms (pad) WHERE pad IS NOT NULL;
 -- Times in which a member waited, or was on hold, parked or offline. battery: the level at the start.
 CREATE TABLE IF NOT EXISTS spells (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, member TEXT NOT NULL DEFAULT '',
-  kind TEXT NOT NULL DEFAULT '', pad TEXT, reason TEXT, battery INTEGER);
+  kind TEXT NOT NULL DEFAULT '', pad TEXT, reason TEXT, battery INTEGER, notes TEXT);
 CREATE INDEX IF NOT EXISTS spells_at ON spells (at_ms);
 CREATE INDEX IF NOT EXISTS spells_member ON spells (member, at_ms);
 
@@ -142,7 +143,7 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
 
 /** What the files of earlier releases lack. Adding these is routine, and is not reported. */
 const ADDED_LATER =
-  /^(?:passages|spells|commands\.argument|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after))$/;
+  /^(?:passages|spells|spells\.notes|commands\.argument|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after|notes))$/;
 
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {

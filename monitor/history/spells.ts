@@ -1,5 +1,6 @@
 /** Records the spells in which a member waits, is on hold, is parked or is offline. */
 
+import { noteOf } from '../../src/runtime/logbook-text.ts';
 import { isOnCable } from '../view/members.ts';
 import type { PadView, RobotView } from '../view/view.ts';
 import type { HistoryClock } from './clock.ts';
@@ -15,12 +16,16 @@ type Spell = Omit<Activity, 'kind'> & { readonly kind: SpellKind };
 export type SpellKind = Activity['kind'] | 'hold';
 
 /** `sinceMs` is in running time. */
-type OpenSpells = Map<string, Spell & { readonly row: number; readonly sinceMs: number }>;
+type OpenSpells = Map<
+  string,
+  Spell & { readonly row: number; readonly sinceMs: number; note?: string }
+>;
 
 const INSERT =
   'INSERT INTO spells (id, at_ms, member, kind, pad, reason, battery) VALUES (?, ?, ?, ?, ?, ?, ?)';
 /** Takes the duration, which a step of the wall clock cannot change. */
 const END = 'UPDATE spells SET until_ms = at_ms + ? WHERE id = ?';
+const NOTE = 'UPDATE spells SET notes = ? WHERE id = ?';
 const HOLD: Spell = { kind: 'hold' };
 
 export class SpellRecorder {
@@ -67,10 +72,20 @@ export class SpellRecorder {
   take(id: string, member: RobotView | PadView | null, atMs: number): void {
     const battery = member && 'battery' in member ? member.battery : null;
     this.set(this.activities, id, member && activityOf(member), battery, atMs);
+    if (member && 'restReason' in member) this.noteRest(id, member.restReason);
     const reason = member && 'battery' in member ? member.parkedBy : undefined;
     this.set(this.parkings, id, reason ? { kind: 'parked', reason } : null, battery, atMs);
     const isHeld = member !== null && isOnHold(member);
     if (isHeld !== null) this.set(this.holds, id, isHeld ? HOLD : null, battery, atMs);
+  }
+
+  /** The first notable reason stays, because every long rest ends with a low battery. */
+  private noteRest(id: string, reason: unknown): void {
+    const open = this.activities.get(id);
+    const note = noteOf('restReason', reason);
+    if (!open || open.kind === 'offline' || open.note || note === null) return;
+    open.note = note;
+    this.rows.add(NOTE, note, open.row);
   }
 
   private set(

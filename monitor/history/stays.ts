@@ -7,6 +7,7 @@
  * start, so a step of the wall clock cannot change a duration.
  */
 
+import { notesAfter } from '../../src/runtime/logbook-text.ts';
 import type { MemberState } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { RowQueue, Statements } from './rows.ts';
@@ -24,6 +25,10 @@ interface Stay {
   isStandby: boolean;
   batteryBefore: number | null;
   batteryAfter: number | null;
+  notes: readonly string[];
+  /** The events that began and ended the stay, if this hub process saw them. */
+  readonly first?: HistoryEvent['what'];
+  last?: HistoryEvent['what'];
   /** `unseen`: the hub may have missed the docking. `left`: the robot is known to be gone. */
   progress: 'approaching' | 'unseen' | 'docked' | 'left';
   hasExited: boolean;
@@ -33,6 +38,7 @@ interface Stay {
 
 interface Robot {
   battery: number | null;
+  notes: readonly string[];
   /** From the robot's last event. */
   boot: unknown;
   seq: unknown;
@@ -59,7 +65,7 @@ const OFF_PAD_PHASES: ReadonlySet<unknown> = new Set([
 const TIMES = 'until_ms = at_ms + ?, lease_ms = at_ms + ?';
 const UPDATE_PASSAGE = `UPDATE passages SET ${TIMES} WHERE id = ?`;
 const UPDATE_STAY = `UPDATE stays SET ${TIMES}, seen_ms = at_ms + ?, reason = ?, standby = ?,
-  battery_before = ?, battery_after = ? WHERE id = ?`;
+  battery_before = ?, battery_after = ?, notes = ? WHERE id = ?`;
 
 export class StayRecorder {
   private readonly rows: RowQueue;
@@ -87,6 +93,7 @@ export class StayRecorder {
         ...{ seenMs: running(row.seen_ms ?? row.at_ms), reason: row.reason },
         ...{ batteryBefore: row.battery_before, batteryAfter: row.battery_after },
         ...{ isStandby: row.standby === 1, progress: 'unseen', hasExited: false },
+        notes: row.notes?.split(' ') ?? [],
       });
     }
   }
@@ -109,6 +116,7 @@ export class StayRecorder {
     const robot = this.robots.get(from);
     if (robot) this.heard(robot, what, nowMs);
     if (event.event === 'body') this.body(from, what.phase, what.battery, nowMs);
+    if (event.event === 'body') this.takeNotes(from, what);
     if (pad === null) return;
     const last = robot?.stays.get(pad);
     const isSame = what.fence === undefined || last?.fence === String(what.fence);
@@ -122,8 +130,7 @@ export class StayRecorder {
         else this.start(event, pad, zone, nowMs);
         return;
       case 'exit':
-        if (last && isSame)
-          this.exit(last, what.reason === 'restart' ? 'restarted' : what.reason, nowMs);
+        if (last && isSame) this.exit(last, what, nowMs);
         return;
     }
   }
@@ -159,7 +166,7 @@ export class StayRecorder {
         this.rows.add(
           UPDATE_STAY,
           ...[...times, after(stay.seenMs), stay.reason, stay.isStandby ? 1 : null],
-          ...[stay.batteryBefore, stay.batteryAfter, stay.id],
+          ...[stay.batteryBefore, stay.batteryAfter, stay.notes.join(' ') || null, stay.id],
         );
     }
     this.changed.clear();
@@ -186,10 +193,13 @@ export class StayRecorder {
     );
     // A renewal starts a stay only if the hub missed its beginning.
     const battery = event.event === 'enter' ? robot.battery : null;
+    if (event.event !== 'enter') robot.notes = [];
     const stay: Stay = {
       ...{ table, id, fence: String(what.fence), fromMs: nowMs, seenMs: nowMs, untilMs: null },
       ...{ leaseMs: leaseEnd(what, nowMs), batteryBefore: battery, batteryAfter: battery },
       ...{ reason: null, isStandby: false, progress: 'unseen', hasExited: false },
+      notes: [],
+      first: what,
     };
     this.remember(from, pad, stay);
     this.changed.add(stay);
@@ -213,9 +223,11 @@ export class StayRecorder {
     this.changed.add(stay);
   }
 
-  private exit(stay: Stay, reason: unknown, nowMs: number): void {
+  private exit(stay: Stay, what: HistoryEvent['what'], nowMs: number): void {
     if (stay.hasExited) return;
     stay.hasExited = true;
+    stay.last = what;
+    const reason = what.reason === 'restart' ? 'restarted' : what.reason;
     // The robot no longer wanted the charge, and turned around before it docked.
     const isCalledOff = reason === 'done' && stay.progress === 'approaching';
     stay.reason = isCalledOff ? 'called-off' : typeof reason === 'string' ? reason : null;
@@ -293,6 +305,18 @@ export class StayRecorder {
     }
   }
 
+  /** Behind a gateway, a `body` event may arrive after the `exit`, or even after the next `enter`. */
+  private takeNotes(id: string, body: HistoryEvent['what']): void {
+    const robot = this.robot(id);
+    if (!robot) return;
+    robot.notes = notesAfter(robot.notes, body);
+    if (body.phase !== 'charging' && body.phase !== 'leaving') return;
+    const stay = [...robot.stays.values()].findLast(({ table }) => table === 'stays');
+    if (!stay || !isDuring(stay, body)) return;
+    stay.notes = [...new Set([...stay.notes, ...robot.notes])];
+    this.changed.add(stay);
+  }
+
   private onPad(stay: Stay, phase: string, battery: number | null, nowMs: number): void {
     // After a gap in the renewals, this may be a later charge whose beginning was missed.
     if (stay.leaseMs !== null && stay.leaseMs < nowMs) return;
@@ -310,7 +334,7 @@ export class StayRecorder {
   private robot(id: string): Robot | null {
     const known = this.robots.get(id);
     if (known || this.robots.size >= MAX_ROBOTS) return known ?? null;
-    const robot = { battery: null, boot: undefined, seq: undefined, stays: new Map() };
+    const robot = { battery: null, notes: [], boot: undefined, seq: undefined, stays: new Map() };
     this.robots.set(id, robot);
     return robot;
   }
@@ -336,10 +360,18 @@ interface StayRow {
   readonly standby: number | null;
   readonly battery_before: number | null;
   readonly battery_after: number | null;
+  readonly notes: string | null;
 }
 
 function isOpen({ untilMs, progress }: Stay): boolean {
   return untilMs === null && progress !== 'left';
+}
+
+function isDuring(stay: Stay, { boot, seq }: HistoryEvent['what']): boolean {
+  const { first, last } = stay;
+  if (first && first.boot === boot && Number(seq) < Number(first.seq)) return false;
+  if (!stay.hasExited) return stay.progress !== 'left';
+  return last?.boot === boot && Number(seq) < Number(last?.seq);
 }
 
 /** An approach begins with the admission. A later one follows a slip off the contacts. */

@@ -79,6 +79,7 @@ export const readState = read.fields<MemberState>({
   runSeconds: read.count,
   chargeSeconds: read.count,
   working: read.flag,
+  restReason: (value) => read.word(value) ?? null,
   waiting: read.orNull(waiting),
   waking: read.flag,
   boot: read.count,

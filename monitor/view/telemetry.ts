@@ -91,6 +91,8 @@ export interface MemberState {
   readonly chargeSeconds?: number;
   /** The robot is in a queue, but keeps working. */
   readonly working?: boolean;
+  /** Why a robot in a queue has stopped working. Null if it is invalid. */
+  readonly restReason?: string | null;
   readonly waiting?: WaitReport | null;
   readonly waking?: boolean;
   readonly boot?: number;

@@ -100,6 +100,8 @@ export interface RobotView extends MemberView {
   readonly held: boolean;
   /** `operator` or `schedule`. Present in any phase while the robot has been told to park. */
   readonly parkedBy?: string;
+  /** `long-wait` or `outage`. Present while the robot has stopped working to save its battery. */
+  readonly restReason?: string;
   /** Present while the robot is charged, and stays docked only because it is idle. */
   readonly standby?: true;
   /** The learned times to use up a full battery at work, and to charge an empty one. */

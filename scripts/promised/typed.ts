@@ -94,10 +94,12 @@ function events(project: Project, walker: TypeWalker): string[] {
   const variants = unions.flatMap((union) => (union.isUnionType() ? union.getTypes() : [union]));
   return variants.flatMap((variant) => {
     const fields = walker.properties(variant);
-    const { event, reason } = Object.fromEntries(fields);
+    const event = fields.get('event');
     const details = [
       ...[...fields.keys()].map((field) => (field === 'untilMs' ? 'until' : field)),
-      ...(reason ? walker.lines(reason, 'reason') : []),
+      ...[...fields].flatMap(([key, type]) =>
+        /reason$/i.test(key) ? walker.lines(type, key) : [],
+      ),
     ];
     const names = event!.isUnionType() ? event!.getTypes() : [event!];
     return names.flatMap((name) =>

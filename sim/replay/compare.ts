@@ -1,4 +1,5 @@
 /** Compares the records of a trace with those of a replay, ignoring their stamps. */
+import { REASON_KEYS } from '../../src/runtime/logbook-text.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
 /** A record without its stamp, but with its boot number. */
@@ -26,15 +27,21 @@ const MESSAGE_FIELDS: ReadonlyMap<unknown, string> = new Map([
   ['reply', 'error'],
 ]);
 
+/** By event: the fields that older releases did not record. */
+const LATER_FIELDS: ReadonlyMap<unknown, readonly string[]> = new Map([
+  ...[...MESSAGE_FIELDS.keys()].map((event) => [event, ['code']] as const),
+  ['body', REASON_KEYS],
+]);
+
 /** Whether a replayed record matches the recorded one, apart from the wording of its message. */
 export function matchesRecord(recorded: UnstampedRecord, replayed: UnstampedRecord): boolean {
   const field = MESSAGE_FIELDS.get(recorded.event);
-  if (field === undefined) return isSame(recorded, replayed);
+  const later = LATER_FIELDS.get(recorded.event);
+  if (later === undefined) return isSame(recorded, replayed);
   const comparable: Record<string, unknown> = { ...replayed };
-  if (typeof recorded[field] === 'string' && typeof replayed[field] === 'string')
+  if (field && typeof recorded[field] === 'string' && typeof replayed[field] === 'string')
     comparable[field] = recorded[field];
-  // Older releases recorded alarms without a code.
-  if (!('code' in recorded)) delete comparable.code;
+  if (!later.some((key) => key in recorded)) for (const key of later) delete comparable[key];
   return isSame(recorded, comparable);
 }
 

@@ -2,7 +2,7 @@
  * Charges, waits and commands in an owner's words, shared by the members' logs and the monitor's
  * logbook. Each text omits its subject, which is the robot or pad.
  */
-import type { OrderName, WaitReason } from '../roles/index.ts';
+import type { OrderName, Reasons, WaitReason } from '../roles/index.ts';
 import { formatDuration } from './format.ts';
 import { exitText, waitText } from './reason-text.ts';
 
@@ -11,6 +11,77 @@ export const NOTABLE_WAIT_MS = 5000;
 
 /** The sender of a VDA 5050 action, and the `transaction` of the reply that reports it. */
 export const FLEET_MANAGER = 'VDA 5050';
+
+/** The reasons for a robot's decisions that tell an owner something. All others are omitted. */
+const NOTES: { readonly [Key in keyof Reasons]-?: { [_ in Reasons[Key] & string]?: string } } = {
+  requestReason: {
+    early: 'asked early to allow for the wait and the drive',
+    job: 'needed more charge for its next job',
+    'top-up': 'used a spare pad to top up',
+  },
+  padReason: { 'others-failed': 'avoided a pad that had failed or was out of service' },
+  restReason: {
+    'long-wait': 'stopped working early so that its battery would outlast the queue',
+    outage: 'stopped working to save its battery while no pad worked',
+  },
+  leaveReason: {
+    share: 'left early for a robot that would have run empty',
+    'give-way': 'left early for a robot that needed the pad more',
+    called: 'left early for a job',
+    limit: 'left because its battery took no more charge',
+  },
+};
+
+export const REASON_KEYS: readonly string[] = Object.keys(NOTES);
+
+/** A note names one row of `NOTES`, as in `leaveReason:share`. The history stores these names. */
+const NOTE_TEXTS: ReadonlyMap<string, string> = new Map(
+  Object.entries(NOTES).flatMap(([key, texts]) =>
+    Object.entries(texts).map(([reason, text]) => [`${key}:${reason}`, text]),
+  ),
+);
+
+/** Null for an ordinary, unknown or invalid reason. */
+export function noteOf(key: string, reason: unknown): string | null {
+  return typeof reason === 'string' && NOTE_TEXTS.has(`${key}:${reason}`)
+    ? `${key}:${reason}`
+    : null;
+}
+
+/** The notes on a robot's current request or turn, after one more `body` event. */
+export function notesAfter(
+  notes: readonly string[],
+  body: Readonly<Record<string, unknown>>,
+): readonly string[] {
+  const added = REASON_KEYS.flatMap((key) => noteOf(key, body[key]) ?? []);
+  switch (body.phase) {
+    case 'requesting':
+      return added;
+    case 'waiting':
+    case 'approaching':
+      return notes;
+    case 'charging':
+      // A top-up may have become a needed charge in the queue.
+      return [...new Set([...notes.filter((note) => note !== 'requestReason:top-up'), ...added])];
+    case 'leaving':
+      return [...new Set([...notes, ...added])];
+    default:
+      return [];
+  }
+}
+
+/** `used a spare pad to top up, and left early for a job`. Empty without a known note. */
+export function notesText(notes: readonly string[]): string {
+  const texts = [...NOTE_TEXTS].flatMap(([note, text]) => (notes.includes(note) ? text : []));
+  return texts
+    .map((text, at) => (at > 0 && at === texts.length - 1 ? `and ${text}` : text))
+    .join(', ');
+}
+
+export function withNotes(text: string, notes: readonly string[]): string {
+  const more = notesText(notes);
+  return more ? `${text}; it ${more}` : text;
+}
 
 export interface ChargeSummary {
   readonly pad: string;
@@ -22,12 +93,15 @@ export interface ChargeSummary {
   readonly reason: string | null;
   /** The robot stayed docked after it was full, so `lengthMs` is not its charging time. */
   readonly isStandby?: boolean;
+  readonly notes?: readonly string[];
 }
 
 /** `charged from 41 to 90 % in 22 min on p1` */
 export function chargeText(charge: ChargeSummary): string {
-  const { reason } = charge;
-  const stay = stayText(charge);
+  const { reason, notes = [] } = charge;
+  // If this turn has failed too, the robot may be at fault, and not the pad that it avoided.
+  const shown = reason === 'done' ? notes : notes.filter((note) => !note.startsWith('padReason:'));
+  const stay = withNotes(stayText(charge), shown);
   return reason === null || reason === 'done'
     ? stay
     : `${stay}; the turn ended because ${endText(reason)}`;

@@ -4,6 +4,7 @@
  * timestamps of the sender's own clock.
  */
 import {
+  type AlarmCode,
   alarmRecord,
   alarmText,
   isRobot,
@@ -64,10 +65,15 @@ function withAlarms(
   return Array.isArray(alarms) ? { ...state, alarms: alarms.filter(isFields).map(convert) } : state;
 }
 
+/** A gateway of release 0.4.0 cannot restore the texts of these alarms. */
+const LATER_CODES: readonly AlarmCode[] = ['gauge-stuck', 'contacts-failed', 'charge-interrupted'];
+
 /** The first alarm's text is in `alarm`, and most others follow from the code. */
 function packAlarm(alarm: PlainFields, index: number): PlainFields {
   const { reason: _, ...rest } = alarm;
-  return index > 0 && alarmRecord(String(alarm.code)).isSummary ? alarm : rest;
+  const code = String(alarm.code);
+  const needsText = alarmRecord(code).isSummary || LATER_CODES.includes(code as never);
+  return index > 0 && needsText ? alarm : rest;
 }
 
 function packPad(roster: Roster, index: PadIndex, pad: Plain): Plain {

@@ -10,6 +10,7 @@ import type { MemberIndex, Roster } from '../../../src/protocol/index.ts';
 import type { Timeline } from '../../../src/radio/timeline.ts';
 import { REPORT_PIECE_BYTES } from '../../../src/radio/transmit.ts';
 import type { FrameCounts } from '../../../src/runtime/frame-counts.ts';
+import { noteOf, REASON_KEYS } from '../../../src/runtime/logbook-text.ts';
 import { readWait } from '../../../src/runtime/reason-text.ts';
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { equalBytes } from '../../../src/wire/bytes.ts';
@@ -79,7 +80,10 @@ export class ReportSource {
 
   /** Queues an event for the event topic. */
   note(record: TraceRecord): void {
-    this.events.push({ record, sinceMs: this.options.timeline.nowMs });
+    this.events.push({
+      record: withoutOrdinaryReasons(record),
+      sinceMs: this.options.timeline.nowMs,
+    });
     this.plan();
   }
 
@@ -123,7 +127,7 @@ export class ReportSource {
   private beginState(nowMs: number): boolean {
     const { describe, times, roster, self } = this.options;
     this.changedSince = false;
-    const state = describe();
+    const state = withoutOrdinaryReasons(describe());
     const encode = (fields: typeof state) =>
       this.encode('state', [packState(roster, self, fields)]);
     const bytes = encode(withoutCountdown(state));
@@ -209,6 +213,15 @@ export class ReportSource {
       if (this.isUp) wake();
     });
   }
+}
+
+/** Reasons travel as text, so only those that the logbook shows are worth air time. */
+function withoutOrdinaryReasons<Fields extends object>(fields: Fields): Fields {
+  return Object.fromEntries(
+    Object.entries(fields).filter(
+      ([key, value]) => !REASON_KEYS.includes(key) || noteOf(key, value),
+    ),
+  ) as Fields;
 }
 
 /** A second less to wait is not worth air time: the monitor counts down by itself. */

@@ -102,6 +102,8 @@ export interface RobotFacts extends MemberFacts {
   charging: boolean | null;
   held: boolean;
   parkedBy: string | null;
+  /** As reported, so it may be anything. */
+  restReason: unknown;
   /** When its parking last ended. The statistics count a wait only from then on. */
   resumedAtMs: number;
   standby: boolean;
@@ -293,6 +295,7 @@ export function newRobot(id: string, expected: boolean): RobotFacts {
     charging: null,
     held: false,
     parkedBy: null,
+    restReason: null,
     resumedAtMs: 0,
     standby: false,
     working: false,

@@ -154,6 +154,10 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
     }
     case 'no-charge':
       return { ...plain, causes: [mixUpId(robot), `member-alarm:${alarm.pad}:no-charge`] };
+    case 'gauge-stuck':
+    case 'contacts-failed':
+      // The pad works, so the alarm belongs neither on its card nor in its logbook.
+      return { ...plain, pad: null, causes: [mixUpId(robot)] };
     case 'dock-missed':
     case 'approach-timeout': {
       const pad = pads.get(alarm.pad ?? '');

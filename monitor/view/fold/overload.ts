@@ -4,7 +4,7 @@ import { isOnCable } from '../members.ts';
 import type { Condition } from './alarm-board.ts';
 import { NO_SUBJECT } from './alarm-context.ts';
 import { isDown, isUnconfirmed, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
-import { alarmOf, FAILED_TURN_CODES } from './take-alarms.ts';
+import { alarmOf, DEFECT_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
 import { NEEDS_ACTION_GRACE_MS } from './wait-conditions.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
@@ -13,9 +13,7 @@ const HOLD_MS = 30 * 60_000;
 
 export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
   if (![...members].some((one) => one.kind === 'robots' && one.waiting)) return null;
-  const robots = zone.robots.filter(
-    (robot) => !isDown(robot) && !robot.held && !robot.parkedBy && !isOnCable(robot),
-  );
+  const robots = zone.robots.filter(needsPads);
   const pads = zone.pads.filter(({ corridor }) => !corridor);
   const queued = robots.filter(({ waiting }) => waiting?.reason === 'queue');
   const failed = pads.filter((pad) => hasFailed(pad, queued, zone));
@@ -49,10 +47,16 @@ export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condit
   };
 }
 
+/** More pads would not help a robot with a defect, however long it waits. */
+function needsPads(robot: RobotFacts): boolean {
+  if (isDown(robot) || robot.held || robot.parkedBy || isOnCable(robot)) return false;
+  return !alarmOf(robot, ...DEFECT_CODES);
+}
+
 /** A robot's alarm about a pad ends with its next charge, but it then still avoids that pad. */
 function hasFailed(pad: PadFacts, queued: readonly RobotFacts[], zone: ZoneAnalysis): boolean {
   const isBlamed = (robot: RobotFacts): boolean =>
-    alarmOf(robot, ...FAILED_TURN_CODES)?.pad === pad.id;
+    alarmOf(robot, ...SUSPECT_PAD_CODES)?.pad === pad.id;
   if (zone.obstacleAt(pad) !== null || zone.robots.filter(isBlamed).length > 1) return true;
   if (pad.occupant || queued.some(({ waiting }) => waiting!.pad === pad.id)) return false;
   return queued.filter((robot) => zone.padsOf(robot).includes(pad)).length > zone.pads.length;

@@ -23,13 +23,13 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   LEFT_ON_PAD,
 ];
 export const UNREACHED_CODES = ['dock-missed', 'approach-timeout'] as const;
+const NO_GAIN_CODES = ['no-charge', 'charger-weak', 'gauge-not-rising'] as const;
+/** The pad may be to blame for the robot's failed turn. */
+export const SUSPECT_PAD_CODES = [...NO_GAIN_CODES, ...UNREACHED_CODES] as const;
+/** The robot is to blame, because the pad charges others. */
+export const DEFECT_CODES = ['gauge-stuck', 'contacts-failed'] as const;
 /** The robot's last turn ended without a charge. */
-export const FAILED_TURN_CODES = [
-  'no-charge',
-  'charger-weak',
-  'gauge-not-rising',
-  ...UNREACHED_CODES,
-] as const;
+export const FAILED_TURN_CODES = [...SUSPECT_PAD_CODES, ...DEFECT_CODES] as const;
 export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn', 'held-on-pad'] as const;
 
 /** The member's alarm with one of these codes, according to its state. */
@@ -71,7 +71,7 @@ function isAboutOtherPad(
   { from, code, pad }: ListedAlarm,
   { lastPad, visit }: RobotFacts,
 ): boolean {
-  const isFailure = from === 'state' && FAILED_TURN_CODES.includes(code as never);
+  const isFailure = from === 'state' && SUSPECT_PAD_CODES.includes(code as never);
   return isFailure && pad !== undefined && pad !== (lastPad ?? visit?.pad ?? pad);
 }
 
@@ -88,8 +88,13 @@ function list(
 ): void {
   const isLive = ({ untilMs = atMs }: (typeof given)[number]) => untilMs >= atMs;
   const known = new Map(member.alarms.filter(isLive).map(({ code, id }) => [code, id]));
+  // A robot's defect explains why it gained nothing, on any pad.
+  const hasDefect = given.some(
+    ({ from, code }) => from === 'state' && DEFECT_CODES.includes(code as never),
+  );
   const alarms = given
     .filter(isLive)
+    .filter(({ code }) => !hasDefect || !NO_GAIN_CODES.includes(code as never))
     .filter((alarm, at, all) => all.findIndex((other) => isSame(alarm, other)) === at)
     .slice(0, MAX_ALARMS);
   const plainId = `member-alarm:${member.id}`;

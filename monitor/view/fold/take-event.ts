@@ -21,7 +21,7 @@ import {
 import { takeAlarmEvent } from './take-alarms.ts';
 import { markPadsDirty, setLeader, setPhase } from './take-state.ts';
 import { applyTokenReport, isGuard, setGrant } from './token.ts';
-import { beginRequest, endRequest, endRequestByPhase } from './waits.ts';
+import { beginRequest, endRequest, endRequestByPhase, isAsking } from './waits.ts';
 
 /** A robot's entry onto a pad, for the statistics. */
 export interface Entry {
@@ -86,6 +86,7 @@ function takeRobotEvent(
   switch (event.event) {
     case 'body':
       takeBody(registry, robot, event, atMs);
+      if (event.phase === robot.phase && !isAsking(robot)) robot.restReason = event.restReason;
       break;
     case 'request': {
       const urgency = typeof event.urgency === 'number' ? event.urgency : null;

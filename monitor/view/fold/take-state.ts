@@ -185,6 +185,8 @@ function takeRobot(
   // The age of a retained countdown is unknown.
   takeWaitReport(robot, waiting && retained ? { ...waiting, secondsLeft: null } : waiting, atMs);
   if (!retained && isOlder(robot, mono, atMs)) return;
+  // A parked robot gives its reason only in the `body` event.
+  if (phase !== 'parked' || robot.phase !== 'parked') robot.restReason = state.restReason;
   robot.battery = battery;
   setPhase(robot, phase, atMs, !retained && robot.phase !== null);
 }

@@ -1,4 +1,5 @@
 /** Converts the fold's internal records to the public views of view.ts. */
+import { noteOf } from '../../../src/runtime/logbook-text.ts';
 import { type NameOf, withNames } from '../members.ts';
 import type { MemberView, PadView, RobotView, ZoneView } from '../view.ts';
 import {
@@ -73,6 +74,7 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
     charging,
     held,
     ...(robot.parkedBy !== null && { parkedBy: robot.parkedBy }),
+    ...(noteOf('restReason', robot.restReason) && { restReason: String(robot.restReason) }),
     ...(robot.standby && phase === 'charging' && { standby: true }),
     ...(robot.runSeconds !== undefined && { runSeconds: robot.runSeconds }),
     ...(robot.chargeSeconds !== undefined && { chargeSeconds: robot.chargeSeconds }),

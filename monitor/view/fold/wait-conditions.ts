@@ -6,7 +6,7 @@ import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
 import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
 import { radioId } from './radio-conditions.ts';
-import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
+import { alarmOf, DEFECT_CODES, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 
@@ -50,17 +50,25 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
     pad: pad?.id ?? null,
     text: `${id} ${state} ${left}`,
     mend: batteryAdvice(robot, isWaiting, zone),
-    causes: robot.held ? [] : [...causesOfWait(robot, zone), `pads-overloaded:${robot.zone}`],
+    causes: causesOfLowBattery(robot, zone),
     mode: isServed || isUnconfirmed(robot) ? 'unconfirmed' : undefined,
     graceMs: isWaiting || zone.context.isSnapshot ? 0 : PARKED_GRACE_MS,
     holdMs: 3000,
   };
 }
 
+function causesOfLowBattery(robot: RobotFacts, zone: ZoneAnalysis): string[] {
+  if (robot.held) return [];
+  if (alarmOf(robot, ...DEFECT_CODES)) return faultOrAlarmIds(robot, ...DEFECT_CODES);
+  return [...causesOfWait(robot, zone), `pads-overloaded:${robot.zone}`];
+}
+
 function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis): string {
   const { id, waiting, held } = robot;
   if (held) return `${id} is on hold and does not request a pad. Run "roost resume ${id}".`;
   const byHand = `Charge ${id} by hand if it does not get a charge soon.`;
+  const defect = alarmOf(robot, ...DEFECT_CODES);
+  if (defect) return `${defect.fix} ${byHand}`;
   const obstacles = zone.obstaclesFor(robot).map(({ text }) => text);
   if (obstacles.length > 0) return `${id} has no pad to use: ${formatList(obstacles)}. ${byHand}`;
   if (failedTurnOf(robot)) return `Its last turn failed, and it retries automatically. ${byHand}`;
@@ -111,7 +119,13 @@ function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   const obstacles = [pad && zone.obstacleAt(pad), ...zone.obstaclesFor(robot)];
   return [
-    ...faultOrAlarmIds(robot, ...FAILED_TURN_CODES, 'wrong-pad', 'charge-paused'),
+    ...faultOrAlarmIds(
+      robot,
+      ...FAILED_TURN_CODES,
+      'wrong-pad',
+      'charge-paused',
+      'charge-interrupted',
+    ),
     radioId(robot),
     ...obstacles.flatMap((obstacle) => obstacle?.causes ?? []),
     ...causesOfSilence(robot.waiting?.reason, zone),

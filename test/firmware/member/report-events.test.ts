@@ -132,3 +132,23 @@ test('a failed assertion is logged once, however often it repeats', () => {
     `"internal error: Roost assumed that a timer has a time. The member continues; please report this as a bug [assertion-failed]"`,
   );
 });
+
+test('a robot logs the reasons for unusual decisions, and a lasting outage only once', () => {
+  const log = loggedAll(
+    ['body', { phase: 'parked', restReason: 'outage' }],
+    ['body', { phase: 'requesting', requestReason: 'low' }],
+    ['body', { phase: 'parked', restReason: 'outage' }],
+    ['body', { phase: 'requesting', requestReason: 'job', padReason: 'soonest' }],
+    ['enter', { mono: 0 }],
+    ['body', { phase: 'charging', battery: 40, requestReason: 'job' }],
+    ['body', { phase: 'leaving', battery: 70, leaveReason: 'limit' }],
+    ['exit', { mono: 600_000, reason: 'done' }],
+  );
+  expect(log.split('\n')).toMatchInlineSnapshot(`
+    [
+      "info stopped working to save its battery while no pad worked",
+      "info admitted to pad p1",
+      "info charged from 40 to 70 % in 10 min on p1; it needed more charge for its next job, and left because its battery took no more charge",
+    ]
+  `);
+});

@@ -332,3 +332,90 @@ describe.each(['fault', 'alarm'])("a program's %s", (key) => {
     expect(logged(stage)).toEqual([1, 2, 3, 4, 5].map(errorAt));
   });
 });
+
+describe('reasons for decisions', () => {
+  const ORDINARY = 'charged from 40 to 70 % in 10 min on p1';
+
+  /** One turn of r1, with these keys in its `body` events. With `isLate`, they follow the `exit`. */
+  async function charge(stage: HubStage, [request, dock, leave]: object[], isLate = false) {
+    const seq = stage.nowMs - START_MS;
+    const turn = { pad: 'p1', fence: [2, seq] };
+    const late: object[] = [];
+    const body = (fields: object) =>
+      isLate ? late.push(fields) : stage.event('r1', 'body', fields);
+    stage.state('r1', { phase: 'working', battery: 40 });
+    body({ seq, phase: 'requesting', battery: 40, ...request });
+    stage.event('r1', 'enter', { seq: seq + 1, ...turn, until: seq + 30 * MINUTE_MS });
+    body({ seq: seq + 2, phase: 'charging', battery: 40, ...dock });
+    await remain(stage, 10, { phase: 'charging', battery: 70 });
+    body({ seq: seq + 3, phase: 'leaving', battery: 70, ...leave });
+    stage.event('r1', 'exit', { seq: seq + 4, ...turn, reason: 'done' });
+    for (const fields of late) stage.event('r1', 'body', fields);
+    await remain(stage, 1, { phase: 'working', battery: 70 });
+  }
+
+  test('a charge gives its unusual reasons, even if a gateway delays them', async () => {
+    const [stage, delayed] = [connected(), connected()];
+    const topUp = { requestReason: 'top-up' };
+    const low = { requestReason: 'low' };
+    for (const turn of [
+      [{ requestReason: 'early', padReason: 'others-failed' }, low, { leaveReason: 'share' }],
+      [topUp, topUp, { leaveReason: 'called' }],
+      [topUp, low, { leaveReason: 'give-way' }],
+      [{ ...low, padReason: 'soonest' }, low, { leaveReason: 'full' }],
+    ]) {
+      await charge(stage, turn);
+      await charge(delayed, turn, true);
+    }
+    expect(texts(stage, 'r1').reverse()).toMatchInlineSnapshot(`
+      [
+        "charged from 40 to 70 % in 10 min on p1; it asked early to allow for the wait and the drive, avoided a pad that had failed or was out of service, and left early for a robot that would have run empty",
+        "charged from 40 to 70 % in 10 min on p1; it used a spare pad to top up, and left early for a job",
+        "charged from 40 to 70 % in 10 min on p1; it left early for a robot that needed the pad more",
+        "charged from 40 to 70 % in 10 min on p1",
+      ]
+    `);
+    expect(texts(delayed, 'r1')).toEqual(texts(stage, 'r1'));
+  });
+
+  test('the reasons of a turn that the monitor missed are not added to the previous one', async () => {
+    const stage = connected();
+    await charge(stage, []);
+    stage.event('r1', 'body', { seq: 99, phase: 'leaving', leaveReason: 'share' });
+    await stage.wait(1000);
+    expect(texts(stage, 'r1')).toEqual([ORDINARY]);
+  });
+
+  test.each([['constructor'], ['<b>\u001b[2J'], [['share']], [{ toString: 1 }], [7], [null]])(
+    'the reason %j is ignored',
+    async (value) => {
+      const stage = connected();
+      const keys = {
+        requestReason: value,
+        padReason: value,
+        restReason: value,
+        leaveReason: value,
+      };
+      await remain(stage, 1, { phase: 'parked', ...keys });
+      await charge(stage, [keys, keys, keys]);
+      expect(texts(stage, 'r1')).toEqual([ORDINARY, 'parked for 1 min']);
+    },
+  );
+
+  test('a wait or a stop says why the robot saved its battery', async () => {
+    const stage = connected();
+    const queued = { phase: 'waiting', waiting: { pad: 'p1', reason: 'queue', position: 3 } };
+    for (const restReason of [undefined, 'long-wait', 'low'])
+      await remain(stage, 10, { ...queued, restReason });
+    stage.event('r1', 'body', { phase: 'parked', restReason: 'outage' });
+    await remain(stage, 5, { phase: 'parked' });
+    await remain(stage, 5, { ...queued, restReason: 'low' });
+    expect(texts(stage, 'r1').reverse()).toMatchInlineSnapshot(`
+      [
+        "waited 30 min in the queue for p1; it stopped working early so that its battery would outlast the queue",
+        "parked for 5 min; it stopped working to save its battery while no pad worked",
+        "waiting in the queue for p1",
+      ]
+    `);
+  });
+});

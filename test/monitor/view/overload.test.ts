@@ -65,3 +65,11 @@ test.each([
     expect(alarms.some((alarm) => alarm.startsWith('long-stay'))).toBe(isAlarm);
   },
 );
+
+test.each(['gauge-stuck', 'contacts-failed'])(
+  'robots that wait with %s need no more pads',
+  (code) => {
+    const alarms = queueFor(['p1'], 2, { alarm: code, alarms: [{ code, pad: 'p1' }] })(10);
+    expect(alarms.map((alarm) => alarm.split(':')[0])).toEqual([code, code, code]);
+  },
+);

@@ -1,5 +1,5 @@
 /** Alarms that relate several visits, or the reports of a robot and two pads. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { Stage, THREE_AND_A_PAD } from './stage.ts';
 
 const BLOCKED = { phase: 'free', contact: true, ...alarm('pad-blocked') };
@@ -68,4 +68,29 @@ test('a pad that has admitted the robot on its contacts is no longer blocked', (
   const stage = twoPads().event('p1', 'alarm', { code: 'pad-blocked', reason: 'blocked' });
   expect(causesOf(stage.at(1))).toEqual(['pad-blocked']);
   expect(causesOf(stage.state('p1', { phase: 'leased', contact: true }).at(5))).toEqual([]);
+});
+
+describe.each(['gauge-stuck', 'contacts-failed'])('%s', (code) => {
+  test.each(['p1', 'p2'])('on p1 ends the suspicion of %s', (pad) => {
+    const stage = twoPads();
+    for (const id of ['r1', 'r2'])
+      stage.state(id, { phase: 'working', ...alarm('no-charge', pad) });
+    expect(causesOf(stage.at(5))).toEqual(['pad-not-charging']);
+    for (const [id, seconds] of [
+      ['r1', 10],
+      ['r2', 1000],
+    ] as const)
+      dock(stage, id, 'p1', seconds).state(id, { phase: 'working', ...alarm(code, 'p1') });
+    expect(stage.at(1100).view.alarms).toMatchObject([
+      { code, member: 'r1', pad: null },
+      { code, member: 'r2', pad: null },
+    ]);
+  });
+
+  test('explains a critical battery, and clears when the robot charges on any pad', () => {
+    const stage = twoPads().state('r1', { phase: 'parked', battery: 0, ...alarm(code, 'p1') });
+    expect(stage.at(1).at(20).view.alarms).toHaveLength(2);
+    expect(causesOf(stage)).toEqual([code]);
+    expect(causesOf(dock(stage, 'r1', 'p2', 30).at(100))).toEqual([]);
+  });
 });

@@ -16,6 +16,17 @@ test.each([
   [false, { event: 'reply', ticket: 1, error: 'x' }, { event: 'reply', ticket: 2, error: 'x' }],
   [false, { event: 'reply', ticket: 1, error: null }, { event: 'reply', ticket: 1, error: 'x' }],
   [false, { event: 'reply', ticket: 1, error: 'x' }, { event: 'reply', ticket: 1, error: null }],
+  [
+    true,
+    { event: 'body', phase: 'leaving' },
+    { event: 'body', phase: 'leaving', leaveReason: 'full' },
+  ],
+  [
+    false,
+    { event: 'body', phase: 'fault' },
+    { event: 'body', phase: 'leaving', leaveReason: 'full' },
+  ],
+  [false, { event: 'body', leaveReason: 'share' }, { event: 'body', leaveReason: 'full' }],
   [false, { event: 'exit', reason: 'done' }, { event: 'exit', reason: 'lease-over' }],
 ])('%s: recorded %j, replayed %j', (matches, recorded, replayed) => {
   expect(matchesRecord(recorded, replayed)).toBe(matches);

@@ -19,3 +19,8 @@ test('an unknown reason or command stays readable, even if objects have a proper
 test('a failed acknowledgement is named in the words of the page', () => {
   expect(commandText({ verb: 'looked', by: null, reason: null }, 'got no reply')).toMatchSnapshot();
 });
+
+test('a failed turn does not blame another pad', () => {
+  const failed = { ...CHARGE, after: 41, reason: 'no-charge' };
+  expect(chargeText({ ...failed, notes: ['padReason:others-failed'] })).toBe(chargeText(failed));
+});

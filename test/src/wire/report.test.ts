@@ -452,6 +452,17 @@ describe('the alarms of a state', () => {
     expect(carried(alarms)).toEqual(alarms);
   });
 
+  it.each(['gauge-stuck', 'contacts-failed', 'charge-interrupted'])(
+    'include the text of %s, which a released gateway does not know',
+    (code) => {
+      const alarms = [
+        { code: 'battery-critical', reason: 'low' },
+        { code, reason: 'its own text' },
+      ];
+      expect(carried(alarms)).toEqual(alarms);
+    },
+  );
+
   it('fit one report when a robot has one of every topic', () => {
     const codes = ['blocking-pad', 'program-alarm', 'battery-critical', 'gauge-not-rising'];
     codes.push('approach-timeout', 'gauge-biased', 'dock-signal-erratic', 'wire-version-mismatch');

@@ -272,3 +272,14 @@ it('whatever happens: pieces are in order, small, and make whole reports', () =>
     { numRuns: 200 },
   );
 });
+
+it('reports carry only the reasons that the logbook shows', () => {
+  const stage = started();
+  stage.state = stateOf({ phase: 'waiting', restReason: 'low' });
+  stage.source.changed();
+  stage.source.note(record('body', { requestReason: 'early', padReason: 'soonest' }));
+  const reports = stage.run(TIMES.reportEveryMs).take();
+  const fields = reports.flatMap((bytes) => Object.entries(codec.decode(bytes)!.fields[0]!));
+  expect(reports).toHaveLength(2);
+  expect(fields.filter(([key]) => key.endsWith('Reason'))).toEqual([['requestReason', 'early']]);
+});
