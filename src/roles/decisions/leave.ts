@@ -141,8 +141,10 @@ function limitOf(
   // Even the shortest visit must be worth its docking, and a jump of the gauge does not show that.
   const worthwhile = (firstPercent ?? 0) + WORTHWHILE_PERCENT;
   const worthwhileMs = mayGain ? battery.chargeMs(pad.pad, firstPercent ?? 0, worthwhile) : null;
-  const shortestMs = Math.max(worthwhileMs ?? fallenMs - sinceMs, MIN_TRIPS * (trips.usualMs ?? 0));
-  const isCreeping = (percent ?? 0) < worthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
+  const isWorthwhile = (percent ?? 0) >= worthwhile;
+  const guessMs = mayGain && isWorthwhile ? 0 : fallenMs - sinceMs;
+  const shortestMs = Math.max(worthwhileMs ?? guessMs, MIN_TRIPS * (trips.usualMs ?? 0));
+  const isCreeping = !isWorthwhile && pad.atMs - sinceMs > MAX_STALL_MS;
   // The robot's own need counts only while its visit makes progress.
   const ownMs = mayGain && !isCreeping && !defect ? lastsMs(situation, percent) : null;
   const sharedAtMs = Math.max(sinceMs + Math.min(shortestMs, MAX_STALL_MS), sharesAtMs(ownMs));
