@@ -99,7 +99,7 @@ test('a dead charger is detected with every gauge', () => {
       "smooth 2 3 21 6",
       "stepped 2 2 93 46",
       "voltage 2 6 53 87",
-      "noisy 2 4 55 34",
+      "noisy 2 4 79 34",
       "intermittent 2 3 21 6",
       "stepped 25 2 2 213 183",
     ]

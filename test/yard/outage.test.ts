@@ -198,9 +198,7 @@ test.each(['p1 is off for ten minutes', 'p1 loses its disk', 'p1 has a fault', '
     }
     yard.run(70 * MINUTE_MS);
     expect(yard.swarm.failure).toBeNull();
-    // A faulty pad still renews the lease, so the robot waits for the current to return.
-    const dockings = what === 'p1 has a fault' ? 1 : 2;
-    expect(yard.swarm.outcomes.total).toMatchObject({ dockings, chargesCompleted: 1 });
+    expect(yard.swarm.outcomes.total).toMatchObject({ dockings: 2, chargesCompleted: 1 });
     expect(bodyOf(robot).batteryPercent).toBeGreaterThan(85);
   },
 );
@@ -247,6 +245,8 @@ test.each(['controller', 'robots'] as const)(
     yard.run(30 * MINUTE_MS);
     // A BEAT every 1.2 s, and for each pad an ENTER with its answers every 10 s.
     const answers = guard === 'robots' ? 9 : 1;
-    expect((frames() - before) / 1800).toBeCloseTo(1 / 1.2 + (2 * (1 + answers)) / 10, 1);
+    // Each of the three queued robots sends WAITING after 16 beats per robot.
+    const waiting = 3 / (16 * 10 * 0.3);
+    expect((frames() - before) / 1800).toBeCloseTo(1 / 1.2 + (2 * (1 + answers)) / 10 + waiting, 1);
   },
 );

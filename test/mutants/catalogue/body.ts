@@ -10,7 +10,7 @@ export const BODY: readonly Mutant[] = [
     file: 'src/roles/robot/robot-state-machine.ts',
     find: "    if (!motion.isClear(this.nowMs)) return;\n    alarms.set('pad', null);",
     // PRESENT would still keep others off.
-    replace: '    this.announcePresence = () => {};',
+    replace: '    this.parts.occupancy.announce = () => {};',
     hunt: within(5, { ...PASSIVE, ...SLOW_BODIES, ...only(), forMs: 100_000 }),
   },
   {

@@ -21,7 +21,8 @@ export const DOCKED: readonly Mutant[] = [
     endangers: 'L4',
     file: 'src/roles/robot/robot-state-machine.ts',
     find: '    this.requestPad(this.release(from));',
-    replace: '    this.cancel(this.release(from));\n    this.want({ isUnfinished: false });',
+    replace:
+      '    this.cancel(this.release(from));\n    this.parts.demand.update({ isUnfinished: false });',
     hunt: within(20, { ...SLOW, ...only('router-restart') }),
     knownSeed: 4,
   },

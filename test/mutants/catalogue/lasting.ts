@@ -55,18 +55,9 @@ export const LASTING: readonly Mutant[] = [
     file: 'src/protocol/view.ts',
     find: 'Math.max(this.faultyUntilMs, this.silence.untilMs)',
     replace: 'this.faultyUntilMs',
-    hunt: within(5, {
-      ...lasting({ do: 'crash', atMs: 5000, member: 'p1', forMs: null, torn: false }),
-      pads: 2,
-      // A robot that loses charge while it waits would move to the other pad anyway.
-      bodies: {
-        workMs: 28_800_000,
-        chargeMs: 5_400_000,
-        driveMs: 60_000,
-        restShare: 0,
-        differ: 0.2,
-      },
-    }),
+    // A waiting robot also requests a free pad, so it would still be served.
+    hunt: null,
+    test: ['test/src/roles/robot-policies.test.ts', 'its own does not answer'],
   },
   {
     name: 'asks-for-nobody',

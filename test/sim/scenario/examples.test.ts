@@ -60,7 +60,9 @@ test('split brain: the minority raises an alarm, and admissions continue after t
   for (const part of [/^r[45]/, /^r[12]/])
     expect(alarms.some((event) => part.test(event))).toBe(true);
   expect(lost.get('cut')).toBeGreaterThan(100);
-  expect(events.slice(events.lastIndexOf('r5 leader'))).toContain('r4 enter');
+  expect(events.slice(events.lastIndexOf('r5 leader'))).toEqual(
+    expect.arrayContaining(['r5 enter', 'r1 enter']),
+  );
 });
 
 if (isCampaign())

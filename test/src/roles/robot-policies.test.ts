@@ -131,3 +131,13 @@ describe('a robot that would be served sooner at another pad', () => {
       ]);
   });
 });
+
+it('a robot moves to another pad if its own does not answer', () => {
+  const robot = new RobotActor({ batteryPercent: 35 }, 2).offerToken(fence(5, 10));
+  const awaited = Array.from({ length: 120 }, () => {
+    // A free p2 would attract the robot anyway.
+    robot.hear(2, { kind: 'request', pad: 1, epoch: 5, n: 1, urgency: 0 });
+    return robot.wait(1000).role.describe().waiting;
+  });
+  expect(awaited).toContainEqual(expect.objectContaining({ pad: 'p2' }));
+});
