@@ -118,9 +118,15 @@ function endOfBlindCharge(state: ChargeState, from: Mark): Ending {
   const { percent, visit, levels, goal, limit, stop, urgentWaits, blindPointMs } = state;
   const verdict = percent === null ? 'timed' : 'full';
   if (visit.dryAtMs !== null) {
-    // A second stop at one level confirms a limit, so it must outlast a pause of the charger.
+    // A stop that would confirm a limit, or that comes far too early, must outlast a pause.
     const mayConfirm = limit === null && stop !== null && visit.firstPercent! >= stop.percent - FAR;
-    return [verdict, stallTimes(state)[mayConfirm && !urgentWaits ? 'sureMs' : 'doubtMs']];
+    const { doubtMs, sureMs } = stallTimes(state);
+    const isEarly = percent !== null && percent < Math.min(goal, limit ?? goal) - FAR;
+    const pausedUntilMs = isEarly ? Math.min(sureMs, visit.dryAtMs + SHORT_PAUSE_MS) : NOW;
+    return [
+      verdict,
+      urgentWaits ? doubtMs : mayConfirm ? sureMs : Math.max(doubtMs, pausedUntilMs),
+    ];
   }
   const full = Math.min(goal, limit ?? goal) + NEAR;
   const target = Math.min(urgentWaits ? midpointOf(levels) : full, 100);

@@ -32,3 +32,14 @@ test('after a hold of all pads, low robots spread over the pads', () => {
     expect(outcomes.ranEmpty, `seed ${seed}`).toBe(0);
   }
 });
+
+test('a robot with a voltage gauge does not keep taking a pause of its charger for a full battery', () => {
+  const site = siteOf(
+    { seed: 5303, robots: 5, pads: 2, guard: 'controller', restShare: 0 },
+    'none',
+  );
+  const own = { charging: { requestBelow: 18 } };
+  const fleet = { r1: own, r2: own, r3: own, r4: own, r5: own };
+  const { outcomes } = batteryDay({ ...site, bodies: null, faults: ['batteries'], fleet });
+  expect(outcomes.interruptions.misjudged ?? 0).toBeLessThan(3);
+});
