@@ -11,6 +11,7 @@ import {
   DEFAULT_STEP,
   GAUGES,
 } from '../world/battery-kinds.ts';
+import { type RecordedPart, recordedBattery } from '../world/battery-recording.ts';
 import { schemaOf } from './event-schemas.ts';
 
 const span = (help: string, example: string) =>
@@ -23,6 +24,42 @@ function described<Schema extends z.ZodType>(
 ) {
   return schema.optional().meta({ description, examples: [example] });
 }
+
+function recordedParts(trend: 'rise' | 'fall', example: RecordedPart) {
+  const direction = trend === 'rise' ? 1 : -1;
+  const isOrdered = (part: number[][]): boolean =>
+    part[0]?.[1] !== part.at(-1)?.[1] &&
+    part.every(([seconds = 0, level = 0], index) => {
+      const [earlier = -1, before = level] = part[index - 1] ?? [];
+      return seconds > earlier && direction * (level - before) >= 0 && level >= 0 && level <= 100;
+    });
+  const part = z
+    .array(z.array(z.number()).length(3).meta({ examples: [example[0]] }))
+    .refine(isOrdered, `use increasing times, and levels that ${trend} within 0 to 100`);
+  return z
+    .array(part as unknown as z.ZodType<RecordedPart>)
+    .min(1)
+    .meta({
+      description: `Lists of [seconds, true level, reading] whose levels ${trend}. They are played in rotation.`,
+      examples: [[example]],
+    });
+}
+
+// biome-ignore format: one part per line is easier to read.
+const EXAMPLE = {
+  charges: [[[0, 0, 20], [3600, 100, 105]]],
+  discharges: [[[0, 100, 90], [14400, 0, 0]]],
+  followsVoltage: true,
+} as const;
+
+const recordingSchema = z.strictObject({
+  charges: recordedParts('rise', EXAMPLE.charges[0]),
+  discharges: recordedParts('fall', EXAMPLE.discharges[0]),
+  followsVoltage: z.boolean().meta({
+    description: 'Whether the readings come from a voltage, which settles over minutes.',
+    examples: [true],
+  }),
+});
 
 export const batterySchema = described(
   z.strictObject({
@@ -76,6 +113,11 @@ export const batterySchema = described(
       'Whether the current slows down or pauses once in each charge. Default: steady.',
       'slowing',
     ),
+    recording: described(
+      recordingSchema,
+      'A recorded battery. It replaces chemistry, and the defaults of work, charge and gauge.',
+      EXAMPLE,
+    ),
   }),
   'A realistic battery. By default, batteries charge at a constant rate and have an exact gauge.',
   { chemistry: 'li-ion', gauge: 'voltage' },
@@ -97,6 +139,7 @@ export function batteryIn(file: NonNullable<z.output<typeof batterySchema>>): Ba
   const { preset, work, charge, ...others } = file;
   return {
     ...(preset !== undefined && BATTERY_PRESETS[preset]),
+    ...(file.recording && recordedBattery(file.recording)),
     ...others,
     ...(work !== undefined && { workMs: parseTime(work)! }),
     ...(charge !== undefined && { chargeMs: parseTime(charge)! }),

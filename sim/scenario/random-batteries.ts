@@ -30,11 +30,9 @@ function randomRobot(
   given: RobotOverrides = {},
   random: Chance,
 ): RobotOverrides {
-  const battery = {
-    ...randomBattery(random, !scenario.bodies),
-    ...scenario.battery,
-    ...given.battery,
-  };
+  const drawn = randomBattery(random, !scenario.bodies);
+  const known = { ...scenario.battery, ...given.battery };
+  const battery = { ...(known.recording ? { charger: drawn.charger } : drawn), ...known };
   const needPercent = 40 + random.below(51);
   const jobs = { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, reports: true, needPercent };
   const hasJobs = random.happens(0.5) && !scenario.jobs;

@@ -1,4 +1,5 @@
 /** The batteries, gauges and chargers that can be simulated (docs/inside/simulator.md). */
+import { type BatteryRecording, meanMs, recordedBattery } from './battery-recording.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -43,6 +44,11 @@ export interface Battery {
   /** The robot reports whether current flows. */
   readonly sensor?: boolean | undefined;
   readonly charger?: (typeof CHARGERS)[number] | undefined;
+  /**
+   * Replaces the chemistry and, unless `gauge` is given, the gauge. It is stretched to the working
+   * and charging times, which `recordedBattery` sets to the recorded ones.
+   */
+  readonly recording?: BatteryRecording | undefined;
 }
 
 export const DEFAULT_STEP = 10;
@@ -71,12 +77,13 @@ export const BATTERY_PRESETS: Readonly<Record<string, Battery>> = {
 /** A charger tapers no further than this share of its current. */
 const MIN_TAPER = 0.15;
 
-/** The share of the full charging current that flows at a level. */
+/** The share of the full charging current that flows at a level. A recording adds its taper. */
 export function currentShareAt(
-  { chemistry = 'ideal', fullAt = 100 }: Battery,
+  { chemistry = 'ideal', fullAt = 100, recording }: Battery,
   percent: number,
 ): number {
   if (percent >= fullAt) return 0;
+  if (recording) return 1;
   const span = 100 - CHEMISTRIES[chemistry].tapersFrom;
   return Math.min(1, Math.max(MIN_TAPER, (fullAt - percent) / span));
 }
@@ -84,6 +91,11 @@ export function currentShareAt(
 /** How many times longer the taper makes a charge between two levels. */
 export function taperFactor(battery: Battery, from: number, to: number): number {
   const end = Math.min(to, battery.fullAt ?? 100);
+  const { recording } = battery;
+  if (recording && from < end) {
+    const untaperedMs = (recordedBattery(recording).chargeMs * (end - from)) / 100;
+    return meanMs(recording.charges, from, end) / untaperedMs;
+  }
   let sum = 0;
   let count = 0;
   for (let percent = from; percent < end; percent += 1, count += 1)

@@ -6,6 +6,7 @@ import {
   currentShareAt,
   DEFAULT_STEP,
 } from './battery-kinds.ts';
+import { type BatteryPace, BatteryPlayback } from './battery-playback.ts';
 import type { Chance } from './chance.ts';
 
 /** The condition of a pad's charger: its share of the usual current, or a defect. */
@@ -19,6 +20,8 @@ export interface BatteryLoad {
   /** The body is on its way to or from a pad. */
   readonly isDriving: boolean;
   readonly isWorking: boolean;
+  /** The body has been stopped, perhaps on its way. */
+  readonly isStopped: boolean;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -44,6 +47,8 @@ const NOISE_TICK_MS = 20_000;
 
 export class SimulatedBattery {
   readonly kind: Battery;
+  /** A recording has varying rates, so it keeps the true level in place of the body's model. */
+  readonly playback: BatteryPlayback | null;
   reading: number | null = null;
   /** The share of the usual charging current. A negative one is a share of the resting draw. */
   current = 0;
@@ -57,10 +62,14 @@ export class SimulatedBattery {
   private readonly lagMs: number;
   /** An intermittent gauge fails either whenever the motors run, or only near the pads. */
   private readonly failsAtWork: boolean;
+  private readonly pace: BatteryPace;
   private readonly speed: number;
   private readonly random: Chance;
 
-  constructor(kind: Battery, speed: number, random: Chance) {
+  constructor(kind: Battery, pace: BatteryPace, random: Chance) {
+    const { speed } = pace;
+    this.pace = pace;
+    this.playback = kind.recording ? new BatteryPlayback(kind.recording, pace) : null;
     this.kind = kind;
     this.speed = speed;
     this.random = random;
@@ -78,8 +87,24 @@ export class SimulatedBattery {
         supply * this.chargerShare(nowMs),
         currentShareAt(this.kind, percent),
       );
+    if (this.playback) this.play(this.playback, load);
     const reading = this.read(load, nowMs);
     this.reading = reading === null ? null : Math.min(100, Math.max(0, Math.round(reading)));
+  }
+
+  /** The share of the working consumption that the battery supplies. */
+  private drawOf({ supply, isWorking, isDriving, isStopped }: BatteryLoad): number {
+    const { restShare } = this.pace;
+    if (supply !== null) return Math.max(0, -this.current) * restShare;
+    return isWorking || (isDriving && !isStopped) ? 1 : restShare;
+  }
+
+  private play(playback: BatteryPlayback, load: BatteryLoad): void {
+    const isKeptFull = typeof load.supply === 'number' && load.percent >= (this.kind.fullAt ?? 100);
+    if (this.current > 0 || isKeptFull) playback.play('charges', this.current, load.isWorking);
+    else playback.play('discharges', this.drawOf(load), load.isWorking);
+    if (this.current > 0) this.current = playback.current;
+    this.dueMs = Math.min(this.dueMs, playback.dueMs);
   }
 
   /** The share of its current that the charger delivers now. It is disturbed once per charge. */
@@ -101,6 +126,7 @@ export class SimulatedBattery {
   private read(load: BatteryLoad, nowMs: number): number | null {
     const { percent, isDriving, isWorking } = load;
     const { gauge = 'smooth', step = DEFAULT_STEP } = this.kind;
+    if (this.playback && !this.kind.gauge) return this.playback.reading;
     switch (gauge) {
       case 'smooth':
         return percent;

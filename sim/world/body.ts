@@ -117,6 +117,7 @@ export class RobotBody implements SimulatedBody {
     this.truth = this.model.report(owner.nowMs);
     this.jobs = options.jobs ?? null;
     this.battery = options.battery ?? null;
+    this.battery?.playback?.setLevel(batteryPercent);
     this.updateJobs();
     this.updateBattery();
     this.reported = this.toReport(this.truth);
@@ -141,6 +142,11 @@ export class RobotBody implements SimulatedBody {
   report(): BodyReport {
     this.updateBattery();
     return this.toReport(this.model.report(this.owner.nowMs));
+  }
+
+  private withTrueLevel(report: BodyReport): BodyReport {
+    const playback = this.battery?.playback;
+    return playback ? { ...report, batteryPercent: playback.advance(this.owner.nowMs) } : report;
   }
 
   /** Applies the sensor defects, and adds what the program reports. */
@@ -183,11 +189,12 @@ export class RobotBody implements SimulatedBody {
     const { model, battery, supply } = this;
     const { nowMs } = this.owner;
     if (battery) {
-      const { place, batteryPercent } = model.report(nowMs);
+      const { place, batteryPercent } = this.withTrueLevel(model.report(nowMs));
       const isDocked = place === 'docked';
       const motors = {
         isDriving: !isDocked && place !== 'away',
         isWorking: model.isWorking(nowMs),
+        isStopped: this.isHalted || this.isHeld || this.goal.do === 'stop',
       };
       const powered = this.isPlugged || (isDocked && this.takesCharge) ? supply : null;
       battery.update({ percent: batteryPercent!, supply: powered, ...motors }, nowMs);
@@ -356,6 +363,7 @@ export class RobotBody implements SimulatedBody {
     this.setPlugged(false);
     this.workedBeforeMs = this.workedMs;
     this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
+    this.battery?.playback?.setLevel(batteryPercent);
     this.current = 1;
     if (this.defects.pause !== null || this.hasSlipped)
       this.model.setPower(false, this.owner.nowMs);
@@ -369,7 +377,7 @@ export class RobotBody implements SimulatedBody {
     const { jobs, model, goal } = this;
     if (!jobs) return;
     const { nowMs } = this.owner;
-    const { place, batteryPercent } = model.report(nowMs);
+    const { place, batteryPercent } = this.withTrueLevel(model.report(nowMs));
     const isCalled = goal.do !== 'work' && goal.do !== 'leave';
     const acceptsJobs = place === 'docked' || !isCalled;
     const ready = goal.do === 'work' ? goal.ready : undefined;
@@ -382,7 +390,7 @@ export class RobotBody implements SimulatedBody {
     this.updateJobs();
     this.updateBattery();
     for (const report of this.model.reportsSince(this.truth, this.owner.nowMs))
-      this.publish(report);
+      this.publish(this.withTrueLevel(report));
     this.scheduleUpdate();
   }
 
@@ -393,7 +401,7 @@ export class RobotBody implements SimulatedBody {
       this.missesNext = false;
       if (this.options.corridors) this.model.miss(this.owner.nowMs);
       else this.replaceModel(truth.batteryPercent ?? 0);
-      truth = this.model.report(this.owner.nowMs);
+      truth = this.withTrueLevel(this.model.report(this.owner.nowMs));
     }
     const moved = truth.place !== before.place;
     if (moved || this.options.corridors) this.updateContact();

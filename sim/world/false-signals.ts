@@ -48,7 +48,9 @@ function isTrue(code: AlarmCode, host: Host, body: RobotBody): boolean {
     case 'battery-worn':
       return body.fullAt < 100;
     case 'gauge-biased':
-      return body.battery?.kind.gauge === 'voltage';
+      return (
+        body.battery?.kind.gauge === 'voltage' || !!body.battery?.kind.recording?.followsVoltage
+      );
     default:
       return !code.startsWith('gauge-');
   }

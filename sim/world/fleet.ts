@@ -5,7 +5,7 @@ import type {
   NumbersIn,
   ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
-import type { Battery } from './battery-kinds.ts';
+import { type Battery, taperFactor } from './battery-kinds.ts';
 import type { Jobs } from './jobs.ts';
 
 /** The optional settings that a scenario and a swarm share. */
@@ -81,7 +81,11 @@ export function slowestChargeMs(
 ): number {
   const batteries = [battery, ...Object.values(fleet ?? {}).map((own) => own.battery)];
   const times = batteries.flatMap((one) =>
-    one ? REALISTIC_FACTOR * (one.chargeMs ?? usualMs) : [],
+    one
+      ? REALISTIC_FACTOR *
+        (one.chargeMs ?? usualMs) *
+        (one.recording ? taperFactor(one, 0, 100) : 1)
+      : [],
   );
   return Math.max(padRates ? usualMs : 0, ...times) / Math.min(1, ...(padRates ?? []));
 }

@@ -3,6 +3,7 @@ import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index
 import { USUAL_PACE, type VirtualBodyOptions, virtualUndockMs } from '../../src/roles/index.ts';
 import { SimulatedBattery } from './battery.ts';
 import type { Battery } from './battery-kinds.ts';
+import type { BatteryPace } from './battery-playback.ts';
 import type { RobotBodyOptions } from './body.ts';
 import { Chance } from './chance.ts';
 import type { RobotProfile } from './fleet.ts';
@@ -35,10 +36,13 @@ export function bodyOptionsOf(
 ): RobotBodyOptions {
   const { seed, speed } = options;
   const simple = bodyModelOf(options, name);
+  const model = battery ? withBattery(simple, battery) : simple;
   return {
-    ...(battery ? withBattery(simple, battery) : simple),
+    ...model,
     ...(leaveMs !== undefined && { undockMs: leaveMs / speed }),
-    battery: battery && new SimulatedBattery(battery, speed, new Chance(seed, `gauge ${name}`)),
+    battery:
+      battery &&
+      new SimulatedBattery(battery, batteryPaceOf(model, speed), new Chance(seed, `gauge ${name}`)),
     jobs:
       jobs && new JobProgram(jobs, wallClock, new Chance(seed, `jobs ${name}`), nowMs, !!battery),
   };
@@ -63,6 +67,12 @@ export function bodyModelOf(options: PaceOptions, name: string): VirtualBodyOpti
   // Stagger the fleet: each robot starts at a random point between two charges.
   const batteryPercent = random.between(requestBelow, chargeTo);
   return { speed, batteryPercent, requestBelow, chargeTo, pace: { ...pace, workMs } };
+}
+
+function batteryPaceOf(model: VirtualBodyOptions, speed: number): BatteryPace {
+  const { workMs, chargeMs, restShare } = model.pace!;
+  const scale = 100 / (model.chargeTo - model.requestBelow) / model.speed;
+  return { workMs: scale * workMs, chargeMs: scale * chargeMs, restShare, speed };
 }
 
 /** Applies the pace and the current sensor of a realistic battery. */
