@@ -20,6 +20,8 @@ const LOCAL_FAULTS: ReadonlySet<string> = new Set([
   'lose-gauge',
   'miss-dock',
   'set-batteries',
+  'swap-battery',
+  'slow-charger',
   'remove-sensor',
   'hold-pad',
   'drain-pad',

@@ -162,16 +162,18 @@ const REPAIR_LEASES = 20;
  * The bound for serving all robots: recovery, the work that a busy robot may do first, then one visit per robot and per allowed overtake
  * (L2). `handOverMs` is the extra time per visit without a leader.
  */
-export function servedWithinMs({ options }: Swarm, handOverMs = 0): number {
+export function servedWithinMs(swarm: Swarm, handOverMs = 0): number {
+  const { options } = swarm;
+  const size = Math.max(1, ...swarm.robots.map((host) => robotBodyOf(host)?.batterySize ?? 1));
   const { speed, timing, robots, maxOvertakes, bodies } = options;
   const bodyMs = bodies ? FROM_EMPTY * (bodies.chargeMs + bodies.driveMs) : VISIT_MS;
   const visitMs =
-    Math.max(bodyMs * longestChargeShare(options), slowestChargeMs(options, bodyMs)) /
-      (MIN_SPEED_FACTOR * speed) +
+    (size * Math.max(bodyMs * longestChargeShare(options), slowestChargeMs(options, bodyMs))) /
+      (MIN_SPEED_FACTOR * speed * swarm.slowestChargerShare) +
     timing.leaseMs +
     handOverMs;
   const visits = robots + maxOvertakes;
-  const deferralMs = longestDeferralMs(options) / (MIN_SPEED_FACTOR * speed);
+  const deferralMs = (size * longestDeferralMs(options)) / (MIN_SPEED_FACTOR * speed);
   return (
     (REPAIR_LEASES - 1) * timing.leaseMs + dockedLeaseOf(timing) + visits * visitMs + deferralMs
   );

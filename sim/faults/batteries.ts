@@ -1,8 +1,20 @@
 /** Realistic batteries for every robot, low batteries, and pads that fail silently. */
 
-import { everybody, lasting, level, pad } from '../scenario/fields.ts';
-import { setBattery } from './effects.ts';
+import { everybody, factor, lasting, level, optional, pad, robot } from '../scenario/fields.ts';
+import type { Supply } from '../world/battery.ts';
+import { type FaultEffects, setBattery } from './effects.ts';
 import { event, type FaultTable } from './kind.ts';
+
+function undersupply(
+  it: { pad: string; forMs: number | null },
+  supply: Supply,
+  effects: FaultEffects,
+): void {
+  const { swarm } = effects;
+  const index = swarm.padIndexOf(it.pad);
+  swarm.setChargerDefect(index, supply);
+  effects.endAfter(() => swarm.setChargerDefect(index, null), it.forMs);
+}
 
 function chargerDefect(defect: 'dead' | 'weak', help: string) {
   return event({
@@ -10,18 +22,24 @@ function chargerDefect(defect: 'dead' | 'weak', help: string) {
     fields: { for: lasting },
     describe: (it) => `the charger of ${it.pad} is ${defect}`,
     validate: (it, scriptState) => scriptState.begin({ ...it, member: it.pad }, 'undersupplied'),
-    apply(it, effects) {
-      const { swarm } = effects;
-      const index = swarm.padIndexOf(it.pad);
-      swarm.setChargerDefect(index, defect);
-      effects.endAfter(() => swarm.setChargerDefect(index, null), it.forMs);
-    },
+    apply: (it, effects) => undersupply(it, defect, effects),
   });
 }
 
 export const BATTERY_EVENTS = {
   'dead-charger': chargerDefect('dead', 'This pad delivers no current, and reports no fault.'),
   'weak-charger': chargerDefect('weak', 'This pad delivers less than a resting robot draws.'),
+  'slow-charger': event({
+    target: pad('This pad delivers less current, and reports no fault.'),
+    fields: {
+      to: factor('share', 'The current, as a fraction of the usual one.', 1),
+      for: lasting,
+    },
+    describe: (it) =>
+      `the charger of ${it.pad} delivers ${Math.round(100 * it.share)} % of the usual current`,
+    validate: (it, scriptState) => scriptState.begin({ ...it, member: it.pad }, 'undersupplied'),
+    apply: (it, effects) => undersupply(it, it.share, effects),
+  }),
   'block-approach': event({
     target: pad('Robots that set off for this pad get stuck, but can turn back.'),
     fields: { for: lasting },
@@ -41,6 +59,16 @@ export const BATTERY_EVENTS = {
     apply(it, effects) {
       for (const host of effects.swarm.robots) setBattery(host, it.percent);
     },
+  }),
+  'swap-battery': event({
+    target: robot('This robot gets another battery, as soon as it is away from the pads.'),
+    fields: {
+      size: factor('size', 'The capacity, as a multiple of the original one.', 10),
+      to: optional(level('The level, in percent. Default: 100.'), 100),
+    },
+    describe: (it) => `${it.robot} gets a battery of ${it.size} times the original size`,
+    apply: (it, effects) =>
+      effects.bodyOf(effects.host(it.robot))?.swapBattery(it.size, it.percent),
   }),
 };
 

@@ -8,6 +8,7 @@ import {
   type Battery,
   CHARGERS,
   CHEMISTRY_NAMES,
+  cellOf,
   DEFAULT_STEP,
   GAUGES,
 } from '../world/battery-kinds.ts';
@@ -25,6 +26,10 @@ function described<Schema extends z.ZodType>(
   return schema.optional().meta({ description, examples: [example] });
 }
 
+function volts(help: string, example: number, [min, max] = [0.5, 5]) {
+  return described(z.number().min(min).max(max), `${help}, in volts per cell.`, example);
+}
+
 function recordedParts(trend: 'rise' | 'fall', example: RecordedPart) {
   const direction = trend === 'rise' ? 1 : -1;
   const isOrdered = (part: number[][]): boolean =>
@@ -34,7 +39,12 @@ function recordedParts(trend: 'rise' | 'fall', example: RecordedPart) {
       return seconds > earlier && direction * (level - before) >= 0 && level >= 0 && level <= 100;
     });
   const part = z
-    .array(z.array(z.number()).length(3).meta({ examples: [example[0]] }))
+    .array(
+      z
+        .array(z.number())
+        .length(3)
+        .meta({ examples: [example[0]] }),
+    )
     .refine(isOrdered, `use increasing times, and levels that ${trend} within 0 to 100`);
   return z
     .array(part as unknown as z.ZodType<RecordedPart>)
@@ -61,64 +71,97 @@ const recordingSchema = z.strictObject({
   }),
 });
 
+/** The voltages must fit the chemistry, so a battery that has them cannot inherit it. */
+function checkVolts(
+  file: Battery & { preset?: string | undefined },
+  context: z.RefinementCtx,
+): void {
+  const battery = { ...BATTERY_PRESETS[file.preset ?? ''], ...file };
+  const { chemistry, chargerVolts, emptyVolts, fullVolts } = battery;
+  const reject = (key: string, message: string): void =>
+    context.addIssue({ code: 'custom', path: [key], message });
+  const key = (['emptyVolts', 'fullVolts', 'chargerVolts'] as const).find((one) => one in file);
+  if (!key) return;
+  const { ends, restingAt } = cellOf({ chemistry, emptyVolts, fullVolts });
+  const halfVolts = restingAt(50) / 1000;
+  if (!chemistry) reject(key, 'also specify the chemistry of this battery');
+  else if (ends[0] >= ends[1])
+    reject(key, `set emptyVolts (${ends[0] / 1000}) below fullVolts (${ends[1] / 1000})`);
+  else if (chargerVolts !== undefined && chargerVolts < halfVolts)
+    reject('chargerVolts', `use at least ${halfVolts} for ${chemistry}`);
+}
+
 export const batterySchema = described(
-  z.strictObject({
-    preset: described(
-      z.enum(Object.keys(BATTERY_PRESETS)),
-      'A known robot. The other keys override its values.',
-      'turtlebot4',
-    ),
-    chemistry: described(
-      z.enum(CHEMISTRY_NAMES),
-      'Determines the taper and the voltage curve. Default: ideal, which has no taper.',
-      'li-ion',
-    ),
-    work: span('The working time on a full battery. It overrides bodies.work.', '3h'),
-    charge: span(
-      'The time from empty to full, without the taper. It overrides bodies.charge.',
-      '90m',
-    ),
-    rest: described(
-      z.number().min(0).max(1),
-      'The power that an idle robot draws, as a fraction of its working power. It overrides bodies.rest.',
-      0.6,
-    ),
-    fullAt: described(
-      z.number().min(50).max(100),
-      'The level, in percent, at which a worn battery takes no more charge. Default: 100.',
-      80,
-    ),
-    emptyAt: described(
-      z.number().min(0).max(40),
-      'The level, in percent, at which the robot switches itself off. Default: charging.emptyAt.',
-      12,
-    ),
-    gauge: described(
-      z.enum(GAUGES),
-      'How the robot measures its level. Default: smooth.',
-      'voltage',
-    ),
-    step: described(
-      z.int().min(1).max(34),
-      `The step of a stepped gauge, in percent. Default: ${DEFAULT_STEP}.`,
-      25,
-    ),
-    sensor: described(
-      z.boolean(),
-      'Whether the robot reports that current flows. Default: false.',
-      true,
-    ),
-    charger: described(
-      z.enum(CHARGERS),
-      'Whether the current slows down or pauses once in each charge. Default: steady.',
-      'slowing',
-    ),
-    recording: described(
-      recordingSchema,
-      'A recorded battery. It replaces chemistry, and the defaults of work, charge and gauge.',
-      EXAMPLE,
-    ),
-  }),
+  z
+    .strictObject({
+      preset: described(
+        z.enum(Object.keys(BATTERY_PRESETS)),
+        'A known robot. The other keys override its values.',
+        'turtlebot4',
+      ),
+      chemistry: described(
+        z.enum(CHEMISTRY_NAMES),
+        'Determines the taper and the voltage curve. Default: ideal, which has no taper.',
+        'li-ion',
+      ),
+      work: span('The working time on a full battery. It overrides bodies.work.', '3h'),
+      charge: span(
+        'The time from empty to full, without the taper. It overrides bodies.charge.',
+        '90m',
+      ),
+      rest: described(
+        z.number().min(0).max(1),
+        'The power that an idle robot draws, as a fraction of its working power. It overrides bodies.rest.',
+        0.6,
+      ),
+      fullAt: described(
+        z.number().min(50).max(100),
+        'The level, in percent, at which a worn battery takes no more charge. Default: 100.',
+        80,
+      ),
+      emptyAt: described(
+        z.number().min(0).max(40),
+        'The level, in percent, at which the robot switches itself off. Default: charging.emptyAt.',
+        12,
+      ),
+      gauge: described(
+        z.enum(GAUGES),
+        'How the robot measures its level. Default: smooth.',
+        'voltage',
+      ),
+      step: described(
+        z.int().min(1).max(34),
+        `The step of a stepped gauge, in percent. Default: ${DEFAULT_STEP}.`,
+        25,
+      ),
+      sensor: described(
+        z.boolean(),
+        'Whether the robot reports that current flows. Default: false.',
+        true,
+      ),
+      charger: described(
+        z.enum(CHARGERS),
+        'Whether the current slows down or pauses once in each charge. Default: steady.',
+        'slowing',
+      ),
+      emptyVolts: volts('Makes a voltage gauge linear, with 0 % at this voltage', 3.2),
+      fullVolts: volts('Makes a voltage gauge linear, with 100 % at this voltage', 4.15),
+      chargerVolts: volts('The charger tapers by holding this voltage', 4.2),
+      liftVolts: volts('The rise at the full charging current', 0.2, [0.001, 1]),
+      sagVolts: volts('The drop at work', 0.1, [0, 1]),
+      peakVolts: volts('The further drop during a load peak', 0.3, [0, 1]),
+      settling: described(
+        z.number().min(0).max(1),
+        'The fraction of each voltage step that settles over minutes. Default: 0.',
+        0.4,
+      ),
+      recording: described(
+        recordingSchema,
+        'A recorded battery. It replaces chemistry, and the defaults of work, charge and gauge.',
+        EXAMPLE,
+      ),
+    })
+    .superRefine(checkVolts),
   'A realistic battery. By default, batteries charge at a constant rate and have an exact gauge.',
   { chemistry: 'li-ion', gauge: 'voltage' },
 );

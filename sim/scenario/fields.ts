@@ -278,6 +278,11 @@ export function level(help: string, min = 1): ScriptField<'percent', number> {
   return number('percent', help, 15, [min, 100], true);
 }
 
+/** A multiple of a usual value. */
+export function factor<Property extends string>(property: Property, help: string, max: number) {
+  return number(property, help, 0.5, [0.01, max]);
+}
+
 export function flag<Property extends string>(property: Property, help: string) {
   const field: ScriptField<Property, boolean> = {
     ...{ property, help, example: true, shape: { is: 'flag' } },

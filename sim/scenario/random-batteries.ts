@@ -1,6 +1,6 @@
 /** The fault `batteries`: a random but working battery, gauge and charger for each robot. */
 
-import { type Battery, CHARGERS, CHEMISTRY_NAMES, GAUGES } from '../world/battery-kinds.ts';
+import { type Battery, CHARGERS, GAUGES } from '../world/battery-kinds.ts';
 import { Chance } from '../world/chance.ts';
 import type { RobotOverrides } from '../world/fleet.ts';
 import type { Scenario } from './scenario.ts';
@@ -50,7 +50,7 @@ function randomBattery(random: Chance, hasRandomPace: boolean): Battery {
     rest: (1 + random.below(7)) / 10,
   };
   return {
-    chemistry: random.pick(CHEMISTRY_NAMES.filter((name) => name !== 'ideal')),
+    chemistry: random.pick(['li-ion', 'lifepo4', 'lead-acid'] as const),
     ...(hasRandomPace && pace),
     fullAt: random.happens(0.25) ? 75 + random.below(21) : 100,
     emptyAt: random.happens(0.25) ? 5 + random.below(8) : 0,

@@ -10,22 +10,25 @@ export interface Chemistry {
   readonly millivolts: readonly (readonly [percent: number, millivolts: number])[];
   /** How far the full charging current raises the voltage of a new cell. */
   readonly liftMillivolts: number;
+  /** The further rise toward the end of a charge, whatever the current. It requires `chargerVolts`. */
+  readonly surgeMillivolts: number;
 }
 
 /** All figures are assumptions that follow the usual shape of each curve. */
 // biome-ignore format: one curve per line is easier to compare.
 export const CHEMISTRIES = {
-  ideal: { tapersFrom: 100, liftMillivolts: 60, millivolts: [[0, 3300], [100, 4200]] },
-  'li-ion': { tapersFrom: 75, liftMillivolts: 70, millivolts: [[0, 3300], [5, 3550], [15, 3690], [40, 3790], [60, 3890], [80, 4030], [100, 4200]] },
-  lifepo4: { tapersFrom: 92, liftMillivolts: 30, millivolts: [[0, 2800], [8, 3150], [20, 3240], [40, 3285], [70, 3315], [90, 3340], [100, 3400]] },
-  'lead-acid': { tapersFrom: 65, liftMillivolts: 55, millivolts: [[0, 1930], [100, 2130]] },
+  ideal: { tapersFrom: 100, liftMillivolts: 60, surgeMillivolts: 0, millivolts: [[0, 3300], [100, 4200]] },
+  'li-ion': { tapersFrom: 75, liftMillivolts: 70, surgeMillivolts: 0, millivolts: [[0, 3300], [5, 3550], [15, 3690], [40, 3790], [60, 3890], [80, 4030], [100, 4200]] },
+  lifepo4: { tapersFrom: 92, liftMillivolts: 30, surgeMillivolts: 190, millivolts: [[0, 2800], [8, 3150], [20, 3240], [40, 3285], [70, 3315], [90, 3340], [100, 3400]] },
+  'lead-acid': { tapersFrom: 65, liftMillivolts: 55, surgeMillivolts: 260, millivolts: [[0, 1930], [100, 2130]] },
+  nimh: { tapersFrom: 95, liftMillivolts: 60, surgeMillivolts: 50, millivolts: [[0, 1000], [5, 1150], [15, 1210], [50, 1260], [80, 1300], [93, 1345], [100, 1400]] },
 } as const satisfies Record<string, Chemistry>;
 
 export const CHEMISTRY_NAMES = Object.keys(CHEMISTRIES) as (keyof typeof CHEMISTRIES)[];
 export const GAUGES = ['smooth', 'stepped', 'voltage', 'noisy', 'intermittent'] as const;
 export const CHARGERS = ['steady', 'slowing', 'pausing'] as const;
 
-/** Absent values are those of the simple battery. Durations are in body time. */
+/** Absent values are those of the simple battery. Durations are in body time, and volts per cell. */
 export interface Battery {
   readonly chemistry?: keyof typeof CHEMISTRIES | undefined;
   /** The working time on a full battery. */
@@ -44,6 +47,17 @@ export interface Battery {
   /** The robot reports whether current flows. */
   readonly sensor?: boolean | undefined;
   readonly charger?: (typeof CHARGERS)[number] | undefined;
+  /** With either, a voltage gauge is linear between these, instead of knowing the resting curve. */
+  readonly emptyVolts?: number | undefined;
+  readonly fullVolts?: number | undefined;
+  /** The rise at the full charging current, the drop at work, and the further drop in a load peak. */
+  readonly liftVolts?: number | undefined;
+  readonly sagVolts?: number | undefined;
+  readonly peakVolts?: number | undefined;
+  /** The charger holds this voltage once it is reached, which replaces the chemistry's taper. */
+  readonly chargerVolts?: number | undefined;
+  /** The share of each voltage step that takes minutes. */
+  readonly settling?: number | undefined;
   /**
    * Replaces the chemistry and, unless `gauge` is given, the gauge. It is stretched to the working
    * and charging times, which `recordedBattery` sets to the recorded ones.
@@ -74,18 +88,67 @@ export const BATTERY_PRESETS: Readonly<Record<string, Battery>> = {
   },
 };
 
+/** The voltage drop at work, as a share of the rise on the charger. */
+const SAG_SHARE = 0.4;
+/** A battery's resistance doubles when it has lost this many points. */
+const WORN_POINTS = 50;
+
+/** The voltages of one cell, in millivolts. */
+export interface Cell {
+  readonly lift: number;
+  readonly sag: number;
+  /** The highest voltage that the charger allows. */
+  readonly limit: number;
+  /** Where a linear gauge shows 0 and 100. */
+  readonly ends: readonly [empty: number, full: number];
+  restingAt(percent: number): number;
+  surgeAt(percent: number): number;
+}
+
+export function cellOf(battery: Battery): Cell {
+  const { chemistry = 'ideal', fullAt = 100, chargerVolts } = battery;
+  const { millivolts: curve, liftMillivolts, surgeMillivolts } = CHEMISTRIES[chemistry];
+  const given = (volts: number | undefined, usual: number): number =>
+    volts === undefined ? usual : 1000 * volts;
+  const lift = liftMillivolts * (1 + (100 - fullAt) / WORN_POINTS);
+  const limit = given(chargerVolts, Number.POSITIVE_INFINITY);
+  // A charger that ends early leaves the top of the curve unused.
+  const used = Math.min(1, interpolate(curve, limit, 1) / 100);
+  const restingAt = (percent: number): number => interpolate(curve, used * percent, 0);
+  const surge = chargerVolts ? Math.min(surgeMillivolts, limit - restingAt(100)) : 0;
+  return {
+    lift: given(battery.liftVolts, lift),
+    sag: given(battery.sagVolts, SAG_SHARE * lift),
+    limit: limit - (restingAt(100) - restingAt(fullAt)),
+    ends: [given(battery.emptyVolts, curve[0][1]), given(battery.fullVolts, curve.at(-1)![1])],
+    restingAt,
+    surgeAt: (percent) => surge * (percent / fullAt) ** 3,
+  };
+}
+
+/** Looks `value` up in one column of a curve, and returns the matching value of the other. */
+export function interpolate(curve: Chemistry['millivolts'], value: number, column: 0 | 1): number {
+  const other = column === 0 ? 1 : 0;
+  const above = curve.findIndex((point, index) => index > 0 && point[column] >= value);
+  const [low, high] = above < 0 ? curve.slice(-2) : curve.slice(above - 1);
+  const part = (value - low![column]) / (high![column] - low![column]);
+  return low![other] + part * (high![other] - low![other]);
+}
+
 /** A charger tapers no further than this share of its current. */
 const MIN_TAPER = 0.15;
 
 /** The share of the full charging current that flows at a level. A recording adds its taper. */
-export function currentShareAt(
-  { chemistry = 'ideal', fullAt = 100, recording }: Battery,
-  percent: number,
-): number {
+export function currentShareAt(battery: Battery, percent: number): number {
+  const { chemistry = 'ideal', fullAt = 100, recording, chargerVolts } = battery;
   if (percent >= fullAt) return 0;
   if (recording) return 1;
   const span = 100 - CHEMISTRIES[chemistry].tapersFrom;
-  return Math.min(1, Math.max(MIN_TAPER, (fullAt - percent) / span));
+  const cell = chargerVolts ? cellOf(battery) : null;
+  const share = cell
+    ? (cell.limit - cell.restingAt(percent) - cell.surgeAt(percent)) / cell.lift
+    : (fullAt - percent) / span;
+  return Math.min(1, Math.max(MIN_TAPER, share));
 }
 
 /** How many times longer the taper makes a charge between two levels. */

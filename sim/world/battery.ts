@@ -1,13 +1,8 @@
 /** A realistic battery during a run: the current that it takes, and what its gauge shows. */
-import {
-  type Battery,
-  CHEMISTRIES,
-  type Chemistry,
-  currentShareAt,
-  DEFAULT_STEP,
-} from './battery-kinds.ts';
+import { type Battery, currentShareAt, DEFAULT_STEP } from './battery-kinds.ts';
 import { type BatteryPace, BatteryPlayback } from './battery-playback.ts';
 import type { Chance } from './chance.ts';
+import { VoltageGauge } from './voltage-gauge.ts';
 
 /** The condition of a pad's charger: its share of the usual current, or a defect. */
 export type Supply = number | 'dead' | 'weak';
@@ -33,13 +28,8 @@ const DISTURBANCES = {
 } as const;
 /** A weak charger leaves this share of the robot's resting consumption to the battery. */
 export const WEAK_SHARE = -0.5;
-/** The voltage drop at work, as a share of the rise on the charger. */
-const SAG_SHARE = 0.4;
-/** A battery's resistance doubles when it has lost this many points. */
-const WORN_POINTS = 50;
-/** The longest time constant of a voltage gauge's filter, and how often that gauge reports. */
+/** The longest time constant of a voltage gauge's filter. */
 const MAX_LAG_MS = 6000;
-const LAG_TICK_MS = 500;
 /** An intermittent gauge fails this long after the motors start. */
 const SPIN_UP_MS = 300;
 const NOISE_POINTS = 3;
@@ -55,11 +45,10 @@ export class SimulatedBattery {
   /** When `update` is due, unless the load changes first. */
   dueMs = NEVER;
   private disturbance: { readonly fromMs: number; readonly toMs: number } | null = null;
-  /** The difference from the resting voltage: after the gauge's filter, and before it. */
-  private shift = { shown: 0, actual: 0, atMs: 0 };
+  private size = 1;
   private noise = { points: 0, untilMs: 0 };
   private failsAtMs = NEVER;
-  private readonly lagMs: number;
+  private readonly voltage: VoltageGauge;
   /** An intermittent gauge fails either whenever the motors run, or only near the pads. */
   private readonly failsAtWork: boolean;
   private readonly pace: BatteryPace;
@@ -73,8 +62,15 @@ export class SimulatedBattery {
     this.kind = kind;
     this.speed = speed;
     this.random = random;
-    this.lagMs = random.happens(0.5) ? random.between(0, MAX_LAG_MS) / speed : 0;
+    const lagMs = random.happens(0.5) ? random.between(0, MAX_LAG_MS) / speed : 0;
+    this.voltage = new VoltageGauge(kind, lagMs, speed, random);
     this.failsAtWork = random.happens(0.5);
+  }
+
+  /** A battery of this kind is put in. `size` is a multiple of the usual capacity. */
+  install(percent: number, size: number): void {
+    this.size = size;
+    this.playback?.setLevel(percent);
   }
 
   update(load: BatteryLoad, nowMs: number): void {
@@ -99,11 +95,15 @@ export class SimulatedBattery {
     return isWorking || (isDriving && !isStopped) ? 1 : restShare;
   }
 
+  private isKeptFull({ supply, percent }: BatteryLoad): boolean {
+    return typeof supply === 'number' && percent >= (this.kind.fullAt ?? 100);
+  }
+
   private play(playback: BatteryPlayback, load: BatteryLoad): void {
-    const isKeptFull = typeof load.supply === 'number' && load.percent >= (this.kind.fullAt ?? 100);
-    if (this.current > 0 || isKeptFull) playback.play('charges', this.current, load.isWorking);
-    else playback.play('discharges', this.drawOf(load), load.isWorking);
-    if (this.current > 0) this.current = playback.current;
+    const isCharging = this.current > 0 || this.isKeptFull(load);
+    const share = isCharging ? this.current : this.drawOf(load);
+    playback.play(isCharging ? 'charges' : 'discharges', share / this.size, load.isWorking);
+    if (this.current > 0) this.current = playback.current * this.size;
     this.dueMs = Math.min(this.dueMs, playback.dueMs);
   }
 
@@ -158,28 +158,21 @@ export class SimulatedBattery {
     return this.noise.points;
   }
 
-  /** The gauge knows the resting curve, but not the current. */
-  private readVoltage({ percent, isDriving, isWorking }: BatteryLoad, nowMs: number): number {
-    const { chemistry = 'ideal', fullAt = 100, rest = 0 } = this.kind;
-    const { millivolts, liftMillivolts } = CHEMISTRIES[chemistry];
-    const draw = isDriving || isWorking ? 1 : rest;
-    const share = this.current > 0 ? this.current : -SAG_SHARE * draw;
-    const actual = share * liftMillivolts * (1 + (100 - fullAt) / WORN_POINTS);
-    const { shift, lagMs } = this;
-    const left = (shift.shown - shift.actual) * Math.exp((shift.atMs - nowMs) / (lagMs || 1));
-    const shown = lagMs === 0 ? actual : shift.actual + left;
-    this.shift = { shown, actual, atMs: nowMs };
-    if (Math.abs(shown - actual) > 0.5)
-      this.dueMs = Math.min(this.dueMs, nowMs + LAG_TICK_MS / this.speed);
-    return interpolate(millivolts, interpolate(millivolts, percent, 0) + shown, 1);
+  private readVoltage(load: BatteryLoad, nowMs: number): number {
+    const { percent, isDriving, isWorking } = load;
+    const { current, pace, kind, voltage } = this;
+    const isFloating = kind.chargerVolts !== undefined && this.isKeptFull(load);
+    const cellLoad = {
+      percent,
+      percentPerMs:
+        (100 * (current > 0 ? current / pace.chargeMs : -this.drawOf(load) / pace.workMs)) /
+        this.size,
+      current: current > 0 || isFloating ? current : null,
+      draw: isDriving || isWorking ? 1 : (kind.rest ?? 0),
+      isWorking,
+    };
+    const reading = voltage.read(cellLoad, nowMs);
+    this.dueMs = Math.min(this.dueMs, voltage.dueMs);
+    return reading;
   }
-}
-
-/** Looks `value` up in one column of a curve, and returns the matching value of the other. */
-function interpolate(curve: Chemistry['millivolts'], value: number, column: 0 | 1): number {
-  const other = column === 0 ? 1 : 0;
-  const above = curve.findIndex((point, index) => index > 0 && point[column] >= value);
-  const [low, high] = above < 0 ? curve.slice(-2) : curve.slice(above - 1);
-  const part = (value - low![column]) / (high![column] - low![column]);
-  return low![other] + part * (high![other] - low![other]);
 }

@@ -3,7 +3,7 @@
  * down or frozen, may have defects, and stops when its battery is empty.
  */
 import type { BodyCommand, BodyReport, DockState } from '../../src/roles/index.ts';
-import { VirtualBody, type VirtualBodyOptions } from '../../src/roles/index.ts';
+import { USUAL_PACE, VirtualBody, type VirtualBodyOptions } from '../../src/roles/index.ts';
 import { type SimulatedBattery, type Supply, WEAK_SHARE } from './battery.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { JobProgram } from './jobs.ts';
@@ -85,6 +85,9 @@ export class RobotBody implements SimulatedBody {
   wasDeniedCharge = false;
   /** The body's contacts conduct no current, even if it is docked. */
   hasSlipped = false;
+  /** The capacity, as a multiple of the original one. */
+  batterySize = 1;
+  private nextBattery: { readonly size: number; readonly percent: number } | null = null;
   private dockedAtMs = NEVER;
   private readonly owner: BodyOwner;
   private readonly options: RobotBodyOptions;
@@ -117,7 +120,7 @@ export class RobotBody implements SimulatedBody {
     this.truth = this.model.report(owner.nowMs);
     this.jobs = options.jobs ?? null;
     this.battery = options.battery ?? null;
-    this.battery?.playback?.setLevel(batteryPercent);
+    this.battery?.install(batteryPercent, this.batterySize);
     this.updateJobs();
     this.updateBattery();
     this.reported = this.toReport(this.truth);
@@ -359,11 +362,28 @@ export class RobotBody implements SimulatedBody {
     this.update();
   }
 
+  /** A person puts in a battery of another size, as soon as the body is away from the pads. */
+  swapBattery(size: number, percent: number): void {
+    this.nextBattery = { size, percent };
+    this.update();
+  }
+
+  private installNextBattery(): void {
+    const { nextBattery } = this;
+    if (!nextBattery || this.currentDockState() !== 'away') return;
+    this.nextBattery = null;
+    this.batterySize = nextBattery.size;
+    this.replaceModel(Math.min(nextBattery.percent, this.fullAt));
+  }
+
   private replaceModel(batteryPercent: number): void {
     this.setPlugged(false);
     this.workedBeforeMs = this.workedMs;
-    this.model = new VirtualBody({ ...this.options, batteryPercent }, this.owner.nowMs);
-    this.battery?.playback?.setLevel(batteryPercent);
+    const { workMs, chargeMs, ...others } = this.options.pace ?? USUAL_PACE;
+    const size = this.batterySize;
+    const pace = { ...others, workMs: size * workMs, chargeMs: size * chargeMs };
+    this.model = new VirtualBody({ ...this.options, pace, batteryPercent }, this.owner.nowMs);
+    this.battery?.install(batteryPercent, this.batterySize);
     this.current = 1;
     if (this.defects.pause !== null || this.hasSlipped)
       this.model.setPower(false, this.owner.nowMs);
@@ -386,6 +406,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   private update(): void {
+    this.installNextBattery();
     this.updateSlip();
     this.updateJobs();
     this.updateBattery();

@@ -84,7 +84,7 @@ export function slowestChargeMs(
     one
       ? REALISTIC_FACTOR *
         (one.chargeMs ?? usualMs) *
-        (one.recording ? taperFactor(one, 0, 100) : 1)
+        (one.recording || one.chargerVolts ? taperFactor(one, 0, 100) : 1)
       : [],
   );
   return Math.max(padRates ? usualMs : 0, ...times) / Math.min(1, ...(padRates ?? []));

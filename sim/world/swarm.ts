@@ -90,7 +90,7 @@ export class Swarm implements HostEnvironment {
   /** Why a pad is not safe to use, by pad. */
   private readonly padFaults: (string | null)[];
   /** By pad. */
-  private readonly chargerDefects: ('dead' | 'weak' | null)[] = [];
+  private readonly chargerDefects: (Supply | null)[] = [];
   private readonly blockedApproaches: boolean[] = [];
 
   constructor(schedule: Schedule, crypto: Crypto, decisions: DecisionSource, given: SwarmOptions) {
@@ -326,11 +326,17 @@ export class Swarm implements HostEnvironment {
   }
 
   supplyOf(pad: number): Supply {
-    return this.chargerDefects[pad] ?? this.options.padRates?.[pad] ?? 1;
+    const defect = this.chargerDefects[pad] ?? 1;
+    return typeof defect === 'number' ? defect * (this.options.padRates?.[pad] ?? 1) : defect;
+  }
+
+  /** The smallest share of its usual current that a slow charger delivers, or 1. */
+  get slowestChargerShare(): number {
+    return Math.min(1, ...this.chargerDefects.filter((defect) => typeof defect === 'number'));
   }
 
   /** Null repairs the charger. */
-  setChargerDefect(pad: number, defect: 'dead' | 'weak' | null): void {
+  setChargerDefect(pad: number, defect: Supply | null): void {
     this.chargerDefects[pad] = defect;
     this.onPower(pad);
   }

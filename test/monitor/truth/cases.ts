@@ -115,6 +115,7 @@ export const CASES: readonly Case[] = [
     ...LONG,
     settings: 'battery: { sensor: true, rest: 0.5 }',
   }),
+  row('slow-charger: p1, to: 0.5', null, LONG),
   row('block-approach: p1', 'approach-timeout p1', LONG),
   row('remove-sensor: p1', null, { ...SHORT, covers: ['no-contact-sensor'] }),
   row('hold-pad: p1', 'pad-out-of-service p1', {
@@ -161,6 +162,7 @@ export const CASES: readonly Case[] = [
     settings: 'battery: { rest: 0.3 }',
     note: 'reported',
   }),
+  row('swap-battery: r2, size: 0.5', null, WORKING),
   row('set-batteries: all, to: 8', 'battery-critical', WORKING),
 
   row('change-members: r2, how: remove', 'member-removed r2', { stays: true }),
