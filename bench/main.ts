@@ -28,6 +28,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   faulty: async () => (await import('./scarcity.ts')).faulty(),
   mixed: async () => (await import('./scarcity.ts')).mixed(),
   levels: async () => (await import('./scarcity.ts')).levels(),
+  gauges: async () => (await import('./gauges.ts')).gauges(),
   shift: async () => (await import('./charging.ts')).shift(),
   'token-wait': async () => (await import('./token-wait.ts')).tokenWait(),
   'air-share': async () => (await import('./air-share.ts')).airShare(),
