@@ -50,11 +50,11 @@ test('a slow charger scales the rate of its pad until the event ends', () => {
 
 test.each([
   { do: 'slow-charger', pad: 'p1', share: 0.1, atMs: 0, forMs: null },
-  { do: 'swap-battery', robot: 'r1', size: 10, percent: 100, atMs: 0 },
+  { do: 'swap-battery', robot: 'r1', size: 10, percent: 100, atMs: 30_000 },
 ] as const)('the time limit of L1 grows with the charging time after $do', (event) => {
   const [usualMs, longerMs] = [[], [event]].map((script) => {
     let swarm!: Swarm;
-    batteryDay({ battery: MODELED, script, forMs: 1000 }, (one) => {
+    batteryDay({ battery: MODELED, script, forMs: 60_000 }, (one) => {
       swarm = one;
       return {};
     });
