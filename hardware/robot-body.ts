@@ -12,6 +12,8 @@ import { errorMessage } from '../src/runtime/format.ts';
 import type { Body, Timer } from '../src/runtime/ports.ts';
 import type { RobotBoard } from './board/board.ts';
 import type { BatteryOptions } from './drivers/battery.ts';
+import { batteryAdvice } from './drivers/battery-advice.ts';
+import { BatteryEstimate } from './drivers/battery-estimate.ts';
 import { BatteryGauge } from './drivers/battery-gauge.ts';
 import { guardedMotorPins } from './drivers/drive.ts';
 import type { BoardLink, DeadManState, LinkPlan, LiveBoard } from './link/board-link.ts';
@@ -63,6 +65,7 @@ class RobotBody implements Body {
   private readonly board: RobotBoard;
   private readonly ports: BodyPorts<BodyReport>;
   private readonly batteryOptions: BatteryOptions;
+  private readonly estimate: BatteryEstimate;
   private readonly motion: Motion;
   private readonly grantEveryMs: number;
   private readonly motionTimer: Timer;
@@ -88,6 +91,7 @@ class RobotBody implements Body {
     this.ports = ports;
     this.batteryOptions = batteryOptions;
     this.undockMs = board.drive.leaveMs;
+    this.estimate = new BatteryEstimate(board.battery);
     this.motion = new Motion(board.drive);
     this.grantEveryMs = motorGrantEveryMs(board.deadMan);
     this.motionTimer = ports.makeTimer(() => this.update());
@@ -102,6 +106,8 @@ class RobotBody implements Body {
     this.startupTimer = ports.makeTimer(() => this.handleStartupTimeout());
     this.startupTimer.set(ports.clock.nowMs() + STARTUP_TIMEOUT_MS);
     if (board.deadMan.kind === 'none') ports.onNotice(noDeadMan(board));
+    const advice = batteryAdvice(board.battery);
+    if (advice !== null) ports.onNotice(advice);
   }
 
   join(link: BoardLink): void {
@@ -139,7 +145,7 @@ class RobotBody implements Body {
   onUp(live: LiveBoard): void {
     if (!this.isOpen) return;
     const { board, ports, batteryOptions } = this;
-    this.gauge = new BatteryGauge(board.battery, ports.clock.nowMs());
+    this.gauge = new BatteryGauge(board.battery, ports.clock.nowMs(), this.estimate);
     try {
       this.devices = openRobotDevices(live, board, ports, () => this.update(), batteryOptions);
     } catch (error) {

@@ -5,6 +5,8 @@
  * All defaults have been applied (complete.ts).
  */
 
+import type { ChemistryName } from './chemistry.ts';
+
 /**
  * A pin name as printed on the board: `D2` to `D13` and `A0` to `A5` on an Arduino, `GPIO2` to
  * `GPIO27` (BCM numbers) on a Raspberry Pi.
@@ -68,6 +70,8 @@ export interface BatteryBoard {
   readonly volts: DividerBoard | Ina219Board | HwmonBoard;
   /** The battery current, for coulomb counting; null without a sensor. */
   readonly current: CurrentBoard | null;
+  /** Absent if the board file names none. */
+  readonly chemistry?: ChemistryName;
   /** Resting voltages of the empty and the full battery, and its capacity. */
   readonly emptyVolts: number;
   readonly fullVolts: number;

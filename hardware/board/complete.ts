@@ -14,6 +14,7 @@ import type {
   PadBoard,
   RobotBoard,
 } from './board.ts';
+import { CHEMISTRIES, likelyChemistries } from './chemistry.ts';
 import type { PadFile, RobotFile } from './schema.ts';
 
 export const DEFAULTS = {
@@ -38,8 +39,6 @@ export const DEFAULTS = {
 
 /** A fraction of `emptyVolts`. Cells are ruined well above it, and a broken wire reads below it. */
 const LOWEST_OF_EMPTY = 0.7;
-/** A multiple of `fullVolts`. Chargers slightly exceed the resting voltage of a full battery. */
-const HIGHEST_OF_FULL = 1.15;
 
 export function robotBoardOf(file: RobotFile): RobotBoard {
   const { model, battery, dock, drive, led, deadMan } = file;
@@ -83,15 +82,17 @@ function contactOf(file: RobotFile['dock']): ContactBoard {
 }
 
 function batteryOf(file: RobotFile['battery']): BatteryBoard {
-  const { volts, current, emptyVolts, fullVolts, capacityAh } = file;
+  const { volts, current, emptyVolts, fullVolts, capacityAh, chemistry } = file;
+  const highest = Math.max(...likelyChemistries(file).map((name) => CHEMISTRIES[name].highest));
   return {
     volts: voltsOf(volts),
     current: current ? currentOf(current) : null,
+    ...(chemistry && { chemistry }),
     emptyVolts,
     fullVolts,
     capacityAh,
     lowestVolts: file.lowestVolts ?? tenths(emptyVolts * LOWEST_OF_EMPTY),
-    highestVolts: file.highestVolts ?? tenths(fullVolts * HIGHEST_OF_FULL),
+    highestVolts: file.highestVolts ?? tenths(fullVolts * highest),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Schemas for the parts of a board file: contacts, sensors, motors, LEDs and the dead-man. */
 
 import * as z from 'zod';
+import { CHEMISTRY_NAMES } from './chemistry.ts';
 
 interface Range {
   readonly from: number;
@@ -205,6 +206,14 @@ export const battery = z
     current: currentSensor("The sensor that measures the battery's charge and discharge current.")
       .nullable()
       .optional(),
+    chemistry: z
+      .enum(CHEMISTRY_NAMES)
+      .optional()
+      .meta({
+        description:
+          'The battery chemistry. Defaults to lithium-ion, unless the voltages fit only others.',
+        examples: ['lithium-ion'],
+      }),
     emptyVolts: positive('The resting voltage of the battery when it is empty.', 6.4, 60),
     fullVolts: positive('The resting voltage of the battery when it is full.', 8.3, 60),
     capacityAh: positive('The battery capacity in amp-hours.', 2.2, 1000),
@@ -214,7 +223,7 @@ export const battery = z
       60,
     ).optional(),
     highestVolts: positive(
-      'The highest plausible battery voltage. A higher reading counts as a sensor fault. Defaults to 115 % of fullVolts.',
+      'The highest plausible battery voltage. A higher reading counts as a sensor fault. Defaults to 115 % of fullVolts, 130 % for lead-acid and 140 % for NiMH.',
       9.5,
       80,
     ).optional(),

@@ -10,7 +10,7 @@ model: uno
 
 # Two lithium-ion cells, measured through a voltage divider of 20 kOhm (to the battery) and 10 kOhm
 # (to ground). Calibrate the ratio with a voltmeter and roost bench.
-battery:
+battery: # for other cells, add chemistry: lifepo4, nimh or lead-acid
   volts: { divider: { pin: A0, ratio: 3.0 } }
   emptyVolts: 6.4
   fullVolts: 8.3

@@ -1,60 +1,62 @@
 /**
  * Converts between resting voltage and state of charge.
  *
- * A lithium-ion discharge curve is flat in the middle and steep near both ends, so a linear model
- * would show a battery at 20 % as nearly half full. This curve lies between those of the common
- * cathodes (NMC below, cobalt oxide above), scaled to the two voltages in the board file. Cells
- * that charge to 4.1 or 4.2 V are within about ten points of it. LiFePO4 is flatter still, and
- * needs a current sensor.
+ * Discharge curves are flat in the middle and steep near the ends, so a linear model would show a
+ * lithium-ion battery at 20 % as nearly half full. Each curve runs between the two voltages in the
+ * board file. A pack without a named chemistry has the lithium-ion curve.
  */
 
-/** The resting voltages to which the curve is scaled. */
-interface CurveEnds {
-  readonly emptyVolts: number;
-  readonly fullVolts: number;
-}
+import { type ChemistryName, cellsOf, type Pack } from '../board/chemistry.ts';
 
-interface CurvePoint {
-  readonly percent: number;
-  /** The fraction of the range from `emptyVolts` to `fullVolts`. */
-  readonly share: number;
-}
+const PERCENTS = [0, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100];
 
-const CURVE: readonly CurvePoint[] = [
-  { percent: 0, share: 0 },
-  { percent: 5, share: 0.24 },
-  { percent: 10, share: 0.33 },
-  { percent: 20, share: 0.43 },
-  { percent: 30, share: 0.49 },
-  { percent: 40, share: 0.54 },
-  { percent: 50, share: 0.6 },
-  { percent: 60, share: 0.67 },
-  { percent: 70, share: 0.75 },
-  { percent: 80, share: 0.83 },
-  { percent: 90, share: 0.91 },
-  { percent: 100, share: 1 },
-];
+/** For each of `PERCENTS`, the fraction of the range from `emptyVolts` to `fullVolts`. */
+const SHARES = {
+  // Between the common cathodes (NMC below, cobalt oxide above), and within ten points of both.
+  'lithium-ion': [0, 0.24, 0.33, 0.43, 0.49, 0.54, 0.6, 0.67, 0.75, 0.83, 0.91, 1],
+  lifepo4: [0, 0.25, 0.48, 0.58, 0.66, 0.7, 0.72, 0.74, 0.77, 0.82, 0.84, 1],
+  nimh: [0, 0.18, 0.28, 0.39, 0.46, 0.5, 0.53, 0.56, 0.59, 0.63, 0.73, 1],
+  'lead-acid': [0, 0.07, 0.14, 0.26, 0.37, 0.47, 0.57, 0.66, 0.75, 0.84, 0.92, 1],
+};
+
+/** A LiFePO4 cell holds almost no charge outside this range, so wider ends would shift its plateau. */
+const LIFEPO4_VOLTS = [3, 3.4] as const;
 
 /** The state of charge, 0..100, for a resting voltage. */
-export function percentOfVolts(volts: number, ends: CurveEnds): number {
-  const share = (volts - ends.emptyVolts) / (ends.fullVolts - ends.emptyVolts);
-  return between(share, 'share', 'percent');
+export function percentOfVolts(volts: number, pack: Pack): number {
+  if (volts <= pack.emptyVolts) return 0;
+  const { empty, full, shares } = curveOf(pack);
+  return interpolate((volts - empty) / (full - empty), shares, PERCENTS);
+}
+
+/** The level on the pack's own curve, and on that of each chemistry that it may have instead. */
+export function percentsOfVolts(
+  volts: number,
+  pack: Pack,
+  chemistries: readonly ChemistryName[],
+): number[] {
+  const { emptyVolts, fullVolts } = pack;
+  return [pack.chemistry, ...chemistries].map((chemistry) =>
+    percentOfVolts(volts, { emptyVolts, fullVolts, chemistry }),
+  );
 }
 
 /** The resting voltage for a state of charge. */
-export function voltsOfPercent(percent: number, ends: CurveEnds): number {
-  const share = between(percent, 'percent', 'share');
-  return ends.emptyVolts + share * (ends.fullVolts - ends.emptyVolts);
+export function voltsOfPercent(percent: number, pack: Pack): number {
+  const { empty, full, shares } = curveOf(pack);
+  return empty + interpolate(percent, PERCENTS, shares) * (full - empty);
 }
 
-function between(value: number, from: keyof CurvePoint, to: keyof CurvePoint): number {
-  const first = CURVE[0]!;
-  const last = CURVE[CURVE.length - 1]!;
-  if (value <= first[from]) return first[to];
-  if (value >= last[from]) return last[to];
-  const above = CURVE.findIndex((point) => point[from] >= value);
-  const high = CURVE[above]!;
-  const low = CURVE[above - 1]!;
-  const part = (value - low[from]) / (high[from] - low[from]);
-  return low[to] + part * (high[to] - low[to]);
+function curveOf(pack: Pack): { empty: number; full: number; shares: readonly number[] } {
+  const shares = SHARES[pack.chemistry ?? 'lithium-ion'];
+  if (pack.chemistry !== 'lifepo4') return { empty: pack.emptyVolts, full: pack.fullVolts, shares };
+  const cells = cellsOf(pack, 'lifepo4');
+  return { empty: cells * LIFEPO4_VOLTS[0], full: cells * LIFEPO4_VOLTS[1], shares };
+}
+
+function interpolate(value: number, from: readonly number[], to: readonly number[]): number {
+  const above = from.findIndex((point) => point >= value);
+  if (above <= 0) return to.at(above)!;
+  const part = (value - from[above - 1]!) / (from[above]! - from[above - 1]!);
+  return to[above - 1]! + part * (to[above]! - to[above - 1]!);
 }

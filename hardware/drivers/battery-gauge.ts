@@ -9,6 +9,8 @@ import type { BatteryBoard } from '../board/board.ts';
 import { BatteryEstimate } from './battery-estimate.ts';
 import type { BatteryReading } from './battery-sensor.ts';
 import { BatteryWatch } from './battery-watch.ts';
+import { CHARGING_PER_AH } from './coulomb.ts';
+import { approach } from './smoothing.ts';
 
 interface BatteryState {
   /** Whole percent; null while the sensor has no valid reading. */
@@ -23,17 +25,23 @@ interface BatteryState {
 const LAG_PERCENT = 0.5;
 /** The estimate approaches 0 and 100 asymptotically, so within this margin it has arrived. */
 const END_PERCENT = 0.05;
-/** The charging threshold as a C-rate: 44 mA for 2.2 Ah. A final trickle does not count. */
-const CHARGING_PER_AH = 0.02;
 /** No sensor can distinguish a smaller current from its own offset. */
 const MIN_CHARGING_AMPS = 0.02;
 /** The time constant for smoothing the current. */
 const AMPS_MS = 1000;
+/** For this long after work above this C-rate, a short inflow comes from braking motors. */
+const BRAKING = { withinMs: 1_800_000, perAh: 0.5, longestMs: 90_000 };
+/** A load this soon after Roost's own drive belongs to that drive, which a charger may follow. */
+const AFTER_DRIVE_MS = 3000;
 
 export class BatteryGauge {
   private readonly watch: BatteryWatch;
   private readonly estimate: BatteryEstimate;
   private readonly chargingAmps: number;
+  private readonly heavyAmps: number;
+  private droveMs = Number.NEGATIVE_INFINITY;
+  private brakingUntilMs = Number.NEGATIVE_INFINITY;
+  private noInflowMs = Number.NEGATIVE_INFINITY;
   private shown: number | null = null;
   private meanAmps: number | null = null;
   private isCharging = false;
@@ -44,9 +52,11 @@ export class BatteryGauge {
   /** A driver's fault. If only the current sensor has failed, the voltage is still used. */
   private driverFault: string | null = null;
 
-  constructor(battery: BatteryBoard, nowMs: number) {
+  /** Pass an `estimate` to keep its count when a board reconnects. */
+  constructor(battery: BatteryBoard, nowMs: number, estimate = new BatteryEstimate(battery)) {
     this.watch = new BatteryWatch(battery, nowMs);
-    this.estimate = new BatteryEstimate(battery);
+    this.estimate = estimate;
+    this.heavyAmps = BRAKING.perAh * battery.capacityAh;
     this.chargingAmps = Math.max(MIN_CHARGING_AMPS, CHARGING_PER_AH * battery.capacityAh);
   }
 
@@ -74,6 +84,7 @@ export class BatteryGauge {
     this.readMs = reading.atMs;
     const driving = this.drove;
     this.drove = false;
+    if (driving) this.droveMs = reading.atMs;
     if (!this.watch.note(reading, driving)) return;
     this.estimate.note(reading, driving);
     this.noteAmps(reading.amps, reading.atMs);
@@ -87,11 +98,13 @@ export class BatteryGauge {
       this.meanAmps = null;
       return;
     }
-    const part = this.meanAmps === null ? 1 : 1 - Math.exp(-sinceMs / AMPS_MS);
-    const before = this.meanAmps ?? 0;
-    this.meanAmps = before + part * (amps - before);
+    this.meanAmps = approach(this.meanAmps ?? amps, amps, sinceMs / AMPS_MS);
+    if (atMs - this.droveMs < AFTER_DRIVE_MS) this.brakingUntilMs = atMs;
+    else if (-this.meanAmps > this.heavyAmps) this.brakingUntilMs = atMs + BRAKING.withinMs;
+    if (this.meanAmps < this.chargingAmps / 2) this.noInflowMs = atMs;
+    const mayBeBraking = atMs < Math.min(this.brakingUntilMs, this.noInflowMs + BRAKING.longestMs);
     // Hysteresis down to half the threshold, so that noise does not toggle the flag.
-    if (this.meanAmps > this.chargingAmps) this.isCharging = true;
+    if (this.meanAmps > this.chargingAmps) this.isCharging = !mayBeBraking;
     else if (this.meanAmps < this.chargingAmps / 2) this.isCharging = false;
   }
 

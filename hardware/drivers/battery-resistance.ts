@@ -6,7 +6,7 @@
  * resistance.
  */
 
-interface LoadPoint {
+export interface LoadPoint {
   readonly volts: number;
   /** Positive into the battery. */
   readonly amps: number;
@@ -24,11 +24,14 @@ const TYPICAL = 0.025;
 /** The learned resistance stays within these multiples of the typical value. */
 const LOWEST = 0.2;
 const HIGHEST = 6;
+/** Until a step is measured, the resistance may exceed the typical value by this multiple of it. */
+const UNMEASURED = 2;
 
 export class BatteryResistance {
   private readonly typicalOhms: number;
   private readonly minStepAmps: number;
   private learnedOhms: number;
+  private steps = 0;
   private before: LoadPoint | null = null;
 
   constructor(battery: { readonly fullVolts: number; readonly capacityAh: number }) {
@@ -39,6 +42,11 @@ export class BatteryResistance {
 
   get ohms(): number {
     return this.learnedOhms;
+  }
+
+  /** How much more a lasting current may shift the voltage per amp, mainly through diffusion. */
+  get unexplainedOhms(): number {
+    return this.typicalOhms * (this.steps === 0 ? UNMEASURED : 1);
   }
 
   /** The voltage that the battery would have without its load. */
@@ -55,6 +63,7 @@ export class BatteryResistance {
     const ohms = (point.volts - before.volts) / stepAmps;
     // Voltage and current are not sampled together, so discard a step that only one of them saw.
     if (ohms < this.typicalOhms * LOWEST || ohms > this.typicalOhms * HIGHEST) return;
-    this.learnedOhms += WEIGHT * (ohms - this.learnedOhms);
+    this.steps += 1;
+    this.learnedOhms += Math.max(WEIGHT, 1 / this.steps) * (ohms - this.learnedOhms);
   }
 }

@@ -11,6 +11,7 @@
  */
 
 import type { BatteryBoard } from '../board/board.ts';
+import { CHEMISTRIES, likelyChemistries } from '../board/chemistry.ts';
 
 interface WatchedReading {
   readonly volts: number;
@@ -22,7 +23,7 @@ interface WatchedReading {
 
 type Battery = Pick<
   BatteryBoard,
-  'emptyVolts' | 'fullVolts' | 'lowestVolts' | 'highestVolts' | 'capacityAh'
+  'emptyVolts' | 'fullVolts' | 'lowestVolts' | 'highestVolts' | 'capacityAh' | 'chemistry'
 >;
 
 /** How long a reading must stay out of range, so that a spike is not a fault. */
@@ -33,14 +34,16 @@ const SILENT_MS = 3000;
 const MAX_POLL_GAP_MS = 500;
 /** A fraction of the span from empty to full. Even a worn battery sags less when motors start. */
 const JUMP_SHARE = 0.5;
+/** The least jump as a fraction of `fullVolts`. LiFePO4 and lead-acid sag by most of their span. */
+const MIN_JUMP_OF_FULL = 0.11;
 const JUMPS = 3;
 const JUMPS_WITHIN_MS = 10_000;
 /** Readings are ignored for this long after a jump. */
 const AFTER_JUMP_MS = 500;
 /** Driving time with an unchanged raw value that means a stuck sensor: one or two approaches. */
 const FROZEN_DRIVEN_MS = 8000;
-/** The same limit as a fraction of the capacity, charged or discharged. */
-const FROZEN_SHARE = 0.03;
+/** The same limit as a fraction of the capacity, charged or discharged, by the shape of the curve. */
+const FROZEN_SHARE = { sloped: 0.03, flat: 0.25 };
 /** One reading accounts for at most this much driving or charging time. */
 const MAX_STEP_MS = 2000;
 /** A fault clears after this long without symptoms. */
@@ -49,6 +52,7 @@ const HOUR_MS = 3_600_000;
 
 export class BatteryWatch {
   private readonly battery: Battery;
+  private readonly frozenAh: number;
   private last: WatchedReading | null = null;
   private silentMs = 0;
   private polledMs: number;
@@ -61,6 +65,8 @@ export class BatteryWatch {
 
   constructor(battery: Battery, nowMs: number) {
     this.battery = battery;
+    const isFlat = likelyChemistries(battery).some((name) => CHEMISTRIES[name].isFlat);
+    this.frozenAh = FROZEN_SHARE[isFlat ? 'flat' : 'sloped'] * battery.capacityAh;
     this.polledMs = nowMs;
   }
 
@@ -115,7 +121,8 @@ export class BatteryWatch {
   private checkJump(before: WatchedReading, { volts, atMs }: WatchedReading): void {
     const { emptyVolts, fullVolts } = this.battery;
     this.jumpsMs = this.jumpsMs.filter((jumpMs) => atMs - jumpMs < JUMPS_WITHIN_MS);
-    if (Math.abs(volts - before.volts) <= JUMP_SHARE * (fullVolts - emptyVolts)) return;
+    const jumpVolts = Math.max(JUMP_SHARE * (fullVolts - emptyVolts), MIN_JUMP_OF_FULL * fullVolts);
+    if (Math.abs(volts - before.volts) <= jumpVolts) return;
     this.jumpsMs.push(atMs);
     if (this.jumpsMs.length < JUMPS) return;
     this.jumpsMs = this.jumpsMs.slice(-JUMPS);
@@ -127,7 +134,7 @@ export class BatteryWatch {
   }
 
   private checkStuck(before: WatchedReading, reading: WatchedReading, driving: boolean): void {
-    const { fullVolts, capacityAh } = this.battery;
+    const { fullVolts } = this.battery;
     const { raw, volts, amps, atMs } = reading;
     // A full battery is charged at constant voltage, so its reading may legitimately stay constant.
     if (raw !== before.raw || volts >= fullVolts) {
@@ -138,7 +145,7 @@ export class BatteryWatch {
     const sinceMs = Math.min(atMs - before.atMs, MAX_STEP_MS);
     if (driving) this.sameDrivenMs += sinceMs;
     this.sameFlowedAh += (Math.abs(amps ?? 0) * sinceMs) / HOUR_MS;
-    if (this.sameDrivenMs >= FROZEN_DRIVEN_MS || this.sameFlowedAh >= FROZEN_SHARE * capacityAh) {
+    if (this.sameDrivenMs >= FROZEN_DRIVEN_MS || this.sameFlowedAh >= this.frozenAh) {
       this.raiseFault(
         `the battery sensor is stuck at ${volts.toFixed(2)} V although current is flowing; ` +
           'check the sensor',

@@ -1,46 +1,107 @@
 /**
- * Coulomb counting: integrates the current into a percentage of the battery's capacity.
+ * Coulomb counting: integrates the current into a level.
  *
- * Sensor errors accumulate, so battery-estimate.ts corrects the drift. Long gaps between readings
- * and out-of-order readings add nothing.
+ * Real packs lie up to 20 points from their chemistry's curve, so the voltage only bounds the
+ * count. The end of a charge corrects it.
  */
 
-/** Across a longer gap between two readings, the current is unknown. */
-export const MAX_GAP_MS = 2000;
+import { type ChemistryName, likelyChemistries, type RatedPack } from '../board/chemistry.ts';
+import { BatteryBounds, type Bounds, type Sample } from './battery-bounds.ts';
+import type { LoadPoint } from './battery-resistance.ts';
+import { ChargeEnd } from './charge-end.ts';
+import { ChargeYield } from './charge-yield.ts';
+import { approach } from './smoothing.ts';
+
+/** The charging threshold as a C-rate: 44 mA for 2.2 Ah. A final trickle does not count. */
+export const CHARGING_PER_AH = 0.02;
 const HOUR_MS = 3_600_000;
-
-interface Flow {
-  /** Percent of the capacity, positive into the battery. */
-  readonly percent: number;
-  /** The integration interval. */
-  readonly overMs: number;
-  /** The interval since the last reading was too long to integrate. */
-  readonly gap: boolean;
-}
-
-const NOTHING: Flow = { percent: 0, overMs: 0, gap: false };
+/** After a longer gap between readings, the count restarts from the voltage. */
+const MAX_GAP_MS = 120_000;
+/** Time constants: of the means, and of the corrections towards the bounds. */
+const MEAN_MS = 30_000;
+const PULL_MS = 10_000;
+/** Voltage and current are not sampled together, so a shorter dip below the count is ignored. */
+const MIN_DIP_MS = 8000;
+/** A shorter inflow may come from braking motors. */
+const MIN_CHARGE_MS = 120_000;
+/** Corrections of this many points within about `SWAP_MS` mean that the battery was swapped. */
+const SWAP_POINTS = { up: 4, down: -10 };
+const SWAP_MS = 600_000;
 
 export class CoulombCounter {
-  private readonly capacityAh: number;
-  private last: { readonly amps: number; readonly atMs: number } | null = null;
+  private readonly pack: RatedPack;
+  private readonly bounds: BatteryBounds;
+  private readonly chargeEnd: ChargeEnd;
+  private readonly chargeYield = new ChargeYield();
+  private chemistries: readonly ChemistryName[];
+  private last = { atMs: Number.NEGATIVE_INFINITY, meanVolts: 0, meanAmps: 0 };
+  private peakVolts = 0;
+  private chargingMs = 0;
+  private dipMs = 0;
+  private recentCorrection = 0;
+  private lostUntilMs = Number.NEGATIVE_INFINITY;
+  private percent = 0;
 
-  constructor(capacityAh: number) {
-    this.capacityAh = capacityAh;
+  constructor(pack: RatedPack) {
+    this.pack = pack;
+    this.bounds = new BatteryBounds(pack);
+    this.chargeEnd = new ChargeEnd(pack);
+    this.chemistries = likelyChemistries(pack);
   }
 
-  /** The charge since the previous reading. A reading that is not newer adds nothing. */
-  note(amps: number, atMs: number): Flow {
-    const { last } = this;
-    if (last !== null && atMs <= last.atMs) return NOTHING;
-    this.last = { amps, atMs };
-    if (last === null) return NOTHING;
-    const overMs = atMs - last.atMs;
-    if (overMs > MAX_GAP_MS) return { percent: 0, overMs: 0, gap: true };
-    const meanAmps = (amps + last.amps) / 2;
-    return {
-      percent: ((meanAmps * overMs) / HOUR_MS / this.capacityAh) * 100,
-      overMs,
-      gap: false,
-    };
+  /** Returns the level, 0..100. Points must be in order of time. */
+  note(point: LoadPoint): number {
+    const sample = this.takeSample(point);
+    const bounds = this.bounds.note(sample, point.atMs < this.lostUntilMs);
+    if (sample.sinceMs > MAX_GAP_MS) {
+      // On a charger, even an old count is better than the voltage.
+      const kept = sample.isCharging ? within(this.percent, bounds) : 0;
+      this.percent = Math.max(kept, this.bounds.guess(sample));
+      this.chargeYield.forgetLevel();
+    } else {
+      this.correct(bounds, sample);
+      this.count(sample);
+    }
+    return this.percent;
   }
+
+  private takeSample({ volts, amps, atMs }: LoadPoint): Sample {
+    const sinceMs = atMs - this.last.atMs;
+    const meanVolts = approach(this.last.meanVolts, volts, sinceMs / MEAN_MS);
+    const meanAmps = approach(this.last.meanAmps, amps, sinceMs / MEAN_MS);
+    this.last = { atMs, meanVolts, meanAmps };
+    if (meanVolts > this.peakVolts) {
+      this.peakVolts = meanVolts;
+      this.chemistries = likelyChemistries(this.pack, meanVolts);
+    }
+    const isCharging = meanAmps > CHARGING_PER_AH * this.pack.capacityAh;
+    const { chemistries } = this;
+    return { volts, amps, atMs, sinceMs, meanVolts, meanAmps, isCharging, chemistries };
+  }
+
+  private count(sample: Sample): void {
+    const { amps, sinceMs, isCharging } = sample;
+    const { chargeYield } = this;
+    this.chargingMs = isCharging ? this.chargingMs + sinceMs : 0;
+    const points = (100 * amps * sinceMs) / HOUR_MS / this.pack.capacityAh;
+    const change = chargeYield.count(points, amps > 0 && this.chargingMs >= MIN_CHARGE_MS);
+    const known = this.chargeEnd.note(sample, points * chargeYield.measured);
+    if (known !== null) chargeYield.noteLevel(known);
+    this.percent = within(known ?? this.percent + change, { low: 0, high: 100 });
+  }
+
+  private correct(bounds: Bounds, { sinceMs, atMs }: Sample): void {
+    this.dipMs = bounds.high < this.percent ? this.dipMs + sinceMs : 0;
+    if (this.dipMs > 0 && this.dipMs < MIN_DIP_MS) return;
+    const correction = approach(0, within(this.percent, bounds) - this.percent, sinceMs / PULL_MS);
+    this.percent += correction;
+    this.recentCorrection = approach(this.recentCorrection, 0, sinceMs / SWAP_MS) + correction;
+    if (this.recentCorrection < SWAP_POINTS.up && this.recentCorrection > SWAP_POINTS.down) return;
+    this.lostUntilMs = atMs + SWAP_MS;
+    this.chargeYield.forgetLevel();
+  }
+}
+
+function within(value: number, { low, high }: Bounds): number {
+  return Math.min(high, Math.max(low, value));
 }

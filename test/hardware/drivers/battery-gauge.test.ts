@@ -123,6 +123,16 @@ describe('the battery gauge', () => {
     expect(stage.volts(7.5, 5000, -1).charging).toBe(false);
   });
 
+  it('after heavy work, an inflow counts as charging only if it lasts or follows docking', () => {
+    const stage = new Stage();
+    stage.volts(7.3, 10_000, -2);
+    expect(stage.volts(7.6, 30_000, 1).charging).toBe(false);
+    expect(stage.volts(7.6, 100_000, 1).charging).toBe(true);
+    stage.volts(7.3, 10_000, -2);
+    stage.gauge.driving();
+    expect(stage.volts(7.6, 2000, 1).charging).toBe(true);
+  });
+
   it('is not misled by the sag of its own motors', () => {
     const stage = new Stage();
     stage.percent(50, 5000);

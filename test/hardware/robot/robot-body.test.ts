@@ -247,6 +247,20 @@ describe('the light', () => {
     }));
 });
 
+it('a LiFePO4 battery without a current sensor gets one notice that names the fix', () => {
+  const board = shippedBoard('robot-uno');
+  const battery = {
+    ...board.battery,
+    chemistry: 'lifepo4',
+    emptyVolts: 6,
+    fullVolts: 6.8,
+  } as const;
+  return withRobot({ board: { ...board, battery } }, async (stage) => {
+    await stage.pass(1000);
+    expect(stage.notices.filter((text) => text.includes('battery.current'))).toHaveLength(1);
+  });
+});
+
 describe('without a dead-man', () => {
   it('it says once that the motors would run on', () =>
     withRobot({}, async (stage) => {

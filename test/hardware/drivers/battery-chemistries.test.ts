@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { CHEMISTRY_NAMES } from '../../../hardware/board/chemistry.ts';
+import { batteryAdvice } from '../../../hardware/drivers/battery-advice.ts';
+import { BatteryGauge } from '../../../hardware/drivers/battery-gauge.ts';
+import { batteryBoard, PACKS, SyntheticPack } from './synthetic-pack.ts';
+
+/** The true levels at docking and undocking, after three charges to learn from. */
+function laterCycles(pack: SyntheticPack): { from: number[]; to: number[] } {
+  const cycles = Array.from({ length: 12 }, () => pack.cycle()).slice(3);
+  return { from: cycles.map(({ from }) => from), to: cycles.map(({ to }) => to) };
+}
+
+describe.each(CHEMISTRY_NAMES)('%s with a current sensor', (name) => {
+  it.each([
+    ['a named chemistry', {}, 0],
+    ['no named chemistry', { chemistry: undefined }, 0],
+    ['a sensor that reads 15 mA high', {}, 0.015],
+    ['a sensor that reads 15 mA low', {}, -0.015],
+  ])('the level stays near the true charge with %s', (_what, settings, offsetAmps) => {
+    const pack = new SyntheticPack(name, settings);
+    pack.offsetAmps = offsetAmps;
+    const { from, to } = laterCycles(pack);
+    expect(Math.min(...from)).toBeGreaterThan(32);
+    expect(Math.max(...from)).toBeLessThan(55);
+    expect(Math.min(...to)).toBeGreaterThan(85);
+    expect(Math.min(...to)).toBeLessThan(94);
+  });
+
+  it.each([1.4, 3.2])('a 2 Ah pack that is rated at %d Ah is charged in time', (capacityAh) => {
+    const { from, to } = laterCycles(new SyntheticPack(name, { capacityAh }));
+    expect(Math.min(...from)).toBeGreaterThan(10);
+    expect(Math.min(...to)).toBeGreaterThan(80);
+  });
+
+  it.each([10, 50, 80])(
+    'a charge that is running at startup, at %i percent, is completed',
+    (truth) => {
+      const pack = new SyntheticPack(name);
+      pack.truth = truth;
+      pack.runUntil(0.4, () => pack.shown >= 90);
+      expect(pack.truth).toBeGreaterThan(85);
+    },
+  );
+
+  it('a swap for an emptier pack is noticed, and the next charge is completed', () => {
+    const pack = new SyntheticPack(name);
+    laterCycles(pack);
+    pack.truth = 20;
+    const { from, to } = pack.cycle();
+    expect(from).toBeGreaterThan(8);
+    expect(to).toBeGreaterThan(80);
+  });
+
+  it.each([0, 0.02, 0.18])('a charger that drops to %d C halfway has not finished', (cRate) => {
+    const pack = new SyntheticPack(name);
+    pack.cycle();
+    pack.runUntil(-0.2, () => pack.truth <= 40);
+    pack.runUntil(0.4, () => pack.truth >= 68);
+    pack.run(cRate, 600);
+    expect(pack.shown).toBeLessThan(pack.truth + 8);
+  });
+
+  it('the level does not fall after a gap in the readings on the charger', () => {
+    const pack = new SyntheticPack(name);
+    pack.run(0, 60);
+    pack.run(0.4, 600);
+    const before = pack.shown;
+    pack.nowMs += 300_000;
+    pack.run(0.4, 10);
+    expect(pack.shown).toBeGreaterThanOrEqual(before);
+  });
+});
+
+describe.each(CHEMISTRY_NAMES)('%s without a current sensor', (name) => {
+  it('a working robot reads 30 percent between a true 15 and 50', () => {
+    const pack = new SyntheticPack(name, { current: null });
+    pack.runUntil(-0.1, () => pack.shown <= 30);
+    expect(pack.truth).toBeGreaterThan(15);
+    expect(pack.truth).toBeLessThan(50);
+  });
+
+  it('the step at docking shows in the next reading', () => {
+    const pack = new SyntheticPack(name, { current: null });
+    pack.runUntil(-0.2, () => pack.shown <= 40);
+    pack.run(0.4, 1);
+    expect(pack.shown).toBeGreaterThan(48);
+  });
+});
+
+it('motor starts that sag a lead-acid battery by most of its range are no sensor fault', () => {
+  const gauge = new BatteryGauge(batteryBoard(PACKS['lead-acid'].ends), 0);
+  for (let second = 1; second < 10; second += 1) {
+    const [volts, amps] = second % 2 ? [12.5, 0] : [11.7, -3];
+    gauge.note({ volts, amps, raw: volts, atMs: second * 1000 }, null, second * 1000);
+  }
+  expect(gauge.state().alarm).toBeNull();
+});
+
+it('a constant voltage on the LiFePO4 plateau is no stuck sensor', () => {
+  const gauge = new BatteryGauge(batteryBoard(PACKS.lifepo4.ends), 0);
+  for (let atMs = 1000; atMs < 900_000; atMs += 1000) {
+    gauge.note({ volts: 13.1, amps: -1, raw: 1, atMs }, null, atMs);
+  }
+  expect(gauge.state().alarm).toBeNull();
+});
+
+describe('the advice about a battery', () => {
+  it.each(CHEMISTRY_NAMES)('%s needs a current sensor, unless it is lithium-ion', (chemistry) => {
+    const battery = batteryBoard({ ...PACKS[chemistry].ends, chemistry });
+    expect(batteryAdvice(battery)).toBeNull();
+    expect(batteryAdvice({ ...battery, current: null })).toEqual(
+      chemistry === 'lithium-ion' ? null : expect.stringContaining('set battery.current'),
+    );
+  });
+
+  it('names the setting if the voltages do not fit the chemistry', () => {
+    const { ends } = PACKS.lifepo4;
+    expect(batteryAdvice(batteryBoard(ends))).toContain('set battery.chemistry');
+    expect(batteryAdvice(batteryBoard({ ...ends, chemistry: 'lead-acid' }))).toContain(
+      'check battery.chemistry',
+    );
+  });
+});
