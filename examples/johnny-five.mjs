@@ -21,6 +21,23 @@ const CLEAR_MS = 300; // reversing continues this long after the contact has ope
 const START_TIMEOUT_MS = 30_000;
 const RESPONSE_TIMEOUT_MS = 2000; // the board sends a reading every 19 ms
 
+const CHEMISTRY = 'lithium-ion';
+const CELLS = 2; // in series; a 12 V lead-acid battery has 6
+const DIVIDER_RATIO = 3; // the pin must stay below 5 V, also on the charger
+// A resting cell's millivolts at each of these levels.
+const PERCENTS = [0, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100];
+const MILLIVOLTS = {
+  'lithium-ion': [3200, 3428, 3514, 3608, 3666, 3713, 3770, 3836, 3912, 3988, 4064, 4150],
+  lifepo4: [3000, 3100, 3192, 3232, 3264, 3280, 3288, 3296, 3308, 3328, 3336, 3400],
+  nimh: [1050, 1113, 1148, 1186, 1211, 1225, 1236, 1246, 1256, 1270, 1306, 1400],
+  'lead-acid': [1930, 1944, 1958, 1982, 2004, 2024, 2044, 2062, 2080, 2098, 2114, 2130],
+};
+if (CHEMISTRY !== 'lithium-ion') {
+  console.error(
+    `${CHEMISTRY} voltage gives a rough level, so ready may come early; use a fuel gauge`,
+  );
+}
+
 const port = new SerialPort({ path: process.argv[2] ?? '/dev/ttyACM0', baudRate: 57600 });
 const io = new firmata.Firmata(port);
 const board = new five.Board({ io, repl: false, debug: false, sigint: false });
@@ -54,13 +71,22 @@ board.on('ready', () => {
   board.digitalRead(CONTACT, onContact);
   setTimeout(() => state.place ?? onContact(0), 500); // Firmata assumes 0 and reports only changes
   new five.Sensor({ pin: 'A0', freq: 1000 }).on('data', function () {
-    const volts = (this.value / 1023) * 5 * 3; // measured through a 3:1 voltage divider
-    const percent = Math.round(Math.min(100, Math.max(0, ((volts - 6.4) / 1.9) * 100)));
-    state.battery = volts > 1 ? percent : null; // a loose wire is not an empty battery
+    const volts = (this.value / 1023) * 5 * DIVIDER_RATIO;
+    state.battery = volts > 1 ? percentOfVolts(volts) : null; // a loose wire is not an empty battery
   });
   // A Sensor repeats its last value after the board disconnects, so only raw readings count.
   board.analogRead(0, onReading);
 });
+
+/** Do not smooth the result: Roost recognizes sags and the charger by their steps. */
+function percentOfVolts(volts) {
+  const curve = MILLIVOLTS[CHEMISTRY];
+  const cell = (1000 * volts) / CELLS;
+  const above = curve.findIndex((point) => point >= cell);
+  if (above <= 0) return PERCENTS.at(above);
+  const part = (cell - curve[above - 1]) / (curve[above] - curve[above - 1]);
+  return Math.round(PERCENTS[above - 1] + part * (PERCENTS[above] - PERCENTS[above - 1]));
+}
 
 function onContact(level) {
   isClosed = level === 0;

@@ -13,7 +13,7 @@ def undock() -> None:
     motor.backward(0.3)
     roost.sleep(2)
 
-def battery() -> float:
-    return 100 * float(gauge.value)
+def battery() -> "float | None":
+    return roost.percent_of_volts(3 * gauge.voltage, "lithium-ion", cells=2)
 
 roost.run()

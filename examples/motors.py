@@ -31,7 +31,7 @@ def stop() -> None:
 
 
 def battery() -> float:
-    """Return the level in percent."""
+    """Return the level in percent. roost.percent_of_volts() converts a voltage."""
     _advance()
     return round(charge)
 

@@ -38,7 +38,7 @@ export function stop(): void {
   if (state === 'working') state = 'resting';
 }
 
-/** Returns the battery level in percent. */
+/** Returns the battery level in percent. To convert a voltage, see examples/johnny-five.mjs. */
 export function battery(): number {
   const nowMs = performance.now();
   charge += (PERCENT_PER_SECOND[state] * (nowMs - sinceMs)) / 1000;

@@ -18,7 +18,7 @@ class Motor:
     def forward(self, speed): motors.drive_to("")
     def backward(self, speed): motors.back_off()
 class Button(Motor): is_pressed = property(lambda _: motors.place() == "docked")
-class MCP3008(Motor): value = 0.5
+class MCP3008(Motor): voltage = 2.5
 `;
 
 test.concurrent.for<[string, Record<string, string>]>([

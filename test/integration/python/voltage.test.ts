@@ -1,0 +1,62 @@
+/** The Python module and the JavaScript example must stand alone, so each repeats the curves. */
+
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
+import { describe, expect, test } from 'vitest';
+import { CHEMISTRY_NAMES } from '../../../hardware/board/chemistry.ts';
+import { voltsOfPercent } from '../../../hardware/drivers/battery-curve.ts';
+import { ROOT } from './program.ts';
+
+const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
+
+/** Returns the log, which also receives what a program prints. */
+function python(expression: string): string {
+  const code = `from roost_robot import percent_of_volts\nprint(${expression})`;
+  const { stdout, stderr } = spawnSync('python3', ['-B', '-c', code], {
+    cwd: join(ROOT, 'python/src'),
+    encoding: 'utf8',
+  });
+  return (stderr + stdout).trim();
+}
+
+describe.each(CHEMISTRY_NAMES)("four %s cells with the manual's voltages", (chemistry) => {
+  const row = read('docs/reference/boards.md').split(`\n| \`${chemistry}\` |`)[1]!.split('|');
+  const pack = { chemistry, emptyVolts: 4 * Number(row[0]), fullVolts: 4 * Number(row[1]) };
+  const inside = Array.from({ length: 26 }, (_, index) => 4 * index);
+  const volts = [
+    0.9 * pack.emptyVolts,
+    ...inside.map((percent) => voltsOfPercent(percent, pack)),
+    1.2 * pack.fullVolts,
+  ];
+  const levels = [0, ...inside, 100];
+
+  test("Python gives the driver's levels, and warns once about a rough level", () => {
+    const lines = python(
+      `[round(percent_of_volts(v, "${chemistry}", 4)) for v in [${volts}]]`,
+    ).split('\n');
+    expect(JSON.parse(lines.pop()!)).toEqual(levels);
+    expect(lines).toEqual(
+      chemistry === 'lithium-ion' ? [] : [expect.stringContaining('use a fuel gauge')],
+    );
+  });
+
+  test("johnny-five.mjs gives the driver's levels", () => {
+    const parts = read('examples/johnny-five.mjs').match(
+      /^(const PERCENTS|function percentOfVolts).*?^}/gms,
+    )!;
+    const code = `${parts.join('\n')}\nvolts.map(percentOfVolts)`;
+    expect(runInNewContext(code, { volts, CHEMISTRY: chemistry, CELLS: 4 })).toEqual(levels);
+  });
+});
+
+test.each([
+  ['0.1, "lithium-ion", 2', /^None$/],
+  ['float("nan"), "lithium-ion", 2', /^None$/],
+  ['7.4, "lipo", 2', /ValueError: .*use one of lithium-ion/],
+  ['7.4, "nimh", 0', /ValueError: cells must be/],
+  ['12.4, "lead-acid", 1', /ValueError: .*check the number of cells/],
+])('percent_of_volts(%s) gives no level', (values, result) => {
+  expect(python(`percent_of_volts(${values})`)).toMatch(result);
+});
