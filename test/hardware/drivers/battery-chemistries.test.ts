@@ -87,6 +87,13 @@ describe.each(CHEMISTRY_NAMES)('%s without a current sensor', (name) => {
   });
 });
 
+it('a tapering current corrects a low count long before the trickle', () => {
+  const pack = new SyntheticPack('lithium-ion');
+  pack.truth = 10;
+  pack.runUntil(1, () => pack.truth >= 93);
+  expect(Math.abs(pack.shown - pack.truth)).toBeLessThan(6);
+});
+
 it('motor starts that sag a lead-acid battery by most of its range are no sensor fault', () => {
   const gauge = new BatteryGauge(batteryBoard(PACKS['lead-acid'].ends), 0);
   for (let second = 1; second < 10; second += 1) {
