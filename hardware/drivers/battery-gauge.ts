@@ -33,6 +33,8 @@ const AMPS_MS = 1000;
 const BRAKING = { withinMs: 1_800_000, perAh: 0.5, longestMs: 90_000 };
 /** A load this soon after Roost's own drive belongs to that drive, which a charger may follow. */
 const AFTER_DRIVE_MS = 3000;
+/** A drive this soon after a charge leaves the pad, so work follows it. */
+const AFTER_CHARGE_MS = 60_000;
 
 export class BatteryGauge {
   private readonly watch: BatteryWatch;
@@ -42,6 +44,8 @@ export class BatteryGauge {
   private droveMs = Number.NEGATIVE_INFINITY;
   private brakingUntilMs = Number.NEGATIVE_INFINITY;
   private noInflowMs = Number.NEGATIVE_INFINITY;
+  private chargedMs = Number.NEGATIVE_INFINITY;
+  private hasBraked = false;
   private shown: number | null = null;
   private meanAmps: number | null = null;
   private isCharging = false;
@@ -99,13 +103,27 @@ export class BatteryGauge {
       return;
     }
     this.meanAmps = approach(this.meanAmps ?? amps, amps, sinceMs / AMPS_MS);
-    if (atMs - this.droveMs < AFTER_DRIVE_MS) this.brakingUntilMs = atMs;
-    else if (-this.meanAmps > this.heavyAmps) this.brakingUntilMs = atMs + BRAKING.withinMs;
-    if (this.meanAmps < this.chargingAmps / 2) this.noInflowMs = atMs;
-    const mayBeBraking = atMs < Math.min(this.brakingUntilMs, this.noInflowMs + BRAKING.longestMs);
+    const mayBeBraking = this.noteBraking(this.meanAmps, atMs);
     // Hysteresis down to half the threshold, so that noise does not toggle the flag.
     if (this.meanAmps > this.chargingAmps) this.isCharging = !mayBeBraking;
     else if (this.meanAmps < this.chargingAmps / 2) this.isCharging = false;
+  }
+
+  /** Returns whether an inflow may come from braking motors. */
+  private noteBraking(amps: number, atMs: number): boolean {
+    if (atMs - this.droveMs < AFTER_DRIVE_MS) {
+      const isLeaving = this.hasBraked && atMs - this.chargedMs < AFTER_CHARGE_MS;
+      this.brakingUntilMs = isLeaving ? atMs + BRAKING.withinMs : atMs;
+    } else if (-amps > this.heavyAmps) {
+      this.brakingUntilMs = atMs + BRAKING.withinMs;
+      this.chargedMs = Number.NEGATIVE_INFINITY;
+    }
+    if (amps < this.chargingAmps / 2) this.noInflowMs = atMs;
+    const hasLasted = atMs >= this.noInflowMs + BRAKING.longestMs;
+    if (hasLasted) this.chargedMs = atMs;
+    const mayBeBraking = !hasLasted && atMs < this.brakingUntilMs;
+    this.hasBraked ||= mayBeBraking && amps > this.chargingAmps;
+    return mayBeBraking;
   }
 
   private show(percent: number): void {

@@ -133,6 +133,21 @@ describe('the battery gauge', () => {
     expect(stage.volts(7.6, 2000, 1).charging).toBe(true);
   });
 
+  it.each([
+    ['is braking if the robot has braked before', -2, false],
+    ['is a charger otherwise', -0.3, true],
+  ])('an inflow just after undocking %s', (_what, workAmps, isCharging) => {
+    const stage = new Stage();
+    stage.volts(7.3, 10_000, workAmps);
+    stage.volts(7.6, 10_000, 1);
+    stage.volts(7.3, 10_000, workAmps);
+    stage.gauge.driving();
+    stage.volts(7.6, 100_000, 1);
+    stage.gauge.driving();
+    stage.volts(7.3, 2000, -2);
+    expect(stage.volts(7.6, 20_000, 1).charging).toBe(isCharging);
+  });
+
   it('is not misled by the sag of its own motors', () => {
     const stage = new Stage();
     stage.percent(50, 5000);
