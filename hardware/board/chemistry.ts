@@ -97,7 +97,10 @@ export function fitsChemistry(pack: Pack, name: ChemistryName): boolean {
 export function likelyChemistries(pack: Pack, peakVolts = 0): readonly ChemistryName[] {
   if (pack.chemistry !== undefined) return [pack.chemistry];
   const fitting = CHEMISTRY_NAMES.filter((name) => fitsChemistry(pack, name));
-  const others = fitting.filter((name) => name !== 'lithium-ion');
+  // Packs that replace a 12 or 24 V lead-acid battery have an even number of cells.
+  const isUsual = (name: ChemistryName): boolean =>
+    name === 'lead-acid' || !fitting.includes('lead-acid') || cellsOf(pack, name) % 2 === 0;
+  const others = fitting.filter((name) => name !== 'lithium-ion' && isUsual(name));
   const isLithium =
     fitting.includes('lithium-ion') &&
     peakVolts <= MAX_LITHIUM_VOLTS * cellsOf(pack, 'lithium-ion');

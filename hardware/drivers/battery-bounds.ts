@@ -19,11 +19,15 @@ export interface Sample extends LoadPoint {
   readonly isCharging: boolean;
   /** What the battery may be. */
   readonly chemistries: readonly ChemistryName[];
+  /** A charge has run to its end, whose voltage would have revealed another chemistry. */
+  readonly hasEnded: boolean;
 }
 
 export interface Bounds {
   readonly low: number;
   readonly high: number;
+  /** A closer upper bound, which holds only on average. */
+  readonly likelyHigh: number;
 }
 
 /** The time constant with which the voltage settles after a load or a charge. */
@@ -38,6 +42,15 @@ const MAX_RAISED_PERCENT = 75;
 const ABOVE_FULL = 1.02;
 /** A charging battery may show its full voltage from this share of its charge. */
 const LOOKS_FULL_AT = 0.3;
+/**
+ * Lithium-ion curves agree above this level, where a charge lifts the voltage by these shares of
+ * `fullVolts` and of the unexplained resistance.
+ */
+const NEAR_FULL = { percent: 80, lift: 0.011, ohmsShare: 0.7 };
+/** A count within this factor of the curve is believed. The margin thus shrinks towards empty. */
+const CURVE_ERROR = 1.1;
+/** A lasting load lowers the voltage by this multiple of its first step. */
+const DIFFUSION = 1.3;
 
 export class BatteryBounds {
   private readonly pack: RatedPack;
@@ -66,7 +79,8 @@ export class BatteryBounds {
     const high = isLost
       ? Math.max(...this.levels(this.unloadedVolts(sample), sample))
       : this.highest(sample);
-    return { low: this.lowest(sample), high };
+    const low = Math.max(this.lowest(sample), this.lowestNearFull(sample));
+    return { low, high, likelyHigh: this.likelyHighest(sample) };
   }
 
   /** The level to start from without a count. It errs low, which a charge corrects safely. */
@@ -82,15 +96,36 @@ export class BatteryBounds {
     const margin = Math.max(
       RAISE_MARGIN * pack.fullVolts,
       lifted * this.voltsOf('lift', sample),
-      sample.amps * resistance.unexplainedOhms,
+      Math.abs(sample.amps) * resistance.unexplainedOhms,
     );
     const volts = resistance.restingVolts(sample) - margin;
     return Math.min(MAX_RAISED_PERCENT, ...this.levels(volts, sample));
   }
 
+  private lowestNearFull(sample: Sample): number {
+    const { pack, resistance } = this;
+    if (!sample.hasEnded || !sample.isCharging || !isLithiumIon(sample)) return 0;
+    const lift =
+      NEAR_FULL.lift * pack.fullVolts +
+      NEAR_FULL.ohmsShare * sample.meanAmps * resistance.unexplainedOhms;
+    const level = Math.min(...this.levels(resistance.restingVolts(sample) - lift, sample));
+    return level - Math.max(0, NEAR_FULL.percent - level);
+  }
+
+  private likelyHighest(sample: Sample): number {
+    if (sample.isCharging && isLithiumIon(sample)) {
+      return Math.max(...this.levels(this.resistance.restingVolts(sample), sample));
+    }
+    const amps = Math.min(0, sample.meanAmps);
+    const margin = isFlat(sample) ? this.voltsOf('tolerance', sample) / 3 : 0;
+    const volts = sample.meanVolts - amps * DIFFUSION * this.resistance.ohms + margin;
+    return CURVE_ERROR * Math.max(...this.levels(volts, sample));
+  }
+
   private highest(sample: Sample): number {
     const { resistance } = this;
-    const sag = Math.max(this.loadAmps, -sample.amps) * resistance.unexplainedOhms;
+    const ohms = Math.max(resistance.ohms, resistance.unexplainedOhms);
+    const sag = Math.max(this.loadAmps, -sample.amps) * ohms;
     const volts = this.unloadedVolts(sample) + sag;
     if (volts <= this.pack.emptyVolts) return 0;
     // During a long rest, a sloped curve is more accurate than a count of the sensor's offset.
@@ -111,6 +146,10 @@ export class BatteryBounds {
   private levels(volts: number, { chemistries }: Sample): number[] {
     return percentsOfVolts(volts, this.pack, chemistries);
   }
+}
+
+export function isLithiumIon({ chemistries }: Sample): boolean {
+  return chemistries.includes('lithium-ion');
 }
 
 function isFlat({ chemistries }: Sample): boolean {

@@ -21,9 +21,9 @@ const MIN_STEP_PER_AH = 0.2;
 const WEIGHT = 0.2;
 /** Typical ohms times Ah per volt: two 2.2 Ah cells in series have about 0.1 ohm. */
 const TYPICAL = 0.025;
-/** The learned resistance stays within these multiples of the typical value. */
+/** Plausible multiples of the typical value, for a pack that may have half its rated capacity. */
 const LOWEST = 0.2;
-const HIGHEST = 6;
+const HIGHEST = 12;
 /** Until a step is measured, the resistance may exceed the typical value by this multiple of it. */
 const UNMEASURED = 2;
 

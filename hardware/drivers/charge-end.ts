@@ -15,6 +15,8 @@ const CONSTANT = { amps: 0.95, volts: 0.995 };
 const SWITCHED = 0.7;
 /** A current that takes more points to halve is limited by its source, not by the battery. */
 const MAX_TAPER_POINTS = 30;
+/** A battery counts as full at this C-rate, although the decay would continue. */
+const CUTOFF_PER_AH = 0.015;
 
 export class ChargeEnd {
   private readonly pack: RatedPack;
@@ -52,7 +54,8 @@ export class ChargeEnd {
     else if (meanAmps >= CONSTANT.amps * taper.amps) {
       this.taper = { volts: meanVolts, amps: Math.max(meanAmps, taper.amps), points: 0 };
     }
-    return isHeld && hasHalved && taper.points <= MAX_TAPER_POINTS ? taper.points : null;
+    if (!isHeld || !hasHalved || taper.points > MAX_TAPER_POINTS) return null;
+    return taper.points * Math.max(0, 1 - (CUTOFF_PER_AH * this.pack.capacityAh) / meanAmps);
   }
 
   /** Returns whether the battery is full. A weak charger's current is small, but has not fallen. */

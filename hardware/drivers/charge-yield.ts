@@ -8,6 +8,11 @@
 
 /** The discount until the yield is measured, and the largest afterwards. */
 const MAX_DISCOUNT = 0.3;
+/**
+ * Without losses, the discount covers only the sensor's offset. Until a level is known, the top of
+ * a charge is stretched instead, so that the charge reaches its end.
+ */
+const LOSSLESS = { discount: 0.08, topPercent: 75, topDiscount: 0.55 };
 /** The discount per point charged since the last known level: 10 points in 8 half charges. */
 const DISCOUNT_PER_POINT = 1 / 7000;
 /** A measurement needs a discharge of this many points, and fades over this many charged points. */
@@ -29,26 +34,36 @@ export class ChargeYield {
     return this.charged > 0 ? this.gained / this.charged : 1;
   }
 
-  /** Records a flow, positive into the battery, and returns the change of the level. */
-  count(points: number, isFromCharger: boolean): number {
+  /**
+   * Records a flow, positive into the battery, and returns the change of the level. Pass the
+   * `losslessLevel` of a battery that stores nearly all of its charge.
+   */
+  count(points: number, isFromCharger: boolean, losslessLevel: number | null): number {
     const { since } = this;
     if (!isFromCharger) {
       if (since !== null) since.used -= points;
       return points;
     }
     if (since !== null) since.charged += points;
-    const discount =
-      since === null || this.charged === 0
-        ? MAX_DISCOUNT
-        : ERROR_POINTS / this.gained + since.charged * DISCOUNT_PER_POINT;
-    return points * this.measured * (1 - Math.min(MAX_DISCOUNT, discount));
+    return points * this.measured * (1 - this.discount(losslessLevel));
   }
 
-  noteLevel(percent: number): void {
+  private discount(losslessLevel: number | null): number {
+    const { since } = this;
+    if (since === null) {
+      if (losslessLevel === null) return MAX_DISCOUNT;
+      return losslessLevel < LOSSLESS.topPercent ? 0 : LOSSLESS.topDiscount;
+    }
+    const unmeasured = losslessLevel === null ? MAX_DISCOUNT : LOSSLESS.discount;
+    const error = this.charged === 0 ? unmeasured : ERROR_POINTS / this.gained;
+    return Math.min(MAX_DISCOUNT, error + since.charged * DISCOUNT_PER_POINT);
+  }
+
+  noteLevel(percent: number, scale: number): void {
     const { since } = this;
     this.since = { percent, charged: 0, used: 0 };
     if (since === null || since.used < MIN_POINTS) return;
-    const gained = percent - since.percent + since.used;
+    const gained = (percent - since.percent) / scale + since.used;
     if (gained >= MAX_FACTOR * since.charged || gained <= since.charged / MAX_FACTOR) return;
     const kept = Math.exp(-since.charged / FADE_POINTS);
     this.charged = kept * this.charged + since.charged;

@@ -2,11 +2,12 @@
  * Coulomb counting: integrates the current into a level.
  *
  * Real packs lie up to 20 points from their chemistry's curve, so the voltage only bounds the
- * count. The end of a charge corrects it.
+ * count. The end of a charge corrects it, and the end of a discharge corrects the capacity.
  */
 
 import { type ChemistryName, likelyChemistries, type RatedPack } from '../board/chemistry.ts';
-import { BatteryBounds, type Bounds, type Sample } from './battery-bounds.ts';
+import { BatteryBounds, type Bounds, isLithiumIon, type Sample } from './battery-bounds.ts';
+import { BatteryCapacity } from './battery-capacity.ts';
 import type { LoadPoint } from './battery-resistance.ts';
 import { ChargeEnd } from './charge-end.ts';
 import { ChargeYield } from './charge-yield.ts';
@@ -27,6 +28,10 @@ const MIN_CHARGE_MS = 120_000;
 /** Corrections of this many points within about `SWAP_MS` mean that the battery was swapped. */
 const SWAP_POINTS = { up: 4, down: -10 };
 const SWAP_MS = 600_000;
+/** The count approaches its likely upper bound over a discharge of this many points. */
+const PULL_POINTS = 5;
+/** Above that bound, a charge counts this much. A level that stops would look like a fault. */
+const AHEAD_SHARE = 0.3;
 
 export class CoulombCounter {
   private readonly pack: RatedPack;
@@ -40,6 +45,8 @@ export class CoulombCounter {
   private dipMs = 0;
   private recentCorrection = 0;
   private lostUntilMs = Number.NEGATIVE_INFINITY;
+  private hasEnded = false;
+  private capacity = new BatteryCapacity();
   private percent = 0;
 
   constructor(pack: RatedPack) {
@@ -57,10 +64,10 @@ export class CoulombCounter {
       // On a charger, even an old count is better than the voltage.
       const kept = sample.isCharging ? within(this.percent, bounds) : 0;
       this.percent = Math.max(kept, this.bounds.guess(sample));
-      this.chargeYield.forgetLevel();
+      this.forgetBattery();
     } else {
       this.correct(bounds, sample);
-      this.count(sample);
+      this.count(bounds, sample);
     }
     return this.percent;
   }
@@ -75,33 +82,64 @@ export class CoulombCounter {
       this.chemistries = likelyChemistries(this.pack, meanVolts);
     }
     const isCharging = meanAmps > CHARGING_PER_AH * this.pack.capacityAh;
-    const { chemistries } = this;
-    return { volts, amps, atMs, sinceMs, meanVolts, meanAmps, isCharging, chemistries };
+    const { chemistries, hasEnded } = this;
+    return { volts, amps, atMs, sinceMs, meanVolts, meanAmps, isCharging, chemistries, hasEnded };
   }
 
-  private count(sample: Sample): void {
+  private count({ likelyHigh }: Bounds, sample: Sample): void {
     const { amps, sinceMs, isCharging } = sample;
-    const { chargeYield } = this;
+    const { chargeYield, capacity } = this;
     this.chargingMs = isCharging ? this.chargingMs + sinceMs : 0;
-    const points = (100 * amps * sinceMs) / HOUR_MS / this.pack.capacityAh;
-    const change = chargeYield.count(points, amps > 0 && this.chargingMs >= MIN_CHARGE_MS);
-    const known = this.chargeEnd.note(sample, points * chargeYield.measured);
-    if (known !== null) chargeYield.noteLevel(known);
-    this.percent = within(known ?? this.percent + change, { low: 0, high: 100 });
+    const points = this.pointsOf(amps, sinceMs);
+    const isFromCharger = amps > 0 && this.chargingMs >= MIN_CHARGE_MS;
+    const scale = isFromCharger ? capacity.chargeScale : capacity.scale;
+    const change = chargeYield.count(
+      points,
+      isFromCharger,
+      isLithiumIon(sample) ? this.percent : null,
+    );
+    const known = this.chargeEnd.note(sample, scale * points * chargeYield.measured);
+    if (known !== null) {
+      chargeYield.noteLevel(known, capacity.scale);
+      capacity.confirm();
+      this.hasEnded = true;
+    }
+    const share = isFromCharger && this.percent > likelyHigh ? AHEAD_SHARE : 1;
+    this.percent = within(known ?? this.percent + share * scale * change, { low: 0, high: 100 });
+    if (isFromCharger || known !== null) capacity.noteCharging(this.percent);
+    else capacity.noteFlow(points);
   }
 
-  private correct(bounds: Bounds, { sinceMs, atMs }: Sample): void {
-    this.dipMs = bounds.high < this.percent ? this.dipMs + sinceMs : 0;
+  private pointsOf(amps: number, forMs: number): number {
+    return (100 * amps * forMs) / HOUR_MS / this.pack.capacityAh;
+  }
+
+  private correct(bounds: Bounds, { sinceMs, atMs, meanAmps, isCharging }: Sample): void {
+    const before = this.percent;
+    this.dipMs = bounds.high < before ? this.dipMs + sinceMs : 0;
     if (this.dipMs > 0 && this.dipMs < MIN_DIP_MS) return;
-    const correction = approach(0, within(this.percent, bounds) - this.percent, sinceMs / PULL_MS);
-    this.percent += correction;
+    this.percent = approach(before, within(before, bounds), sinceMs / PULL_MS);
+    if (meanAmps < 0) {
+      const pull = this.pointsOf(-meanAmps, sinceMs) / PULL_POINTS;
+      this.percent = Math.min(this.percent, approach(this.percent, bounds.likelyHigh, pull));
+      this.capacity.noteDischarging(bounds);
+    }
+    // After the first full charge, the lower bound rises near full. That is no sign of a swap.
+    const correction =
+      isCharging && this.hasEnded && this.percent > before ? 0 : this.percent - before;
     this.recentCorrection = approach(this.recentCorrection, 0, sinceMs / SWAP_MS) + correction;
     if (this.recentCorrection < SWAP_POINTS.up && this.recentCorrection > SWAP_POINTS.down) return;
+    this.recentCorrection = 0;
     this.lostUntilMs = atMs + SWAP_MS;
+    this.forgetBattery();
+  }
+
+  private forgetBattery(): void {
     this.chargeYield.forgetLevel();
+    this.capacity = new BatteryCapacity();
   }
 }
 
-function within(value: number, { low, high }: Bounds): number {
+function within(value: number, { low, high }: Pick<Bounds, 'low' | 'high'>): number {
   return Math.min(high, Math.max(low, value));
 }

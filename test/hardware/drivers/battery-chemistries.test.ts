@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CHEMISTRY_NAMES } from '../../../hardware/board/chemistry.ts';
+import { CHEMISTRY_NAMES, likelyChemistries } from '../../../hardware/board/chemistry.ts';
 import { batteryAdvice } from '../../../hardware/drivers/battery-advice.ts';
 import { BatteryGauge } from '../../../hardware/drivers/battery-gauge.ts';
 import { batteryBoard, PACKS, SyntheticPack } from './synthetic-pack.ts';
@@ -26,11 +26,14 @@ describe.each(CHEMISTRY_NAMES)('%s with a current sensor', (name) => {
     expect(Math.min(...to)).toBeLessThan(94);
   });
 
-  it.each([1.4, 3.2])('a 2 Ah pack that is rated at %d Ah is charged in time', (capacityAh) => {
-    const { from, to } = laterCycles(new SyntheticPack(name, { capacityAh }));
-    expect(Math.min(...from)).toBeGreaterThan(10);
-    expect(Math.min(...to)).toBeGreaterThan(80);
-  });
+  it.each([1, 1.4, 2.9, 4])(
+    'a 2 Ah pack that is rated at %d Ah is charged in time',
+    (capacityAh) => {
+      const { from, to } = laterCycles(new SyntheticPack(name, { capacityAh }));
+      expect(Math.min(...from)).toBeGreaterThan(15);
+      expect(Math.min(...to)).toBeGreaterThan(80);
+    },
+  );
 
   it.each([10, 50, 80])(
     'a charge that is running at startup, at %i percent, is completed',
@@ -85,6 +88,40 @@ describe.each(CHEMISTRY_NAMES)('%s without a current sensor', (name) => {
     pack.run(0.4, 1);
     expect(pack.shown).toBeGreaterThan(48);
   });
+});
+
+describe('a pack with half its rated capacity', () => {
+  it.each(CHEMISTRY_NAMES)('%s reads 30 percent in time, even in its first discharge', (name) => {
+    const pack = new SyntheticPack(name, { capacityAh: 4 });
+    pack.runUntil(-0.2, () => pack.shown <= 30);
+    expect(pack.truth).toBeGreaterThan(10);
+  });
+
+  it('the learned capacity speeds up the count on the LiFePO4 plateau', () => {
+    const pack = new SyntheticPack('lifepo4', { capacityAh: 4 });
+    laterCycles(pack);
+    const before = pack.shown;
+    // This uses 20 points, or 10 by the rating.
+    pack.run(-0.2, 3600);
+    expect(before - pack.shown).toBeGreaterThan(12);
+  });
+});
+
+it('a lithium-ion pack with twice its rated capacity is not ready early in its first charge', () => {
+  const pack = new SyntheticPack('lithium-ion', { capacityAh: 1 });
+  pack.truth = 10;
+  pack.run(0, 10);
+  pack.runUntil(0.2, () => pack.shown >= 80);
+  expect(pack.truth).toBeGreaterThan(65);
+});
+
+it('lithium-ion charges do not creep towards full', () => {
+  const { to } = laterCycles(new SyntheticPack('lithium-ion'));
+  expect(Math.max(...to)).toBeLessThan(93);
+});
+
+it('a 24 V lead-acid battery is not taken for 7 LiFePO4 or 19 NiMH cells', () => {
+  expect(likelyChemistries({ emptyVolts: 22, fullVolts: 25.6 })).toEqual(['lead-acid']);
 });
 
 it('a tapering current corrects a low count long before the trickle', () => {

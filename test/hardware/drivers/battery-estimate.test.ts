@@ -51,14 +51,12 @@ describe('the estimate of the charge, with amps', () => {
     expect(Math.abs(cell.run(-2, 400))).toBeLessThan(1);
   });
 
-  it('follows an hour of work, and errs low during its first charge', () => {
+  it('follows an hour of work and half an hour of charging', () => {
     const cell = new Cell(90);
     cell.run(0, SECOND);
     expect(Math.abs(cell.run(-1.3, HOUR))).toBeLessThan(2);
     expect(cell.percent).toBeCloseTo(30.9, 1);
-    const error = cell.run(2, HOUR / 2);
-    expect(error).toBeLessThan(0);
-    expect(error).toBeGreaterThan(-15);
+    expect(Math.abs(cell.run(2, HOUR / 2))).toBeLessThan(2);
   });
 
   it('is not led away by a sensor that always adds 50 mA, since rest puts it right', () => {
@@ -126,6 +124,35 @@ describe('the estimate of the charge, with amps', () => {
     expect(cell.run(-0.5, 200)).toBeGreaterThan(45);
     expect(cell.run(-0.5, 2 * MINUTE)).toBeLessThan(23);
     expect(cell.run(0, 10 * MINUTE)).toBeLessThan(1);
+  });
+
+  it('does not drop under a load pulse that sags further than its first step', () => {
+    const cell = new Cell(90);
+    cell.ohms = 0.3;
+    cell.run(0, SECOND);
+    cell.run(-3, SECOND);
+    cell.ohms = 0.55;
+    expect(cell.run(-3, 30 * SECOND)).toBeGreaterThan(-4);
+  });
+
+  it('does not drop at undocking after a charge has corrected a low start', () => {
+    const cell = new Cell(20);
+    cell.run(0, SECOND);
+    cell.percent = 75;
+    cell.run(0, MINUTE);
+    cell.run(0.5, 15 * MINUTE);
+    cell.run(-3, SECOND);
+    const before = cell.estimate.percent!;
+    cell.ohms = 0.24;
+    cell.run(-3, 30 * SECOND);
+    expect(before - cell.estimate.percent!).toBeLessThan(4);
+  });
+
+  it('learns the resistance of a worn pack, and does not take its sag for a low level', () => {
+    const cell = new Cell(80);
+    cell.ohms = 0.9;
+    cell.run(0, SECOND);
+    expect(Math.abs(cell.run(-1, 10 * MINUTE))).toBeLessThan(2);
   });
 
   it('ignores a brief dip that the current sensor missed', () => {
@@ -213,7 +240,7 @@ describe('the inner resistance', () => {
     ['slow changes, which are charge', -0.1, -1.6, 7.6, 7.1, 5000],
     ['steps that only one of both has seen', -0.1, -1.6, 7.6, 7.6, 400],
     ['steps to the wrong side', -0.1, -1.6, 7.6, 7.9, 400],
-    ['more than any battery has', -0.1, -1.6, 7.6, 6.5, 400],
+    ['more than any battery has', -0.1, -1.6, 7.6, 5.8, 400],
   ])('is not learned from %s', (_what, from, to, before, after, overMs) => {
     const resistance = new BatteryResistance(BATTERY);
     resistance.note({ volts: before, amps: from, atMs: 0 });
