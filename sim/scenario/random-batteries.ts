@@ -1,6 +1,6 @@
 /** The fault `batteries`: a random but working battery, gauge and charger for each robot. */
 
-import { type Battery, CHARGERS, GAUGES } from '../world/battery-kinds.ts';
+import { type Battery, CHARGERS, cellOf, GAUGES } from '../world/battery-kinds.ts';
 import { Chance } from '../world/chance.ts';
 import type { RobotOverrides } from '../world/fleet.ts';
 import type { Scenario } from './scenario.ts';
@@ -9,13 +9,10 @@ const MINUTE_MS = 60_000;
 
 /** Replaces the fault `batteries` with the settings that it stands for. Given settings stay. */
 export function withRandomBatteries(scenario: Scenario, seed = scenario.seed): Scenario {
-  const { faults, robots, pads, fleet } = scenario;
+  const { faults, robots, pads } = scenario;
   if (!faults.includes('batteries')) return scenario;
   const ids = Array.from({ length: robots }, (_, index) => `r${index + 1}`);
-  const own = ids.map((id) => [
-    id,
-    randomRobot(scenario, fleet?.[id], new Chance(seed, `kit ${id}`)),
-  ]);
+  const own = ids.map((id) => [id, randomRobot(scenario, id, seed)]);
   const random = new Chance(seed, 'pad rates');
   return {
     padRates: Array.from({ length: pads }, () => (6 + random.below(5)) / 10),
@@ -25,14 +22,15 @@ export function withRandomBatteries(scenario: Scenario, seed = scenario.seed): S
   };
 }
 
-function randomRobot(
-  scenario: Scenario,
-  given: RobotOverrides = {},
-  random: Chance,
-): RobotOverrides {
+function randomRobot(scenario: Scenario, id: string, seed: number): RobotOverrides {
+  const given = scenario.fleet?.[id] ?? {};
+  const random = new Chance(seed, `kit ${id}`);
   const drawn = randomBattery(random, !scenario.bodies);
   const known = { ...scenario.battery, ...given.battery };
-  const battery = { ...(known.recording ? { charger: drawn.charger } : drawn), ...known };
+  // The voltages have a separate stream, so that a seed keeps its other values.
+  const voltages = randomVoltages(drawn, known, new Chance(seed, `voltages ${id}`));
+  const defaults = known.recording ? { charger: drawn.charger } : { ...drawn, ...voltages };
+  const battery = { ...defaults, ...known };
   const needPercent = 40 + random.below(51);
   const jobs = { jobMs: 20 * MINUTE_MS, idleMs: 10 * MINUTE_MS, reports: true, needPercent };
   const hasJobs = random.happens(0.5) && !scenario.jobs;
@@ -58,5 +56,40 @@ function randomBattery(random: Chance, hasRandomPace: boolean): Battery {
     step: random.pick([5, 10, 10, 25]),
     sensor: random.happens(0.5),
     charger: random.happens(0.5) ? random.pick(CHARGERS.slice(1)) : 'steady',
+  };
+}
+
+/** Ranges in volts per cell. `reserve` is the true points left when a formula shows 0 at work. */
+// biome-ignore format: one chemistry per line is easier to compare.
+const CELLS = {
+  'li-ion': { charger: [4.05, 4.2], lift: [0.04, 0.25], sag: [0.03, 0.15], peak: [0.05, 0.35], reserve: [2, 8] },
+  lifepo4: { charger: [3.55, 3.65], lift: [0.03, 0.08], sag: [0.015, 0.05], peak: [0.02, 0.08], reserve: [7, 12] },
+  'lead-acid': { charger: [2.35, 2.45], lift: [0.05, 0.12], sag: [0.02, 0.05], peak: [0.02, 0.08], reserve: [0, 6] },
+  nimh: { charger: [1.5, 1.55], lift: [0.05, 0.1], sag: [0.02, 0.05], peak: [0.02, 0.08], reserve: [4, 10] },
+} as const;
+
+/** The traits of a voltage gauge. A formula fits its pack well enough to reach 0 before the cut-off. */
+function randomVoltages(drawn: Battery, known: Battery, random: Chance): Battery {
+  const drawnChemistry = random.happens(0.25) ? 'nimh' : drawn.chemistry!;
+  const { chemistry = drawnChemistry } = known;
+  const { gauge, emptyAt = 0 } = { ...drawn, ...known };
+  if (gauge !== 'voltage' || chemistry === 'ideal') return {};
+  const draw = ([low, high]: readonly [number, number]): number =>
+    Math.round(1000 * random.between(low, high)) / 1000;
+  const ranges = CELLS[chemistry];
+  const traits = {
+    chemistry,
+    chargerVolts: draw(ranges.charger),
+    liftVolts: draw(ranges.lift),
+    sagVolts: draw(ranges.sag),
+    peakVolts: random.happens(1 / 3) ? draw(ranges.peak) : 0,
+    settling: draw([0.15, 0.6]),
+  };
+  if (random.happens(0.25) || (known.emptyVolts ?? known.fullVolts)) return traits;
+  const { restingAt, sag } = cellOf({ ...traits, ...known });
+  return {
+    ...traits,
+    emptyVolts: Math.round(restingAt(emptyAt + draw(ranges.reserve)) - sag) / 1000,
+    fullVolts: Math.round(restingAt(100) - random.between(0, sag)) / 1000,
   };
 }
