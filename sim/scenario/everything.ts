@@ -15,6 +15,9 @@ const FIRST_CHARGE = {
   minimalPrograms: true,
 } as const;
 
+/** `batteries` gives few robots a voltage gauge, so this share of the seeds gives one to all. */
+const VOLTAGE_SHARE = 0.15;
+
 /** Replaces the fault `everything` with the mix for this seed. Given faults and settings stay. */
 export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scenario {
   if (!scenario.faults.includes('everything')) return scenario;
@@ -25,13 +28,23 @@ export function withDrawnFaults(scenario: Scenario, seed = scenario.seed): Scena
     key,
     isVaried ? random.happens(0.5) : usual,
   ]);
+  const hasBatteries = [scenario, ...Object.values(scenario.fleet ?? {})].some(
+    (one) => one.battery,
+  );
+  const readsVoltage = !hasBatteries && new Chance(seed, 'voltage gauges').happens(VOLTAGE_SHARE);
   // Each fault has a separate stream, so that a new one leaves the other draws unchanged.
   const isDrawn = (name: FaultName): boolean =>
-    fits(scenario, name) && new Chance(seed, `draw ${name}`).happens(chanceOf(name, share));
+    (name === 'batteries' && readsVoltage) ||
+    (fits(scenario, name) && new Chance(seed, `draw ${name}`).happens(chanceOf(name, share)));
   const faults = FAULT_NAMES.filter(
     (name) => name !== 'everything' && (scenario.faults.includes(name) || isDrawn(name)),
   );
-  const drawn: Scenario = { ...Object.fromEntries(hardware), ...scenario, faults };
+  const drawn: Scenario = {
+    ...Object.fromEntries(hardware),
+    ...scenario,
+    ...(readsVoltage && { battery: { gauge: 'voltage' } }),
+    faults,
+  };
   const { late, visitors } = scenario;
   return scenario.roster || late + visitors > 0 ? drawn : { ...drawn, ...neededRobots(drawn) };
 }

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../sim/file/index.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
+import { withDrawnFaults } from '../../../sim/scenario/everything.ts';
 import { withRandomBatteries } from '../../../sim/scenario/random-batteries.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { scenarioText } from '../../../sim/scenario/write.ts';
 import type { Battery } from '../../../sim/world/battery-kinds.ts';
 import { loneBody } from '../world/lone-body.ts';
@@ -44,3 +46,16 @@ test.each<Battery>([{}, { chemistry: 'lead-acid' }, { chemistry: 'li-ion', fullV
     expect(parseScenario(scenarioText(site), 'a.yaml').fleet).toEqual(site.fleet);
   },
 );
+
+test('everything gives some whole fleets voltage gauges, unless a battery is specified', () => {
+  const count = (parts: Partial<Scenario>): number =>
+    Array.from({ length: 200 }, (_, seed) =>
+      withRandomBatteries(
+        withDrawnFaults(scenarioWith({ seed, robots: 8, faults: ['everything'], ...parts })),
+      ),
+    ).filter(({ fleet }) => fleet && Object.values(fleet).every((one) => one.battery?.settling))
+      .length;
+  expect(count({}) / 200).toBeCloseTo(0.15, 1);
+  expect(count({ battery: { sensor: true } })).toBe(0);
+  expect(count({ fleet: { r1: { battery: { sensor: true } } } })).toBe(0);
+});
