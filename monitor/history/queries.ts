@@ -19,6 +19,7 @@ import type {
   SeriesName,
   TimelineAnswer,
 } from '../view/wire.ts';
+import { batteryLog } from './battery-log.ts';
 import { type ChargeFilter, charges } from './charges.ts';
 import { logbook } from './logbook.ts';
 import type { Statements } from './rows.ts';
@@ -119,6 +120,11 @@ export class Queries {
 
   series(span: Span, name: SeriesName, members: readonly string[]): SeriesAnswer {
     return series(this.statements, span, name, members, this.kept(span.fromMs));
+  }
+
+  batteryLog({ fromMs, toMs }: Span, robot: string): string {
+    const kept = { fromMs: this.kept(fromMs), toMs };
+    return batteryLog(this.statements, robot, kept, this.context.ongoing());
   }
 
   /** The charges that began in the span: counts by pad, and a list of the newest. */

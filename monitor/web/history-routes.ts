@@ -6,6 +6,7 @@ import type { Queries, Span } from '../history/queries.ts';
 import type { WebHub } from './hub-port.ts';
 import {
   filterOf,
+  LONGEST_SPAN_MS,
   membersOf,
   ParameterError,
   rejectUnknownParameters,
@@ -44,6 +45,18 @@ export function answerHistory(
       if (member === undefined || more.length > 0)
         throw new ParameterError('member is required: the ID of one robot or pad');
       return json(queries.logbook(spanOf(query, nowMs), member, hub.view()));
+    }
+    case '/api/history/battery': {
+      rejectUnknownParameters(query, ['from', 'to', 'robot']);
+      const robot = filterOf(query, 'robot');
+      if (robot === null) throw new ParameterError('robot is required: the ID of one robot');
+      const file = `${robot.replace(/[^\w-]/g, '_')}-battery.csv`;
+      return {
+        status: 200,
+        body: queries.batteryLog(spanOf(query, nowMs, LONGEST_SPAN_MS), robot),
+        type: 'text/csv; charset=utf-8',
+        headers: { 'content-disposition': `attachment; filename="${file}"` },
+      };
     }
     case '/api/history/commands':
       rejectUnknownParameters(query, ['from', 'to']);

@@ -8,7 +8,7 @@ import { SERIES, type SeriesName } from '../view/wire.ts';
 export class ParameterError extends Error {}
 
 const MAX_NAME_CHARACTERS = 64;
-const LONGEST_SPAN_MS = 31 * 86_400_000;
+export const LONGEST_SPAN_MS = 31 * 86_400_000;
 const LONGEST_WINDOW_MS = 10 * 60_000;
 /** The largest valid `Date`. */
 const MAX_MS = 8.64e15;
@@ -23,10 +23,10 @@ export function rejectUnknownParameters(query: URLSearchParams, known: readonly 
   }
 }
 
-/** Reads `from` and `to`. `to` defaults to now, and `from` to an hour before `to`. */
-export function spanOf(query: URLSearchParams, nowMs: number): Span {
+/** Reads `from` and `to`. `to` defaults to now, and `from` to `lengthMs` before `to`. */
+export function spanOf(query: URLSearchParams, nowMs: number, lengthMs = 3_600_000): Span {
   const toMs = timeOf(query, 'to') ?? nowMs;
-  const fromMs = timeOf(query, 'from') ?? toMs - 3_600_000;
+  const fromMs = timeOf(query, 'from') ?? toMs - lengthMs;
   if (fromMs > toMs) throw new ParameterError('from must not be later than to');
   if (toMs - fromMs > LONGEST_SPAN_MS) {
     throw new ParameterError('from and to must be at most 31 days apart');

@@ -157,6 +157,7 @@ async function routesOf(url: string, isFirstPoll: boolean): Promise<string[]> {
     `api/history/series?${span}&name=radio-share`,
     `api/history/charges?${span}&pad=p1&robot=r1`,
     `api/history/commands?${span}`,
+    `api/history/battery?${span}&robot=r1`,
     `api/history/trace?${span}`,
     'metrics',
   ];

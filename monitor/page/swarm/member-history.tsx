@@ -80,6 +80,17 @@ function Records({
         />
       )}
       <ChargeCount store={store} counts={Object.values(pads)} fromMs={fromMs} period={name} />
+      {kind === 'robot' && (
+        <p>
+          <a
+            href={`api/history/battery?robot=${member}&from=${Math.max(0, fromMs)}`}
+            download
+            title="Download this period as CSV, for roost sim --battery and roost plan --battery"
+          >
+            Export battery log
+          </a>
+        </p>
+      )}
     </>
   );
 }
