@@ -9,7 +9,8 @@ import type { MemberCounts } from '../scenario/scenario.ts';
 import { type ValidationIssue, validateMention } from '../scenario/validation.ts';
 import type { FleetOptions, RobotOverrides } from '../world/fleet.ts';
 import type { Jobs } from '../world/jobs.ts';
-import { batteryIn, batterySchema, chargerSettings } from './battery.ts';
+import { chargerSettings } from './battery.ts';
+import { loggedBatteryIn, loggedBatterySchema } from './battery-log.ts';
 import { schemaOf } from './event-schemas.ts';
 
 const text = (field: fields.AnyField) => schemaOf(field) as z.ZodType<string>;
@@ -79,7 +80,7 @@ const robotEntry = z
       }),
     leave,
     jobs,
-    battery: batterySchema,
+    battery: loggedBatterySchema,
   })
   .meta({ examples: [EXAMPLE_ROBOT] });
 
@@ -97,7 +98,7 @@ export const fleetSettings = {
     }),
   leave,
   jobs,
-  battery: batterySchema,
+  battery: loggedBatterySchema,
   ...chargerSettings,
   fleet: z
     .array(robotEntry)
@@ -108,25 +109,28 @@ export const fleetSettings = {
 type FleetFile = z.output<z.ZodObject<typeof fleetSettings>>;
 type RobotEntry = z.output<typeof robotEntry>;
 
-export function fleetIn(file: FleetFile): FleetOptions {
+export function fleetIn(file: FleetFile, folder: string): FleetOptions {
   const { starts, leave, jobs, battery, padRates, rescue, fleet } = file;
-  const overrides = fleet?.map((entry) => [entry.robot, overridesIn(entry)]);
+  const overrides = fleet?.map((entry) => [entry.robot, overridesIn(entry, folder)]);
   return {
     ...(starts !== undefined && { startMinute: minuteIn(starts) }),
     ...(leave !== undefined && { leaveMs: parseTime(leave)! }),
     ...(jobs && { jobs: jobsIn(jobs) }),
-    ...(battery && { battery: batteryIn(battery) }),
+    ...(battery && { battery: loggedBatteryIn(battery, folder) }),
     ...(padRates && { padRates }),
     ...(rescue !== undefined && { rescueMs: parseTime(rescue)! }),
     ...(overrides && { fleet: Object.fromEntries(overrides) }),
   };
 }
 
-function overridesIn({ charging, pads, leave, jobs, battery }: RobotEntry): RobotOverrides {
+function overridesIn(
+  { charging, pads, leave, jobs, battery }: RobotEntry,
+  folder: string,
+): RobotOverrides {
   return {
     ...(charging && { charging }),
     ...(pads && { pads: pads.map((id) => Number(id.slice(1)) - 1) }),
-    ...fleetIn({ leave, jobs, battery }),
+    ...fleetIn({ leave, jobs, battery }, folder),
   };
 }
 

@@ -1,4 +1,7 @@
-/** Entry point for scenario files. */
+/** Entry point for scenario files and battery logs. */
 
+export type { BatteryLog } from '../battery-log/log.ts';
+export { logText } from '../battery-log/texts.ts';
 export { type OptionSetting, parseScenario, readScenario } from './read.ts';
+export { logsOf } from './read-log.ts';
 export { scenarioSchemaJson } from './schema.ts';

@@ -3,6 +3,7 @@
  * error that lists every problem.
  */
 
+import { dirname } from 'node:path';
 import type { Setting } from '../../firmware/config/index.ts';
 import {
   chargingFractions,
@@ -85,7 +86,7 @@ function scenarioOf(source: Source, options: readonly OptionSetting[]): Scenario
     throw new ConfigError(source.shown, withCause(locate(findings, source, options), source));
   }
   // Without findings every event could be read.
-  return complete(shape, script.events as readonly ScenarioEvent[]);
+  return complete(shape, script.events as readonly ScenarioEvent[], dirname(source.shown));
 }
 
 function applyOption(file: Record<string, unknown>, { path, value }: OptionSetting): void {
@@ -101,7 +102,7 @@ function applyOption(file: Record<string, unknown>, { path, value }: OptionSetti
   if (isMapping(mapping)) file[key] = { ...mapping, [inner]: value };
 }
 
-function complete(file: ScenarioFile, script: readonly ScenarioEvent[]): Scenario {
+function complete(file: ScenarioFile, script: readonly ScenarioEvent[], folder: string): Scenario {
   const { starts, leave, jobs, battery, padRates, rescue, fleet, ...others } = file;
   const { timing, charging, queue, faults, bodies, stalls, for: forText, ...plain } = others;
   // The simulated wall clock shows local time, whatever the time zone.
@@ -120,7 +121,7 @@ function complete(file: ScenarioFile, script: readonly ScenarioEvent[]): Scenari
     ...(bodies === undefined ? {} : { bodies: bodiesOf(bodies) }),
     charging: levels,
     ...(schedule && { schedule }),
-    ...fleetIn({ starts, leave, jobs, battery, padRates, rescue, fleet }),
+    ...fleetIn({ starts, leave, jobs, battery, padRates, rescue, fleet }, folder),
     ...(queue?.maxOvertakes === undefined ? {} : { maxOvertakes: queue.maxOvertakes }),
     faults: faultsOf(names),
     script,

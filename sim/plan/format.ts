@@ -127,12 +127,19 @@ export function longWaitText(profile: DutyProfile, longWaitMs: number): string |
 /** What a battery is assumed to do, as clauses. */
 export function batteryText(battery: Battery, restShare = USUAL_PACE.restShare): string {
   const { chemistry = 'ideal', fullAt = 100, emptyAt = 0, rest = restShare } = battery;
-  const { gauge = 'smooth', step = DEFAULT_STEP, sensor, charger = 'steady' } = battery;
+  const {
+    recording,
+    gauge = recording ? 'as logged' : 'smooth',
+    step = DEFAULT_STEP,
+    sensor,
+    charger = 'steady',
+  } = battery;
   const taper = `slow down over their last ${100 - CHEMISTRIES[chemistry].tapersFrom} points (${chemistry})`;
+  const modeled = chemistry === 'ideal' ? 'have a constant rate' : taper;
   const kind =
     { stepped: `stepped by ${step}`, voltage: 'based on voltage' }[gauge as string] ?? gauge;
   return (
-    `charges ${chemistry === 'ideal' ? 'have a constant rate' : taper}, batteries are full at ${fullAt} % and empty at ${emptyAt} %, ` +
+    `charges ${recording ? 'follow the log' : modeled}, batteries are full at ${fullAt} % and empty at ${emptyAt} %, ` +
     `an idle robot draws ${Math.round(100 * rest)} % of its working power, gauges are ${kind}, ` +
     `robots have ${sensor ? 'a' : 'no'} current sensor, and chargers are ${charger} (--battery)`
   );
@@ -148,7 +155,7 @@ export function assumptionsText(
   const hours = schedule?.length ? ' outside the scheduled windows' : '';
   const way = distance === null ? '' : ` (${distance})`;
   const assumptions = [
-    `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)} (--charge).`,
+    `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)}${profile.battery?.recording ? ' plus any taper' : ''} (--charge).`,
     profile.battery
       ? `C${batteryText(profile.battery).slice(1)}. Only roost sim models gauges and chargers.`
       : 'Batteries charge at a constant rate and last until 0 % (--battery).',

@@ -1,8 +1,11 @@
 /**
- * The SVG charts of a zone's history. Shapes stretch to the width of the page, and text is placed
- * by percentages so that it keeps its size on a phone.
+ * The SVG charts of a zone's history and of a battery log. Shapes stretch to the width of the page,
+ * and text is placed by percentages so that it keeps its size on a phone.
  */
+
 import { MINUTES_PER_DAY, WEEKDAYS } from '../../src/roles/charging/index.ts';
+import type { BatteryLog } from '../battery-log/log.ts';
+import { highest, lowest } from '../battery-log/series.ts';
 import type { PadHistory, Point, RobotHistory, Spans, ZoneHistory } from '../history/history.ts';
 import { formatExactDuration } from '../scenario/duration.ts';
 import { escapeHtml } from './html.ts';
@@ -21,16 +24,15 @@ const TICK_STEPS_MS = [
   ...[1, 2, 7, 14, 28, 91, 364].map((count) => count * DAY_MS),
 ].sort((a, b) => a - b);
 
-export class Charts {
-  private readonly history: ZoneHistory;
+class TimeChart {
+  private readonly endMs: number;
   private readonly startMinute: number | null;
   private readonly ticksMs: readonly number[];
 
   /** With `startMinute`, the minute of the week at the start, the axis shows the time of day. */
-  constructor(history: ZoneHistory, startMinute: number | null) {
-    this.history = history;
+  constructor(endMs: number, startMinute: number | null) {
+    this.endMs = endMs;
     this.startMinute = startMinute;
-    const { endMs } = history;
     const stepMs = TICK_STEPS_MS.find((ms) => endMs / ms <= MAX_TICKS) ?? endMs;
     this.ticksMs = Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
   }
@@ -41,11 +43,64 @@ export class Charts {
     const every = brief ? Math.ceil(ticksMs.length / 3) : 1;
     const labels = ticksMs.flatMap((atMs, index) => {
       if (index % every !== 0) return [];
-      const share = atMs / this.history.endMs;
+      const share = atMs / this.endMs;
       const anchor = index === 0 ? 'start' : share > 0.95 ? 'end' : 'middle';
       return `<text x="${percent(share)}" y="13" text-anchor="${anchor}">${this.timeText(atMs)}</text>`;
     });
     return `<svg class="axis" aria-hidden="true">${labels.join('')}</svg>`;
+  }
+
+  chart(name: string, label: string, shapes: readonly string[], overlay: string): string {
+    const grid = this.ticksMs.map((atMs) => `M${this.x(atMs)} 0v100`).join('');
+    return (
+      `<svg class="chart ${name}" role="img" aria-label="${escapeHtml(label)}">` +
+      `<svg viewBox="0 0 ${WIDTH} 100" preserveAspectRatio="none">` +
+      `<path class="grid" d="${grid}"/>${shapes.join('')}</svg>${overlay}</svg>`
+    );
+  }
+
+  curve(points: readonly Point[]): string {
+    const path = points.map(([atMs, level]) => `${this.x(atMs)} ${100 - level}`).join(' ');
+    return path === '' ? '' : `<path class="curve" d="M${path}"/>`;
+  }
+
+  bands(name: string, spans: Spans): string {
+    const boxes = spans.map(([fromMs, toMs]) => {
+      const width = this.x(toMs) - this.x(fromMs);
+      return width === 0 ? '' : `M${this.x(fromMs)} 0h${width}v100h-${width}z`;
+    });
+    return spans.length === 0 ? '' : `<path class="${name}" d="${boxes.join('')}"/>`;
+  }
+
+  x(atMs: number): number {
+    return Math.round(WIDTH * Math.min(1, atMs / this.endMs));
+  }
+
+  private timeText(atMs: number): string {
+    if (this.startMinute === null) {
+      const isDays = this.endMs > 3 * DAY_MS && atMs % DAY_MS === 0;
+      if (atMs === 0) return '0';
+      if (isDays) return `${atMs / DAY_MS} d`;
+      return formatExactDuration(atMs).replace(/[a-z]+/, (unit) =>
+        unit === 'm' ? ' min' : ` ${unit}`,
+      );
+    }
+    const minute = Math.floor(this.startMinute + atMs / MINUTE_MS);
+    const day = WEEKDAYS[Math.floor(minute / MINUTES_PER_DAY) % WEEKDAYS.length]!;
+    const parts = [Math.floor(minute / 60) % 24, minute % 60];
+    const time = parts.map((part) => String(part).padStart(2, '0')).join(':');
+    // On a phone there is room for the day or the time, but not for both.
+    const isDay = this.endMs > 3 * DAY_MS || (this.endMs > DAY_MS && time === '00:00');
+    return isDay ? day[0]!.toUpperCase() + day.slice(1) : time;
+  }
+}
+
+export class Charts extends TimeChart {
+  private readonly history: ZoneHistory;
+
+  constructor(history: ZoneHistory, startMinute: number | null) {
+    super(history.endMs, startMinute);
+    this.history = history;
   }
 
   /** One robot's battery, with its levels, charges, waits and incidents. */
@@ -93,28 +148,6 @@ export class Charts {
     return this.chart('queue', label, [area], scaleLabel(100, String(top)) + scaleLabel(0, '0'));
   }
 
-  private chart(name: string, label: string, shapes: readonly string[], overlay: string): string {
-    const grid = this.ticksMs.map((atMs) => `M${this.x(atMs)} 0v100`).join('');
-    return (
-      `<svg class="chart ${name}" role="img" aria-label="${escapeHtml(label)}">` +
-      `<svg viewBox="0 0 ${WIDTH} 100" preserveAspectRatio="none">` +
-      `<path class="grid" d="${grid}"/>${shapes.join('')}</svg>${overlay}</svg>`
-    );
-  }
-
-  private curve(points: readonly Point[]): string {
-    const path = points.map(([atMs, level]) => `${this.x(atMs)} ${100 - level}`).join(' ');
-    return path === '' ? '' : `<path class="curve" d="M${path}"/>`;
-  }
-
-  private bands(name: string, spans: Spans): string {
-    const boxes = spans.map(([fromMs, toMs]) => {
-      const width = this.x(toMs) - this.x(fromMs);
-      return width === 0 ? '' : `M${this.x(fromMs)} 0h${width}v100h-${width}z`;
-    });
-    return spans.length === 0 ? '' : `<path class="${name}" d="${boxes.join('')}"/>`;
-  }
-
   private marks({ interruptions, emptyAtMs }: RobotHistory): string {
     const mark = (name: string, [atMs, level]: Point): string =>
       `<circle class="${name}" cx="${percent(atMs / this.history.endMs)}" cy="${100 - level}%" r="4"/>`;
@@ -123,29 +156,41 @@ export class Charts {
       ...emptyAtMs.map((atMs) => mark('empty', [atMs, 0])),
     ].join('');
   }
+}
 
-  private x(atMs: number): number {
-    return Math.round(WIDTH * Math.min(1, atMs / this.history.endMs));
-  }
-
-  private timeText(atMs: number): string {
-    if (this.startMinute === null) {
-      const isDays = this.history.endMs > 3 * DAY_MS && atMs % DAY_MS === 0;
-      if (atMs === 0) return '0';
-      if (isDays) return `${atMs / DAY_MS} d`;
-      return formatExactDuration(atMs).replace(/[a-z]+/, (unit) =>
-        unit === 'm' ? ' min' : ` ${unit}`,
-      );
-    }
-    const minute = Math.floor(this.startMinute + atMs / MINUTE_MS);
-    const day = WEEKDAYS[Math.floor(minute / MINUTES_PER_DAY) % WEEKDAYS.length]!;
-    const parts = [Math.floor(minute / 60) % 24, minute % 60];
-    const time = parts.map((part) => String(part).padStart(2, '0')).join(':');
-    // On a phone there is room for the day or the time, but not for both.
-    const isDay =
-      this.history.endMs > 3 * DAY_MS || (this.history.endMs > DAY_MS && time === '00:00');
-    return isDay ? day[0]!.toUpperCase() + day.slice(1) : time;
-  }
+/** The readings of a log over its charges and discharges, a lane of those in use, and the axis. */
+export function logChart({ summary, samples }: BatteryLog, label: string): string {
+  const { durationMs, parts, pack } = summary;
+  const plot = new TimeChart(durationMs, null);
+  const readings = samples.map(({ reading }) => reading);
+  const [low, high] = [Math.floor(5 * lowest(readings)) / 5, Math.ceil(5 * highest(readings)) / 5];
+  const y = (reading: number): string => ((100 * (high - reading)) / (high - low)).toFixed(1);
+  // Drawing the extremes of each column keeps the load peaks of a long log visible.
+  const columns = [...Map.groupBy(samples, ({ seconds }) => plot.x(1000 * seconds))].map(
+    ([x, column], at) => {
+      const values = column.map(({ reading }) => reading);
+      const heights = new Set([highest(values), lowest(values)].map(y));
+      return `${at === 0 || column[0]!.followsGap ? 'M' : 'L'}${x} ${[...heights].join('V')}`;
+    },
+  );
+  const bands = (name: string, test: (part: (typeof parts)[number]) => boolean): string =>
+    plot.bands(
+      name,
+      parts.filter(test).map(({ fromMs, toMs }) => [fromMs, toMs]),
+    );
+  const shapes = [
+    bands('charging', ({ kind }) => kind === 'charge'),
+    bands('window', ({ kind }) => kind === 'discharge'),
+    `<path class="curve" d="${columns.join('')}"/>`,
+  ];
+  const scale = [0, 50, 100].map((level) =>
+    scaleLabel(level, (low + (level * (high - low)) / 100).toFixed(pack ? 1 : 0)),
+  );
+  return (
+    plot.chart('logged', label, shapes, scale.join('')) +
+    plot.chart('lane', 'Used in the simulation', [bands('reserved', ({ isUsed }) => isUsed)], '') +
+    plot.axis()
+  );
 }
 
 function levelsOf(levels: RobotHistory['levels']): [name: string, level: number][] {

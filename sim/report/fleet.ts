@@ -1,8 +1,10 @@
 /** The part of a report that a fleet's owner reads: problems, advice, batteries, pads and waits. */
+
 import { formatCount, formatPercent, plural } from '../../src/runtime/format.ts';
+import type { BatteryLog } from '../battery-log/log.ts';
 import type { RobotHistory, ZoneHistory } from '../history/history.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
-import { Charts } from './charts.ts';
+import { Charts, logChart } from './charts.ts';
 import { escapeHtml } from './html.ts';
 import type { FleetInput } from './input.ts';
 
@@ -41,6 +43,23 @@ export function assumptionsHtml({ assumptions }: FleetInput): string {
   return `<section class="card assumptions" aria-labelledby="assumptions">
 <h2 id="assumptions">Assumptions</h2>
 <ul>${items.join('')}</ul>
+</section>`;
+}
+
+export function logsHtml({ logs = [] }: FleetInput): string {
+  return logs.map(logHtml).join('');
+}
+
+function logHtml(log: BatteryLog): string {
+  const { file, pack, readings, found, assumed } = log.summary;
+  const list = (texts: readonly string[]): string =>
+    `<ul class="aside">${texts.map((text) => `<li>${escapeHtml(sentence(text))}</li>`).join('')}</ul>`;
+  return `<section class="card fleet battery-log">
+<h2>Battery log (${pack ? 'V' : '%'})</h2>
+${legend([key('charging', 'charge'), key('window', 'discharge'), key('reserved', 'used in the simulation')])}
+${row(file, [`${formatCount(readings)} readings`], (label) => `<div>${logChart(log, label)}</div>`)}
+<h2>Found in the log</h2>${list(found)}
+<h2>Assumed for the log</h2>${list(assumed)}
 </section>`;
 }
 

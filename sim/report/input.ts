@@ -1,5 +1,7 @@
 /** The input of a report: the trace of one run and its metadata. */
+
 import type { TraceRecord } from '../../src/runtime/trace.ts';
+import type { BatteryLog } from '../battery-log/log.ts';
 import type { PadFigures } from '../campaign/fleet.ts';
 import type { OutcomeFigures } from '../campaign/outcomes.ts';
 import type { ZoneHistory } from '../history/history.ts';
@@ -44,6 +46,7 @@ export interface FleetInput {
   /** Figures in addition to the outcomes, such as the time spent waiting. */
   readonly figures: readonly (readonly [label: string, value: string])[];
   readonly assumptions: readonly string[];
+  readonly logs?: readonly BatteryLog[];
   /** Empty if the outcome is fine. */
   readonly problems: readonly string[];
   readonly advice: readonly {

@@ -1,7 +1,7 @@
 /** Renders the HTML report of a simulated run: the outcome for the fleet, then the protocol. */
 import { type BuiltReport, buildModel } from './build-model.ts';
 import { documentOf, pageFile, viewerFile } from './document.ts';
-import { adviceHtml, assumptionsHtml, zonesHtml } from './fleet.ts';
+import { adviceHtml, assumptionsHtml, logsHtml, zonesHtml } from './fleet.ts';
 import { headHtml, protocolHtml, storyTextHtml, timeButton } from './head.ts';
 import { embeddedJson } from './html.ts';
 import type { ReportInput } from './input.ts';
@@ -22,7 +22,7 @@ ${headHtml(input)}
 <main>
 <div class="overview">
 ${adviceHtml(input.fleet)}
-${zonesHtml(input.fleet)}
+${zonesHtml(input.fleet)}${logsHtml(input.fleet)}
 ${assumptionsHtml(input.fleet)}
 </div>
 ${protocolHtml(input, built)}

@@ -17,6 +17,7 @@ import {
   validateCharging,
 } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
+
 import {
   assumptionsText,
   type DutyProfile,
@@ -65,10 +66,7 @@ const METRES_PER_SECOND = 0.5;
 
 export async function run(command: PlanCommand): Promise<void> {
   const { distance, json } = command;
-  const battery =
-    command.battery === undefined
-      ? undefined
-      : (await import('./battery.ts')).batteryOf(command.battery);
+  const { battery, logs } = await batteryIn(command);
   const batteryMs = command.work ?? battery?.workMs ?? DUTY_DEFAULTS.batteryMs;
   const chargeMs = command.charge ?? battery?.chargeMs ?? DUTY_DEFAULTS.chargeMs;
   const wayMs = distance
@@ -97,12 +95,15 @@ export async function run(command: PlanCommand): Promise<void> {
       robots.filter(differs).map(({ id }) => id),
     );
   });
+
+  const batteryLogs = logs.length > 0 ? logs.map(({ summary }) => summary) : undefined;
   const text = json
-    ? JSON.stringify({ schemaVersion: 1, zones: made.map(jsonOf) })
+    ? JSON.stringify({ schemaVersion: 1, zones: made.map(jsonOf), batteryLogs }, withoutCurves)
     : [
         ...made.map(
           ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${fleetPlanText(plan)}`,
         ),
+        ...logs.map(({ text }) => text),
         ...new Set(assumptions),
       ].join('\n\n');
   process.stdout.write(`${text}\n`);
@@ -111,6 +112,19 @@ export async function run(command: PlanCommand): Promise<void> {
     const warning = plan.isInReach ? longWaitText(lowest, plan.longWaitMs) : outOfReachText(lowest);
     if (warning !== null) say(`warning: ${zone === null ? '' : `zone ${zone}: `}${warning}`);
   }
+}
+
+/** The reader of scenarios is slow to load, and only --battery needs it. */
+async function batteryIn(command: PlanCommand) {
+  if (command.battery === undefined) return { battery: undefined, logs: [] };
+  const battery = (await import('./battery.ts')).batteryOf(command.battery);
+  const { logsOf, logText } = await import('../../../sim/file/index.ts');
+  return { battery, logs: logsOf([battery]).map((log) => ({ ...log, text: logText(log) })) };
+}
+
+/** Every group of pads would repeat a log's thousands of samples. */
+function withoutCurves(key: string, value: unknown): unknown {
+  return key === 'recording' ? undefined : value;
 }
 
 function jsonOf({ zone, profile, plan }: Zone & { profile: DutyProfile; plan: FleetPlan }) {

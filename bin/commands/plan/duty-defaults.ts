@@ -5,4 +5,4 @@ const HOUR_MS = 3_600_000;
 export const DUTY_DEFAULTS = { batteryMs: 8 * HOUR_MS, chargeMs: 1.5 * HOUR_MS, wayMs: 60_000 };
 
 export const BATTERY_HELP =
-  'battery, gauge and charger: turtlebot4, rover, or properties such as chemistry=li-ion,rest=0.6';
+  'a CSV log of your battery, turtlebot4, rover, or properties such as chemistry=li-ion,rest=0.6';

@@ -11,7 +11,8 @@ Specify the number of robots and pads, or read them from a swarm file.
 Examples:
   roost plan --robots 12 --pads 2
   roost plan --robots 12 --pads 2 --work 4h --charge 45min --distance 120m
-  roost plan -c swarm.yaml --battery turtlebot4`;
+  roost plan -c swarm.yaml --battery turtlebot4
+  roost plan -c swarm.yaml --battery log.csv`;
 
 export function addPlanCommand(program: Command): void {
   program

@@ -1,10 +1,12 @@
 /** `roost sim`: runs the real protocol code over simulated radios and checks its invariants. */
+
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
 import type { MixedPart, Summary } from '../../../sim/campaign/index.ts';
 import { outcomeWarning, type Shard, seedsOf } from '../../../sim/campaign/index.ts';
 import { ALL_FAULTS } from '../../../sim/faults/index.ts';
+import { type BatteryLog, logsOf, logText } from '../../../sim/file/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { advise, NO_ADVICE } from './advice/advise.ts';
@@ -66,6 +68,10 @@ export async function run(command: SimCommand): Promise<void> {
     commit: commitOf(import.meta.dirname),
     command: commandOf(path, command, isMixed),
   };
+  const logs = logsOf(
+    [scenario, ...Object.values(scenario.fleet ?? {})].map((one) => one?.battery),
+  );
+  if (!command.json) for (const log of logs) process.stdout.write(`${logText(log)}\n\n`);
   const progress = progressOn(process.stderr);
   let failures = 0;
   let parts: readonly PartResult[] = [];
@@ -113,7 +119,7 @@ export async function run(command: SimCommand): Promise<void> {
     const messages =
       seed === undefined
         ? ['no file was written, because no run failed; use --seed to record a specific run']
-        : await show(command, { task, seed, summary, parts, overview, progress });
+        : await show(command, { task, seed, summary, parts, overview, logs, progress });
     progress.end();
     for (const line of messages) process.stderr.write(`roost: ${line}\n`);
   }
@@ -121,7 +127,7 @@ export async function run(command: SimCommand): Promise<void> {
   const allFaults = ALL_FAULTS.every((fault) => scenario.faults.includes(fault));
   const speed = isMixed ? command.speed : scenario.speed;
   const about = { allFaults, speed, ...(assumptions && { overview }) };
-  printSummary(summary, about, command.json ?? false);
+  printSummary(summary, about, command.json ?? false, logs);
 }
 
 /** Refuses early, because a run may take a while. */
@@ -148,6 +154,7 @@ interface ShownRun {
   /** Empty if the campaign had several seeds. */
   readonly parts: readonly PartResult[];
   readonly overview: Overview;
+  readonly logs: readonly BatteryLog[];
   readonly progress: Progress;
 }
 
@@ -173,6 +180,7 @@ async function show(command: SimCommand, shown: ShownRun): Promise<string[]> {
     zones,
     figures: figuresOf(zones),
     pads: summary.pads,
+    logs: shown.logs,
     startMinute:
       hasClock !== undefined && scenario.speed === 1 ? (scenario.startMinute ?? 0) : null,
   };
@@ -182,9 +190,17 @@ async function show(command: SimCommand, shown: ShownRun): Promise<string[]> {
   return showRun(scenario, command, about, { summary, fleet, isExcerpt, onProgress });
 }
 
-function printSummary(summary: Summary, about: SummaryOptions, json: boolean): void {
+function printSummary(
+  summary: Summary,
+  about: SummaryOptions,
+  json: boolean,
+  logs: readonly BatteryLog[] = [],
+): void {
+  const batteryLogs = logs.length > 0 ? logs.map((log) => log.summary) : undefined;
   process.stdout.write(
-    json ? `${JSON.stringify(jsonOf(summary, about))}\n` : summaryText(summary, about),
+    json
+      ? `${JSON.stringify({ ...jsonOf(summary, about), batteryLogs })}\n`
+      : summaryText(summary, about),
   );
   process.exitCode = summary.failures.length > 0 ? EXIT.promise : EXIT.done;
 }

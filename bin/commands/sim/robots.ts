@@ -83,7 +83,7 @@ export function robotAssumptions(
   const start = flags.start ? `at ${flags.start.typed}` : 'on Monday at 00:00';
   return [
     `${differ === 0 ? 'every' : 'an average'} robot works for ${fullMs(workMs)} on a full battery (--work), ` +
-      `charges from empty to full in ${fullMs(chargeMs)} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
+      `charges from empty to full in ${fullMs(chargeMs)}${battery?.recording ? ' plus any taper' : ''} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
     faults.includes('batteries')
       ? 'each robot has a random battery, gauge and charger (--faults batteries)'
       : batteryText({ emptyAt: charging.emptyAt, ...battery }, restShare),

@@ -99,7 +99,9 @@ class Search {
     this.remedies = remediesFor({
       scenario: this.scenario,
       hasFixedBattery:
-        plan.swarm !== undefined || (flags.work !== undefined && flags.charge !== undefined),
+        plan.swarm !== undefined ||
+        this.scenario.battery?.recording !== undefined ||
+        (flags.work !== undefined && flags.charge !== undefined),
       history: histories[zone]!,
       radio: plan.swarm?.radios[zone],
     }).filter(({ cause }) => causes.includes(cause));

@@ -23,7 +23,7 @@ export interface Remedy {
 
 export interface Subject {
   readonly scenario: Scenario;
-  /** --work or a swarm file defines the battery. Otherwise new levels would also change its size. */
+  /** --work, a log or a swarm file defines the battery. Otherwise new levels would change its size. */
   readonly hasFixedBattery: boolean;
   readonly history: ZoneHistory;
   /** The setting `radio` of a swarm file, as written. */
