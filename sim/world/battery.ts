@@ -99,6 +99,14 @@ export class SimulatedBattery {
     return typeof supply === 'number' && percent >= (this.kind.fullAt ?? 100);
   }
 
+  /** The true level, or the settled reading at work if a formula puts that higher. */
+  apparentLevel(percent: number): number {
+    const { gauge, recording } = this.kind;
+    if (gauge === 'voltage') return Math.max(percent, this.voltage.readingAt(percent));
+    const sample = gauge ? null : recording?.discharges[0]?.find(([, level]) => level <= percent);
+    return Math.max(percent, sample?.[2] ?? 0);
+  }
+
   private play(playback: BatteryPlayback, load: BatteryLoad): void {
     const isCharging = this.current > 0 || this.isKeptFull(load);
     const share = isCharging ? this.current : this.drawOf(load);

@@ -148,8 +148,12 @@ export class OutcomeCounter implements Observer {
   private end(host: Host, given: Interruption | null, wasWanted = false): void {
     if (!this.charging.delete(host)) return;
     const body = robotBodyOf(host);
-    const missing =
-      Math.min(host.charging.chargeTo, body?.fullAt ?? 100) - (body?.batteryPercent ?? 0);
+    const { chargeTo } = host.charging;
+    const fullAt = body?.fullAt ?? 100;
+    // With a voltage gauge, `chargeTo` is a share of what the battery holds.
+    const isShare = body?.battery?.kind.gauge === 'voltage';
+    const goal = isShare ? (chargeTo * fullAt) / 100 : Math.min(chargeTo, fullAt);
+    const missing = goal - (body?.batteryPercent ?? 0);
     const isMisjudged =
       missing > COMPLETE_WITHIN && !!body?.battery && !wasWanted && !this.hasReasonToLeave(host);
     const cause =
@@ -163,10 +167,12 @@ export class OutcomeCounter implements Observer {
 
   /** Another robot wants a pad, or the program has a job for which the battery is charged. */
   private hasReasonToLeave(host: Host): boolean {
-    const { jobs, batteryPercent } = robotBodyOf(host)!;
+    const { jobs, battery, batteryPercent } = robotBodyOf(host)!;
+    // No robot can see that its owner's formula is too high. `falseReady` counts what that costs.
+    const percent = battery!.apparentLevel(batteryPercent!);
     const isQueued = (other: Host): boolean =>
       other !== host &&
       ['requesting', 'waiting', 'approaching'].includes(other.role?.describe().phase as string);
-    return !!jobs?.couldWorkWith(batteryPercent!) || this.swarm.robots.some(isQueued);
+    return !!jobs?.couldWorkWith(percent) || this.swarm.robots.some(isQueued);
   }
 }

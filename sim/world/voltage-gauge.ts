@@ -62,6 +62,11 @@ export class VoltageGauge {
     return readingAt(nowMs);
   }
 
+  /** The settled reading at work. */
+  readingAt(percent: number): number {
+    return this.convert(this.cell.restingAt(percent) - this.cell.sag);
+  }
+
   private get isLinear(): boolean {
     return (this.kind.emptyVolts ?? this.kind.fullVolts) !== undefined;
   }
