@@ -26,6 +26,7 @@ const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
   'contact',
   'hasBattery',
   'restReason',
+  'waitsFor',
   'links',
   'leader',
   'epoch',

@@ -227,7 +227,7 @@ const ROBOT = {
     ...WARNING,
     text: 'The battery gauge of {id} reads too high on the charger, so charging time is estimated',
     details:
-      'The reading drops by 40 points or more after a charge. Smaller offsets raise no alarm.',
+      'The reading drops by 40 points or more after a charge. The alarm ends once the robot has found its full level.',
     fix: 'Report the level from a battery monitor instead of the voltage.',
     see: 'run/batteries.md#gauges',
   },

@@ -3,7 +3,7 @@
  * pad/pad.ts. The settings have a lighter entry point, charging/index.ts.
  */
 
-export { isSimulated, type Learned } from './battery/estimator.ts';
+export { isSimulated, type Learned } from './battery/learned.ts';
 export * from './body.ts';
 export type { MemberStatus, RosterStatus } from './member/describe.ts';
 export type { MemberOrder } from './member/member-orders.ts';

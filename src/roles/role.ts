@@ -1,7 +1,7 @@
 /** The interface through which the runtime loop drives a role: a robot or a pad controller. */
 import type { MemberInput, Output, PadIndex } from '../protocol/index.ts';
 import type { ChargeVerdict } from './battery/charge-verdict.ts';
-import type { Learned } from './battery/estimator.ts';
+import type { Learned } from './battery/learned.ts';
 import type { BodyCommand, BodyReport, PadCommand, PadReport } from './body.ts';
 import type { ChargingSettings, LevelOverrides } from './charging/levels.ts';
 import type { PadReason } from './decisions/pad.ts';

@@ -6,6 +6,7 @@ import { between, byName, FLAG, fields, list, maybe, orNull, type Shape } from '
 
 const PERCENT = between(0, 100);
 const TIME = between(Number.MIN_VALUE, Number.MAX_SAFE_INTEGER);
+const DURATION = between(0, Number.MAX_SAFE_INTEGER);
 
 export const LEARNED: Shape = fields({
   simulated: maybe(FLAG),
@@ -14,7 +15,11 @@ export const LEARNED: Shape = fields({
   highest: PERCENT,
   limit: orNull(PERCENT),
   pointMs: byName(TIME),
-  tripMs: maybe(between(0, Number.MAX_SAFE_INTEGER)),
+  timedMs: maybe(byName(TIME)),
+  workCurve: maybe(list(DURATION)),
+  chargesSinceTest: maybe(DURATION),
+  sags: maybe(PERCENT),
+  tripMs: maybe(DURATION),
   detectsCable: maybe(FLAG),
 });
 

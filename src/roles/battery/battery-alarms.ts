@@ -2,14 +2,15 @@
 import type { AlarmCode } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import type { ActiveAlarms } from '../member/active-alarms.ts';
-import { type Estimator, SAME_LEVEL } from './estimator.ts';
+import type { Estimator } from './estimator.ts';
+import { SAME_LEVEL } from './gauge.ts';
 
 /**
  * A gauge is frozen when work that usually takes `percent` has not moved it. That time is bounded in
  * multiples of `settleMs`: from ten minutes to four hours by default.
  */
 const FROZEN = { percent: 30, minSettles: 200, maxSettles: 4800 } as const;
-/** With an offset of this many points, the gauge shows hardly any of a charge. */
+/** With an offset of this many points, the gauge shows hardly any of a charge, until that is timed. */
 const BIASED_PERCENT = 40;
 /** With these alarms, the body itself says why its gauge is silent. */
 const GAUGE_FAILURES: readonly unknown[] = ['gauge-silent', 'battery-sensor-failed'];
@@ -38,11 +39,12 @@ export class BatteryAlarms {
 
   private isFrozen(isWorking: boolean, nowMs: number): boolean {
     const { settleMs } = this;
-    const { gauge, percent, measuredWorkPointMs } = this.estimator;
+    const { gauge, percent, rates, cycle } = this.estimator;
+    const pointMs = rates.isMeasured('working') ? cycle.workPointMs : null;
     const never = Number.POSITIVE_INFINITY;
     const isWatched = isWorking && percent !== null && settleMs > 0;
     this.workingSinceMs = isWatched ? Math.min(this.workingSinceMs, nowMs) : never;
-    const usualMs = (FROZEN.percent + 2 * (gauge.step - 1)) * (measuredWorkPointMs ?? never);
+    const usualMs = (FROZEN.percent + 2 * (gauge.step - 1)) * (pointMs ?? never);
     const maxMs = FROZEN.maxSettles * settleMs * Math.max(1, gauge.step / 10);
     const sinceMs = Math.max(this.workingSinceMs, gauge.changedAtMs);
     const atMs = sinceMs + Math.min(Math.max(usualMs, FROZEN.minSettles * settleMs), maxMs);
@@ -51,15 +53,20 @@ export class BatteryAlarms {
   }
 
   private gaugeProblem({ alarmCode }: BodyReport): AlarmCode | null {
-    const { gauge, offset } = this.estimator;
+    const { gauge, kind, full } = this.estimator;
     if (gauge.problem === 'gauge-silent' && GAUGE_FAILURES.includes(alarmCode)) return null;
-    return gauge.problem ?? ((offset.points ?? 0) >= BIASED_PERCENT ? 'gauge-biased' : null);
+    return (
+      gauge.problem ??
+      ((kind.offset ?? 0) >= BIASED_PERCENT && !full.limit && !full.hasTested()
+        ? 'gauge-biased'
+        : null)
+    );
   }
 
   /** The alarm stays between jobs, or every job would send a notification. */
   private updateWear(needPercent: number | undefined): void {
     const { alarms } = this;
-    const { limit, gauge, offset, percent } = this.estimator;
+    const { limit, gauge, kind, percent } = this.estimator;
     const need = Math.min(needPercent ?? this.unmetPercent, 100);
     const lacking = need - gauge.step - SAME_LEVEL;
     // One high reading drops the limit, but only a level near the need shows a better battery.
@@ -68,7 +75,7 @@ export class BatteryAlarms {
       alarms.set('wear', null);
     }
     // A gauge that reads high on the charger also reads low under load.
-    if (lacking > (limit ?? 100) + (offset.points ?? 0) && !alarms.has('wear')) {
+    if (lacking > (limit ?? 100) + (kind.offset ?? 0) && !alarms.has('wear')) {
       this.unmetPercent = need;
       const reason = `the battery of ${alarms.id} is full at ${Math.round(limit!)} %, but its job needs ${needPercent} %`;
       alarms.set('wear', 'battery-worn', null, reason);

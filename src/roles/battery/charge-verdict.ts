@@ -4,7 +4,9 @@
  */
 
 import { type ChargingSettings, midpointOf } from '../charging/levels.ts';
-import { type Mark, SAME_LEVEL } from './estimator.ts';
+import { SHORT_PAUSE_MS } from './charge-timer.ts';
+import type { Stop } from './full-level.ts';
+import { SAME_LEVEL } from './gauge.ts';
 import type { Visit } from './visit.ts';
 
 export type ChargeVerdict =
@@ -37,8 +39,6 @@ export type ChargeVerdict =
 /** Why this robot is on the pad, and who else needs it. */
 interface Purpose {
   readonly levels: ChargingSettings;
-  /** A waiting robot is about to run empty. */
-  readonly urgentWaits: boolean;
   /** At least one robot is waiting. */
   readonly isWanted: boolean;
   /** The level in percent at which this robot leaves. */
@@ -70,14 +70,18 @@ export interface ChargeProgress {
   /** How old the reading may be. */
   readonly staleMs?: number | undefined;
   readonly pointMs: number | null;
-  readonly blindPointMs: number;
+  /** A timed charge should have filled the battery, or its current has ended near the top. */
+  readonly isTimeUp?: boolean;
+  /** No charger has lifted the voltage for longer than a pause. */
+  readonly isUnlifted?: boolean;
+  readonly gain?: Stop['gain'];
   /** The time in which even a resting robot would lose a point; 0 if unknown. */
   readonly restPointMs: number;
   /** This pad has charged the robot before, or has failed to in the last turn. */
   readonly isPadKnown: boolean;
   readonly highest: number;
   readonly limit: number | null;
-  readonly stop: Mark | null;
+  readonly stop: Stop | null;
 }
 
 type ChargeState = Purpose & ChargeProgress;
@@ -93,8 +97,6 @@ const FAR = 10;
 const MAX_PAUSE_MS = 30 * 60_000;
 /** Longer than the usual pause of a charger. */
 const CHARGER_PAUSE_MS = 15 * 60_000;
-/** A charge that may only have paused gets this long before the robot docks again. */
-const SHORT_PAUSE_MS = 12 * 60_000;
 const NOW = Number.NEGATIVE_INFINITY;
 
 export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending {
@@ -106,32 +108,12 @@ export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending 
   if (visit.maxPercent === null)
     return ['no-charge', visit.dryAtMs === null ? Number.POSITIVE_INFINITY : doubtMs];
   // On standby, a charger lets the level sink before it starts again.
-  if (visit.maxPercent >= goal && state.lostPercent <= FAR) return ['full', NOW];
+  const isFull = visit.maxPercent >= goal && state.lostPercent <= FAR;
+  if (isFull || (state.isTimeUp && !visit.isPaused))
+    return [percent === null ? 'timed' : 'full', NOW];
   if (visit.isPaused) return ['paused', doubtMs + (isWanted ? 0 : MAX_PAUSE_MS)];
-  const isDead = visit.dryAtMs !== null && visit.flowedMs === 0;
-  if (visit.blind && !isDead) return endOfBlindCharge(state, visit.blind);
+  if (visit.isTimed) return ['full', Number.POSITIVE_INFINITY];
   return endOfStall(state, visit.maxPercent);
-}
-
-/** The gauge is unreadable, or follows the charger. The result is measured after the robot has left. */
-function endOfBlindCharge(state: ChargeState, from: Mark): Ending {
-  const { percent, visit, levels, goal, limit, stop, urgentWaits, blindPointMs } = state;
-  const verdict = percent === null ? 'timed' : 'full';
-  if (visit.dryAtMs !== null) {
-    // A stop that would confirm a limit, or that comes far too early, must outlast a pause.
-    const mayConfirm = limit === null && stop !== null && visit.firstPercent! >= stop.percent - FAR;
-    const { doubtMs, sureMs } = stallTimes(state);
-    const isEarly = percent !== null && percent < Math.min(goal, limit ?? goal) - FAR;
-    const pausedUntilMs = isEarly ? Math.min(sureMs, visit.dryAtMs + SHORT_PAUSE_MS) : NOW;
-    return [
-      verdict,
-      urgentWaits ? doubtMs : mayConfirm ? sureMs : Math.max(doubtMs, pausedUntilMs),
-    ];
-  }
-  const full = Math.min(goal, limit ?? goal) + NEAR;
-  const target = Math.min(urgentWaits ? midpointOf(levels) : full, 100);
-  const atMs = from.atMs + Math.min((target - from.percent) * blindPointMs, TIMEOUT_MS.max);
-  return [urgentWaits && percent !== null ? 'give-way' : verdict, atMs];
 }
 
 /** What it means if the level stops at `top`. */
@@ -172,7 +154,8 @@ function endOfStall(state: ChargeState, top: number): Ending {
     return ['refused', Math.max(guessMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
   if (isAtStop) return ['limit', sureMs];
   if (isWanted && !mustStay) return [hasEnough ? 'give-way' : 'paused', guessMs];
-  const hasStopped = visit.dryAtMs !== null || (isPrecise && !flows);
+  const isSinking = state.isUnlifted && lostPercent > 1;
+  const hasStopped = visit.dryAtMs !== null || ((isPrecise || isSinking) && !flows);
   if (hasStopped && !hasEnough && visit.hasGained) return ['slipped', slipMs];
   // An idle robot gains nothing by leaving.
   return [state.isIdle && hasEnough && !lacksCharge ? 'refused' : 'stalled', sureMs];
@@ -210,7 +193,7 @@ function endOnDeadPad(state: ChargeState): Ending {
   const { visit, isPadKnown, isWanted, hasOtherPad, uncertainty, pointMs } = state;
   const { doubtMs, fallenMs, flatMs } = stallTimes(state);
   if (hasFallen(state)) return ['no-charge', Math.min(doubtMs, fallenMs)];
-  const isSharp = isPadKnown && pointMs !== null && uncertainty < NEAR;
+  const isSharp = isPadKnown && pointMs !== null && (uncertainty < NEAR || state.isUnlifted);
   if (visit.dryAtMs !== null || isSharp) return ['no-charge', doubtMs];
   const leavingHelps = !isPadKnown && (isWanted || hasOtherPad);
   return leavingHelps ? ['stalled', doubtMs] : ['no-charge', doubtMs + flatMs];
@@ -221,6 +204,9 @@ const UNLEARNED = { pointMs: 120_000, dryMs: 60_000 } as const;
 /** A relay, a charger and a filter settle within `min`, however fast the battery charges. */
 const TIMEOUT_MS = { min: 5000, max: 3 * 3_600_000 } as const;
 
+/** A charge that stops this high, after this gain, gets only a share of its own time to resume. */
+const LIKELY_FULL = { percent: 75, points: 30, share: 1 / 4 } as const;
+
 /** The timeouts of a visit. Each is the usual time to charge a number of points. */
 export function stallTimes({
   visit,
@@ -228,7 +214,9 @@ export function stallTimes({
   restPointMs,
   uncertainty,
   staleMs = 0,
-}: Pick<ChargeState, 'visit' | 'pointMs' | 'restPointMs' | 'uncertainty' | 'staleMs'>) {
+  highest,
+  gain,
+}: ChargeProgress) {
   const bounded = (ms: number): number =>
     Math.min(Math.max(ms, TIMEOUT_MS.min, staleMs), TIMEOUT_MS.max);
   const timeFor = (points: number): number => bounded(points * (pointMs ?? UNLEARNED.pointMs));
@@ -242,6 +230,12 @@ export function stallTimes({
   const doubtMs = fromMs + (dryAtMs === null ? flatMs : dryMs);
   const flows = flowedMs === Number.POSITIVE_INFINITY;
   const surePoints = (flows ? 20 : 4) * flatPoints;
+  // A battery that has never been higher may be full, so the charge just seen bounds the wait.
+  const top = visit.maxPercent ?? 0;
+  const seenMs = gain && !flows && top >= highest - SAME_LEVEL ? gain.ms : Number.POSITIVE_INFINITY;
+  const isLikely =
+    top >= LIKELY_FULL.percent && seenMs >= LIKELY_FULL.points * (gain?.pointMs ?? 0);
+  const maxMs = Math.max(doubtMs - fromMs, seenMs * (isLikely ? LIKELY_FULL.share : 1.5));
   return {
     /** How long a sensor may report no current, and the gauge may stay unchanged. */
     dryMs,
@@ -253,8 +247,8 @@ export function stallTimes({
     /** Like `doubtMs`, but far later while a sensor reports current. */
     guessMs: flows ? fromMs + timeFor(4 * flatPoints) : doubtMs,
     /** When neither a pause nor a slower charger is a likely explanation. */
-    sureMs: fromMs + timeFor(dryAtMs === null ? surePoints : 30),
+    sureMs: fromMs + Math.min(maxMs, timeFor(dryAtMs === null ? surePoints : 30)),
     /** How long a level must hold to show that a charger is holding it. */
-    heldMs: Math.max(timeFor(60), bounded(2 * uncertainty * restPointMs)),
+    heldMs: Math.min(maxMs, Math.max(timeFor(60), bounded(2 * uncertainty * restPointMs))),
   };
 }

@@ -2,13 +2,15 @@
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
 import { type ChargeProgress, type ChargeVerdict, stallTimes } from './charge-verdict.ts';
-import { type Activity, type BlindCharge, type Estimator, LOAD_SETTLES } from './estimator.ts';
-import { SUDDEN } from './gauge.ts';
+import type { Estimator } from './estimator.ts';
+import type { Stop } from './full-level.ts';
+import { JUMP, LOAD_SETTLES, SUDDEN } from './gauge.ts';
+import type { Activity } from './rates.ts';
 import {
   beginVisit,
+  type ChargeReport,
   excludeInterval,
   hasGainedDuringAlarm,
-  rebaseVisit,
   updateVisit,
   type Visit,
 } from './visit.ts';
@@ -16,17 +18,8 @@ import {
 /** A resting robot draws at least this share of its working power. */
 const MIN_REST_SHARE = 0.1;
 
-interface Unmeasured extends BlindCharge {
-  /** The body's alarm may have stopped the charge, so it is no evidence against the pad. */
-  readonly hadAlarm: boolean;
-}
-
 export class ChargeWatch {
   visit: (Visit & { readonly pad: PadIndex }) | null = null;
-  lastPercent: number | null = null;
-  /** The reading was falling back at the last report. */
-  private wasSettling = false;
-  private unmeasured: Unmeasured | null = null;
   /** The body's alarm is `harmless` after a gain, and may mean a `pause` if it began on a pad. */
   private alarm: { text: string | null; is: 'harmless' | 'pause' | 'unclear' } | null = null;
   /** When the pad's controller was last found unreachable; null while it responds. */
@@ -45,66 +38,42 @@ export class ChargeWatch {
     return !!visit?.isPaused && visit.pausedAtPercent === null && alarm?.is === 'unclear';
   }
 
-  forget(): void {
-    this.unmeasured = null;
-  }
-
   /** Learns from a body report. `activity` is what the battery was being used for. */
   observe(report: BodyReport, activity: Activity, nowMs: number): void {
     const { estimator } = this;
-    const { chargeSamples, percent, offset } = estimator;
-    estimator.learn(activity, this.visit?.pad ?? null, nowMs);
-    this.lastPercent = percent ?? this.lastPercent;
-    const hasSettled = this.wasSettling && !offset.isSettling && !!offset.points;
-    this.wasSettling = offset.isSettling;
+    // Without a reading, only these show that the time on the pad adds nothing.
+    const isOff =
+      estimator.percent === null && (this.visit?.isPaused || this.unreachableAtMs !== null);
+    const hasRisen = estimator.learn(isOff ? null : activity, this.visit?.pad ?? null, nowMs);
     const text = report.alarm;
     if (text !== this.alarm?.text) this.alarm = { text, is: this.visit ? 'pause' : 'unclear' };
     if (!this.visit) return;
-    let visit = updateVisit(this.visit, nowMs, {
-      ...this.withoutHarmlessAlarm(report),
-      isLifted: offset.isLifted,
+    const visit = updateVisit(this.visit, nowMs, {
+      ...this.interpret(report),
       isSettling: nowMs < this.visit.sinceMs + LOAD_SETTLES * this.settleMs,
-      noise: estimator.gauge.noise,
+      noise: estimator.gauge.noise + (estimator.cycle.timer?.mayBeRecovery ? SUDDEN : 0),
     });
-    if (hasSettled && percent !== null) visit = rebaseVisit(visit, { percent, atMs: nowMs });
     this.visit = { ...this.visit, ...visit };
-    const isRising = estimator.chargeSamples > chargeSamples;
+    const isRising = hasRisen || (visit.isTimed && visit.hasGained);
     if (isRising && hasGainedDuringAlarm(visit)) this.alarm = { text, is: 'harmless' };
   }
 
-  /** The result of a blind charge, as soon as the gauge of the undocked robot shows it. */
-  takeResult(nowMs: number): (Unmeasured & { readonly hasWorked: boolean }) | null {
-    const { unmeasured, estimator } = this;
-    const { percent } = estimator;
-    if (!unmeasured || percent === null || estimator.isSettling) return null;
-    this.unmeasured = null;
-    const hasWorked = estimator.noteBlindCharge(unmeasured, { percent, atMs: nowMs });
-    return hasWorked === null ? null : { ...unmeasured, hasWorked };
-  }
-
-  private withoutHarmlessAlarm(report: BodyReport): BodyReport {
-    return this.alarm?.is === 'harmless' ? { ...report, alarm: null } : report;
+  private interpret(report: BodyReport): ChargeReport {
+    const { cycle, gauge } = this.estimator;
+    const timed = cycle.timed?.isRunning ? cycle.timed.percent : null;
+    return {
+      ...report,
+      ...(this.alarm?.is === 'harmless' && { alarm: null }),
+      ...(timed !== null && { batteryPercent: timed, reading: gauge.level }),
+    };
   }
 
   begin(report: BodyReport, pad: PadIndex, nowMs: number): void {
-    this.unmeasured = null;
-    this.visit = { ...beginVisit(nowMs, this.withoutHarmlessAlarm(report), this.lastPercent), pad };
+    this.visit = { ...beginVisit(nowMs, this.interpret(report)), pad };
   }
 
   /** The robot is off the contacts, or about to leave them. */
-  end(goal: number, isComplete: boolean, nowMs: number): void {
-    const { visit } = this;
-    if (visit?.blind && !visit.isPaused)
-      this.unmeasured = {
-        pad: visit.pad,
-        firstPercent: visit.firstPercent!,
-        fromPercent: visit.blind.percent,
-        tookMs: (visit.dryAtMs ?? nowMs) - visit.blind.atMs,
-        goal,
-        isComplete,
-        hadAlarm: visit.alarm !== null,
-        hasFlowed: visit.flowedMs > 0,
-      };
+  end(): void {
     this.visit = null;
     this.unreachableAtMs = null;
   }
@@ -116,15 +85,43 @@ export class ChargeWatch {
     this.unreachableAtMs = isReachable ? null : nowMs;
   }
 
+  /** How the level has risen. A return to a stop continues the charge before it. */
+  private get gain(): Stop['gain'] {
+    const { full, kind, gauge } = this.estimator;
+    const { timer } = this.estimator.cycle;
+    const { firstPercent, maxPercent, gainedAtMs, sinceMs, dryAtMs, flowedMs } = this.visit!;
+    const points = maxPercent! - firstPercent!;
+    // A coarse gauge may show a whole step for a single point.
+    const isStep = points > 0 && points <= 2 * gauge.seenStep && gauge.seenStep >= SUDDEN;
+    if (kind.followsVoltage || (isStep && !timer?.ramp.pointMs)) return undefined;
+    const ms = gainedAtMs - sinceMs;
+    const hasEnded =
+      dryAtMs !== null && flowedMs > 0 && points >= SUDDEN && ms < 2 * LOAD_SETTLES * this.settleMs;
+    if (ms > 0 && points > 0 && (hasEnded || timer?.ramp.pointMs))
+      return { pointMs: ms / points, ms };
+    if (points < JUMP) return full.isAtStop(maxPercent!) ? full.stop!.gain : undefined;
+    // A voltage rises suddenly too, but less far, and the current goes on.
+    const mayBeLift =
+      kind.offset === null &&
+      dryAtMs === null &&
+      (timer?.sudden ?? 0) >= SUDDEN &&
+      points < 4 * JUMP;
+    return mayBeLift || 2 * (timer?.jump ?? 0) > points ? undefined : { pointMs: ms / points, ms };
+  }
+
   /** Only during a visit. */
   progress(
     turn: Pick<ChargeProgress, 'turnSinceMs' | 'staleMs' | 'isPadKnown'>,
     nowMs: number,
   ): ChargeProgress {
     const { estimator } = this;
-    const { percent, uncertainty, highest, limit, stop, gauge } = estimator;
+    const { percent, uncertainty, limit, gauge, cycle, model, rates } = estimator;
+    const { stop, highest } = estimator.full;
+    const { gain } = this;
     const visit = this.visit!;
     const { pad, maxPercent: top, peakAtMs: atMs } = visit;
+    // A voltage shows a slow charge late, so it gets twice the time.
+    const modelMs = estimator.followsVoltage ? 2 * model.percentMs(pad) : null;
     return {
       visit,
       percent,
@@ -136,9 +133,11 @@ export class ChargeWatch {
       isCoarse: gauge.seenStep >= SUDDEN,
       noise: gauge.noise,
       lostPercent: top === null ? 0 : estimator.usedSince({ percent: top, atMs }, nowMs),
-      pointMs: estimator.chargePointMs(pad, top ?? 0),
-      blindPointMs: estimator.blindPointMs(pad),
-      restPointMs: (estimator.workPointMs ?? 0) / MIN_REST_SHARE,
+      pointMs: modelMs ?? rates.chargePointMs(pad, top ?? 0) ?? gain?.pointMs ?? null,
+      isTimeUp: !!cycle.timed?.isOver,
+      isUnlifted: cycle.timed?.isRunning === false,
+      gain,
+      restPointMs: (cycle.workPointMs ?? 0) / MIN_REST_SHARE,
       ...turn,
     };
   }
@@ -148,11 +147,11 @@ export class ChargeWatch {
     const { estimator } = this;
     const { visit } = progress;
     const top = visit.maxPercent ?? 0;
-    if (verdict === 'limit' && estimator.isAtStop(top)) estimator.confirmLimit(top);
+    if (verdict === 'limit' && estimator.full.isAtStop(top)) estimator.full.confirmLimit(top);
     const hasStopped =
       ['stalled', 'paused', 'slipped'].includes(verdict) ||
-      (verdict === 'give-way' && !visit.blind && nowMs >= stallTimes(progress).guessMs);
+      (verdict === 'give-way' && !visit.isTimed && nowMs >= stallTimes(progress).guessMs);
     if (hasStopped && !visit.isPaused && (visit.hasGained || visit.flowedMs > 0))
-      estimator.noteStop({ percent: top, atMs: nowMs });
+      estimator.full.noteStop({ percent: top, atMs: nowMs, gain: progress.gain });
   }
 }

@@ -9,6 +9,8 @@ export interface BatteryForecast {
   readonly percent: number | null;
   /** The level at which the battery takes no more, if known. */
   readonly limit: number | null;
+  /** The levels are readings under load, and a charge is timed. */
+  readonly followsVoltage: boolean;
   /** The step of a coarse gauge, or 1, and how far a reading may be from the level. */
   readonly gauge: { readonly step: number; readonly noise: number };
   /** How far the level can move without the gauge showing it. */

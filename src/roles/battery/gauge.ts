@@ -2,11 +2,18 @@
  * Filters battery readings that spike, jitter or vanish, and learns the gauge's step. All durations
  * are multiples of `settleMs`, so they scale with a fast simulation.
  */
+import { SagFilter } from './sag-filter.ts';
 
 /** A change of this many points between two readings is neither noise nor real charge. */
 export const JUMP = 10;
 /** A change of this many points must persist to count. */
 export const SUDDEN = 5;
+/** Two charges that stop within this many points of each other have stopped at the same level. */
+export const SAME_LEVEL = 3;
+/** After a change of load, a reading may follow the voltage for this many `settleMs`. */
+export const LOAD_SETTLES = 5;
+/** The readings of a full battery under load: a usual one, the least when healthy, and when worn. */
+export const FULL_READING = { usual: 85, healthy: 82, worn: 57 } as const;
 /** The coarsest gauges have three steps. */
 const MAX_STEP = 34;
 const USUAL_STEPS: readonly number[] = [25, 20, 10, 5];
@@ -38,15 +45,20 @@ export interface GaugeSample {
   readonly isDriving: boolean;
   /** How long the last level may stand in for a missing reading of an intermittent gauge. */
   readonly bridgeMs: number;
+  /** The least time in which the level falls by a point; null where the robot has no load. */
+  readonly fallMs: number | null;
 }
 
 export class Gauge {
-  /** The accepted reading, and when it last changed. */
+  /** The accepted reading, and when the gauge last moved. */
   reading: number | null;
   changedAtMs = Number.NEGATIVE_INFINITY;
   /** The reading without its noise. */
   level: number | null;
   traits: GaugeTraits;
+  readonly sags: SagFilter;
+  /** The reading without its spikes. */
+  private steady: number | null;
   /** A gauge that once worked gives no reading, and no fault explains it. */
   isLost = false;
   /** When `update` must be called again with the same reading. */
@@ -63,9 +75,9 @@ export class Gauge {
   private zigzag: readonly number[] = [];
   private readonly settleMs: number;
 
-  constructor(reading: number | null, settleMs: number, traits?: GaugeTraits) {
-    this.reading = reading;
-    this.level = reading;
+  constructor(reading: number | null, settleMs: number, traits?: GaugeTraits, sags?: number) {
+    this.reading = this.level = this.steady = reading;
+    this.sags = new SagFilter(settleMs, sags);
     this.hasWorked = reading !== null || !!traits?.isIntermittent;
     this.settleMs = settleMs;
     this.traits = traits ?? { changes: [], noise: 0, isIntermittent: false };
@@ -104,16 +116,23 @@ export class Gauge {
 
   update(sample: GaugeSample, nowMs: number): void {
     const acceptsAtMs = this.debounce(sample, nowMs);
-    if (nowMs >= acceptsAtMs) this.accept(sample.reading, nowMs);
+    const before = this.steady;
+    if (nowMs >= acceptsAtMs) [this.steady, this.pending] = [sample.reading, null];
+    const { steady, sags } = this;
+    sags.note(sample.fallMs === null ? null : steady);
+    const gap = steady === null ? 0 : steady - (this.reading ?? steady);
+    const left = sags.follow(gap, sample.fallMs ?? 0, nowMs);
+    if (!this.pending || sample.fallMs) this.accept(steady === null ? null : steady - left, nowMs);
+    if (steady !== before) this.changedAtMs = nowMs;
     const missingDueMs = this.watchMissing(sample, nowMs);
-    this.dueMs = Math.min(this.pending ? acceptsAtMs : NEVER, missingDueMs);
+    this.dueMs = Math.min(this.pending ? acceptsAtMs : NEVER, missingDueMs, sags.dueMs);
   }
 
   /** Returns when the reading counts. */
-  private debounce({ reading, hasFault, bridgeMs }: GaugeSample, nowMs: number): number {
+  private debounce({ reading, hasFault, bridgeMs, fallMs }: GaugeSample, nowMs: number): number {
     const { pending, settleMs } = this;
     const { isIntermittent } = this.traits;
-    const step = reading === null ? null : reading - (this.reading ?? reading);
+    const step = reading === null ? null : reading - (this.steady ?? reading);
     const isSurprise =
       step === null ? this.reading !== null && !hasFault : Math.abs(step) >= SUDDEN;
     const lasts =
@@ -122,7 +141,7 @@ export class Gauge {
       this.jumpsAtMs = this.jumpsAtMs.filter((atMs) => nowMs - atMs < ERRATIC.settles * settleMs);
     if (pending && !lasts) {
       const size = Math.abs(pending.step ?? (isIntermittent ? 0 : JUMP));
-      if (size >= JUMP && size > this.step)
+      if (size >= JUMP && size > this.step && !fallMs)
         this.jumpsAtMs = [...this.jumpsAtMs.slice(1 - 2 * ERRATIC.jumps), nowMs];
     }
     if (!lasts) this.pending = isSurprise ? { sinceMs: nowMs, step } : null;
@@ -132,12 +151,10 @@ export class Gauge {
 
   private accept(reading: number | null, nowMs: number): void {
     const { reading: before, level } = this;
-    this.pending = null;
     if (reading === before) return;
     const change = reading === null || before === null ? null : reading - before;
     if (change !== null) this.learn(change, nowMs);
     this.reading = reading;
-    this.changedAtMs = nowMs;
     // Each reading bounds the level, so the level moves only as far as the bounds require.
     const noise = change === null || Math.abs(change) >= JUMP ? 0 : this.noise;
     this.level = reading && Math.min(reading + noise, Math.max(reading - noise, level ?? reading));

@@ -1,5 +1,4 @@
 /** Tracks one visit to a pad: how much charge it has delivered, and when progress last occurred. */
-import type { Mark } from './estimator.ts';
 import { JUMP } from './gauge.ts';
 
 export interface Visit {
@@ -15,8 +14,8 @@ export interface Visit {
   readonly settledPercent: number | null;
   /** The level has risen beyond `settledPercent`, which proves that the pad works. */
   readonly hasGained: boolean;
-  /** The last progress that a gauge has shown which is unreadable, or lifted by the charger. */
-  readonly blind: Mark | null;
+  /** The level comes from the time on the pad, so only the reading can prove a gain. */
+  readonly isTimed: boolean;
   /** Since when a sensor has reported no current; null while current flows, or without a sensor. */
   readonly dryAtMs: number | null;
   /** Until when a sensor reported current, relative to `sinceMs`: 0 for never, infinite for now. */
@@ -32,23 +31,19 @@ export interface Visit {
 /** A gain of this many percent proves that the pad works. */
 const PROOF_PERCENT = 2;
 
-interface ChargeReport {
+export interface ChargeReport {
   readonly batteryPercent: number | null;
   readonly charging: boolean | null;
   readonly paused?: boolean | undefined;
   readonly alarm?: string | null;
-  readonly isLifted?: boolean;
+  /** Only in a timed charge: what the gauge shows instead. */
+  readonly reading?: number | null | undefined;
   readonly isSettling?: boolean;
   readonly noise?: number;
 }
 
-/** `lastPercent` stands in for a gauge that is unreadable. */
-export function beginVisit(
-  atMs: number,
-  report: ChargeReport,
-  lastPercent: number | null = null,
-): Visit {
-  const batteryPercent = report.batteryPercent ?? lastPercent;
+export function beginVisit(atMs: number, report: ChargeReport): Visit {
+  const { batteryPercent } = report;
   const visit: Visit = {
     sinceMs: atMs,
     firstPercent: batteryPercent,
@@ -57,9 +52,9 @@ export function beginVisit(
     dryAtMs: null,
     percent: batteryPercent,
     peakAtMs: atMs,
-    settledPercent: batteryPercent,
+    settledPercent: report.reading ?? batteryPercent,
     hasGained: false,
-    blind: null,
+    isTimed: false,
     flowedMs: 0,
     alarm: null,
     pausedAtPercent: null,
@@ -71,7 +66,10 @@ export function beginVisit(
 /** Updates the visit with one report. */
 export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): Visit {
   const { batteryPercent, charging, paused = false, alarm: text = null } = report;
-  const gained = batteryPercent !== null && batteryPercent > (visit.maxPercent ?? -1);
+  const isTimed = report.reading !== undefined;
+  const gained =
+    batteryPercent !== null &&
+    (isTimed || visit.isTimed || batteryPercent > (visit.maxPercent ?? -1));
   const maxPercent = gained ? batteryPercent : visit.maxPercent;
   const percent = maxPercent ?? 0;
   const began = text === null ? null : { text, percent };
@@ -81,7 +79,9 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   const hasNoGainSince = (level: number | null = null): boolean =>
     level !== null && percent - level < PROOF_PERCENT;
   // Without a reading, only a sensor shows that there was no gain.
-  const isSeen = batteryPercent !== null || (charging === false && visit.flowedMs === 0);
+  const isSeen =
+    (batteryPercent !== null && report.reading !== null) ||
+    (charging === false && visit.flowedMs === 0);
   const isPaused =
     (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
     (charging !== true && isSeen && hasNoGainSince(alarm?.percent));
@@ -89,22 +89,22 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
   const firstPercent = visit.firstPercent ?? batteryPercent;
-  const { isLifted = false, isSettling = false, noise = 0 } = report;
-  const settledPercent = isSettling ? maxPercent : (visit.settledPercent ?? batteryPercent);
-  const hasRisen = percent - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
+  const { reading = maxPercent, isSettling = false, noise = 0 } = report;
+  const settledPercent = (isSettling ? reading : null) ?? visit.settledPercent ?? reading;
+  const hasRisen = (reading ?? 0) - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
   const known = batteryPercent ?? visit.percent;
   const hasLost = !visit.hasGained && known !== null && known < firstPercent!;
-  const isBlind = known !== null && (batteryPercent === null || isLifted);
   return {
     ...visit,
     firstPercent,
     percent: known,
     peakAtMs: visit.percent === visit.maxPercent || known === maxPercent ? atMs : visit.peakAtMs,
     settledPercent,
-    hasGained: visit.hasGained || hasRisen || percent - (firstPercent ?? 0) >= 2 * JUMP,
-    blind: isBlind ? ((gained ? null : visit.blind) ?? { percent: known, atMs }) : null,
+    hasGained: visit.hasGained || hasRisen || (reading ?? 0) - (firstPercent ?? 0) >= 2 * JUMP,
+    isTimed,
     maxPercent,
-    gainedAtMs: gained || hasResumed ? atMs : visit.gainedAtMs,
+    gainedAtMs:
+      (maxPercent ?? -1) > (visit.maxPercent ?? -1) || hasResumed ? atMs : visit.gainedAtMs,
     dryAtMs: charging === false ? dryAtMs : null,
     flowedMs:
       charging === true
@@ -123,18 +123,12 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
 /** Excludes the interval from `fromMs` to `toMs` from the visit's timeouts. */
 export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Visit {
   const later = (atMs: number): number => Math.min(toMs, atMs + toMs - fromMs);
-  const { gainedAtMs, dryAtMs, blind } = visit;
+  const { gainedAtMs, dryAtMs } = visit;
   return {
     ...visit,
-    blind: blind && { ...blind, atMs: later(blind.atMs) },
     gainedAtMs: later(gainedAtMs),
     dryAtMs: dryAtMs === null ? null : later(dryAtMs),
   };
-}
-
-/** The gauge has turned out to read too high, so progress counts from its corrected level. */
-export function rebaseVisit(visit: Visit, { percent, atMs }: Mark): Visit {
-  return { ...visit, maxPercent: percent, percent, gainedAtMs: atMs };
 }
 
 export function hasGainedDuringAlarm({ alarm, maxPercent }: Visit): boolean {

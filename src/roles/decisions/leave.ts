@@ -51,23 +51,24 @@ export function decideLeave(
     levels,
     goal,
     isWanted: pad.queue.length > 0,
-    urgentWaits: urgentWaits(pad),
     isTopUp: demand.reason === 'top-up',
     isIdle: report.activity === 'idle',
     isParked,
     needPercent: needGoal(situation),
     hasOtherPad: pads.some((other) => other.pad !== pad.pad && isUsable(other)),
   });
-  const percent = battery.percent ?? -1;
+  const percent = battery.percent ?? (visit.isTimed && urgentWaits(pad) ? visit.percent! : -1);
   const earliest = limit[1] < own[1] ? limit : own;
-  const [reason, atMs] = percent >= level && percent < goal ? [early, nowMs] : earliest;
+  const [reason, atMs] =
+    percent >= level && percent < goal
+      ? [battery.percent === null ? 'timed' : early, nowMs]
+      : earliest;
   const chargeMs = battery.chargeMs(pad.pad, visit.maxPercent ?? 0, Math.min(level, goal));
   // A charge that is overdue is expected to take as long again.
   const fullAtMs =
     chargeMs === null ? NEVER : pad.atMs + Math.abs(visit.peakAtMs + chargeMs - pad.atMs);
-  const endsAtMs = visit.blind ? own[1] : fullAtMs;
-  const expectedAtMs = visit.hasGained && endsAtMs < NEVER ? Math.min(endsAtMs, sharedAtMs) : null;
-  return { reason, atMs: battery.isSettling ? NEVER : atMs, goal, expectedAtMs };
+  const expectedAtMs = visit.hasGained && fullAtMs < NEVER ? Math.min(fullAtMs, sharedAtMs) : null;
+  return { reason, atMs, goal, expectedAtMs };
 }
 
 function urgentWaits({ queue }: PadOutlook): boolean {
@@ -122,12 +123,12 @@ function limitOf(
 ): { limit: Ending; sharedAtMs: number } {
   if (pad.queue.length === 0) return { limit: ['share', NEVER], sharedAtMs: NEVER };
   const { battery, levels, trips, defect } = situation;
-  const { visit, turnSinceMs, blindPointMs, seenUncertainty } = progress;
-  const { blind, firstPercent, hasGained, isPaused, sinceMs } = visit;
+  const { visit, turnSinceMs, seenUncertainty } = progress;
+  const { isTimed, firstPercent, hasGained, isPaused, sinceMs } = visit;
   const uncertainty = defect ? battery.gauge.step : seenUncertainty;
   const { doubtMs, fallenMs } = stallTimes({ ...progress, uncertainty });
-  const percent = blind ? blind.percent + (pad.atMs - blind.atMs) / blindPointMs : battery.percent;
-  const mayGain = hasGained || blind !== null;
+  const percent = isTimed ? visit.percent : battery.percent;
+  const mayGain = hasGained || isTimed;
   const spentMs = pad.atMs - turnSinceMs;
   // A critical robot without a forecast is assumed to have a battery like this robot's.
   const criticalMs = (lastsMs(situation, levels.criticalBelow) ?? NEVER) - spentMs;
@@ -152,7 +153,7 @@ function limitOf(
     urgentWaits(pad) || defect
       ? doubtMs
       : Math.min(visit.gainedAtMs + MAX_STALL_MS, sharesAtMs(null));
-  const stalledAtMs = blind ? NEVER : Math.max(doubtMs, patientUntilMs);
+  const stalledAtMs = isTimed ? NEVER : Math.max(doubtMs, patientUntilMs);
   const atMs = Math.min(sharedAtMs, stalledAtMs);
   const mayHideGain = progress.isCoarse || (percent ?? 0) > (firstPercent ?? 0);
   const mayHaveGained = mayGain || (mayHideGain && atMs < stalledAtMs);

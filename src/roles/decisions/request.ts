@@ -90,7 +90,8 @@ export function needOf(situation: Situation, queuedAt: PadOutlook | null): Reque
   // The next reading of a coarse gauge would already be critical.
   const isLastStep = gauge.step > 1 && percent - gauge.step <= levels.criticalBelow;
   if (percent <= lowAt || isLastStep) return 'low';
-  if (!isBusy && lacksCharge(situation)) return 'job';
+  // Only the settled reading shows what the last charge has achieved.
+  if (!isBusy && !battery.isSettling && lacksCharge(situation)) return 'job';
   const isLate = isLateAt(situation, queuedAt, percent, lowAt);
   return isLate || mustSave(situation, queuedAt !== null) ? 'early' : null;
 }
@@ -132,9 +133,9 @@ function mustSave(situation: Situation, isQueued: boolean): boolean {
 }
 
 function couldTopUp(situation: Situation): boolean {
-  const { percent } = situation.battery;
+  const { percent, followsVoltage, isSettling } = situation.battery;
   const { activity } = situation.report;
-  if (percent === null || activity === 'busy') return false;
+  if (percent === null || activity === 'busy' || (followsVoltage && isSettling)) return false;
   // A parked robot goes to a pad at any level.
   if (situation.isParked) return true;
   const { topUpBelow, chargeTo, idleTopsUp } = situation.targets;

@@ -85,11 +85,12 @@ export interface Situation {
   padId(pad: number): string;
 }
 
-/** The robot charges this far beyond a stated need, because undocking uses some. */
-const NEED_MARGIN = 2;
+/** The robot charges this far beyond a stated need: undocking uses some, and timing is imprecise. */
+const NEED_MARGIN = { shown: 2, timed: 4 } as const;
 
-export function needGoal({ report: { needPercent } }: Situation): number {
-  return needPercent === undefined ? 0 : Math.min(needPercent + NEED_MARGIN, 100);
+export function needGoal({ report: { needPercent }, battery }: Situation): number {
+  const margin = NEED_MARGIN[battery.followsVoltage ? 'timed' : 'shown'];
+  return needPercent === undefined ? 0 : Math.min(needPercent + margin, 100);
 }
 
 export function isFull(situation: Situation): boolean {

@@ -1,7 +1,7 @@
 /** Follows one charge away from the pads, and decides from the battery level when it is over. */
 
-import { type Estimator, LOAD_SETTLES, type Mark } from '../battery/estimator.ts';
-import { JUMP, SUDDEN } from '../battery/gauge.ts';
+import type { Estimator, Mark } from '../battery/estimator.ts';
+import { JUMP, LOAD_SETTLES, SUDDEN } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;

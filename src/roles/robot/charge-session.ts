@@ -7,7 +7,9 @@ import {
   stallTimes,
 } from '../battery/charge-verdict.ts';
 import { ChargeWatch } from '../battery/charge-watch.ts';
-import { type Activity, type Learned, SAME_LEVEL } from '../battery/estimator.ts';
+import { SAME_LEVEL } from '../battery/gauge.ts';
+import type { Learned } from '../battery/learned.ts';
+import type { Activity } from '../battery/rates.ts';
 import { midpointOf, WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { decideLeave, goalAt } from '../decisions/leave.ts';
 import type { ActiveAlarms } from '../member/active-alarms.ts';
@@ -35,7 +37,11 @@ export class ChargeSession {
   /** When `review` must run again without new input, and when the robot expects to leave. */
   plan: { readonly dueMs: number; readonly expectedAtMs: number | null } | null = null;
   /** A visit has ended, and the gauge has yet to show its result. */
-  private pending: { readonly wasBlind: boolean } | null = null;
+  private pending: { readonly wasTimed: boolean } | null = null;
+  /** The body's alarm may have stopped the last charge, which is then no evidence against the pad. */
+  private hadAlarm = false;
+  /** The estimator has learned something that is not saved yet. */
+  private hasNews = false;
   private readonly watch: ChargeWatch;
   private readonly parts: Parts;
 
@@ -51,7 +57,18 @@ export class ChargeSession {
 
   /** The current visit has made no progress for so long that charging has probably stopped. */
   get isStalling(): boolean {
+    if (this.watch.visit?.isTimed) return !this.parts.situation.battery.cycle.timer?.flows;
     return !this.watch.visit || this.parts.situation.nowMs >= stallTimes(this.progress).doubtMs;
+  }
+
+  /** Why the robot neither charges nor is ready, if it waits for its own battery. */
+  get waitsFor(): 'charger' | 'gauge' | null {
+    const { situation, record } = this.parts;
+    const { battery, report } = situation;
+    if (!this.watch.visit)
+      return battery.isSettling && report.needPercent !== undefined ? 'gauge' : null;
+    const isOff = report.charging === null ? this.isStalling : !report.charging;
+    return isOff && this.hasGained && !record.isOnStandby ? 'charger' : null;
   }
 
   private get progress(): ChargeProgress {
@@ -64,7 +81,6 @@ export class ChargeSession {
   }
 
   forget(): void {
-    this.watch.forget();
     this.pending = null;
   }
 
@@ -78,11 +94,12 @@ export class ChargeSession {
     record.observe(report, activity === 'resting', nowMs);
     if (watch.visit?.hasGained) this.noteGain(watch.visit.pad);
     if (!record.isGaugeFlat && alarms.has('charge', 'gauge-stuck')) alarms.set('charge', null);
-    const result = report.place === 'docked' ? null : watch.takeResult(nowMs);
+    const result = situation.battery.cycle.takeResult();
+    this.hasNews ||= result !== null;
     if (result?.hasWorked) this.noteGain(result.pad);
-    else if (result) {
+    else if (result?.hasWorked === false) {
       failures.noteFailure(result.pad, result.tookMs, nowMs);
-      this.noteNoGain(result.pad, result.hadAlarm ? 'charge-paused' : 'no-charge', null);
+      this.noteNoGain(result.pad, this.hadAlarm ? 'charge-paused' : 'no-charge', null);
     }
   }
 
@@ -112,6 +129,7 @@ export class ChargeSession {
     );
     const verdict = nowMs < atMs ? 'stay' : reason;
     watch.noteVerdict(verdict, progress, nowMs);
+    this.hasNews ||= situation.battery.limit !== progress.limit;
     record.noteVerdict(verdict, goal, mayStandBy);
     const doubtMs = watch.isPauseUnclear && !demand.isTopUp ? stallTimes(progress).doubtMs : NEVER;
     if (nowMs >= doubtMs && !alarms.has('charge')) alarms.set('charge', 'charge-paused', pad);
@@ -165,7 +183,7 @@ export class ChargeSession {
       hasGained,
     );
     if (code === 'no-charge' && dryAtMs === null && times === DOUBTED_AFTER && !situation.defect)
-      situation.battery.doubtChargeRate();
+      situation.battery.rates.doubtCharging();
     // Without an alarm, a battery that has enough may just be full.
     const isFruitless = code !== null || !(isPaused || hasGained || this.hasEnough);
     const mayBeGauge = dryAtMs === null || flowedMs > 0 || this.parts.record.isGaugeFlat;
@@ -208,11 +226,12 @@ export class ChargeSession {
 
   /** The robot is off the contacts, or about to leave them. */
   end(): void {
-    const { record, situation } = this.parts;
-    const wasBlind = !!this.watch.visit?.blind;
-    if (this.hasGained || wasBlind) this.pending = { wasBlind };
+    const { visit } = this.watch;
+    const wasTimed = !!visit && this.parts.situation.battery.cycle.timed !== null;
+    if (this.hasGained || wasTimed) this.pending = { wasTimed };
+    if (visit) this.hadAlarm = visit.alarm !== null;
     this.plan = null;
-    this.watch.end(record.goal, record.wasMeantFull, situation.nowMs);
+    this.watch.end();
   }
 
   get hasEnough(): boolean {
@@ -224,10 +243,12 @@ export class ChargeSession {
   takeLearned(): Learned | null {
     const { situation, record, demand } = this.parts;
     const { battery, nowMs } = situation;
+    const { hasNews } = this;
+    this.hasNews = false;
     if (!this.pending || record.start || battery.isSettling || battery.percent === null)
-      return null;
-    const { percent, limit, offset } = battery;
-    if (this.pending.wasBlind || offset.points) {
+      return hasNews ? battery.learned : null;
+    const { percent, limit, followsVoltage } = battery;
+    if (this.pending.wasTimed || followsVoltage) {
       const isAtLimit = record.verdict === 'limit' || percent >= (limit ?? 100) - SAME_LEVEL;
       record.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
       // A wrong or missing reading has ended the charge far too early.

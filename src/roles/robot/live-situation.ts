@@ -40,7 +40,7 @@ export class LiveSituation implements Situation {
   readonly settleMs: number;
   readonly battery: Estimator;
   levels: ChargingSettings;
-  targets: Targets;
+  private ownTargets: Targets;
   isCritical = false;
   private overrides: LevelOverrides | null = null;
   private outageSinceMs: number | null = null;
@@ -55,11 +55,15 @@ export class LiveSituation implements Situation {
     this.battery = parts.estimator;
     this.settleMs = settings.settleMs ?? SETTLE_MS;
     this.levels = withReserve(settings);
-    this.targets = targetsOf(this.levels, null);
+    this.ownTargets = targetsOf(this.levels, null);
   }
 
   get nowMs(): number {
     return this.parts.nowMs();
+  }
+
+  get targets(): Targets {
+    return this.battery.full.scale(this.ownTargets);
   }
 
   get report(): BodyReport {
@@ -157,10 +161,10 @@ export class LiveSituation implements Situation {
 
   /** Applies the schedule's current overrides. */
   override(overrides: LevelOverrides | null): void {
-    const { topUpBelow, chargeTo } = this.targets;
+    const { topUpBelow, chargeTo } = this.ownTargets;
     this.overrides = overrides;
-    this.targets = targetsOf(this.levels, overrides);
-    if (this.targets.topUpBelow > topUpBelow || this.targets.chargeTo > chargeTo)
+    this.ownTargets = targetsOf(this.levels, overrides);
+    if (this.ownTargets.topUpBelow > topUpBelow || this.ownTargets.chargeTo > chargeTo)
       this.parts.record.outdateLastVisit();
   }
 }

@@ -16,7 +16,9 @@ import {
   type Output,
 } from '../../protocol/index.ts';
 import { BatteryAlarms } from '../battery/battery-alarms.ts';
-import { type Activity, describeTimes, Estimator, type Learned } from '../battery/estimator.ts';
+import { Estimator } from '../battery/estimator.ts';
+import type { Learned } from '../battery/learned.ts';
+import type { Activity } from '../battery/rates.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
 import { type ChargingSettings, type LevelOverrides, SETTLE_MS } from '../charging/levels.ts';
 import { prospectInQueue } from '../decisions/leave.ts';
@@ -64,8 +66,8 @@ export class Robot implements Role {
   private readonly keptCharge: KeptCharge | null;
   private readonly sensors: Sensors;
   private readonly occupancy: Occupancy;
-  /** What was last saved, or loaded at the start. */
-  private saved: Learned | undefined;
+  /** The battery as it was last saved, or loaded at the start. */
+  private saved: { readonly learned: Learned; readonly battery: Estimator } | undefined;
   private readonly demand = new DemandRecord();
   private readonly record: TurnRecord;
   private readonly situation: LiveSituation;
@@ -134,7 +136,7 @@ export class Robot implements Role {
     const submit = (input: MemberInput): void => this.submit(input);
     const nowMs = (): number => this.nowMs;
     const { member, sensors, alarms, hold, parking, cable, demand } = this;
-    this.saved = learned;
+    this.noteSaved(learned);
     this.occupancy = new Occupancy(member, this.keptCharge?.pad ?? null, submit);
     const deadline = new MoveDeadline(charging.approachMs);
     this.motion = new RobotMotion(sensors, deadline, config.timing.leaseMs, (command) =>
@@ -206,6 +208,7 @@ export class Robot implements Role {
     const report = this.sensors.filtered;
     const { batteryPercent: battery, place, charging } = report;
     const own = { phase, battery, place, charging, ...this.alarms.describe(report), held };
+    const { waitsFor } = this.session;
     const wait = this.waitStatus.current;
     const waiting = wait && { ...wait, pad: this.member.padId(wait.pad) };
     const standby = phase === 'charging' && this.record.isOnStandby && { standby: true };
@@ -217,9 +220,10 @@ export class Robot implements Role {
     });
     return {
       ...own,
-      ...describeTimes(this.saved, this.situation.levels.emptyAt),
+      ...this.saved?.battery.times(this.situation.levels.emptyAt),
       ...(request && restReason && { restReason }),
       ...(this.parking.isOn && { parkedBy: this.parking.by }),
+      ...(waitsFor && { waitsFor }),
       ...standby,
       ...working,
       ...(waiting && { waiting }),
@@ -365,10 +369,14 @@ export class Robot implements Role {
     const learned = this.session.takeLearned();
     const detectsCable = this.cable.isSignalTrusted;
     if (!learned && detectsCable === this.detectsCable) return;
-    this.saved = learned ?? this.saved;
+    this.noteSaved(learned);
     this.detectsCable = detectsCable;
-    const known = this.saved ?? this.situation.battery.learned;
+    const known = this.saved?.learned ?? this.situation.battery.learned;
     this.outputs.push({ do: 'remember', learned: { ...known, detectsCable } });
+  }
+
+  private noteSaved(learned: Learned | null | undefined): void {
+    if (learned) this.saved = { learned, battery: new Estimator(null, SETTLE_MS, learned) };
   }
 
   private forgetSimulation(): void {

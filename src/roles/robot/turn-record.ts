@@ -4,7 +4,8 @@
  */
 import type { AlarmCode, PadUse } from '../../protocol/index.ts';
 import type { ChargeVerdict } from '../battery/charge-verdict.ts';
-import { type Estimator, type Mark, SAME_LEVEL } from '../battery/estimator.ts';
+import type { Estimator, Mark } from '../battery/estimator.ts';
+import { SAME_LEVEL } from '../battery/gauge.ts';
 import type { BodyReport } from '../body.ts';
 import { WORTHWHILE_PERCENT } from '../charging/levels.ts';
 import { addIdleSample, decayIdleness, idleShareOf, NEVER_IDLE } from '../charging/policy.ts';

@@ -134,9 +134,9 @@ export const SUPERVISION: readonly Mutant[] = [
     name: 'gauge-jump-believed',
     rule: 'a gauge that jumps on the charger is compensated, so the robot does not hop',
     endangers: 'L6',
-    file: 'src/roles/battery/charger-offset.ts',
-    find: 'this.points = Math.max(size, peak >= FULL ? (this.points ?? 0) : 0);',
-    replace: 'this.points = 0;',
+    file: 'src/roles/battery/gauge-kind.ts',
+    find: 'this.offset = Math.max(drop, SUDDEN);',
+    replace: 'this.offset = 0;',
     hunt: within(
       3,
       scripted([{ do: 'jump-gauge', atMs: 100, member: 'r1', points: 60, forMs: null }]),

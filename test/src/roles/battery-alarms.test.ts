@@ -13,8 +13,8 @@ test('battery-worn outlasts a dropped limit, and clears when the level meets the
     watch.update({ ...report, needPercent }, false, 0);
     return alarms.has('wear');
   };
-  estimator.confirmLimit(75);
+  estimator.full.confirmLimit(75);
   expect(isWornFor(90)).toBe(true);
-  estimator.limit = null;
+  estimator.full.limit = null;
   expect([isWornFor(90), isWornFor(75)]).toEqual([true, false]);
 });

@@ -1,8 +1,9 @@
 /** A robot whose battery, gauge or pad is not as it should be: it parks, calls, leaves, and tells once what is wrong. */
 import { describe, expect, it } from 'vitest';
 import type { BodyReport } from '../../../src/roles/body.ts';
+import { SETTLE_MS } from '../../../src/roles/charging/levels.ts';
 import { ALARM, NO_CHARGE, NO_GAIN, NO_MAJORITY } from './alarms.ts';
-import { RobotActor } from './stage.ts';
+import { AnsweredRobot, RobotActor } from './stage.ts';
 
 const MINUTE_MS = 60_000;
 const SHOWN_OR_ASKED = /^(> request|phase|body|\* alarm)/;
@@ -133,7 +134,7 @@ describe('a gauge that is lost', () => {
   });
 
   it('on its way to the pad: the robot docks, charges for half an hour, and then parks', () => {
-    const robot = new RobotActor({ batteryPercent: 40 }).command('charge').admit();
+    const robot = new RobotActor({ batteryPercent: 30 }).admit();
     robot.body({ place: 'approaching' }).take();
     robot
       .body(LOST)
@@ -147,13 +148,31 @@ describe('a gauge that is lost', () => {
   });
 
   it('on the pad: the robot stays until the current stops', () => {
-    const robot = RobotActor.charging({ charging: true })
-      .body(LOST)
-      .stay(10 * MINUTE_MS);
+    const robot = new AnsweredRobot({ batteryPercent: 30 }, 1, undefined, SETTLE_MS);
+    dock(robot.wait(2 * SETTLE_MS), { charging: true })
+      .stay(2 * SETTLE_MS)
+      .take();
+    robot.body(LOST).stay(10 * MINUTE_MS);
+    robot.body({ charging: false }).stay(MINUTE_MS - 1000);
     expect(robot.take(/^body/)).toEqual([]);
-    robot.body({ charging: false }).stay(MINUTE_MS + 1000);
+    robot.stay(1000);
     expect(robot.take(/^body/)).toEqual(['body {"do":"leave"}']);
   });
+
+  it.each([true, null])(
+    'on the pad: the time of a pause does not count (charging: %s)',
+    (charging) => {
+      const robot = new AnsweredRobot({ batteryPercent: 30 }, 1, undefined, SETTLE_MS);
+      dock(robot.wait(2 * SETTLE_MS), { charging })
+        .stay(2 * SETTLE_MS)
+        .take();
+      robot.body(LOST).stay(5 * MINUTE_MS);
+      robot.body({ paused: true, charging: charging && false }).stay(5 * MINUTE_MS);
+      robot.body({ paused: false, charging }).stay(24 * MINUTE_MS);
+      expect(robot.take(/^body/)).toEqual([]);
+      expect(robot.stay(3 * MINUTE_MS).take(/^body/)[0]).toBe('body {"do":"leave"}');
+    },
+  );
 
   it('that comes back: it goes on, and asks if it has to', () => {
     const robot = new RobotActor().body(LOST);

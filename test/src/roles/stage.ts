@@ -181,6 +181,18 @@ export class RobotActor extends RoleActor<Robot> {
   }
 }
 
+/** Its pad answers at once, so no time on the pad counts as an outage of the controller. */
+export class AnsweredRobot extends RobotActor {
+  override step(input: RoleInput): this {
+    const before = this.outputs.length;
+    super.step(input);
+    const hasAsked = this.outputs
+      .slice(before)
+      .some((output) => output.do === 'send' && output.message.kind === 'enter');
+    return hasAsked ? this.renew() : this;
+  }
+}
+
 export function padActor(
   contact: boolean | null = null,
   fault: string | null = null,

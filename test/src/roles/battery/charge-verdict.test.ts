@@ -16,7 +16,6 @@ function endOf(readings: readonly Reading[], change: Partial<ChargeState>): [str
   const [verdict, atMs] = endOfCharge(progressOf(readings, change), {
     levels: LEVELS,
     goal: 90,
-    urgentWaits: false,
     isWanted: false,
     isTopUp: false,
     isIdle: false,
@@ -36,15 +35,13 @@ const to = (percent: number, charging?: boolean): Reading[] => {
   ] as Reading[];
 };
 const WANTED = { isWanted: true };
-const URGENT = { isWanted: true, urgentWaits: true };
 const STOP = { stop: { percent: 75, atMs: 0 }, highest: 75 };
 const NEED = { needPercent: 87 };
-const BLIND_THEN_DRY: Reading[] = [
-  [0, 30, true],
-  [5, null, true],
-  [10, null, false],
+const timedTo = (percent: number): Reading[] => [
+  [0, 30],
+  [5, percent, true, null],
 ];
-const STOPPED_NEARBY = { stop: { percent: 35, atMs: 0 } };
+const BLIND = { percent: null };
 
 // biome-ignore format: one case per line.
 const CASES: Record<string, readonly Case[]> = {
@@ -57,11 +54,9 @@ const CASES: Record<string, readonly Case[]> = {
     ['at the level where the last one stopped', to(76), STOP, 'limit', 20],
     ['at that level, although another robot waits', to(76), { ...STOP, ...WANTED }, 'limit', 20],
     ['when the pad has held that level for long', [[0, 75]], { ...STOP, ...NEED }, 'limit', 60],
-    ['by time if the gauge is unreadable', [[0, 30], [5, null]], {}, 'timed', 70],
-    ['at the estimated midpoint for an urgent robot', [[0, 30], [5, null]], URGENT, 'timed', 37.5],
-    ['with an unreadable gauge when the current stops', BLIND_THEN_DRY, {}, 'timed', 12],
-    ['much later if that stop would confirm a limit', BLIND_THEN_DRY, STOPPED_NEARBY, 'timed', 40],
-    ['without that confirmation for an urgent robot', BLIND_THEN_DRY, { ...STOPPED_NEARBY, ...URGENT }, 'timed', 12],
+    ['by time if the gauge is unreadable', timedTo(90), BLIND, 'timed', 0],
+    ['by time below the goal if the battery should be full', timedTo(80), { ...BLIND, isTimeUp: true }, 'timed', 0],
+    ['by no timeout while it is timed', timedTo(89), BLIND, 'full', Number.POSITIVE_INFINITY],
     ['without a gauge if no current flows', [[0, null, false]], {}, 'no-charge', 2],
     ['never without a gauge', [[0, null]], {}, 'no-charge', Number.POSITIVE_INFINITY],
   ],

@@ -11,7 +11,7 @@ test('giving way counts as a stop only if the charge has stalled', () => {
     [3, 77],
   ]);
   watch.noteVerdict('give-way', progress, 3 * MINUTE_MS);
-  expect(estimator.stop).toBeNull();
+  expect(estimator.full.stop).toBeNull();
   watch.noteVerdict('give-way', progress, 13 * MINUTE_MS);
-  expect(estimator.stop?.percent).toBe(77);
+  expect(estimator.full.stop?.percent).toBe(77);
 });

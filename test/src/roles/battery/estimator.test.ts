@@ -1,11 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import {
-  type Activity,
-  Estimator,
-  type Learned,
-  meanChargePointMs,
-} from '../../../../src/roles/battery/estimator.ts';
-import type { BodyCommand, DockState } from '../../../../src/roles/body.ts';
+import { Estimator } from '../../../../src/roles/battery/estimator.ts';
+import type { Learned } from '../../../../src/roles/battery/learned.ts';
+import { type Activity, meanChargePointMs } from '../../../../src/roles/battery/rates.ts';
+import type { BodyCommand, BodyReport, DockState } from '../../../../src/roles/body.ts';
 import { SETTLE_MS } from '../../../../src/roles/charging/levels.ts';
 import { AWAY } from '../stage.ts';
 
@@ -17,6 +14,7 @@ class Bench {
   activity: Activity = 'working';
   fault: string | null = null;
   command: BodyCommand['do'] = 'work';
+  program: Partial<BodyReport> = {};
   pad = 0;
   nowMs = 0;
 
@@ -33,7 +31,11 @@ class Bench {
     const { estimator, place, fault } = this;
     const endMs = this.nowMs + forMs;
     for (let atMs = this.nowMs; atMs <= endMs; atMs = estimator.dueMs) {
-      estimator.read({ ...AWAY, place, fault, batteryPercent }, this.command, atMs);
+      estimator.read(
+        { ...AWAY, ...this.program, place, fault, batteryPercent },
+        this.command,
+        atMs,
+      );
       estimator.learn(place === 'docked' ? 'charging' : this.activity, this.pad, atMs);
     }
     this.nowMs = endMs;
@@ -122,7 +124,7 @@ describe('a gauge that is based on voltage', () => {
     bench.read(55, 30_000);
     const believed = bench.ramp(55, 95, 30_000).estimator.percent;
     move(bench.at('away'), 95, 70);
-    expect(bench.estimator.offset.isSettling).toBe(true);
+    expect(bench.estimator.isSettling).toBe(true);
     bench.read(70, MINUTE_MS);
     bench.ramp(70, 30, 2 * MINUTE_MS);
     return believed;
@@ -136,20 +138,40 @@ describe('a gauge that is based on voltage', () => {
     expect(Math.abs(visit(restarted, move)! - 70)).toBeLessThanOrEqual(1);
   });
 
-  test('the reading is believed again when the charger pauses', () => {
+  test('a pause of the charger adds nothing, and the count resumes after it', () => {
     const bench = new Bench(30);
     visit(bench, jump);
-    expect(bench.at('docked').read(55, MINUTE_MS)).toBe(30);
-    expect(bench.read(34, MINUTE_MS)).toBe(34);
-    expect(bench.read(59, MINUTE_MS)).toBe(34);
+    // The first charge has added two points a minute.
+    expect(bench.at('docked').read(55, MINUTE_MS + 10_000)).toBe(32);
+    expect(bench.read(34, MINUTE_MS)).toBe(32);
+    expect(bench.read(34, 12 * MINUTE_MS)).toBeLessThanOrEqual(34);
+    expect(bench.read(59, MINUTE_MS + 10_000)).toBe(34);
+  });
+
+  test('what the reading regains between two jobs is no charge', () => {
+    const bench = new Bench(30);
+    visit(bench, jump);
+    bench.program = { activity: 'busy' };
+    bench.read(30, MINUTE_MS);
+    bench.program = { activity: 'idle', needPercent: 40 };
+    expect(bench.ramp(30, 45, 20_000).estimator.percent).toBeLessThanOrEqual(35);
+  });
+
+  test('a reading that settles for minutes after an unproven charge does not count yet', () => {
+    const bench = new Bench(30);
+    visit(bench, jump);
+    bench.at('docked').read(55, MINUTE_MS);
+    bench.ramp(55, 100, MINUTE_MS).program = { activity: 'idle', needPercent: 80 };
+    expect(bench.at('away').ramp(100, 70, 20_000).estimator.isSettling).toBe(true);
+    expect([bench.read(70, 10 * MINUTE_MS), bench.estimator.isSettling]).toEqual([70, false]);
   });
 
   test('a gauge that has been replaced is believed again', () => {
     const bench = new Bench(30);
     visit(bench, jump);
     expect(bench.at('docked').ramp(30, 100, 30_000).estimator.percent).toBe(100);
-    bench.at('away').ramp(100, 98, 2 * MINUTE_MS);
-    expect(bench.estimator.offset.points).toBe(0);
+    bench.at('away').ramp(100, 89, 2 * MINUTE_MS);
+    expect(bench.estimator.learned.offset).toBe(0);
   });
 
   test('a recalibration that lasts is no offset', () => {
@@ -157,7 +179,7 @@ describe('a gauge that is based on voltage', () => {
     bench.at('docked').read(100, 10_000);
     bench.at('away').read(100, MINUTE_MS);
     bench.read(80, MINUTE_MS);
-    expect(bench.estimator.offset.points).toBe(0);
+    expect(bench.estimator.learned.offset).toBe(0);
   });
 
   test.each([
@@ -173,14 +195,14 @@ describe('a gauge that is based on voltage', () => {
       bench.at('docked').ramp(35, 95, upMs).at('away').ramp(95, 35, downMs);
       bench.command = 'wait';
       bench.read(35, MINUTE_MS);
-      expect(bench.estimator.offset.points).toBe(0);
+      expect(bench.estimator.learned.offset).toBe(0);
     },
   );
 
   test('a fast charge followed by another battery is no offset', () => {
     const bench = new Bench(30).at('docked').ramp(30, 90, 250);
     expect(bench.at('away').read(32, MINUTE_MS)).toBe(32);
-    expect(bench.estimator.offset.points).toBe(0);
+    expect(bench.estimator.learned.offset).toBe(0);
   });
 });
 
@@ -228,7 +250,7 @@ describe('rates', () => {
     bench.pad = 1;
     charge(MINUTE_MS);
     const minutes = (pad: number, percent: number) =>
-      Math.round(bench.estimator.chargePointMs(pad, percent)! / MINUTE_MS);
+      Math.round(bench.estimator.rates.chargePointMs(pad, percent)! / MINUTE_MS);
     expect([minutes(0, 50), minutes(0, 85), minutes(1, 85)]).toEqual([1, 4, 1]);
   });
 
@@ -243,8 +265,8 @@ describe('rates', () => {
           .ramp(30, 90, pointMs, step);
       const bench = cycle(new Bench(90), MINUTE_MS);
       for (let charges = 0; charges < 3; charges += 1) cycle(bench, 3 * MINUTE_MS);
-      const { workPointMs, learned } = bench.estimator;
-      expect(workPointMs! / (12 * MINUTE_MS)).toBeGreaterThan(0.85);
+      const { learned } = bench.estimator;
+      expect(bench.estimator.workMs(50, 49)! / (12 * MINUTE_MS)).toBeGreaterThan(0.85);
       expect(meanChargePointMs(learned.pointMs)! / (3 * MINUTE_MS)).toBeGreaterThan(0.85);
     },
   );
@@ -252,27 +274,26 @@ describe('rates', () => {
   test('a remembered rate is used for forecasts, but not for timeouts', () => {
     const { learned } = worker().at('docked').ramp(80, 95, 10_000).estimator;
     const { estimator } = new Bench(50, learned);
-    expect(Math.round(estimator.workPointMs!)).toBe(MINUTE_MS);
-    expect([estimator.chargePointMs(0, 50), estimator.measuredWorkPointMs]).toEqual([null, null]);
+    expect(Math.round(estimator.workMs(50, 49)!)).toBe(MINUTE_MS);
+    expect([estimator.rates.chargePointMs(0, 50), estimator.rates.isMeasured('working')]).toEqual([
+      null,
+      false,
+    ]);
   });
 
   test('a level above the limit shows that the battery was replaced', () => {
     const bench = new Bench(75);
-    bench.estimator.confirmLimit(75);
+    bench.estimator.full.confirmLimit(75);
     expect(bench.at('docked').ramp(75, 78, MINUTE_MS).estimator.limit).toBe(75);
     expect(bench.ramp(78, 79, MINUTE_MS).estimator.limit).toBeNull();
   });
 });
 
 test('a jump on the pad that partly falls back teaches the offset', () => {
-  const { offset } = new Estimator(30, SETTLE_MS);
-  let before = 30;
-  for (const [at, level] of [60, 90, 80, 80].entries()) {
-    const motion = { isDocked: at < 2, isDriving: false, isCalled: false };
-    offset.update({ before, level, raw: level, step: 1, ...motion }, 3 * at * SETTLE_MS);
-    before = level;
-  }
-  expect(offset.points).toBe(10);
+  const bench = new Bench(30).at('docked');
+  for (const level of [60, 90]) bench.read(level, 3 * SETTLE_MS);
+  bench.at('away').read(80, MINUTE_MS);
+  expect(bench.estimator.learned.offset).toBe(10);
 });
 
 test('the time to charge follows the samples of a running charge', () => {
@@ -285,41 +306,48 @@ test('the time to charge follows the samples of a running charge', () => {
 });
 
 describe('a charge that the gauge did not show', () => {
-  const HOUR = {
-    pad: 0,
-    firstPercent: 30,
-    fromPercent: 30,
-    tookMs: 60 * MINUTE_MS,
-    goal: 90,
-    isComplete: true,
-    hasFlowed: false,
-  };
-  const chargeTo = (estimator: Estimator, percent: number, change = {}) =>
-    estimator.noteBlindCharge({ ...HOUR, ...change }, { percent, atMs: HOUR.tookMs });
+  const plannedMs = ({ estimator }: Bench): number => estimator.model.chargeMs(0, 30, 90);
+
+  /** Stays for the time planned for `goal`. Returns whether the pad has worked. */
+  function charge(bench: Bench, { from = 30, to = 90, goal = 90 }) {
+    const { model, cycle } = bench.estimator;
+    bench.read(from, MINUTE_MS);
+    bench.at('docked').read(null, SETTLE_MS + model.chargeMs(0, from, goal));
+    bench.at('away').read(to, MINUTE_MS);
+    return cycle.takeResult()?.hasWorked;
+  }
 
   test('sets a limit when it stops at one level twice, until a charge exceeds that', () => {
-    const { estimator } = new Bench(30);
-    const limits = [80, 79, 90].map((percent) => {
-      chargeTo(estimator, percent);
-      return estimator.limit;
+    const bench = new Bench(30);
+    const limits = [80, 79, 90].map((to) => {
+      charge(bench, { to });
+      return bench.estimator.limit;
     });
     expect(limits).toEqual([null, 80, null]);
   });
 
   test('blames the pad for no gain, unless the battery may be full', () => {
-    expect(chargeTo(new Bench(30).estimator, 30)).toBe(false);
-    expect(chargeTo(new Bench(80).estimator, 80, { firstPercent: 80, fromPercent: 80 })).toBeNull();
+    expect(charge(new Bench(30), { to: 30 })).toBe(false);
+    expect(charge(new Bench(80), { from: 80, to: 80 })).toBeNull();
   });
 
   test.each([
-    ['grows at most threefold after a small gain', 40, 90, 3],
-    ['stays if the battery became full', 90, 90, 1],
-    ['shrinks after an overshoot', 100, 70, 0.8],
-  ])('teaches a time per point that %s', (_, percent, goal, factor) => {
-    const { estimator } = new Bench(30);
-    const beforeMs = estimator.blindPointMs(0);
-    expect(chargeTo(estimator, percent, { goal })).toBe(true);
-    expect(estimator.blindPointMs(0)).toBeCloseTo(factor * beforeMs);
+    ['grows after a small gain, but less than in proportion', 40, 90, 2, 6],
+    ['stays if the battery reached its goal', 90, 90, 0.99, 1.01],
+    ['shrinks after an overshoot', 100, 70, 0.3, 0.8],
+  ])('teaches a time that %s', (_, to, goal, min, max) => {
+    const bench = new Bench(30);
+    const beforeMs = plannedMs(bench);
+    expect(charge(bench, { to, goal })).toBe(true);
+    expect(plannedMs(bench) / beforeMs).toBeGreaterThan(min);
+    expect(plannedMs(bench) / beforeMs).toBeLessThan(max);
+  });
+
+  test('at most doubles a time that has proved right', () => {
+    const bench = new Bench(30);
+    const beforeMs = plannedMs(bench);
+    for (const to of [90, 90, 40]) charge(bench, { to });
+    expect(plannedMs(bench) / beforeMs).toBeCloseTo(2, 1);
   });
 });
 
@@ -327,7 +355,13 @@ test('a rest without a change of the reading bounds the resting draw', () => {
   const estimator = new Estimator(31, 3000);
   const bounds = [0, 60_000, 600_000].map((nowMs) => {
     estimator.learn('resting', null, nowMs);
-    return estimator.restPointMs;
+    return estimator.restMs(31, 30);
   });
   expect(bounds).toEqual([null, null, 600_000]);
+});
+
+test.each([0, 1, 100])('the point below a voltage reading of %i takes some work', (level) => {
+  const { learned } = new Estimator(level, SETTLE_MS);
+  const voltage = { ...learned, offset: 20, pointMs: { working: MINUTE_MS } };
+  expect(new Estimator(level, SETTLE_MS, voltage).workMs(level, level - 1)).toBeGreaterThan(0);
 });

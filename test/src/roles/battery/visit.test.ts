@@ -19,6 +19,13 @@ test.each([
   expect(visit.isPaused).toBe(isPaused);
 });
 
+test('a voltage that has recovered before a timed visit proves no gain', () => {
+  const report = { batteryPercent: 50, reading: 54, charging: null };
+  const visit = beginVisit(0, report);
+  expect(visit.hasGained).toBe(false);
+  expect(updateVisit(visit, 60_000, { ...report, reading: 56 }).hasGained).toBe(true);
+});
+
 test('a new pause counts although the battery gained during the previous one', () => {
   const reports = [paused(40, null), { ...paused(41, null), paused: false }, paused(42, null)];
   const visit = reports.reduce(

@@ -61,6 +61,24 @@ test.each<[string, from: number, Scene, ChargeVerdict, to: number]>([
   expect([departure(charged(from, percent), scene).reason, percent]).toEqual([reason, to]);
 });
 
+test.each([
+  ['a waiting robot at chargeTo', WANTED, 90],
+  ['a critical robot above the midpoint', CRITICAL, 63],
+])('a charge without a reading ends for %s', (_, scene, to) => {
+  const blind = { ...scene, battery: { percent: null }, progress: { percent: null } };
+  const at = (estimate: number) =>
+    departure(
+      [
+        [30 - estimate, 30],
+        [0, estimate, true, null],
+      ],
+      blind,
+    );
+  expect(at(to - 1).atMs).toBeGreaterThan(0);
+  expect(at(to).atMs).toBeLessThanOrEqual(0);
+  expect(at(to).reason).toBe('timed');
+});
+
 /** Current flows, but the gauge is stuck, and may have steps of 25 points for all the robot knows. */
 const STUCK: Reading[] = [[0, 0, true]];
 const UNPROVEN = { progress: { uncertainty: 25, seenUncertainty: 1 } };

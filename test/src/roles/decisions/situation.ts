@@ -56,6 +56,7 @@ export function situationAt(percent: number | null, change: Change = {}): Situat
       gauge: { step: 1, noise: 0 },
       uncertainty: 1,
       isSettling: false,
+      followsVoltage: false,
       workMs: (from, to) => (from - to) * MINUTE_MS,
       restMs: (from, to) => (from - to) * 4 * MINUTE_MS,
       chargeMs: (_, from, to) => (to - from) * MINUTE_MS,
@@ -110,16 +111,22 @@ export function lastVisitOf(usedPercent: number, metPercent = 0): LastVisit {
   };
 }
 
-export type Reading = readonly [minute: number, percent: number | null, charging?: boolean];
+/** With a `reading`, the charge is timed, and `percent` is the estimate. */
+export type Reading = readonly [
+  minute: number,
+  percent: number | null,
+  charging?: boolean,
+  reading?: number | null,
+];
 
 /** A visit to a known pad, where the battery usually gains a point a minute. */
 export function progressOf(
   readings: readonly Reading[],
   change: Partial<ChargeProgress> = {},
 ): ChargeProgress {
-  const [first, ...others] = readings.map(([minute, batteryPercent, charging = null]) => ({
+  const [first, ...others] = readings.map(([minute, batteryPercent, charging = null, reading]) => ({
     atMs: minute * MINUTE_MS,
-    report: { batteryPercent, charging },
+    report: { batteryPercent, charging, reading },
   }));
   const visit = others.reduce(
     (before, { atMs, report }) => updateVisit(before, atMs, report),
@@ -134,7 +141,6 @@ export function progressOf(
     seenUncertainty: change.uncertainty ?? 1,
     noise: 0,
     pointMs: MINUTE_MS,
-    blindPointMs: MINUTE_MS,
     restPointMs: 0,
     isPadKnown: true,
     highest: 0,

@@ -1,0 +1,152 @@
+/** Learns from whole charges how much work a time on the pad adds. Each result corrects that time. */
+import type { PadIndex } from '../../protocol/index.ts';
+import type { FullLevel } from './full-level.ts';
+import { JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
+import type { GaugeKind } from './gauge-kind.ts';
+import type { Rates } from './rates.ts';
+import type { Cycle } from './settling.ts';
+import type { WorkCurve } from './work-curve.ts';
+
+interface Parts {
+  readonly full: FullLevel;
+  readonly curve: WorkCurve;
+  readonly kind: GaugeKind;
+  readonly rates: Rates;
+}
+
+/** The time for a percent: half an hour for a usual charge at first, and at most two days in all. */
+const PERCENT_MS = { assumed: 27_000, max: 20 * 60_000 } as const;
+/** The current falls evenly in the last `span` percent of a battery, down to `min` of its maximum. */
+const TAPER = { span: 25, min: 0.2 } as const;
+/** A stay counts as longer than another from this factor on. */
+const LONGER = 1.25;
+/** One result may come from a sag, which bounds its factor on the time, and its weight if in doubt. */
+const CHANGE = { min: 1 / 3, maxIfProven: 2, weight: 0.7 } as const;
+
+/** The time to charge from empty, in multiples of the time for the first percent. */
+function effortTo(percent: number): number {
+  const { span, min } = TAPER;
+  const room = (100 - percent) / span;
+  if (room >= 1) return percent;
+  return 100 - span * (Math.log(Math.max(room, min)) + Math.min(1, room / min));
+}
+
+export class ChargeModel {
+  /** See `Learned`. */
+  timedMs: Readonly<Record<string, number>>;
+  /** By pad: the last charge ended as expected. */
+  readonly isProven: boolean[] = [];
+  /** The first guess for a test program. See `Ramp`. */
+  rampMs: number | null = null;
+  /** The charges in a row that have filled the battery. */
+  private fulls = 0;
+  /** A robot that restarts before each result has settled knows only the rate that it has seen. */
+  private readonly minGuessMs: number;
+  private readonly parts: Parts;
+
+  constructor(parts: Parts, timedMs: ChargeModel['timedMs'] = {}) {
+    this.parts = parts;
+    this.timedMs = timedMs;
+    // A saved rate is from the slow end of a charge, and `blind` may be far too long.
+    const { charging = 0, blind } = parts.rates.pointMs;
+    this.minGuessMs = Math.min(
+      2 * TAPER.min * (blind ?? charging),
+      (blind ? 2 : 4) * PERCENT_MS.assumed,
+    );
+  }
+
+  get isKnown(): boolean {
+    return 'last' in this.timedMs;
+  }
+
+  noteRamp(pointMs: number | null): void {
+    this.rampMs = pointMs;
+  }
+
+  /** The time in which the full current adds one percent. */
+  percentMs(pad: PadIndex | 'last'): number {
+    const { pointMs, recent } = this.parts.rates;
+    const { charging, blind } = pointMs;
+    const shownMs = this.parts.kind.followsVoltage ? undefined : (charging ?? blind);
+    // A test program's battery is fast in both directions. A few quick points are only a sag.
+    const fastMs = recent.working.samples >= JUMP ? 3 * pointMs.working! : PERCENT_MS.assumed;
+    const usualMs = Math.max(this.minGuessMs, Math.min(PERCENT_MS.assumed, fastMs));
+    const guessMs = shownMs ?? this.rampMs ?? usualMs;
+    return Math.min(this.timedMs[pad] ?? this.timedMs.last ?? guessMs, PERCENT_MS.max);
+  }
+
+  /** A charge to beyond the top goes on a little longer, to show whether the battery takes more. */
+  chargeMs(pad: PadIndex | 'last', from: number, to: number): number {
+    const { full } = this.parts;
+    const isTest = to > full.top;
+    // A limit that is in doubt gets the whole taper, however high the charge begins.
+    const latest = isTest && (full.limit === null || full.stop) ? 100 - TAPER.span : 100;
+    const start = Math.min(latest, full.percentAt(from));
+    const effort = effortTo(isTest ? 100 + SAME_LEVEL : full.percentAt(to)) - effortTo(start);
+    return Math.ceil(Math.max(0, effort) * this.percentMs(pad));
+  }
+
+  learn(pad: PadIndex, cycle: Cycle, atMs: number): void {
+    const { full, curve } = this.parts;
+    const { from, to, expected, ms, isTimed, hasStopped } = cycle;
+    const { top, limit, stop } = full;
+    const gained = full.percentAt(to) - full.percentAt(from);
+    const planned = full.percentAt(expected) - full.percentAt(from);
+    const mayBeFull = hasStopped || full.mayBeFullAt(to);
+    if (gained < SAME_LEVEL && !mayBeFull) {
+      this.isProven[pad] = false;
+      this.rampMs = null;
+      return;
+    }
+    const isTest = expected >= top - 1;
+    const isShort = gained < planned - 1 && planned > 2 * JUMP;
+    const isStop = cycle.isSettled && (isTest || isShort) && (mayBeFull || gained >= JUMP);
+    const gain = { pointMs: ms / Math.max(1, to - from), ms };
+    const isLonger = isTest
+      ? hasStopped || ms >= 2 * TAPER.span * this.percentMs(pad)
+      : gain.pointMs > LONGER * (stop?.gain ?? gain).pointMs;
+    const isFull = full.noteResult({ from, percent: to, atMs, gain, isTest, isStop, isLonger });
+    this.fulls = isFull && limit ? this.fulls + 1 : 0;
+    if ((isTimed ? planned : gained) < JUMP || ms === 0) return;
+
+    let factor = this.slowness(pad, cycle);
+    if (isTimed && isTest && isFull) {
+      // A stay that has bought no more than the last was too long. A flat curve can hide a
+      // shortfall, so a shorter stay is tried only if this one costs much work.
+      const isSame = limit
+        ? this.fulls > 1 && to > top - 1 && cycle.hasPlateau
+        : stop && to <= stop.percent + 1;
+      const isWasteful = isSame && factor >= 1 && 4 * this.percentMs(pad) > (curve.meanMs ?? 0);
+      if (to > top + SUDDEN) factor = LONGER;
+      else
+        factor = isWasteful
+          ? LONGER ** -1.5
+          : Math.min(isSame && !limit ? 1 / LONGER : 1, LONGER * factor);
+    } else if (isTimed && isTest && mayBeFull) factor = Math.max(1, Math.min(factor, LONGER ** 2));
+    else if (this.fulls > 1) factor = Math.min(factor, LONGER ** -2);
+    else if (isTimed && !isTest && this.isKnown) {
+      // The real taper is anything from none to the assumed one, and a near miss may be noise.
+      const mean = Math.sqrt((factor * planned) / Math.max(gained, SUDDEN));
+      factor = gained > planned - SUDDEN && to < top - 1 ? mean ** CHANGE.weight : mean;
+    }
+    this.correct(pad, factor);
+    this.isProven[pad] ||= isTimed && isTest && isFull;
+  }
+
+  /** The time that a charge took, relative to the time that the model gives for its result. */
+  private slowness(pad: PadIndex, { from, to, ms, isTimed }: Cycle): number {
+    const { top } = this.parts.full;
+    // Standby makes a stay longer than planned. A small gain is imprecise, so it counts as more.
+    const tookMs = isTimed ? Math.min(ms, this.chargeMs(pad, from, top + 1)) : ms;
+    return (
+      tookMs / Math.max(this.chargeMs(pad, from, Math.min(to, top)), JUMP * this.percentMs(pad))
+    );
+  }
+
+  private correct(pad: PadIndex, factor: number): void {
+    const max = this.isProven[pad] ? CHANGE.maxIfProven : 1 + CHANGE.weight * factor;
+    const ms = Math.max(CHANGE.min, Math.min(factor, max)) * this.percentMs(pad);
+    this.isProven[pad] = this.isKnown && Math.max(factor, 1 / factor) < LONGER;
+    this.timedMs = { ...this.timedMs, last: ms, [pad]: ms };
+  }
+}

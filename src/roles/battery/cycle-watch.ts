@@ -1,0 +1,280 @@
+/**
+ * Follows a battery from docking to docking. Where a charger lifts the reading or hides it, the level
+ * comes from the time on the pad, and the settled reading afterwards corrects the model.
+ */
+import type { PadIndex } from '../../protocol/index.ts';
+import type { BodyCommand, BodyReport } from '../body.ts';
+import type { ChargeModel } from './charge-model.ts';
+import { ChargeTimer } from './charge-timer.ts';
+import type { FullLevel } from './full-level.ts';
+import { FULL_READING, type Gauge, JUMP, LOAD_SETTLES, SAME_LEVEL, SUDDEN } from './gauge.ts';
+import type { GaugeKind } from './gauge-kind.ts';
+import type { Rates } from './rates.ts';
+import { type Cycle, Settling, WARM_UP_SETTLES } from './settling.ts';
+import { type TimedLevel, timedLevel } from './timed-level.ts';
+import type { WorkCurve } from './work-curve.ts';
+
+interface Parts {
+  readonly gauge: Gauge;
+  readonly kind: GaugeKind;
+  readonly rates: Rates;
+  readonly curve: WorkCurve;
+  readonly full: FullLevel;
+  readonly model: ChargeModel;
+  readonly settleMs: number;
+}
+
+interface Result {
+  readonly pad: PadIndex;
+  readonly tookMs: number;
+  /** Null if the charge was too short to tell, or the battery may have been full. */
+  readonly hasWorked: boolean | null;
+}
+
+const MIN_POLL_MS = 100;
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class CycleWatch {
+  percent: number | null;
+  /** The level may still be too high after a charge. */
+  isSettling = false;
+  dueMs = NEVER;
+  timer: ChargeTimer | null = null;
+  timed: TimedLevel | null = null;
+  private settling: Settling | null = null;
+  /** The level at the end of the last job. */
+  private busyPercent: number | null = null;
+  /** The lowest level at work since the last charge. */
+  private lowest = 100;
+  private hasRisenAtWork = false;
+  /** A `charging` that is always true says nothing. */
+  private hasBeenOff = false;
+  private result: Result | null = null;
+  /** Without a work curve, only the discharge shows what the work while settling has used. */
+  private unlearned: (Cycle & { readonly usedMs: number }) | null = null;
+  private last: { level: number | null; atMs: number; mayWork: boolean; workedMs: number };
+  private readonly parts: Parts;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+    this.percent = parts.gauge.level;
+    this.last = { level: this.percent, atMs: 0, mayWork: false, workedMs: 0 };
+  }
+
+  /** The time in which work uses a point; null if unknown. */
+  get workPointMs(): number | null {
+    const { kind, curve, rates } = this.parts;
+    const meanMs = kind.followsVoltage || kind.isSagging ? curve.meanMs : null;
+    return meanMs ?? rates.pointMs.working ?? null;
+  }
+
+  /** The battery is as slow as a real one. */
+  private get isReal(): boolean {
+    return (this.workPointMs ?? 0) > LOAD_SETTLES * this.parts.settleMs;
+  }
+
+  /** See `GaugeSample`. A sagging level may fall at three times the rate of work, or as it settles. */
+  fallMs(report: BodyReport): number | null {
+    if (report.place === 'docked' || !this.mayWork(report)) return null;
+    if (!this.parts.kind.isSagging) return 0;
+    if (this.settling) return this.settling.windowMs / 100;
+    return Math.max(3 * this.parts.settleMs, (this.workPointMs ?? 0) / 3);
+  }
+
+  private mayWork({ activity, needPercent, charging }: BodyReport): boolean {
+    const awaitsReady = (this.isSettling || !!this.timer) && needPercent !== undefined;
+    return (
+      !(charging && this.hasBeenOff) &&
+      (activity === 'busy' || (activity !== 'idle' && !awaitsReady))
+    );
+  }
+
+  takeResult(): Result | null {
+    const { result } = this;
+    this.result = null;
+    return result;
+  }
+
+  /** Called after the gauge has read `report`. */
+  update(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number): void {
+    const { gauge, kind, full } = this.parts;
+    const { place, batteryPercent } = report;
+    this.hasBeenOff ||= report.charging === false;
+    if (!full.hasTested()) kind.ruleOutStep();
+    const workedMs = this.noteWork(lastCommand, nowMs);
+    this.percent = gauge.level;
+    this.dueMs = NEVER;
+    if (place === 'docked') this.time(report.charging, nowMs);
+    else if (this.timer) this.undock(this.timer, nowMs);
+    this.timer?.ramp.note(batteryPercent, nowMs);
+    if (this.settling && batteryPercent !== null) {
+      this.settling.follow(batteryPercent, place !== 'away', nowMs);
+      this.settle(this.settling, report, lastCommand === 'work' || lastCommand === 'leave', nowMs);
+    }
+    this.discountRest(report);
+    const mayWork = place === 'away' && this.mayWork(report);
+    this.last = { level: gauge.level ?? this.last.level, atMs: nowMs, mayWork, workedMs };
+  }
+
+  /** What a voltage regains between two jobs is no charge, and must not make the robot ready. */
+  private discountRest({ activity, needPercent, place, charging }: BodyReport): void {
+    const { percent, busyPercent } = this;
+    const isNew =
+      place === 'docked' || charging || (percent ?? 0) > (busyPercent ?? 100) + 2 * JUMP;
+    if (isNew || !this.parts.kind.followsVoltage) this.busyPercent = null;
+    else if (activity === 'busy') this.busyPercent = percent;
+    else if (needPercent === undefined && activity !== 'idle') this.busyPercent = null;
+    else this.percent = this.atWork(percent);
+  }
+
+  private atWork(level: number | null): number | null {
+    return level && Math.min(level, (this.busyPercent ?? 100) + SAME_LEVEL);
+  }
+
+  /** Returns for how long the robot has worked without a break. */
+  private noteWork(lastCommand: BodyCommand['do'], nowMs: number): number {
+    const { gauge, kind, rates, curve, settleMs } = this.parts;
+    const { level, atMs, mayWork, workedMs } = this.last;
+    const isWorking = mayWork && (lastCommand === 'work' || rates.activity === 'working');
+    if (level === null) return 0;
+    const isWarm = isWorking && workedMs >= WARM_UP_SETTLES * settleMs;
+    if (isWorking && !kind.isSagging) this.lowest = Math.min(this.lowest, level);
+    // A cable that nobody reports has raised the level, so the rest of this discharge is ignored.
+    this.hasRisenAtWork ||= isWarm && !!curve.meanMs && level >= this.lowest + JUMP + SUDDEN;
+    // For a moment after a rest, the level is still the recovered one.
+    const isLoaded = isWorking && workedMs + nowMs - atMs >= LOAD_SETTLES * settleMs;
+    if (this.settling)
+      this.settling.pass(level, nowMs - atMs, { isWorking: isLoaded, isSagging: kind.isSagging });
+    else if (isWarm && !this.hasRisenAtWork) curve.note(level, gauge.level ?? level, nowMs - atMs);
+    return isWorking ? workedMs + nowMs - atMs : 0;
+  }
+
+  private dock(nowMs: number): void {
+    const { gauge, curve } = this.parts;
+    if (this.settling && gauge.level !== null)
+      this.conclude(this.settling, this.last.level!, null, nowMs);
+    this.settling = null;
+    this.isSettling = false;
+    curve.endDischarge();
+    this.learn(nowMs);
+    gauge.sags.fade();
+  }
+
+  private time(charging: boolean | null, nowMs: number): void {
+    const { gauge, kind, rates, model, full, settleMs } = this.parts;
+    const { level } = gauge;
+    if (!this.timer) this.dock(nowMs);
+    const isBlind = level === null && !kind.followsVoltage;
+    const from = this.timer?.isBlind ? level : this.atWork(this.last.level ?? level);
+    if (from !== null && this.timer?.isBlind !== isBlind)
+      this.timer = new ChargeTimer({ from, isBlind }, settleMs, nowMs);
+    const { timer } = this;
+    if (!timer) return;
+    const isOff = level === null && this.timed !== null && rates.activity !== 'charging';
+    this.learnKind(() => kind.learnOnPad(timer));
+    timer.update({ level, charging: isOff ? false : charging, offset: kind.offset ?? 0 }, nowMs);
+    const charge = { timer, model, full, pad: rates.pad, level, charging };
+    this.timed = kind.followsVoltage || isBlind ? timedLevel(charge, nowMs) : null;
+    if (this.timed && level !== null) this.percent = this.timed.percent;
+    // `isOff` lags by two updates, and without a reading no report may come to cause them.
+    const pollAtMs = level === null ? nowMs + Math.max(settleMs, MIN_POLL_MS) : NEVER;
+    this.dueMs = Math.min(this.timed?.dueMs ?? NEVER, pollAtMs);
+  }
+
+  private undock(timer: ChargeTimer, nowMs: number): void {
+    const { kind, curve, model } = this.parts;
+    timer.update({ level: null, charging: false, offset: timer.offset }, nowMs);
+    const end = { expected: this.expectedOf(timer), isFast: model.rampMs !== null };
+    this.settling = new Settling(timer, end, curve, nowMs);
+    this.lowest = 100;
+    this.hasRisenAtWork = false;
+    this.isSettling = kind.followsVoltage || (kind.offset === null && timer.sudden >= SUDDEN);
+    this.timer = this.timed = null;
+  }
+
+  /** See `Settling`. A charge that was believed had no plan, and a short one shows only the lift. */
+  private expectedOf({
+    from,
+    flowedMs,
+    isWhole,
+    hasClimbed,
+    hasPlateau,
+  }: ChargeTimer): number | null {
+    const { timed, parts } = this;
+    if (timed?.isOver) return Math.max(from, parts.full.top);
+    if (flowedMs === 0 || !isWhole) return null;
+    if (timed) return timed.isRunning ? timed.percent : null;
+    if (!hasClimbed || flowedMs < 2 * WARM_UP_SETTLES * parts.settleMs) return null;
+    return hasPlateau ? 100 : from;
+  }
+
+  private settle(settling: Settling, report: BodyReport, isFree: boolean, nowMs: number): void {
+    const { gauge, kind, rates, curve, model, settleMs } = this.parts;
+    const { charge, expected, sinceMs, windowMs, usedMs } = settling;
+    const quietMs = this.fallMs(report) ? windowMs : settling.quietMs;
+    const timedMs = settling.hasWorked ? windowMs : 2 * windowMs;
+    const endMs = sinceMs + (kind.followsVoltage ? timedMs : charge.sudden < SUDDEN ? 0 : quietMs);
+    const isProven = expected !== null && model.isProven[rates.pad];
+    const sureAtMs = Math.min(endMs, sinceMs + (isProven ? LOAD_SETTLES * settleMs : quietMs));
+    this.isSettling &&= nowMs < sureAtMs;
+    if (nowMs >= endMs) this.conclude(settling, gauge.level!, isFree ? nowMs : null, nowMs);
+    else this.dueMs = this.isSettling ? sureAtMs : endMs;
+    if (this.settling && kind.followsVoltage && expected !== null)
+      this.percent = Math.min(gauge.level!, Math.round(curve.levelBefore(expected, -usedMs)));
+  }
+
+  private conclude(
+    settling: Settling,
+    level: number,
+    workedUntilMs: number | null,
+    nowMs: number,
+  ): void {
+    const { kind, rates, curve, full, model } = this.parts;
+    const { from, peak, offset, isBlind, hasClimbed, mayBeRecovery, flowedMs } = settling.charge;
+    const to = settling.resultAt(level);
+    const usedMs = curve.meanMs ? 0 : settling.usedMs;
+    this.settling = null;
+    // A battery that is far emptier than before has been swapped.
+    if (to <= from - JUMP && !isBlind) return;
+    const { isReal } = this;
+    const fall = {
+      to: to + (isReal ? usedMs / this.workPointMs! : 0),
+      isReal,
+      hasLevelled: settling.hasLevelled(workedUntilMs),
+    };
+    this.learnKind(() => kind.learnAfterCharge(settling, fall));
+    // A voltage that settles slowly looks like a ramp too, but loses that gain again.
+    const { ramp, jump } = settling.charge;
+    const isGained = settling.isEven || to - from >= ramp.points - SAME_LEVEL;
+    if (isReal) model.noteRamp(null);
+    else if (!offset && jump >= JUMP && isGained) model.noteRamp(ramp.pointMs);
+    // A charge that was believed has had no estimate that would cap the reading at rest.
+    if (!offset && kind.followsVoltage && !settling.hasWorked)
+      this.busyPercent = from + Math.floor(flowedMs / model.percentMs(rates.pad));
+    const cycle = kind.followsVoltage || isBlind ? settling.cycleTo(to, nowMs) : null;
+    if (!cycle) return;
+    const mayBeDead = isBlind || mayBeRecovery || (!hasClimbed && peak < FULL_READING.worn);
+    const hasFailed = mayBeDead && cycle.expected > from + SUDDEN && !full.mayBeFullAt(to);
+    const hasWorked = to > from + 1 || (hasFailed ? false : null);
+    this.result = { pad: rates.pad, tookMs: cycle.ms, hasWorked };
+    this.unlearned = { ...cycle, usedMs };
+    if (usedMs === 0 || settling.workedMs === 0) this.learn(nowMs);
+  }
+
+  private learnKind(learn: () => void): void {
+    const { kind, full } = this.parts;
+    const { followsVoltage } = kind;
+    learn();
+    if (kind.followsVoltage !== followsVoltage) full.forget();
+  }
+
+  private learn(nowMs: number): void {
+    const { model, curve, rates } = this.parts;
+    if (!this.unlearned) return;
+    const { to: level, usedMs } = this.unlearned;
+    const guess = Math.min(100, level + SUDDEN, level + usedMs / (this.workPointMs ?? NEVER));
+    const to = curve.meanMs ? curve.levelBefore(level, usedMs) : guess;
+    model.learn(rates.pad, { ...this.unlearned, to }, nowMs);
+    this.unlearned = null;
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * Hides the sags that load peaks cause in a voltage. The level follows the reading one point at a
+ * time, and so stays near its median.
+ */
+
+/** A reading that recovers by `points` has sagged. One that stays away for `settles` counts in full. */
+const SAG = { points: 7, settles: 200, maxCount: 32, kept: 0.8 } as const;
+
+export class SagFilter {
+  /** The recent sags. */
+  count: number;
+  /** When `follow` gives another result for the same reading. */
+  dueMs = Number.POSITIVE_INFINITY;
+  private low = 100;
+  /** On which side of the level the reading is, and since when. */
+  private side = { sign: 0, sinceMs: 0 };
+  private movedAtMs = 0;
+  private readonly settleMs: number;
+
+  constructor(settleMs: number, count = 0) {
+    this.settleMs = settleMs;
+    this.count = count;
+  }
+
+  /** Called at each docking. */
+  fade(): void {
+    this.count *= SAG.kept;
+  }
+
+  /** `reading` is null where a rise has another cause. */
+  note(reading: number | null): void {
+    const hasRecovered = reading !== null && reading >= this.low + SAG.points;
+    if (hasRecovered) this.count = Math.min(this.count + 1, SAG.maxCount);
+    this.low = reading === null ? 100 : Math.min(reading, hasRecovered ? 100 : this.low);
+  }
+
+  /** Returns what is left of the `gap` from the level to the reading. A point falls in `fallMs`. */
+  follow(gap: number, fallMs: number, nowMs: number): number {
+    const sign = fallMs > 0 ? Math.sign(gap) : 0;
+    const sinceMs = sign === this.side.sign ? this.side.sinceMs : nowMs;
+    const pointMs = sign > 0 ? fallMs / 2 : fallMs;
+    const isDue = sign !== 0 && nowMs >= this.movedAtMs + pointMs;
+    if (isDue) this.movedAtMs = nowMs;
+    const hasLasted = nowMs >= sinceMs + SAG.settles * this.settleMs;
+    const left = hasLasted ? 0 : sign * Math.max(0, Math.abs(gap) - (isDue ? 1 : 0));
+    this.side = { sign: Math.sign(left), sinceMs };
+    this.dueMs = left === 0 ? Number.POSITIVE_INFINITY : this.movedAtMs + pointMs;
+    return left;
+  }
+}
