@@ -31,11 +31,31 @@ test.each([
   ['a voltage sags before its offset is known', [2084]],
   ['the first step of a coarse gauge looks like an offset', [2313]],
   ['a reading meets the need and then falls back on the pad', [2732]],
+  ['the first step of a coarse gauge looks like a fast charge', [20082, 20091, 20189]],
   ['a coarse gauge crosses one boundary twice', [3002]],
 ])('a day on which %s', (_, seeds) => {
   for (const seed of seeds) {
     const { outcomes } = batteryDay({ ...DAY, seed });
     expect(outcomes, `seed ${seed}`).toMatchObject({ ranEmpty: 0, falseReady: 0, falseAlarms: 0 });
+  }
+});
+
+test.each([
+  ['a lift that settles slowly looks like a fast charge', [64, 152, 191]],
+  ['a charger slows down without a sensor', [208, 221, 298]],
+  ['short charges follow each other near the limit', [102, 219]],
+])('a robot with a random voltage gauge keeps working if %s', (_, seeds) => {
+  for (const seed of seeds) {
+    const { outcomes } = batteryDay({
+      ...DAY,
+      robots: 1,
+      pads: 1,
+      battery: { gauge: 'voltage' },
+      seed,
+    });
+    expect(outcomes.ranEmpty, `seed ${seed}`).toBe(0);
+    // Jobs come every half hour.
+    expect(outcomes.dockings, `seed ${seed}`).toBeLessThanOrEqual(48);
   }
 });
 
@@ -98,10 +118,10 @@ test('a dead charger is detected with every gauge', () => {
     [
       "smooth 2 3 21 6",
       "stepped 2 2 93 46",
-      "voltage 2 6 53 87",
+      "voltage 2 4 53 45",
       "noisy 2 4 79 34",
       "intermittent 2 3 21 6",
-      "stepped 25 2 2 213 183",
+      "stepped 25 2 2 213 79",
     ]
   `);
 });

@@ -56,7 +56,7 @@ test.each([
   ['float("nan"), "lithium-ion", 2', /^None$/],
   ['7.4, "lipo", 2', /ValueError: .*use one of lithium-ion/],
   ['7.4, "nimh", 0', /ValueError: cells must be/],
-  ['12.4, "lead-acid", 1', /ValueError: .*check the number of cells/],
+  ['12.4, "lead-acid", 1', /ValueError: .*number of cells/],
 ])('percent_of_volts(%s) gives no level', (values, result) => {
   expect(python(`percent_of_volts(${values})`)).toMatch(result);
 });

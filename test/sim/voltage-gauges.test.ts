@@ -1,0 +1,91 @@
+/** Gauges that convert a voltage with a linear formula, judged by the true charge. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { PACKS, type Pack, trialOf, tryGauge } from '../../bench/gauge-rig.ts';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { decodeLearned } from '../../src/runtime/battery-file.ts';
+import { sample } from '../support/campaign.ts';
+import { batteryDay } from './battery-day.ts';
+
+/** The robot has no failure, and works about as much as with an exact gauge. */
+function expectHealthy(result: ReturnType<typeof tryGauge>): void {
+  expect(result).toMatchObject({ failure: null, ranEmpty: 0, falseReady: 0, alarms: [] });
+  expect(result.dockingsPerCharge).toBeLessThanOrEqual(1.1);
+  expect(result.workPercent).toBeGreaterThanOrEqual(result.exact.workPercent - 3);
+}
+
+/** A charge to 90 % may end early, but not deep in the taper. */
+function expectNearChargeTo(percents: readonly number[]): void {
+  expect(percents.length).toBeGreaterThan(2);
+  expect(percents.filter((percent) => percent < 80 || percent > 95)).toEqual([]);
+}
+
+describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
+  const hobby = { ...PACKS.hobby, sensor };
+
+  test('a full robot leaves although its formula never shows chargeTo', () => {
+    const result = tryGauge({ ...PACKS['hobby, wrong ends'], sensor });
+    expectHealthy(result);
+    expect(Math.abs(result.toPercent - 90)).toBeLessThanOrEqual(5);
+  });
+
+  test.each(sample(['slow day', 'smaller battery', 'larger battery'] as const))(
+    'the charging time is right again three charges after a %s',
+    (situation) => {
+      const result = tryGauge(hobby, situation);
+      expectHealthy(result);
+      expect(result.missed).not.toContain('charge');
+      expectNearChargeTo(result.allVisits.slice(-result.dockings).map((one) => one.toPercent));
+    },
+  );
+
+  test('load peaks cause no dockings, and do not count as consumption', () => {
+    const { missed, dockings, exact } = tryGauge({ ...PACKS.pulsed, sensor });
+    expect(missed).toEqual([]);
+    expect(dockings).toBeLessThanOrEqual(1.1 * exact.dockings);
+  });
+
+  test('waiting robots keep a reserve, although the last points hold little charge', () => {
+    const { missed, lowest } = tryGauge(hobby, 'queue');
+    expect(lowest).toBeGreaterThan(5);
+    expect(missed).toEqual([]);
+  });
+
+  test.each<[string, Pack, number, number]>([
+    ['lead-acid that settles slowly', PACKS['lead-acid'], 90, 1],
+    ['a voltage that recovers between jobs', { ...PACKS.resistive, rest: 0.02 }, 20, 3],
+  ])('%s gives no false ready', (_, pack, jobMinutes, idleMinutes) => {
+    const { scenario } = trialOf({ ...pack, sensor }, 'jobs');
+    const jobs = { ...scenario.jobs!, jobMs: jobMinutes * 60_000, idleMs: idleMinutes * 60_000 };
+    const charging = { ...scenario.charging, topUpBelow: 0 };
+    const { all } = batteryDay({ ...scenario, jobs, charging, forMs: scenario.forMs / 2 });
+    const learnedAt = all('dock')[2]!.minute;
+    const readies = all('ready').filter(({ minute }) => minute > learnedAt);
+    expect(readies.length).toBeGreaterThan(5);
+    expect(readies.filter(({ percent }) => percent < jobs.needPercent! - 5)).toEqual([]);
+  });
+
+  // The earlier estimator has learned these from this pack, when it was worn or its charger slow.
+  test.each(['slow-day', 'worn'])('the values in %s.battery of 0.4.0 are unlearned', (name) => {
+    const bytes = readFileSync(join(import.meta.dirname, 'old-batteries', `${name}.battery`));
+    const learned = decodeLearned(nodeCrypto, bytes);
+    expect(learned).toBeTypeOf('object');
+    const { scenario } = trialOf(hobby, 'steady');
+    let firstState: unknown;
+    const { all, alarms } = batteryDay(scenario, ({ robots: [host] }) => {
+      Object.assign(host!, { learned });
+      return {
+        onDock() {
+          firstState ??= host!.role?.describe();
+        },
+      };
+    });
+    // Only the file can tell this before the first charge.
+    expect(firstState).toHaveProperty('runSeconds');
+    const percents = all('leave').map(({ percent }) => percent);
+    expect(percents[2]).toBeGreaterThanOrEqual(80);
+    expectNearChargeTo(percents.slice(-4));
+    expect(alarms).toEqual([]);
+  });
+});
