@@ -119,7 +119,7 @@ export class Gauge {
     const before = this.steady;
     if (nowMs >= acceptsAtMs) [this.steady, this.pending] = [sample.reading, null];
     const { steady, sags } = this;
-    sags.note(sample.fallMs === null ? null : steady);
+    sags.note(sample.fallMs === null ? null : steady, nowMs);
     const gap = steady === null ? 0 : steady - (this.reading ?? steady);
     const left = sags.follow(gap, sample.fallMs ?? 0, nowMs);
     if (!this.pending || sample.fallMs) this.accept(steady === null ? null : steady - left, nowMs);

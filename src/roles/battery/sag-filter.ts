@@ -3,14 +3,16 @@
  * time, and so stays near its median.
  */
 
-/** A reading that recovers by `points` has sagged. One that stays away for `settles` counts in full. */
-const SAG = { points: 7, settles: 200, maxCount: 32, kept: 0.8 } as const;
+/** A reading that drops and recovers by `points` has sagged. A drop for `settles` counts in full. */
+const SAG = { points: 7, dropSettles: 10, settles: 200, maxCount: 32, kept: 0.8 } as const;
 
 export class SagFilter {
   /** The recent sags. */
   count: number;
   /** When `follow` gives another result for the same reading. */
   dueMs = Number.POSITIVE_INFINITY;
+  /** The last reading, the one before it began to drop, and the lowest since a sudden drop. */
+  private last = { reading: 0, from: 0, sinceMs: 0 };
   private low = 100;
   /** On which side of the level the reading is, and since when. */
   private side = { sign: 0, sinceMs: 0 };
@@ -28,10 +30,16 @@ export class SagFilter {
   }
 
   /** `reading` is null where a rise has another cause. */
-  note(reading: number | null): void {
+  note(reading: number | null, nowMs: number): void {
     const hasRecovered = reading !== null && reading >= this.low + SAG.points;
     if (hasRecovered) this.count = Math.min(this.count + 1, SAG.maxCount);
-    this.low = reading === null ? 100 : Math.min(reading, hasRecovered ? 100 : this.low);
+    const { last } = this;
+    const isNew =
+      last.reading >= last.from || nowMs >= last.sinceMs + SAG.dropSettles * this.settleMs;
+    const start = isNew ? { from: last.reading, sinceMs: nowMs } : last;
+    this.last = { ...start, reading: reading ?? 0 };
+    if (reading === null || hasRecovered) this.low = 100;
+    else if (start.from - reading >= SAG.points) this.low = Math.min(this.low, reading);
   }
 
   /** Returns what is left of the `gap` from the level to the reading. A point falls in `fallMs`. */
