@@ -45,7 +45,7 @@ const lists = {
     .meta({ ...pads.meta() }),
 };
 
-const { swarm, zone, update, notify, ...ofZones } = others;
+const { swarm, zone, hub, update, notify, ...ofZones } = others;
 
 const fileSchema = z
   .strictObject({
@@ -68,6 +68,7 @@ const fileSchema = z
       }),
     ...ofZones,
     ...lists,
+    hub,
     update,
     notify,
   })

@@ -73,6 +73,7 @@ export { IDENTICAL_ID } from './shared-id.ts';
 export { shownPath } from './shown-path.ts';
 export { simulatedAmongReal } from './simulated-robots.ts';
 export { type FileHints, parseSource, readSettings, readSource, type Source } from './source.ts';
+export { isSshTemplate, parseSshAddress, SSH_FORMS, sshAddressOf } from './ssh-entry.ts';
 export type { StoredNumbering } from './stored-numbering.ts';
 export {
   asListed,

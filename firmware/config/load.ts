@@ -207,11 +207,21 @@ function complete(
   const names = [...file.robots, ...file.pads].flatMap(({ id, name }) =>
     name === undefined ? [] : [[id, name] as const],
   );
+  const members: readonly { id: string; ssh?: string | undefined }[] = [
+    ...(anonymous ? [] : file.robots),
+    ...file.pads,
+    ...(file.corridors ?? []),
+  ];
+  const addresses = members.flatMap(({ id, ssh = file.ssh }) =>
+    ssh === undefined ? [] : [[id, ssh.replaceAll('%id', id)] as const],
+  );
   return {
     file: locations.file,
     swarm: file.swarm,
     zone: file.zone,
     key: keyOf(file.key, find, env),
+    ...(addresses.length > 0 && { ssh: addresses }),
+    ...(file.hub !== undefined && { hub: file.hub }),
     links,
     telemetry: resolveTelemetry(file),
     ...(file.signedCommands && { signedCommands: file.signedCommands }),

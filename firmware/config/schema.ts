@@ -14,6 +14,7 @@ import { robotsEntry } from './identical-robots.ts';
 import { displayName, name } from './name-entry.ts';
 import { notifySchema } from './notify-entry.ts';
 import { radioSchema } from './radio-entry.ts';
+import { memberSshSchema, swarmSshSchema } from './ssh-entry.ts';
 import { telemetrySchema } from './telemetry-entry.ts';
 import { updateSchema } from './update-entry.ts';
 
@@ -54,6 +55,7 @@ export const robotSchema = z
         examples: [true],
       }),
     board: robotBoard,
+    ssh: memberSshSchema,
     charging: robotChargingSchema,
     pads: z
       .array(name('The ID of a pad.', 'p1'))
@@ -77,6 +79,7 @@ const pad = z
       'r4',
     ).optional(),
     board: boardEntry('pad'),
+    ssh: memberSshSchema,
     guard: z
       .enum(['controller', 'robots'])
       .optional()
@@ -250,6 +253,11 @@ export const swarmSchema = z.strictObject({
       minProperties: 1,
       maxProperties: 1,
     }),
+  ssh: swarmSshSchema,
+  hub: name(
+    'The member on whose board roost flash installs the broker and the monitor.',
+    'p1',
+  ).optional(),
   radio: radioSchema,
   telemetry: telemetrySchema,
   signedCommands: z

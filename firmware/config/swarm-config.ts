@@ -214,6 +214,10 @@ export interface SwarmConfig {
   readonly swarm: string;
   readonly zone: string;
   readonly key: KeyConfig;
+  /** The SSH addresses of the members that have one. Absent if none has. */
+  readonly ssh?: readonly (readonly [id: string, address: string])[];
+  /** The member whose board runs the broker and the monitor. It may be in another zone. */
+  readonly hub?: string;
   /** The links that `radio` names, at least one. A member sends every frame on all of them. */
   readonly links: readonly LinkConfig[];
   readonly telemetry: TelemetryConfig | null;

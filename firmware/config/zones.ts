@@ -36,7 +36,7 @@ interface ChosenZones {
 }
 
 /** Settings of the whole swarm, which a zone cannot override. */
-const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'update', 'notify'];
+const NOT_OF_ZONES = ['swarm', 'zone', 'zones', 'hub', 'update', 'notify'];
 const EXAMPLE = 'for example, use zones: { east: {}, west: {} }';
 const LISTS = ['robots', 'pads'] as const;
 
@@ -53,7 +53,11 @@ export function readZones(
       `cannot select zone '${zone}', because the file has no zones setting`,
       EXAMPLE,
     );
-  if (zones === undefined) return { zones: [zoneSource(source, null)], set };
+  if (zones === undefined) {
+    const only = [zoneSource(source, null)];
+    refuse(source, validateHub(only));
+    return { zones: only, set };
+  }
   refuse(source, validateZones(source.value));
   const names = Object.keys(zones as object);
   const given = zone ?? zoneIn(set);
@@ -68,6 +72,7 @@ export function readZones(
   const all = names.map((name) => zoneSource(source, name));
   keepOwnUdpAddresses(all.map(({ value }) => value));
   refuseDuplicateIds(all);
+  refuse(source, validateHub(all));
   refuseIdenticalInSeveralZones(all);
   refuseDuplicateSerialNumbers(all);
   const values = all.map(({ value }) => value);
@@ -258,6 +263,25 @@ function refuseDuplicateIds(zones: readonly Source[]): void {
       const what = `visitor ${id} in zone ${zone.value.zone} has the same ID as a pad in zone ${first.get(id)!.zone}`;
       refuse(zone, [{ path, what, mend: 'give the robot a different ID' }]);
     }
+}
+
+/** The hub serves all zones, and may be in any of them. The schema reports a wrong type. */
+function validateHub(zones: readonly Source[]): Finding[] {
+  const { hub } = zones[0]!.value;
+  if (typeof hub !== 'string') return [];
+  const members = zones.flatMap((zone) =>
+    membersIn(zone).map(({ id, path, visits }) => {
+      const guard = valueAt(zone.value, [...path.slice(0, -1), 'guard']);
+      return { id, isSuitable: !visits && guard !== 'robots' };
+    }),
+  );
+  const suitable = members.filter(({ isSuitable }) => isSuitable).map(({ id }) => id);
+  if (suitable.includes(hub) || members.length === 0) return [];
+  const what = members.some(({ id }) => id === hub)
+    ? `the hub ${hub} is a visitor or a pad without a controller`
+    : `the hub '${hub}' is not the ID of a robot or pad`;
+  const example = suitable.length > 0 ? `, such as ${suitable.at(-1)}` : '';
+  return [{ path: ['hub'], what, mend: `name a member whose board is always on${example}` }];
 }
 
 /** Every template contains the id, so only zones with different templates can collide. */

@@ -54,9 +54,9 @@ export function settingsDigest(settings: LiveSettings): string {
 /** The part of a valid, parsed swarm file that takes effect only at a start. */
 export function withoutLiveSettings(file: Readonly<Record<string, unknown>>): object {
   const fixed = (members: unknown): unknown =>
-    Array.isArray(members) ? members.map((one) => omit(one, ['name', 'charging'])) : members;
+    Array.isArray(members) ? members.map((one) => omit(one, ['name', 'charging', 'ssh'])) : members;
   return {
-    ...omit(file, ['charging']),
+    ...omit(file, ['charging', 'ssh']),
     robots: fixed(file.robots),
     pads: fixed(file.pads),
     charging: omit(file.charging ?? {}, [...LEVELS, 'schedule', 'timeZone']),

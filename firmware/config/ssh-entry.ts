@@ -1,0 +1,48 @@
+/** The key `ssh` of the swarm file and of its members: where the tools log in to the boards. */
+
+import * as z from 'zod';
+import type { SwarmConfig } from './swarm-config.ts';
+
+const PLAIN = /^(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.:%\]-]*)$/;
+const URL_FORM = /^ssh:\/\/(?:([A-Za-z0-9_][\w.-]*)@)?([A-Za-z0-9_[][\w.%:\]-]*?)(?::\d+)?\/?$/;
+
+export const SSH_FORMS = 'use user@host, ssh://user@host:port, or a host alias from ~/.ssh/config';
+
+export interface SshAddress {
+  readonly user: string | null;
+  /** An IPv6 address has no brackets. */
+  readonly host: string;
+}
+
+/** Null for an address that ssh would reject or read as an option. `%id` must be replaced first. */
+export function parseSshAddress(address: string): SshAddress | null {
+  const [, user = null, host] = URL_FORM.exec(address) ?? PLAIN.exec(address) ?? [];
+  return host === undefined ? null : { user, host: host.replace(/^\[(.*)\]$/, '$1') };
+}
+
+export function isSshTemplate(text: string): boolean {
+  return parseSshAddress(text.replaceAll('%id', 'id')) !== null;
+}
+
+function sshEntry(description: string, example: string): z.ZodOptional<z.ZodString> {
+  return z
+    .string()
+    .refine(isSshTemplate, { error: SSH_FORMS })
+    .optional()
+    .meta({ description, examples: [example] });
+}
+
+export const swarmSshSchema = sshEntry(
+  "The SSH address of each board, which commands use without --ssh. %id is replaced with the member's ID.",
+  'pi@%id.local',
+);
+
+export const memberSshSchema = sshEntry(
+  "The SSH address of this member's board, if the swarm's ssh setting does not apply to it.",
+  'pi@192.168.1.21',
+);
+
+/** Null if the swarm file has no address for this member. */
+export function sshAddressOf(config: Pick<SwarmConfig, 'ssh'>, id: string): string | null {
+  return config.ssh?.find(([member]) => member === id)?.[1] ?? null;
+}
