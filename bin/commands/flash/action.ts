@@ -1,12 +1,13 @@
 /** `roost flash`: selects the flashing method from the options and runs it. */
 
+import { existsSync } from 'node:fs';
 import { resolveMemberId } from '../../../firmware/config/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 
 type FlashMethod = (command: FlashCommand) => Promise<void>;
 
-/** Each method is loaded only when it is used. */
+/** Each method is loaded only when it is used. The first is the default. */
 const METHODS: readonly [
   option: string,
   isAsked: (command: FlashCommand) => boolean,
@@ -25,10 +26,9 @@ const METHODS: readonly [
 
 export async function run(command: FlashCommand): Promise<void> {
   const asked = METHODS.filter(([, isAsked]) => isAsked(command));
-  const [method] = asked;
-  if (method === undefined)
+  if (asked.length === 0 && !existsSync(command.config))
     throw new ExitError(
-      'a flashing method is required; use --ssh user@host, --sd FOLDER, --ota, --arduino PORT or --here',
+      `cannot find ${command.config}; run this command in the folder of the swarm file, or add -c FILE`,
       EXIT.usage,
     );
   if (asked.length > 1) {
@@ -38,7 +38,7 @@ export async function run(command: FlashCommand): Promise<void> {
       EXIT.usage,
     );
   }
-  const [, , load] = method;
+  const [, , load] = asked[0] ?? METHODS[0]!;
   const go = await load();
   const idOf = (typed: string): string => resolveMemberId(command.config, typed, command.set);
   await go({ ...command, id: command.id && idOf(command.id), without: command.without?.map(idOf) });

@@ -2,18 +2,41 @@
 
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { boardAddress } from '../../../tools/flash/ssh/address.ts';
+import { knownAddress, zoneWith } from '../../../tools/flash/ssh/known-address.ts';
 import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
+import { EXIT, ExitError } from '../../errors.ts';
 import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
 
+type AddressOptions = Pick<FlashCommand, 'ssh'> & Partial<Pick<FlashCommand, 'config' | 'set'>>;
+
+/** The address of a member of any zone. Throws if it is unknown or invalid. */
+export function addressOf(
+  { ssh, config = 'swarm.yaml', set = [] }: AddressOptions,
+  id: string,
+): string {
+  if (ssh !== undefined) return boardAddress(ssh, id);
+  const zone = zoneWith(config, set, id);
+  const address = knownAddress(zone, id);
+  if (address !== null) return address;
+  const fix = zone.ssh
+    ? `add "ssh: pi@${id}.local" to its entry`
+    : 'add the line "ssh: pi@%id.local"';
+  const problem =
+    zone.anonymous && !zone.roster.pads.some((pad) => pad.id === id)
+      ? 'identical robots have no SSH address in the swarm file; use'
+      : `${config} has no SSH address for ${id}; ${fix} with your login and hostname, or use`;
+  throw new ExitError(`${problem} --ssh user@host`, EXIT.usage);
+}
+
 /** Rejects with a FlashError. */
 export async function openShell(
-  { ssh }: Pick<FlashCommand, 'ssh'>,
+  command: AddressOptions,
   id: string,
   signal?: AbortSignal,
 ): Promise<BoardShell> {
   return openSshShell({
-    address: boardAddress(ssh!, id),
+    address: addressOf(command, id),
     isInteractive: process.stdin.isTTY === true && process.stderr.isTTY === true,
     askSecret,
     onStderr: (text) => process.stderr.write(text),

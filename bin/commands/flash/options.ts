@@ -8,8 +8,8 @@ const HELP = `
 If the member does not pass its health check within --wait, the board rolls back automatically. It keeps the last two releases.
 
 Examples:
+  roost flash --all
   roost flash r3 --ssh pi@r3.local
-  roost flash --all --ssh pi@%id.local
   roost flash r3 --sd /media/you/bootfs --wifi barn --country DE
   roost flash r3 --ota
   roost flash --arduino /dev/ttyACM0`;
@@ -18,7 +18,10 @@ export function addFlashCommand(program: Command): void {
   addSwarmOptions(program.command('flash'))
     .description('install or update the firmware on a board')
     .argument('[id]', 'ID of a robot or pad in the swarm file')
-    .option('--ssh <address>', "flash over SSH to user@host; %id is replaced with the member's ID")
+    .option(
+      '--ssh <address>',
+      "flash over SSH to user@host; %id is replaced with the member's ID (default: the ssh setting)",
+    )
     .option('--sd <folder>', 'write to the mounted boot partition of a Raspberry Pi OS card')
     .option('--ota', 'update a running member over MQTT')
     .option('--arduino <port>', 'flash the Arduino on this serial port')
