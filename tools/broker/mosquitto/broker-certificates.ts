@@ -1,52 +1,112 @@
-/** Creates the CA and the broker's certificate if they are missing, and checks them otherwise. */
+/** Creates, checks and renews the files of the CA and of the broker's certificate. */
 
-import { X509Certificate } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { shownPath, writeNewSecret } from '../../../firmware/config/index.ts';
 import { UserError } from '../../../firmware/index.ts';
-import { type KeyPair, newAuthority, newServer } from './certificates.ts';
+import { writeAtomically } from '../../../firmware/store/index.ts';
+import {
+  type KeyPair,
+  newAuthority,
+  newServer,
+  renewedAuthority,
+  VALID_FROM_MS,
+  YEAR_MS,
+} from './certificates.ts';
 import type { SetUpOptions } from './set-up-options.ts';
 
 const SOON_MS = 60 * 24 * 3600 * 1000;
+/** Years may pass until the owner flashes again. */
+const RENEW_WITHIN_MS = 3 * YEAR_MS;
 
 interface Outcome {
-  readonly written: readonly string[];
-  readonly notes: readonly string[];
+  readonly written: string[];
+  readonly notes: string[];
 }
 
-/** Throws UserError if a certificate exists without its key, or the reverse. */
-export function ensureCertificates(options: SetUpOptions): Outcome {
-  const { config, folder, hosts } = options;
-  const [caFile, caKeyFile] = [join(folder, 'ca.crt'), join(folder, 'ca.key')];
-  const [serverFile, serverKeyFile] = [join(folder, 'server.crt'), join(folder, 'server.key')];
+interface Wanted extends Pick<SetUpOptions, 'folder' | 'hosts' | 'nowMs'> {
+  readonly swarm: string;
+}
+
+/** A certificate and its key on disk. Each is undefined if it is missing or damaged. */
+interface StoredPair {
+  readonly certificateFile: string;
+  readonly keyFile: string;
+  readonly certificate: X509Certificate | undefined;
+  readonly key: string | undefined;
+}
+
+/** Never overwrites a file. Throws UserError if a certificate lacks its key, or the reverse. */
+export function ensureCertificates({ config, folder, hosts, nowMs }: SetUpOptions): Outcome {
+  const [ca, server] = [readPair(folder, 'ca'), readPair(folder, 'server')];
   const written: string[] = [];
-  const write = (pair: KeyPair, certificateFile: string, keyFile: string): void => {
-    writeNewSecret(keyFile, pair.key);
-    writeFileSync(certificateFile, pair.certificate, { flag: 'wx' });
-    written.push(certificateFile, keyFile);
-  };
   const hasServer = isPair(
-    serverFile,
-    serverKeyFile,
+    server,
     'delete the remaining file and repeat this command to generate both',
   );
   // The CA's key is best stored elsewhere, and is needed only for a new certificate.
-  const isKeptApart = hasServer && existsSync(caFile) && !existsSync(caKeyFile);
-  if (!isKeptApart && !isPair(caFile, caKeyFile, 'restore the missing file')) {
-    write(newAuthority(config.swarm), caFile, caKeyFile);
+  const isKeptApart = hasServer && existsSync(ca.certificateFile) && !existsSync(ca.keyFile);
+  if (!isKeptApart && !isPair(ca, 'restore the missing file'))
+    written.push(...writePair(ca, newAuthority(config.swarm, nowMs)));
+  if (!hasServer) {
+    written.push(...writePair(server, newServer(textsOf(ca), hosts, nowMs)));
+    return { written, notes: [] };
   }
-  if (hasServer) return { written, notes: checkCertificate(serverFile, caFile, options) };
-  const authority = {
-    certificate: readFileSync(caFile, 'utf8'),
-    key: readFileSync(caKeyFile, 'utf8'),
-  };
-  write(newServer(authority, hosts), serverFile, serverKeyFile);
+  const fix =
+    'to generate a new certificate, delete server.crt and server.key and repeat this command';
+  const faults = [
+    ...identityFaults(server, readPair(folder, 'ca'), hosts),
+    ...expiry(server, nowMs + SOON_MS),
+  ];
+  return { written, notes: faults.map((fault) => `${fault}; ${fix}`) };
+}
+
+/**
+ * Creates or replaces whatever a hub needs for the next years. Keys are kept, so a renewal replaces
+ * single files, and any mix of old and new ones works. Throws UserError if the certificate does not
+ * work and the CA's key is unavailable.
+ */
+export function renewCertificates(wanted: Wanted): Outcome {
+  const { swarm, folder, hosts, nowMs } = wanted;
+  mkdirSync(folder, { recursive: true });
+  const [ca, server] = [readPair(folder, 'ca'), readPair(folder, 'server')];
+  const isNew = !existsSync(ca.certificateFile) && !existsSync(ca.keyFile);
+  if (!isNew && keyFaults(ca).length > 0)
+    return { written: [], notes: checkWithoutKey(server, ca, wanted) };
+  const written: string[] = [];
+  if (ca.certificate === undefined)
+    written.push(...writePair(ca, newAuthority(swarm, nowMs, ca.key)));
+  // Only its issuer can renew an intermediate CA.
+  else if (renewalReasons(ca, nowMs).length > 0 && ca.certificate.checkIssued(ca.certificate))
+    written.push(...writePair(ca, renewedAuthority(textsOf(ca), nowMs)));
+  const reasons = [
+    ...identityFaults(server, readPair(folder, 'ca'), hosts),
+    ...keyFaults(server),
+    ...renewalReasons(server, nowMs),
+  ];
+  if (reasons.length > 0)
+    written.push(...writePair(server, newServer(textsOf(ca), hosts, nowMs, server.key)));
   return { written, notes: [] };
 }
 
-function isPair(certificate: string, key: string, hint: string): boolean {
+function checkWithoutKey(server: StoredPair, ca: StoredPair, { hosts, nowMs }: Wanted): string[] {
+  const fix =
+    `Roost cannot renew the certificate, because ${keyFaults(ca)[0]}. Restore that file and repeat this command. ` +
+    'If the key is lost, remove ca.crt and any ca.key to create a new CA, and flash every board';
+  const [fault] = [
+    ...identityFaults(server, ca, hosts),
+    ...keyFaults(server),
+    ...expiry(server, nowMs),
+    ...expiry(ca, nowMs),
+  ];
+  if (fault !== undefined) throw new UserError(`${fault}. ${fix}`, 'config');
+  const [reason] = [server, ca].flatMap((pair) => renewalReasons(pair, nowMs));
+  return reason === undefined ? [] : [`${reason}. ${fix}`];
+}
+
+function isPair({ certificateFile: certificate, keyFile: key }: StoredPair, hint: string): boolean {
   const [one, other] = [certificate, key].map((path) => existsSync(path));
   if (one === other) return one!;
   const [here, gone] = one ? [certificate, key] : [key, certificate];
@@ -54,26 +114,74 @@ function isPair(certificate: string, key: string, hint: string): boolean {
   throw new UserError(text, 'config');
 }
 
-function checkCertificate(
-  serverFile: string,
-  caFile: string,
-  { hosts, nowMs }: SetUpOptions,
-): string[] {
-  const server = new X509Certificate(readFileSync(serverFile));
-  const authority = new X509Certificate(readFileSync(caFile));
-  const shown = shownPath(serverFile);
-  const anew =
-    'to generate a new certificate, delete server.crt and server.key and repeat this command';
-  const unnamed = hosts.filter((host) => {
-    return (isIP(host) === 0 ? server.checkHost(host) : server.checkIP(host)) === undefined;
-  });
-  const endMs = Date.parse(server.validTo);
-  const day = new Date(endMs).toISOString().slice(0, 10);
+function identityFaults(server: StoredPair, ca: StoredPair, hosts: readonly string[]): string[] {
+  const { certificate } = server;
+  const [shown, shownCa] = [server, ca].map((pair) => shownPath(pair.certificateFile));
+  if (ca.certificate === undefined) return [`${shownCa} is missing or damaged`];
+  if (certificate === undefined) return [`${shown} is missing or damaged`];
+  const isSigned =
+    certificate.checkIssued(ca.certificate) && certificate.verify(ca.certificate.publicKey);
+  const unnamed = hosts.filter(
+    (host) => !(isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)),
+  );
   return [
-    ...(server.verify(authority.publicKey)
-      ? []
-      : [`${shown} was not signed by the CA in ${shownPath(caFile)}; ${anew}`]),
-    ...(unnamed.length === 0 ? [] : [`${shown} is not valid for ${unnamed.join(', ')}; ${anew}`]),
-    ...(endMs > nowMs + SOON_MS ? [] : [`${shown} is only valid until ${day}; ${anew}`]),
+    ...(isSigned ? [] : [`${shown} was not signed by the CA in ${shownCa}`]),
+    ...(unnamed.length === 0 ? [] : [`${shown} is not valid for ${unnamed.join(', ')}`]),
   ];
+}
+
+function keyFaults({ certificate, key, certificateFile, keyFile }: StoredPair): string[] {
+  if (key === undefined)
+    return [`${shownPath(keyFile)} is ${existsSync(keyFile) ? 'unreadable' : 'missing'}`];
+  if (certificate === undefined || certificate.checkPrivateKey(createPrivateKey(key))) return [];
+  return [`${shownPath(keyFile)} does not match ${shownPath(certificateFile)}`];
+}
+
+function expiry({ certificate, certificateFile }: StoredPair, neededUntilMs: number): string[] {
+  if (certificate === undefined || Date.parse(certificate.validTo) > neededUntilMs) return [];
+  const day = new Date(certificate.validTo).toISOString().slice(0, 10);
+  return [`${shownPath(certificateFile)} is only valid until ${day}`];
+}
+
+function renewalReasons(pair: StoredPair, nowMs: number): string[] {
+  const reasons = expiry(pair, nowMs + RENEW_WITHIN_MS);
+  if (pair.certificate && Date.parse(pair.certificate.validFrom) > VALID_FROM_MS)
+    reasons.push(
+      `${shownPath(pair.certificateFile)} is not valid on a board whose clock is far behind`,
+    );
+  return reasons;
+}
+
+function readPair(folder: string, name: 'ca' | 'server'): StoredPair {
+  const [certificateFile, keyFile] = [join(folder, `${name}.crt`), join(folder, `${name}.key`)];
+  return {
+    certificateFile,
+    keyFile,
+    certificate: parseFile(certificateFile, (bytes) => new X509Certificate(bytes)),
+    key: parseFile(keyFile, (bytes) => createPrivateKey(bytes) && bytes.toString()),
+  };
+}
+
+function parseFile<T>(file: string, parse: (bytes: Buffer) => T): T | undefined {
+  try {
+    return parse(readFileSync(file));
+  } catch {
+    return undefined;
+  }
+}
+
+function textsOf({ certificateFile, keyFile }: StoredPair): KeyPair {
+  return { certificate: readFileSync(certificateFile, 'utf8'), key: readFileSync(keyFile, 'utf8') };
+}
+
+/** Writes the key first, because a certificate can be recreated from it. Returns the files written. */
+function writePair(stored: StoredPair, { certificate, key }: KeyPair): string[] {
+  const { certificateFile, keyFile } = stored;
+  const isNewKey = key !== stored.key;
+  if (isNewKey) {
+    rmSync(keyFile, { force: true });
+    writeNewSecret(keyFile, key);
+  }
+  writeAtomically(certificateFile, certificate);
+  return isNewKey ? [certificateFile, keyFile] : [certificateFile];
 }

@@ -70,7 +70,7 @@ describe('the broker setup', () => {
 
   test("needs the CA's key only to renew the certificate", () => {
     setUp();
-    const nowMs = Date.now() + 800 * 24 * 3600 * 1000;
+    const nowMs = Date.now() + 3630 * 24 * 3600 * 1000;
     const lastDay = new X509Certificate(inBroker('server.crt')).validToDate
       .toISOString()
       .slice(0, 10);
