@@ -110,4 +110,5 @@ export { validateTimes } from './validate.ts';
 export { chargingFractions, validateCharging } from './validate-charging.ts';
 export { misleadingValues } from './warnings.ts';
 export { type NotifyFormat, parseWebhookUrl } from './webhook-url.ts';
+export { withoutZone } from './zone-setting.ts';
 export { readZones } from './zones.ts';

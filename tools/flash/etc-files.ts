@@ -205,18 +205,20 @@ function memberZones(request: EtcRequest, start: SwarmConfig): MemberZone[] {
  */
 function mergeZones(stays: readonly MemberZone[]): Pick<NamedFiles, 'files' | 'text' | 'changes'> {
   const zones = stays.map(({ config, named }) => {
-    const { swarm: _, update: __, zone: ___, notify: ____, ...own } = named.value;
+    const { swarm: _, update: __, zone: ___, notify: ____, hub: _____, ...own } = named.value;
     return [config.zone, own] as const;
   });
   const changes = stays.flatMap((stay, index) =>
     stay.named.changes.flatMap(({ path, to }): Change[] => {
+      if (path[0] === 'hub') return [];
       if (path[0] === 'notify') return index === 0 ? [{ path, to }] : [];
       return [{ path: ['zones', stay.config.zone, ...path], to }];
     }),
   );
-  const { swarm, update, notify } = stays[0]!.named.value;
+  const { swarm, hub, update, notify } = stays[0]!.named.value;
   const value = {
     swarm,
+    ...(stays.some(({ config }) => config.boards.has(String(hub))) ? { hub } : {}),
     ...(update ? { update } : {}),
     ...(notify ? { notify } : {}),
     zones: Object.fromEntries(zones),

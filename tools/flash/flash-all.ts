@@ -32,6 +32,8 @@ export interface FlashAllRequest {
   readonly plan: (boards: readonly SurveyedBoard[]) => Promise<readonly string[]>;
   /** Called with the board's lock already held. */
   readonly flash: (id: string, shell: BoardShell, mayBeAlone: boolean) => Promise<FlashReport>;
+  /** Called after the last board, while all shells are still open. */
+  readonly finish?: () => Promise<void>;
   /** Whether members that are not flashed may be running. */
   readonly hasOthers: boolean;
   /** How long all members have to become healthy after a switch. */
@@ -85,6 +87,7 @@ export async function flashAll(request: FlashAllRequest): Promise<FlashReport[]>
       // Different wire versions cannot hear each other, so there is nothing to wait for.
       if (report.verdict === 'good' && !report.isOtherWire) await settle(request, board, peers);
     }
+    await request.finish?.();
     return reports;
   } catch (error) {
     if (!(error instanceof FlashError)) throw error;

@@ -6,6 +6,7 @@ import type { BoardShell } from './board-shell.ts';
 
 /** The options of a newly enabled monitor. A board has no screen, so its page is for the network. */
 export const NEW_MONITOR_OPTIONS = '--host 0.0.0.0';
+export const MONITOR_PORT = 8080;
 
 /** The address at which SSH reached the board, then all of its addresses. */
 const ADDRESSES = 'set -- $SSH_CONNECTION; echo $3 $(hostname -I)';
@@ -18,15 +19,18 @@ export async function networkAddress(shell: BoardShell): Promise<string | null> 
   return addresses.find((address) => !isLoopbackHost(address)) ?? null;
 }
 
+export function monitorOption(options: string, name: string): string | undefined {
+  return [...options.matchAll(new RegExp(`--${name}[= ]+([^\\s"']+)`, 'g'))].at(-1)?.[1];
+}
+
 /** `options` is the board's ROOST_MONITOR_OPTIONS. */
 export function monitorLines(address: string | null, options: string): string[] {
-  const option = (name: string): string | undefined =>
-    [...options.matchAll(new RegExp(`--${name}[= ]+([^\\s"']+)`, 'g'))].at(-1)?.[1];
+  const option = (name: string): string | undefined => monitorOption(options, name);
   const listens = option('host') ?? '127.0.0.1';
   const isLocal = isLoopbackHost(listens);
   const isAny = isLocal || ['0.0.0.0', '::'].includes(listens);
   const host = isAny ? (address ?? 'BOARD-IP-ADDRESS') : listens;
-  const url = `http://${isIPv6(host) ? `[${host}]` : host}:${option('http') ?? 8080}`;
+  const url = `http://${isIPv6(host) ? `[${host}]` : host}:${option('http') ?? MONITOR_PORT}`;
   return [
     isLocal
       ? `the monitor accepts connections only from the board itself. To open it at ${url}, add ${NEW_MONITOR_OPTIONS} to ${HOW}`

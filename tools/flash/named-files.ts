@@ -16,6 +16,8 @@ import {
   valueAt,
 } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, memberCredentials } from '../../firmware/mqtt/index.ts';
+import { usesHub } from '../hub/settings.ts';
+import { TOKENS_FILE, tokensPath } from '../hub/tokens.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
@@ -93,6 +95,12 @@ export function namedFiles(
   }
   const authorityAt = relocate(['broker', 'caFile']);
   if (authorityAt !== null) add(authorityAt, id, contentOf(config.broker.caFile!), false);
+
+  if (config.hub === id && monitor && usesHub(config))
+    add(TOKENS_FILE, id, contentOf(tokensPath(config)), true);
+  // The board's copy has only its zone, in which a hub from another zone would be unknown.
+  if (config.hub !== undefined && !config.boards.has(config.hub))
+    changes.push({ path: ['hub'], to: undefined });
 
   // Only the monitor needs the notification targets, whose URLs are secrets.
   if (!monitor && 'notify' in value) changes.push({ path: ['notify'], to: undefined });

@@ -17,6 +17,8 @@ export interface Network {
   readonly namespace: string | null;
   /** Members that have one of these in common share a link. */
   readonly links: readonly string[];
+  /** With a hub: the broker's URL and the member's credentials. */
+  readonly hubAccess?: string;
 }
 
 /** Returns a file of a board's configuration, or null if it does not exist. */
@@ -26,12 +28,21 @@ export type ReadEtc = (path: string) => Promise<string | null>;
 export async function networkOf(id: string, read: ReadEtc): Promise<Network | null> {
   const swarm = parsed((await read(SWARM_FILE)) ?? '');
   if (valueAt(swarm, ['radio']) === undefined) return null;
-  const path = valueAt(swarm, ['key', 'file']);
-  const text = typeof path === 'string' ? await read(posix.normalize(keyPath(path, id))) : null;
-  const key = parseKeyFile(text?.trim() ?? '');
+  const named = async (...setting: string[]): Promise<string | null> => {
+    const path = valueAt(swarm, setting);
+    return typeof path === 'string' ? read(posix.normalize(keyPath(path, id))) : null;
+  };
+  const key = parseKeyFile((await named('key', 'file'))?.trim() ?? '');
   return {
     namespace: typeof key === 'string' ? null : Buffer.from(key.ring.namespace).toString('hex'),
     links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport.name, written)),
+    ...(valueAt(swarm, ['hub']) !== undefined && {
+      hubAccess: [
+        valueAt(swarm, ['telemetry', 'mqtt']),
+        await named('broker', 'passwordFile'),
+        await named('broker', 'caFile'),
+      ].join('\n'),
+    }),
   };
 }
 
@@ -42,7 +53,9 @@ export function separations(one: Network | null, other: Network | null): Separat
   if (one === null || other === null) return [];
   const found: Separation[] = [];
   if (one.namespace && other.namespace && one.namespace !== other.namespace) found.push('key');
-  if (!one.links.some((link) => other.links.includes(link))) found.push('link');
+  // A common UDP link does not count beside a hub, because the network may block it.
+  const hasNewAccess = other.hubAccess !== undefined && other.hubAccess !== one.hubAccess;
+  if (hasNewAccess || !one.links.some((link) => other.links.includes(link))) found.push('link');
   return found;
 }
 

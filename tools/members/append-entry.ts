@@ -1,6 +1,6 @@
 /**
- * Appends a robot, a pad or an address to the text of a swarm file. The new entry is inserted as text, so every
- * existing character stays as it is.
+ * Adds a robot, a pad, an address or a setting to the text of a swarm file. The new entry is
+ * inserted as text, so every other character stays as it is.
  */
 import { isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
 import type { Path } from '../../firmware/config/index.ts';
@@ -25,7 +25,7 @@ export function appendEntry(text: string, path: readonly string[], entry: object
 }
 
 /** Appends `key: value` to the mapping at `path`. Returns null like `appendEntry`. */
-export function appendPair(text: string, path: Path, key: string, value: string): string | null {
+export function appendPair(text: string, path: Path, key: string, value: unknown): string | null {
   const mapping = nodeAt(text, path);
   const last = isMap(mapping) ? mapping.items.at(-1) : undefined;
   if (!isMap(mapping) || !isNode(last?.key) || !last.key.range) return null;
@@ -33,6 +33,16 @@ export function appendPair(text: string, path: Path, key: string, value: string)
   return mapping.flow
     ? appendInFlow(text, last.key.range[0], last.value, pair)
     : appendInBlock(text, last.key.range[0], last.value, [pair]);
+}
+
+/** Replaces a top-level setting, or appends it. */
+export function withSetting(text: string, key: string, value: unknown): string {
+  const root = nodeAt(text, []);
+  const pairs = isMap(root) ? root.items : [];
+  const pair = pairs.find((one) => isScalar(one.key) && one.key.value === key);
+  if (!isNode(pair?.key)) return appendPair(text, [], key, value) ?? text;
+  const { end } = endOf(text, pair.value);
+  return `${text.slice(0, pair.key.range![1])}: ${flowText(value)}${text.slice(end)}`;
 }
 
 /** The last item begins at the offset `start`, and ends with the node `last`. */

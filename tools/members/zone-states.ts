@@ -12,6 +12,7 @@ export interface NamedRoster extends RosterStatus {
 export interface ShownState {
   readonly leader: string | null;
   readonly epoch: number;
+  readonly phase?: string;
   readonly standing?: Standing;
   readonly member?: false;
   readonly pendingChange?: number;

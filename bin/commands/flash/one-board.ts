@@ -1,6 +1,6 @@
 /** Flashes, inspects or rolls back one board through a shell on it, local or over ssh. */
 
-import { loadSwarm } from '../../../firmware/config/index.ts';
+import { loadSwarm, readSource, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
@@ -19,9 +19,13 @@ import {
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { type Program, programVersion } from '../../../tools/flash/program-files.ts';
 import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
+import { hubMonitor } from '../../../tools/hub/monitor.ts';
+import { NewSecrets } from '../../../tools/hub/secrets.ts';
+import { usesHub } from '../../../tools/hub/settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';
+import { completeSecrets, keepSecrets } from './hub-secrets.ts';
 import { listenForInterruption } from './interruption.ts';
 import { planMembers, updateMembers } from './members.ts';
 import { createFlashReporter, type FlashReporter } from './reporter.ts';
@@ -36,11 +40,14 @@ export async function flashOne(
   await runAndReport(command, interruption, async () => {
     const reporter = createFlashReporter();
     const id = idOf(command);
+    using secrets = new NewSecrets();
+    completeSecrets(secrets, command);
     const etc = etcOf(command, id);
     await using packages = openReleaseSource(command, reporter);
     await packages.check();
     const shell = await open(id, interruption.signal);
     try {
+      if (!command.status && !command.rollback) keepSecrets(secrets, { command, reporter });
       return await carryOut(command, etc, shell, packages, reporter, interruption.signal);
     } finally {
       await shell.close();
@@ -90,7 +97,9 @@ async function carryOut(
   base.recordSuccess(etc.id);
   const zone = loadSwarm(command.config, { set: command.set, member: etc.id });
   await updateMembers(flashRun, zone, [etc.id]);
-  if (command.monitor && !command.dryRun) {
+  if (zone.hub !== undefined)
+    reporter.log('only roost flash --all sets up the broker and its accounts on the hub');
+  if (command.monitor && !command.dryRun && !isHub(zone, etc.id)) {
     const { settings } = (await readBoardStatus(shell, guard)).facts.kept;
     const options = settings.ROOST_MONITOR_OPTIONS ?? '';
     for (const line of monitorLines(await networkAddress(shell), options)) reporter.log(line);
@@ -98,14 +107,27 @@ async function carryOut(
   return { schemaVersion: 1, ...report };
 }
 
+function isHub(config: SwarmConfig, id: string): boolean {
+  return config.hub === id && usesHub(config);
+}
+
 /** Builds the board's configuration from local files only. Throws a ConfigError. */
 export function etcOf(
   command: FlashCommand,
   id: string,
-  kept?: PreservedSettings,
+  onBoard?: PreservedSettings,
   program?: Program,
 ): Etc {
-  const { config, set, monitor = kept?.monitor, status, rollback, wifiPasswordFile } = command;
+  const { config, set, status, rollback, wifiPasswordFile } = command;
+  const runsHub =
+    readSource(config).value.hub === id && isHub(loadSwarm(config, { set, member: id }), id);
+  if (runsHub && command.monitor === false)
+    throw new ExitError(
+      `${id} is the hub, which always runs the monitor; remove --no-monitor`,
+      EXIT.usage,
+    );
+  const kept = runsHub ? hubMonitor(onBoard) : onBoard;
+  const { monitor = kept?.monitor } = command;
   const isInspection = status === true || rollback === true;
   return etcFilesOf({
     config,

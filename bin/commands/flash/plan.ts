@@ -1,25 +1,34 @@
-/** Works out what `roost flash --all` will do on each board. */
+/** Works out what `roost flash --all` will do on each board, and whether each board can take it. */
 
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { type BoardChange, boardChanges } from '../../../tools/flash/board-change.ts';
-import { keptFor } from '../../../tools/flash/facts.ts';
+import type { Etc } from '../../../tools/flash/etc-files.ts';
+import { keptFor, type PreservedSettings } from '../../../tools/flash/facts.ts';
 import type { SurveyedBoard } from '../../../tools/flash/flash-all.ts';
+import { flashBoard } from '../../../tools/flash/flash-board.ts';
+import { FlashError } from '../../../tools/flash/flash-error.ts';
+import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readInstalled } from '../../../tools/flash/installed-board.ts';
 import { networkOf, separations } from '../../../tools/flash/network.ts';
 import type { ReleaseSource } from '../../../tools/flash/release-source.ts';
 import type { FlashCommand } from './command.ts';
-import { etcOf } from './one-board.ts';
 
-/** Rejects with a FlashError. */
+interface PlanRequest {
+  readonly command: FlashCommand;
+  readonly packages: ReleaseSource;
+  readonly etcFor: (id: string, kept: PreservedSettings) => Etc;
+}
+
+/** Changes no board. Rejects with a FlashError. */
 export async function planBoards(
-  command: FlashCommand,
+  request: PlanRequest,
   boards: readonly SurveyedBoard[],
-  packages: ReleaseSource,
 ): Promise<Map<string, BoardChange[]>> {
   const changes = new Map<string, BoardChange[]>();
-  for (const { id, shell, facts } of boards) {
-    const etc = etcOf(command, id, keptFor(facts, id));
-    const release = await packages.of(facts.arch as Manifest['arch']);
+  for (const board of boards) {
+    const { id, shell, facts } = board;
+    const etc = request.etcFor(id, keptFor(facts, id));
+    const release = await request.packages.of(facts.arch as Manifest['arch']);
     const moves = separations(
       await networkOf(id, (path) => readInstalled(shell, path)),
       await networkOf(
@@ -27,7 +36,39 @@ export async function planBoards(
         async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
       ),
     );
-    changes.set(id, boardChanges(facts, etc, release.id, moves));
+    const own = boardChanges(facts, etc, release.id, moves);
+    if (own.length > 0) await rehearse(request, board, etc);
+    changes.set(id, own);
   }
   return changes;
+}
+
+/** A silent dry run finds a full disk or a wrong architecture before the first board changes. */
+async function rehearse(
+  { command, packages }: PlanRequest,
+  { id, shell, facts }: SurveyedBoard,
+  etc: Etc,
+): Promise<void> {
+  if (command.dryRun) return;
+  const ignore = (): void => {};
+  await flashBoard({
+    shell,
+    id,
+    etcFor: () => etc,
+    guard: shippedGuard(),
+    release: packages.of,
+    waitMs: command.waitMs,
+    dryRun: true,
+    force: command.force ?? false,
+    log: ignore,
+    warn: ignore,
+    onBytes: ignore,
+  });
+  if (facts.current !== null || etc.program.command[0] !== 'python3') return;
+  const { stdout } = await shell.run('command -v python3 >/dev/null || echo missing');
+  if (stdout.trim() !== 'missing') return;
+  throw new FlashError(
+    'refused',
+    `${shell.shown}: the program of ${id} requires python3; install it: ${shell.manualCommand('sudo apt-get install -y python3')}`,
+  );
 }

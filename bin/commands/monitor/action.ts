@@ -1,10 +1,13 @@
 /** `roost monitor`: runs the hub and serves its page until the process is stopped. */
 
+import { existsSync } from 'node:fs';
+import { hostname } from 'node:os';
 import {
   loadZones,
   MAX_SETTINGS_BYTES,
   parsePastedText,
   readSecret,
+  type SwarmConfig,
   shownPath,
 } from '../../../firmware/config/index.ts';
 import { createLog, type LogLevel } from '../../../firmware/index.ts';
@@ -13,6 +16,8 @@ import { IN_MEMORY } from '../../../monitor/history/open.ts';
 import { openTargets } from '../../../monitor/host/notify-targets.ts';
 import { defaultHistory, openHub } from '../../../monitor/host/open-hub.ts';
 import { parseTokens, TokensError } from '../../../monitor/web/tokens.ts';
+import { mainBroker, usesHub } from '../../../tools/hub/settings.ts';
+import { tokensPath } from '../../../tools/hub/tokens.ts';
 import { withReportedNumbers } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { sendTest, targetsOfOptions } from './notify.ts';
@@ -51,13 +56,16 @@ export async function run(command: MonitorCommand): Promise<void> {
     process.on(signal, () => ended.resolve());
   // The parent process has exited.
   process.on('disconnect', () => ended.resolve());
-  const tokens = command.tokens === undefined ? null : tokensOf(command.tokens);
+  const config = zones[0]!;
+  const hasHubTokens = usesHub(config) && existsSync(tokensPath(config));
+  const tokenFile = command.tokens ?? (hasHubTokens ? tokensPath(config) : undefined);
+  const tokens = tokenFile === undefined ? null : tokensOf(tokenFile);
   const log = createLog({ level: command.logLevel });
   const opened = await openHub({
     zones: await withReportedNumbers(zones, command.config, { set: command.set }),
     host: command.host,
     port: command.http,
-    names: command.name,
+    names: [...command.name, ...ownNames(config)],
     history: historyOf(command.history, defaultHistory(zones[0]!)),
     keepMs: command.keepMs,
     maxBytes: command.maxMb * 1024 * 1024,
@@ -79,6 +87,12 @@ export async function run(command: MonitorCommand): Promise<void> {
   service.stopping();
   await opened.close();
   process.exit(EXIT.done);
+}
+
+/** No other site can control these names, so they are safe from DNS rebinding. */
+function ownNames(config: SwarmConfig): string[] {
+  const local = `${hostname().split('.')[0]}.local`;
+  return [hostname(), local, ...(usesHub(config) ? [mainBroker(config)!.host] : [])];
 }
 
 export function brokerState({

@@ -44,7 +44,10 @@ export function addMonitorCommand(program: Command): void {
       wholeNumber(16, 1_000_000),
       512,
     )
-    .option('--tokens <file>', 'file with NAME TOKEN lines; without it the page is read-only')
+    .option(
+      '--tokens <file>',
+      'file with NAME TOKEN lines; without it or a hub, the page is read-only',
+    )
     .option('--metrics', 'serve Prometheus metrics at /metrics')
     .option('--notify <url>', 'POST raised and cleared alarms to this URL (repeatable)', collect)
     .option(

@@ -16,6 +16,7 @@ import {
   openAdministrator,
   stillRevoked,
   withNextKey,
+  withReadmitted,
 } from '../../../tools/keys/administrator.ts';
 import { keyRecipients, type RotationEnd, rotate } from '../../../tools/keys/rotation.ts';
 import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
@@ -61,22 +62,55 @@ export async function changeKey(options: RotateOptions, revoke: readonly string[
   const administrator = openAdministrator(config, options.master ?? null);
   await withKeyFileLock(administrator, async () => {
     await planNextKey(administrator, config, revoked, options);
-    const stepMs = 2 * config.timing.slotMs;
-    const members = keyRecipients(administrator).length;
-    const usualMs = Math.max(MIN_TIMEOUT_MS, MIN_ROUNDS * members * stepMs);
-    const end = await rotate({
-      administrator,
-      swarm: config.swarm,
-      zone: config.zone,
-      openRadio: (listener) => openZoneRadio(config, listener, say),
-      stepMs,
-      linkTimeoutMs: Math.min(LINK_TIMEOUT_MS, options.patience ?? LINK_TIMEOUT_MS),
-      timeoutMs: options.patience ?? usualMs,
-      goOn: options.patience !== undefined,
-      notAwaited,
-      onProgress: say,
-    });
+    const end = await distribute(administrator, config, notAwaited, options);
     report(end, administrator, options);
+  });
+}
+
+/**
+ * Rotates the key after the lines of `removed` were deleted, so that they do not receive it. Their
+ * key-encryption keys change too, because a later member may have the same ID.
+ */
+export async function rotateWithout(
+  removed: readonly string[],
+  options: RotateOptions,
+): Promise<void> {
+  const config = await loadRunningSwarm(options.config, { set: options.set }, say);
+  requirePerMemberKeys(config, [0]);
+  const notAwaited = new Set((options.without ?? []).map((id) => findMember(config, id)));
+  const administrator = openAdministrator(config, null);
+  await withKeyFileLock(administrator, async () => {
+    await administrator.save(removed.reduce(withReadmitted, administrator.file));
+    await planNextKey(administrator, config, [], options);
+    const end = await distribute(administrator, config, notAwaited, options);
+    if (end.how !== 'done') throw new ExitError(...refusalOf(end, config.roster));
+    const missing = end.missing.map((member) => memberId(config.roster, member));
+    if (missing.length > 0)
+      say(`warning: the new key did not reach ${missing.join(', ')}; flash each of them`);
+    say('the swarm has a new key; update your backup of this folder');
+  });
+}
+
+function distribute(
+  administrator: Administrator,
+  config: SwarmConfig,
+  notAwaited: ReadonlySet<MemberIndex>,
+  options: RotateOptions,
+): Promise<RotationEnd> {
+  const stepMs = 2 * config.timing.slotMs;
+  const members = keyRecipients(administrator).length;
+  const usualMs = Math.max(MIN_TIMEOUT_MS, MIN_ROUNDS * members * stepMs);
+  return rotate({
+    administrator,
+    swarm: config.swarm,
+    zone: config.zone,
+    openRadio: (listener) => openZoneRadio(config, listener, say),
+    stepMs,
+    linkTimeoutMs: Math.min(LINK_TIMEOUT_MS, options.patience ?? LINK_TIMEOUT_MS),
+    timeoutMs: options.patience ?? usualMs,
+    goOn: options.patience !== undefined,
+    notAwaited,
+    onProgress: say,
   });
 }
 

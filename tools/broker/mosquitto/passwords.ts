@@ -9,7 +9,7 @@
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 
 const PASSWORD_BYTES = 24;
-const SALT_BYTES = 12;
+export const SALT_BYTES = 12;
 const HASH_BYTES = 64;
 const ITERATIONS = 101;
 

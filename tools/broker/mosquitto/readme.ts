@@ -6,6 +6,7 @@ import { readZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { quoted } from '../../../firmware/index.ts';
 import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../../firmware/radio/index.ts';
+import { secureBrokerUrl } from '../../hub/settings.ts';
 import { flowText } from '../../members/append-entry.ts';
 
 interface ReadmeOptions {
@@ -18,7 +19,7 @@ interface ReadmeOptions {
 /** The lines of the swarm file that connect its members to this broker. */
 export function swarmFileLines(options: ReadmeOptions): string[] {
   const { config, folder, hosts, port } = options;
-  const url = JSON.stringify(brokerUrl(hosts[0]!, port));
+  const url = JSON.stringify(secureBrokerUrl(hosts[0]!, port));
   const { telemetry, broker } = config;
   const gateway = telemetry?.gateway ?? null;
   const more = gateway === null ? '' : `, gateway: ${gateway}`;
@@ -55,8 +56,8 @@ function secureRadioUrls({ config, hosts, port }: ReadmeOptions): string[] {
     const address = parseBrokerUrl(url) as BrokerAddress;
     const host = urls.length === 0 ? hosts[0]! : address.host;
     let free = urls.length > 0 && isSecure(address) ? address.port : port;
-    while (urls.includes(brokerUrl(host, free))) free += 1;
-    urls.push(brokerUrl(host, free));
+    while (urls.includes(secureBrokerUrl(host, free))) free += 1;
+    urls.push(secureBrokerUrl(host, free));
   }
   return urls;
 }
@@ -89,10 +90,6 @@ export function brokerLine(from: string, folder: string, user = '%id'): string {
     ['caFile', `${at}/ca.crt`],
   ];
   return `broker: { ${values.map(([key, value]) => `${key}: ${JSON.stringify(value)}`).join(', ')} }`;
-}
-
-function brokerUrl(host: string, port: number): string {
-  return `mqtts://${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
 function isRoot(): boolean {

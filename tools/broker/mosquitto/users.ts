@@ -24,7 +24,7 @@ import {
   MEMBER_SUBSCRIBES,
   updateTopic,
 } from '../../../firmware/update/index.ts';
-import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
+import { allRobots, listedPads, type RobotEntry } from '../../../src/protocol/index.ts';
 
 export interface BrokerUser {
   /** Replaces `%id`: the member's id, or the user's purpose. */
@@ -60,8 +60,14 @@ const OTHERS: Readonly<Record<string, string>> = {
 /** Characters that are special in MQTT filters, in Mosquitto's files or in a shell. */
 const UNFIT = /[\s:#+/"'$\\]/;
 
-/** Throws ConfigError if two users would share a name, or a name is invalid for Mosquitto. */
-export function brokerUsers(zones: readonly SwarmConfig[]): BrokerUser[] {
+/**
+ * `leaving` are members that keep their users although their lines are deleted. Throws ConfigError
+ * if two users would share a name, or a name is invalid for Mosquitto.
+ */
+export function brokerUsers(
+  zones: readonly SwarmConfig[],
+  leaving: readonly string[] = [],
+): BrokerUser[] {
   const { broker, file } = zones[0]!;
   const template = broker.user ?? '%id';
   if (!template.includes('%id') || UNFIT.test(template)) {
@@ -73,7 +79,7 @@ export function brokerUsers(zones: readonly SwarmConfig[]): BrokerUser[] {
   }
   const members = new Map<string, { readonly kind: Member['kind']; readonly rights: Right[] }>();
   for (const config of zones)
-    for (const member of connectedMembers(config)) {
+    for (const member of connectedMembers(config, leaving)) {
       const id = logsInAs(config, member);
       // A visitor has rights in each of its zones, and an identical robot has those of all slots.
       const others = members.get(id)?.rights ?? [];
@@ -109,15 +115,25 @@ function distinct(rights: readonly Right[]): Right[] {
 }
 
 /** A passive pad has no process. If there is a gateway, only the gateway connects. */
-function connectedMembers({ roster, telemetry }: SwarmConfig): Member[] {
+function connectedMembers(
+  { roster, telemetry }: SwarmConfig,
+  leaving: readonly string[],
+): Member[] {
   const gateway = telemetry?.gateway ?? null;
-  return allMembers({ roster }).filter(({ id }) => gateway === null || id === gateway);
+  return allMembers({ roster }, leaving).filter(({ id }) => gateway === null || id === gateway);
 }
 
-function allMembers({ roster }: Pick<SwarmConfig, 'roster'>): Member[] {
-  const pads = listedPads(roster).filter(({ guard }) => guard === 'controller');
+function allMembers(
+  { roster }: Pick<SwarmConfig, 'roster'>,
+  leaving: readonly string[] = [],
+): Member[] {
+  const isKept = ({ id, unlisted }: Pick<RobotEntry, 'id' | 'unlisted'>): boolean =>
+    !unlisted || leaving.includes(id);
+  const pads = roster.pads.filter(isKept).filter(({ guard }) => guard === 'controller');
   return [
-    ...listedRobots(roster).map(({ id }): Member => ({ kind: 'robots', id })),
+    ...allRobots(roster)
+      .filter(isKept)
+      .map(({ id }): Member => ({ kind: 'robots', id })),
     ...pads.map(({ id }): Member => ({ kind: 'pads', id })),
   ];
 }

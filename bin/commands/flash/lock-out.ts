@@ -1,0 +1,87 @@
+/** Takes the credentials from the members that `roost flash --all` has removed from a swarm with a hub. */
+
+import { rmSync } from 'node:fs';
+import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { writeAtomically } from '../../../firmware/store/index.ts';
+import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
+import { errorMessage } from '../../../src/runtime/format.ts';
+import { newPassword } from '../../../tools/broker/mosquitto/passwords.ts';
+import { awaitDepartures, leavers } from '../../../tools/hub/leavers.ts';
+import { passwordPath } from '../../../tools/hub/secrets.ts';
+import { localLock } from '../../../tools/members/plan.ts';
+import { openZoneConnection } from '../../../tools/members/zone-connection.ts';
+import { confirmation } from '../../terminal/confirm.ts';
+import { rotateWithout } from '../rotate/action.ts';
+import { type FlashRun, unlessInterrupted } from './members.ts';
+
+/** Returns the members whose accounts the hub must delete now. */
+export async function lockOut(run: FlashRun, config: SwarmConfig): Promise<readonly string[]> {
+  const { reporter, signal } = run;
+  const confirmed = (localLock(config)?.members ?? []).filter(({ unlisted }) => unlisted);
+  const ids = leavers(config).filter((id) => confirmed.some((member) => member.id === id));
+  if (ids.length === 0) return [];
+  reporter.log(`locking out ${ids.join(', ')}`);
+  const zone = openZoneConnection(config, reporter.warn);
+  const { removed, unaware, busy } = await unlessInterrupted(
+    awaitDepartures(zone, config, ids),
+    signal,
+  ).finally(() => zone.close());
+  const remaining = ids.filter((id) => !removed.includes(id));
+  if (remaining.length > 0)
+    reporter.warn(
+      `${remaining.join(', ')} can still connect, because the removal is not complete; run this command again`,
+    );
+  if (removed.length === 0 || !(await mayStayUnaware(run, config, unaware))) return [];
+  if (busy.length > 0)
+    reporter.warn(`the pad of ${busy.join(', ')} may still be occupied; move that robot away`);
+  // A later member with the same ID must not get the same password.
+  for (const id of removed) writeAtomically(passwordPath(config, id), `${newPassword()}\n`);
+  if (await replaceKey(run, config, removed))
+    for (const id of removed) rmSync(passwordPath(config, id));
+  return removed;
+}
+
+/** Robots that never learn of their removal could form a second majority for a pad that robots guard. */
+async function mayStayUnaware(
+  { command, reporter, signal }: FlashRun,
+  { roster }: SwarmConfig,
+  unaware: readonly string[],
+): Promise<boolean> {
+  const hasControllers = listedPads(roster).every(({ guard }) => guard === 'controller');
+  if (hasControllers || unaware.length === 0) return true;
+  const ids = unaware.join(', ');
+  const risk = `once locked out, ${ids} cannot learn of the removal, and could drive onto an occupied pad that has no controller`;
+  const condition = `${risk}. Erase or replace the SD card of ${ids} before the next start`;
+  const consent = await unlessInterrupted(confirmation(command.yes)(condition), signal);
+  if (consent !== 'yes')
+    reporter.warn(`not locking out ${ids}: ${risk}; switch on ${ids}, and run this command again`);
+  else if (command.yes) reporter.warn(condition);
+  return consent === 'yes';
+}
+
+/** Returns false if the next run must try again. */
+async function replaceKey(
+  { command, reporter, signal }: FlashRun,
+  config: SwarmConfig,
+  removed: readonly string[],
+): Promise<boolean> {
+  const stillValid = `the key on ${removed.join(', ')} is still valid`;
+  if (command.without?.length) {
+    const skipped = command.without.join(',');
+    reporter.warn(
+      `${stillValid} until you flash all members, because ${skipped} could not charge with an old key. ` +
+        `To replace it regardless, run: roost rotate --without ${skipped}`,
+    );
+    return false;
+  }
+  const visitors = listedRobots(config.roster).flatMap(({ id, visitor }) => (visitor ? id : []));
+  const options = { config: command.config, set: command.set, without: visitors };
+  const rotation = rotateWithout(removed, options).then(
+    () => true,
+    (error: unknown) => {
+      reporter.warn(`${stillValid}: ${errorMessage(error)}. Then run this command again`);
+      return false;
+    },
+  );
+  return unlessInterrupted(rotation, signal);
+}

@@ -1,0 +1,69 @@
+/**
+ * The members whose lines are deleted, but that still have credentials. Such a member needs them to
+ * learn of its removal and to leave its pad. Its password file exists until it is locked out, so an
+ * interrupted run is continued by the next one.
+ */
+
+import { existsSync } from 'node:fs';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
+import { allRobots } from '../../src/protocol/index.ts';
+import { GATHER_MS } from '../members/ask-leader.ts';
+import { POLL_INTERVAL_MS, REAL_TIME } from '../members/zone-clock.ts';
+import type { ZoneConnection } from '../members/zone-connection.ts';
+import { newestRoster } from '../members/zone-states.ts';
+import { passwordPath } from './secrets.ts';
+
+const STATES_MS = 30_000;
+/** Added to the time that a robot needs to clear a pad. */
+const LEAVE_MARGIN_MS = 60_000;
+const AT_A_PAD = ['approaching', 'charging', 'leaving', 'leased'];
+
+export function deletedMembers({ roster }: SwarmConfig): string[] {
+  const controllers = roster.pads.filter(({ guard }) => guard === 'controller');
+  return [...allRobots(roster), ...controllers].flatMap(({ id, unlisted }) => (unlisted ? id : []));
+}
+
+export function leavers(config: SwarmConfig): string[] {
+  return deletedMembers(config).filter((id) => existsSync(passwordPath(config, id)));
+}
+
+export interface Departures {
+  /** The members that the swarm no longer counts. */
+  readonly removed: readonly string[];
+  /** Those of them that are robots, and have not reported that they know of it. */
+  readonly unaware: readonly string[];
+  /** Those of them that are still at a pad, or still have a robot on theirs. */
+  readonly busy: readonly string[];
+}
+
+/** Waits until the removed ones of `ids` have left their pads, but not indefinitely. */
+export async function awaitDepartures(
+  zone: Pick<ZoneConnection, 'states' | 'witnesses' | 'clock'>,
+  config: SwarmConfig,
+  ids: readonly string[],
+): Promise<Departures> {
+  const { states, witnesses, clock = REAL_TIME } = zone;
+  const { roster, leaveMs } = config;
+  const waitUntil = async (limitMs: number, isDone: () => boolean): Promise<void> => {
+    const endAtMs = clock.nowMs() + limitMs;
+    do await clock.sleep(POLL_INTERVAL_MS);
+    while (!isDone() && clock.nowMs() < endAtMs);
+  };
+  // A stolen robot must not be able to delay this, so only the others are believed.
+  const trusted = () => new Map([...states].filter(([id]) => !deletedMembers(config).includes(id)));
+  await waitUntil(STATES_MS, () => trusted().size > 0);
+  await clock.sleep(GATHER_MS);
+  if (trusted().size === 0) return { removed: [], unaware: [], busy: [] };
+  const { robots, retired = [] } = newestRoster(trusted(), roster);
+  const isPad = (id: string): boolean => roster.pads.some((pad) => pad.id === id);
+  const removed = ids.filter((id) =>
+    isPad(id) ? retired.includes(id) : !Object.hasOwn(robots, id),
+  );
+  const isBusy = (id: string): boolean =>
+    AT_A_PAD.includes((states.get(id) ?? witnesses?.controllers.get(id))?.phase ?? '');
+  const isUnaware = (id: string): boolean => !isPad(id) && states.get(id)?.member !== false;
+  await waitUntil(leaveMs + LEAVE_MARGIN_MS, () =>
+    removed.every((id) => !isBusy(id) && !(states.has(id) && isUnaware(id))),
+  );
+  return { removed, unaware: removed.filter(isUnaware), busy: removed.filter(isBusy) };
+}

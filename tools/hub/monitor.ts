@@ -1,0 +1,67 @@
+/** The monitor on the hub: its options, and the links that open its page with working buttons. */
+
+import { isIP } from 'node:net';
+import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import type { BoardShell } from '../flash/board-shell.ts';
+import { MEMBER_ENV } from '../flash/etc-files.ts';
+import type { PreservedSettings } from '../flash/facts.ts';
+import { FlashError } from '../flash/flash-error.ts';
+import { readInstalled } from '../flash/installed-board.ts';
+import {
+  MONITOR_PORT,
+  monitorOption,
+  NEW_MONITOR_OPTIONS,
+  networkAddress,
+} from '../flash/monitor-address.ts';
+import { qrPicture } from '../keys/qr.ts';
+import { hostAndPort } from './settings.ts';
+import { runAsRoot } from './survey.ts';
+import { TOKENS_FILE } from './tokens.ts';
+
+/** Options that the owner has set on the board are kept. */
+export function hubMonitor(
+  { monitor, settings }: PreservedSettings = { monitor: false, settings: {} },
+  takenPorts: readonly number[] = [],
+): PreservedSettings {
+  let options = settings.ROOST_MONITOR_OPTIONS ?? '';
+  if (monitorOption(options, 'host') === undefined) options += ` ${NEW_MONITOR_OPTIONS}`;
+  let port = MONITOR_PORT;
+  while (!monitor && takenPorts.includes(port)) port += 1;
+  if (port !== MONITOR_PORT && monitorOption(options, 'http') === undefined)
+    options += ` --http ${port}`;
+  return { monitor: true, settings: { ...settings, ROOST_MONITOR_OPTIONS: options.trim() } };
+}
+
+/**
+ * Waits until the monitor runs, and returns its links. The last one has an IP address if the board
+ * has one. Rejects with a FlashError.
+ */
+export async function startMonitor(shell: BoardShell, name: string): Promise<string[]> {
+  if ((await runAsRoot(shell, 'systemctl start roost-monitor.service')).code !== 0) {
+    const log = await runAsRoot(shell, 'journalctl -t roost-monitor -n 1 -o cat');
+    throw new FlashError(
+      'time-out',
+      `${shell.shown}: the monitor does not start, so there is no page and no notification (${log.stdout.trim()}); ` +
+        `check its log: ${shell.manualCommand('sudo journalctl -u roost-monitor -n 50')}`,
+    );
+  }
+  const variables = (await readInstalled(shell, MEMBER_ENV)) ?? '';
+  const options = /^ROOST_MONITOR_OPTIONS=(.*)$/m.exec(variables)?.[1] ?? '';
+  const tokens = await readInstalled(shell, monitorOption(options, 'tokens') ?? TOKENS_FILE);
+  const token = /^\s*[^#\s]\S*[ \t]+(\S+)/m.exec(tokens ?? '')?.[1];
+  const fragment = token === undefined ? '' : `#token=${encodeURIComponent(token)}`;
+  const port = Number(monitorOption(options, 'http') ?? MONITOR_PORT);
+  const listens = monitorOption(options, 'host') ?? '127.0.0.1';
+  const address = isIP(name) !== 0 || isLoopbackHost(name) ? name : await networkAddress(shell);
+  const hosts = ['0.0.0.0', '::'].includes(listens) ? [name, address ?? name] : [listens];
+  return [...new Set(hosts)].map((host) => `http://${hostAndPort(host, port)}/${fragment}`);
+}
+
+/** The QR code has the IP address, because many phones cannot resolve `.local` names. */
+export function linksText(links: readonly string[]): string {
+  return [
+    qrPicture(links.at(-1)!).text,
+    'Scan the code, or open a link to watch and command the robots. Share them only with operators.',
+    ...links.map((link) => `  ${link}`),
+  ].join('\n');
+}

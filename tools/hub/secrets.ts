@@ -1,0 +1,96 @@
+/** Creates the keys, passwords and token of a swarm with a hub, in the owner's folder. */
+
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import {
+  ADMINISTRATOR_ID,
+  keyPath,
+  type SwarmConfig,
+  writeNewSecret,
+} from '../../firmware/config/index.ts';
+import { loadKeyFile } from '../../firmware/member/index.ts';
+import {
+  newReleaseKeyText,
+  publicKeyText,
+  RELEASE_KEY_FILE,
+  readReleaseKey,
+} from '../../firmware/update/index.ts';
+import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
+import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
+import { newPassword } from '../broker/mosquitto/passwords.ts';
+import { brokerUsers } from '../broker/mosquitto/users.ts';
+import { masterPathBeside, newMasterText } from '../keys/master.ts';
+import { mainBroker, usesHub } from './settings.ts';
+import { tokensPath } from './tokens.ts';
+
+const TOKEN_BYTES = 24;
+
+export function passwordPath({ broker }: SwarmConfig, id: string): string {
+  return keyPath(broker.passwordFile!, id);
+}
+
+export function renewHubCertificates(config: SwarmConfig): ReturnType<typeof renewCertificates> {
+  return renewCertificates({
+    swarm: config.swarm,
+    folder: dirname(config.broker.caFile!),
+    hosts: [...new Set([mainBroker(config)!.host, ...LOOPBACK_HOSTS])],
+    nowMs: Date.now(),
+  });
+}
+
+/** New files are deleted again unless they are kept, so a dry run or a refusal leaves nothing behind. */
+export class NewSecrets implements Disposable {
+  private created: string[] = [];
+
+  /** Does nothing unless the swarm uses its hub, and this is the owner's folder. Throws ConfigError. */
+  complete(zones: readonly SwarmConfig[]): void {
+    const config = zones[0]!;
+    if (!zones.every(usesHub) || loadKeyFile(config).member !== null) return;
+    for (const { key } of zones)
+      if ('file' in key)
+        this.write(masterPathBeside(keyPath(key.file, ADMINISTRATOR_ID)), newMasterText);
+    for (const { id } of brokerUsers(zones)) this.addPassword(config, id);
+    this.write(tokensPath(config), () => `owner ${randomBytes(TOKEN_BYTES).toString('hex')}\n`);
+    if (existsSync(config.broker.caFile!)) return;
+    const folder = dirname(config.broker.caFile!);
+    this.makeFolder(folder);
+    const names = ['ca.crt', 'ca.key', 'server.crt', 'server.key'];
+    this.created.push(...names.map((name) => join(folder, name)).filter((one) => !existsSync(one)));
+    renewHubCertificates(config);
+  }
+
+  addPassword(config: SwarmConfig, id: string): void {
+    this.write(passwordPath(config, id), () => `${newPassword()}\n`);
+  }
+
+  /** Returns the public half of the release key in `folder`. */
+  addReleaseKey(folder: string): string {
+    const path = join(folder, RELEASE_KEY_FILE);
+    this.write(path, newReleaseKeyText);
+    return publicKeyText(readReleaseKey(path));
+  }
+
+  /** Returns the new paths. A new folder stands for its contents. */
+  keep(): string[] {
+    const all = this.created;
+    this.created = [];
+    return all.filter((path) => !all.some((other) => path.startsWith(`${other}/`)));
+  }
+
+  [Symbol.dispose](): void {
+    for (const path of this.created) rmSync(path, { recursive: true, force: true });
+  }
+
+  private write(path: string, text: () => string): void {
+    if (existsSync(path)) return;
+    this.makeFolder(dirname(path));
+    writeNewSecret(path, text());
+    this.created.push(path);
+  }
+
+  private makeFolder(path: string): void {
+    const first = mkdirSync(path, { recursive: true, mode: 0o700 });
+    if (first !== undefined) this.created.push(first);
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * The settings that make a swarm use its hub. They are ordinary settings of the swarm file, so
+ * members need not know what a hub is: `init` writes them, and `flash` adds those that are missing.
+ */
+
+import { basename } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { parseBrokerUrl } from '../../firmware/config/choices.ts';
+import { parseSshAddress, type SwarmConfig } from '../../firmware/config/index.ts';
+import type { BrokerAddress } from '../../firmware/mqtt/index.ts';
+
+/** Top-level settings of a swarm file, as they are written. */
+export type Settings = Readonly<Record<string, unknown>>;
+
+export const BROKER_PORT = 8883;
+export const UDP_PORT = 7440;
+/** The other commands stay open to the accounts of Home Assistant and fleet managers, which cannot sign. */
+export const ADMINISTRATIVE_COMMANDS = ['repair', 'member', 'lead', 'quiesce', 'stop'] as const;
+export const CREDENTIALS = {
+  user: '%id',
+  passwordFile: './broker/passwords/%id.password',
+  caFile: './broker/ca.crt',
+} as const;
+
+export function hostAndPort(host: string, port: number): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
+export function secureBrokerUrl(host: string, port: number = BROKER_PORT): string {
+  return `mqtts://${hostAndPort(host, port)}`;
+}
+
+/** The broker that the swarm file names for telemetry, or else for the radio. */
+export function mainBroker({ telemetry, links }: SwarmConfig): BrokerAddress | null {
+  const url = telemetry?.urls[0] ?? links.find(({ mqtt }) => mqtt !== undefined)?.mqtt;
+  return url === undefined ? null : (parseBrokerUrl(url) as BrokerAddress);
+}
+
+/** False without `hub`, and until `flash` has added the settings that belong to it. */
+export function usesHub(config: SwarmConfig): boolean {
+  return (
+    config.hub !== undefined &&
+    config.telemetry?.urls.length === 1 &&
+    mainBroker(config)!.scheme === 'mqtts' &&
+    hasGeneratedCredentials(config)
+  );
+}
+
+function hasGeneratedCredentials({ broker: { passwordFile, caFile } }: SwarmConfig): boolean {
+  return passwordFile?.includes('%id') === true && basename(caFile ?? '') === 'ca.crt';
+}
+
+/** The host in an SSH address, which may contain `%id`. */
+export function hostTemplate(ssh: string): string {
+  const marker = 'MEMBER-ID';
+  return parseSshAddress(ssh.replaceAll('%id', marker))!.host.replaceAll(marker, '%id');
+}
+
+/**
+ * The value of `radio.udp` for boards with these SSH addresses, by ID. Null if some share a host,
+ * as they do behind a tunnel.
+ */
+export function udpSetting(
+  addresses: ReadonlyMap<string, string>,
+): string | Record<string, string> | null {
+  const hosts = [...addresses].map(([id, ssh]) => [id, hostTemplate(ssh)] as const);
+  if (new Set(hosts.map(([, host]) => host)).size < hosts.length) return null;
+  const [firstId, firstHost] = hosts[0]!;
+  const template = firstHost.replace(firstId, '%id');
+  const fitsAll = hosts.every(([id, host]) => template.replace('%id', id) === host);
+  if (fitsAll && template.includes('%id')) return hostAndPort(template, UDP_PORT);
+  return Object.fromEntries(hosts.map(([id, host]) => [id, hostAndPort(host, UDP_PORT)]));
+}
+
+export interface HubTarget {
+  readonly url: string;
+  /** The second link for a swarm that has only its broker, or null. */
+  readonly udp: ReturnType<typeof udpSetting>;
+  /** Creates the release key if necessary, and returns its public half. */
+  readonly publicKey: () => string;
+}
+
+/** The settings that must change so that the swarm of the file `written` uses the hub. */
+export function changedSettings(
+  written: Settings,
+  config: SwarmConfig,
+  { url, udp, publicKey }: HubTarget,
+): Settings {
+  const before = [written.radio].flat() as readonly { readonly mqtt?: string }[];
+  const telemetry = written.telemetry as { readonly mqtt: unknown } | null | undefined;
+  const moved =
+    before.find(({ mqtt }) => mqtt !== undefined && mqtt === telemetry?.mqtt) ??
+    before.find(({ mqtt }) => mqtt !== undefined);
+  const links: object[] = before.map((link) => (link === moved ? { mqtt: url } : link));
+  if (moved && links.length === 1 && udp !== null) links.push({ udp });
+  const wanted: Settings = {
+    radio: links.length === 1 ? links[0] : links,
+    telemetry: { ...telemetry, mqtt: url },
+    broker: hasGeneratedCredentials(config) ? written.broker : CREDENTIALS,
+    signedCommands: [...new Set([...(config.signedCommands ?? []), ...ADMINISTRATIVE_COMMANDS])],
+    update: written.update ?? { publicKey: publicKey() },
+  };
+  return Object.fromEntries(
+    Object.entries(wanted).filter(([key, value]) => !isDeepStrictEqual(value, written[key])),
+  );
+}
