@@ -1,22 +1,31 @@
 /** `roost init`: writes the files of a new swarm, ready to run. Never overwrites a file. */
 
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import {
   type BoardRole,
   boardSchemaJson,
+  isSshTemplate,
   loadSwarm,
   loadZones,
+  type SwarmConfig,
   schemaJson,
   shippedBoardFile,
   writeNewKey,
+  writeNewSecret,
 } from '../../../firmware/config/index.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
+import { NewSecrets } from '../../../tools/hub/secrets.ts';
+import { CREDENTIALS } from '../../../tools/hub/settings.ts';
+import { TOKENS_FILE } from '../../../tools/hub/tokens.ts';
+import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
+import { flowText } from '../../../tools/members/append-entry.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
+import { hubSteps, hubUrl, NOTIFY_FILE, newTopic, notifyUrlText } from './hub.ts';
 import {
   BOARD_ADDRESS,
   hasBoardFiles,
@@ -28,7 +37,7 @@ import {
 import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
 import { turtlebotSteps } from './turtlebot4.ts';
 
-interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access'> {
+interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access' | 'publicKey'> {
   readonly folder: string;
   readonly swarm?: string;
   readonly broker?: string;
@@ -47,6 +56,13 @@ const NAME = /^[A-Za-z0-9_-]{1,32}$/;
 const SECURE_BROKER = 'mqtts://localhost:8883';
 
 export function run({ config, mosquitto, ...options }: Options): void {
+  if (options.hub !== undefined && (config ?? mosquitto) !== undefined)
+    throw new ExitError(
+      config === undefined
+        ? '--hub sets up Mosquitto itself; remove --mosquitto'
+        : `--hub creates a new swarm; for an existing one, add hub: ${options.hub} to ${config}, and run roost flash --all${onFile(config)}`,
+      EXIT.usage,
+    );
   if (config === undefined) {
     newSwarm(options, mosquitto ?? null);
     return;
@@ -71,18 +87,37 @@ function newSwarm(
     const hint = 'remove --speed or --board';
     throw new ExitError(`--speed applies only to simulated robots; ${hint}`, EXIT.usage);
   }
+  if (rest.ssh !== undefined && !(isSshTemplate(rest.ssh) && rest.ssh.includes('%id'))) {
+    const hint =
+      'use, for example, --ssh pi@%id.local, and put any differing addresses in the swarm file';
+    throw new ExitError(
+      `--ssh must be an SSH address with %id, but got '${rest.ssh}'; ${hint}`,
+      EXIT.usage,
+    );
+  }
+  const hasHub = rest.hub !== undefined;
   const options: Plan = {
     ...rest,
     broker: mosquitto === null ? (broker ?? null) : secureUrl(broker ?? SECURE_BROKER),
     access: mosquitto === null ? null : brokerLine(resolve(folder), resolve(mosquitto)),
+    ...(hasHub && { broker: hubUrl(rest, broker), access: `broker: ${flowText(CREDENTIALS)}` }),
   };
   const name = swarm ?? nameOf(folder);
   if (!NAME.test(name)) {
     const hint = 'use 1 to 32 letters, digits, - or _ for --swarm';
     throw new ExitError(`invalid swarm name '${name}'; ${hint}`, EXIT.usage);
   }
+  using secrets = new NewSecrets();
+  const swarmText = (): string =>
+    swarmFileText({
+      swarm: name,
+      ...options,
+      ...(hasHub && { publicKey: secrets.addReleaseKey(folder) }),
+    });
+  const notifyFile = join(folder, NOTIFY_FILE);
+  const topic = hasHub && !existsSync(notifyFile) ? newTopic() : null;
   const files: NewFile[] = [
-    [join(folder, 'swarm.yaml'), writeNew(() => swarmFileText({ swarm: name, ...options }))],
+    [join(folder, 'swarm.yaml'), writeNew(swarmText)],
     [join(folder, 'swarm.schema.json'), writeNew(schemaJson)],
     [join(folder, 'swarm.key'), writeNewKey],
     ...boardFiles(options).map(
@@ -92,6 +127,8 @@ function newSwarm(
       ([name, text]): NewFile => [join(folder, name), writeNew(text)],
     ),
   ];
+  if (topic !== null)
+    files.push([notifyFile, (path) => writeNewSecret(path, notifyUrlText(topic))]);
   const existing = files.map(([path]) => path).filter((path) => existsSync(path));
   if (existing.length > 0) {
     const there = existing.length === 1 ? 'already exists' : 'already exist';
@@ -101,16 +138,26 @@ function newSwarm(
         : `to add a broker to an existing swarm, run roost init -c ${quoted(files[0]![0])} --mosquitto ${quoted(mosquitto)}`;
     throw new ExitError(`${existing.join(', ')} ${there}; ${hint}`, EXIT.usage);
   }
-  writeAll(folder, files);
   const [swarmFile] = files[0]!;
-  const config = loadSwarm(swarmFile, { env: {} });
-  const ignored = ignoreSecrets(folder, options.board === 'typescript' ? ['node_modules/'] : []);
-  say(`wrote ${[...files.map(([path]) => path), ...(ignored ? [ignored] : [])].join(', ')}`);
+  const load = (): SwarmConfig => loadSwarm(swarmFile, { env: {} });
+  writeAll(folder, files, () => hasHub && secrets.complete([load()]));
+  const config = load();
+  const ignored = ignoreSecrets(folder, [
+    ...(options.board === 'typescript' ? ['node_modules/'] : []),
+    ...(hasHub ? [TOKENS_FILE, NOTIFY_FILE] : []),
+  ]);
+  const written = [
+    ...files.map(([path]) => path),
+    ...secrets.keep().map((path) => join(folder, relative(folder, path))),
+  ];
+  say(`wrote ${[...written, ...(ignored ? [ignored] : [])].join(', ')}`);
   for (const warning of guardWarnings(config)) say(`warning: ${warning}`);
   if (mosquitto !== null) addBroker({ zones: [config], folder: mosquitto, url: null });
-  process.stdout.write(
-    own ? programSteps(swarmFile, own, options) : nextCommands(swarmFile, options),
-  );
+  if (hasHub) process.stdout.write(hubSteps(swarmFile, options, topic));
+  else
+    process.stdout.write(
+      own ? programSteps(swarmFile, own, options) : nextCommands(swarmFile, options),
+    );
 }
 
 /**
@@ -149,8 +196,8 @@ function writeNew(text: () => string): (path: string) => void {
   return (path) => writeFileSync(path, text(), { flag: 'wx' });
 }
 
-/** Writes all files or none. */
-function writeAll(folder: string, files: readonly NewFile[]): void {
+/** Writes all files, or none if that or `finish` fails. */
+function writeAll(folder: string, files: readonly NewFile[], finish: () => void): void {
   for (const parent of new Set([folder, ...files.map(([path]) => dirname(path))])) {
     mkdirSync(parent, { recursive: true });
   }
@@ -160,9 +207,10 @@ function writeAll(folder: string, files: readonly NewFile[]): void {
       write(path);
       written.push(path);
     }
+    finish();
   } catch (error) {
-    const [next] = files[written.length]!;
-    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') written.push(next);
+    const [next] = files[written.length] ?? [];
+    if (next && (error as NodeJS.ErrnoException).code !== 'EEXIST') written.push(next);
     for (const path of written) rmSync(path, { force: true });
     throw error;
   }
@@ -209,7 +257,7 @@ function simulationStep(config: string): string[] {
 function programSteps(
   swarmFile: string,
   { main, motors }: OwnProgram,
-  { radio, broker, robots, speed }: Plan,
+  { radio, broker, robots, speed, ssh }: Plan,
 ): string {
   const config = onFile(swarmFile);
   const url = radio === 'udp' ? broker : radio === 'mqtt' ? (broker ?? LOCAL_BROKER) : null;
@@ -234,26 +282,8 @@ function programSteps(
       edits.length > 0
         ? `To deploy to the robot, replace ${edits.join(', and ')}. Then run:`
         : "Deploy the program to the robot's board:",
-      `  roost flash r1 --ssh pi@r1.local${config}`,
+      `  roost flash r1${ssh === undefined ? ' --ssh pi@r1.local' : ''}${config}`,
       '',
     ].join('\n'),
   );
-}
-
-const GITIGNORE_HEADER =
-  '# Roost: keys and passwords are secret, and state is specific to one machine.';
-const GITIGNORE_LINES = ['*.key', '*.master', '*.password', '*.passwd', 'state/', 'mosquitto.db'];
-
-/**
- * Adds missing lines to the folder's .gitignore. Returns its path, or null if none were missing.
- */
-function ignoreSecrets(folder: string, more: readonly string[]): string | null {
-  const path = join(folder, '.gitignore');
-  const present = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  const known = present.split(/\r?\n/).map((line) => line.trim());
-  const missing = [...GITIGNORE_LINES, ...more].filter((line) => !known.includes(line));
-  if (missing.length === 0) return null;
-  const gap = present === '' ? '' : present.endsWith('\n') ? '\n' : '\n\n';
-  writeFileSync(path, `${gap}${[GITIGNORE_HEADER, ...missing].join('\n')}\n`, { flag: 'a' });
-  return path;
 }

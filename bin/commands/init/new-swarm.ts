@@ -12,6 +12,7 @@ import {
 } from '../../../firmware/config/choices.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
+import { ADMINISTRATIVE_COMMANDS, hostTemplate, UDP_PORT } from '../../../tools/hub/settings.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { ownProgramOf } from './own-program.ts';
 import { TURTLEBOT_CHARGING, TURTLEBOT_NOTE, turtlebotEntry } from './turtlebot4.ts';
@@ -31,6 +32,12 @@ export interface NewSwarm {
   readonly board: NewBoard;
   /** The speed of virtual robots. Defaults to real time. With a program, it asks for simulated peers. */
   readonly speed?: number | undefined;
+  /** The boards' SSH address, with `%id`. */
+  readonly ssh?: string | undefined;
+  /** The member whose board runs the broker and the monitor. */
+  readonly hub?: string | undefined;
+  /** With a hub: the public release key. */
+  readonly publicKey?: string | undefined;
 }
 
 export const NEW_BOARDS = [
@@ -55,7 +62,6 @@ export const NEW_RADIOS: readonly NewRadio[] = [
 ];
 
 export const LOCAL_BROKER = 'mqtt://localhost:1883';
-const UDP_PORT = 7440;
 /** The UDP address of members that each have a board of their own. */
 export const BOARD_ADDRESS = `%id.local:${UDP_PORT}`;
 
@@ -83,7 +89,7 @@ export function swarmFileText(plan: NewSwarm): string {
 
 swarm: ${inline(swarm)}
 zone: main
-
+${installationLines(plan)}
 # The 32-byte shared key. Keep it secret (mode 0600): anyone who has it can impersonate any member.
 # To read it from an environment variable instead, use { env: ROOST_KEY }.
 key: { file: ./swarm.key }
@@ -91,8 +97,7 @@ key: { file: ./swarm.key }
 ${linkLines(plan)}${accessText(access)}
 
 # The commands that members accept only if they are signed with the key, as Roost's tools do.
-# A repair changes the members without a vote. You can add other commands, such as member or stop.
-signedCommands: [repair]
+${signatureLines(plan)}
 
 # The timing profile of the link: ${TIMING_PROFILES.join(', ')}.
 # To override individual values, use a mapping such as { profile: lan, leaseMs: 3000 }.
@@ -126,20 +131,58 @@ state: ./state
 `;
 }
 
+function installationLines({ ssh, hub }: NewSwarm): string {
+  const login = `
+# Where Roost logs in to each board. %id is replaced with the member's ID. To give one board a
+# different address, add for example ssh: pi@192.168.1.21 to its line.
+ssh: ${JSON.stringify(ssh)}
+`;
+  const services = `
+# The board on which roost flash --all installs the broker and the monitor. Keep it switched on.
+hub: ${hub}
+
+# To send alarms to the URL in notify.url, remove the # from the next line.
+#notify: { urlFile: ./notify.url }
+`;
+  return (ssh === undefined ? '' : login) + (hub === undefined ? '' : services);
+}
+
+function signatureLines({ publicKey }: NewSwarm): string {
+  if (publicKey === undefined)
+    return `# A repair changes the members without a vote. You can add other commands, such as member or stop.
+signedCommands: [repair]`;
+  return `signedCommands: ${flowText(ADMINISTRATIVE_COMMANDS)}
+
+# Boards accept an update over MQTT only if release.key has signed it.
+update: ${flowText({ publicKey })}`;
+}
+
+/** The members that run on a board. */
+export function boardIds({
+  robots,
+  pads,
+  guard,
+}: Pick<NewSwarm, 'robots' | 'pads' | 'guard'>): string[] {
+  const ids = (letter: string, length: number): string[] =>
+    Array.from({ length }, (_, index) => `${letter}${index + 1}`);
+  return [...ids('r', robots), ...ids('p', guard === 'robots' ? 0 : pads)];
+}
+
 /**
  * The time in which the example's robot clears a pad. The file must state it, because leases depend
  * on it.
  */
 const PROGRAM_LEAVE_MS = 900;
 
-function timingLines({ radio, board, speed, robots, guard }: NewSwarm): string {
+function timingLines({ radio, board, speed, robots, guard, hub }: NewSwarm): string {
   if (ownProgramOf(board) && speed !== undefined) {
     const sharers = { robots, passive: guard === 'robots', relayed: false };
     const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
   }
   if (isNetwork(radio) && board === 'turtlebot4') return 'timing: wifi';
-  if (isNetwork(radio) && board !== 'virtual') return `${WIFI}\ntiming: wifi`;
+  if (isNetwork(radio) && (board !== 'virtual' || hub !== undefined))
+    return `${WIFI}\ntiming: wifi`;
   return `timing: ${profileOf(radio)}`;
 }
 
@@ -194,10 +237,11 @@ function isNetwork(radio: NewRadio): radio is 'mqtt' | 'udp' {
 function linkLines(plan: NewSwarm): string {
   const { radio, broker, access, guard } = plan;
   const url = JSON.stringify(broker ?? LOCAL_BROKER);
+  if (plan.hub !== undefined && isNetwork(radio)) return overBrokerAndUdp(plan, url);
   if (radio === 'mqtt')
     return `# The MQTT broker through which members communicate.\nradio: { mqtt: ${url} }\n\n${telemetryLines(url)}`;
   if (radio === 'udp') return broker === null ? overUdp(plan, url) : overBrokerAndUdp(plan, url);
-  const gateway = guard === 'robots' ? 'r1' : 'p1';
+  const gateway = plan.hub ?? (guard === 'robots' ? 'r1' : 'p1');
   return overModules(radio, url, access === null ? null : gateway);
 }
 
@@ -229,7 +273,8 @@ ${telemetryLines(url)}`;
 }
 
 /** Simulated robots run on one machine, where each member needs its own port. */
-export function isOnOneMachine({ board }: Pick<NewSwarm, 'board'>): boolean {
+export function isOnOneMachine({ board, hub }: Pick<NewSwarm, 'board' | 'hub'>): boolean {
+  if (hub !== undefined) return false;
   return board === 'virtual' || ownProgramOf(board) !== null;
 }
 
@@ -240,11 +285,12 @@ function udpNote(plan: NewSwarm): string {
 }
 
 function udpEntry(plan: NewSwarm, indent: string): string {
-  if (!isOnOneMachine(plan)) return `udp: "${BOARD_ADDRESS}"`;
-  const ids = (letter: string, length: number) =>
-    Array.from({ length }, (_, index) => `${letter}${index + 1}`);
-  const members = [...ids('r', plan.robots), ...ids('p', plan.guard === 'robots' ? 0 : plan.pads)];
-  const lines = members.map((id, index) => `${indent}${id}: "127.0.0.1:${UDP_PORT + 1 + index}"`);
+  const host = hostTemplate(plan.ssh ?? '%id.local');
+  if (!isOnOneMachine(plan))
+    return `udp: "${host.includes('%id') ? `${host}:${UDP_PORT}` : BOARD_ADDRESS}"`;
+  const lines = boardIds(plan).map(
+    (id, index) => `${indent}${id}: "127.0.0.1:${UDP_PORT + 1 + index}"`,
+  );
   return ['udp:', ...lines].join('\n');
 }
 

@@ -11,6 +11,7 @@ Existing files are never overwritten. With -c, --mosquitto adds only what is mis
 
 Examples:
   roost init orchard --speed 600
+  roost init --robots 2 --board program --hub p1 --ssh pi@%id.local
   roost init orchard --board typescript
   roost init orchard --radio udp
   roost init orchard --radio udp --broker mqtt://hub.local:1883
@@ -41,6 +42,11 @@ export function addInitCommand(program: Command): void {
       'run simulated robots this many times faster than real time, for example 600 (with a program, all robots except r1 are then simulated)',
       bodySpeed,
     )
+    .option(
+      '--hub <id>',
+      'run a secured broker and the monitor on the board of this member, such as p1',
+    )
+    .option('--ssh <address>', "SSH address of the boards; %id is replaced with the member's ID")
     .option('--broker <url>', 'URL of the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
     .addOption(
       new Option(

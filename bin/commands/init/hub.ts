@@ -1,0 +1,63 @@
+/** What `roost init --hub` checks, adds to the swarm file, and prints. */
+
+import { randomBytes } from 'node:crypto';
+import { hostTemplate, secureBrokerUrl } from '../../../tools/hub/settings.ts';
+import { EXIT, ExitError } from '../../errors.ts';
+import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
+import { secureUrl } from './add-broker.ts';
+import { boardIds, hasBoardFiles, type NewSwarm } from './new-swarm.ts';
+import { ownProgramOf } from './own-program.ts';
+
+export const NOTIFY_FILE = 'notify.url';
+const TOPIC_BYTES = 12;
+
+type HubOptions = Pick<NewSwarm, 'hub' | 'ssh' | 'robots' | 'pads' | 'guard'>;
+
+/** The URL of the hub's broker. `given` is the option --broker. Throws ExitError. */
+export function hubUrl(options: HubOptions, given: string | undefined): string {
+  const { hub = '', ssh = '%id.local' } = options;
+  const ids = boardIds(options);
+  if (!ids.includes(hub))
+    throw new ExitError(
+      `--hub must name a robot or a pad with a controller, but got '${hub}'; use, for example, --hub ${ids.at(-1)}`,
+      EXIT.usage,
+    );
+  if (given === undefined) return secureBrokerUrl(hostTemplate(ssh).replaceAll('%id', hub));
+  if (given.startsWith('mqtts://')) return secureUrl(given);
+  throw new ExitError(
+    "the hub's broker uses TLS; remove --broker, or use --broker mqtts://HOST:8883",
+    EXIT.usage,
+  );
+}
+
+/** Anyone who knows the topic can read the alarms. */
+export function newTopic(): string {
+  return `roost-${randomBytes(TOPIC_BYTES).toString('hex')}`;
+}
+
+export function notifyUrlText(topic: string): string {
+  return `https://ntfy.sh/${topic}?tpl=yes&t={{.title}}&m={{.message}}&p={{.priority}}\n`;
+}
+
+export function hubSteps(
+  swarmFile: string,
+  { board, ssh }: Pick<NewSwarm, 'board' | 'ssh'>,
+  topic: string | null,
+): string {
+  const own = ownProgramOf(board);
+  const subscribe = topic === null ? '' : `subscribe to ${topic} in the ntfy app, and `;
+  return withInvokedCommand(
+    [
+      'Back up this directory, because it holds the keys and passwords.',
+      ...(own ? [`The robots are simulated until you add your code to ${own.motors}.`] : []),
+      ...(hasBoardFiles(board) ? ["Describe each member's wiring in the boards directory."] : []),
+      ...(board === 'turtlebot4'
+        ? [`Enter your poses in ${swarmFile}, and start Nav2 and rosbridge on each robot.`]
+        : []),
+      `To get alarms on your phone, ${subscribe}remove the # before notify in ${swarmFile}.`,
+      'Next, install Roost, the broker and the monitor on the boards:',
+      `  roost flash --all${ssh === undefined ? ' --ssh pi@%id.local' : ''}${onFile(swarmFile)}`,
+      '',
+    ].join('\n'),
+  );
+}
