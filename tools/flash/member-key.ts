@@ -61,7 +61,7 @@ function ownKey(config: SwarmConfig, id: string, env: NodeJS.ProcessEnv): BoardK
       throw configError(
         shownPath(swarms),
         `${id} was revoked`,
-        `if the robot was replaced or recovered, run ${commandFor('join', id, '--readmit --out -')} and flash again`,
+        `if the robot was replaced or recovered, run ${commandFor('join', id, '--readmit --out -')} and flash again; otherwise delete its line`,
       );
     return { text: `${formatKeyFile(memberFile(administrator, member))}\n`, warning: null };
   }

@@ -15,6 +15,8 @@ import { SWARM_FILE } from './etc-files.ts';
 export interface Network {
   /** The identifier of the swarm key, which survives rotations. Null if it cannot be read. */
   readonly namespace: string | null;
+  /** The number of the key in use, which each rotation raises. */
+  readonly keyId?: number;
   /** Members that have one of these in common share a link. */
   readonly links: readonly string[];
   /** With a hub: the broker's URL and the member's credentials. */
@@ -35,6 +37,7 @@ export async function networkOf(id: string, read: ReadEtc): Promise<Network | nu
   const key = parseKeyFile((await named('key', 'file'))?.trim() ?? '');
   return {
     namespace: typeof key === 'string' ? null : Buffer.from(key.ring.namespace).toString('hex'),
+    ...(typeof key !== 'string' && { keyId: key.ring.sendingId }),
     links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport.name, written)),
     ...(valueAt(swarm, ['hub']) !== undefined && {
       hubAccess: [
@@ -57,6 +60,13 @@ export function separations(one: Network | null, other: Network | null): Separat
   const hasNewAccess = other.hubAccess !== undefined && other.hubAccess !== one.hubAccess;
   if (hasNewAccess || !one.links.some((link) => other.links.includes(link))) found.push('link');
   return found;
+}
+
+/** Whether the key of `installed` has been rotated since `wanted` was copied. */
+export function hasNewerKey(installed: Network | null, wanted: Network | null): boolean {
+  return (
+    installed?.namespace === wanted?.namespace && (installed?.keyId ?? 0) > (wanted?.keyId ?? 0)
+  );
 }
 
 function parsed(text: string): unknown {

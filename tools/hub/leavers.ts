@@ -6,7 +6,9 @@
 
 import { existsSync } from 'node:fs';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
-import { allRobots } from '../../src/protocol/index.ts';
+import { loadKeyFile } from '../../firmware/member/index.ts';
+import { allRobots, memberOf } from '../../src/protocol/index.ts';
+import { stillRevoked } from '../keys/administrator.ts';
 import { GATHER_MS } from '../members/ask-leader.ts';
 import { POLL_INTERVAL_MS, REAL_TIME } from '../members/zone-clock.ts';
 import type { ZoneConnection } from '../members/zone-connection.ts';
@@ -25,6 +27,11 @@ export function deletedMembers({ roster }: SwarmConfig): string[] {
 
 export function leavers(config: SwarmConfig): string[] {
   return deletedMembers(config).filter((id) => existsSync(passwordPath(config, id)));
+}
+
+/** A member that `roost revoke` has excluded is not trusted even during its removal. */
+export function isRevoked(config: SwarmConfig, id: string): boolean {
+  return stillRevoked(loadKeyFile(config), config.roster).includes(memberOf(config.roster, id)!);
 }
 
 export interface Departures {

@@ -29,6 +29,7 @@ import { alignColumns } from '../../../src/runtime/format.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
+import { usesHub } from '../../../tools/hub/settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { chargingRows } from './charging-rows.ts';
 import { zonesSummary } from './zones-summary.ts';
@@ -174,6 +175,7 @@ function summary(config: SwarmConfig): string {
     ...chargingRows(config),
     ...radioRows(config),
     ['telemetry', telemetry === null ? 'none' : telemetryText(telemetry)],
+    ...hubRows(config),
     ...signedRows(config),
     ...brokerRows(config),
     ...notifyRows(config),
@@ -278,6 +280,14 @@ function radioRows({ links, relays, boards }: SwarmConfig): [name: string, text:
     plugs.length === 0 ? '' : `, but smart plugs (${plugs.join(', ')}) need their broker`;
   const text = `every frame is sent on all ${links.length} links, and one working link is enough${except}`;
   return [...rows, ['redundancy', text]];
+}
+
+function hubRows(config: SwarmConfig): [string, string][] {
+  if (config.hub === undefined) return [];
+  const text = usesHub(config)
+    ? `${config.hub} runs the broker and the monitor`
+    : `${config.hub}, once the whole swarm has been flashed`;
+  return [['hub', text]];
 }
 
 function telemetryText({

@@ -21,7 +21,7 @@ import {
   installMosquitto,
   removeBroker,
 } from '../../../tools/hub/broker-service.ts';
-import { deletedMembers, leavers } from '../../../tools/hub/leavers.ts';
+import { deletedMembers, isRevoked, leavers } from '../../../tools/hub/leavers.ts';
 import { hubMonitor } from '../../../tools/hub/monitor.ts';
 import { type Move, planMove } from '../../../tools/hub/move.ts';
 import { type NewSecrets, renewHubCertificates } from '../../../tools/hub/secrets.ts';
@@ -182,7 +182,9 @@ export async function setUpHub(plan: HubPlan, newcomers: readonly SurveyedBoard[
 function leavingAccounts({ zones, facts, lockedOut }: HubPlan): string[] {
   return zones
     .flatMap((zone) =>
-      leavers(zone).filter((id) => facts.accounts === null || hasAccount(facts, zone, id)),
+      leavers(zone)
+        .filter((id) => !isRevoked(zone, id))
+        .filter((id) => facts.accounts === null || hasAccount(facts, zone, id)),
     )
     .filter((id) => !lockedOut.includes(id));
 }

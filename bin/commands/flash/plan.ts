@@ -9,7 +9,7 @@ import { flashBoard } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readInstalled } from '../../../tools/flash/installed-board.ts';
-import { networkOf, separations } from '../../../tools/flash/network.ts';
+import { hasNewerKey, networkOf, separations } from '../../../tools/flash/network.ts';
 import type { ReleaseSource } from '../../../tools/flash/release-source.ts';
 import type { FlashCommand } from './command.ts';
 
@@ -29,14 +29,18 @@ export async function planBoards(
     const { id, shell, facts } = board;
     const etc = request.etcFor(id, keptFor(facts, id));
     const release = await request.packages.of(facts.arch as Manifest['arch']);
-    const moves = separations(
-      await networkOf(id, (path) => readInstalled(shell, path)),
-      await networkOf(
-        id,
-        async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
-      ),
+    const installed = await networkOf(id, (path) => readInstalled(shell, path));
+    const wanted = await networkOf(
+      id,
+      async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
     );
-    const own = boardChanges(facts, etc, release.id, moves);
+    // Such a folder would give a removed robot its account back.
+    if (etc.zones[0]!.hub !== undefined && hasNewerKey(installed, wanted))
+      throw new FlashError(
+        'refused',
+        `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md. No board was changed`,
+      );
+    const own = boardChanges(facts, etc, release.id, separations(installed, wanted));
     if (own.length > 0) await rehearse(request, board, etc);
     changes.set(id, own);
   }

@@ -65,6 +65,10 @@ export async function changeKey(options: RotateOptions, revoke: readonly string[
     const end = await distribute(administrator, config, notAwaited, options);
     report(end, administrator, options);
   });
+  if (config.hub !== undefined && revoke.length > 0)
+    say(
+      `to revoke the broker account too, delete ${revoke.join(', ')} from the swarm file, and run: roost flash --all`,
+    );
 }
 
 /**
