@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { shellWord } from '../../firmware/index.ts';
 
-interface SshTarget {
+export interface SshTarget {
   /** `user@host`, `host`, or a name of ~/.ssh/config. */
   readonly host: string;
   /** Relative to the remote home folder, unless it begins with a slash. */
@@ -17,7 +17,7 @@ interface SshTarget {
 }
 
 /** The default remote path of a key. */
-const DEFAULT_PATH = 'swarm.key';
+export const DEFAULT_PATH = 'swarm.key';
 
 export type SshEnd =
   | { readonly end: 'written' }

@@ -1,7 +1,9 @@
 /** `roost doctor --report FILE`: writes an archive for a bug report, about this machine or a board. */
 
-import { accessSync, constants, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { accessSync, constants, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { loadSwarm, resolveMemberId, sshAddressOf } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
 import { installation } from '../../../tools/doctor/board/installed.ts';
 import { installedSource } from '../../../tools/doctor/report/installed-source.ts';
 import { runLocally, runOn } from '../../../tools/doctor/report/machine.ts';
@@ -16,11 +18,12 @@ import { diagnose, type Options, printRows, swarmFileOf } from './action.ts';
 interface ReportOptions extends Options {
   readonly report?: string;
   readonly ssh?: string;
+  readonly here?: boolean;
 }
 
 /** Failed checks do not change the exit code, because they are what a report is for. */
 export async function run(options: ReportOptions): Promise<void> {
-  const { report: path, ssh } = options;
+  const { report: path, ssh = defaultAddress(options) } = options;
   if (!path)
     throw new ExitError(
       'specify the file to write, for example: --report report.tar.gz',
@@ -41,6 +44,21 @@ export async function run(options: ReportOptions): Promise<void> {
   say(
     `wrote ${path} without keys, passwords and tokens. It contains hostnames and your program's output, so read it before you share it`,
   );
+}
+
+/** A board has a copy of the swarm file, including the addresses, but reports on itself. */
+function defaultAddress(options: ReportOptions): string | undefined {
+  const { as, here, set } = options;
+  const file = swarmFileOf(options);
+  if (!as || here || file === null || existsSync(installation().swarmFile)) return undefined;
+  try {
+    const id = resolveMemberId(file, as, set);
+    return sshAddressOf(loadSwarm(file, { set, member: id }), id) ?? undefined;
+  } catch (error) {
+    // The local report describes the invalid file.
+    if (error instanceof ConfigError) return undefined;
+    throw error;
+  }
 }
 
 async function reportHere(options: Options): Promise<Report> {

@@ -19,6 +19,7 @@ import {
   resolveMemberId,
   secretText,
   shownPath,
+  sshAddressOf,
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
@@ -34,7 +35,12 @@ import {
 } from '../../../tools/keys/administrator.ts';
 import { masterPathBeside } from '../../../tools/keys/master.ts';
 import { requirePerMemberKeys } from '../../../tools/keys/shared-key.ts';
-import { parseSshTarget, writeBySsh } from '../../../tools/keys/ssh.ts';
+import {
+  DEFAULT_PATH,
+  parseSshTarget,
+  type SshTarget,
+  writeBySsh,
+} from '../../../tools/keys/ssh.ts';
 import { loadRunningSwarm } from '../../../tools/members/ask-swarm.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
@@ -49,6 +55,7 @@ interface JoinOptions {
   readonly out?: string;
   /** user@host[:path]. */
   readonly ssh?: string;
+  readonly qr?: boolean;
   readonly master?: string;
   readonly force?: boolean;
   /** Readmits a revoked member. */
@@ -67,7 +74,7 @@ export async function run(typed: JoinOptions): Promise<void> {
   if (options.id === undefined) throw usage('a member ID is required: roost join ID');
   if (options.out !== undefined && options.ssh !== undefined)
     throw usage('--out and --ssh cannot be used together');
-  const target = options.ssh === undefined ? null : parseSshTarget(options.ssh);
+  const target = targetOf(config, options.id, options);
   if (options.ssh !== undefined && target === null)
     throw usage(
       `'${options.ssh}' is not a valid SSH address; use --ssh user@host or --ssh user@host:path`,
@@ -82,6 +89,16 @@ export async function run(typed: JoinOptions): Promise<void> {
   if (target !== null) await send(target, line, options);
   else if (options.out !== undefined) await write(options.out, line, options);
   else await show(options.id, line);
+}
+
+function targetOf(
+  config: SwarmConfig,
+  id: string,
+  { ssh, out, qr }: JoinOptions,
+): SshTarget | null {
+  if (ssh !== undefined) return parseSshTarget(ssh.replaceAll('%id', id));
+  const host = out !== undefined || qr ? null : sshAddressOf(config, id);
+  return host === null ? null : { host, path: DEFAULT_PATH };
 }
 
 function usage(message: string): ExitError {
@@ -172,12 +189,15 @@ async function writeSecret(path: string, text: string, force: boolean): Promise<
 }
 
 async function send(
-  target: { readonly host: string; readonly path: string },
+  target: SshTarget,
   line: string,
   { force = false }: JoinOptions,
 ): Promise<void> {
   const there = `${target.host}:${target.path}`;
-  const result = await writeBySsh(target, `${line}\n`, { force });
+  const result = await writeBySsh(target, `${line}\n`, {
+    force,
+    program: process.env.ROOST_SSH || 'ssh',
+  });
   switch (result.end) {
     case 'written':
       process.stderr.write(`roost: wrote ${there}, mode 0600\n`);
