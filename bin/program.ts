@@ -39,6 +39,7 @@ import { addTopCommand } from './commands/top/options.ts';
 import { addUpCommand } from './commands/up/options.ts';
 import { addUpdateVerifyCommand } from './commands/update-verify/options.ts';
 import { manualFolder } from './manual.ts';
+import { type Invocation, setInvocation } from './terminal/advice.ts';
 import { withInvokedCommand } from './terminal/shell.ts';
 
 /** Grouped and ordered as the help lists them. */
@@ -87,6 +88,7 @@ const COMMANDS: Readonly<Record<string, readonly ((program: Command) => void)[]>
 };
 
 export function buildProgram(): Command {
+  setInvocation({});
   const program = new Command('roost')
     .description('Roost lets a swarm of robots share charging pads safely.')
     .version(version, '-v, --version', 'print the version')
@@ -98,6 +100,7 @@ export function buildProgram(): Command {
     .helpOption('-h, --help', 'print this help')
     .addHelpText('after', helpFooter)
     .exitOverride()
+    .hook('preAction', (_, command) => setInvocation(invocationOf(command)))
     .configureOutput({
       writeOut: (text) => process.stdout.write(withInvokedCommand(text)),
       writeErr: (text) => process.stderr.write(withInvokedCommand(text)),
@@ -119,6 +122,15 @@ export function buildProgram(): Command {
     command.showHelpAfterError(`For usage, run: roost help ${command.name()}`);
   }
   return program.showHelpAfterError('For usage, run: roost help');
+}
+
+/** These run on the owner's computer, like the commands that they advise. */
+const ADVISING_COMMANDS = ['flash', 'doctor', 'member', 'join'];
+
+function invocationOf(command: Command): Invocation {
+  if (!ADVISING_COMMANDS.includes(command.name())) return {};
+  const { config, set } = command.opts<Invocation>();
+  return { config, set: set?.filter((one) => withoutSecrets(one) === one) };
 }
 
 function helpFooter(): string {

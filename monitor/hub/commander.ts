@@ -147,7 +147,7 @@ export class Commander {
 function outdatedText(id: string, { verb }: MemberCommand, view: SwarmView): string {
   const via = memberOf(view, id)?.via;
   const subject = via && via !== id ? `${id} or its gateway ${via}` : id;
-  return `${subject} runs an older release of Roost that has no ${verb} command; update it with roost flash`;
+  return `${subject} runs an older release of Roost that has no ${verb} command; update it with roost flash --all`;
 }
 
 const sendUnsigned: CommandSender = ({ payload }, exchange) => exchange(payload);

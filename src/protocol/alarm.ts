@@ -3,7 +3,8 @@
  * docs/run/alarms.md are derived from these records.
  *
  * Automations rely on the codes, so a code is never renamed or reused. The texts may change. In
- * them, `{id}` is the member, and `{pad}` is the pad that the alarm is about.
+ * them, `{id}` is the member, and `{pad}` is the pad that the alarm is about. Commands use
+ * `{padId}`.
  */
 
 export interface AlarmRecord {
@@ -28,7 +29,7 @@ const LOST_STATE = {
   see: 'run/troubleshooting.md#a-lost-disk',
 } as const;
 const LOST_LINK = {
-  fix: 'Run `roost doctor` on an affected member to test each link.',
+  fix: 'Run `sudo roost doctor` on an affected member to test each link.',
   see: 'run/redundancy.md#when-a-link-is-lost',
 } as const;
 const CHECK_LOG = 'Check {id} and its log.';
@@ -105,7 +106,7 @@ const SWARM = {
   'wire-version-mismatch': {
     ...DETAILED_WARNING,
     text: '{id} is receiving frames from an incompatible release',
-    fix: 'Install the same release on all members with `roost flash`.',
+    fix: 'Install the same release on all members with `roost flash --all`.',
     see: 'inside/wire.md#versions',
   },
   'link-down': {
@@ -126,14 +127,14 @@ const ROBOT = {
     severity: 'critical',
     text: '{id} has a critically low battery',
     details:
-      'It parks below `criticalBelow`. If it is waiting, `roost release` frees a pad. After a failed turn, `roost charge` retries immediately. After a hold, run `roost resume`.',
+      'It parks below `criticalBelow`. If it is waiting, `roost release {padId}` frees a pad. After a failed turn, `roost charge {id}` retries immediately. After a hold, run `roost resume {id}`.',
     fix: 'Charge {id} by hand if it does not get a pad soon.',
   },
   'no-charge': {
     ...WARNING,
     text: '{id} got no charge on {pad}',
     details:
-      'The robot saw neither current nor a gain. It avoids that pad for up to half an hour, or 12 hours while another works. `roost charge` retries immediately.',
+      'The robot saw neither current nor a gain. It avoids that pad for up to half an hour, or 12 hours while another works. `roost charge {id}` retries immediately.',
     fix: 'Check the contacts, fuse and charger of {pad}, and the contacts of {id}.',
     see: 'run/batteries.md#when-charging-stops',
   },
@@ -211,7 +212,7 @@ const ROBOT = {
     severity: 'critical',
     text: '{id} started on hold at {pad}, and blocks it without charging',
     details: 'A robot on hold never drives off by itself after a restart.',
-    fix: 'Carry {id} off {pad}, and run `roost release` with the ID of the pad. If it is safe for {id} to drive, you can instead run `roost resume {id}`, or `roost release {id}` to keep the hold.',
+    fix: 'Carry {id} off {pad}, and run `roost release {padId}`. If it is safe for {id} to drive, you can instead run `roost resume {id}`, or `roost release {id}` to keep the hold.',
   },
   'docked-out-of-turn': {
     ...WARNING,
@@ -262,7 +263,7 @@ const PAD = {
     isSummary: true,
     text: 'A robot stopped responding while docked, and may still be on {pad}',
     details: 'For a pad without a controller, the leader reports this.',
-    fix: 'Switch that robot on. Or move it off {pad}, and run `roost release` with the ID of the pad.',
+    fix: 'Switch that robot on. Or move it off {pad}, and run `roost release {padId}`.',
     see: 'run/supervision.md#a-robot-that-never-left',
   },
   'robot-not-docked': {
@@ -469,6 +470,7 @@ function plainText(template: string, id: string, pad: string | undefined): strin
   const padName = pad === undefined ? 'a pad' : `pad ${pad}`;
   return template
     .replaceAll('**', '')
+    .replaceAll(' {padId}`', pad === undefined ? ' PAD` with the ID of the pad' : ` ${pad}\``)
     .replace(/`([^`]*)`/g, (_, code: string) => (code.includes(' ') ? `"${code}"` : code))
     .replace(/\{id\}|\{pad\}/g, (name) => (name === '{id}' ? id : padName));
 }

@@ -34,7 +34,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'not-a-member': () => ({
     label: 'not a member',
-    hint: 'Pads admit only members. Add this robot with "roost flash --all" or "roost member add".',
+    hint: 'Pads admit only members. Add this robot with "roost flash --all" or "roost up".',
     needsAction: true,
   }),
   'pad-starting': (pad) => ({

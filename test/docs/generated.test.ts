@@ -51,7 +51,7 @@ test('the tables of alarms show the record of each code', async () => {
         .filter(Boolean)
         .join(' ');
       const id = group === 'pad' ? 'p1' : 'r3';
-      return `| \`${code}\` | ${severity} | ${words.replaceAll('{id}', id).replaceAll('{pad}', 'p1')} |`;
+      return `| \`${code}\` | ${severity} | ${words.replaceAll('{id}', id).replaceAll(/\{pad(Id)?\}/g, 'p1')} |`;
     });
     return [group, ['| Code | Severity | Meaning and fix |', '| --- | --- | --- |', ...rows]];
   });

@@ -11,7 +11,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { commandFor } from '../../firmware/index.ts';
+import { commandFor, quoted } from '../../firmware/index.ts';
 import { listedPads, listedRobots, type Roster } from '../../src/protocol/index.ts';
 import { type BoardLock, lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
@@ -174,7 +174,7 @@ function unsettled(
   return new FlashError(
     'time-out',
     `${shell.shown}: ${what}; check the swarm with roost top, and roll back ${id} if the update is the cause: ` +
-      commandFor('flash', id, `--rollback --ssh ${shell.shown}`),
+      commandFor('flash', id, `--rollback --ssh ${quoted(shell.shown)}`),
   );
 }
 

@@ -103,7 +103,7 @@ async function awaitRestart(guard: Guard, { shell, id, waitMs }: RollBackRequest
       throw new FlashError(
         'time-out',
         `${shell.shown}: ${id} was rolled back to ${facts.current?.release ?? 'an empty installation'}, but did not start within ` +
-          `${Math.round(waitMs / 1000)} s; check its log: ${shell.manualCommand(`journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
+          `${Math.round(waitMs / 1000)} s; check its log: ${shell.manualCommand(`sudo journalctl -u roost-${facts.role ?? 'robot'} -n 50`)}`,
       );
     await sleep(ASK_EVERY_MS);
   }

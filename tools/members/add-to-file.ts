@@ -274,7 +274,7 @@ function loadEdited(
   const draft = `${file}.${randomUUID().slice(0, 8)}.next`;
   try {
     writeFileSync(draft, text, { mode: 0o600 });
-    return loadZones(draft);
+    return loadZones(draft).map((zone) => ({ ...zone, file }));
   } catch (error) {
     if (!(error instanceof ConfigError)) throw unwritable(path, error);
     const where = `${path} is unchanged, because it would be invalid with ${id}`;

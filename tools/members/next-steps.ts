@@ -1,11 +1,13 @@
 /** The commands that put a new robot or pad to work once it is in the swarm file. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { keyPath, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
+import { keyPath, readZones, type SwarmConfig, shownPath } from '../../firmware/config/index.ts';
 import { commandFor, onFile, quoted } from '../../firmware/index.ts';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
 import { memberOf, padOf } from '../../src/protocol/index.ts';
 import { udpAddresses } from '../doctor/udp-port.ts';
+import { flashingOrder } from '../flash/flash-all.ts';
+import { knownAddress } from '../flash/ssh/known-address.ts';
 
 export interface Step {
   readonly why: string;
@@ -31,6 +33,7 @@ interface Situation {
 export function nextSteps(situation: Situation): NextSteps {
   const { config, id, changesTiming } = situation;
   const pad = padOf(config.roster, memberOf(config.roster, id)!);
+  if (config.hub !== undefined) return { steps: hubSteps(situation, pad), notes: [] };
   const start = pad === null ? robotSteps(situation) : padSteps(situation, pad);
   const gateway = config.telemetry?.gateway ?? null;
   const notes = [
@@ -45,6 +48,17 @@ export function nextSteps(situation: Situation): NextSteps {
         ]),
   ];
   return { steps: [...brokerSteps(situation, pad), ...start], notes };
+}
+
+function hubSteps({ path, config, id }: Situation, pad: number | null): Step[] {
+  const commands = [flashAllCommand(config, path)];
+  if (!hasProcess(config, pad)) return [{ why: 'Flash all members.', commands }];
+  const address = knownAddress(config, id);
+  const first =
+    address === null
+      ? `Add "ssh: pi@${id}.local" to the entry of ${id}, with your login and hostname`
+      : `Switch on the board at ${address}`;
+  return [{ why: `${first}. Then install ${id} with its key and broker account.`, commands }];
 }
 
 function hasProcess({ roster }: SwarmConfig, pad: number | null): boolean {
@@ -76,13 +90,16 @@ function robotSteps(situation: Situation): Step[] {
   const { path, config, id, changesTiming } = situation;
   const add = commandFor('member add', id, onFile(path));
   const start: Step = changesTiming
-    ? { why: `Adding ${id} changes the timing, so flash all members.`, commands: [flashAll(path)] }
+    ? {
+        why: `Adding ${id} changes the timing, so flash all members.`,
+        commands: [flashAll(situation)],
+      }
     : startStep(situation);
   const why = `Only if you started ${id} without roost flash or roost up, add it to the running swarm.`;
   if (config.telemetry !== null) return [start, { why, commands: [add] }];
   const telemetry: Step = {
     why: 'Commands require telemetry, which is disabled. Add telemetry: { mqtt: URL } to the swarm file, and flash or restart all members.',
-    commands: [isOnLoopback(situation) ? `roost up${onFile(path)}` : flashAll(path)],
+    commands: [isOnLoopback(situation) ? `roost up${onFile(path)}` : flashAll(situation)],
   };
   return [telemetry, { why, commands: [add] }];
 }
@@ -92,7 +109,9 @@ function startStep(situation: Situation): Step {
   const { path, config, id } = situation;
   const here = startHere(situation, 'robot');
   const host = udpAddresses(config).get(id)?.host;
-  const flash = (at: string) => commandFor('flash', id, `--ssh pi@${at}${onFile(path)}`);
+  const isKnown = knownAddress(config, id) !== null;
+  const flash = (at: string) =>
+    commandFor('flash', id, `${isKnown ? '' : `--ssh pi@${at}`}${onFile(path)}`);
   if (host === undefined) {
     const why = `Flash ${id}, which also installs its key, or start it on this machine.`;
     return { why, commands: [flash(`${id}.local`), here] };
@@ -119,7 +138,7 @@ function padSteps(situation: Situation, pad: number): Step[] {
       why: hasController
         ? `Flash all members, which also installs the key on ${id}, or restart them on this machine. They keep their state.`
         : `Flash or restart all members. They keep their state, and ${id} has no controller to start.`,
-      commands: [flashAll(path), ...(here === null ? [] : [here])],
+      commands: [flashAll(situation), ...(here === null ? [] : [here])],
     },
   ];
 }
@@ -135,8 +154,19 @@ function padNotes({ config, id }: Situation, pad: number): string[] {
   ];
 }
 
-function flashAll(path: string): string {
-  return `roost flash --all --ssh pi@%id.local${onFile(path)}`;
+function flashAll({ path, config }: Situation): string {
+  const isAnyKnown = flashingOrder(config.roster, []).some((id) => knownAddress(config, id));
+  // A guessed --ssh would override the known addresses.
+  return flashAllCommand(config, path, isAnyKnown ? '' : ' --ssh pi@%id.local');
+}
+
+export function flashAllCommand(
+  { file, zone }: SwarmConfig,
+  path = 'swarm.yaml',
+  method = '',
+): string {
+  const selection = readZones(file).zones.length > 1 ? ` --set zone=${zone}` : '';
+  return `roost flash --all${method}${onFile(path)}${selection}`;
 }
 
 /** A member with a key file of its own needs that file first. */

@@ -42,9 +42,12 @@ export function addFlashCommand(program: Command): void {
     .option('--no-monitor', 'stop running the monitor on this board')
     .option(
       '--host <name>',
-      'with --sd: hostname (default: the .local name in radio.udp, or the ID)',
+      'with --sd: hostname (default: from the ssh or radio.udp setting, or the ID)',
     )
-    .option('--user <name>', 'with --sd: login user to create', 'roost-admin')
+    .option(
+      '--user <name>',
+      'with --sd: login user to create (default: from the ssh setting, or roost-admin)',
+    )
     .option(
       '--ssh-key <file>',
       'with --sd: SSH public key to authorize (default: your key in ~/.ssh)',

@@ -243,7 +243,7 @@ function checkOptions({ id, all, abort, status, rollback, monitor }: FlashComman
   const odd = [status && '--status', rollback && '--rollback', monitor && '--monitor'].find(
     Boolean,
   );
-  if (odd) throw usage(`${odd} requires shell access to the board; use --ssh instead of --ota`);
+  if (odd) throw usage(`${odd} requires shell access to the board; omit --ota to use SSH`);
 }
 
 function ownerOf(config: SwarmConfig, id: string) {

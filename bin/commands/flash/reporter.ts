@@ -1,5 +1,7 @@
 /** Progress of `roost flash`, on stderr: log lines, and a progress bar on a terminal. */
 
+import { withInvokedCommand } from '../../terminal/shell.ts';
+
 export interface FlashReporter {
   log(line: string): void;
   warn(line: string): void;
@@ -17,7 +19,8 @@ export function createFlashReporter(stream: NodeJS.WriteStream = process.stderr)
   };
   const line = (text: string): void => {
     clear();
-    stream.write(`roost: ${text}\n`);
+    // Indented lines quote a file or a board's output.
+    stream.write(`roost: ${text.startsWith(' ') ? text : withInvokedCommand(text)}\n`);
   };
   return {
     log: line,

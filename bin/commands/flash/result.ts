@@ -3,6 +3,7 @@
 import { errorMessage } from '../../../src/runtime/format.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { withInvokedOptions } from '../../terminal/advice.ts';
 import { withInvokedCommand } from '../../terminal/shell.ts';
 import type { FlashCommand } from './command.ts';
 import type { Interruption } from './interruption.ts';
@@ -42,7 +43,13 @@ export async function runAndReport(
 function failure(id: string | undefined, error: unknown): FlashResult {
   const verdict = error instanceof FlashError ? error.kind : 'refused';
   const details = error instanceof FlashError ? error.details : {};
-  return { schemaVersion: 1, id: id ?? null, verdict, error: errorMessage(error), ...details };
+  return {
+    schemaVersion: 1,
+    id: id ?? null,
+    verdict,
+    error: withInvokedOptions(errorMessage(error)),
+    ...details,
+  };
 }
 
 function print(document: FlashResult): void {

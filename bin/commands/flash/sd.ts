@@ -11,18 +11,21 @@ import {
   MAX_SECRET_BYTES,
   readableText,
   readBytes,
+  type SwarmConfig,
   shownPath,
+  sshAddressOf,
 } from '../../../firmware/config/index.ts';
 import { commandFor } from '../../../firmware/index.ts';
 import { formatBytes } from '../../../src/runtime/format.ts';
 import type { Etc } from '../../../tools/flash/etc-files.ts';
-import { hostnameProblem, mdnsHostname } from '../../../tools/flash/host-names.ts';
+import { hostnameProblem } from '../../../tools/flash/host-names.ts';
 import { monitorLines, NEW_MONITOR_OPTIONS } from '../../../tools/flash/monitor-address.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { describeProgram, planProgram } from '../../../tools/flash/program/transfer.ts';
 import { type Card, readCard } from '../../../tools/flash/sd/card.ts';
 import { cardPackage } from '../../../tools/flash/sd/card-package.ts';
 import type { CardRequest } from '../../../tools/flash/sd/card-request.ts';
+import { cardAddress, defaultLogin, reachesCard } from '../../../tools/flash/sd/login.ts';
 import { bytesOf, type CardPlan, planCard } from '../../../tools/flash/sd/plan.ts';
 import { reportOf } from '../../../tools/flash/sd/report.ts';
 import {
@@ -34,7 +37,13 @@ import {
 } from '../../../tools/flash/sd/settings.ts';
 import { checkSsid, countryOf, type Wifi, wifiOf } from '../../../tools/flash/sd/wifi.ts';
 import { checkFreeSpace, writeCard } from '../../../tools/flash/sd/write-card.ts';
+import {
+  isIdentical,
+  knownAddress,
+  rememberAddress,
+} from '../../../tools/flash/ssh/known-address.ts';
 import { etcTar } from '../../../tools/flash/tar-stream.ts';
+import { flashAllCommand } from '../../../tools/members/next-steps.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
@@ -83,6 +92,12 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   const misnamed = hostnameProblem(etc, settings.host);
   if (misnamed !== null)
     reporter.warn(`${misnamed}; change radio.udp or --host so that they match`);
+  const zone = etc.zones[0]!;
+  const address = sshAddressOf(zone, id);
+  if (address !== null && !reachesCard(address, settings))
+    reporter.warn(
+      `the SSH address ${address} may not reach this card; set "ssh: ${cardAddress(settings)}" for ${id} in ${command.config}`,
+    );
   for (const moved of etc.moved) reporter.log(moved);
   const isDry = command.dryRun === true;
   reportNotes([etc.program], isDry, reporter);
@@ -90,7 +105,9 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
-    new DeploymentBase({ command, reporter, signal }, etc.zones[0]!).recordEtc(etc);
+    new DeploymentBase({ command, reporter, signal }, zone).recordEtc(etc);
+    if (!reachesCard(knownAddress(zone, id), settings))
+      rememberAddress(zone, id, cardAddress(settings));
     const size = formatBytes(bytesOf(plan));
     reporter.log(`wrote and verified ${plan.files.length} files (${size})`);
     const config = plan.files.find(({ path }) => path === 'config.txt');
@@ -98,7 +115,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
     if (command.monitor)
       for (const line of monitorLines(null, NEW_MONITOR_OPTIONS)) reporter.log(line);
   }
-  const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings);
+  const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings, zone);
   return { ...documentOf(card, plan, request, isDry), program: program.version, text };
 }
 
@@ -113,7 +130,7 @@ function checkOptions(command: FlashCommand): void {
     );
   if (command.rollback)
     throw usage(
-      '--rollback cannot be used with --sd; roll back a running board with roost flash ID --ssh ADDRESS --rollback',
+      `--rollback cannot be used with --sd; roll back a running board with ${commandFor('flash', command.id ?? 'ID', '--rollback')}`,
     );
   const wifiOnly = [
     ['--country', command.country],
@@ -128,10 +145,11 @@ function checkOptions(command: FlashCommand): void {
     );
 }
 
-async function settingsOf(command: FlashCommand, { id, udp }: Etc): Promise<CardSettings> {
+async function settingsOf(command: FlashCommand, { id, udp, zones }: Etc): Promise<CardSettings> {
+  const login = defaultLogin(id, sshAddressOf(zones[0]!, id), udp?.host);
   return {
-    host: checkHost(command.host ?? (mdnsHostname(udp?.host) ?? id).replaceAll('_', '-')),
-    user: checkUser(command.user ?? 'roost-admin'),
+    host: checkHost(command.host ?? login.host),
+    user: checkUser(command.user ?? login.user),
     sshKeys: readSshKeys(command.sshKey ?? null),
     wifi: await wifiFrom(command),
     timeZone: ownTimeZone(),
@@ -181,8 +199,17 @@ function nextSteps(
   { folder, os }: Card,
   plan: CardPlan,
   id: string,
-  { host, user, wifi }: CardSettings,
+  settings: CardSettings,
+  zone: SwarmConfig,
 ): string {
+  const { wifi } = settings;
+  const ssh = reachesCard(sshAddressOf(zone, id), settings)
+    ? ''
+    : ` --ssh ${cardAddress(settings)}`;
+  const last =
+    zone.hub === undefined || isIdentical(zone, id)
+      ? `Check the result: ${commandFor('flash', id, `--status${ssh}`)}`
+      : `When all boards are on, install the broker and its accounts: ${flashAllCommand(zone)}`;
   const network =
     wifi === null
       ? 'with a network cable connected'
@@ -194,7 +221,7 @@ function nextSteps(
   return `${keptText(plan)}The card is ready for ${id}. Keep it safe: until the first boot, anyone who reads it can copy the key of ${id}.
   1. Eject the card and insert it into the board. Power up the board ${network}.
   2. Wait ${minutes}.
-  3. Check the result: ${commandFor('flash', id, `--status --ssh ${user}@${host}.local`)}
+  3. ${last}
 If the board does not respond, put the card back into this computer and run: ${commandFor('flash', id, `--status --sd ${quoted(shownPath(folder))}`)}`;
 }
 

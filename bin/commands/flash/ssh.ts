@@ -1,9 +1,12 @@
 /** `roost flash ID` over SSH: flashes one board, or the whole swarm with --all. */
 
-import { loadSwarm, loadZones, sshAddressOf } from '../../../firmware/config/index.ts';
+import { loadZones, type SwarmConfig, sshAddressOf } from '../../../firmware/config/index.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
+import { rememberAddress, zoneWith } from '../../../tools/flash/ssh/known-address.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { setFlashMethod } from '../../terminal/advice.ts';
+import { quoted } from '../../terminal/shell.ts';
 import type { FlashCommand } from './command.ts';
 import { flashOne, idOf } from './one-board.ts';
 import { addressOf, openShell } from './open-shell.ts';
@@ -16,22 +19,35 @@ export async function run(command: FlashCommand): Promise<void> {
       `--all requires %id in the SSH address, but got ${ssh}; use, for example, --ssh pi@%id.local`,
       EXIT.usage,
     );
+  if (ssh !== undefined)
+    setFlashMethod({
+      option: `--ssh ${quoted(ssh)}`,
+      id: namesMembers(ssh) ? undefined : command.id,
+    });
   if (all) await (await import('./all.ts')).run(command);
   else await flashOne(command, (id, signal) => openShell(command, id, signal));
+  if (ssh === undefined || command.dryRun || command.status || command.rollback) return;
+  for (const { zone, id } of targetsOf(command)) rememberAddress(zone, id, ssh);
 }
 
-function targetsOf(command: FlashCommand): string[] {
+function targetsOf(command: FlashCommand): { zone: SwarmConfig; id: string }[] {
   const { all, config, set, without = [] } = command;
-  return all ? flashingOrder(loadSwarm(config, { set }).roster, without) : [idOf(command)];
+  if (all)
+    return loadZones(config, { set }).flatMap((zone) =>
+      flashingOrder(zone.roster, without).map((id) => ({ zone, id })),
+    );
+  const id = idOf(command);
+  return [{ zone: zoneWith(config, set, id), id }];
 }
 
 /** Every board to be reached needs an address that no other member has. */
 function checkAddresses(command: FlashCommand): void {
-  const { config, set, without = [] } = command;
-  const targets = targetsOf(command).map((id) => ({ id, address: addressOf(command, id) }));
-  const listed = loadZones(config, { set }).flatMap((zone) =>
-    flashingOrder(zone.roster, without).map((id) => ({ id, address: sshAddressOf(zone, id) })),
-  );
+  const { config } = command;
+  const targets = targetsOf(command).map(({ id }) => ({ id, address: addressOf(command, id) }));
+  const listed = targetsOf({ ...command, all: true }).map(({ zone, id }) => ({
+    id,
+    address: sshAddressOf(zone, id),
+  }));
   for (const { id, address } of targets) {
     const other = [...targets, ...listed].find((one) => one.id !== id && one.address === address);
     if (other !== undefined)

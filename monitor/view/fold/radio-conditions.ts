@@ -33,7 +33,7 @@ export function unansweredRobot(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   return {
     ...about(robot, zone),
     text: `${id} is online, but its requests for a pad get no answer over the radio`,
-    mend: `Check the radio and the antenna of ${id}, and whether it is in range. Run "roost doctor" on ${id} and on another member.`,
+    mend: `Check the radio and the antenna of ${id}, and whether it is in range. Run "sudo roost doctor" on ${id} and on another member.`,
     mode: pad && isCutOff(robot, pad, zone) ? undefined : 'unconfirmed',
     graceMs: Math.max(QUIET_MS, zone.context.tokenBoundMs),
   };
@@ -60,7 +60,7 @@ export function unansweringPad(pad: PadFacts, zone: ZoneAnalysis): Condition | n
   return {
     ...about(pad, zone),
     text: `Pad ${id} is online and free, but robots get no answer from it over the radio`,
-    mend: `Check the radio and the antenna of ${id}, and run "roost doctor" on it.`,
+    mend: `Check the radio and the antenna of ${id}, and run "sudo roost doctor" on it.`,
     effects: zone.effectsOf([pad], `while ${id} does not answer`),
     graceMs: 0,
   };

@@ -109,9 +109,9 @@ export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
 export function waitAdvice(waiting: WaitingView, zone: ZoneAnalysis): string | null {
   const pad = zone.context.registry.pads.get(waiting.pad);
   if (waiting.reason === 'pad-unreachable' && pad && isUp(pad))
-    return `${pad.id} is online, but robots cannot reach it over the radio. Run "roost doctor" on ${pad.id} and on a waiting robot.`;
+    return `${pad.id} is online, but robots cannot reach it over the radio. Run "sudo roost doctor" on ${pad.id} and on a waiting robot.`;
   if (waiting.reason === 'no-majority' && zone.voters.filter(isUp).length * 2 > zone.voters.length)
-    return 'Enough robots are online, but they cannot hear each other. Run "roost doctor" on one of them.';
+    return 'Enough robots are online, but they cannot hear each other. Run "sudo roost doctor" on one of them.';
   return waitText(waiting).hint;
 }
 

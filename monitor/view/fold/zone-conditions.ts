@@ -124,7 +124,7 @@ function noLeader(
   const fix =
     needed > 0
       ? `Start at least ${needed} more ${needed === 1 ? 'robot' : 'robots'}.`
-      : 'The robots probably cannot hear each other. Run "roost doctor" on one of them.';
+      : 'The robots probably cannot hear each other. Run "sudo roost doctor" on one of them.';
   const common = {
     ...NO_SUBJECT,
     zone: id,

@@ -39,6 +39,8 @@ function parseRows(output: string): Row[] {
     return result.parse(JSON.parse(/^\{$.*^\}$/ms.exec(output)?.[0] ?? '')).rows;
   } catch {
     const detail = `roost doctor did not finish on the board: ${output.trim() || 'no output'}`;
-    return [failed('release', detail, 'install Roost again with roost flash')];
+    return [
+      failed('release', detail, 'install Roost again from your computer with roost flash --all'),
+    ];
   }
 }

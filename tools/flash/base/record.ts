@@ -8,7 +8,7 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readableText } from '../../../firmware/config/index.ts';
+import { isSshTemplate, readableText } from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 
 export const RECORD_FILE = 'swarm.deployed';
@@ -31,6 +31,7 @@ interface Entry {
 const HEADER =
   '# roost flash records here what it deployed from this folder. Keep this file with the others.';
 const LINE = /^(\S+\/\S+ \S+) current=([0-9a-f,]*) replaced=([0-9a-f,]*)$/;
+const ADDRESS_LINE = /^(\S+\/\S+) ssh=(\S+)$/;
 const MAX_VERSIONS = 10;
 
 export function recordPath(swarmFile: string): string {
@@ -57,9 +58,13 @@ export function updateRecord(swarmFile: string, change: (record: DeploymentRecor
 export class DeploymentRecord {
   /** By `SWARM/ID PART`. */
   private readonly entries = new Map<string, Entry>();
+  /** By `SWARM/ID`. The ID `%id` has the template for members without a line. */
+  private readonly addresses = new Map<string, string>();
 
   constructor(text = '') {
     for (const line of text.split('\n')) {
+      const [, member, address = ''] = ADDRESS_LINE.exec(line.trim()) ?? [];
+      if (member !== undefined && isSshTemplate(address)) this.addresses.set(member, address);
       const [, key, current = '', replaced = ''] = LINE.exec(line.trim()) ?? [];
       if (key === undefined) continue;
       const entry = this.entry(key);
@@ -104,10 +109,26 @@ export class DeploymentRecord {
     }
   }
 
+  /** Where this folder last flashed the member, or else where it would expect a new one. */
+  addressOf({ swarm, id }: RecordedMember): string | null {
+    const address = this.addresses.get(`${swarm}/${id}`) ?? this.addresses.get(`${swarm}/%id`);
+    return address?.replaceAll('%id', id) ?? null;
+  }
+
+  /** `typed` may contain `%id`. A board runs one member, so any other member loses the address. */
+  setAddress({ swarm, id }: RecordedMember, typed: string): void {
+    const address = typed.replaceAll('%id', id);
+    for (const [member, other] of this.addresses)
+      if (other === address) this.addresses.delete(member);
+    this.addresses.set(`${swarm}/${id}`, address);
+    if (typed !== address) this.addresses.set(`${swarm}/%id`, typed);
+  }
+
   text(): string {
     const lines = [...this.entries].map(
       ([key, { current, replaced }]) => `${key} current=${current} replaced=${replaced}\n`,
     );
+    for (const [member, address] of this.addresses) lines.push(`${member} ssh=${address}\n`);
     return `${HEADER}\n${lines.sort().join('')}`;
   }
 

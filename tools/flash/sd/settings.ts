@@ -58,6 +58,10 @@ export function checkHost(host: string): string {
   );
 }
 
+export function canCreateUser(user: string): boolean {
+  return !TAKEN.has(user) && /^[a-z][a-z0-9-]{0,31}$/.test(user);
+}
+
 /** Throws ConfigError. */
 export function checkUser(user: string): string {
   if (TAKEN.has(user))
@@ -66,7 +70,7 @@ export function checkUser(user: string): string {
       'this username is reserved by the system or by Roost',
       'choose another name, for example pi or roost-admin',
     );
-  if (/^[a-z][a-z0-9-]{0,31}$/.test(user)) return user;
+  if (canCreateUser(user)) return user;
   throw configError(
     `--user ${user}`,
     'not a valid username',

@@ -50,3 +50,13 @@ test('a line keeps the current version and the last ten that it replaced', () =>
   const record = recordOf(...versions);
   expect(versions.filter((version) => record.knows(version))).toEqual(versions.slice(-11));
 });
+
+test("a template gives new members an address, and a member's own address overrides it", () => {
+  const written = new DeploymentRecord('farm/r4 ssh=-v');
+  written.setAddress(R1, 'pi@%id.local');
+  for (const id of ['r2', 'r3']) written.setAddress({ ...R1, id }, 'me@bench');
+  const record = new DeploymentRecord(written.text());
+  const addresses = ['r1', 'r2', 'r3', 'r4'].map((id) => record.addressOf({ ...R1, id }));
+  expect(addresses).toEqual(['pi@r1.local', 'pi@r2.local', 'me@bench', 'pi@r4.local']);
+  expect(record.addressOf({ swarm: 'other', id: 'r1' })).toBeNull();
+});
