@@ -2,11 +2,14 @@
 
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { boardAddress } from '../../../tools/flash/ssh/address.ts';
-import { knownAddress, zoneWith } from '../../../tools/flash/ssh/known-address.ts';
+import { isIdentical, knownAddress, zoneWith } from '../../../tools/flash/ssh/known-address.ts';
+import { CHANGED_KEY_CAUSES } from '../../../tools/flash/ssh/ssh-error.ts';
 import { openSshShell } from '../../../tools/flash/ssh/ssh-shell.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { confirmation } from '../../terminal/confirm.ts';
 import { askSecret } from './ask-secret.ts';
 import type { FlashCommand } from './command.ts';
+import { unlessInterrupted } from './members.ts';
 
 type AddressOptions = Pick<FlashCommand, 'ssh'> & Partial<Pick<FlashCommand, 'config' | 'set'>>;
 
@@ -22,10 +25,9 @@ export function addressOf(
   const fix = zone.ssh
     ? `add "ssh: pi@${id}.local" to its entry`
     : 'add the line "ssh: pi@%id.local"';
-  const problem =
-    zone.anonymous && !zone.roster.pads.some((pad) => pad.id === id)
-      ? 'identical robots have no SSH address in the swarm file; use'
-      : `${config} has no SSH address for ${id}; ${fix} with your login and hostname, or use`;
+  const problem = isIdentical(zone, id)
+    ? 'identical robots have no SSH address in the swarm file; use'
+    : `${config} has no SSH address for ${id}; ${fix} with your login and hostname, or use`;
   throw new ExitError(`${problem} --ssh user@host`, EXIT.usage);
 }
 
@@ -39,6 +41,14 @@ export async function openShell(
     address: addressOf(command, id),
     isInteractive: process.stdin.isTTY === true && process.stderr.isTTY === true,
     askSecret,
+    async confirmHostKey({ name, fingerprint }) {
+      // --yes does not apply, because flashing sends keys to the machine that responds.
+      const answer = confirmation()(
+        `the SSH host key of ${name} has changed to ${fingerprint}.\n${CHANGED_KEY_CAUSES}.\n` +
+          'Accept the new key only if you have replaced or rewritten the card of this board',
+      );
+      return (await (signal ? unlessInterrupted(answer, signal) : answer)) === 'yes';
+    },
     onStderr: (text) => process.stderr.write(text),
     signal,
   });

@@ -1,10 +1,12 @@
 /** Translates ssh's connection errors into messages with a suggested fix. */
 
+import { quoted, shellWord } from '../../../firmware/index.ts';
 import { FlashError } from '../flash-error.ts';
+import { changedHostKey } from './host-key.ts';
 
 interface KnownError {
   readonly pattern: RegExp;
-  readonly say: (address: string) => string;
+  readonly say: (address: string, stderr: string) => string;
 }
 
 /** The host as known_hosts lists it: without the user, and as `[host]:port` if it has a port. */
@@ -17,22 +19,28 @@ function hostOf(address: string): string {
   return port === null || !address.startsWith('ssh://') ? host : `[${port[1]}]:${port[2]}`;
 }
 
+export const CHANGED_KEY_CAUSES =
+  'A new card causes this, but so does another machine that uses the address or intercepts the connection';
+
 const KNOWN_ERRORS: readonly KnownError[] = [
   {
     pattern: /HOST IDENTIFICATION HAS CHANGED/,
-    say: (address) =>
-      'the SSH host key has changed. The board may have been reinstalled, another machine may be using its name, ' +
-      `or the connection may be intercepted. If you are sure that this is the board, run ssh-keygen -R '${hostOf(address)}' and log in manually once`,
+    say: (address, stderr) => {
+      const { name = hostOf(address), file } = changedHostKey(stderr) ?? {};
+      const forget = `ssh-keygen -R ${shellWord(name)}${file ? ` -f ${quoted(file)}` : ''}`;
+      const accept = `ssh -o StrictHostKeyChecking=accept-new ${quoted(address)} true`;
+      return `the SSH host key has changed. ${CHANGED_KEY_CAUSES}. If you have replaced or rewritten the card, run: ${forget} && ${accept}`;
+    },
   },
   {
     pattern: /Host key verification failed|No .* host key is known/,
     say: (address) =>
-      `unknown SSH host key; log in manually once to verify and accept it: ssh ${address}`,
+      `unknown SSH host key; log in manually once to verify and accept it: ssh ${quoted(address)}`,
   },
   {
     pattern: /Permission denied|Too many authentication failures/,
     say: (address) =>
-      `SSH authentication failed; install your public key with: ssh-copy-id ${address}`,
+      `SSH authentication failed; install your public key with: ssh-copy-id ${quoted(address)}`,
   },
   {
     pattern: /Could not resolve hostname|Name or service not known/,
@@ -56,7 +64,7 @@ export function sshError(address: string, stderr: string): FlashError {
   const known = KNOWN_ERRORS.find(({ pattern }) => pattern.test(stderr));
   const last = stderr.trim().split('\n').at(-1) ?? '';
   const what =
-    known?.say(address) ??
-    `SSH failed: ${last || 'no error message'}; try connecting manually: ssh ${address}`;
+    known?.say(address, stderr) ??
+    `SSH failed: ${last || 'no error message'}; try connecting manually: ssh ${quoted(address)}`;
   return new FlashError('unreachable', `${address}: ${what}`);
 }

@@ -9,6 +9,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { quoted } from '../../../firmware/index.ts';
 import {
   type BoardShell,
   type CommandResult,
@@ -18,6 +19,7 @@ import {
 } from '../board-shell.ts';
 import { FlashError } from '../flash-error.ts';
 import { runProgram } from '../run-program.ts';
+import { type ChangedHostKey, changedHostKey, replaceHostKey } from './host-key.ts';
 import { sshError } from './ssh-error.ts';
 import { type RootAccess, rootAccess, type SudoPrefix, sudoPrefix } from './sudo.ts';
 
@@ -30,6 +32,8 @@ interface SshOptions {
   readonly isInteractive: boolean;
   /** Prompts for input without echoing it. */
   readonly askSecret: (question: string) => Promise<string>;
+  /** Asks whether a changed host key may replace the known one. By default, it may not. */
+  readonly confirmHostKey?: (key: ChangedHostKey) => Promise<boolean>;
   /** Receives ssh's own output while it connects. */
   readonly onStderr: (text: string) => void;
   readonly signal?: AbortSignal | undefined;
@@ -79,6 +83,7 @@ class Connection implements BoardShell {
   /** A private folder for the control socket, whose path must be short. */
   private readonly folder = mkdtempSync(join(tmpdir(), 'roost-ssh-'));
   private isOpen = false;
+  private isFirstAttempt = true;
 
   constructor(options: SshOptions) {
     this.options = options;
@@ -86,7 +91,15 @@ class Connection implements BoardShell {
   }
 
   manualCommand(command: string): string {
-    return `ssh ${this.options.address} ${command}`;
+    // sudo needs a terminal to ask for its password.
+    const terminal = this.root?.by === 'password' ? ' -t' : '';
+    // A board on which the user is root may not have sudo.
+    const remote =
+      this.root?.by === 'being-root'
+        ? command.replace(/^sudo -u (\S+) /, 'runuser -u $1 -- ').replace(/^sudo (?!-)/, '')
+        : command;
+    const isPlain = remote.split(' ').every((word) => quoted(word) === word);
+    return `ssh${terminal} ${quoted(this.options.address)} ${isPlain ? remote : quoted(remote)}`;
   }
 
   async run(
@@ -109,7 +122,8 @@ class Connection implements BoardShell {
     const { address, onStderr } = this.options;
     const signal = more.isCleanup ? undefined : this.options.signal;
     if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
-    const wasOpen = this.isOpen;
+    const { isOpen: wasOpen, isFirstAttempt } = this;
+    this.isFirstAttempt = false;
     const command = shellCommand(argv);
     const end = await runProgram([this.program(), ...this.settings(), '--', address, command], {
       ...more,
@@ -123,6 +137,8 @@ class Connection implements BoardShell {
       this.isOpen = true;
       return { ...end, isCut: end.code === null };
     }
+    // A new card cannot explain a key that changes in the middle of a command.
+    if (isFirstAttempt && (await this.offerNewHostKey(end.stderr))) return this.send(argv, more);
     if (!wasOpen) throw sshError(address, end.stderr);
     this.isOpen = false;
     return { ...end, isCut: true };
@@ -135,6 +151,20 @@ class Connection implements BoardShell {
         () => {},
       );
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** Returns whether the key was replaced. */
+  private async offerNewHostKey(stderr: string): Promise<boolean> {
+    const { address, confirmHostKey, signal } = this.options;
+    const key = changedHostKey(stderr);
+    if (key === null || !(await confirmHostKey?.(key))) return false;
+    await replaceHostKey(key, async (setting) => {
+      const args = ['-o', setting, ...this.settings(), '--', address, 'true'];
+      const end = await runProgram([this.program(), ...args], { signal });
+      if (signal?.aborted) throw new FlashError('interrupted', `${address}: interrupted`);
+      return end.stderr;
+    });
+    return true;
   }
 
   private program(): string {
