@@ -91,3 +91,13 @@ test('a printed command runs entirely on the board', async () => {
   const { stdout } = await paste(shell.manualCommand(`echo 'a  b' && echo "$ROOST_ROOT"`));
   expect(stdout).toBe(`a  b\n${board.root}\n`);
 });
+
+test('flash --all needs --ssh only the first time', async () => {
+  const client = readFileSync(board.client, 'utf8');
+  writeFileSync(board.client, client.replace('-F none', '-F none -o HostName=127.0.0.1'));
+  release('one');
+  const all = ['--all', '--without', 'r2,p1', '--image', 'one'];
+  await flash(...all, '--ssh', board.address.replace('127.0.0.1', '%id'));
+  const again = await roost(['flash', ...all], { cwd: orchard, env: { ROOST_SSH: board.client } });
+  expect(again).toMatchObject({ code: 0, stderr: expect.stringContaining('up to date: r1') });
+});

@@ -21,7 +21,7 @@ test('--all refuses an address without %id, --status and a member ID', async () 
   expect(errors).toMatchInlineSnapshot(`
     [
       "roost: --all requires %id in the SSH address, but got pi@robot; use, for example, --ssh pi@%id.local",
-      "roost: --status cannot be used with --all; use roost flash ID --ssh ADDRESS --status",
+      "roost: --status cannot be used with --all; use roost flash ID --status --ssh 'pi@%id'",
       "roost: --all cannot be used with a member ID; remove either r1 or --all",
     ]
   `);
