@@ -196,7 +196,7 @@ export class UpdateReceiver {
       return this.publishProgress(true);
     if (!board.isBoard) {
       return refuse(
-        'this member was not installed with roost flash; install it with roost flash --ssh first',
+        'this member was not installed with roost flash; flash it over SSH first',
       );
     }
     if (board.ownsSwarmFile) {

@@ -1,6 +1,13 @@
 /** `roost flash --all`: makes the whole installation match the swarm file. */
 
-import { findMember, loadSwarm, type SwarmConfig } from '../../../firmware/config/index.ts';
+import { stripVTControlCharacters } from 'node:util';
+import {
+  findMember,
+  loadSwarm,
+  loadZones,
+  readSource,
+  type SwarmConfig,
+} from '../../../firmware/config/index.ts';
 import { flashingOrder } from '../../../tools/flash/flash-all.ts';
 import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
@@ -15,7 +22,7 @@ import { listenForInterruption } from './interruption.ts';
 import { lockOut } from './lock-out.ts';
 import { type FlashRun, updateMembers } from './members.ts';
 import { etcOf } from './one-board.ts';
-import { flashPass } from './pass.ts';
+import { flashPass, type PassResult } from './pass.ts';
 import { createFlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
@@ -27,16 +34,49 @@ export async function run(command: FlashCommand): Promise<void> {
   );
 }
 
+/** With a hub, all zones are one installation, and the hub's zone comes first. */
 async function flashSwarm(flashRun: FlashRun): Promise<FlashResult> {
+  const { command, reporter } = flashRun;
+  const { config: path, set, without = [] } = command;
+  const hasHub = readSource(path).value.hub !== undefined;
+  const zones = hasHub ? loadZones(path, { set }) : [loadSwarm(path, { set })];
+  const { hub = null, notify } = zones[0]!;
+  for (const id of without) findMember(zones.find(({ boards }) => boards.has(id)) ?? zones[0]!, id);
+  const hubId = hub === null || without.includes(hub) ? null : hub;
+  if (hubId !== hub) reporter.warn(`${hub} is the hub, so no broker account is added or revoked`);
+  const isHome = ({ boards }: SwarmConfig): number => Number(boards.has(hub ?? ''));
+  const results: PassResult[] = [];
+  for (const { zone, boards } of zones.toSorted((a, b) => isHome(b) - isHome(a))) {
+    const inZone = {
+      ...command,
+      set: [...set, `zone=${zone}`],
+      without: without.filter((id) => boards.has(id)),
+    };
+    results.push(
+      await flashZone(zones.length > 1 ? { ...flashRun, command: inZone } : flashRun, hubId),
+    );
+  }
+  const members = results.flatMap(({ reports }) => reports);
+  const { links } = results[0]!;
+  reporter.log(summary(members));
+  if (links.length === 0) return { schemaVersion: 1, members };
+  if (notify === undefined)
+    reporter.log(`notifications are off; to get alarms on your phone, set notify in ${path}`);
+  const text = linksText(links);
+  return {
+    schemaVersion: 1,
+    members,
+    links,
+    text: process.stdout.isTTY ? text : stripVTControlCharacters(text),
+  };
+}
+
+async function flashZone(flashRun: FlashRun, hubId: string | null): Promise<PassResult> {
   const { command, reporter } = flashRun;
   const { without = [], dryRun = false } = command;
   const load = (): SwarmConfig => loadSwarm(command.config, { set: command.set });
   const config = load();
-  for (const id of without) findMember(config, id);
   const ids = flashingOrder(config.roster, without);
-  const hubId = config.hub === undefined || without.includes(config.hub) ? null : config.hub;
-  if (config.hub !== undefined && hubId === null)
-    reporter.warn(`${config.hub} is the hub, so no broker account is added or revoked`);
   using secrets = new NewSecrets();
   completeSecrets(secrets, command);
   const isMoving = hubId !== null && !usesHub(config);
@@ -45,22 +85,18 @@ async function flashSwarm(flashRun: FlashRun): Promise<FlashResult> {
   await using packages = openReleaseSource(command, reporter);
   await packages.check();
   const request = { ...flashRun, ids, hubId, packages, secrets };
-  let { reports, links } = await flashPass({ ...request, lockedOut: [] });
+  const first = await flashPass({ ...request, lockedOut: [] });
   if (isMoving && !dryRun) checkFiles(flashRun, ids, { isQuiet: false });
   await updateMembers(flashRun, load(), ids);
   const lockedOut = hubId === null || dryRun ? [] : await lockOut(flashRun, load());
-  if (lockedOut.length > 0) {
-    const { reports: later } = await flashPass({ ...request, lockedOut });
-    reports = reports.map((first, at) => (later[at]!.verdict === 'good' ? later[at]! : first));
-    reporter.log(`done: revoke the broker account of ${lockedOut.join(', ')}`);
-  }
-  reporter.log(summary(reports));
-  if (links.length === 0) return { schemaVersion: 1, members: reports };
-  if (config.notify === undefined)
-    reporter.log(
-      `notifications are off; to get alarms on your phone, set notify in ${command.config}`,
-    );
-  return { schemaVersion: 1, members: reports, links, text: linksText(links) };
+  if (lockedOut.length === 0) return first;
+  // The second pass deletes the accounts, and stores the new key in each board's configuration.
+  const second = await flashPass({ ...request, lockedOut });
+  reporter.log(`done: revoke the broker account of ${lockedOut.join(', ')}`);
+  const reports = second.reports.map((one, at) =>
+    one.verdict === 'good' ? one : first.reports[at]!,
+  );
+  return { ...second, reports };
 }
 
 /** Throws a ConfigError if a member's files cannot be deployed. */

@@ -102,8 +102,8 @@ export class DeploymentBase {
     }
     await this.confirm(findings, (id) => {
       const { shell } = boards.find((board) => board.id === id)!;
-      const command = shell.manualCommand('sudo cat /etc/roost/FILE');
-      return `${UPDATE_FOLDER}, or copy them from the board: ${command}`;
+      const command = shell.manualCommand(`sudo cat /etc/roost/${SWARM_FILE}`);
+      return `${UPDATE_FOLDER}, or copy them from /etc/roost on the board, as in: ${command}`;
     });
   }
 

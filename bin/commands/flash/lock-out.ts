@@ -1,7 +1,8 @@
 /** Takes the credentials from the members that `roost flash --all` has removed from a swarm with a hub. */
 
 import { rmSync } from 'node:fs';
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { loadZones, type SwarmConfig, withoutZone } from '../../../firmware/config/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import { listedPads, listedRobots } from '../../../src/protocol/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
@@ -59,6 +60,19 @@ async function mayStayUnaware(
   return consent === 'yes';
 }
 
+function rotationObstacle(
+  { key, links }: SwarmConfig,
+  zones: readonly SwarmConfig[],
+): string | null {
+  if ('env' in key) return 'the key is not in a file';
+  // A rotated key file names its zone, so the other zones could no longer use it.
+  if (zones.filter((zone) => isDeepStrictEqual(zone.key, key)).length > 1)
+    return 'several zones share the key file';
+  return links.every(({ serial }) => serial !== undefined)
+    ? 'a rotation needs a radio module on this computer'
+    : null;
+}
+
 /** Returns false if the next run must try again. */
 async function replaceKey(
   { command, reporter, signal }: FlashRun,
@@ -66,6 +80,14 @@ async function replaceKey(
   removed: readonly string[],
 ): Promise<boolean> {
   const stillValid = `the key on ${removed.join(', ')} is still valid`;
+  const obstacle = rotationObstacle(
+    config,
+    loadZones(command.config, { set: withoutZone(command.set) }),
+  );
+  if (obstacle !== null) {
+    reporter.warn(`${stillValid}, because ${obstacle}; to replace it, see docs/run/keys.md`);
+    return true;
+  }
   if (command.without?.length) {
     const skipped = command.without.join(',');
     reporter.warn(

@@ -43,12 +43,14 @@ import {
   rememberAddress,
 } from '../../../tools/flash/ssh/known-address.ts';
 import { etcTar } from '../../../tools/flash/tar-stream.ts';
+import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { flashAllCommand } from '../../../tools/members/next-steps.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { askSecret } from './ask-secret.ts';
 import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';
+import { completeSecrets, keepSecrets } from './hub-secrets.ts';
 import { listenForInterruption } from './interruption.ts';
 import { planMembers } from './members.ts';
 import { etcOf, idOf } from './one-board.ts';
@@ -71,6 +73,8 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (command.status) return statusOf(readCard(folder, command.os), command.id);
   const id = idOf(command);
   const card = readCard(folder, command.os);
+  using secrets = new NewSecrets();
+  completeSecrets(secrets, command);
   const checked = etcOf(command, id);
   const settings = await settingsOf(command, checked);
   const reporter = createFlashReporter();
@@ -104,6 +108,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
   if (program.version !== null) reporter.log(describeProgram(program, isDry));
   if (program.hasNewRequirements) reporter.warn(NEEDS_NETWORK);
   if (!isDry) {
+    keepSecrets(secrets, { command, reporter });
     await writeCard(card, plan, { onBytes: reporter.onBytes, signal });
     new DeploymentBase({ command, reporter, signal }, zone).recordEtc(etc);
     if (!reachesCard(knownAddress(zone, id), settings))
@@ -112,7 +117,7 @@ async function carryOut(command: FlashCommand, signal: AbortSignal): Promise<Fla
     reporter.log(`wrote and verified ${plan.files.length} files (${size})`);
     const config = plan.files.find(({ path }) => path === 'config.txt');
     if (config) reporter.log(`${config.path} now ${config.what}`);
-    if (command.monitor)
+    if (command.monitor && zone.hub !== id)
       for (const line of monitorLines(null, NEW_MONITOR_OPTIONS)) reporter.log(line);
   }
   const text = isDry ? dryText(card, plan, id) : nextSteps(card, plan, id, settings, zone);
