@@ -49,10 +49,15 @@ export function memberCredentials(
   id: string,
   env: NodeJS.ProcessEnv = process.env,
 ): BrokerCredentials {
-  const { links, telemetry } = config;
+  return connectsToBroker(config, id) ? brokerCredentials(config, id, env) : NO_CREDENTIALS;
+}
+
+export function connectsToBroker(
+  { links, telemetry }: Pick<SwarmConfig, 'links' | 'telemetry'>,
+  id: string,
+): boolean {
   const hasTelemetry = telemetry !== null && [null, id].includes(telemetry.gateway);
-  const usesBroker = links.some((link) => radioBrokerUrl(link) !== undefined) || hasTelemetry;
-  return usesBroker ? brokerCredentials(config, id, env) : NO_CREDENTIALS;
+  return links.some((link) => radioBrokerUrl(link) !== undefined) || hasTelemetry;
 }
 
 /** The single line of the file, without a byte order mark or line ending. */

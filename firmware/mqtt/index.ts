@@ -5,6 +5,7 @@ export {
   ADMINISTRATOR_USER,
   type BrokerCredentials,
   brokerCredentials,
+  connectsToBroker,
   MONITOR_USER,
   memberCredentials,
   NO_CREDENTIALS,

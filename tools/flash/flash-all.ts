@@ -11,6 +11,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { commandFor, quoted } from '../../firmware/index.ts';
 import { listedPads, listedRobots, type Roster } from '../../src/protocol/index.ts';
 import { type BoardLock, lockBoard } from './board-lock.ts';
@@ -52,6 +53,15 @@ export function flashingOrder(roster: Roster, without: readonly string[]): strin
     ...listedPads(roster).filter(({ guard }) => guard === 'controller'),
   ];
   return withBoard.map(({ id }) => id).filter((id) => !without.includes(id));
+}
+
+/** Like `flashingOrder`. With a hub, identical robots are left to be flashed one by one. */
+export function namedBoards(
+  { roster, anonymous, hub }: SwarmConfig,
+  without: readonly string[],
+): string[] {
+  const slots = anonymous && hub !== undefined ? roster.robots.map(({ id }) => id) : [];
+  return flashingOrder(roster, [...without, ...slots]);
 }
 
 export interface SurveyedBoard {

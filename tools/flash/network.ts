@@ -19,6 +19,7 @@ export interface Network {
   readonly keyId?: number;
   /** Members that have one of these in common share a link. */
   readonly links: readonly string[];
+  readonly hub?: string;
   /** With a hub: the broker's URL and the member's credentials. */
   readonly hubAccess?: string;
 }
@@ -40,6 +41,7 @@ export async function networkOf(id: string, read: ReadEtc): Promise<Network | nu
     ...(typeof key !== 'string' && { keyId: key.ring.sendingId }),
     links: linksIn(swarm).flatMap(({ transport, written }) => endpoints(transport.name, written)),
     ...(valueAt(swarm, ['hub']) !== undefined && {
+      hub: String(valueAt(swarm, ['hub'])),
       hubAccess: [
         valueAt(swarm, ['telemetry', 'mqtt']),
         await named('broker', 'passwordFile'),

@@ -15,9 +15,10 @@ unit=${BROKER_UNIT} folder=$ROOST_ROOT${BROKER_FOLDER} units=$ROOST_ROOT/etc/sys
 const INSTALL_PACKAGE = `${PROLOGUE}
 export DEBIAN_FRONTEND=noninteractive
 apt="apt-get -qq -o DPkg::Lock::Timeout=180 -o Acquire::Retries=1 -o Dpkg::Options::=--force-confold"
+before=$(systemctl cat mosquitto.service 2>/dev/null)
 timeout 180 $apt update >/dev/null 2>&1
 output=$($apt install -y --no-install-recommends --no-remove mosquitto 2>&1) || { echo "$output"; exit 1; }
-systemctl disable --now mosquitto.service || true`;
+[ -n "$before" ] || systemctl disable --now mosquitto.service || true`;
 
 /**
  * The folder is a link, so that a power cut leaves all of the old files or all of the new ones.

@@ -18,13 +18,14 @@ import { hostAndPort } from './settings.ts';
 import { runAsRoot } from './survey.ts';
 import { TOKENS_FILE } from './tokens.ts';
 
-/** Options that the owner has set on the board are kept. */
+/** Options that the owner has set on the board are kept, so a private monitor stays private. */
 export function hubMonitor(
   { monitor, settings }: PreservedSettings = { monitor: false, settings: {} },
   takenPorts: readonly number[] = [],
 ): PreservedSettings {
   let options = settings.ROOST_MONITOR_OPTIONS ?? '';
-  if (monitorOption(options, 'host') === undefined) options += ` ${NEW_MONITOR_OPTIONS}`;
+  if (!monitor && monitorOption(options, 'host') === undefined)
+    options += ` ${NEW_MONITOR_OPTIONS}`;
   let port = MONITOR_PORT;
   while (!monitor && takenPorts.includes(port)) port += 1;
   if (port !== MONITOR_PORT && monitorOption(options, 'http') === undefined)

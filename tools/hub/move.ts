@@ -37,7 +37,7 @@ interface MoveRequest extends HubTarget {
 /** Throws a ConfigError that lists the lines, if the owner must write them. */
 export function planMove(request: MoveRequest): Move {
   const { zones, udp } = request;
-  for (const zone of zones) requireSeparatePlugs(request.path, zone);
+  for (const zone of zones) if (!usesHub(zone)) requireSeparatePlugs(request.path, zone);
   if (udp === null || zones.length > 1) return moveWith({ ...request, udp: null });
   // UDP does not suit every ID, and members with different timings must never run together.
   try {

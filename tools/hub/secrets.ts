@@ -10,6 +10,7 @@ import {
   writeNewSecret,
 } from '../../firmware/config/index.ts';
 import { loadKeyFile } from '../../firmware/member/index.ts';
+import { MONITOR_USER } from '../../firmware/mqtt/index.ts';
 import {
   newReleaseKeyText,
   publicKeyText,
@@ -20,6 +21,7 @@ import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { newPassword } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
+import { namedBoards } from '../flash/flash-all.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
 import { mainBroker, usesHub } from './settings.ts';
 import { tokensPath } from './tokens.ts';
@@ -39,6 +41,18 @@ export function renewHubCertificates(config: SwarmConfig): ReturnType<typeof ren
   });
 }
 
+/** Deletes the secrets that a hub's board has, so that they are created again. */
+export function discardHubSecrets(config: SwarmConfig): void {
+  const folder = dirname(config.broker.caFile!);
+  const server = existsSync(join(folder, 'ca.key')) ? ['server.crt', 'server.key'] : [];
+  const paths = [
+    passwordPath(config, MONITOR_USER),
+    tokensPath(config),
+    ...server.map((name) => join(folder, name)),
+  ];
+  for (const path of paths) rmSync(path, { force: true });
+}
+
 /** New files are deleted again unless they are kept, so a dry run or a refusal leaves nothing behind. */
 export class NewSecrets implements Disposable {
   private created: string[] = [];
@@ -51,6 +65,8 @@ export class NewSecrets implements Disposable {
       if ('file' in key)
         this.write(masterPathBeside(keyPath(key.file, ADMINISTRATOR_ID)), newMasterText);
     for (const { id } of brokerUsers(zones)) this.addPassword(config, id);
+    // A member behind a gateway has no account, but its file marks it for a later lockout.
+    for (const zone of zones) for (const id of namedBoards(zone, [])) this.addPassword(zone, id);
     this.write(tokensPath(config), () => `owner ${randomBytes(TOKEN_BYTES).toString('hex')}\n`);
     if (existsSync(config.broker.caFile!)) return;
     const folder = dirname(config.broker.caFile!);
@@ -69,6 +85,10 @@ export class NewSecrets implements Disposable {
     const path = join(folder, RELEASE_KEY_FILE);
     this.write(path, newReleaseKeyText);
     return publicKeyText(readReleaseKey(path));
+  }
+
+  isNew(path: string): boolean {
+    return this.created.includes(path);
   }
 
   /** Returns the new paths. A new folder stands for its contents. */

@@ -14,6 +14,7 @@ export type Settings = Readonly<Record<string, unknown>>;
 
 export const BROKER_PORT = 8883;
 export const UDP_PORT = 7440;
+export const NOTIFY_FILE = 'notify.url';
 /** The other commands stay open to the accounts of Home Assistant and fleet managers, which cannot sign. */
 export const ADMINISTRATIVE_COMMANDS = ['repair', 'member', 'lead', 'quiesce', 'stop'] as const;
 export const CREDENTIALS = {

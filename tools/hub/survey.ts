@@ -17,6 +17,7 @@ export interface HubFacts {
   readonly resolved: ReadonlyMap<string, readonly string[]>;
   readonly hasMdns: boolean;
   readonly hasMosquitto: boolean;
+  readonly isBrokerRunning: boolean;
   readonly hasAnonymousFile: boolean;
   /** The TCP ports on which programs other than Roost's broker listen. */
   readonly takenPorts: readonly number[];
@@ -58,6 +59,7 @@ export async function surveyHub(shell: BoardShell, hosts: readonly string[]): Pr
     resolved: new Map(hosts.map((host) => [host, rows.get(`@${host}`) ?? []])),
     hasMdns: rows.has('mdns'),
     hasMosquitto: rows.has('mosquitto'),
+    isBrokerRunning: rows.has('listener'),
     hasAnonymousFile: rows.has('anonymous'),
     takenPorts: listening.filter((port) => port !== Number(rows.get('listener')?.[0])),
     accounts: rows.get('accounts') ?? null,
@@ -79,8 +81,10 @@ export function brokerHost(facts: HubFacts, written: string | null, ssh: string)
     return resolved.get(host)?.some((address) => addresses.includes(address)) ?? false;
   };
   const isElsewhere = (host: string): boolean =>
-    isLoopbackHost(host) || (resolved.get(host) ?? []).some((one) => !isLoopbackHost(one));
-  // A failed lookup must not move a broker that is in use.
+    isLoopbackHost(host) ||
+    host.endsWith('.local') ||
+    (resolved.get(host) ?? []).some((one) => !isLoopbackHost(one));
+  // A DNS outage must not move a broker that is in use.
   if (written !== null && (isHub(written) || (accounts !== null && !isElsewhere(written))))
     return written;
   if (isHub(ssh) && !isLoopbackHost(ssh)) return ssh;
@@ -92,7 +96,12 @@ const CONNECT = 'exec 3<>"/dev/tcp/$0/$1"';
 const LOG_IN = `${CONNECT} && printf "\\20\\14\\0\\4MQTT\\4\\2\\0\\74\\0\\0" >&3 && head -c 4 <&3 | od -An -tx1`;
 const ACCEPTED = '20 02 00 00';
 
-function runBash(shell: BoardShell, script: string, host: string, port: number) {
+function runBash(
+  shell: BoardShell,
+  script: string,
+  host: string,
+  port: number,
+): Promise<CommandResult> {
   return runAsRoot(shell, 'timeout 8 bash -c "$@"', { args: [script, host, String(port)] });
 }
 
@@ -113,7 +122,10 @@ export async function canReach(
   const lookup = 'timeout 10 getent ahosts "$1" | cut -d " " -f 1';
   const found = (await runAsRoot(shell, lookup, { args: [host] })).stdout.match(/\S+/g) ?? [];
   // Members resolve .local names themselves, even on a board that cannot.
-  const byMdns = host.endsWith('.local') && hub.hasMdns ? hub.addresses : [];
+  const byMdns =
+    host.toLowerCase() === `${hub.hostname}.local`.toLowerCase() && hub.hasMdns
+      ? hub.addresses
+      : [];
   for (const address of new Set([...found, ...byMdns]))
     if ((await runBash(shell, CONNECT, address, port)).code === 0) return true;
   return false;

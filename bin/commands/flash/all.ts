@@ -8,10 +8,11 @@ import {
   readSource,
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
-import { flashingOrder } from '../../../tools/flash/flash-all.ts';
+import { namedBoards } from '../../../tools/flash/flash-all.ts';
 import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
+import { leavers } from '../../../tools/hub/leavers.ts';
 import { linksText } from '../../../tools/hub/monitor.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { usesHub } from '../../../tools/hub/settings.ts';
@@ -23,7 +24,7 @@ import { lockOut } from './lock-out.ts';
 import { type FlashRun, updateMembers } from './members.ts';
 import { etcOf } from './one-board.ts';
 import { flashPass, type PassResult } from './pass.ts';
-import { createFlashReporter } from './reporter.ts';
+import { createFlashReporter, SILENT } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
 export async function run(command: FlashCommand): Promise<void> {
@@ -45,21 +46,29 @@ async function flashSwarm(flashRun: FlashRun): Promise<FlashResult> {
   const hubId = hub === null || without.includes(hub) ? null : hub;
   if (hubId !== hub) reporter.warn(`${hub} is the hub, so no broker account is added or revoked`);
   const isHome = ({ boards }: SwarmConfig): number => Number(boards.has(hub ?? ''));
-  const results: PassResult[] = [];
-  for (const { zone, boards } of zones.toSorted((a, b) => isHome(b) - isHome(a))) {
-    const inZone = {
-      ...command,
-      set: [...set, `zone=${zone}`],
-      without: without.filter((id) => boards.has(id)),
-    };
-    results.push(
-      await flashZone(zones.length > 1 ? { ...flashRun, command: inZone } : flashRun, hubId),
+  const commands = zones
+    .toSorted((a, b) => isHome(b) - isHome(a))
+    .map(
+      ({ zone, boards }): FlashCommand =>
+        zones.length === 1
+          ? command
+          : {
+              ...command,
+              set: [...set, `zone=${zone}`],
+              without: without.filter((id) => boards.has(id)),
+            },
     );
-  }
+  // A dry run checks the later zones before the first one changes.
+  for (const later of command.dryRun ? [] : commands.slice(1))
+    await flashZone({ ...flashRun, command: { ...later, dryRun: true }, reporter: SILENT }, hubId);
+  const results: PassResult[] = [];
+  for (const one of commands) results.push(await flashZone({ ...flashRun, command: one }, hubId));
   const members = results.flatMap(({ reports }) => reports);
   const { links } = results[0]!;
   reporter.log(summary(members));
-  if (links.length === 0) return { schemaVersion: 1, members };
+  if (hub === null) return { schemaVersion: 1, members };
+  const notLockedOut = loadZones(path, { set }).filter(usesHub).flatMap(leavers);
+  if (links.length === 0) return { schemaVersion: 1, members, links, notLockedOut };
   if (notify === undefined)
     reporter.log(`notifications are off; to get alarms on your phone, set notify in ${path}`);
   const text = linksText(links);
@@ -67,6 +76,7 @@ async function flashSwarm(flashRun: FlashRun): Promise<FlashResult> {
     schemaVersion: 1,
     members,
     links,
+    notLockedOut,
     text: process.stdout.isTTY ? text : stripVTControlCharacters(text),
   };
 }
@@ -76,9 +86,9 @@ async function flashZone(flashRun: FlashRun, hubId: string | null): Promise<Pass
   const { without = [], dryRun = false } = command;
   const load = (): SwarmConfig => loadSwarm(command.config, { set: command.set });
   const config = load();
-  const ids = flashingOrder(config.roster, without);
+  const ids = namedBoards(config, without);
   using secrets = new NewSecrets();
-  completeSecrets(secrets, command);
+  completeSecrets(secrets, command, { updatesBroker: hubId !== null });
   const isMoving = hubId !== null && !usesHub(config);
   // The move to the hub resolves some warnings, such as those about a shared key.
   checkFiles(flashRun, ids, { isQuiet: isMoving });
@@ -88,7 +98,7 @@ async function flashZone(flashRun: FlashRun, hubId: string | null): Promise<Pass
   const first = await flashPass({ ...request, lockedOut: [] });
   if (isMoving && !dryRun) checkFiles(flashRun, ids, { isQuiet: false });
   await updateMembers(flashRun, load(), ids);
-  const lockedOut = hubId === null || dryRun ? [] : await lockOut(flashRun, load());
+  const lockedOut = hubId === null || dryRun ? [] : await lockOut(flashRun, load(), first.replaced);
   if (lockedOut.length === 0) return first;
   // The second pass deletes the accounts, and stores the new key in each board's configuration.
   const second = await flashPass({ ...request, lockedOut });

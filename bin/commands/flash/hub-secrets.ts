@@ -1,16 +1,42 @@
 /** Gives every flashing method the secrets that a swarm with a hub lacks, such as a new robot's password. */
 
 import { dirname } from 'node:path';
-import { loadZones, readSource, shownPath, withoutZone } from '../../../firmware/config/index.ts';
-import type { NewSecrets } from '../../../tools/hub/secrets.ts';
+import {
+  configError,
+  loadZones,
+  readSource,
+  shownPath,
+  withoutZone,
+} from '../../../firmware/config/index.ts';
+import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { type NewSecrets, passwordPath } from '../../../tools/hub/secrets.ts';
+import { usesHub } from '../../../tools/hub/settings.ts';
 import { TOKENS_FILE } from '../../../tools/hub/tokens.ts';
 import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashRun } from './members.ts';
 
-export function completeSecrets(secrets: NewSecrets, { config, set }: FlashCommand): void {
-  if (readSource(config).value.hub !== undefined)
-    secrets.complete(loadZones(config, { set: withoutZone(set) }));
+/** Throws a ConfigError instead of giving a board new credentials that the broker will not get. */
+export function completeSecrets(
+  secrets: NewSecrets,
+  command: FlashCommand,
+  { updatesBroker = false } = {},
+): void {
+  const { config: path, set, status, rollback } = command;
+  if (readSource(path).value.hub === undefined) return;
+  const zones = loadZones(path, { set: withoutZone(set) });
+  secrets.complete(zones);
+  const config = zones[0]!;
+  if (updatesBroker || status || rollback || !usesHub(config)) return;
+  const lost = [config.broker.caFile!, passwordPath(config, MONITOR_USER)].find((one) =>
+    secrets.isNew(one),
+  );
+  if (lost !== undefined)
+    throw configError(
+      shownPath(lost),
+      "this folder lacks the broker's credentials",
+      'copy them from the folder that flashed last, or replace them on all boards with roost flash --all',
+    );
 }
 
 /** Call this before a secret leaves the computer. */

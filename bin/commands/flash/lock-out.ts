@@ -15,8 +15,12 @@ import { confirmation } from '../../terminal/confirm.ts';
 import { rotateWithout } from '../rotate/action.ts';
 import { type FlashRun, unlessInterrupted } from './members.ts';
 
-/** Returns the members whose accounts the hub must delete now. */
-export async function lockOut(run: FlashRun, config: SwarmConfig): Promise<readonly string[]> {
+/** Returns the members whose accounts the hub must delete now. `replaced` no longer have a board. */
+export async function lockOut(
+  run: FlashRun,
+  config: SwarmConfig,
+  replaced: readonly string[],
+): Promise<readonly string[]> {
   const { reporter, signal } = run;
   const confirmed = (localLock(config)?.members ?? []).filter(({ unlisted }) => unlisted);
   const ids = leavers(config).filter((id) => confirmed.some((member) => member.id === id));
@@ -32,14 +36,23 @@ export async function lockOut(run: FlashRun, config: SwarmConfig): Promise<reado
     reporter.warn(
       `${remaining.join(', ')} can still connect, because the removal is not complete; run this command again`,
     );
-  if (removed.length === 0 || !(await mayStayUnaware(run, config, unaware))) return [];
+  const atRisk = unaware.filter((id) => !replaced.includes(id));
+  const spared = (await mayStayUnaware(run, config, atRisk)) ? [] : atRisk;
+  const out = removed.filter((id) => !spared.includes(id));
+  if (out.length === 0) return [];
   if (busy.length > 0)
     reporter.warn(`the pad of ${busy.join(', ')} may still be occupied; move that robot away`);
   // A later member with the same ID must not get the same password.
-  for (const id of removed) writeAtomically(passwordPath(config, id), `${newPassword()}\n`);
-  if (await replaceKey(run, config, removed))
-    for (const id of removed) rmSync(passwordPath(config, id));
-  return removed;
+  for (const id of out) writeAtomically(passwordPath(config, id), `${newPassword()}\n`);
+  // No member with a deleted line receives a new key, so the rotation must wait for all of them.
+  const waiting = leavers(config).filter((id) => !out.includes(id));
+  if (waiting.length > 0)
+    reporter.warn(
+      `the key on ${out.join(', ')} stays valid until ${waiting.join(', ')} can be locked out too`,
+    );
+  else if (await replaceKey(run, config, out))
+    for (const id of out) rmSync(passwordPath(config, id));
+  return out;
 }
 
 /** Robots that never learn of their removal could form a second majority for a pad that robots guard. */

@@ -28,6 +28,7 @@ import type { FlashCommand } from './command.ts';
 import { completeSecrets, keepSecrets } from './hub-secrets.ts';
 import { listenForInterruption } from './interruption.ts';
 import { planMembers, updateMembers } from './members.ts';
+import { compareNetworks } from './plan.ts';
 import { createFlashReporter, type FlashReporter } from './reporter.ts';
 import { type FlashResult, runAndReport } from './result.ts';
 
@@ -79,6 +80,7 @@ async function carryOut(
     etcOf(command, id, kept, etc.program);
   const base = new DeploymentBase(flashRun, etc.zones[0]!);
   const { facts } = await readBoardStatus(shell, guard);
+  if (etc.zones[0]!.hub !== undefined) await compareNetworks(shell, etc);
   await base.check([{ id: etc.id, shell, facts }], etcFor);
   await planMembers(flashRun, etc.zones, [shell]);
   const report = await flashBoard({

@@ -13,16 +13,9 @@ import { startMonitor } from '../../../tools/hub/monitor.ts';
 import type { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { mainBroker } from '../../../tools/hub/settings.ts';
 import { DeploymentBase } from './base.ts';
-import {
-  type HubPlan,
-  hubPlanLines,
-  planHub,
-  plannedCommand,
-  retireOldBrokers,
-  setUpHub,
-  withMonitor,
-} from './hub.ts';
+import { type HubPlan, hubPlanLines, planHub, plannedCommand, withMonitor } from './hub-plan.ts';
 import { keepSecrets } from './hub-secrets.ts';
+import { retireOldBrokers, setUpHub } from './hub-set-up.ts';
 import { type FlashRun, planMembers } from './members.ts';
 import { etcOf } from './one-board.ts';
 import { openShell } from './open-shell.ts';
@@ -42,6 +35,8 @@ export interface PassResult {
   readonly reports: readonly FlashReport[];
   /** The monitor's links. Empty unless the hub's board was part of the pass. */
   readonly links: readonly string[];
+  /** The members whose boards now run another member. */
+  readonly replaced: readonly string[];
 }
 
 export async function flashPass(request: PassRequest): Promise<PassResult> {
@@ -54,12 +49,14 @@ export async function flashPass(request: PassRequest): Promise<PassResult> {
   let hub: HubPlan | null = null;
   let effective = command;
   let links: readonly string[] = [];
+  let replaced: readonly string[] = [];
   const etcFor = (id: string, kept: PreservedSettings): Etc =>
     etcOf(effective, id, hub ? withMonitor(hub, id, kept) : kept);
 
   async function plan(boards: readonly SurveyedBoard[]): Promise<string[]> {
     for (const { id, shell, facts, atMs } of boards)
       checkFacts(facts, { shell, id, nowMs: atMs, force });
+    replaced = boards.flatMap(({ id, facts }) => (facts.id === id ? [] : (facts.id ?? [])));
     await base.check(boards, etcFor);
     const shells = boards.map(({ shell }) => shell);
     await planMembers(request, [config], shells);
@@ -93,7 +90,7 @@ export async function flashPass(request: PassRequest): Promise<PassResult> {
     open: (id) => openShell(command, id, signal),
     facts: async (shell) => (await readBoardStatus(shell, guard)).facts,
     plan,
-    hasOthers: without.length > 0,
+    hasOthers: without.length > 0 || config.anonymous,
     async flash(id, shell, mayBeAlone) {
       const report = await flashBoard({
         shell,
@@ -121,5 +118,5 @@ export async function flashPass(request: PassRequest): Promise<PassResult> {
     dryRun,
     log: reporter.log,
   });
-  return { reports, links };
+  return { reports, links, replaced };
 }

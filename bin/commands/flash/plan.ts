@@ -2,6 +2,7 @@
 
 import type { Manifest } from '../../../firmware/update/index.ts';
 import { type BoardChange, boardChanges } from '../../../tools/flash/board-change.ts';
+import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import type { Etc } from '../../../tools/flash/etc-files.ts';
 import { keptFor, type PreservedSettings } from '../../../tools/flash/facts.ts';
 import type { SurveyedBoard } from '../../../tools/flash/flash-all.ts';
@@ -9,9 +10,15 @@ import { flashBoard } from '../../../tools/flash/flash-board.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { shippedGuard } from '../../../tools/flash/guard-files.ts';
 import { readInstalled } from '../../../tools/flash/installed-board.ts';
-import { hasNewerKey, networkOf, separations } from '../../../tools/flash/network.ts';
+import {
+  hasNewerKey,
+  networkOf,
+  type Separation,
+  separations,
+} from '../../../tools/flash/network.ts';
 import type { ReleaseSource } from '../../../tools/flash/release-source.ts';
 import type { FlashCommand } from './command.ts';
+import { SILENT } from './reporter.ts';
 
 interface PlanRequest {
   readonly command: FlashCommand;
@@ -29,22 +36,28 @@ export async function planBoards(
     const { id, shell, facts } = board;
     const etc = request.etcFor(id, keptFor(facts, id));
     const release = await request.packages.of(facts.arch as Manifest['arch']);
-    const installed = await networkOf(id, (path) => readInstalled(shell, path));
-    const wanted = await networkOf(
-      id,
-      async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
-    );
-    // Such a folder would give a removed robot its account back.
-    if (etc.zones[0]!.hub !== undefined && hasNewerKey(installed, wanted))
-      throw new FlashError(
-        'refused',
-        `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md. No board was changed`,
-      );
-    const own = boardChanges(facts, etc, release.id, separations(installed, wanted));
+    const own = boardChanges(facts, etc, release.id, await compareNetworks(shell, etc));
     if (own.length > 0) await rehearse(request, board, etc);
     changes.set(id, own);
   }
   return changes;
+}
+
+/** Rejects with a FlashError if a swarm with a hub has rotated its key since this folder was copied. */
+export async function compareNetworks(shell: BoardShell, etc: Etc): Promise<Separation[]> {
+  const { id } = etc;
+  const installed = await networkOf(id, (path) => readInstalled(shell, path));
+  const wanted = await networkOf(
+    id,
+    async (path) => etc.files.find((file) => file.path === path)?.content.toString() ?? null,
+  );
+  // Such a folder would give a removed robot its account back.
+  if (etc.zones[0]!.hub !== undefined && hasNewerKey(installed, wanted))
+    throw new FlashError(
+      'refused',
+      `this folder has an older swarm key than ${id}; copy the folder that flashed last, or see "Replace lost keys" in docs/run/keys.md. No board was changed`,
+    );
+  return separations(installed, wanted);
 }
 
 /** A silent dry run finds a full disk or a wrong architecture before the first board changes. */
@@ -53,8 +66,6 @@ async function rehearse(
   { id, shell, facts }: SurveyedBoard,
   etc: Etc,
 ): Promise<void> {
-  if (command.dryRun) return;
-  const ignore = (): void => {};
   await flashBoard({
     shell,
     id,
@@ -64,9 +75,7 @@ async function rehearse(
     waitMs: command.waitMs,
     dryRun: true,
     force: command.force ?? false,
-    log: ignore,
-    warn: ignore,
-    onBytes: ignore,
+    ...SILENT,
   });
   if (facts.current !== null || etc.program.command[0] !== 'python3') return;
   const { stdout } = await shell.run('command -v python3 >/dev/null || echo missing');

@@ -8,6 +8,8 @@ export interface FlashReporter {
   onBytes(sent: number, total: number): void;
 }
 
+export const SILENT: FlashReporter = { log() {}, warn() {}, onBytes() {} };
+
 const REDRAW_MS = 100;
 
 export function createFlashReporter(stream: NodeJS.WriteStream = process.stderr): FlashReporter {

@@ -1,7 +1,7 @@
 /** `roost flash ID` over SSH: flashes one board, or the whole swarm with --all. */
 
 import { loadZones, type SwarmConfig, sshAddressOf } from '../../../firmware/config/index.ts';
-import { flashingOrder } from '../../../tools/flash/flash-all.ts';
+import { namedBoards } from '../../../tools/flash/flash-all.ts';
 import { namesMembers } from '../../../tools/flash/ssh/address.ts';
 import { rememberAddress, zoneWith } from '../../../tools/flash/ssh/known-address.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -34,7 +34,7 @@ function targetsOf(command: FlashCommand): { zone: SwarmConfig; id: string }[] {
   const { all, config, set, without = [] } = command;
   if (all)
     return loadZones(config, { set }).flatMap((zone) =>
-      flashingOrder(zone.roster, without).map((id) => ({ zone, id })),
+      namedBoards(zone, without).map((id) => ({ zone, id })),
     );
   const id = idOf(command);
   return [{ zone: zoneWith(config, set, id), id }];

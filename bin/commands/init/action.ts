@@ -17,7 +17,7 @@ import {
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
-import { CREDENTIALS } from '../../../tools/hub/settings.ts';
+import { CREDENTIALS, NOTIFY_FILE } from '../../../tools/hub/settings.ts';
 import { TOKENS_FILE } from '../../../tools/hub/tokens.ts';
 import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
@@ -25,7 +25,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
-import { hubSteps, hubUrl, NOTIFY_FILE, newTopic, notifyUrlText } from './hub.ts';
+import { hubSteps, hubUrl, newTopic, notifyUrlText } from './hub.ts';
 import {
   BOARD_ADDRESS,
   hasBoardFiles,

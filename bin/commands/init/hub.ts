@@ -8,7 +8,6 @@ import { secureUrl } from './add-broker.ts';
 import { boardIds, hasBoardFiles, type NewSwarm } from './new-swarm.ts';
 import { ownProgramOf } from './own-program.ts';
 
-export const NOTIFY_FILE = 'notify.url';
 const TOPIC_BYTES = 12;
 
 type HubOptions = Pick<NewSwarm, 'hub' | 'ssh' | 'robots' | 'pads' | 'guard'>;

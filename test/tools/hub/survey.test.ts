@@ -12,6 +12,7 @@ const HUB: HubFacts = {
   ]),
   hasMdns: true,
   hasMosquitto: true,
+  isBrokerRunning: false,
   hasAnonymousFile: false,
   takenPorts: [],
   accounts: null,
@@ -22,6 +23,13 @@ test.each([
   ['is another name of the hub', 'mqtt.lan', 'p1.local', {}, 'mqtt.lan'],
   ['is another machine', 'nas.lan', '10.0.0.4', {}, '10.0.0.4'],
   ['is a former hub that is off', 'p2.local', 'p1.local', {}, 'p1.local'],
+  [
+    "is the hub's name before it was renamed",
+    'p0.local',
+    'p1.local',
+    { accounts: ['r1'] },
+    'p1.local',
+  ],
   ['is localhost', 'localhost', 'p1.local', {}, 'p1.local'],
   ['is an SSH alias', 'p1', 'p1', {}, 'p1.local'],
   ['is an SSH alias, without mDNS', 'dock', 'dock', { hasMdns: false }, '10.0.0.4'],
@@ -33,8 +41,8 @@ test.each([
 
 test.each([
   ['a new monitor avoids a port in use', false, '', '--host 0.0.0.0 --http 8081'],
-  ['a running monitor keeps its port', true, '--metrics', '--metrics --host 0.0.0.0'],
-  ["the owner's address is kept", true, '--host 127.0.0.1', '--host 127.0.0.1'],
+  ['a running monitor keeps its port, and stays private', true, '--metrics', '--metrics'],
+  ["the owner's address is kept", false, '--host ::1 --http 80', '--host ::1 --http 80'],
 ])('on the hub, %s', (_, monitor, before, after) => {
   expect(hubMonitor({ monitor, settings: { ROOST_MONITOR_OPTIONS: before } }, [8080])).toEqual({
     monitor: true,

@@ -12,7 +12,11 @@ import {
   shownPath,
   VDA_VERSIONS,
 } from '../../../firmware/config/index.ts';
-import { ADMINISTRATOR_USER, MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import {
+  ADMINISTRATOR_USER,
+  connectsToBroker,
+  MONITOR_USER,
+} from '../../../firmware/mqtt/index.ts';
 import {
   buttonCommands,
   discoveryTopic,
@@ -114,13 +118,11 @@ function distinct(rights: readonly Right[]): Right[] {
   return [...new Map(rights.map((right) => [right.join(' '), right])).values()];
 }
 
-/** A passive pad has no process. If there is a gateway, only the gateway connects. */
-function connectedMembers(
-  { roster, telemetry }: SwarmConfig,
-  leaving: readonly string[],
-): Member[] {
-  const gateway = telemetry?.gateway ?? null;
-  return allMembers({ roster }, leaving).filter(({ id }) => gateway === null || id === gateway);
+/** A passive pad has no process. Behind a gateway, a member connects only for its radio. */
+function connectedMembers(config: SwarmConfig, leaving: readonly string[]): Member[] {
+  return allMembers(config, leaving).filter(
+    ({ id }) => config.telemetry === null || connectsToBroker(config, id),
+  );
 }
 
 function allMembers(

@@ -16,6 +16,7 @@ import {
 } from '../../../firmware/config/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
 import { brokerUrlsOf } from '../../broker/urls.ts';
+import { NOTIFY_FILE } from '../../hub/settings.ts';
 import { masterPathBeside } from '../../keys/master.ts';
 import { gzipHead, isZipOfSecrets } from './archives.ts';
 import { type NearbyFile, nearbyFiles } from './nearby-files.ts';
@@ -145,7 +146,9 @@ export class PrivateFiles {
     for (const url of brokerUrlsOf(zone).map((one) => parseBrokerUrl(one)))
       if (typeof url !== 'string')
         this.addSecret(latin1(url.password ?? ''), 'a password', 'withheld');
-    for (const target of notify) {
+    // `init --hub` writes this file before the owner turns notifications on.
+    const prepared = zone.hub === undefined ? [] : [{ urlFile: join(this.folder, NOTIFY_FILE) }];
+    for (const target of [...notify, ...prepared]) {
       const what = 'a notification URL';
       if ('url' in target) this.addSecret(target.url, what);
       if ('urlFile' in target)

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { FlashCommand } from '../../../../bin/commands/flash/command.ts';
@@ -79,6 +79,43 @@ test('each board gets only the secrets that it needs, and Git gets none', async 
   await run('git', ['init', '-q'], { cwd: lab.cwd });
   const ignored = await run('git', ['check-ignore', ...lab.secrets()], { cwd: lab.cwd });
   expect(ignored.stdout.trim().split('\n')).toEqual(lab.secrets());
+});
+
+test('a program with its whole folder takes no secret along, even before notify is set', async () => {
+  const lab = await init(...HUB, '--board', 'program');
+  lab.edit('leaveMs: 900', 'leaveMs: 900, files: [.]');
+  const paths = lab.etc('r1').program.files.map(({ path }) => path);
+  expect(paths).toContain('motors.py');
+  expect(paths.filter((path) => lab.secrets().includes(path))).toEqual([]);
+});
+
+test('a folder without the passwords can replace them only together with the broker', async () => {
+  const lab = await init(...HUB);
+  rmSync(join(lab.cwd, 'broker/passwords'), { recursive: true });
+  const before = lab.list();
+  // Exit code 4 shows that the command got as far as connecting.
+  for (const [args, code] of [
+    ['r1', 3],
+    ['--all --without p1', 3],
+    ['--all', 4],
+  ] as const) {
+    const result = await roost(['flash', ...args.split(' ')], {
+      cwd: lab.cwd,
+      env: { ROOST_SSH: 'false' },
+    });
+    expect([result.code, lab.list()], result.stderr).toEqual([code, before]);
+  }
+});
+
+test('a robot behind a gateway gets an account only if it also has an MQTT link', async () => {
+  const lab = await init(...HUB, '--board', 'pi', '--radio', 'hc12');
+  const accounts = () =>
+    String(
+      brokerFiles(loadZones(lab.file), []).find(({ path }) => path === 'roost.passwd')!.content,
+    );
+  expect(accounts()).not.toMatch(/^r1:/m);
+  lab.edit(/^radio: (.*)/m, 'radio: [$1, { mqtt: "mqtts://p1.local:8883" }]');
+  expect(accounts()).toMatch(/^r1:/m);
 });
 
 test("a new robot's password is deleted again unless it is kept", async () => {
