@@ -148,6 +148,10 @@ export interface PreflightOptions {
 
 const MAX_CLOCK_SKEW_MS = 60_000;
 
+export function isClockBehind({ clockMs }: Pick<Facts, 'clockMs'>, nowMs: number): boolean {
+  return clockMs !== null && nowMs - clockMs > MAX_CLOCK_SKEW_MS;
+}
+
 /** The checks that apply to any release. Throws a FlashError for the first one that fails. */
 export function checkFacts(facts: Facts, demands: PreflightOptions): void {
   const { shell, id, nowMs, force } = demands;
@@ -171,10 +175,11 @@ export function checkFacts(facts: Facts, demands: PreflightOptions): void {
         `no other board runs ${id})`,
     );
   const offMs = facts.clockMs === null ? 0 : facts.clockMs - nowMs;
-  if (Math.abs(offMs) > MAX_CLOCK_SKEW_MS) {
+  // Flashing advances a clock that is behind (board-clock.ts).
+  if (offMs > MAX_CLOCK_SKEW_MS) {
     const hand = shell.manualCommand(`sudo date -u -s @${Math.round(nowMs / 1000)}`);
     refuse(
-      `the board's clock is ${spanText(Math.abs(offMs))} ${offMs > 0 ? 'ahead of' : 'behind'} this machine's, which affects certificate checks and ` +
+      `the board's clock is ${spanText(offMs)} ahead of this machine's, which affects certificate checks and ` +
         `trace timestamps; set it with ${hand}, or enable time synchronization with timedatectl set-ntp true`,
     );
   }
@@ -208,7 +213,7 @@ export function checkFit(
 }
 
 /** Formats a duration roughly, such as `3 minutes`. */
-function spanText(ms: number): string {
+export function spanText(ms: number): string {
   const [minutes, hours, days] = [ms / 60_000, ms / 3_600_000, ms / 86_400_000].map(Math.round) as [
     number,
     number,

@@ -1,7 +1,7 @@
 /**
  * Flashes one board with a release and a configuration, over any `BoardShell`.
  *
- * The steps are inspect, send, switch and watch. The board is not modified until all checks pass,
+ * The steps are inspect, send, switch and watch. No file is modified until all checks pass,
  * and the running release is not touched until all files have arrived and been verified. Every
  * error states the condition in which the board was left.
  */
@@ -13,6 +13,7 @@ import { type Manifest, type ReleaseFile, SUMS_FILE } from '../../firmware/updat
 import { formatBytes, formatSeconds } from '../../src/runtime/format.ts';
 import { applySettings, settingsText } from './apply-settings.ts';
 import { boardChanges, hasConfiguration } from './board-change.ts';
+import { advanceClock } from './board-clock.ts';
 import { lockBoard } from './board-lock.ts';
 import type { BoardShell } from './board-shell.ts';
 import { warnOfDevices } from './devices.ts';
@@ -21,6 +22,7 @@ import {
   checkFacts,
   checkFit,
   type Facts,
+  isClockBehind,
   isHealthy,
   isRunning,
   keptFor,
@@ -127,6 +129,7 @@ async function flashLocked(request: FlashRequest, guard: Guard): Promise<FlashRe
   // A new value voids the settings that the member received over MQTT.
   const settings = { ...kept.settings, ROOST_FLASHED: randomBytes(6).toString('hex') };
   const etc = request.etcFor({ ...kept, settings });
+  if (!dryRun && isClockBehind(facts, Date.now())) await advanceClock(shell, request);
   await warnOfDevices(request, etc.devices, facts.groups);
   await warnOfSystem(request, etc.needs);
   await warnOfHostNames(request, etc);

@@ -139,13 +139,13 @@ describe('flashing fails and leaves the board unchanged with', () => {
     ['a missing package', 3, /none\.deb/, () => ['r1', '--image', 'none.deb']],
     ['the board of another member', 3, /r1.*r2.*--force/, () => ['r2', '--image', 'one']],
     [
-      'a wrong clock',
+      'a clock that is ahead',
       3,
       /timedatectl/,
       () => {
         board.program(
           'date',
-          '[ "$1" != +%s ] || { echo $(($(/bin/date +%s) - 7200)); exit; }\nexec /bin/date "$@"',
+          '[ "$1" != +%s ] || { echo $(($(/bin/date +%s) + 7200)); exit; }\nexec /bin/date "$@"',
         );
         return ['r1', '--image', 'one'];
       },
@@ -240,4 +240,15 @@ describe('a user who is not root', () => {
       message: expect.stringContaining('NOPASSWD'),
     });
   });
+});
+
+test('a board whose clock is behind is flashed, with a warning if it cannot be set', async () => {
+  await openBoard();
+  onTestFinished(closeBoard);
+  release('one');
+  board.program('date', 'echo 86400');
+  const planned = await flash('r1', '--image', 'one', '--dry-run');
+  expect(planned).toMatchObject({ code: 0, stderr: expect.not.stringContaining('clock') });
+  const done = await flash('r1', '--image', 'one');
+  expect(done).toMatchObject({ code: 0, stderr: expect.stringContaining('could not be set') });
 });

@@ -81,6 +81,7 @@ describe('what stands in the way', () => {
   test('is nothing on a board that is as it should be', () => {
     expect(check({})).not.toThrow();
     expect(check({ clock: '1700000059' })).not.toThrow();
+    expect(check({ clock: '0' })).not.toThrow();
     expect(check({ id: '' })).not.toThrow();
     expect(check({ id: 'r9' }, { force: true })).not.toThrow();
   });
@@ -90,7 +91,6 @@ describe('what stands in the way', () => {
     ['a read-only root', { readonly_root: 'yes' }],
     ['another member', { id: 'r4' }],
     ['a clock that is ahead', { clock: '1700000061' }],
-    ['a clock that was never set', { clock: '0' }],
     ['a trial', { trial: '5' }],
   ])('is %s', (_what, change) => {
     expect(check(change)).toThrowErrorMatchingSnapshot();
