@@ -158,9 +158,9 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
     context.onBoard?.(false);
     const { openRos2Body } = await import('../../hardware/ros2/ros2-body.ts');
     const { openWebSocket } = await import('../../hardware/ros2/web-socket.ts');
-    const { lookup } = await import('../mqtt/host-lookup.ts');
+    const { TCP_OPTIONS } = await import('../mqtt/tcp.ts');
     return openRos2Body(board, {
-      openSocket: (url, listener) => openWebSocket(url, listener, lookup),
+      openSocket: (url, listener) => openWebSocket(url, listener, TCP_OPTIONS),
       ...ownRobotPorts(context, onReport),
       usablePads: usablePads(config, memberId(config.roster, self)),
     });

@@ -7,7 +7,6 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import type { IClientOptions } from 'mqtt';
 import { readAuthority } from './authority.ts';
 import { describeBrokerError } from './broker-errors.ts';
 import {
@@ -18,16 +17,23 @@ import {
   parseBrokerUrl,
 } from './broker-url.ts';
 import { DropDetector } from './drop-detector.ts';
-import { type ClientConnection, clientOpener, type OpenClient } from './open-client.ts';
+import {
+  type ClientConnection,
+  type ClientOptions,
+  clientOpener,
+  type OpenClient,
+} from './open-client.ts';
 import { Outbox } from './outbox.ts';
 import type { ClientWill, ProbeTarget } from './probe.ts';
 import { dotHint, Refusals } from './refusals.ts';
 import { Subscriber } from './subscriber.ts';
+import { MAX_ROUND_TRIP_MS } from './tcp.ts';
 
 /** Overrides for tests and slow networks. */
 export interface LinkTiming {
   /** A dead link is detected after 1.5 times this interval. */
   readonly keepaliveSeconds?: number;
+  /** For each step of the handshake. */
   readonly connectTimeoutMs?: number;
   readonly firstRetryMs?: number;
   readonly longestRetryMs?: number;
@@ -75,6 +81,8 @@ export interface BrokerLinkOptions {
   readonly timing?: LinkTiming;
   /** For a caller that opens several links to this broker in turn, or needs shorter rules. */
   readonly refusals?: Refusals;
+  /** Called after each step of a handshake. A caller with a timeout restarts it here. */
+  onProgress?(): void;
   /** Called when the broker has acknowledged the subscriptions. */
   onUp(): void;
   /** May be called before the first `onUp`. The same reason is not reported twice in a row. */
@@ -101,7 +109,8 @@ export interface BrokerLink {
    */
   assure(topic: string, payload: string): boolean;
   /**
-   * Disconnects cleanly, so that the broker does not publish the will. Takes at most half a second.
+   * Disconnects cleanly, so that the broker does not publish the will. Takes at most half a second,
+   * or 1.5 round trips on a slow network.
    */
   close(): Promise<void>;
 }
@@ -154,6 +163,7 @@ class ReconnectingLink implements BrokerLink {
   private retryMs: number;
   private retryTimer: NodeJS.Timeout | null = null;
   private closed = false;
+  private roundTripMs = 0;
   private lastReason: string | null = null;
   /** Consecutive connections that the broker closed right after accepting them. */
   private cutShort = 0;
@@ -193,7 +203,7 @@ class ReconnectingLink implements BrokerLink {
     last.drops?.stop();
     last.subscriber.stop();
     last.outbox.flush();
-    if (last.upSinceMs !== null) await leave(last);
+    if (last.upSinceMs !== null) await leave(last, Math.max(LEAVE_MS, 1.5 * this.roundTripMs));
     last.over = true;
     last.reset();
   }
@@ -216,10 +226,11 @@ class ReconnectingLink implements BrokerLink {
     }
     const will = clientWill(options.will);
     const sentWill = will && refusals.restrictWill(will);
-    const clientOptions: IClientOptions = {
+    const clientOptions: ClientOptions = {
       clientId: options.isOnly ? clientName : `${clientName}-${randomBytes(4).toString('hex')}`,
       keepalive: timing.keepaliveSeconds ?? KEEPALIVE_SECONDS,
       connectTimeout: timing.connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
+      onProgress: () => options.onProgress?.(),
       ...(sentWill === undefined ? {} : { will: sentWill }),
     };
     const opened = open(clientOptions, { ...target.credentials, ca });
@@ -258,7 +269,9 @@ class ReconnectingLink implements BrokerLink {
     client.on('connect', () => {
       mine.isAccepted = true;
       refusals.connected();
+      const askedAtMs = performance.now();
       mine.subscriber.subscribe(options.topics, (refused) => {
+        this.roundTripMs = Math.min(performance.now() - askedAtMs, MAX_ROUND_TRIP_MS);
         const error = `the broker at ${at.shown} does not allow this user to subscribe to ${refused.join(', ')}; check its access list${dotHint(refused.join())}`;
         if (refused.length === 0) this.onSubscribed(mine, null);
         else if (options.onWarning && refused.length < options.topics.length)
@@ -376,9 +389,9 @@ function sameIdentity(broker: string): string {
   );
 }
 
-function leave({ client }: Connection): Promise<void> {
+function leave({ client }: Connection, timeoutMs: number): Promise<void> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, LEAVE_MS);
+    const timer = setTimeout(resolve, timeoutMs);
     client.end(false, () => {
       clearTimeout(timer);
       resolve();

@@ -20,6 +20,7 @@ import {
 } from './broker-link.ts';
 import { parseBrokerUrl, shownUrl } from './broker-url.ts';
 import { Refusals } from './refusals.ts';
+import { MAX_HANDSHAKE_MS } from './tcp.ts';
 
 /** The URL of a broker, or the URLs of a cluster's nodes in order of preference. */
 export type BrokerUrls = string | readonly string[];
@@ -33,7 +34,7 @@ export interface ClusterLinkOptions extends Omit<BrokerLinkOptions, 'url' | 'onU
 export interface ClusterLink extends BrokerLink {
   /**
    * Resolves when a node has accepted the connection, or when a command should give up: all nodes
-   * have failed, and any election has had time to end. Resolves immediately for a single broker.
+   * have failed, and any election has had time to end.
    */
   triedAllNodes(): Promise<void>;
 }
@@ -66,12 +67,32 @@ export function openClusterLink(
 ): ClusterLink {
   const urls = [options.url].flat();
   if (isCluster(urls)) return new MovingLink(urls, options, openLink, timers);
-  const link = openLink({ ...options, url: urls[0]!, onUp: () => options.onUp(null) });
+  const attempt = Promise.withResolvers<void>();
+  const link = openLink({
+    ...options,
+    url: urls[0]!,
+    onUp() {
+      attempt.resolve();
+      options.onUp(null);
+    },
+    onDown(reason) {
+      attempt.resolve();
+      options.onDown(reason);
+    },
+  });
   return {
     publish: (topic, payload, retain) => link.publish(topic, payload, retain),
     assure: (topic, payload) => link.assure(topic, payload),
-    close: () => link.close(),
-    triedAllNodes: async () => {},
+    close() {
+      attempt.resolve();
+      return link.close();
+    },
+    async triedAllNodes() {
+      // A broker may accept the connection, and never answer the subscription.
+      const timer = timers.setTimeout(attempt.resolve, MAX_HANDSHAKE_MS);
+      await attempt.promise;
+      timers.clearTimeout(timer);
+    },
   };
 }
 
@@ -147,16 +168,22 @@ class MovingLink implements ClusterLink {
     const url = this.urls[node]!;
     const shown = shownUrl(url);
     let isUp = false;
-    this.setTimer(timeoutMs, () => {
+    const onTimeout = (): void => {
       if (timeoutMs < fullTimeoutMs) this.attempts.push({ node, timeoutMs: fullTimeoutMs });
       const at = parseBrokerUrl(url);
       this.onFailed(node, typeof at === 'string' ? at : describeTimeout(at));
-    });
+    };
+    this.setTimer(timeoutMs, onTimeout);
+    options.onProgress?.();
     this.link = this.openLink({
       ...options,
       url,
       refusals: this.refusals[node]!,
       timing: { keepaliveSeconds: KEEPALIVE_SECONDS, ...options.timing },
+      onProgress: () => {
+        this.setTimer(timeoutMs, onTimeout);
+        options.onProgress?.();
+      },
       onUp: () => {
         isUp = true;
         this.lastReason = null;

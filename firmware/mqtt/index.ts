@@ -13,12 +13,12 @@ export {
 export { describeBrokerError, raiseSizeLimit } from './broker-errors.ts';
 export { type BrokerLink, type LinkTiming, openBrokerLink } from './broker-link.ts';
 export { type BrokerAddress, isSecure, shownUrl } from './broker-url.ts';
+export { type CertificateDates, certificateDates } from './certificate-dates.ts';
 export {
   type BrokerUrls,
   type ClusterLink,
   openClusterLink,
 } from './cluster-link.ts';
-export { lookup } from './host-lookup.ts';
 export { type ClientConnection, clientOpener } from './open-client.ts';
 export {
   acceptsWill,
@@ -30,3 +30,4 @@ export {
 } from './probe.ts';
 export { publishPacket } from './publish-packet.ts';
 export { filterBatches } from './subscribe-packet.ts';
+export { MAX_ROUND_TRIP_MS, TCP_OPTIONS } from './tcp.ts';

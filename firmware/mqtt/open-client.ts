@@ -8,11 +8,13 @@
  * TLS and WebSocket code is loaded only if the URL needs it.
  */
 
-import { connect as connectTcp, isIP, type Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import type { TLSSocket } from 'node:tls';
 import type { IClientOptions, MqttClient } from 'mqtt';
 import type { BrokerAddress, BrokerCredentials } from './broker-url.ts';
 import { Client } from './client-class.ts';
-import { lookup } from './host-lookup.ts';
+import { connectTcp, MAX_HANDSHAKE_MS, watchProgress } from './tcp.ts';
 
 export interface ClientConnection {
   readonly client: MqttClient;
@@ -26,8 +28,15 @@ interface ClientAccess extends Pick<BrokerCredentials, 'user' | 'password'> {
   readonly ca: Buffer | null;
 }
 
+export interface ClientOptions extends IClientOptions {
+  /** Applies to each step of the handshake (tcp.ts). */
+  readonly connectTimeout: number;
+  /** Called after each step, the last of which is the CONNACK. */
+  onProgress?(): void;
+}
+
 /** Options that concern reconnecting are overridden. */
-export type OpenClient = (options: IClientOptions, access: ClientAccess) => ClientConnection;
+export type OpenClient = (options: ClientOptions, access: ClientAccess) => ClientConnection;
 
 /** Creates the client for one URL scheme, on sockets from `openSocket`. */
 type ClientFactory = (
@@ -46,20 +55,32 @@ export function clientOpener(at: BrokerAddress): OpenClient | Promise<OpenClient
 }
 
 function openerBy(createClient: ClientFactory, at: BrokerAddress): OpenClient {
-  return (options, access) => {
-    let socket: Socket | null = null;
-    const openSocket = (): Socket => {
-      const { host, port } = at;
-      socket = connectTcp({ host, port, lookup });
-      socket.setNoDelay(true);
-      socket.on('error', () => {}); // The stream on top of the socket reports the error.
-      return socket;
+  return ({ connectTimeout, onProgress, ...options }, access) => {
+    const socket = connectTcp(at);
+    const all = { ...options, connectTimeout: Math.max(connectTimeout, MAX_HANDSHAKE_MS) };
+    const client = createClient(at, withAccess(all, at, access), access.ca, () => socket);
+    const timer = setTimeout(() => {
+      client.emit('error', new Error('connack timeout'));
+      socket.destroy();
+    }, connectTimeout);
+    const stopWatching = watchProgress(socket, () => {
+      timer.refresh();
+      onProgress?.();
+    });
+    const endHandshake = (): void => {
+      clearTimeout(timer);
+      stopWatching();
     };
-    const client = createClient(at, withAccess(options, at, access), access.ca, openSocket);
+    client.once('close', endHandshake);
+    client.once('connect', () => {
+      endHandshake();
+      onProgress?.();
+    });
     return {
       client,
       reset() {
-        if (socket !== null && !socket.connecting && !socket.destroyed) socket.resetAndDestroy();
+        endHandshake();
+        if (!socket.connecting && !socket.destroyed) socket.resetAndDestroy();
         client.end(true);
       },
     };
@@ -110,11 +131,36 @@ async function overWebSocket(protocol: 'ws' | 'wss'): Promise<ClientFactory> {
     });
 }
 
-async function tlsOpener() {
+export async function tlsOpener(): Promise<
+  (at: BrokerAddress, ca: Buffer | null, socket: Socket) => TLSSocket
+> {
   const { connect } = await import('node:tls');
-  return ({ host }: BrokerAddress, ca: Buffer | null, socket: Socket) => {
+  return ({ host }, ca, socket) => {
     const servername = isIP(host) === 0 ? { servername: host } : {};
     const trusted = ca === null ? {} : { ca };
-    return connect({ socket, host, ...servername, ...trusted });
+    return connect({ socket: plainStream(socket), host, ...servername, ...trusted });
   };
+}
+
+/**
+ * Hides the socket's native handle from TLS. Node replaces that handle when it tries the host's next
+ * address, and crashes if TLS still holds the first one.
+ */
+function plainStream(socket: Socket): Duplex {
+  const stream = new Duplex({
+    allowHalfOpen: false,
+    read: () => socket.resume(),
+    // The socket's own error names the cause; that of a write does not.
+    write: (chunk, _encoding, done) => socket.write(chunk, (error) => error || done()),
+    final: (done) => socket.end(() => done()),
+    destroy(error, done) {
+      socket.destroy();
+      done(error);
+    },
+  });
+  socket.on('data', (chunk) => stream.push(chunk) || socket.pause());
+  socket.on('end', () => stream.push(null));
+  socket.on('error', (error) => stream.destroy(error));
+  socket.on('close', () => socket.readableEnded || stream.destroy());
+  return stream;
 }

@@ -8,9 +8,10 @@ import type { IClientOptions } from 'mqtt';
 import { readAuthority } from './authority.ts';
 import { describeBrokerError } from './broker-errors.ts';
 import { type BrokerCredentials, isSecure, parseBrokerUrl } from './broker-url.ts';
-import { type ClientConnection, clientOpener } from './open-client.ts';
+import { type ClientConnection, type ClientOptions, clientOpener } from './open-client.ts';
 import { publishPacket } from './publish-packet.ts';
 import { requestSubscription } from './subscribe-packet.ts';
+import { MAX_HANDSHAKE_MS } from './tcp.ts';
 
 export interface ProbeTarget {
   readonly url: string;
@@ -84,14 +85,14 @@ export class Probe {
     const ca = readAuthority(isSecure(at) ? credentials.caFile : null);
     if (typeof ca === 'string') return ca;
     const open = await clientOpener(at);
-    const options: IClientOptions = {
+    const options: ClientOptions = {
       clientId: `roost-probe-${randomBytes(4).toString('hex')}`,
       connectTimeout: TIMEOUT_MS,
       protocolVersion,
       ...(will === undefined ? {} : { will }),
     };
     const probe = new Probe(open(options, { ...credentials, ca }));
-    if (await probe.until(() => probe.isConnected, 2 * TIMEOUT_MS)) return probe;
+    if (await probe.until(() => probe.isConnected, MAX_HANDSHAKE_MS + TIMEOUT_MS)) return probe;
     const reason = describeBrokerError(at, probe.end?.error, credentials.caFile);
     probe.cut();
     return reason;

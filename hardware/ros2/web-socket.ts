@@ -1,10 +1,12 @@
 /** A WebSocket to rosbridge, with pings to detect a robot computer that is hung or unreachable. */
 
-import type { LookupFunction } from 'node:net';
+import type { TcpSocketConnectOpts } from 'node:net';
 import { WebSocket } from 'ws';
 import type { OpenSocket } from './rosbridge.ts';
 
 const TIMEOUT_MS = 5000;
+/** Enough for a lookup, a dead address and a connection on a slow network. */
+const HANDSHAKE_MS = 10_000;
 
 const CAUSES: Readonly<Record<string, string>> = {
   ECONNREFUSED:
@@ -17,12 +19,12 @@ const CAUSES: Readonly<Record<string, string>> = {
 export function openWebSocket(
   url: string,
   listener: Parameters<OpenSocket>[1],
-  lookup?: LookupFunction,
+  tcp?: Partial<TcpSocketConnectOpts>,
 ): ReturnType<OpenSocket> {
   const socket = new WebSocket(url, {
-    handshakeTimeout: TIMEOUT_MS,
+    handshakeTimeout: HANDSHAKE_MS,
     perMessageDeflate: false,
-    lookup,
+    ...tcp,
   });
   let cause: string | null = null;
   let answered = true;

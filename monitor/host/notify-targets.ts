@@ -11,7 +11,7 @@ import {
   shownPath,
 } from '../../firmware/config/index.ts';
 import { version } from '../../firmware/index.ts';
-import { lookup } from '../../firmware/mqtt/index.ts';
+import { TCP_OPTIONS } from '../../firmware/mqtt/index.ts';
 import { commandTarget } from '../notify/command-hook.ts';
 import type { Target } from '../notify/outbox.ts';
 import { webhookTarget } from '../notify/webhook.ts';
@@ -58,7 +58,7 @@ function openTarget(target: NotifyTarget, number: number, env: NodeJS.ProcessEnv
   // The ID names the state file, which must stay the same for a target of an earlier release.
   const secretId = format === 'json' ? url.href : `${format} ${url.href}`;
   return {
-    ...webhookTarget(url, { label, format, lookup, userAgent: `Roost/${version}` }),
+    ...webhookTarget(url, { label, format, tcp: TCP_OPTIONS, userAgent: `Roost/${version}` }),
     secretId,
   };
 }

@@ -3,13 +3,9 @@
  * repeat it, so messages contain only the host, status codes and error codes.
  */
 
-import {
-  request as httpRequest,
-  type IncomingMessage,
-  type RequestOptions,
-  STATUS_CODES,
-} from 'node:http';
+import { request as httpRequest, type IncomingMessage, STATUS_CODES } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import type { TcpSocketConnectOpts } from 'node:net';
 import { FORMATS, type FormatName } from './formats.ts';
 import type { Failure, Target } from './outbox.ts';
 
@@ -18,7 +14,7 @@ interface WebhookOptions {
   readonly userAgent: string;
   readonly format?: FormatName;
   readonly timeoutMs?: number;
-  readonly lookup?: RequestOptions['lookup'];
+  readonly tcp?: Partial<TcpSocketConnectOpts>;
 }
 
 /** For the whole exchange up to the reply's headers, however slowly the bytes arrive. */
@@ -36,7 +32,7 @@ const NETWORK_ERRORS: Readonly<Record<string, string>> = {
 
 /** A user name and password in `url` are sent as basic authentication. */
 export function webhookTarget(url: URL, options: WebhookOptions): Target {
-  const { label, userAgent, lookup, format = 'json', timeoutMs = TIMEOUT_MS } = options;
+  const { label, userAgent, tcp, format = 'json', timeoutMs = TIMEOUT_MS } = options;
   const query = Object.fromEntries(url.searchParams);
   const endpoint = new URL(url);
   if (FORMATS[format].takesQuery) endpoint.search = '';
@@ -52,7 +48,7 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
         connection: 'close',
       };
       const outcome = Promise.withResolvers<Failure | null>();
-      const post = request(endpoint, { method: 'POST', headers, signal, lookup });
+      const post = request(endpoint, { ...tcp, method: 'POST', headers, signal });
       const finish = (failure: Failure | null): void => {
         clearTimeout(timer);
         outcome.resolve(failure);

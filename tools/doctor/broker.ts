@@ -15,6 +15,7 @@ import {
 } from '../../firmware/mqtt/index.ts';
 import { failed, ok, type Row, warn } from './row.ts';
 
+/** For each step, so that a slow broker passes and an absent one fails quickly. */
 const TIMEOUT_MS = 3000;
 const ROUND_TRIPS = 9;
 const REPEAT_MS = 50;
@@ -62,6 +63,7 @@ export async function brokersApart(urls: readonly string[], login: BrokerLogin):
   const topic = newProbeTopic(login.swarm, login.id);
   const apart = new Set(urls.slice(1));
   const done = Promise.withResolvers<void>();
+  const timeout = setTimeout(done.resolve, TIMEOUT_MS);
   const connections = await Promise.all(
     urls.map(async (url, index) => {
       const address = parseBrokerUrl(url) as BrokerAddress;
@@ -69,7 +71,11 @@ export async function brokersApart(urls: readonly string[], login: BrokerLogin):
         isSecure(address) ? login.credentials.caFile : null,
       ) as Buffer | null;
       const open = await clientOpener(address);
-      const options = { clientId: `roost-doctor-${nonce}-${index}`, connectTimeout: TIMEOUT_MS };
+      const options = {
+        clientId: `roost-doctor-${nonce}-${index}`,
+        connectTimeout: TIMEOUT_MS,
+        onProgress: () => timeout.refresh(),
+      };
       const connection = open(options, { ...login.credentials, ca });
       const { client } = connection;
       client.on('error', () => {});
@@ -85,7 +91,6 @@ export async function brokersApart(urls: readonly string[], login: BrokerLogin):
   const { client } = connections[0]!;
   const packet = publishPacket(Buffer.from(topic), Buffer.from('doctor'), false);
   const repeat = setInterval(() => client.connected && client.stream.write(packet), REPEAT_MS);
-  const timeout = setTimeout(done.resolve, TIMEOUT_MS);
   await done.promise;
   clearInterval(repeat);
   clearTimeout(timeout);
@@ -115,7 +120,10 @@ async function measure(
     connectTimeout: 2 * TIMEOUT_MS, // The timeout below fires first.
   };
   const open = await clientOpener(address);
-  const connection = open(options, { ...credentials, ca });
+  const connection = open(
+    { ...options, onProgress: () => timer?.refresh() },
+    { ...credentials, ca },
+  );
   const topic = newProbeTopic(login.swarm, login.id);
   let timer: NodeJS.Timeout | undefined;
   let stage: Stage = {
@@ -130,6 +138,7 @@ async function measure(
   });
   const noteStage = (next: Stage) => {
     stage = next;
+    timer?.refresh();
   };
   const talk = { address, topic, caFile: credentials.caFile };
   let trips = await Promise.race([late, converse(connection, talk, noteStage)]);
@@ -154,7 +163,7 @@ function endsFirst(first: ClientConnection, second: ClientConnection): Promise<b
     second.client.on('error', () => resolve(false));
     second.client.stream.on('error', () => resolve(false));
     second.client.on('connect', () => setTimeout(resolve, SECOND_MS, false));
-    setTimeout(resolve, TIMEOUT_MS, false).unref();
+    second.client.on('close', () => setTimeout(resolve, SECOND_MS, false));
   });
 }
 
@@ -190,6 +199,7 @@ function converse(
           resolve({ problem: `${address.shown} refused the subscription`, mend: stage.mend });
         else {
           noteStage(stage);
+          client.on('message', () => noteStage(stage));
           tripsOf(client, topic, resolve);
         }
       });
@@ -204,6 +214,7 @@ function tripsOf(
 ): void {
   const name = Buffer.from(topic);
   const times: number[] = [];
+  const endMs = performance.now() + TIMEOUT_MS;
   let sentAtMs = 0;
   const send = () => {
     sentAtMs = performance.now();
@@ -211,8 +222,8 @@ function tripsOf(
   };
   client.on('message', () => {
     times.push(performance.now() - sentAtMs);
-    if (times.length < ROUND_TRIPS) send();
-    else resolve({ medianMs: times.sort((a, b) => a - b)[Math.floor(ROUND_TRIPS / 2)]! });
+    if (times.length < ROUND_TRIPS && performance.now() < endMs) send();
+    else resolve({ medianMs: times.sort((a, b) => a - b)[Math.floor(times.length / 2)]! });
   });
   send();
 }

@@ -32,7 +32,6 @@ export function openLogbookConnection(
   const { swarm } = zones[0]!;
   const client = `c${randomBytes(8).toString('hex')}`;
   const replies: LogbookReply[] = [];
-  const firstAttempt = Promise.withResolvers<void>();
   let downReason: string | null = null;
   /** Monitors number their entries differently, so the same one is asked for as long as it replies. */
   let hub: string | undefined;
@@ -44,11 +43,9 @@ export function openLogbookConnection(
     backlogBytes: 64 * 1024,
     onUp() {
       downReason = null;
-      firstAttempt.resolve();
     },
     onDown(reason) {
       downReason = reason;
-      firstAttempt.resolve();
     },
     onMessage(_topic, payload) {
       const reply = readLogbookReply(payload);
@@ -63,7 +60,6 @@ export function openLogbookConnection(
     );
   return {
     async ask(member, lengthMs) {
-      await firstAttempt.promise;
       await link.triedAllNodes();
       replies.length = 0;
       for (let poll = 0; replies.length === 0 && poll * POLL_MS < timeoutMs; poll += 1) {

@@ -111,6 +111,8 @@ test('may be closed from onDown', () => {
 
 test('one URL is a plain broker link with its own timing and messages', async () => {
   const { connections, reports, hasTriedAll } = cluster({ a: 'refuses' }, URLS.slice(0, 1));
+  expect(await hasTriedAll()).toBe(false);
+  vi.advanceTimersByTime(1000);
   expect(await hasTriedAll()).toBe(true);
   vi.advanceTimersByTime(60_000);
   expect(connections).toMatchObject([{ isOpen: true }]);

@@ -11,12 +11,15 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { configError } from '../../../firmware/index.ts';
+import { MAX_ROUND_TRIP_MS } from '../../../firmware/mqtt/index.ts';
 import { sha256OfFile } from '../../../firmware/update/index.ts';
 import { FlashError } from '../flash-error.ts';
 import { cachedPackageFolder, cacheFolder, ensureCached } from './cache.ts';
 import type { PinnedPackage } from './pins.ts';
 
 const TIMEOUT_MS = 30 * 60_000;
+/** Gives npm the timeout of TCP_OPTIONS. Node has a flag for it, but rejects that before 20.13. */
+const SLOW_NETWORK_OPTION = `--import=data:text/javascript,${encodeURIComponent(`import net from "node:net"; net.setDefaultAutoSelectFamilyAttemptTimeout?.(${MAX_ROUND_TRIP_MS})`)}`;
 const PACK_OPTIONS = [
   '--ignore-scripts',
   '--loglevel=error',
@@ -94,7 +97,11 @@ async function download(
   const spec = `${pin.name}@${pin.version}`;
   log(`downloading ${spec} with npm (first use only)`);
   const args = ['pack', spec, '--pack-destination', folder, ...PACK_OPTIONS];
-  await promisify(execFile)('npm', args, { timeout: TIMEOUT_MS }).catch((error: NpmError) => {
+  const env = {
+    ...process.env,
+    NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} ${SLOW_NETWORK_OPTION}`,
+  };
+  await promisify(execFile)('npm', args, { env, timeout: TIMEOUT_MS }).catch((error: NpmError) => {
     throw downloadError(pin, error);
   });
   return join(folder, archiveName(pin));

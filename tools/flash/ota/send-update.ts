@@ -294,12 +294,13 @@ async function connect(options: SendUpdateOptions): Promise<UpdateConnection> {
   const { url, credentials, owner, timing } = options;
   const connection = openUpdateConnection({ url, credentials, owner, timing: timing?.link });
   const { connectMs } = { ...DEFAULT_TIMING, ...timing };
+  const endMs = performance.now() + connectMs;
   let hasTriedAll = false;
   void connection.triedAllNodes().then(() => {
     hasTriedAll = true;
   });
   await eventually(options, Number.POSITIVE_INFINITY, () => hasTriedAll);
-  const isUp = await eventually(options, connectMs, () => connection.isUp);
+  const isUp = await eventually(options, endMs - performance.now(), () => connection.isUp);
   if (isUp) return connection;
   await connection.close();
   throw new FlashError('unreachable', connection.downReason ?? 'the broker is not responding');

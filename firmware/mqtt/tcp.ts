@@ -1,0 +1,62 @@
+/** Outgoing TCP connections that tolerate a slow network, and a host with an unreachable address. */
+
+import { connect, type LookupFunction, type Socket } from 'node:net';
+import { lookup } from './host-lookup.ts';
+
+/** Two seconds, with a margin. */
+export const MAX_ROUND_TRIP_MS = 2500;
+/** Limits a handshake with a peer that keeps sending without ever finishing. */
+export const MAX_HANDSHAKE_MS = 30_000;
+const POLL_MS = 100;
+
+/** By default, Node abandons each address but the last within half a second, even if only it works. */
+export const TCP_OPTIONS = {
+  lookup,
+  autoSelectFamily: true,
+  autoSelectFamilyAttemptTimeout: MAX_ROUND_TRIP_MS,
+} as const;
+
+/** By host name. Trying this address first avoids waiting for a dead one at every connection. */
+const lastReached = new Map<string, string | undefined>();
+
+const lookUpInOrder: LookupFunction = (host, options, done) =>
+  lookup(host, options, (error, found, family) => {
+    const rank = ({ address }: { address: string }): number =>
+      address === lastReached.get(host) ? 0 : 1;
+    done(error, Array.isArray(found) ? found.toSorted((a, b) => rank(a) - rank(b)) : found, family);
+  });
+
+export function connectTcp({
+  host,
+  port,
+}: {
+  readonly host: string;
+  readonly port: number;
+}): Socket {
+  const socket = connect({ ...TCP_OPTIONS, host, port, lookup: lookUpInOrder });
+  socket.once('connect', () => lastReached.set(host, socket.remoteAddress));
+  socket.on('error', () => {}); // The stream on top of the socket reports the error.
+  return socket.setNoDelay(true);
+}
+
+/**
+ * Reports each step of a handshake: another address, the connection, or received bytes. A timeout
+ * per step allows any number of round trips, and still detects an absent peer quickly. Polls, because
+ * a `data` listener would consume the bytes. Returns a function that stops watching.
+ */
+export function watchProgress(socket: Socket, onProgress: () => void): () => void {
+  const read = (): string =>
+    [
+      socket.autoSelectFamilyAttemptedAddresses?.length,
+      socket.localPort,
+      socket.connecting,
+      socket.bytesRead,
+    ].join();
+  let last = read();
+  const timer = setInterval(() => {
+    const before = last;
+    last = read();
+    if (last !== before) onProgress();
+  }, POLL_MS).unref();
+  return () => clearInterval(timer);
+}
