@@ -26,6 +26,7 @@ import { Metrics } from '../metrics/metrics.ts';
 import type { PageFiles } from '../web/page-files.ts';
 import { startWeb, type Web } from '../web/server.ts';
 import type { Tokens } from '../web/tokens.ts';
+import { CERTIFICATE_CHECK_MS, certificateCheck } from './certificate-watch.ts';
 import { frameDecoder } from './frame-decoder.ts';
 import { newFold } from './new-fold.ts';
 import type { OpenedTarget } from './notify-targets.ts';
@@ -84,6 +85,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     memberIds(roster).map((id) => [id, zone] as const),
   );
   const { ingest, fold } = newFold(zones);
+  const checkCertificates = certificateCheck(zones, (first) => fold.setCertificate(first));
   let web: Web | null = null;
   const metrics = options.metrics
     ? new Metrics(swarm, {
@@ -99,7 +101,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
   const hub = new Hub({
     ...{ swarm, version, history, log },
     name: `${hostname()}:${process.pid}`,
-    ports: hubPorts(options, url, () => {
+    ports: hubPorts(options, url, checkCertificates, () => {
       roundMs = performance.now();
     }),
     ingest,
@@ -126,12 +128,14 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     throw new UserError(describeListenError(error, host, port), 'unreachable');
   }
   const opened = web;
+  const timer = setInterval(checkCertificates, CERTIFICATE_CHECK_MS);
   return {
     hub,
     web: opened,
     url: `http://${shownHost(host)}:${opened.port}/`,
     idleMs: () => performance.now() - roundMs,
     async close() {
+      clearInterval(timer);
       await opened.close();
       await Promise.all([hub.close(), notifier?.close()]);
     },
@@ -198,6 +202,7 @@ function keepPrivate(path: string): void {
 function hubPorts(
   { zones, log }: OpenHubOptions,
   url: readonly string[],
+  onConnected: () => void,
   onRound: () => void,
 ): HubPorts {
   const config = zones[0]!;
@@ -211,6 +216,10 @@ function hubPorts(
         probeTopic: newProbeTopic(config.swarm, MONITOR_USER),
         onWarning: (message) => log.warn(message),
         ...link,
+        onUp(node) {
+          link.onUp(node);
+          onConnected();
+        },
       }),
     wallMs: Date.now,
     every(periodMs, act) {

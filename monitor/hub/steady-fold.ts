@@ -6,6 +6,7 @@
  * output, including those before a step, are shifted to the current wall clock. After a step the
  * whole view is sent again.
  */
+import type { ExpiringCertificate } from '../view/fold/alarm-context.ts';
 import type { SwarmFold } from '../view/fold.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import type { AlarmView, HubView, SwarmView } from '../view/view.ts';
@@ -39,6 +40,10 @@ export class SteadyFold implements FoldPort {
 
   setBroker(up: boolean, reason: string | null, atMs: number): void {
     this.fold.setBroker(up, reason, this.steady(atMs));
+  }
+
+  setCertificate(certificate: ExpiringCertificate | null): void {
+    this.fold.setCertificate(certificate);
   }
 
   setHub(hub: Partial<HubView>): void {

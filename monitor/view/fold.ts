@@ -6,7 +6,7 @@
  * depends on the traffic and not on the size of the swarm.
  */
 import { AlarmBoard } from './fold/alarm-board.ts';
-import type { AlarmContext, AlarmOptions } from './fold/alarm-context.ts';
+import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { conditionsOf } from './fold/conditions.ts';
 import { isUp, type MemberFacts } from './fold/facts.ts';
 import { Figures } from './fold/figures.ts';
@@ -68,6 +68,7 @@ export class SwarmFold {
   private broker: BrokerView;
   /** When the connection was last lost; initially the start time. */
   private brokerLostAtMs: number;
+  private certificate: ExpiringCertificate | null = null;
   private hub: HubView;
   private shownFigures: FiguresView;
   private alarms: readonly AlarmView[] = [];
@@ -176,6 +177,10 @@ export class SwarmFold {
     this.broker = { up, sinceMs, reason, ...(effect && { effect }) };
     this.changed.add('broker');
     this.evaluate();
+  }
+
+  setCertificate(certificate: ExpiringCertificate | null): void {
+    this.certificate = certificate;
   }
 
   setHub(hub: Partial<HubView>): void {
@@ -300,9 +305,9 @@ export class SwarmFold {
   }
 
   private context(): AlarmContext {
-    const { options, registry, broker, brokerLostAtMs, nowMs } = this;
+    const { options, registry, broker, brokerLostAtMs, certificate, nowMs } = this;
     const thrownAway = this.hostile.lately(nowMs);
-    return { ...options, registry, broker, brokerLostAtMs, thrownAway, nowMs };
+    return { ...options, registry, broker, brokerLostAtMs, certificate, thrownAway, nowMs };
   }
 
   private updateFigures(): void {

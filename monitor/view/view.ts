@@ -242,6 +242,7 @@ export const MONITOR_CODES = [
   'key-mismatch',
   'hostile-input',
   'broker-down',
+  'certificate-expiring',
 ] as const;
 export type MonitorCode = (typeof MONITOR_CODES)[number];
 

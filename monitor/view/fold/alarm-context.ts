@@ -49,11 +49,21 @@ export interface AlarmOptions {
   readonly isSnapshot?: boolean;
 }
 
+export interface ExpiringCertificate {
+  /** The broker's URL, without secrets. */
+  readonly broker: string;
+  readonly isAuthority: boolean;
+  readonly untilMs: number;
+  /** The swarm file names a hub, whose certificates `roost flash` renews. */
+  readonly hasHub: boolean;
+}
+
 export interface AlarmContext extends AlarmOptions {
   readonly registry: Registry;
   readonly broker: BrokerView;
   /** When the connection was last lost, or when the hub started. */
   readonly brokerLostAtMs: number;
+  readonly certificate: ExpiringCertificate | null;
   /** The reasons for which the hub recently dropped messages. */
   readonly thrownAway: readonly string[];
   readonly nowMs: number;

@@ -4,7 +4,7 @@
  * member.
  */
 import type { Condition } from './alarm-board.ts';
-import { type AlarmContext, NO_SUBJECT } from './alarm-context.ts';
+import { type AlarmContext, type ExpiringCertificate, NO_SUBJECT } from './alarm-context.ts';
 import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
@@ -44,6 +44,7 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   if (!broker.up) return [brokerDown(context)];
   const found: Condition[] = [];
   if (context.thrownAway.length > 0) found.push(hostileInput(context.thrownAway));
+  if (context.certificate) found.push(expiringCertificate(context.certificate));
   const noZone = new ZoneAnalysis(null, context);
   const analyses = new Map<string | null, ZoneAnalysis>();
   for (const zone of registry.zones.values()) {
@@ -94,6 +95,26 @@ function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Cond
     graceMs: 1000,
     holdMs: 0,
     sinceMs,
+  };
+}
+
+function expiringCertificate(certificate: ExpiringCertificate): Condition {
+  const { broker, isAuthority, untilMs, hasHub } = certificate;
+  const day = new Date(untilMs).toISOString().slice(0, 10);
+  return {
+    ...NO_SUBJECT,
+    id: 'certificate-expiring',
+    // Released clients know a fixed list of kinds, and `broker-down` would announce an outage.
+    kind: 'key-mismatch',
+    code: 'certificate-expiring',
+    severity: 'warning',
+    text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${day}`,
+    mend: hasHub
+      ? "To renew it, run roost flash --all in the swarm's folder."
+      : 'Renew the certificate, and restart the broker (docs/run/broker.md).',
+    effects: ['After that date, robots and pads cannot connect to this broker'],
+    graceMs: 0,
+    holdMs: 0,
   };
 }
 
