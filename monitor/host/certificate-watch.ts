@@ -41,7 +41,9 @@ export function certificateCheck(
       .flatMap(([broker, all]) => all.map((one) => ({ ...one, broker })))
       .filter((one) => isExpiring(one, Date.now()))
       .sort((a, b) => a.untilMs - b.untilMs);
-    report(first ? { ...first, hasHub: config.hub !== undefined } : null);
+    if (first === undefined) return report(null);
+    const lastDay = new Date(first.untilMs).toISOString().slice(0, 10);
+    report({ ...first, lastDay, hasHub: config.hub !== undefined });
   };
   return () => {
     for (const url of urls) void check(url);

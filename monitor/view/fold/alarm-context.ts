@@ -53,7 +53,8 @@ export interface ExpiringCertificate {
   /** The broker's URL, without secrets. */
   readonly broker: string;
   readonly isAuthority: boolean;
-  readonly untilMs: number;
+  /** Such as `2036-12-31`. */
+  readonly lastDay: string;
   /** The swarm file names a hub, whose certificates `roost flash` renews. */
   readonly hasHub: boolean;
 }

@@ -99,8 +99,7 @@ function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Cond
 }
 
 function expiringCertificate(certificate: ExpiringCertificate): Condition {
-  const { broker, isAuthority, untilMs, hasHub } = certificate;
-  const day = new Date(untilMs).toISOString().slice(0, 10);
+  const { broker, isAuthority, lastDay, hasHub } = certificate;
   return {
     ...NO_SUBJECT,
     id: 'certificate-expiring',
@@ -108,7 +107,7 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
     kind: 'key-mismatch',
     code: 'certificate-expiring',
     severity: 'warning',
-    text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${day}`,
+    text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${lastDay}`,
     mend: hasHub
       ? "To renew it, run roost flash --all in the swarm's folder."
       : 'Renew the certificate, and restart the broker (docs/run/broker.md).',
