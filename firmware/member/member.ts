@@ -195,6 +195,7 @@ class MemberProcess implements RunningMember, ResourceListener {
         seal: (frame) => this.driver.sealServiceFrame(frame),
       },
       redundancy: {
+        memory: resources.links,
         authenticate: (frame) => this.peerHeaderOf(frame),
         onConnection: (name, up, isShared) => this.onLinkConnection(name, up, isShared),
         onChange: (link) => this.onRedundancyChange(link),
@@ -316,8 +317,7 @@ class MemberProcess implements RunningMember, ResourceListener {
   private linkAlarm(): Alarm | null {
     const { watch } = this.air;
     if (!watch || watch.lost.length === 0) return null;
-    const isCutOff = watch.lost.length === watch.statuses().length;
-    return withCode(isCutOff ? 'all-links-down' : 'link-down', watch.alarm);
+    return withCode(watch.isCutOff ? 'all-links-down' : 'link-down', watch.alarm);
   }
 
   stop(reason: string): void {
@@ -400,12 +400,13 @@ class MemberProcess implements RunningMember, ResourceListener {
     this.telemetry.changed();
   }
 
-  private onRedundancyChange({ name, up, reason }: LinkStatus): void {
+  private onRedundancyChange(link: LinkStatus | null): void {
     const { log } = this.options;
-    const { alarm, lost } = this.air.watch!;
-    if (up) log.info(`radio: ${name} is working again; ${alarm ?? 'redundancy is restored'}`);
-    else log.warn(`radio: ${alarm} (${reason})`);
-    this.resources.service.setLostLinks(lost);
+    const { alarm, lost, blocked } = this.air.watch!;
+    if (link?.up)
+      log.info(`radio: ${link.name} is working again; ${alarm ?? 'redundancy is restored'}`);
+    else if (link) log.warn(`radio: ${alarm} (${link.reason})`);
+    this.resources.service.setLostLinks(lost, blocked);
     this.telemetry.changed();
   }
 

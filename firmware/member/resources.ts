@@ -20,11 +20,13 @@ import type { SwarmConfig } from '../config/swarm-config.ts';
 import { nodeCrypto } from '../platform/crypto.ts';
 import type { Log } from '../platform/log.ts';
 import { clockTimer } from '../platform/timer.ts';
+import type { LinkMemory } from '../radio/link-watch.ts';
 import { MemberService } from '../service/member-service.ts';
 import { openFileStore } from '../store/file-store.ts';
 import { PositionFilter } from '../telemetry/position-filter.ts';
 import { type BatteryMemory, openBatteryMemory } from './battery-memory.ts';
 import { loadDurable } from './durable.ts';
+import { openLinkMemory } from './link-memory.ts';
 import { MemberSettings } from './member-settings.ts';
 import { type Platform, systemPlatform } from './platform.ts';
 import { awaitsTimeServer, followSchedule } from './schedule-clock.ts';
@@ -71,6 +73,8 @@ export interface MemberResources {
   readonly durable: Durable;
   /** Null for a pad. */
   readonly battery: BatteryMemory | null;
+  /** Null unless the swarm has a hub and several links. */
+  readonly links: LinkMemory | null;
   readonly trace: Trace | null;
   readonly body: Body | PadBody;
   readonly spot: PositionFilter;
@@ -157,6 +161,10 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       : null;
     closers.push(() => battery?.close());
 
+    const learnsLinks = config.hub !== undefined && config.links.length > 1;
+    const links = learnsLinks ? openLinkMemory({ folder, id, files: disk, timers }, log) : null;
+    closers.push(() => links?.close());
+
     const spot = new PositionFilter(() => listener?.moved());
     const roleStarted = Promise.withResolvers<void>();
     const body = await openBody(
@@ -175,7 +183,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     closers.push(() => body.close());
 
     return {
-      ...{ platform, service, settings, store: watch, battery, trace, body, spot, close },
+      ...{ platform, service, settings, store: watch, battery, links, trace, body, spot, close },
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       noteRoleStarted: roleStarted.resolve,
       report: () =>

@@ -56,6 +56,7 @@ class RedundantRadio implements Radio {
     this.watch = redundancy
       ? new LinkWatch({
           ...{ links: labels, timing: config.timing, timeline },
+          memory: redundancy.memory,
           onChange: (link) => redundancy.onChange(link),
         })
       : null;
@@ -65,6 +66,7 @@ class RedundantRadio implements Radio {
       const { radio, serial } = open({
         ...options,
         onNotice: (text) => options.onNotice(withName(name, text)),
+        onHeartbeat: (peer) => this.watch?.noteHeartbeat(index, peer),
         listener: {
           onFrame: (frame) => this.onFrame(index, frame),
           onDrop: (reason, bytes) => options.listener.onDrop(reason, bytes),
@@ -136,7 +138,7 @@ class RedundantRadio implements Radio {
     const wasAnyUp = connected.includes(true);
     if (!up && connected[index]) this.filter.noteDisconnect(index, timeline.nowMs);
     connected[index] = up;
-    if (isSilence) this.watch?.noteSilence(index);
+    if (isSilence) this.watch?.noteSilence(index, reason);
     else this.watch?.setConnection(index, up ? null : reason);
     if (up) {
       if (!wasAnyUp) listener.onLink(true, reason);

@@ -7,6 +7,7 @@
  */
 
 import type { ZodType } from 'zod';
+import type { MemberIndex } from '../../src/protocol/index.ts';
 import type { SharedProfile } from '../../src/radio/profile.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
@@ -19,7 +20,7 @@ import type { LinkConfigs, SwarmConfig } from '../config/swarm-config.ts';
 import type { Platform } from '../member/platform.ts';
 import type { BrokerCredentials } from '../mqtt/broker-url.ts';
 import type { LinkStatus } from './link-status.ts';
-import type { LinkWatch } from './link-watch.ts';
+import type { LinkMemory, LinkWatch } from './link-watch.ts';
 import type { SerialRadio } from './serial/open.ts';
 import type { MemberFrames } from './udp/platform.ts';
 
@@ -103,6 +104,8 @@ export interface OpenRadioOptions {
   readonly onNotice: (text: string) => void;
   /** Called for each frame that will not be sent. */
   readonly onUnsent: (reason: string, bytes: number) => void;
+  /** Called for a peer's fresh heartbeat, which the listener does not receive. */
+  readonly onHeartbeat?: (peer: MemberIndex) => void;
   /** Makes the member a repeater: returns whether to resend a frame from the shared channel there. */
   readonly repeats?: ((frame: Uint8Array) => boolean) | undefined;
   /** Enables `OpenedRadio.watch` if there are several links. */
@@ -110,12 +113,14 @@ export interface OpenRadioOptions {
 }
 
 export interface RedundancyListener {
+  /** With it, a link that has never worked raises no alarm for its silence. */
+  readonly memory: LinkMemory | null;
   /** The header of a peer's authentic frame that is sent on all links. Null for anything else. */
   authenticate(frame: Uint8Array): FrameHeader | null;
   /** One link has connected or disconnected. */
   onConnection(name: string, up: boolean, isSharedChannel: boolean): void;
-  /** A link was lost or has recovered, which changes `watch.alarm`. */
-  onChange(link: LinkStatus): void;
+  /** A link was lost or has recovered, which changes `watch.alarm`. Null: `watch.blocked` changed. */
+  onChange(link: LinkStatus | null): void;
 }
 
 export interface OpenedRadio {

@@ -26,6 +26,8 @@ export interface ServiceHealth {
   readonly losses?: number;
   /** The names of the lost links, separated by commas, if the member has several links. */
   readonly lostLinks?: string;
+  /** Likewise for the links that are down without an alarm. */
+  readonly blockedLinks?: string;
   /** The digest of the configuration whose levels, schedule and names apply, or `mqtt`. */
   readonly settings?: string | undefined;
 }
@@ -86,6 +88,7 @@ function healthText(health: ServiceHealth): string {
     ...(settings && { settings }),
     // Released guards forward only keys in lower case.
     ...(lostLinks && { lostlinks: lostLinks }),
+    ...(health.blockedLinks && { blockedlinks: health.blockedLinks }),
   })
     .map(([key, value]) => `${key}=${value}\n`)
     .join('');

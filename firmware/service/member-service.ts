@@ -104,9 +104,9 @@ export class MemberService {
     this.recordLinks();
   }
 
-  /** Records which of several links are lost. */
-  setLostLinks(names: readonly string[]): void {
-    this.note({ lostLinks: names.join(',') });
+  /** Records which of several links are lost, and which are down without an alarm. */
+  setLostLinks(names: readonly string[], blocked: readonly string[] = []): void {
+    this.note({ lostLinks: names.join(','), blockedLinks: blocked.join(',') });
     this.recordLinks();
   }
 

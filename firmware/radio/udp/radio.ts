@@ -103,6 +103,7 @@ class UdpRadio implements Radio {
       drop: (reason, bytes) => listener.onDrop(reason, bytes),
       send: (frame, to) => this.sockets?.send(frame, to),
       onFresh: (isNewRoute) => this.onFresh(isNewRoute),
+      onHeartbeat: (peer) => options.onHeartbeat?.(peer),
     });
     this.resolver = new UdpResolver({
       hosts: [...(this.own ? [this.own] : []), ...this.addresses.values()].map(({ host }) => host),
@@ -246,11 +247,14 @@ class UdpRadio implements Radio {
   }
 
   private watchSilence(): void {
-    const { timeline, frames, onNotice } = this.options;
+    const { timeline, frames, onNotice, redundancy } = this.options;
     if (this.addresses.size === 0 || timeline.nowMs - this.heardAtMs < SILENCE_MS) return;
     const silence = `no member heard over UDP for ${SILENCE_MS / 1000} s`;
     const advice = `${silence}; check that the other members are running and that no firewall blocks port ${this.own?.port}`;
-    if (this.sendError) this.report(`${silence}, and sending fails: ${this.sendError.message}`);
+    // A firewall on this machine blocks UDP by making each send fail.
+    const mayBeBlocked = Boolean(redundancy?.memory);
+    if (this.sendError)
+      this.report(`${silence}, and sending fails: ${this.sendError.message}`, mayBeBlocked);
     else if ([...this.addresses.keys()].some((peer) => frames!.newest(peer) !== null))
       this.report(advice, true);
     else {

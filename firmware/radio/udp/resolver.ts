@@ -25,7 +25,7 @@ interface ResolverOptions {
   /** Whether a member at this host is not being heard. Other hosts are not looked up again. */
   isSilent(host: string): boolean;
   onResult(): void;
-  /** A lookup failed for the first time since it last worked. */
+  /** A lookup failed for the first time since the host was last heard. */
   onFailure(host: string): void;
 }
 
@@ -69,8 +69,10 @@ export class UdpResolver {
     const due: [string, Name][] = [];
     for (const [host, name] of this.names) {
       if (name.isPending) continue;
-      if (!this.isUnknown(host) && !isSilent(host)) name.attempts = name.dueMs = 0;
-      else if (name.dueMs <= nowMs()) due.push([host, name]);
+      if (!this.isUnknown(host) && !isSilent(host)) {
+        name.attempts = name.dueMs = 0;
+        name.hasFailed = false;
+      } else if (name.dueMs <= nowMs()) due.push([host, name]);
     }
     due.sort(([, a], [, b]) => a.attempts - b.attempts);
     // Hosts that stay silent get only half of the slots, so one that has just moved never waits.
@@ -104,7 +106,7 @@ export class UdpResolver {
     name.attempts += 1;
     if (ips.length > 0) name.ips = ips;
     else if (!name.hasFailed) onFailure(host);
-    name.hasFailed = ips.length === 0;
+    name.hasFailed ||= ips.length === 0;
     onResult();
   }
 }

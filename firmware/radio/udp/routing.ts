@@ -40,6 +40,7 @@ interface RoutingOptions {
   send(frame: Uint8Array, to: UdpAddress): void;
   /** A fresh frame arrived. `isNewRoute`: from an address that was not active. */
   onFresh(isNewRoute: boolean): void;
+  onHeartbeat(peer: MemberIndex): void;
 }
 
 export class UdpRouting {
@@ -167,7 +168,9 @@ export class UdpRouting {
       this.admit(from, source, HANDSHAKE, nowMs + GUEST_MS);
     // The heartbeat of an unverified peer is delivered, so that the member repeats its HELLO.
     if (newest !== null && isHeartbeat(message)) {
-      if (isFresh) this.meet(introductionIn(message), from, nowMs);
+      if (!isFresh) return;
+      this.options.onHeartbeat(source);
+      this.meet(introductionIn(message), from, nowMs);
       return;
     }
     // Each HELLO is answered, because its source may have become a guest just now.

@@ -36,6 +36,8 @@ export class UdpNetwork {
   overflows = 0;
   /** Sees each datagram as it is sent. */
   tap: (datagram: Datagram) => void = () => {};
+  /** What a firewall does with a datagram between two machines. `reject` fails the send. */
+  filter: (from: string, to: string | undefined) => 'drop' | 'reject' | false = () => false;
   private busyUntilMs = 0;
   private readonly swarm: VirtualSwarm;
   private readonly random = new Chance(SEED, 'udp');
@@ -104,6 +106,8 @@ export class UdpNetwork {
         const send = (bytes: Uint8Array, { host, port }: UdpAddress): Error | null => {
           const ip = this.ips.get(id);
           if (ip === undefined) return new Error(`send ENETUNREACH ${host}:${port}`);
+          const verdict = this.filter(id, [...this.ips].find(([, at]) => at === host)?.[0]);
+          if (verdict) return verdict === 'drop' ? null : new Error(`send EPERM ${host}:${port}`);
           const from = { host: ip, port: options.port };
           const datagram = { bytes, from, to: { host, port }, atMs: this.swarm.nowMs };
           this.sent.push(datagram);
