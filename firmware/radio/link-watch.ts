@@ -24,6 +24,8 @@ interface LinkWatchOptions {
   readonly links: readonly Pick<LinkStatus, 'name' | 'transport'>[];
   readonly timing: Timing;
   readonly timeline: Timeline;
+  /** These members lose their broker accounts, so no link has to deliver their frames. */
+  readonly removed: ReadonlySet<MemberIndex>;
   /** Without it, every link is expected to work. */
   readonly memory: LinkMemory | null;
   /** `link` was lost or has recovered. It is null if only `blocked` has changed. */
@@ -210,7 +212,8 @@ export class LinkWatch {
   }
 
   private noteMissing(link: WatchedLink, source: MemberIndex): void {
-    const { timeline, timing } = this.options;
+    const { timeline, timing, removed } = this.options;
+    if (removed.has(source)) return;
     // A link that has delivered other peers works. This peer may have a swarm file without it.
     if (!link.hasPathPerPeer && link.newest.size > 0 && !link.newest.has(source)) return;
     const path = link.pathFrom(source);

@@ -9,6 +9,7 @@ import { headerOf } from '../../src/wire/frame.ts';
 import { ADMINISTRATOR } from '../../src/wire/service-frames.ts';
 import type { LinkConfig } from '../config/swarm-config.ts';
 import { LinkWatch } from './link-watch.ts';
+import { removedMembers } from './removed-members.ts';
 import { ScheduledRadio } from './scheduled-radio.ts';
 import type { OpenedRadio, OpenRadioOptions, RadioOpener, SharedChannel } from './transport.ts';
 import { radioBrokerUrls, transportOf } from './transports.ts';
@@ -56,6 +57,7 @@ class RedundantRadio implements Radio {
     this.watch = redundancy
       ? new LinkWatch({
           ...{ links: labels, timing: config.timing, timeline },
+          removed: removedMembers(config.roster),
           memory: redundancy.memory,
           onChange: (link) => redundancy.onChange(link),
         })

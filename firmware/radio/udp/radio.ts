@@ -16,6 +16,7 @@ import {
 } from '../../../src/protocol/index.ts';
 import type { Radio } from '../../../src/runtime/ports.ts';
 import type { LinkConfigs } from '../../config/swarm-config.ts';
+import { removedMembers } from '../removed-members.ts';
 import type { OpenRadioOptions } from '../transport.ts';
 import { formatUdpAddress, type UdpAddress, udpAddressOf } from './address.ts';
 import { UdpFanOut } from './fan-out.ts';
@@ -95,10 +96,12 @@ class UdpRadio implements Radio {
       if (member === self) this.own = address;
       else if (address !== null) this.addresses.set(member, address);
     }
+    const removed = removedMembers(roster);
     this.routing = new UdpRouting({
       self,
       frames: options.frames,
       timeoutMs: MISSED_HEARTBEATS * heartbeatMs(this.addresses.size + 1),
+      isRemoved: (member) => removed.has(member),
       deliver: (frame) => listener.onFrame(frame),
       drop: (reason, bytes) => listener.onDrop(reason, bytes),
       send: (frame, to) => this.sockets?.send(frame, to),

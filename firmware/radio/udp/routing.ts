@@ -35,6 +35,8 @@ interface RoutingOptions {
   readonly frames: MemberFrames | undefined;
   /** A peer counts as silent after this time without a fresh frame. */
   readonly timeoutMs: number;
+  /** Whether the swarm file no longer lists this member. */
+  isRemoved(member: MemberIndex): boolean;
   deliver(frame: Uint8Array): void;
   drop(reason: DropReason, bytes: number): void;
   send(frame: Uint8Array, to: UdpAddress): void;
@@ -103,6 +105,7 @@ export class UdpRouting {
   receive(bytes: Uint8Array, from: UdpAddress, nowMs: number): void {
     const { frames, self, deliver } = this.options;
     if (frames === undefined) deliver(bytes);
+    else if (this.isLockedOut(frames, bytes)) this.options.drop('revoked', bytes.length);
     else if (!this.receiveRoutine(frames, bytes, from, nowMs)) {
       const frame = frames.open(bytes);
       if (typeof frame === 'string') this.refuse(bytes, frame, from);
@@ -113,6 +116,16 @@ export class UdpRouting {
         deliver(bytes);
       } else this.receiveAuthentic(frames, frame, bytes, from, nowMs);
     }
+  }
+
+  /** A removed member may keep sending with its old key, which is no sign of a key mismatch. */
+  private isLockedOut(frames: MemberFrames, bytes: Uint8Array): boolean {
+    const header = headerOf(bytes);
+    return (
+      header !== null &&
+      this.options.isRemoved(header.source) &&
+      frames.open(bytes) === 'unknown-key'
+    );
   }
 
   /**
