@@ -16,6 +16,7 @@ import { assumingConsent, replacesLocalRobots } from '../../../tools/members/una
 import { startBroker } from '../../../tools/up/broker.ts';
 import { readyBrokers } from '../../../tools/up/brokers.ts';
 import { type Choice, chooseMembers } from '../../../tools/up/choose.ts';
+import { prepareTrial } from '../../../tools/up/trial.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { confirmation } from '../../terminal/confirm.ts';
 import { say } from '../../terminal/say.ts';
@@ -49,18 +50,16 @@ export async function run({
   ...command
 }: UpCommand): Promise<void> {
   const ids = command.ids.map((id) => resolveMemberId(file, id, command.set));
-  const isPartial = ids.length > 0;
-  const plans = await Promise.all(
-    loadZones(file, { set: command.set }).map(async (zone) =>
-      planForStates(zone, { answer: await askSwarm(zone, { isPartial }), isPartial }),
-    ),
-  );
-  const isReplacement = (): boolean =>
-    plans.every((plan) => plan.removed.length === 0 || replacesLocalRobots(plan));
-  await adoptPlans(plans, assumingConsent(confirmation(yes), isReplacement, say), say);
+  const written = loadZones(file, { set: command.set });
+  const isTrial = written.some(({ hub }) => hub !== undefined);
+  if (!isTrial) await planMembers(written, { isPartial: ids.length > 0, yes });
   const checked = checkedZones(file, command.set);
   for (const warning of checked.flatMap(warningsOf)) say(`warning: ${warning}`);
-  const { set, zones, ears } = await withTelemetry(file, checked, command.set);
+  const { set, zones, ears } = await (isTrial ? asTrial : withTelemetry)(
+    file,
+    checked,
+    command.set,
+  );
   telemetryUrls(zones);
   const { here, leftOut, lostLinks, needBroker } = await chooseMembers({ zones, file, set, ids });
   for (const [why, who] of byReason(leftOut)) say(`not started: ${who.join(', ')}: ${why}`);
@@ -69,7 +68,7 @@ export async function run({
   const brokers = await readyBrokers(zones, needBroker, say);
   for (const [why, who] of lostLinks)
     say(`warning: starting ${who.join(', ')} with a link missing: ${why}`);
-  const logs = resolve(command.logs ?? join(zones[0]!.state, 'logs'));
+  const logs = resolve(command.logs ?? join(checked[0]!.state, 'logs'));
   const page = command.http === undefined ? null : await openPage(zones, command.http, 'up');
   const logsNote = `logs: ${shownPath(logs)}`;
   say(`starting ${here.map(({ id }) => id).join(', ')}; ${logsNote}`);
@@ -80,12 +79,35 @@ export async function run({
   const started = here.map(({ id }) => id);
   let failure: ExitError | null = null;
   const onStart = async (report: (text: string) => void, stop: () => void): Promise<void> => {
-    failure = await updateMembers({ zones, started, yes, report, stop });
+    if (!isTrial) failure = await updateMembers({ zones, started, yes, report, stop });
   };
   const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json, onStart });
   await page?.close();
   for (const broker of [...brokers, ...ears]) await broker.close();
   endWith(end, json, { leftOut: Object.fromEntries(leftOut) }, failure);
+}
+
+async function planMembers(
+  zones: readonly SwarmConfig[],
+  { isPartial, yes }: { readonly isPartial: boolean; readonly yes: boolean },
+): Promise<void> {
+  const plans = await Promise.all(
+    zones.map(async (zone) =>
+      planForStates(zone, { answer: await askSwarm(zone, { isPartial }), isPartial }),
+    ),
+  );
+  const isReplacement = (): boolean =>
+    plans.every((plan) => plan.removed.length === 0 || replacesLocalRobots(plan));
+  await adoptPlans(plans, assumingConsent(confirmation(yes), isReplacement, say), say);
+}
+
+async function asTrial(file: string, zones: readonly SwarmConfig[], given: readonly string[]) {
+  const trial = await prepareTrial(file, zones);
+  say(
+    `running a private trial on this computer; to run the swarm on its boards, use: roost flash --all${onFile(file)}`,
+  );
+  const set = [...given, ...trial.set];
+  return { set, zones: loadZones(file, { set }), ears: [trial.broker] };
 }
 
 /** Gives a swarm without telemetry a private broker, so that this process can show its state. */
