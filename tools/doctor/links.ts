@@ -25,6 +25,8 @@ import { type MemberProcess, whoRuns } from './who-runs.ts';
 export const NO_MEMBERS: readonly string[] = [MONITOR_USER, ADMINISTRATOR_USER];
 
 const SEE_LOG = "check the member's log for the cause: journalctl -u roost-robot -u roost-pad";
+const UNBLOCK_UDP =
+  "allow the port of radio.udp in each board's firewall, and turn off client isolation in the access point";
 
 export interface LinkTest {
   /** The member or broker user whose credentials and ports are tested. */
@@ -112,7 +114,14 @@ async function directRow(
       id,
       processOf,
       mustListen: !isOnlyLink && service === null,
+      isBystander: config.hub !== undefined && service === null,
     });
+    if (service?.health.blockedlinks?.split(',').includes('udp'))
+      return warn(
+        'radio',
+        `${row.detail}; ${service.id} does not hear every member over UDP, so charging depends on the broker`,
+        row.mend ?? UNBLOCK_UDP,
+      );
     if (!service?.lostLinks.includes('udp')) return row;
     return failed('radio', `${row.detail}; ${service.id} has lost this link`, row.mend ?? SEE_LOG);
   }

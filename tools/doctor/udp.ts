@@ -6,7 +6,7 @@
 
 import { createSocket } from 'node:dgram';
 import { existsSync, readdirSync, readlinkSync } from 'node:fs';
-import { hostname } from 'node:os';
+import { hostname, networkInterfaces } from 'node:os';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import {
   isLoopbackHost,
@@ -41,6 +41,8 @@ interface UdpTest {
   processOf(id: string): Promise<MemberProcess | null>;
   /** Warn if a running member keeps the doctor from listening. */
   readonly mustListen?: boolean;
+  /** The members run on flashed boards, and none runs here. */
+  readonly isBystander?: boolean;
   /** Tests replace the resolver. */
   readonly lookUp?: LookUpHosts;
 }
@@ -59,7 +61,7 @@ interface Finding {
 /** Throws ConfigError if the member's key is unreadable. */
 export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   const members = await resolve(udpAddresses(config), test.lookUp ?? lookUpHosts);
-  const self = members.find(({ id }) => id === test.id);
+  const self = members.find(({ id, ip }) => id === test.id && !(test.isBystander && isRemote(ip)));
   const loopbackOf = (member: Member) =>
     loopbackToListenOn({
       ...member,
@@ -85,7 +87,7 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   const remote = members.filter((member) => !local.includes(member));
   const probes = await Promise.all(remote.map(probe));
   const withResult = (result: Probe) => remote.filter((_, index) => probes[index] === result);
-  const findings = [...portFindings(free, running), ...peerFindings(withResult)];
+  const findings = [...portFindings(free, running), ...peerFindings(withResult, test)];
   const senders = [...running, ...withResult('quiet')].filter((member) => member !== self);
   if (self !== undefined && free.includes(self) && senders.length > 0)
     findings.push(await listen(config, self, loopbackOf(self), members.length));
@@ -94,6 +96,13 @@ export async function udpRow(config: SwarmConfig, test: UdpTest): Promise<Row> {
   const detail = `UDP: ${findings.map(({ text }) => text).join('; ')}`;
   const fixes = findings.flatMap(({ fix }) => fix ?? []);
   return fixes.length === 0 ? ok('radio', detail) : warn('radio', detail, fixes.join('; '));
+}
+
+function isRemote(ip: string | null): boolean {
+  if (ip === null || isLoopbackHost(ip)) return false;
+  return !Object.values(networkInterfaces())
+    .flat()
+    .some((own) => own?.address === ip.split('%')[0]);
 }
 
 /**
@@ -178,7 +187,10 @@ function portFindings(free: readonly Member[], running: readonly Member[]): Find
   ];
 }
 
-function peerFindings(withResult: (result: Probe) => readonly Member[]): Finding[] {
+function peerFindings(
+  withResult: (result: Probe) => readonly Member[],
+  { isBystander }: UdpTest,
+): Finding[] {
   const finding = (result: Probe, make: (members: readonly Member[]) => Finding): Finding[] =>
     withResult(result).length === 0 ? [] : [make(withResult(result))];
   return [
@@ -192,7 +204,7 @@ function peerFindings(withResult: (result: Probe) => readonly Member[]): Finding
     })),
     ...finding('closed', (members) => ({
       text: `the host is up, but the port is closed for ${listed(members)}`,
-      fix: `start ${listed(members)}, or open the port in the firewall`,
+      fix: `${isBystander ? 'flash' : 'start'} ${listed(members)}, or open the port in the firewall`,
     })),
     ...finding('quiet', (members) => ({
       text: `address resolved and probe not rejected for ${listed(members)}`,
@@ -205,8 +217,10 @@ function untested(
   self: Member | undefined,
   running: readonly Member[],
   local: readonly Member[],
-  { mustListen }: UdpTest,
+  { mustListen, isBystander }: UdpTest,
 ): Finding {
+  if (local.length === 0 && isBystander)
+    return { text: 'traffic between the boards was not tested, but the monitor shows their links' };
   if (local.length === 0)
     return {
       text: 'the local port and incoming traffic were not tested',

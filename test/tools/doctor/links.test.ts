@@ -80,6 +80,16 @@ describe('a list of links', () => {
     expect(rows.at(-1)!.detail).toMatch(/^not confirmed/);
   });
 
+  test('warns if the running member reports UDP as blocked', async () => {
+    const config = linkSwarm(scratch, [(await loopbackUdp()).link, SERIAL], { hub: 'p1' }).config();
+    const health = { pid: String(process.pid), blockedlinks: 'udp' };
+    const { rows } = await linkRows(config, {
+      as: 'r1',
+      service: { id: 'r1', lostLinks: [], health },
+    });
+    expect(rows.map(({ status }) => status)).toEqual(['warn', 'ok', 'warn']);
+  });
+
   test.each(['udp', 'serial'])('fails %s if the running member has lost it', async (name) => {
     const config = linkSwarm(scratch, [(await loopbackUdp()).link, SERIAL]).config();
     const service = { id: 'r1', lostLinks: [name], health: { pid: String(process.pid) } };
