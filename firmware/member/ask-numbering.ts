@@ -33,7 +33,8 @@ interface Asker {
 
 /** A broker that neither answers nor refuses must not delay a start for long. */
 const CONNECT_MS = 3000;
-const FETCH_MS = 3000;
+/** Subscribing and fetching take several round trips. */
+const FETCH_MS = 10_000;
 /** Some brokers send retained messages only after they have confirmed the subscription. */
 const STRAGGLERS_MS = 50;
 const MAX_TOPICS = 20_000;
@@ -90,6 +91,7 @@ async function fetchRetained(
       topicsOf(isRobot(roster, member) ? 'robots' : 'pads', id),
     ),
     backlogBytes: BACKLOG_BYTES,
+    onProgress: () => timer.refresh(),
     onUp() {
       clearTimeout(timer);
       timer = setTimeout(resolve, FETCH_MS, false);

@@ -153,7 +153,7 @@ function logKeyEvent(log: MemberKeysOptions['log'], news: KeyNews): void {
       log.error(
         `keys: other members use key ${keyId}, which this member never received, so it cannot ` +
           "communicate with them; run roost rotate --again on the administrator's computer, or issue " +
-          'a new key file with roost join. This is expected if this member was revoked',
+          'a new key file (see docs/run/keys.md). This is expected if this member was revoked',
       );
       break;
     case 'refused':

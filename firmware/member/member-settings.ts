@@ -153,7 +153,9 @@ export class MemberSettings {
     } catch {
       // Reported below.
     }
-    log.warn(`${path} is damaged, so the board's swarm file applies; run roost flash --ota again`);
+    log.warn(
+      `${path} is damaged, so the board's swarm file applies; run roost flash --all --ota again`,
+    );
     return null;
   }
 }

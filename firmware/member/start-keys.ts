@@ -105,7 +105,7 @@ export function loadStartKeys(
   throw configError(
     shownPath(path),
     what,
-    'if the key file is correct, remove this file; otherwise issue a new key file with roost join',
+    `if the key file is correct, remove this file; otherwise issue a new key file with ${commandFor('join', id)}`,
   );
 }
 

@@ -81,7 +81,7 @@ export class WireVersions {
   /** The text must fit the limit of 120 characters for reports over the radio. */
   private reason(version: number): string {
     const who = version > this.own ? 'this member' : 'the sender';
-    return `receiving frames of wire version ${version}, but this release uses version ${this.own}; update ${who} with roost flash`;
+    return `receiving frames of wire version ${version}, but this release uses version ${this.own}; update ${who} with roost flash --all`;
   }
 }
 

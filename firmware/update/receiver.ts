@@ -195,9 +195,7 @@ export class UpdateReceiver {
     if (order.id === this.order?.id || order.id === this.lastProgress?.order)
       return this.publishProgress(true);
     if (!board.isBoard) {
-      return refuse(
-        'this member was not installed with roost flash; flash it over SSH first',
-      );
+      return refuse('this member was not installed with roost flash; flash it over SSH first');
     }
     if (board.ownsSwarmFile) {
       return refuse(

@@ -56,7 +56,8 @@ export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<Lin
   const brokers = new Map(
     urls.map((url) => {
       const uses = [radioUrls.includes(url) && 'radio', nodeUrls.includes(url) && 'telemetry'];
-      return [url, brokerRow(uses.filter(Boolean).join(', '), url, login!, timing.slotMs)];
+      const tested = brokerRow(uses.filter(Boolean).join(', '), url, login!, timing.slotMs);
+      return [url, tested.then((row) => (nodeUrls.includes(url) ? withHubFix(row, config) : row))];
     }),
   );
   const [radios, nodes] = await Promise.all([
@@ -87,6 +88,12 @@ export async function linkRows(config: SwarmConfig, test: LinkTest): Promise<Lin
     ],
     isDegraded: verdicts.length > 0 && isUsable(tested),
   };
+}
+
+function withHubFix(row: Row, { hub }: SwarmConfig): Row {
+  if (hub === undefined || row.status !== 'fail') return row;
+  const fix = `check that ${hub} is on, and restore its broker from your computer with: roost flash --all`;
+  return { ...row, mend: fix };
 }
 
 function withFeatures(row: Row, report: FeatureReport | undefined): Row[] {

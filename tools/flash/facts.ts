@@ -201,7 +201,7 @@ export function checkFit(
       'refused',
       `${shown}: the package is built for ${manifest.arch}, but the board's architecture is ${facts.arch || 'unknown'}${
         facts.arch === 'armhf' ? ' (32-bit; install a 64-bit operating system)' : ''
-      }; build a matching package with roost build --arch, or omit --image. Nothing was changed on the board`,
+      }; build a matching package with roost build --arch ${facts.arch === 'amd64' ? 'amd64' : 'arm64'}, or omit --image. Nothing was changed on the board`,
     );
   const freeBytes = (facts.freeKib ?? Number.POSITIVE_INFINITY) * 1024;
   if (freeBytes < bytesNeeded)

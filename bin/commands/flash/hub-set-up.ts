@@ -3,6 +3,7 @@ import { commandFor } from '../../../firmware/index.ts';
 import { connectsToBroker } from '../../../firmware/mqtt/index.ts';
 import { writeAtomically } from '../../../firmware/store/index.ts';
 import { listedRobots } from '../../../src/protocol/index.ts';
+import { advanceClock } from '../../../tools/flash/board-clock.ts';
 import type { SurveyedBoard } from '../../../tools/flash/flash-all.ts';
 import { FlashError } from '../../../tools/flash/flash-error.ts';
 import { networkAddress } from '../../../tools/flash/monitor-address.ts';
@@ -30,6 +31,8 @@ export async function setUpHub(plan: HubPlan, newcomers: readonly SurveyedBoard[
   for (const note of notes) reporter.warn(note);
   if (!facts.hasMosquitto) {
     reporter.log(`installing mosquitto on ${id}; this can take a few minutes`);
+    // apt rejects package lists that seem to come from the future.
+    await advanceClock(shell, reporter);
     await installMosquitto(shell);
   }
   if (plan.deletedHub !== undefined) {

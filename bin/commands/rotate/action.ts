@@ -42,7 +42,8 @@ export interface RotateOptions {
 }
 
 const OVERLAP_BEATS = 10;
-const LINK_TIMEOUT_MS = 10_000;
+/** TLS and MQTT take five round trips, possibly after an unreachable address. */
+const LINK_TIMEOUT_MS = 20_000;
 const MIN_TIMEOUT_MS = 120_000;
 /** Every member is asked at least this often before it counts as unreachable. */
 const MIN_ROUNDS = 4;
