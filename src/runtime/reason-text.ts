@@ -34,7 +34,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'not-a-member': () => ({
     label: 'not a member',
-    hint: 'Pads admit only members. Add this robot with "roost flash --all" or "roost up".',
+    hint: 'Pads admit only members. List this robot in the swarm file, and run "roost flash --all" or "roost up".',
     needsAction: true,
   }),
   'pad-starting': (pad) => ({

@@ -27,9 +27,9 @@ import {
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { alignColumns } from '../../../src/runtime/format.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
+import { usesHub } from '../../../tools/hub/settings.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
-import { usesHub } from '../../../tools/hub/settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { chargingRows } from './charging-rows.ts';
 import { zonesSummary } from './zones-summary.ts';

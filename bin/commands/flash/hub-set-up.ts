@@ -26,9 +26,6 @@ export async function setUpHub(plan: HubPlan, newcomers: readonly SurveyedBoard[
   const { command, reporter, id, shell, facts, zones, move } = plan;
   const config = zones[0]!;
   const broker = mainBroker(config)!;
-  const { written, notes } = renewHubCertificates(config);
-  if (written.length > 0) reporter.log(`renewed ${written.map(shownPath).join(', ')}`);
-  for (const note of notes) reporter.warn(note);
   if (!facts.hasMosquitto) {
     reporter.log(`installing mosquitto on ${id}; this can take a few minutes`);
     // apt rejects package lists that seem to come from the future.
@@ -38,11 +35,13 @@ export async function setUpHub(plan: HubPlan, newcomers: readonly SurveyedBoard[
   if (plan.deletedHub !== undefined) {
     discardHubSecrets(config);
     plan.secrets.complete(zones);
-    renewHubCertificates(config);
     reporter.warn(
       `switch off ${plan.deletedHub} afterward, because its monitor would send false alarms. The page gets a new token`,
     );
   }
+  const { written, notes } = renewHubCertificates(config);
+  if (written.length > 0) reporter.log(`renewed ${written.map(shownPath).join(', ')}`);
+  for (const note of notes) reporter.warn(note);
   keepSecrets(plan.secrets, plan);
   const files = brokerFiles(zones, leavingAccounts(plan));
   if (await applyBroker(shell, files)) reporter.log(`the broker is running at ${broker.shown}`);

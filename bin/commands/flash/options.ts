@@ -46,7 +46,8 @@ export function addFlashCommand(program: Command): void {
     )
     .option(
       '--user <name>',
-      'with --sd: login user to create (default: from the ssh setting, or roost-admin)',
+      'with --sd: login user to create, which otherwise comes from the ssh setting',
+      'roost-admin',
     )
     .option(
       '--ssh-key <file>',
@@ -80,8 +81,9 @@ export function addFlashCommand(program: Command): void {
     )
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
-    .action(async (id, { wait: waitMs, ...options }) => {
-      await (await import('./action.ts')).run({ id, waitMs, set: [], ...options });
+    .action(async (id, { wait: waitMs, ...options }, command: Command) => {
+      const user = command.getOptionValueSource('user') === 'default' ? undefined : options.user;
+      await (await import('./action.ts')).run({ id, waitMs, set: [], ...options, user });
     });
 }
 

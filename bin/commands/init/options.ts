@@ -42,10 +42,7 @@ export function addInitCommand(program: Command): void {
       'run simulated robots this many times faster than real time, for example 600 (with a program, all robots except r1 are then simulated)',
       bodySpeed,
     )
-    .option(
-      '--hub <id>',
-      'run a secured broker and the monitor on the board of this member, such as p1',
-    )
+    .option('--hub <id>', 'member whose board runs a secured broker and the monitor, such as p1')
     .option('--ssh <address>', "SSH address of the boards; %id is replaced with the member's ID")
     .option('--broker <url>', 'URL of the MQTT broker (default: mqtt://localhost:1883)', brokerUrl)
     .addOption(

@@ -201,7 +201,7 @@ describe('names', () => {
     `);
     expect(about('pads: [{ id: p1, board: virtual, colour: red }]')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:34: unknown setting 'colour' in pads.0; use one of: id, name, addedAfter, board, guard, waitUntilClear, through, place, relay
+      swarm.yaml:8:34: unknown setting 'colour' in pads.0; use one of: id, name, addedAfter, board, ssh, guard, waitUntilClear, through, place, relay
       "
     `);
     expect(complaint(withLines({ x: 'chargign: { chargeTo: 80 }' }))).toMatchInlineSnapshot(`
@@ -218,17 +218,17 @@ describe('names', () => {
   test('keys that mean something to JavaScript', () => {
     expect(complaint(withLines({ x: '__proto__: { zone: x }' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
+      swarm.yaml:10:1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(complaint(withLines({ x: 'constructor: 1' }))).toMatchInlineSnapshot(`
       "
-      swarm.yaml:10:1: unknown setting 'constructor'; use one of: swarm, zone, key, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
+      swarm.yaml:10:1: unknown setting 'constructor'; use one of: swarm, zone, key, ssh, hub, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(aboutSet('__proto__.polluted=1')).toMatchInlineSnapshot(`
       "
-      --set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
+      --set __proto__.polluted=1: unknown setting '__proto__'; use one of: swarm, zone, key, ssh, hub, radio, telemetry, signedCommands, broker, update, notify, timing, robots, pads, corridors, charging, queue, state
       "
     `);
     expect(({} as Record<string, unknown>).polluted).toBeUndefined();

@@ -160,7 +160,7 @@ describe('a member does not start', () => {
     write('r1.key', file());
     kept(file({ ring: { ...ring(2, 2), namespace: Uint8Array.of(9, 9) } }));
     expect(complaint(load)).toMatchInlineSnapshot(
-      `"state/r1.keys: these keys belong to a different swarm than the key file; if the key file is correct, remove this file; otherwise issue a new key file with roost join"`,
+      `"state/r1.keys: these keys belong to a different swarm than the key file; if the key file is correct, remove this file; otherwise issue a new key file with roost join r1"`,
     );
   });
 
@@ -169,7 +169,7 @@ describe('a member does not start', () => {
     const [key] = ring(2, 2).keys;
     kept(file({ ring: { ...ring(2, 2), keys: [{ ...key!, key: new Uint8Array(32) }] } }));
     expect(complaint(load)).toMatchInlineSnapshot(
-      `"state/r1.keys: key 2 in this file differs from key 2 in the key file; if the key file is correct, remove this file; otherwise issue a new key file with roost join"`,
+      `"state/r1.keys: key 2 in this file differs from key 2 in the key file; if the key file is correct, remove this file; otherwise issue a new key file with roost join r1"`,
     );
   });
 });

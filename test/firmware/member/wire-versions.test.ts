@@ -41,7 +41,7 @@ describe('frames of another wire version', () => {
     stage.hear(frameOf(2), 50);
     expect(stage.reported).toEqual([`2: ${stage.versions.alarm}`]);
     expect(stage.versions.alarm).toMatchInlineSnapshot(
-      `"receiving frames of wire version 2, but this release uses version 1; update this member with roost flash"`,
+      `"receiving frames of wire version 2, but this release uses version 1; update this member with roost flash --all"`,
     );
   });
 
@@ -71,7 +71,7 @@ describe('frames of another wire version', () => {
     const stage = new Stage(2);
     stage.hear(frameOf(1), 3);
     expect(stage.versions.alarm).toMatchInlineSnapshot(
-      `"receiving frames of wire version 1, but this release uses version 2; update the sender with roost flash"`,
+      `"receiving frames of wire version 1, but this release uses version 2; update the sender with roost flash --all"`,
     );
   });
 

@@ -136,7 +136,7 @@ describe('an update request is refused', () => {
     mkdirSync(root);
     const member = await start(makeMember({ root }));
     expect(normalize(await refusal(member), VARYING)).toMatchInlineSnapshot(
-      `"this member was not installed with roost flash; install it with roost flash --ssh first"`,
+      `"this member was not installed with roost flash; flash it over SSH first"`,
     );
   });
 

@@ -254,7 +254,7 @@ describe('warnings and refusals', () => {
         CASE_FOLDER,
       ),
     ).toMatchInlineSnapshot(
-      `"ConfigError: <scratch>/<case>/orchard/swarm.key: r2 was revoked; if the robot was replaced or recovered, run roost join r2 --readmit --out - and flash again"`,
+      `"ConfigError: <scratch>/<case>/orchard/swarm.key: r2 was revoked; if the robot was replaced or recovered, run roost join r2 --readmit --out - and flash again; otherwise delete its line"`,
     );
     expect(of('r1').role).toBe('robot');
   });

@@ -103,7 +103,7 @@ describe('what stands in the way', () => {
       checkFit(facts, demands.shell, { arch }, bytes);
     expect(fit('arm64', 2_000_000_000)).not.toThrow();
     expect(fit('amd64', 1)).toThrowErrorMatchingInlineSnapshot(
-      `[FlashError: pi@r3: the package is built for amd64, but the board's architecture is arm64; build a matching package with roost build --arch, or omit --image. Nothing was changed on the board]`,
+      `[FlashError: pi@r3: the package is built for amd64, but the board's architecture is arm64; build a matching package with roost build --arch arm64, or omit --image. Nothing was changed on the board]`,
     );
     expect(fit('arm64', 2_100_000_000)).toThrowErrorMatchingInlineSnapshot(
       `[FlashError: pi@r3: not enough disk space (2.1 GB required, 2.0 GB free); free some space (sudo apt-get clean, sudo journalctl --vacuum-size=50M). Nothing was changed on the board]`,

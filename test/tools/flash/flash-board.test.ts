@@ -143,7 +143,7 @@ test('a failed health check states what the board runs after the rollback', asyn
 
 test('a 32-bit system is refused', async () => {
   expect(await errorOf(BARE.replace('arm64', 'armhf'))).toMatchInlineSnapshot(
-    `"refused: pi@r1: the package is built for arm64, but the board's architecture is armhf (32-bit; install a 64-bit operating system); build a matching package with roost build --arch, or omit --image. Nothing was changed on the board"`,
+    `"refused: pi@r1: the package is built for arm64, but the board's architecture is armhf (32-bit; install a 64-bit operating system); build a matching package with roost build --arch arm64, or omit --image. Nothing was changed on the board"`,
   );
 });
 

@@ -203,7 +203,7 @@ describe('a change of key', () => {
     start(3);
     stations[0]!.speak();
     expect(stations[3]!.log.join()).toMatchInlineSnapshot(
-      `"error keys: other members use key 2, which this member never received, so it cannot communicate with them; run roost rotate --again on the administrator's computer, or issue a new key file with roost join. This is expected if this member was revoked"`,
+      `"error keys: other members use key 2, which this member never received, so it cannot communicate with them; run roost rotate --again on the administrator's computer, or issue a new key file (see docs/run/keys.md). This is expected if this member was revoked"`,
     );
     expect(stations[0]!.hears(stations[3]!.speak())).toBe('unknown-key');
     expect(await change(administrator())).toMatchObject({ how: 'done', switched: EVERYBODY });
@@ -330,7 +330,7 @@ describe('a revoked member', () => {
     stations[0]!.speak();
     expect(stations[1]!.codec.sendingId).toBe(1);
     expect(stations[1]!.log.at(-1)).toMatchInlineSnapshot(
-      `"error keys: other members use key 2, which this member never received, so it cannot communicate with them; run roost rotate --again on the administrator's computer, or issue a new key file with roost join. This is expected if this member was revoked"`,
+      `"error keys: other members use key 2, which this member never received, so it cannot communicate with them; run roost rotate --again on the administrator's computer, or issue a new key file (see docs/run/keys.md). This is expected if this member was revoked"`,
     );
   });
 

@@ -102,6 +102,27 @@ test.concurrent('doctor measures the round trip', { timeout: 240_000 }, async ()
   expect(await roost('doctor', ['mqtts://silent6.test'])).toMatch(/round trip \d{4}\.\d ms/);
 });
 
+test.concurrent('a tool learns from the broker which members are online', async () => {
+  const inSite = (...argv: string[]) =>
+    promisify(execFile)('nsenter', ['--target', String(site.pid), '--net', '--mount', ...argv]);
+  const file = join(folder, 'asked.yaml');
+  writeFileSync(
+    file,
+    `{ swarm: asked, zone: main, key: { env: KEY }, radio: { mqtt: "mqtts://silent6.test" },
+       telemetry: { mqtt: "mqtts://silent6.test" }, broker: { caFile: ca.crt },
+       robots: [{ id: r1, board: virtual }], pads: [{ id: p1, board: virtual }] }`,
+  );
+  const script = join(import.meta.dirname, 'ask-swarm.ts');
+  const { stdout } = await inSite(
+    'env',
+    `KEY=${'0123456789abcdef'.repeat(4)}`,
+    process.execPath,
+    script,
+    file,
+  );
+  expect(JSON.parse(stdout).silent).toEqual(['r1']);
+});
+
 test.concurrent('an absent broker is reported by its address', async () => {
   await expect(roost('top --json', ['mqtts://192.0.2.9'])).rejects.toThrow(
     '192.0.2.9:8883 is not responding',

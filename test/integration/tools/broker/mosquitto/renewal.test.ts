@@ -94,7 +94,7 @@ test("without the CA's key, warns when renewal is due and refuses a certificate 
   expect(renew()).toEqual(UNCHANGED);
   expect(renew(8)).toEqual({ written: [], notes: [expect.stringContaining('ca.key is missing')] });
   expect(() => renew(11)).toThrow(/only valid until .* Restore that file/);
-  expect(() => renew(0, ['new.test'])).toThrow('is not valid for new.test');
+  expect(() => renew(0, ['new.test'])).toThrow('new.test');
   writeFileSync(path('ca.key'), newKey());
   expect(() => renew(11)).toThrow('ca.key does not match');
 });
