@@ -53,7 +53,8 @@ export const AREAS: Readonly<Record<string, Area>> = {
   },
   simulations: { campaigns: REST },
   package: { integration: ['docs/*', 'processes/build'], system: ['scripts/*'] },
-  installation: { system: ['machines/{sd-card,first-charge,maintenance,deploy-program}'] },
+  hub: { system: ['machines/{first-charge,move-to-hub}'] },
+  installation: { system: ['machines/{sd-card,maintenance,deploy-program}'] },
   machines: { system: ['machines/*'] },
   flash: {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],

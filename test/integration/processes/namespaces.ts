@@ -26,9 +26,12 @@ export class Namespaces {
   private readonly holders = new Map<string, RunningProcess>();
 
   /** Creates hosts whose `eth0` is up and has no address. Needs root. */
-  static async create(hosts: readonly string[]): Promise<Namespaces> {
+  static async create(
+    hosts: readonly string[],
+    onEnd: (dispose: () => Promise<void>) => void = onTestFinished,
+  ): Promise<Namespaces> {
     const network = new Namespaces();
-    onTestFinished(() => network.dispose());
+    onEnd(() => network.dispose());
     await Promise.all(['bridge', ...hosts].map((name) => network.hold(name)));
     network.sh('bridge', 'ip link add br0 type bridge; ip link set br0 up');
     for (const host of hosts) {
@@ -40,10 +43,9 @@ export class Namespaces {
     return network;
   }
 
-  /** Moves one of this machine's interfaces, such as the link to a container, onto the bridge. */
-  attach(device: string): void {
-    execFileSync('ip', ['link', 'set', device, 'netns', `${this.holders.get('bridge')!.pid}`]);
-    this.sh('bridge', `ip link set ${device} master br0 up`);
+  /** The host's network namespace, for a container to join. */
+  pathOf(host: string): string {
+    return `/proc/${this.holders.get(host)!.pid}/ns/net`;
   }
 
   /** Prefixes a command so that it runs on the host. */

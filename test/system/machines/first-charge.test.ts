@@ -1,133 +1,217 @@
-// Follows docs/start/first-charge.md from the packed package, on a network with no route out.
-// The commands, the broker's configuration and the monitor's address all come from the page.
+// Follows docs/start/first-charge.md from the packed package, and then maintains the installation.
+// The tests share the site and run in order.
 
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, join } from 'node:path';
-import { expect, onTestFailed, onTestFinished, test } from 'vitest';
-import type { SwarmView } from '../../../monitor/view/view.ts';
-import { Namespaces } from '../../integration/processes/namespaces.ts';
-import { killAll, type RunningProcess, run } from '../../integration/processes/run.ts';
-import { linkRuntime, packPackage } from '../../support/installed-package.ts';
-import { scratchFolder } from '../../support/scratch.ts';
-import { type Machine, makeMachine } from './machine.ts';
-import { addressesOf } from './network.ts';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
 import { poll } from './poll.ts';
-import { BROKER_BOARD, PYTHON_BOARD } from './root.ts';
+import { ADDRESSES, type BoardId, NOTIFY_URL, useSite } from './site.ts';
+import { beginSlowCharge, expectTurns, recordCharges, visitsOf } from './site-charges.ts';
+import { expectHealthy, expectWorkingPage, getJson, linksIn, pressResume } from './site-monitor.ts';
 
 const page = readFileSync(join(import.meta.dirname, '../../../docs/start/first-charge.md'), 'utf8');
-const blocks = [...page.matchAll(/^```(.+)\n([^`]*)\n```$/gm)].map(([, kind, text]) => ({
-  kind: kind!,
-  text: text!,
-}));
+const commands = [...page.matchAll(/^```sh on your computer\n([^`]*)\n```$/gm)].flatMap(
+  ([, text]) => text!.split('\n'),
+);
 
-const home = scratchFolder();
-const prefix = join(home, 'npm');
-const sshKey = join(home, 'id');
-const ADDRESSES = { computer: '10.0.0.1', r1: '10.0.0.2', r2: '10.0.0.3', p1: '10.0.0.4' };
-/** Stands in for mDNS. */
-const HOSTS = [
-  '127.0.0.1 localhost',
-  ...Object.entries(ADDRESSES).map(([name, address]) => `${address} ${name}.local ${name}`),
-];
+const BOARDS = ['p1', 'r1', 'r2'] as const;
+const R3 = '  - { id: r3, rank: 3, board: { program: [python3, ./drive.py], leaveMs: 900 } }\n';
+const BROKER = '-h p1.local -p 8883 --cafile broker/ca.crt';
+const REFUSED = /not authori[sz]ed/i;
 
-/** Prints the monitor's state five times per second, once the monitor is listening. */
-const WATCH = `setInterval(() => fetch(process.argv[1] + '/api/state')
-  .then((response) => response.json())
-  .then((view) => console.log(JSON.stringify(view)), () => {}), 200)`;
+const site = useSite('trixie');
+let links: string[];
 
-async function prepareComputer(network: Namespaces): Promise<void> {
-  network.setHostsFile('computer', HOSTS);
-  network.sh('computer', `ip address add ${ADDRESSES.computer}/24 dev eth0`);
-  // The owner's SSH settings. Compression would only cost CPU time here.
-  mkdirSync(join(prefix, 'bin'), { recursive: true });
-  writeFileSync(
-    join(prefix, 'bin/ssh'),
-    `#!/bin/sh\nexec /usr/bin/ssh -F none -i '${sshKey}' -o IdentitiesOnly=yes -o Compression=no ` +
-      `-o UserKnownHostsFile='${home}/known' -o StrictHostKeyChecking=accept-new "$@"\n`,
-    { mode: 0o755 },
-  );
-  mkdirSync(join(home, 'empty'));
-  const archive = await packPackage(join(home, 'staging'));
-  renameSync(archive, join(home, basename(archive)));
+/** Returns the standard output of a command that must succeed without a warning. */
+async function runCleanly(command: string): Promise<string> {
+  const { stdout, stderr } = await site.run(command);
+  expect.soft(stderr + stdout).not.toMatch(/\bwarn/i);
+  return stdout;
 }
 
-async function prepareBoard(network: Namespaces, name: 'r1' | 'r2' | 'p1'): Promise<Machine> {
-  const root = name === 'p1' ? BROKER_BOARD : PYTHON_BOARD;
-  const board = makeMachine({ root, name, network: 'own', sshPort: 22 });
-  writeFileSync(join(board.folder, 'etc/hosts'), `${HOSTS.join('\n')}\n`);
-  await board.boot();
-  network.attach(`ve-${addressesOf(name).device}`);
-  await board.run(
-    `ip address add ${ADDRESSES[name]}/24 dev host0 &&
-     useradd -m pi && echo 'pi ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/pi &&
-     mkdir /home/pi/.ssh && cat >/home/pi/.ssh/authorized_keys`,
-    { input: readFileSync(`${sshKey}.pub`, 'utf8') },
-  );
-  return board;
+/** The options with which Mosquitto's clients log in. */
+function account(user: string): string {
+  return `${BROKER} -u ${user} -P '${site.read(`broker/passwords/${user}.password`).trim()}'`;
 }
 
-/** Starts a command on the owner's computer. */
-function start(network: Namespaces, ...command: string[]): RunningProcess {
-  const environment = [
-    `HOME=${home}`,
-    `PATH=${prefix}/bin:${process.env.PATH}`,
-    `XDG_CACHE_HOME=${process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache')}`,
-    `npm_config_prefix=${prefix}`,
-    'npm_config_offline=true',
-  ];
-  const line = ['env', '-i', '-C', join(home, 'empty'), ...environment, ...command];
-  const child = run('computer', network.on('computer', line), { keepOutput: true });
-  onTestFinished(() => killAll([child]));
-  onTestFailed(() => console.log(command.at(-1), child.log(), child.output().at(-1)));
-  return child;
+function commandTopic(robot: BoardId, verb: string): string {
+  return `roost/lab/robots/${robot}/cmd/${verb}`;
 }
 
-/** Whether the robot charged, and later worked with more than the 50 % that it started with. */
-function hasCharged(views: readonly SwarmView[], id: string): boolean {
-  const states = views.map(({ robots }) => robots[id]);
-  const docked = states.findIndex((state) => state?.phase === 'charging');
-  return (
-    docked >= 0 &&
-    states.slice(docked).some((state) => state?.phase === 'working' && state.battery! > 50)
-  );
+async function sendUnsigned(robot: BoardId, verb: string): Promise<unknown> {
+  const topic = commandTopic(robot, verb);
+  const request = `-t ${topic} -e ${topic}/reply -m '{"by":"the-monitor"}' -W 60`;
+  return JSON.parse((await site.run(`mosquitto_rr ${account('monitor')} ${request}`)).stdout);
 }
 
-test('the page has at most six commands and 1,800 words, and no protocol terms', () => {
-  const shell = blocks.filter(({ kind }) => kind.startsWith('sh'));
-  expect(shell.flatMap(({ text }) => text.split(/[\n;&|]+/)).length).toBeLessThanOrEqual(6);
-  expect(page.split(/\s+/).length).toBeLessThanOrEqual(1800);
-  expect(page).not.toMatch(/\b(token|lease|vote|epoch)/i);
+/** Whether a file on the board contains the secret from this file of the owner. */
+async function holds(id: BoardId, file: string): Promise<boolean> {
+  const words = site.read(file).match(/[\w+/-]{20,}/g)!;
+  const secret = words.sort((a, b) => b.length - a.length)[0]!;
+  const search = 'grep -rlFs -D skip -f - /etc /home /opt /root /run /tmp /var';
+  return (await site.board(id).exec(search, { input: secret })).stdout !== '';
+}
+
+test('the page has three commands, at most 871 words, and no protocol terms', () => {
+  expect(commands.flatMap((line) => line.split(/[;&|]+/))).toHaveLength(3);
+  expect(page).not.toMatch(/^```(?!sh on your computer$)(sh|conf)/m);
+  expect(page.trim().split(/\s+/).length).toBeLessThanOrEqual(871);
+  expect(page).not.toMatch(/\b(token(?!=)|lease|vote|epoch)/i);
 });
 
-test('both robots charge after the owner has followed the page', async () => {
-  execFileSync('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', sshKey]);
-  const network = await Namespaces.create(['computer']);
-  const [, p1] = await Promise.all([
-    prepareComputer(network),
-    prepareBoard(network, 'p1'),
-    prepareBoard(network, 'r1'),
-    prepareBoard(network, 'r2'),
-  ]);
+test('both robots charge in turn after the owner has followed the page', async () => {
+  for (const command of commands.slice(0, -1)) await runCleanly(command);
+  site.editSwarmFile(/^#(?= ?notify:)/m, '');
+  site.write('notify.url', `${NOTIFY_URL}\n`);
+  await runCleanly(/`(roost [^`]+)` sends a test/.exec(page)![1]!);
+  recordCharges(site);
+  expect((await site.board('p1').exec('command -v mosquitto')).stdout).toBe('');
+  links = linksIn(await runCleanly(commands.at(-1)!));
+  await expectTurns(site, 'r1', 'r2');
+});
 
-  for (const { kind, text } of blocks.slice(0, -1)) {
-    if (kind === 'conf') {
-      await p1.run(`cat >${/create `(\/etc\/.+?)`/.exec(page)![1]}`, { input: `${text}\n` });
-      continue;
-    }
-    const shell = kind === 'sh on p1' ? ['ssh', 'pi@p1.local'] : ['sh', '-c'];
-    const step = start(network, ...shell, text);
-    expect((await step.ended).code, text).toBe(0);
-    if (text.startsWith('npm install')) linkRuntime(join(prefix, 'lib/node_modules/roost'));
+test('the installation raises no alarm', async () => {
+  await expectHealthy(site, links[0]!, 'r1', 'r2');
+  expect(await getJson(site, links[0]!, '/api/history/timeline')).toMatchObject({ alarms: [] });
+  expect(site.notifications()).toMatchObject([{ event: 'test' }]);
+});
+
+test('both printed links open the page, and only their token sends commands', async () => {
+  expect(links.map((link) => new URL(link).hostname)).toEqual(['p1.local', ADDRESSES.p1]);
+  for (const link of links) await expectWorkingPage(site, link);
+  expect(await pressResume(site, `${links[0]}x`, 'r1')).toMatch(/ 401$/);
+});
+
+test.each([
+  ['r1', ['broker/passwords/r1.password']],
+  ['r2', ['broker/passwords/r2.password']],
+  [
+    'p1',
+    [
+      'broker/passwords/monitor.password',
+      'broker/passwords/p1.password',
+      'broker/server.key',
+      'monitor.tokens',
+    ],
+  ],
+] as const)('%s holds only the secrets that it needs', async (id, needed) => {
+  const passwords = readdirSync(join(site.folder, 'broker/passwords'));
+  const secrets = [
+    'broker/ca.key',
+    'broker/server.key',
+    'swarm.master',
+    'release.key',
+    'monitor.tokens',
+    ...passwords.map((name) => `broker/passwords/${name}`),
+  ];
+  const found: string[] = [];
+  for (const file of secrets.sort()) if (await holds(id, file)) found.push(file);
+  expect(found).toEqual(needed);
+});
+
+test('a client without credentials can neither read nor command', async () => {
+  const read = "mosquitto_sub -t 'roost/lab/#' -C 1 -W 60";
+  await site.run(`${read} ${account('monitor')}`);
+  for (const client of [read, `mosquitto_pub -t ${commandTopic('r2', 'hold')} -m '{}'`]) {
+    expect((await site.exec(`${client} ${BROKER}`)).stderr).toMatch(REFUSED);
+    expect((await site.exec(`${client} -h p1.local -p 1883`)).stderr).toMatch(/refused/);
   }
+});
 
-  const monitor = start(network, 'sh', '-c', `exec ${blocks.at(-1)!.text}`);
-  const browser = start(network, process.execPath, '-e', WATCH, /Open <(.+?)>/.exec(page)![1]!);
-  const views: SwarmView[] = [];
-  await poll('the monitor shows that both robots have charged', () => {
-    expect(monitor.isAlive()).toBe(true);
-    for (const line of browser.output().slice(views.length)) views.push(JSON.parse(line));
-    return hasCharged(views, 'r1') && hasCharged(views, 'r2');
-  });
-}, 900_000);
+test("r1's account cannot command r2", async () => {
+  const request = `-V 5 -q 1 -t ${commandTopic('r2', 'resume')} -m '{"by":"the-neighbor"}'`;
+  expect((await site.exec(`mosquitto_pub ${account('r1')} ${request}`)).stderr).toMatch(REFUSED);
+
+  expect(await sendUnsigned('r2', 'resume')).toMatchObject({ status: 'ok' });
+  const journal = () => site.board('r2').run('journalctl -u roost-robot');
+  await poll('r2 logs the later command', async () => (await journal()).includes('the-monitor'));
+  expect(await journal()).not.toContain('the-neighbor');
+});
+
+test("an unsigned stop is refused, even from the monitor's account", async () => {
+  expect(await sendUnsigned('r2', 'stop')).toMatchObject({ code: 'signature-required' });
+  await site.board('r2').run('systemctl is-active roost-robot');
+});
+
+test('a second flash changes nothing', async () => {
+  const snapshot = () =>
+    Promise.all([
+      site.fingerprints(...BOARDS),
+      site.run('find . -type f -exec sha256sum {} + | sort'),
+    ]);
+  const before = await snapshot();
+  expect(linksIn(await runCleanly('roost flash --all'))).toEqual(links);
+  expect(await snapshot()).toEqual(before);
+});
+
+test('robots take turns while the broker is stopped, and a flash starts it again', async () => {
+  await site.board('p1').run('systemctl stop roost-broker');
+  await expectTurns(site, 'r1', 'r2');
+  await expectTurns(site, 'r1', 'r2');
+  expect(await site.board('p1').run('ss -Htln sport = 8883')).toBe('');
+
+  await runCleanly('roost flash --all');
+  await site.board('p1').run('systemctl is-active roost-broker');
+  await expectHealthy(site, links[0]!, 'r1', 'r2');
+});
+
+test('a robot charges after its line is added', async () => {
+  await site.insertBlankCard('r3');
+  site.editSwarmFile(/^robots:\n/m, `robots:\n${R3}`);
+  await runCleanly('roost flash --all');
+  await expectTurns(site, 'r1', 'r2', 'r3');
+  await expectHealthy(site, links[0]!, 'r1', 'r2', 'r3');
+});
+
+test('a docked robot is locked out after its line is deleted, and the others charge', async () => {
+  const publish = `mosquitto_pub ${account('r3')} -t roost/lab/doctor/r3/test -n`;
+  // With the owner's broker account, only the key decides whether a signed command is accepted.
+  const commandWithOldKey = 'roost lead r2 --set key.file=../r3.key';
+  site.write('../r3.key', await site.board('r3').run('cat /etc/roost/swarm.key'));
+  await site.run(publish);
+  await site.run(commandWithOldKey);
+
+  await beginSlowCharge(site, 'r3');
+  const dockedAtMs = Date.now();
+  site.editSwarmFile(R3, '');
+  await runCleanly('roost flash --all --yes');
+  const lastVisit = visitsOf(site, 'r3').at(-1)!;
+  expect(lastVisit.untilMs, 'r3 has left the dock').toBeGreaterThan(dockedAtMs);
+  expect((await site.exec(publish)).stderr).toMatch(REFUSED);
+  await expectTurns(site, 'r1', 'r2');
+  await expectHealthy(site, links[0]!, 'r1', 'r2');
+
+  const refusal = await site.exec(commandWithOldKey);
+  expect(refusal.code).not.toBe(0);
+  expect(refusal.stderr).toMatch(/rotat/);
+  expect(visitsOf(site, 'r3').at(-1)).toEqual(lastVisit);
+});
+
+test('a removed robot charges again after its line is restored', async () => {
+  site.editSwarmFile(/^robots:\n/m, `robots:\n${R3}`);
+  await runCleanly('roost flash --all --yes');
+  await expectTurns(site, 'r1', 'r2', 'r3');
+  await expectHealthy(site, links[0]!, 'r1', 'r2', 'r3');
+});
+
+test('one flash restores charging, the page and notifications on an empty hub', async () => {
+  await site.insertBlankCard('p1');
+  // On a terminal, flash asks whether to trust the new card's SSH host key.
+  const { stdout } = await site.run("echo y | script -qec 'roost flash --all' /dev/null");
+  expect(stdout).toContain('host key of p1.local has changed');
+  expect(linksIn(stdout)).toEqual(links);
+  await expectTurns(site, 'r1', 'r2', 'r3');
+  await expectHealthy(site, links[0]!, 'r1', 'r2', 'r3');
+  await expectWorkingPage(site, links[0]!);
+
+  const known = site.notifications().length;
+  await site.board('r1').powerCut();
+  await poll('the owner is notified that r1 is offline', () =>
+    site
+      .notifications()
+      .slice(known)
+      .some(
+        ({ event, alarms }) => event === 'raised' && alarms.some(({ member }) => member === 'r1'),
+      ),
+  );
+});

@@ -25,8 +25,11 @@ export const BOARD: Root = { suite: 'bookworm', arch: OWN_ARCH, packages: BOOTS 
 /** A board with Python, as Raspberry Pi OS has it. */
 export const PYTHON_BOARD: Root = { ...BOARD, packages: [...BOOTS, 'python3-venv'] };
 
-/** A board with Debian's Mosquitto, which a machine without internet access cannot download. */
-export const BROKER_BOARD: Root = { ...BOARD, packages: [...BOOTS, 'mosquitto'] };
+/** A board that answers to its .local name, with the packages that First charge asks for. */
+export const MDNS_BOARD: Root = {
+  ...BOARD,
+  packages: [...BOOTS, 'python3', 'avahi-daemon', 'libnss-mdns'],
+};
 
 /** A board that is set up at its first boot by what lies on its boot partition. */
 export const CLOUD_BOARD: Root = {
@@ -49,22 +52,34 @@ export function unpackRoot(root: Root, folder: string): void {
   must('tar', '-xpf', tarball(root), '-C', folder, '--numeric-owner');
 }
 
-function tarball({ suite, arch, packages }: Root): string {
+/** The folder of a flat apt repository with these Debian packages and their dependencies. */
+export function aptRepository(contents: Root): string {
+  const download = `mkdir -p "$new" && cd "$new" &&
+    mmdebstrap --variant=extract --extract-hook='sync-out /var/cache/apt/archives .' "$@" /dev/null &&
+    dpkg-scanpackages . >Packages`;
+  return cached(contents, 'apt', download);
+}
+
+function tarball(root: Root): string {
+  return cached(root, 'tar', 'mmdebstrap --format=tar --variant=minbase "$@" "$new"');
+}
+
+/** `script` gets mmdebstrap's arguments, and writes to `$new`. */
+function cached({ suite, arch, packages }: Root, extension: string, script: string): string {
   const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
   const folder = join(cache, 'roost-machines');
   const key = createHash('sha256').update(packages.join(' ')).digest('hex').slice(0, 8);
-  const file = join(folder, `${suite}-${arch}-${key}.tar`);
+  const file = join(folder, `${suite}-${arch}-${key}.${extension}`);
   if (existsSync(file)) return file;
   mkdirSync(folder, { recursive: true });
-  process.stderr.write(`building a Debian root: ${suite} for ${arch}\n`);
+  process.stderr.write(`downloading Debian packages: ${suite} for ${arch}\n`);
   // Files of tests run side by side: one makes it, and the others wait.
-  const make =
-    'file=$1; shift; [ -e "$file" ] || { mmdebstrap "$@" "$file.new" && mv "$file.new" "$file"; }';
+  const make = `file=$1 new=$1.new; shift; [ -e "$file" ] || { ${script} && mv "$new" "$file"; }`;
   must('flock', `${file}.lock`, 'sh', '-c', make, 'sh', file, ...options(arch, packages), suite);
   return file;
 }
 
 function options(arch: string, packages: readonly string[]): string[] {
   const include = packages.length > 0 ? [`--include=${packages.join(',')}`] : [];
-  return ['--quiet', '--format=tar', '--variant=minbase', `--architectures=${arch}`, ...include];
+  return ['--quiet', `--architectures=${arch}`, ...include];
 }

@@ -1,0 +1,45 @@
+/** Uses a site's monitor from the owner's computer, through the links that `roost flash` prints. */
+
+import { expect } from 'vitest';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import { TIMEOUT_MS } from './poll.ts';
+import type { BoardId, Site } from './site.ts';
+
+export function linksIn(stdout: string): string[] {
+  return stdout.match(/http:\/\/\S+#token=\S+/g) ?? [];
+}
+
+export async function getJson<T>(site: Site, link: string, route: string): Promise<T> {
+  return JSON.parse((await site.run(`curl -fsS '${new URL(route, link)}'`)).stdout);
+}
+
+/** Sends the request of a Resume button, and returns the response followed by its status. */
+export async function pressResume(site: Site, link: string, member: BoardId): Promise<string> {
+  const { origin, hash } = new URL(link);
+  const token = new URLSearchParams(hash.slice(1)).get('token');
+  const body = JSON.stringify({ verb: 'resume', member, reason: null });
+  const headers = `-H 'Origin: ${origin}' -H 'Authorization: Bearer ${token}'`;
+  const command = `curl -sS -w ' %{http_code}' ${headers} --json '${body}' ${origin}/api/command`;
+  return (await site.run(command)).stdout;
+}
+
+export async function expectWorkingPage(site: Site, link: string): Promise<void> {
+  expect((await site.run(`curl -fsS '${link}'`)).stdout).toMatch(/<!doctype html>/i);
+  expect(await pressResume(site, link, 'r1')).toMatch(/"ok":true.* 200$/s);
+}
+
+/** Waits until the page shows exactly these robots, all online, and no alarm. */
+export async function expectHealthy(site: Site, link: string, ...ids: BoardId[]): Promise<void> {
+  const summary = async () => {
+    const { robots, alarms } = await getJson<SwarmView>(site, link, '/api/state');
+    return {
+      alarms,
+      online: Object.entries(robots)
+        .map(([id, { online }]) => [id, online])
+        .sort(),
+    };
+  };
+  await expect
+    .poll(summary, { timeout: TIMEOUT_MS, interval: 1000 })
+    .toEqual({ alarms: [], online: ids.map((id) => [id, true]) });
+}
