@@ -27,6 +27,7 @@ const LONGEST = [
   'machines/sd-card',
   'machines/deploy-program',
   'machines/first-charge',
+  'machines/move-to-hub',
   'campaign/campaign',
   'campaign/gate.campaign',
   'mutants/mutants',

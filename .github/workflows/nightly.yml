@@ -23,6 +23,7 @@ jobs:
           - .ci/full hardware
           - .ci/full simulations
           - .ci/full package
+          - .ci/full hub
           - .ci/full installation
           - .ci/full machines
           - .ci/full flash

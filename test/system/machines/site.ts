@@ -6,7 +6,7 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
-import { afterAll, afterEach, beforeAll, expect } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect } from 'vitest';
 import { Namespaces } from '../../integration/processes/namespaces.ts';
 import { killAll, type RunningProcess, run } from '../../integration/processes/run.ts';
 import { linkRuntime, packPackage } from '../../support/installed-package.ts';
@@ -37,7 +37,16 @@ interface Notification {
 export function useSite(suite: Root['suite']): Site {
   const site = new Site(scratchFolder(), suite);
   beforeAll(() => site.open());
-  afterEach(({ task }) => (task.result?.state === 'fail' ? site.printJournals() : undefined));
+  // Each test builds on the previous one, and would only wait for its timeouts after a failure.
+  let failed: string | undefined;
+  beforeEach(() => {
+    if (failed !== undefined) throw new Error(`an earlier test failed: ${failed}`);
+  });
+  afterEach(async ({ task }) => {
+    if (task.result?.state !== 'fail' || failed !== undefined) return;
+    failed = task.name;
+    await site.printJournals();
+  });
   afterAll(() => site.close());
   return site;
 }
