@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { ROOT } from './program.ts';
+import { PythonProgram, ROOT } from './program.ts';
 
 const scratch = scratchFolder();
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
@@ -34,6 +34,20 @@ test.concurrent.for<[string, Record<string, string>]>([
   const argv = ['bench', 'r1', '--check', '--set', 'robots.r1.board.leaveMs=9000'];
   const { code, stdout, stderr } = await roost(argv, { cwd });
   expect(code, stdout + stderr).toBe(0);
+});
+
+test('the sample robot continues to charge after its program restarts on the pad', async (context) => {
+  const robot = new PythonProgram(context, read('examples/motors.py')).start();
+  await robot.dock();
+  await robot.shows({ battery: 100 });
+  await robot.kill();
+  await robot.start().dock();
+  await robot.shows({ battery: 100 });
+  robot.send('leave');
+  await robot.shows({ place: 'away' });
+  await robot.kill('SIGTERM');
+  robot.start().send('work');
+  await robot.shows({ battery: /^[1-4]\d$/ });
 });
 
 test('the manual shows minimal.py, which has at most 20 lines', () => {
