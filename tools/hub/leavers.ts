@@ -7,7 +7,10 @@
 import { existsSync } from 'node:fs';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { loadKeyFile } from '../../firmware/member/index.ts';
+import { ADMINISTRATOR_USER, brokerCredentials } from '../../firmware/mqtt/index.ts';
 import { allRobots, memberOf } from '../../src/protocol/index.ts';
+import { openCleanBroker } from '../broker/clean/broker.ts';
+import { leftoversOf, usualTopics } from '../broker/clean/leftovers.ts';
 import { stillRevoked } from '../keys/administrator.ts';
 import { GATHER_MS } from '../members/ask-leader.ts';
 import { POLL_INTERVAL_MS, REAL_TIME } from '../members/zone-clock.ts';
@@ -32,6 +35,20 @@ export function leavers(config: SwarmConfig): string[] {
 /** A member that `roost revoke` has excluded is not trusted even during its removal. */
 export function isRevoked(config: SwarmConfig, id: string): boolean {
   return stillRevoked(loadKeyFile(config), config.roster).includes(memberOf(config.roster, id)!);
+}
+
+/** Without an account, a member cannot publish its last will, and would stay `online` forever. */
+export async function clearRetained(config: SwarmConfig, ids: readonly string[]): Promise<void> {
+  const broker = await openCleanBroker({
+    url: config.telemetry!.urls,
+    credentials: brokerCredentials(config, ADMINISTRATOR_USER),
+  });
+  try {
+    const { messages } = await broker.readRetained(usualTopics(config, ids));
+    for (const { topic } of leftoversOf(config, messages, false).topics) await broker.clear(topic);
+  } finally {
+    await broker.close();
+  }
 }
 
 export interface Departures {

@@ -8,11 +8,12 @@ import {
   readSource,
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
+import { errorMessage } from '../../../src/runtime/format.ts';
 import { namedBoards } from '../../../tools/flash/flash-all.ts';
 import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
 import { openReleaseSource } from '../../../tools/flash/release-source.ts';
-import { leavers } from '../../../tools/hub/leavers.ts';
+import { clearRetained, leavers } from '../../../tools/hub/leavers.ts';
 import { linksText } from '../../../tools/hub/monitor.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
 import { usesHub } from '../../../tools/hub/settings.ts';
@@ -103,6 +104,11 @@ async function flashZone(flashRun: FlashRun, hubId: string | null): Promise<Pass
   // The second pass deletes the accounts, and stores the new key in each board's configuration.
   const second = await flashPass({ ...request, lockedOut });
   reporter.log(`done: revoke the broker account of ${lockedOut.join(', ')}`);
+  await clearRetained(load(), lockedOut).catch((error: unknown) =>
+    reporter.warn(
+      `${errorMessage(error)}; to take ${lockedOut.join(', ')} off the page, run: roost clean --force`,
+    ),
+  );
   const reports = second.reports.map((one, at) =>
     one.verdict === 'good' ? one : first.reports[at]!,
   );

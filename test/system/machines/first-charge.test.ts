@@ -181,6 +181,8 @@ test('a docked robot is locked out after its line is deleted, and the others cha
   await expectTurns(site, 'r1', 'r2');
   await expectHealthy(site, links[0]!, 'r1', 'r2');
 
+  expect(JSON.parse((await site.run('roost clean --dry-run --json')).stdout).topics).toEqual([]);
+
   const refusal = await site.exec(commandWithOldKey);
   expect(refusal.code).not.toBe(0);
   expect(refusal.stderr).toMatch(/rotat/);
