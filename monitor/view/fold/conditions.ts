@@ -85,7 +85,7 @@ function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Cond
     code: 'broker-down',
     severity: 'critical',
     text: `No connection to the broker${reason === null ? '' : `: ${reason}`}`,
-    mend: 'Check that the broker is running, and that this computer can reach it.',
+    mend: 'Check that the broker is running, and that this computer can reach it. With a hub, "roost flash --all" restarts it.',
     effects: [
       ...(effect === undefined ? [] : [effect.replace(/\.$/, '')]),
       wasUp
@@ -109,7 +109,7 @@ function expiringCertificate(certificate: ExpiringCertificate): Condition {
     severity: 'warning',
     text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${lastDay}`,
     mend: hasHub
-      ? "To renew it, run roost flash --all in the swarm's folder."
+      ? 'To renew it, run "roost flash --all" on your computer.'
       : 'Renew the certificate, and restart the broker (docs/run/broker.md).',
     effects: ['After that date, robots and pads cannot connect to this broker'],
     graceMs: 0,

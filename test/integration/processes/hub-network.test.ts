@@ -197,7 +197,7 @@ test('a removed robot that returns with its old key gets no pad and raises no al
     await swarm.entries(1);
     swarm.process('r3').signal('SIGTERM');
     await swarm.process('r3').ended;
-    await swarm.leads('r2');
+    await swarm.until('another robot leads', () => others.includes(swarm.leader() ?? ''));
     await site.roost('member', 'remove', 'r3');
     await site.roost('rotate', '--without', 'r3');
     await swarm.kill(...others);
