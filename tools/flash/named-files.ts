@@ -16,8 +16,7 @@ import {
   valueAt,
 } from '../../firmware/config/index.ts';
 import { brokerCredentials, MONITOR_USER, memberCredentials } from '../../firmware/mqtt/index.ts';
-import { usesHub } from '../hub/settings.ts';
-import { TOKENS_FILE, tokensPath } from '../hub/tokens.ts';
+import { TOKENS_FILE, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */

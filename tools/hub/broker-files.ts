@@ -8,12 +8,12 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SwarmConfig } from '../../firmware/config/index.ts';
 import { brokerCredentials } from '../../firmware/mqtt/index.ts';
+import { mainBroker } from '../broker/hub-settings.ts';
 import { withSections } from '../broker/mosquitto/acl.ts';
 import { configurationText } from '../broker/mosquitto/configuration.ts';
 import { passwordLine, SALT_BYTES } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import type { EtcFile } from '../flash/named-files.ts';
-import { mainBroker } from './settings.ts';
 
 /** A separate instance of Mosquitto, so that the owner's /etc/mosquitto is never touched. */
 export const BROKER_UNIT = 'roost-broker.service';

@@ -2,6 +2,7 @@
 
 import { isIP } from 'node:net';
 import { isLoopbackHost } from '../../firmware/radio/index.ts';
+import { hostAndPort, TOKENS_FILE } from '../broker/hub-settings.ts';
 import type { BoardShell } from '../flash/board-shell.ts';
 import { MEMBER_ENV } from '../flash/etc-files.ts';
 import type { PreservedSettings } from '../flash/facts.ts';
@@ -14,9 +15,7 @@ import {
   networkAddress,
 } from '../flash/monitor-address.ts';
 import { qrPicture } from '../keys/qr.ts';
-import { hostAndPort } from './settings.ts';
 import { runAsRoot } from './survey.ts';
-import { TOKENS_FILE } from './tokens.ts';
 
 /** Options that the owner has set on the board are kept, so a private monitor stays private. */
 export function hubMonitor(

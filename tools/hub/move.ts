@@ -12,8 +12,14 @@ import {
   withoutSecrets,
 } from '../../firmware/config/index.ts';
 import { ConfigError } from '../../firmware/index.ts';
+import {
+  changedSettings,
+  type HubTarget,
+  mainBroker,
+  type Settings,
+  usesHub,
+} from '../broker/hub-settings.ts';
 import { flowText, withSetting } from '../members/append-entry.ts';
-import { changedSettings, type HubTarget, mainBroker, type Settings, usesHub } from './settings.ts';
 
 export interface Move {
   /** The new text of the swarm file. */

@@ -17,14 +17,13 @@ import {
   RELEASE_KEY_FILE,
   readReleaseKey,
 } from '../../firmware/update/index.ts';
+import { mainBroker, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { renewCertificates } from '../broker/mosquitto/broker-certificates.ts';
 import { LOOPBACK_HOSTS } from '../broker/mosquitto/configuration.ts';
 import { newPassword } from '../broker/mosquitto/passwords.ts';
 import { brokerUsers } from '../broker/mosquitto/users.ts';
 import { namedBoards } from '../flash/flash-all.ts';
 import { masterPathBeside, newMasterText } from '../keys/master.ts';
-import { mainBroker, usesHub } from './settings.ts';
-import { tokensPath } from './tokens.ts';
 
 const TOKEN_BYTES = 24;
 

@@ -26,8 +26,8 @@ import {
 } from '../../../src/protocol/index.ts';
 import { timingOf, withDockedLease } from '../../../src/radio/timing.ts';
 import { alignColumns } from '../../../src/runtime/format.ts';
+import { usesHub } from '../../../tools/broker/hub-settings.ts';
 import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts';
-import { usesHub } from '../../../tools/hub/settings.ts';
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
 import { EXIT, ExitError } from '../../errors.ts';

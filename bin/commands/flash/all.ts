@@ -9,6 +9,7 @@ import {
   type SwarmConfig,
 } from '../../../firmware/config/index.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
+import { usesHub } from '../../../tools/broker/hub-settings.ts';
 import { namedBoards } from '../../../tools/flash/flash-all.ts';
 import type { FlashReport } from '../../../tools/flash/flash-board.ts';
 import { reportNotes } from '../../../tools/flash/program/notes.ts';
@@ -16,7 +17,6 @@ import { openReleaseSource } from '../../../tools/flash/release-source.ts';
 import { clearRetained, leavers } from '../../../tools/hub/leavers.ts';
 import { linksText } from '../../../tools/hub/monitor.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
-import { usesHub } from '../../../tools/hub/settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import type { FlashCommand } from './command.ts';
 import { completeSecrets } from './hub-secrets.ts';

@@ -3,6 +3,14 @@
 import { dirname } from 'node:path';
 import { loadZones, type SwarmConfig, withoutZone } from '../../../firmware/config/index.ts';
 import type { BrokerAddress } from '../../../firmware/mqtt/index.ts';
+import {
+  BROKER_PORT,
+  hostTemplate,
+  mainBroker,
+  secureBrokerUrl,
+  udpSetting,
+  usesHub,
+} from '../../../tools/broker/hub-settings.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import type { PreservedSettings } from '../../../tools/flash/facts.ts';
 import { namedBoards, type SurveyedBoard } from '../../../tools/flash/flash-all.ts';
@@ -14,14 +22,6 @@ import { deletedMembers } from '../../../tools/hub/leavers.ts';
 import { hubMonitor } from '../../../tools/hub/monitor.ts';
 import { type Move, planMove } from '../../../tools/hub/move.ts';
 import type { NewSecrets } from '../../../tools/hub/secrets.ts';
-import {
-  BROKER_PORT,
-  hostTemplate,
-  mainBroker,
-  secureBrokerUrl,
-  udpSetting,
-  usesHub,
-} from '../../../tools/hub/settings.ts';
 import { brokerHost, type HubFacts, surveyHub } from '../../../tools/hub/survey.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashRun } from './members.ts';

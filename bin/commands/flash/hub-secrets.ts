@@ -9,9 +9,8 @@ import {
   withoutZone,
 } from '../../../firmware/config/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { TOKENS_FILE, usesHub } from '../../../tools/broker/hub-settings.ts';
 import { type NewSecrets, passwordPath } from '../../../tools/hub/secrets.ts';
-import { usesHub } from '../../../tools/hub/settings.ts';
-import { TOKENS_FILE } from '../../../tools/hub/tokens.ts';
 import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
 import type { FlashCommand } from './command.ts';
 import type { FlashRun } from './members.ts';

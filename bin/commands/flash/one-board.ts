@@ -3,6 +3,7 @@
 import { loadSwarm, readSource, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { formatBytes, plural } from '../../../src/runtime/format.ts';
+import { usesHub } from '../../../tools/broker/hub-settings.ts';
 import type { BoardShell } from '../../../tools/flash/board-shell.ts';
 import { type Etc, etcFilesOf } from '../../../tools/flash/etc-files.ts';
 import { type Facts, healthText, type PreservedSettings } from '../../../tools/flash/facts.ts';
@@ -21,7 +22,6 @@ import { type Program, programVersion } from '../../../tools/flash/program-files
 import { openReleaseSource, type ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { hubMonitor } from '../../../tools/hub/monitor.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
-import { usesHub } from '../../../tools/hub/settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { DeploymentBase } from './base.ts';
 import type { FlashCommand } from './command.ts';

@@ -1,6 +1,7 @@
 /** One pass of `roost flash --all`: checks every board, sets up the hub, and flashes the boards in turn. */
 
 import { loadSwarm } from '../../../firmware/config/index.ts';
+import { mainBroker } from '../../../tools/broker/hub-settings.ts';
 import { type BoardChange, planLines } from '../../../tools/flash/board-change.ts';
 import type { Etc } from '../../../tools/flash/etc-files.ts';
 import { checkFacts, type PreservedSettings } from '../../../tools/flash/facts.ts';
@@ -11,7 +12,6 @@ import { readBoardStatus } from '../../../tools/flash/installed-board.ts';
 import type { ReleaseSource } from '../../../tools/flash/release-source.ts';
 import { startMonitor } from '../../../tools/hub/monitor.ts';
 import type { NewSecrets } from '../../../tools/hub/secrets.ts';
-import { mainBroker } from '../../../tools/hub/settings.ts';
 import { DeploymentBase } from './base.ts';
 import { type HubPlan, hubPlanLines, planHub, plannedCommand, withMonitor } from './hub-plan.ts';
 import { keepSecrets } from './hub-secrets.ts';

@@ -14,11 +14,10 @@ import {
   writeNewKey,
   writeNewSecret,
 } from '../../../firmware/config/index.ts';
+import { CREDENTIALS, NOTIFY_FILE, TOKENS_FILE } from '../../../tools/broker/hub-settings.ts';
 import { brokerLine } from '../../../tools/broker/mosquitto/readme.ts';
 import { guardWarnings } from '../../../tools/doctor/checked-swarm.ts';
 import { NewSecrets } from '../../../tools/hub/secrets.ts';
-import { CREDENTIALS, NOTIFY_FILE } from '../../../tools/hub/settings.ts';
-import { TOKENS_FILE } from '../../../tools/hub/tokens.ts';
 import { ignoreSecrets } from '../../../tools/keys/ignore-secrets.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { EXIT, ExitError } from '../../errors.ts';

@@ -1,7 +1,7 @@
 /** What `roost init --hub` checks, adds to the swarm file, and prints. */
 
 import { randomBytes } from 'node:crypto';
-import { hostTemplate, secureBrokerUrl } from '../../../tools/hub/settings.ts';
+import { hostTemplate, secureBrokerUrl } from '../../../tools/broker/hub-settings.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
 import { secureUrl } from './add-broker.ts';

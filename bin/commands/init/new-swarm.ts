@@ -12,7 +12,11 @@ import {
 } from '../../../firmware/config/choices.ts';
 import { TIMING_PROFILES, type TimingProfile } from '../../../src/radio/timing.ts';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
-import { ADMINISTRATIVE_COMMANDS, hostTemplate, UDP_PORT } from '../../../tools/hub/settings.ts';
+import {
+  ADMINISTRATIVE_COMMANDS,
+  hostTemplate,
+  UDP_PORT,
+} from '../../../tools/broker/hub-settings.ts';
 import { flowText } from '../../../tools/members/append-entry.ts';
 import { ownProgramOf } from './own-program.ts';
 import { TURTLEBOT_CHARGING, TURTLEBOT_NOTE, turtlebotEntry } from './turtlebot4.ts';

@@ -8,9 +8,9 @@ import {
   parseSshAddress,
   sshAddressOf,
 } from '../../../firmware/config/index.ts';
+import { udpSetting, usesHub } from '../../../tools/broker/hub-settings.ts';
 import { signatureWarnings } from '../../../tools/doctor/signature-warnings.ts';
 import { planMove } from '../../../tools/hub/move.ts';
-import { udpSetting, usesHub } from '../../../tools/hub/settings.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
 const scratch = scratchFolder();

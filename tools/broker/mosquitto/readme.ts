@@ -6,8 +6,8 @@ import { readZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { quoted } from '../../../firmware/index.ts';
 import { type BrokerAddress, isSecure } from '../../../firmware/mqtt/index.ts';
 import { radioBrokerUrls } from '../../../firmware/radio/index.ts';
-import { secureBrokerUrl } from '../../hub/settings.ts';
 import { flowText } from '../../members/append-entry.ts';
+import { secureBrokerUrl } from '../hub-settings.ts';
 
 interface ReadmeOptions {
   readonly config: SwarmConfig;

@@ -15,8 +15,8 @@ import {
   secretText,
 } from '../../../firmware/config/index.ts';
 import { MONITOR_USER } from '../../../firmware/mqtt/index.ts';
+import { NOTIFY_FILE } from '../../broker/hub-settings.ts';
 import { brokerUrlsOf } from '../../broker/urls.ts';
-import { NOTIFY_FILE } from '../../hub/settings.ts';
 import { masterPathBeside } from '../../keys/master.ts';
 import { gzipHead, isZipOfSecrets } from './archives.ts';
 import { type NearbyFile, nearbyFiles } from './nearby-files.ts';

@@ -3,7 +3,7 @@
  * members need not know what a hub is: `init` writes them, and `flash` adds those that are missing.
  */
 
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { parseBrokerUrl } from '../../firmware/config/choices.ts';
 import { parseSshAddress, type SwarmConfig } from '../../firmware/config/index.ts';
@@ -14,6 +14,7 @@ export type Settings = Readonly<Record<string, unknown>>;
 
 export const BROKER_PORT = 8883;
 export const UDP_PORT = 7440;
+export const TOKENS_FILE = 'monitor.tokens';
 export const NOTIFY_FILE = 'notify.url';
 /** The other commands stay open to the accounts of Home Assistant and fleet managers, which cannot sign. */
 export const ADMINISTRATIVE_COMMANDS = ['repair', 'member', 'lead', 'quiesce', 'stop'] as const;
@@ -22,6 +23,11 @@ export const CREDENTIALS = {
   passwordFile: './broker/passwords/%id.password',
   caFile: './broker/ca.crt',
 } as const;
+
+/** The monitor's tokens are beside the swarm file, on the hub too. */
+export function tokensPath({ file }: Pick<SwarmConfig, 'file'>): string {
+  return join(dirname(file), TOKENS_FILE);
+}
 
 export function hostAndPort(host: string, port: number): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
