@@ -11,7 +11,7 @@ const POLL_MS = 100;
 
 /** By default, Node abandons each address but the last within half a second, even if only it works. */
 export const TCP_OPTIONS = {
-  lookup,
+  lookup: lookup as LookupFunction,
   autoSelectFamily: true,
   autoSelectFamilyAttemptTimeout: MAX_ROUND_TRIP_MS,
 } as const;
