@@ -84,14 +84,17 @@ test('--dry-run announces the broker, and changes no file or board', async () =>
 
 test('an unreachable robot stops the move before any change', async () => {
   blockDuringTest('r2', 'tcp dport 22 reject with icmpx host-unreachable');
-  expect(await failHarmlessly(...BOARDS)).toMatch(/r2.*check that the board is on/);
+  expect(await failHarmlessly(...BOARDS)).toMatch(/--without r2/);
 });
 
 test('another program on port 8883 stops the move before any change', async () => {
   const p1 = site.board('p1');
   await p1.run('systemd-run --unit other python3 -m http.server -d /mnt 8883');
   onTestFinished(async () => void (await p1.run('systemctl stop other')));
-  await poll('the port is in use', async () => (await p1.run('ss -Htln sport = 8883')) !== '');
+  await poll(
+    'the other program listens',
+    async () => (await p1.run('ss -Htln sport = 8883')) !== '',
+  );
   expect(await failHarmlessly(...BOARDS)).toMatch(/8883.*stop/is);
 });
 
