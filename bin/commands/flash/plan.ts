@@ -77,7 +77,7 @@ async function rehearse(
     force: command.force ?? false,
     ...SILENT,
   });
-  if (facts.current !== null || etc.program.command[0] !== 'python3') return;
+  if (command.dryRun || facts.current !== null || etc.program.command[0] !== 'python3') return;
   const { stdout } = await shell.run('command -v python3 >/dev/null || echo missing');
   if (stdout.trim() !== 'missing') return;
   throw new FlashError(
