@@ -68,6 +68,8 @@ const bodyReport = z.object({
   pad: count.optional(),
   isSimulated: z.boolean().optional(),
   isPlaceGuessed: z.boolean().optional(),
+  isStranded: z.boolean().optional(),
+  reachablePad: count.optional(),
   batteryPercent: z.number().nullable(),
   paused: z.boolean().optional(),
   fault: z.string().nullable(),

@@ -415,6 +415,13 @@ const DRIVER = {
     fix: 'Start the docking server or the base of {id}.',
     see: 'start/ros2.md#requirements',
   },
+  'navigation-unavailable': {
+    ...DETAILED_WARNING,
+    text: 'Nav2 is not running on {id}, or is not active',
+    details: 'A docked robot stays, and adds `blocking-pad` if another robot needs the dock.',
+    fix: 'Start Nav2 on {id}, and set its initial pose.',
+    see: 'start/ros2.md#when-nav2-is-unavailable',
+  },
   'charging-off-dock': {
     ...DETAILED_WARNING,
     text: '{id} may be charging by cable, so Roost does not drive it',

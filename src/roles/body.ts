@@ -39,6 +39,13 @@ export interface BodyReport extends ProblemCodes {
   readonly pad?: PadIndex | undefined;
   /** The body has not reported a position, or may have forgotten it and has not moved since. */
   readonly isPlaceGuessed?: boolean | undefined;
+  /**
+   * The body cannot travel to the pads for now, for example because its navigation is down. It does
+   * not leave a pad either, to which it could not return. A `leave` takes effect when this ends.
+   */
+  readonly isStranded?: boolean | undefined;
+  /** The pad on which a stranded or blocked body can still dock, because it stands in front of it. */
+  readonly reachablePad?: PadIndex | undefined;
   /** 0..100, or null if unknown. */
   readonly batteryPercent: number | null;
   /** Whether current flows into the battery; null without a sensor. */

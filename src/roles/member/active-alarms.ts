@@ -17,6 +17,7 @@ const TOPICS = [
   'fault',
   'disk',
   'fork',
+  'stranded',
   'pad',
   'left',
   'body',

@@ -36,6 +36,8 @@ interface Observer {
   readonly visitMs: number | null;
   /** With top-ups, visits vary too much in length to guess the end of one. */
   readonly topsUp: boolean;
+  /** Set for a stranded robot: the one pad that it can reach, or null for none. */
+  readonly onlyPad?: PadIndex | null | undefined;
 }
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -184,10 +186,10 @@ export class Lookout {
 
   private healthOf(
     { index: pad, leftRobot }: PadFacts,
-    { isUrgent }: Observer,
+    { isUrgent, onlyPad = pad }: Observer,
     nowMs: number,
   ): PadHealth {
-    if (this.member.isTurnedAway(pad)) return 'closed';
+    if (this.member.isTurnedAway(pad) || onlyPad !== pad) return 'closed';
     if (this.member.isOutOfOrder(pad)) return 'out-of-order';
     const untilMs = this.failures.suspectUntilMs(pad);
     if (untilMs !== null && (isUrgent || nowMs < untilMs)) return 'suspect';

@@ -7,7 +7,7 @@ export const PAD_HEALTH = [
   'obstructed', // a silent robot may still stand on it
   'suspect', // it has recently failed this robot
   'out-of-order', // it is blocked, has reported a fault, or does not answer
-  'closed', // it turns this robot away
+  'closed', // it turns this robot away, or the robot cannot get there
 ] as const;
 
 export type PadHealth = (typeof PAD_HEALTH)[number];

@@ -115,8 +115,10 @@ export class LiveSituation implements Situation {
     if (this.outlooks) return this.outlooks;
     const { battery, levels, visitMs, nowMs } = this;
     const isUrgent = urgencyOf(battery.percent, levels) > 1;
+    const { isStranded, place, reachablePad = null } = this.report;
+    const onlyPad = isStranded && place !== 'docked' ? reachablePad : undefined;
     this.outlooks = this.parts.lookout.outlooks(
-      { isUrgent, visitMs, topsUp: topsUp(levels) },
+      { isUrgent, visitMs, topsUp: topsUp(levels), onlyPad },
       nowMs,
     );
     return this.outlooks;

@@ -7,6 +7,7 @@ import {
   type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
+import { leasedTurnOf, type RobotState } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
 const NONE: readonly PadIndex[] = [];
@@ -59,6 +60,12 @@ export class Occupancy {
     this.isOnPad = isOnPad;
   }
 
+  /** The pads that the body may be on. */
+  get blocked(): readonly PadIndex[] {
+    if (!this.isOnPad) return NONE;
+    return this.pad === null ? this.pads : [this.pad];
+  }
+
   /** A pad whose record still names this robot. */
   get recordedPad(): PadIndex | null {
     const { pads, facts } = this.member;
@@ -73,11 +80,14 @@ export class Occupancy {
     }
   }
 
-  /** Announces any change of the blocked pads. `leased` is the pad for which the robot has a lease. */
-  announce(leased: PadIndex | undefined): void {
-    const { isOnPad, pad, announced } = this;
-    const isCovered = !isOnPad || (pad !== null && pad === leased);
-    const known = isCovered ? NONE : pad === null ? this.pads : [pad];
+  /**
+   * Announces any change of the blocked pads. A lease makes that unnecessary, unless the robot is
+   * stranded: the other robots should then choose another pad.
+   */
+  announce(state: RobotState): void {
+    const { pad, announced } = this;
+    const isCovered = pad === leasedTurnOf(state)?.pad && state.name !== 'stranded';
+    const known = isCovered ? NONE : this.blocked;
     const pads = this.isUnsure ? asGuess(this.member.facts.roster, this.pads) : known;
     if (pads.length === announced.length && pads[0] === announced[0]) return;
     this.announced = pads;

@@ -33,6 +33,7 @@ import {
   type Queued,
   type RobotState,
   type Staying,
+  type Stranded,
   shownOf,
   TRANSITIONS,
   type Turn,
@@ -134,7 +135,7 @@ export class RobotStateMachine {
     if (state.name === 'stray') return state.untilMs;
     if (state.name === 'staying') return state.charge && state.untilMs;
     if (state.name === 'charging') return session.plan?.dueMs ?? null;
-    if (isFree(state)) return this.plannedAtMs;
+    if (isFree(state) || state.name === 'stranded') return this.plannedAtMs;
     return motion.clearAtMs(nowMs) ?? (isQueued(state) ? this.plannedAtMs : motion.deadline.dueMs);
   }
 
@@ -159,7 +160,7 @@ export class RobotStateMachine {
     if (this.isFinished) return;
     // Announce a cleared pad before the next request.
     occupancy.releaseVacated(this.report.place === 'docked', motion.isClear(this.nowMs));
-    occupancy.announce(leasedTurnOf(this.state)?.pad);
+    occupancy.announce(this.state);
     for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
       this.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
       if (rounds === MAX_ROUNDS) break;
@@ -169,12 +170,14 @@ export class RobotStateMachine {
     }
     if (this.isFinished) return;
     motion.holdStop();
-    occupancy.announce(leasedTurnOf(this.state)?.pad);
+    occupancy.announce(this.state);
+    this.parts.dockingAlarms.noteStranded(this.guards.strandedAt(this.turn));
   }
 
   private act(): void {
     const { motion, alarms } = this.parts;
     if (this.state.name === 'staying' && this.stay(this.state)) return;
+    if (this.state.name === 'stranded' && this.stayStranded(this.state)) return;
     this.leaveIfRecorded();
     if (!this.handleStray()) this.actInState(this.state);
     // The state may just have become `leaving`, with a body that is clear already.
@@ -302,7 +305,7 @@ export class RobotStateMachine {
 
   private beginTurn(pad: PadIndex): void {
     const { request } = this;
-    const { record, motion, occupancy, cable, submit } = this.parts;
+    const { cable, submit } = this.parts;
     const isRequested = request !== null && (pad === request.pad || pad === request.second);
     this.assert(isRequested, 'a lease is granted only for a requested pad');
     if (!isRequested) {
@@ -314,13 +317,16 @@ export class RobotStateMachine {
       this.giveUp(request);
       return;
     }
-    const turn: Turn = { pad, lease: 'live', approaches: 0 };
-    const isDocked = this.report.place === 'docked';
-    record.begin(this.report, motion.lastCommand.do === 'work', this.nowMs);
-    if (!isDocked) this.approach(turn);
-    else if (occupancy.pad === pad) this.arrive(turn);
-    else this.sendOff(turn);
+    this.beginVisit({ pad, lease: 'live', approaches: 0 });
     this.cancel(pad === request.pad ? request.second : request.pad);
+  }
+
+  private beginVisit(turn: Turn): void {
+    const { record, motion, occupancy } = this.parts;
+    record.begin(this.report, motion.lastCommand.do === 'work', this.nowMs);
+    if (this.report.place !== 'docked') this.approach(turn);
+    else if (occupancy.pad === turn.pad) this.arrive(turn);
+    else this.sendOff(turn);
   }
 
   private approach(turn: Turn): void {
@@ -483,6 +489,7 @@ export class RobotStateMachine {
     else if (cable.mayBeAttached) this.leave('paused');
     else if (record.isCalled && isCalledOff(situation)) this.leave('done');
     else if (name === 'charging') this.slip(turn);
+    else if (this.guards.isOutOfReach(turn.pad)) this.leave('paused');
     else if (motion.hasMissed) this.retry(turn);
     else if (motion.deadline.isOver(this.nowMs)) {
       dockingAlarms.noteTimeout(turn.pad, motion.deadline.limitMs);
@@ -554,8 +561,14 @@ export class RobotStateMachine {
 
   /** Repeats an overdue `leave`. A body that stays docked without a lease may as well charge. */
   private superviseLeaving(state: Departing): void {
-    const { motion, alarms, occupancy } = this.parts;
+    const { motion, alarms, occupancy, graceMs } = this.parts;
     const { deadline } = motion;
+    if (this.guards.isStrandedAtPad) {
+      const { turn, reason } = state;
+      alarms.set('pad', null);
+      this.change({ name: 'stranded', turn, reason, retryAtMs: this.nowMs + graceMs });
+      return;
+    }
     if (!deadline.isOver(this.nowMs)) return;
     // The body is not yet known to be clear, and may still turn up on a pad.
     if (this.report.place === 'away') {
@@ -564,10 +577,39 @@ export class RobotStateMachine {
     }
     alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);
     const hasRefused = deadline.repeats % 2 === 1 && state.reason !== 'released';
-    const pad = hasRefused && !leasedTurnOf(state) ? this.guards.claimablePad : null;
+    const isDocked = this.report.place === 'docked';
+    const pad = hasRefused && isDocked && !leasedTurnOf(state) ? this.guards.claimablePad : null;
     deadline.noteRepeat();
-    if (pad === null) motion.vacate();
-    else this.claim(pad);
+    if (pad !== null) this.claim(pad);
+    else if (isDocked || !this.chargeAgain()) motion.vacate();
+  }
+
+  /** Waits at the pad, and charges there when necessary. Returns false once the body can leave. */
+  private stayStranded({ turn, reason, retryAtMs }: Stranded): boolean {
+    if (!this.guards.isStrandedAtPad) {
+      this.change({ name: 'leaving', turn, reason });
+      this.parts.motion.vacate();
+      return false;
+    }
+    if (this.stopping !== null) this.finish();
+    else if (this.reach(retryAtMs)) this.chargeAgain();
+    return true;
+  }
+
+  /** A robot that cannot get away from a pad must not run empty there. Returns whether it acts. */
+  private chargeAgain(): boolean {
+    const { record, motion, demand } = this.parts;
+    const leased = leasedTurnOf(this.state);
+    const pad = this.guards.padToReturnTo(leased);
+    if (pad === null) return false;
+    motion.stop();
+    if (leased === null) this.claim(pad);
+    else {
+      record.end(this.report, this.nowMs);
+      demand.update({ reason: this.demand.command ? 'command' : 'low' });
+      this.beginVisit({ ...leased, approaches: 0 });
+    }
+    return true;
   }
 
   /** Handles a body that docks or leaves its work without a turn. Returns whether it does. */
@@ -585,12 +627,15 @@ export class RobotStateMachine {
       if (state.isDocked && isQueued(during)) this.giveUp(during);
       return false;
     }
-    const isKnown = state.name === 'stray' && state.isDocked === isDocked;
-    const untilMs = isKnown ? state.untilMs : this.nowMs + graceMs;
-    this.change({ name: 'stray', during, isDocked, untilMs });
     const pad = this.guards.claimablePad;
+    const isKnown = state.name === 'stray' && state.isDocked === isDocked;
+    // A stranded body would not leave, so it may as well keep its claim.
+    const hasLimit = isKnown && !(report.isStranded && pad !== null);
+    const untilMs = hasLimit ? state.untilMs : this.nowMs + graceMs;
+    this.change({ name: 'stray', during, isDocked, untilMs });
     if (isDocked) motion.stop();
-    const mustPark = !isDocked && (this.guards.mustStandStill || situation.isCritical);
+    const mustPark =
+      !isDocked && pad === null && (this.guards.mustStandStill || situation.isCritical);
     if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
     else if (pad !== null) this.claim(pad);
     return true;
@@ -618,7 +663,7 @@ export class RobotStateMachine {
   private sendOff(turn: Turn | null): void {
     const { demand, motion, occupancy, alarms } = this.parts;
     const { request, report } = this;
-    if (report.place === 'docked' && !alarms.has('pad'))
+    if (report.place === 'docked' && !report.isStranded && !alarms.has('pad'))
       alarms.set('pad', 'docked-out-of-turn', occupancy.pad ?? motion.boundFor);
     if (turn === null) this.cancel(request?.pad);
     // Docking shows that the robot, or the operator who put it there, wants a charge.
@@ -649,7 +694,7 @@ export class RobotStateMachine {
     }
     this.change(staying);
     motion.stop();
-    occupancy.announce(leasedTurnOf(this.state)?.pad);
+    occupancy.announce(this.state);
     if (this.stopping !== null) this.finish();
     else if (!charge) {
       const pad = occupancy.pad ?? occupancy.recordedPad;
@@ -706,7 +751,7 @@ export class RobotStateMachine {
     if (state.name === 'approaching') session.noteFailedApproach(state.turn.pad);
     if (isAtPad(state)) this.endVisit('fault');
     const resumes = staying?.hasAsked ? this.withoutCharge(staying) : staying;
-    const reason = state.name === 'leaving' ? state.reason : 'fault';
+    const reason = state.name === 'leaving' || state.name === 'stranded' ? state.reason : 'fault';
     this.change({ name: 'fault', turn: this.turn, reason, resumes });
     motion.fail(this.nowMs);
     this.cancel(request?.second, request?.pad);

@@ -37,6 +37,13 @@ export interface Departing {
   readonly resumes?: Staying | undefined;
 }
 
+/** The body has been told to leave, but stays at the pad until it can travel again. */
+export interface Stranded extends Pick<Departing, 'turn' | 'reason'> {
+  readonly name: 'stranded';
+  /** From when the robot may charge again. */
+  readonly retryAtMs: number;
+}
+
 /** The body moves or is docked without a turn. It is told to leave unless it gets one in time. */
 interface Stray {
   readonly name: 'stray';
@@ -55,11 +62,11 @@ export interface Staying {
   readonly hasAsked: boolean;
 }
 
-export type RobotState = Free | Queued | AtPad | Departing | Stray | Staying;
+export type RobotState = Free | Queued | AtPad | Departing | Stranded | Stray | Staying;
 export type StateName = RobotState['name'];
 
-/** A robot's public phase. A stray robot keeps the phase that it had, and a staying one is parked. */
-export type Phase = Exclude<StateName, 'stray' | 'staying'>;
+/** A robot's public phase. A stray robot keeps the phase that it had, and the other two are parked. */
+export type Phase = Exclude<StateName, 'stray' | 'staying' | 'stranded'>;
 
 /** The states that may follow each state. A change of a state's data is not a transition. */
 export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
@@ -69,7 +76,8 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
   waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
   approaching: ['charging', 'leaving', 'stray', 'fault'],
   charging: ['leaving', 'approaching', 'fault'],
-  leaving: ['working', 'parked', 'requesting', 'fault'],
+  leaving: ['working', 'parked', 'requesting', 'approaching', 'stranded', 'fault'],
+  stranded: ['leaving', 'requesting', 'approaching', 'charging', 'fault'],
   stray: [
     'charging',
     'leaving',
@@ -85,8 +93,8 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
 };
 
 /** The state that gives the robot its public phase. */
-export function shownOf(state: RobotState): Exclude<RobotState, Stray | Staying> {
-  if (state.name === 'staying') return { name: 'parked' };
+export function shownOf(state: RobotState): Exclude<RobotState, Stray | Staying | Stranded> {
+  if (state.name === 'staying' || state.name === 'stranded') return { name: 'parked' };
   return state.name === 'stray' ? state.during : state;
 }
 
