@@ -37,3 +37,8 @@ export interface Ros2Board {
   /** The longest time from the dock until the robot is clear of it. */
   readonly leaveMs: number;
 }
+
+/** Resolves a relative name in the robot's namespace. */
+export function fullName({ namespace }: Ros2Board, name: string): string {
+  return name.startsWith('/') ? name : `${namespace}/${name}`;
+}

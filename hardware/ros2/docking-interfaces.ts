@@ -1,6 +1,5 @@
-/** The docking interfaces of ROS 2 robots, and how Roost detects which one a robot offers. */
+/** The docking interfaces of ROS 2 robots. */
 
-import type { Ros2Board } from './board.ts';
 import type { Goal } from './rosbridge.ts';
 
 type Action = Pick<Goal, 'action' | 'type'>;
@@ -25,7 +24,7 @@ export const NAV2: DockingInterface = {
   declinesUndocking: true,
 };
 
-const OPENNAV: DockingInterface = {
+export const OPENNAV: DockingInterface = {
   name: 'opennav_docking',
   dock: { action: 'dock_robot', type: 'opennav_docking_msgs/action/DockRobot' },
   undock: { action: 'undock_robot', type: 'opennav_docking_msgs/action/UndockRobot' },
@@ -43,32 +42,9 @@ export const CREATE3: DockingInterface = {
   declinesUndocking: false,
 };
 
+export const ROTATE = { action: 'rotate_angle', type: 'irobot_create_msgs/action/RotateAngle' };
+
 export const DOCK_STATUS = { topic: 'dock_status', type: 'irobot_create_msgs/msg/DockStatus' };
 
 export const NO_INTERFACE =
-  "the robot has no usable docking server: start Nav2's docking server (on Humble, opennav_docking) or a Create 3 base that publishes dock_status, source its messages for rosbridge, and check namespace";
-
-/** Needs no rosapi, which a robot may not run. */
-export class InterfaceDetector {
-  current = NAV2;
-  private readonly board: Ros2Board;
-
-  constructor(board: Ros2Board) {
-    this.board = board;
-  }
-
-  /** A TurtleBot 4 on Jazzy also runs a docking server, which counts only if the settings use it. */
-  noteDockStatus(hasDockingServer: boolean): void {
-    const { dockPoses, docks, dockType } = this.board;
-    const needsServer = !dockPoses || dockType !== undefined || Object.keys(docks).length > 0;
-    if (!needsServer || !hasDockingServer) this.current = CREATE3;
-    else if (this.current === CREATE3) this.current = NAV2;
-  }
-
-  /** rosbridge does not know the current types. Returns whether others remain to be tried. */
-  noteUnknownType(): boolean {
-    if (this.current === CREATE3) return false;
-    this.current = this.current === NAV2 ? OPENNAV : NAV2;
-    return this.current === OPENNAV;
-  }
-}
+  "the robot has no usable docking server: start Nav2's docking server (on Humble, opennav_docking) or a Create 3 base that publishes dock_status, and check namespace. Start rosbridge with their messages sourced, and with ROS_SUPER_CLIENT=True";

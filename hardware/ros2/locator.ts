@@ -31,6 +31,8 @@ const AT_DOCK_METERS = 0.5;
 /** More than an error of the localization or of a dock pose. */
 const OFF_DOCK_METERS = 1;
 const FAR_METERS = 2;
+/** A base at its staging pose is nearer than `staged`, and sees a dock no further than `beam`. */
+const IN_FRONT_METERS = { staged: 0.75, beam: 1.5 } as const;
 /** The dock status arrives once per second, and a change needs a second message. */
 const CONFIRM_MS = 900;
 /** The dock status may lag this far behind the result of a goal. */
@@ -42,6 +44,8 @@ export class Locator {
   position: Point | null = null;
   /** The latest reading of the dock sensor; null without one. */
   contact: boolean | null = null;
+  /** The base receives the beams of a dock. */
+  seesDock = false;
   private readonly board: Ros2Board;
   private readonly knowsEveryDock: boolean;
   private readonly chargeDetector = new ChargeDetector();
@@ -90,6 +94,15 @@ export class Locator {
     return near.length === 1 ? near[0]!.pad : null;
   }
 
+  /** The pad in front of which the robot last was, if the pose matches exactly one. */
+  get padInFront(): string | null {
+    for (const limit of [IN_FRONT_METERS.staged, IN_FRONT_METERS.beam]) {
+      const near = this.docks.filter(({ meters }) => meters <= limit);
+      if (near.length === 1) return near[0]!.pad;
+    }
+    return null;
+  }
+
   /** Returns whether the robot has moved. */
   notePosition(position: Point | null): boolean {
     const before = this.position;
@@ -110,6 +123,7 @@ export class Locator {
     if (nowMs < this.ignoreStatusUntilMs && isDocked !== this.contact) return;
     if (this.contact && !isDocked) this.forgetCharge();
     this.contact = isDocked;
+    this.seesDock = seesDock;
     const value = isDocked ? 'docked' : seesDock ? 'slipped' : null;
     this.status ??= { value, fromMs: nowMs };
     if (this.status.value !== value) this.status = { value, fromMs: nowMs + CONFIRM_MS };
@@ -127,6 +141,7 @@ export class Locator {
     else this.forgetCharge();
     if (this.contact === null) return;
     this.status = null;
+    this.seesDock = false;
     this.contact = isDocked;
     this.confirmed = isDocked ? 'docked' : null;
     this.ignoreStatusUntilMs = nowMs + STATUS_LAG_MS;
@@ -136,6 +151,7 @@ export class Locator {
   disconnect(): void {
     this.position = null;
     this.contact = null;
+    this.seesDock = false;
     this.status = null;
     this.confirmed = null;
     this.charge = 'unread';

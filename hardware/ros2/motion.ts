@@ -3,7 +3,8 @@
  *
  * A new command cancels a goal that contradicts it, and takes effect when that goal has ended. A
  * failed departure is an alarm. Nav2 forgets a docking when it restarts, so Roost remembers that the
- * robot may be in a dock, and backs it out if Nav2 refuses.
+ * robot may be in a dock, and backs it out if Nav2 refuses. It never leaves a dock to which it could
+ * not return.
  *
  * The class is pure. Its inputs are commands, Nav2's answers, the robot's state and the time; its
  * outputs are requests, `place`, `fault` and `alarm`.
@@ -12,11 +13,13 @@
 import type { Alarm } from '../../src/protocol/index.ts';
 import { type BodyCommand, type DockState, withCode } from '../../src/roles/index.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
-import { type DockingInterface, NO_INTERFACE } from './docking-interfaces.ts';
+import { DockSearch } from './dock-search.ts';
+import { CREATE3, type DockingInterface } from './docking-interfaces.ts';
 import type { Evidence } from './locator.ts';
 import {
   BASE_CANNOT_DOCK,
   BASE_CANNOT_UNDOCK,
+  BASE_SEES_NO_DOCK,
   type DockingStage,
   type Drive,
   type Failure,
@@ -27,6 +30,7 @@ import {
   type Point,
   undockingTimeoutMs,
 } from './nav2.ts';
+import type { Servers } from './servers.ts';
 
 /**
  * Where the robot is relative to the docks. `staging`: outside, but in the next robot's way.
@@ -42,14 +46,26 @@ export type Request =
   | { readonly do: 'abandon' }
   /** Cancels the goals of every client, including those of an earlier process. */
   | { readonly do: 'cancel-all'; readonly scope: 'docking' | 'driving' }
-  /** Checks that the docking server exists, without disturbing a docking. */
+  /** Checks that rosbridge still finds the docking server, without disturbing a docking. */
   | { readonly do: 'probe' }
+  | { readonly do: 'check-navigation' }
   | { readonly do: 'remember'; readonly zone: Exclude<Zone, 'unknown'> };
 
 /** What is currently known about the robot and the connection to it. */
 export interface RobotState {
-  readonly docking: DockingInterface;
-  readonly server: 'present' | 'missing' | 'in-doubt' | 'unknown';
+  readonly servers: Pick<
+    Servers,
+    'docking' | 'canDock' | 'canNavigate' | 'needsNavigation' | 'outage' | 'isChecking'
+  >;
+  /** How often in a row rosbridge has not found the docking server; null if it has not answered. */
+  readonly serverMisses: number | null;
+  /** The pad to approach. */
+  readonly target: string;
+  /** The zone's pad, if it has only one. */
+  readonly onlyPad: string | null;
+  /** The pad next to the robot's last pose. */
+  readonly padInFront: string | null;
+  readonly seesDock: boolean;
   readonly evidence: Evidence;
   readonly isChargeSteady: boolean;
   /** The robot may be a base that is still starting: it has reported nothing yet. */
@@ -65,6 +81,8 @@ export interface RobotState {
 interface ActiveGoal {
   readonly drive: Drive;
   readonly docking: DockingInterface;
+  /** rosbridge found the docking server just before, so it can also tell when it is gone. */
+  readonly isProbed: boolean;
   isCancelled: boolean;
   /** When the goal was sent, or the robot last moved. */
   movedAtMs: number;
@@ -79,7 +97,11 @@ interface ActiveGoal {
 const ANSWER_TIMEOUT_MS = 10_000;
 /** ROS may drop feedback, so a docking whose server responds may stand still for this long. */
 const STANDSTILL_MS = 60_000;
+/** Through create3_republisher and without Nav2, nothing shows that a docking base moves. */
+const BASE_DOCKING_MS = 120_000;
 const PROBE_EVERY_MS = 4000;
+/** Discovery can lose a server briefly, so a single miss proves nothing. */
+const MISSES_OF_CRASH = 2;
 const RETRY_MS = 10_000;
 /** The role pauses for as long as a failed turn took, so an instant failure would flood the swarm. */
 const FAILURE_PAUSE_MS = 2000;
@@ -106,8 +128,11 @@ export class Nav2Motion {
   private wish: 'stay' | 'dock' | 'clear' = 'stay';
   private readonly robot: () => RobotState;
   private lastCommand: BodyCommand['do'] | null = null;
-  /** The current approach has reached the staging pose. */
-  private isStaged = false;
+  /** Set once the current approach has brought a base in front of the dock. */
+  private search: DockSearch | null = null;
+  /** No goal has moved the robot since it docked. */
+  private isUnmoved: boolean;
+  private mustCheckNavigation = false;
   private probeAtMs: number | null = null;
   /** When to leave after a failed docking or departure. */
   private leaveAtMs: number | null = null;
@@ -134,12 +159,19 @@ export class Nav2Motion {
     this.savedZone = zone;
     this.where = zone === 'clear' ? 'away' : zone === 'staging' ? 'leaving' : 'docked';
     this.hasMoved = zone === 'staging';
+    this.isUnmoved = zone === 'inside';
     // Goals of the previous process may still be running. Otherwise, a work program keeps its goal.
     if (zone !== 'clear' && zone !== 'unknown') this.cancelScope = 'driving';
   }
 
   get place(): DockState {
-    return this.where;
+    return this.where === 'leaving' && this.staysDocked ? 'docked' : this.where;
+  }
+
+  /** The pad that a base which cannot get anywhere else can still dock on. */
+  get reachablePad(): string | null {
+    const isBlocked = this.where === 'leaving' && this.leavingAlarm !== null;
+    return isBlocked || this.robot().servers.outage ? this.padInReach : null;
   }
 
   get fault(): string | null {
@@ -152,11 +184,11 @@ export class Nav2Motion {
   }
 
   get alarm(): Alarm | null {
-    const { evidence, isChargeSteady, server } = this.robot();
+    const { evidence, isChargeSteady, servers } = this.robot();
     if (this.mayBeOnCable && isChargeSteady)
       return withCode('charging-off-dock', evidence === 'cable' ? ON_CABLE : UNLOCATED);
-    if (server === 'missing') return withCode('docking-unavailable', NO_INTERFACE);
     return (
+      servers.outage ??
       withCode('undocking-failed', this.leavingAlarm) ??
       withCode('docking-failed', this.dockingAlarm)
     );
@@ -181,15 +213,7 @@ export class Nav2Motion {
     this.lastCommand = command;
     switch (command) {
       case 'approach':
-        if (this.where === 'docked' || this.where === 'leaving') return;
-        if (this.wish !== 'dock') {
-          this.isStaged = false;
-          this.leaveAtMs = null;
-          // The answer shows whether the server is back.
-          if (this.isServerLost) this.cancelScope ??= 'docking';
-        }
-        this.where = 'approaching';
-        this.wish = 'dock';
+        this.approach();
         break;
       case 'leave':
         if (this.where !== 'away' && this.wish !== 'clear') this.leave();
@@ -242,6 +266,7 @@ export class Nav2Motion {
     const { goal } = this;
     this.goal = null;
     if (goal === null || outcome === 'resend') return;
+    if (outcome === 'done' || (outcome !== 'idle' && outcome.code !== null)) this.isUnmoved = false;
     if (outcome === 'done') this.succeed(goal.drive);
     else if (outcome === 'idle') this.notInDock();
     else {
@@ -258,6 +283,12 @@ export class Nav2Motion {
     if (scope !== null) return { do: 'cancel-all', scope };
     const robot = this.robot();
     this.locate(robot);
+    const { docking, canDock, canNavigate, outage } = robot.servers;
+    if (outage) {
+      // The outage explains these failures, which must not outlast it.
+      this.dockingAlarm = null;
+      this.leavingAlarm = null;
+    }
     if (nowMs >= (this.leaveAtMs ?? Number.POSITIVE_INFINITY)) this.leave();
     const request = (this.goal && this.supervise(this.goal, nowMs, robot)) ?? this.probe(nowMs);
     if (request !== null) return request;
@@ -266,22 +297,45 @@ export class Nav2Motion {
       this.mustCancelDockings = false;
       return { do: 'cancel-all', scope: 'docking' };
     }
-    if (this.wish === 'clear' && !robot.docking.declinesUndocking) this.assumeClear();
+    if (this.wish === 'clear' && !(docking.declinesUndocking && canDock)) this.assumeClear();
     if (this.wish === 'clear' && !this.isInTheWay) this.arriveAway();
+    if (this.where === 'away' && !canNavigate) this.wish = 'stay';
     return this.remember() ?? this.startGoal(nowMs, robot);
   }
 
-  /** When `next` is due without new input; null for never. */
-  nextMs(): number | null {
-    const times = [this.goal?.answerByMs ?? null, this.probeAtMs, this.leaveAtMs].filter(
-      (ms) => ms !== null,
-    );
-    return times.length === 0 ? null : Math.min(...times);
+  /** When `next` is due without new input. */
+  get dueTimesMs(): (number | null)[] {
+    const { isReady, servers } = this.robot();
+    const isLooking = this.wish === 'dock' && isReady && !servers.isChecking && this.mayApproach;
+    const lookAtMs = isLooking ? (this.search?.dueAtMs ?? null) : null;
+    return [this.goal?.answerByMs ?? null, this.probeAtMs, this.leaveAtMs, lookAtMs];
   }
 
-  private get isServerLost(): boolean {
-    const { server } = this.robot();
-    return server === 'missing' || server === 'in-doubt';
+  /** The robot is on the contacts, and could not return to them. */
+  private get staysDocked(): boolean {
+    const { servers, contact, evidence } = this.robot();
+    if (!servers.outage || this.goal !== null || this.zone === 'clear' || this.zone === 'staging')
+      return false;
+    // The last dock status of a base that has stopped may be outdated.
+    if (contact !== null) return contact && (servers.canDock || this.isUnmoved);
+    return this.isUnmoved || evidence === 'docked' || evidence === 'charging';
+  }
+
+  /** The pad on which a base could dock without Nav2, perhaps after turning around. */
+  private get padInReach(): string | null {
+    const { servers, contact, seesDock, onlyPad, padInFront } = this.robot();
+    if (servers.docking !== CREATE3 || !servers.canDock || contact !== false) return null;
+    if (!seesDock && this.zone !== 'staging') return null;
+    // Docks look alike, and the robot may have been carried unless Roost has just driven it.
+    return onlyPad ?? (this.where !== 'away' && this.hasMoved ? padInFront : null);
+  }
+
+  private get isTargetInReach(): boolean {
+    return this.padInReach === this.robot().target;
+  }
+
+  private get mayApproach(): boolean {
+    return this.savesInFlight === 0 && !this.robot().contact && !this.mayBeOnCable;
   }
 
   private get mayBeOnCable(): boolean {
@@ -317,11 +371,9 @@ export class Nav2Motion {
     }
   }
 
-  /** Watches the server during a docking, and while it is missing. */
+  /** Watches the server during a docking. */
   private probe(nowMs: number): Request | null {
-    const { goal } = this;
-    const isNeeded = goal === null ? this.isServerLost : goal.drive === 'dock';
-    this.probeAtMs = isNeeded ? (this.probeAtMs ?? nowMs + PROBE_EVERY_MS) : null;
+    this.probeAtMs = this.goal?.isProbed ? (this.probeAtMs ?? nowMs + PROBE_EVERY_MS) : null;
     if (this.probeAtMs === null || nowMs < this.probeAtMs) return null;
     this.probeAtMs = null;
     return { do: 'probe' };
@@ -333,10 +385,13 @@ export class Nav2Motion {
 
   private supervise(goal: ActiveGoal, nowMs: number, robot: RobotState): Request | null {
     const isDocking = goal.drive === 'dock' && !goal.isCancelled;
-    if (isDocking && robot.server === 'missing') goal.answerByMs = nowMs;
+    const isGone = goal.isProbed
+      ? (robot.serverMisses ?? 0) >= MISSES_OF_CRASH
+      : !robot.servers.canDock;
+    if (isDocking && isGone) goal.answerByMs = nowMs;
     else if (isDocking && nowMs >= goal.answerByMs && !goal.hasEntered) {
-      const allowedMs = robot.server === 'present' ? STANDSTILL_MS : ANSWER_TIMEOUT_MS;
-      goal.answerByMs = goal.movedAtMs + allowedMs;
+      const serverMs = robot.serverMisses === 0 ? STANDSTILL_MS : ANSWER_TIMEOUT_MS;
+      goal.answerByMs = goal.movedAtMs + (goal.docking === CREATE3 ? BASE_DOCKING_MS : serverMs);
     }
     const isLate = nowMs >= goal.answerByMs;
     if (goal.isCancelled) {
@@ -347,7 +402,7 @@ export class Nav2Motion {
     }
     if (isLate) this.fail(goal.drive, { message: silenceOf(goal), code: null }, nowMs);
     const isWanted = this.wish === (isApproach(goal.drive) ? 'dock' : 'clear');
-    if (!isLate && isWanted && goal.docking === robot.docking) return null;
+    if (!isLate && isWanted && goal.docking === robot.servers.docking) return null;
     goal.isCancelled = true;
     goal.answerByMs = nowMs + ANSWER_TIMEOUT_MS;
     return { do: 'cancel' };
@@ -364,39 +419,76 @@ export class Nav2Motion {
   }
 
   private startGoal(nowMs: number, robot: RobotState): Request | null {
-    const drive = this.nextDrive(robot);
+    if (this.wish === 'stay' || robot.servers.isChecking) return null;
+    const drive = this.wish === 'dock' ? this.advanceApproach(nowMs, robot) : this.nextExit(robot);
     if (drive === null) return null;
-    if (isApproach(drive) && robot.server === 'missing') {
-      this.giveUpDocking(nowMs);
-      return null;
+    const { docking, needsNavigation } = robot.servers;
+    if (
+      drive === 'undock' &&
+      this.mustCheckNavigation &&
+      needsNavigation &&
+      this.zone !== 'unknown'
+    ) {
+      this.mustCheckNavigation = false;
+      return { do: 'check-navigation' };
     }
     // A base does not report how far it has come.
-    if (drive === 'dock' && this.isStaged) this.zone = 'perhaps';
+    if (drive === 'dock' && docking === CREATE3) this.zone = 'perhaps';
     const hasFeedback = isApproach(drive) || drive === 'to-waiting-pose';
     const answerByMs =
       nowMs + (hasFeedback ? 0 : undockingTimeoutMs(this.board)) + ANSWER_TIMEOUT_MS;
-    this.goal = { drive, docking: robot.docking, isCancelled: false, movedAtMs: nowMs, answerByMs };
+    const isProbed = drive === 'dock' && docking !== CREATE3 && robot.serverMisses === 0;
+    this.goal = { drive, docking, isProbed, isCancelled: false, movedAtMs: nowMs, answerByMs };
     return { do: 'drive', drive };
   }
 
-  private nextDrive({ docking, contact, evidence, mayBeBooting }: RobotState): Drive | null {
-    const isBase = docking.stagingMeters !== undefined;
-    if (this.wish === 'stay') return null;
-    if (this.wish === 'dock') {
-      if (this.savesInFlight > 0 || contact) return null;
-      return isBase && !this.isStaged ? 'to-staging-pose' : 'dock';
-    }
+  /** Returns the next drive toward the dock, if one is due. */
+  private advanceApproach(nowMs: number, { servers, seesDock }: RobotState): Drive | null {
+    if (!this.mayApproach) return null;
+    const search = servers.docking === CREATE3 && servers.canDock ? this.search : null;
+    if (!search && !servers.outage) return servers.docking === CREATE3 ? 'to-staging-pose' : 'dock';
+    const step = search?.advance(seesDock, nowMs) ?? 'give-up';
+    if (step !== 'give-up') return step === 'look' ? null : step;
+    if (search) this.dockingAlarm = BASE_SEES_NO_DOCK;
+    this.giveUpDocking(nowMs);
+    return null;
+  }
+
+  private nextExit({ servers, contact, evidence, mayBeBooting }: RobotState): Drive | null {
+    const { docking, canDock, canNavigate, outage } = servers;
+    const isBase = docking === CREATE3;
+    if (this.staysDocked || (outage && (isBase || !canNavigate || this.zone === 'unknown')))
+      return null;
     if (this.zone === 'clear' || this.zone === 'staging') return 'to-waiting-pose';
     const awaitsEvidence = evidence === 'none' && this.board.dockPoses !== undefined;
     if (this.zone === 'unknown' && (awaitsEvidence || !docking.declinesUndocking)) return null;
     // A base boots more slowly than Nav2, and only its topics show how it leaves a dock.
     if (mayBeBooting) return null;
-    if (isBase) return contact === false ? 'back-out' : 'undock';
-    return this.exit;
+    if (isBase) return contact === null ? null : contact ? 'undock' : 'back-out';
+    return this.exit === 'undock' && !canDock ? 'back-out' : this.exit;
   }
 
   private expectAnswer(fromMs: number): void {
     if (this.goal?.isCancelled === false) this.goal.answerByMs = fromMs + ANSWER_TIMEOUT_MS;
+  }
+
+  private approach(): void {
+    const isInReach = this.reachablePad === this.robot().target;
+    if (this.where === 'docked' || (this.where === 'leaving' && !isInReach)) return;
+    if (this.wish !== 'dock') {
+      this.search = null;
+      if (isInReach) this.beginSearch();
+      this.leaveAtMs = null;
+      // A base rejects a second docking, and the answer shows whether a server can be probed.
+      this.cancelScope ??= 'docking';
+    }
+    this.where = 'approaching';
+    this.wish = 'dock';
+  }
+
+  private beginSearch(): void {
+    if (this.zone === 'clear') this.zone = 'staging';
+    this.search = new DockSearch();
   }
 
   private leave(): void {
@@ -405,12 +497,14 @@ export class Nav2Motion {
     this.exit = 'undock';
     this.leaveAtMs = null;
     this.mustCancelDockings = true;
+    this.mustCheckNavigation = true;
   }
 
   private arriveDocked(): void {
     this.where = 'docked';
     this.leaveAtMs = null;
     this.zone = 'inside';
+    this.isUnmoved = true;
     this.wish = 'stay';
     this.dockingAlarm = null;
     this.leavingAlarm = null;
@@ -421,6 +515,7 @@ export class Nav2Motion {
     this.where = 'away';
     this.leaveAtMs = null;
     this.zone = 'clear';
+    this.isUnmoved = false;
     this.leavingAlarm = null;
     if (!this.hasMoved || this.board.waitingPose === undefined) this.wish = 'stay';
   }
@@ -433,8 +528,9 @@ export class Nav2Motion {
         if (this.where === 'approaching') this.arriveDocked();
         break;
       case 'to-staging-pose':
-        this.zone = 'staging';
-        this.isStaged = true;
+        this.beginSearch();
+        break;
+      case 'turn':
         break;
       case 'nudge':
         this.exit = 'back-out';
@@ -461,6 +557,7 @@ export class Nav2Motion {
   private fail(drive: Drive, failure: Failure, nowMs: number): void {
     if (!isApproach(drive)) this.failToLeave(drive, failure, nowMs);
     else if (this.robot().contact) this.succeed('dock');
+    else if (drive === 'to-staging-pose' && this.isTargetInReach) this.beginSearch();
     else {
       this.dockingAlarm = failure.message;
       this.giveUpDocking(nowMs);
@@ -474,14 +571,7 @@ export class Nav2Motion {
   }
 
   private failToLeave(drive: Drive, failure: Failure, nowMs: number): void {
-    const { docking } = this.robot();
     if (drive === 'undock' && failure.code === null) this.assumeClear();
-    if (failure.isUnavailable && this.zone !== 'unknown' && docking.stagingMeters === undefined) {
-      // A missing server has its own alarm, which ends when the server is back.
-      if (this.robot().server === 'present') this.dockingAlarm = failure.message;
-      this.exit = 'back-out';
-      return;
-    }
     if (drive === 'to-waiting-pose') {
       // Once the pad is free, a work program may replace this goal with its own.
       if (this.where !== 'away' || failure.code !== 0)
@@ -507,6 +597,7 @@ export class Nav2Motion {
     const { drive } = this.goal!;
     this.goal = null;
     this.cancelScope = 'driving';
+    this.isUnmoved = false;
     if (isGone) return;
     if (drive === 'undock') this.suspectDock();
     if (drive === 'dock' && this.zone !== 'inside') this.zone = 'perhaps';
@@ -519,10 +610,11 @@ export class Nav2Motion {
 }
 
 function isApproach(drive: Drive): boolean {
-  return drive === 'dock' || drive === 'to-staging-pose';
+  return drive === 'dock' || drive === 'turn' || drive === 'to-staging-pose';
 }
 
 function silenceOf({ drive, docking }: ActiveGoal): string {
   if (docking.stagingMeters === undefined) return SILENT;
+  if (drive === 'turn') return BASE_SEES_NO_DOCK;
   return drive === 'dock' ? BASE_CANNOT_DOCK : drive === 'undock' ? BASE_CANNOT_UNDOCK : SILENT;
 }

@@ -1,12 +1,16 @@
 /** The goals that Roost sends to Nav2 and the base, and what their feedback and results mean. */
 
 import type { Pose, Ros2Board } from './board.ts';
-import { type DockingInterface, NO_INTERFACE } from './docking-interfaces.ts';
+import { type DockingInterface, NO_INTERFACE, ROTATE } from './docking-interfaces.ts';
 import type { Goal, GoalEnd } from './rosbridge.ts';
 
-/** `nudge`: the first centimeters out of a dock, without collision checks. */
+/**
+ * `turn`: a quarter turn of a base that looks for its dock. `nudge`: the first centimeters out of a
+ * dock, without collision checks.
+ */
 export type Drive =
   | 'to-staging-pose'
+  | 'turn'
   | 'dock'
   | 'undock'
   | 'back-out'
@@ -17,8 +21,6 @@ export interface Failure {
   readonly message: string;
   /** Nav2's error code: 0 for a cancelled or preempted goal, null if Nav2 did not take the goal. */
   readonly code: number | null;
-  /** The robot does not offer the action. */
-  readonly isUnavailable?: boolean;
 }
 
 /** `idle`: Nav2 does not consider the robot docked, and has not moved it. */
@@ -50,6 +52,9 @@ const FAILED_TO_STAGE = 903;
 /** Nav2's default distance from a dock to its staging pose. */
 const BACK_OUT = { meters: 0.7, speed: 0.15 } as const;
 const NUDGE = { meters: 0.1, speed: 0.05 } as const;
+const QUARTER_TURN = { angle: Math.PI / 2, max_rotation_speed: 0.8 } as const;
+/** No behavior tree or dock plugin has this name. It appears in Nav2's log. */
+const TRIAL_NAME = 'roost-availability-check';
 
 /** BackUp and DriveOnHeading use different codes for the same errors. */
 const COLLISION_CODES: readonly unknown[] = [714, 723];
@@ -72,6 +77,8 @@ const FAILURES: Readonly<Record<number, string>> = {
 
 export const BASE_CANNOT_DOCK =
   'the base could not dock: check that the base is running, that the dock has power, and that dockPoses has the pose of the docked robot';
+export const BASE_SEES_NO_DOCK =
+  'the base does not see its dock: check that the dock has power, and that dockPoses has the pose of the docked robot';
 export const BASE_CANNOT_UNDOCK =
   'the base could not undock: check that it is running and not stuck';
 
@@ -93,6 +100,7 @@ export function goalOf(
   pad: string,
 ): Goal | Failure {
   if (drive === 'to-waiting-pose') return navigateTo(board.waitingPose!);
+  if (drive === 'turn') return { ...ROTATE, args: QUARTER_TURN };
   const { stagingMeters } = docking;
   if (stagingMeters === undefined) return serverGoal(drive, docking, board, pad);
   if (drive === 'dock' || drive === 'undock') return { ...docking[drive], args: {} };
@@ -107,6 +115,17 @@ export function goalOf(
     y: pose.y - stagingMeters * Math.sin(pose.yaw),
     yaw: drive === 'to-staging-pose' ? pose.yaw : pose.yaw + Math.PI,
   });
+}
+
+/** Nav2 aborts a goal with an unknown behavior tree, and does not let it replace a running one. */
+export function navigationTrial({ waitingPose = { x: 0, y: 0, yaw: 0 } }: Ros2Board): Goal {
+  const goal = navigateTo(waitingPose);
+  return { ...goal, args: { ...goal.args, behavior_tree: `/${TRIAL_NAME}.xml` } };
+}
+
+/** A docking server aborts a goal with an unknown dock plugin. */
+export function dockingTrial({ undock }: DockingInterface): Goal {
+  return { ...undock, args: { dock_type: TRIAL_NAME } };
 }
 
 function serverGoal(drive: Drive, docking: DockingInterface, board: Ros2Board, pad: string): Goal {
@@ -185,11 +204,11 @@ export function isCollision({ code }: Failure): boolean {
 
 export function outcomeOf(drive: Drive, docking: DockingInterface, end: GoalEnd): Outcome {
   if (drive === 'dock' || drive === 'undock') {
-    if ('failure' in end && end.lacks)
-      return { message: NO_INTERFACE, code: null, isUnavailable: true };
+    if ('failure' in end && end.lacks) return { message: NO_INTERFACE, code: null };
     if (docking.stagingMeters !== undefined) return baseOutcome(drive, end);
   }
   const outcome = nav2Outcome(drive, end);
+  if (drive === 'turn' && outcome !== 'done') return { message: BASE_SEES_NO_DOCK, code: 0 };
   if (drive !== 'to-staging-pose' || 'failure' in end || outcome === 'done') return outcome;
   return { message: FAILURES[FAILED_TO_STAGE]!, code: FAILED_TO_STAGE };
 }

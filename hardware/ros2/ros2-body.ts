@@ -12,8 +12,8 @@ import type { RobotOrder, Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { BatteryReader, type BatteryReading, UNREAD } from './battery-reader.ts';
-import type { Ros2Board } from './board.ts';
-import { CREATE3, DOCK_STATUS, InterfaceDetector, NAV2 } from './docking-interfaces.ts';
+import { fullName, type Ros2Board } from './board.ts';
+import { CREATE3, DOCK_STATUS, NAV2 } from './docking-interfaces.ts';
 import { JOB_TOPICS, JobState } from './job-state.ts';
 import { Locator } from './locator.ts';
 import { Nav2Motion, type Request, type RobotState, type Zone } from './motion.ts';
@@ -27,6 +27,7 @@ import {
   positionOf,
 } from './nav2.ts';
 import { type GoalEnd, type OpenSocket, Rosbridge, type Subscription } from './rosbridge.ts';
+import { Servers } from './servers.ts';
 import { openWebSocket } from './web-socket.ts';
 
 interface Ros2Ports {
@@ -88,7 +89,7 @@ class Ros2Body implements Body {
   private readonly motion: Nav2Motion;
   private readonly bridge: Rosbridge;
   private readonly batteryReader = new BatteryReader();
-  private readonly detector: InterfaceDetector;
+  private readonly servers: Servers;
   private readonly locator: Locator;
   private readonly job: JobState;
   private readonly updateTimer: Timer;
@@ -102,6 +103,8 @@ class Ros2Body implements Body {
   private isBatterySilent = false;
   /** The most recent goal. */
   private sent = { drive: 'dock' as Drive, docking: NAV2, action: '' };
+  /** The last goal found no server, and is being sent once more. */
+  private isResending = false;
   /** The id of the pad to approach. */
   private target: string;
   /** The pad that the robot has docked at without a command, if its position shows that. */
@@ -120,7 +123,6 @@ class Ros2Body implements Body {
     this.undockMs = board.leaveMs;
     const { usablePads = ports.pads } = ports;
     this.target = usablePads[0] ?? '';
-    this.detector = new InterfaceDetector(board);
     this.locator = new Locator(board, usablePads);
     this.motion = new Nav2Motion(board, zoneOf(memory.remembered), () => this.robotState());
     this.listenTimer = makeTimer(() => this.missMessages());
@@ -160,15 +162,21 @@ class Ros2Body implements Body {
       onFeedback: (values) => this.handleFeedback(values),
       onEnd: (end) => this.handleEnd(end),
     });
+    this.servers = new Servers(board, this.bridge, clock, () => {
+      this.nowStopped?.();
+      this.update();
+    });
   }
 
   report(): BodyReport {
-    const { place, fault, alarm, isPlaceGuessed } = this.motion;
+    const { place, fault, alarm, isPlaceGuessed, reachablePad } = this.motion;
     const { batteryPercent, charging, paused } = this.battery;
     const silent = this.isBatterySilent && fault === null ? this.silence() : null;
     const report = {
       place,
       ...(isPlaceGuessed && { isPlaceGuessed }),
+      ...(this.servers.outage && { isStranded: true }),
+      ...(reachablePad !== null && { reachablePad: this.ports.pads.indexOf(reachablePad) }),
       batteryPercent,
       charging,
       ...problemFields(
@@ -217,6 +225,7 @@ class Ros2Body implements Body {
   private up(): void {
     this.ports.onBoard?.(true);
     this.awaitMessages();
+    this.servers.connect();
     this.motion.up();
     this.update();
   }
@@ -229,6 +238,7 @@ class Ros2Body implements Body {
     this.job.reset();
     this.listenTimer.set(null);
     this.locator.disconnect();
+    this.servers.disconnect();
     if (this.resolveReady !== null && hadBattery) this.batteryTimer.set(this.ports.clock.nowMs());
     this.motion.down(reason);
     this.update();
@@ -239,7 +249,7 @@ class Ros2Body implements Body {
     const nowMs = this.ports.clock.nowMs();
     // The dock status of a base that has just started may follow.
     if (this.isBatterySilent && !this.hasHeard(DOCK_STATUS.topic)) this.awaitMessages();
-    this.battery = this.batteryReader.read(message, this.detector.current === CREATE3);
+    this.battery = this.batteryReader.read(message, this.servers.docking === CREATE3);
     this.isBatterySilent = false;
     this.locator.noteBattery(this.battery, nowMs);
     this.batteryTimer.set(nowMs + BATTERY_SILENT_MS);
@@ -257,9 +267,9 @@ class Ros2Body implements Body {
     const { is_docked: isDocked, dock_visible: seesDock } = Object(message);
     if (!this.isOpen || typeof isDocked !== 'boolean') return;
     const nowMs = this.ports.clock.nowMs();
-    const before = this.detector.current;
-    this.detector.noteDockStatus(!this.bridge.missesOf(this.named(NAV2.dock.action)));
-    if (this.detector.current !== before && this.battery === UNREAD)
+    const before = this.servers.docking;
+    this.servers.noteDockStatus();
+    if (this.servers.docking !== before && this.battery === UNREAD)
       this.batteryTimer.set(nowMs + FIRST_BASE_BATTERY_MS);
     this.locator.noteDockStatus(isDocked, seesDock === true, nowMs);
     this.update();
@@ -282,13 +292,24 @@ class Ros2Body implements Body {
     const nowMs = this.ports.clock.nowMs();
     const { drive, docking } = this.sent;
     const usesInterface = drive === 'dock' || drive === 'undock';
-    const isUnknownType = usesInterface && 'failure' in end && end.lacks === 'type';
-    const outcome =
-      isUnknownType && this.detector.noteUnknownType() ? 'resend' : outcomeOf(drive, docking, end);
+    const lacks = 'failure' in end ? end.lacks : undefined;
+    // rosbridge waits only a second for a server, which a first discovery can exceed.
+    this.isResending = lacks === 'server' && !this.isResending;
+    const isUnknownType = usesInterface && docking !== CREATE3 && lacks === 'type';
+    const mustResend = this.isResending || (isUnknownType && this.servers.noteUnknownType());
+    const outcome = mustResend ? 'resend' : outcomeOf(drive, docking, end);
+    if ('failure' in end && !mustResend) this.checkServer();
     if (outcome === 'done' && (usesInterface || drive === 'back-out'))
       this.locator.noteResult(drive === 'dock', nowMs);
     this.motion.ended(outcome, nowMs);
     this.update();
+  }
+
+  /** The most recent goal was refused, or has no result. */
+  private checkServer(): void {
+    const { drive } = this.sent;
+    if (drive === 'dock' || drive === 'undock') this.servers.checkDockingServer();
+    else if (drive !== 'turn' && drive !== 'nudge') this.servers.checkNavigation();
   }
 
   private missBattery(): void {
@@ -329,21 +350,24 @@ class Ros2Body implements Body {
 
   /** How often the base and the docking server were found missing. */
   private get misses(): (number | null)[] {
-    return [CREATE3, NAV2].map(({ undock }) => this.bridge.missesOf(this.named(undock.action)));
+    return [CREATE3, NAV2].map(({ dock }) => this.bridge.missesOf(this.named(dock.action)));
   }
 
   private get mayBeBooting(): boolean {
     if (this.hasHeard(this.board.battery) || this.hasHeard(DOCK_STATUS.topic)) return false;
-    const [base, server] = this.misses;
-    return base === 0 || Boolean(server);
+    return this.misses[0] === 0 || !this.servers.canDock;
   }
 
   private robotState(): RobotState {
-    const { bridge, locator, isInformed } = this;
-    const docking = this.detector.current;
+    const { bridge, locator, servers, isInformed } = this;
+    const { pads } = this.ports;
     return {
-      docking,
-      server: serverOf(bridge.missesOf(this.named(docking.undock.action))),
+      servers,
+      serverMisses: bridge.missesOf(this.named(NAV2.undock.action)),
+      target: this.target,
+      onlyPad: pads.length === 1 ? pads[0]! : null,
+      padInFront: locator.padInFront,
+      seesDock: locator.seesDock,
       evidence: isInformed ? locator.evidence : 'none',
       isChargeSteady: locator.isChargeSteady,
       contact: locator.contact,
@@ -353,9 +377,8 @@ class Ros2Body implements Body {
     };
   }
 
-  /** Resolves a relative name in the robot's namespace. */
   private named(topic: string): string {
-    return topic.startsWith('/') ? topic : `${this.board.namespace}/${topic}`;
+    return fullName(this.board, topic);
   }
 
   private silence(): string {
@@ -369,6 +392,7 @@ class Ros2Body implements Body {
     const { clock } = this.ports;
     const wasDocked = this.motion.place === 'docked' && this.reports !== null;
     for (;;) {
+      this.servers.advance({ isInformed: this.isInformed, contact: this.locator.contact });
       const request = this.motion.next(clock.nowMs());
       if (request === null) break;
       this.execute(request);
@@ -379,7 +403,10 @@ class Ros2Body implements Body {
     const isKnown =
       this.battery !== UNREAD && this.isInformed && (this.bridge.isReady || this.hasWaited);
     if (isKnown || this.isBatterySilent) this.markReady();
-    this.updateTimer.set(this.motion.nextMs());
+    const times = [...this.motion.dueTimesMs, ...this.servers.dueTimesMs].filter(
+      (ms) => ms !== null,
+    );
+    this.updateTimer.set(times.length === 0 ? null : Math.min(...times));
     this.reports?.add(this.report());
     // Deferred, so that the role receives the report as a separate input.
     this.reportTimer.set(clock.nowMs());
@@ -392,13 +419,19 @@ class Ros2Body implements Body {
         break;
       case 'abandon':
         this.bridge.abandon();
+        this.checkServer();
         break;
       case 'cancel-all':
         for (const action of this.actionsOf(request.scope))
           this.bridge.cancelAll(this.named(action));
+        this.servers.noteCancellation();
+        break;
+      case 'check-navigation':
+        this.servers.checkNavigation();
         break;
       case 'probe':
-        this.probe();
+        // One node serves docking and undocking, and no undocking is running now.
+        this.bridge.cancelAll(this.named(NAV2.undock.action));
         break;
       case 'remember':
         this.ports.memory.store.save(Uint8Array.of(SAVED_ZONES.indexOf(request.zone))).then(
@@ -421,13 +454,8 @@ class Ros2Body implements Body {
     return scope === 'docking' ? docking : [...docking, ...drivingActionsOf(this.board)];
   }
 
-  /** One node serves docking and undocking, and no undocking is running now. */
-  private probe(): void {
-    this.bridge.cancelAll(this.named(this.detector.current.undock.action));
-  }
-
   private drive(drive: Drive): void {
-    const docking = this.detector.current;
+    const docking = this.servers.docking;
     const pad = drive === 'back-out' ? (this.locator.nearestPad ?? this.target) : this.target;
     const goal = goalOf(drive, docking, this.board, pad);
     if ('message' in goal) {
@@ -448,10 +476,4 @@ class Ros2Body implements Body {
 
 function zoneOf(remembered: Uint8Array | null): Zone {
   return remembered === null ? 'unknown' : (SAVED_ZONES[remembered[0]!] ?? 'perhaps');
-}
-
-/** Discovery can lose a server briefly, so a single miss proves nothing. */
-function serverOf(misses: number | null): RobotState['server'] {
-  if (misses === null) return 'unknown';
-  return misses === 0 ? 'present' : misses === 1 ? 'in-doubt' : 'missing';
 }

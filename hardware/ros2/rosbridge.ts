@@ -36,6 +36,14 @@ export type GoalEnd =
   | { readonly status: number; readonly values: unknown }
   | { readonly failure: string; readonly lacks?: 'type' | 'server' | undefined };
 
+/** `missing`: rosbridge does not find the service. `none`: it has failed, or has not answered. */
+export type Answer = { readonly values: unknown } | 'missing' | 'none';
+
+interface GoalListener {
+  onFeedback(values: unknown): void;
+  onEnd(end: GoalEnd): void;
+}
+
 export interface Subscription {
   readonly type: string;
   /** Deliver every message, instead of at most one per second. */
@@ -43,7 +51,7 @@ export interface Subscription {
   hear(message: unknown): void;
 }
 
-interface RosbridgeOptions {
+interface RosbridgeOptions extends GoalListener {
   readonly url: string;
   readonly openSocket: OpenSocket;
   readonly clock: Clock;
@@ -62,9 +70,6 @@ interface RosbridgeOptions {
   onDown(reason: string): void;
   /** `isReady` may have become true. */
   onReady(): void;
-  onFeedback(values: unknown): void;
-  /** The most recent goal has ended. */
-  onEnd(end: GoalEnd): void;
 }
 
 interface Connection {
@@ -75,10 +80,8 @@ interface Connection {
 interface SentGoal {
   readonly id: string;
   readonly action: string;
+  readonly listener: GoalListener;
   isGone: boolean;
-  /** The message, while it waits for proof that its server is back. */
-  withheld: object | null;
-  isCancelled: boolean;
 }
 
 type Message = Readonly<Record<string, unknown>>;
@@ -91,6 +94,8 @@ const SERVICE_TIMEOUT_SECONDS = 1;
 /** rosbridge never answers a call that its `services_glob` excludes. */
 const RESPONSE_TIMEOUT_MS = 2000;
 const INNER_CANCELS = { count: 5, everyMs: 200 } as const;
+/** A CancelGoal request for the goals from before 1970, of which there are none. */
+const NO_GOALS = { goal_info: { stamp: { sec: 0, nanosec: 1 } } };
 
 export class Rosbridge {
   private readonly options: RosbridgeOptions;
@@ -100,8 +105,8 @@ export class Rosbridge {
   private connections: { readonly talk: Connection; goals: Connection } | null = null;
   private isConnected = false;
   private goal: SentGoal | null = null;
-  /** The unanswered calls of cancel services, by id. `isOwn`: it is aimed at this client's goal. */
-  private readonly calls = new Map<string, { action: string; isOwn: boolean }>();
+  /** The unanswered service calls, by id. */
+  private readonly calls = new Map<string, { service: string; onAnswer(answer: Answer): void }>();
   /** By action, how many consecutive calls have found no server. Absent while that is unknown. */
   private readonly misses = new Map<string, number>();
   private readonly heardTopics = new Set<string>();
@@ -118,8 +123,7 @@ export class Rosbridge {
       this.cancelInner(this.innerCancelsLeft - 1);
     });
     this.responseTimer = makeTimer(() => {
-      this.calls.clear();
-      options.onReady();
+      for (const id of [...this.calls.keys()]) this.answer(id, 'none');
     });
     this.connect();
   }
@@ -140,7 +144,10 @@ export class Rosbridge {
     return this.goal?.isGone ?? false;
   }
 
-  /** How many consecutive `cancelAll` calls have found no server; null if the last one timed out. */
+  /**
+   * How many consecutive `cancelAll` calls have found no server; null if the last one timed out.
+   * Behind a discovery server, rosbridge also misses servers that exist.
+   */
   missesOf(action: string): number | null {
     return this.misses.get(action) ?? null;
   }
@@ -160,14 +167,11 @@ export class Rosbridge {
   }
 
   /** The caller sends one goal at a time, and only while `isReady`. */
-  send({ action, type, args }: Goal): void {
+  send({ action, type, args }: Goal, listener: GoalListener = this.options): void {
     const id = newId();
     const goal = { op: 'send_action_goal', id, action, action_type: type, args, feedback: true };
-    // Older releases never answer a goal for a missing server, and keep a thread busy with it.
-    const withheld = this.missesOf(action) ? goal : null;
-    this.goal = { id, action, isGone: false, withheld, isCancelled: false };
-    if (withheld) this.cancelAll(action);
-    else this.sendMessage(goal, 'goals');
+    this.goal = { id, action, listener, isGone: false };
+    this.sendMessage(goal, 'goals');
   }
 
   /**
@@ -178,7 +182,6 @@ export class Rosbridge {
   cancel(): void {
     if (this.goal === null) return;
     const { id, action } = this.goal;
-    this.goal.isCancelled = true;
     this.cancelOnce(action);
     if (action === this.options.nested.outer) this.cancelInner(INNER_CANCELS.count);
     this.sendMessage({ op: 'cancel_action_goal', id, action }, 'talk');
@@ -188,16 +191,27 @@ export class Rosbridge {
 
   /** An empty action_msgs/srv/CancelGoal request cancels the goals of every client. */
   cancelAll(action: string): void {
-    const id = newId();
-    this.calls.set(id, { action, isOwn: this.goal?.action === action });
-    const service = `${action}/_action/cancel_goal`;
-    this.sendMessage({
-      op: 'call_service',
-      id,
-      service,
-      args: {},
-      timeout: SERVICE_TIMEOUT_SECONDS,
+    const isOwn = this.goal?.action === action;
+    this.call(cancelService(action), {}, (answer) => {
+      const cancelled = Object(answer).values?.goals_canceling?.length;
+      if (answer === 'none') this.misses.delete(action);
+      else this.misses.set(action, answer === 'missing' ? (this.missesOf(action) ?? 0) + 1 : 0);
+      if (cancelled > 0 && !isOwn && action === this.options.nested.outer)
+        this.cancelInner(INNER_CANCELS.count);
+      if (this.goal?.action === action) this.goal.isGone = answer === 'missing' || cancelled === 0;
     });
+  }
+
+  /** Asks whether rosbridge finds the server of an action, without disturbing its goals. */
+  lookUp(action: string, onAnswer: (answer: Answer) => void): void {
+    this.call(cancelService(action), NO_GOALS, onAnswer);
+  }
+
+  /** `onAnswer` is called once, unless the connection is lost. */
+  call(service: string, args: object, onAnswer: (answer: Answer) => void): void {
+    const id = newId();
+    this.calls.set(id, { service, onAnswer });
+    this.sendMessage({ op: 'call_service', id, service, args, timeout: SERVICE_TIMEOUT_SECONDS });
     this.responseTimer.set(this.options.clock.nowMs() + RESPONSE_TIMEOUT_MS);
   }
 
@@ -216,7 +230,8 @@ export class Rosbridge {
   }
 
   private cancelOnce(action: string): void {
-    if (![...this.calls.values()].some((call) => call.action === action)) this.cancelAll(action);
+    if (![...this.calls.values()].some(({ service }) => service === cancelService(action)))
+      this.cancelAll(action);
   }
 
   private cancelInner(times: number): void {
@@ -300,39 +315,22 @@ export class Rosbridge {
       this.heardTopics.add(topic);
       this.options.topics.get(topic)!.hear(message.msg);
     }
-    if (op === 'service_response') this.hearResponse(message);
+    if (op === 'service_response') this.answer(textOf(id), answerOf(message));
     if (this.goal === null || id !== this.goal.id) return;
-    if (op === 'action_feedback') this.options.onFeedback(values);
+    if (op === 'action_feedback') this.goal.listener.onFeedback(values);
     if (op !== 'action_result') return;
-    this.end(
+    const { listener } = this.goal;
+    this.forgetGoal();
+    listener.onEnd(
       result === false || typeof status !== 'number' ? refusal(textOf(values)) : { status, values },
     );
   }
 
-  private end(end: GoalEnd): void {
-    this.forgetGoal();
-    this.options.onEnd(end);
-  }
-
-  private hearResponse({ id, result, values }: Message): void {
-    const call = this.calls.get(textOf(id));
+  private answer(id: string, answer: Answer): void {
+    const call = this.calls.get(id);
     if (call === undefined) return;
-    this.calls.delete(textOf(id));
-    const { action, isOwn } = call;
-    const isMissing = !result && textOf(values).endsWith('does not exist');
-    const cancelled = result ? Object(values).goals_canceling?.length : undefined;
-    if (result || isMissing) this.misses.set(action, result ? 0 : (this.missesOf(action) ?? 0) + 1);
-    else this.misses.delete(action);
-    if (cancelled > 0 && !isOwn && action === this.options.nested.outer)
-      this.cancelInner(INNER_CANCELS.count);
-    const { goal } = this;
-    if (goal?.action === action) {
-      const { withheld } = goal;
-      goal.withheld = null;
-      if (withheld === null) goal.isGone = isMissing || cancelled === 0;
-      else if (isMissing || goal.isCancelled) this.end(refusal(`${NO_SERVER} for ${action}`));
-      else this.sendMessage(withheld, 'goals');
-    }
+    this.calls.delete(id);
+    call.onAnswer(answer);
     if (this.calls.size > 0) return;
     this.responseTimer.set(null);
     this.options.onReady();
@@ -346,6 +344,15 @@ function refusal(text: string): GoalEnd {
   const failure = `rosbridge cannot forward the goal to Nav2: ${text}`;
   if (text.includes('Unable to import')) return { failure, lacks: 'type' };
   return text.includes(NO_SERVER) ? { failure, lacks: 'server' } : { failure };
+}
+
+function answerOf({ result, values }: Message): Answer {
+  if (result) return { values };
+  return textOf(values).endsWith('does not exist') ? 'missing' : 'none';
+}
+
+function cancelService(action: string): string {
+  return `${action}/_action/cancel_goal`;
 }
 
 function textOf(value: unknown): string {

@@ -1,6 +1,6 @@
 /**
  * Two robots and their pads with the real roles, default settings and a lossless network. The body under test
- * drives r1. The other robot, r2, is a virtual one without defects.
+ * drives r1. The other robot, r2, is by default a virtual one without defects.
  */
 
 import { chargingOf, timingWith } from '../../../firmware/config/defaults.ts';
@@ -27,6 +27,8 @@ export interface SwarmOptions {
   /** `contact` is a controller with a contact sensor. */
   readonly guard?: 'controller' | 'contact' | 'robots';
   readonly pads?: number;
+  readonly waitUntilClear?: boolean;
+  readonly openSecondWorld?: OpenWorld;
   readonly charging?: Partial<ChargingSettings>;
   /** r1 is on hold from its start. */
   readonly isHeld?: boolean;
@@ -140,7 +142,9 @@ export class Swarm {
   constructor(options: SwarmOptions) {
     const guard = options.guard === 'robots' ? 'robots' : 'controller';
     this.options = options;
-    this.roster = rosterOf({ robots: 2, pads: options.pads ?? 1, guard });
+    const roster = rosterOf({ robots: 2, pads: options.pads ?? 1, guard });
+    const waits = options.waitUntilClear && { waitUntilClear: true };
+    this.roster = { ...roster, pads: roster.pads.map((pad) => ({ ...pad, ...waits })) };
     const poweredUntilMs = guard === 'robots' ? Number.POSITIVE_INFINITY : 0;
     this.pads = this.roster.pads.map(() => ({ poweredUntilMs, hasContact: false }));
   }
@@ -158,9 +162,9 @@ export class Swarm {
   }
 
   async start(openWorld: OpenWorld): Promise<void> {
-    const { percent = 60, needs = [], isHeld } = this.options;
+    const { percent = 60, needs = [], isHeld, openSecondWorld = openVirtualWorld } = this.options;
     await this.addRobot(openWorld, percent, needs);
-    await this.addRobot(openVirtualWorld, 60, []);
+    await this.addRobot(openSecondWorld, 60, []);
     for (const role of this.makeRoles()) {
       const self = this.members.length;
       const timer = this.time.makeTimer(() => this.feed(self, { type: 'tick' }));

@@ -94,7 +94,10 @@ describe.each(ROSBRIDGE_VERSIONS)('rosbridge %s', (rosbridge) => {
     await approachFor(on, 500);
     on.robot.breakNav2('crashed');
     await leave(on);
-    expect(on.body.report().alarmCode).toBe('docking-unavailable');
+    await on.until(
+      'the alarm names the cause',
+      () => on.body.report().alarmCode === 'docking-unavailable',
+    );
     on.robot.restartNav2();
     await dock(on);
     expect(on.body.report().alarm).toBeNull();
@@ -127,7 +130,8 @@ test.each(['2.3.0', '2.7.1'] as const)(
   async (rosbridge) => {
     const on = await openStage({ rosbridge, services: false });
     await on.pass(5000);
-    await approachFor(on, TO_DOCK_MS + 500);
+    on.body.command({ do: 'approach', pad: 0 });
+    await on.until('it is half in', () => on.robot.where === 'half');
     const fromMs = on.nowMs();
     await leave(on);
     expect(actions(on)).toEqual(['/dock_robot', '/undock_robot', '/backup']);

@@ -45,11 +45,25 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
     await dock(on);
   });
 
-  test('a robot without it backs off the dock', async () => {
+  test('a robot without it stays on the dock until it starts', async () => {
     const on = await openStage({
       ...model,
       remembered: null,
       prepare: set({ hasDockingServer: false, where: 'docked' }),
+    });
+    on.body.command({ do: 'leave' });
+    await on.pass(60_000);
+    expect(on.body.report()).toMatchObject({ place: 'docked', alarmCode: 'docking-unavailable' });
+    expect([on.robot.where, actions(on)]).toEqual(['docked', []]);
+    on.robot.hasDockingServer = true;
+    await reach(on, 'away');
+  });
+
+  test('a robot without it backs out of a dock that it has not reached', async () => {
+    const on = await openStage({
+      ...model,
+      remembered: Uint8Array.of(1),
+      prepare: set({ hasDockingServer: false, where: 'half' }),
     });
     await leave(on);
     expect([on.robot.where, actions(on)]).toEqual(['away', ['/backup']]);

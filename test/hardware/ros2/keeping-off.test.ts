@@ -6,25 +6,25 @@ import type { Swarm } from '../../contracts/supervision/swarm.ts';
 import { MINUTE_MS } from '../../contracts/supervision/time.ts';
 import { ros2World } from '../../contracts/supervision/worlds/ros2.ts';
 
-test.each(['charging-off-dock', 'docking-unavailable'] as const)(
-  'a low robot takes no turn while it reports %s',
-  async (alarmCode) => {
-    let report: (report: BodyReport) => void;
-    let problem: Partial<BodyReport> = { alarm: 'the robot cannot dock', alarmCode };
-    async function run(swarm: Swarm): Promise<void> {
-      const { r1 } = swarm;
-      report(r1.world.body.report());
-      await swarm.pass(1000);
-      swarm.order(r1, 'resume');
-      await swarm.pass(MINUTE_MS);
-      expect(r1.timesOf('approach')).toEqual([]);
-      problem = {};
-      report(r1.world.body.report());
-      await charges(swarm, r1);
-    }
-    await play({ percent: LOW_PERCENT, isHeld: true, run }, (options) => {
-      report = (plain) => options.onReport({ ...plain, ...problem });
-      return ros2World('jazzy')({ ...options, onReport: report });
-    });
-  },
-);
+test.each([
+  ['charging-off-dock', false],
+  ['docking-unavailable', true],
+] as const)('a low robot takes no turn while it reports %s', async (alarmCode, isStranded) => {
+  let report: (report: BodyReport) => void;
+  let problem: Partial<BodyReport> = { alarm: 'the robot cannot dock', alarmCode, isStranded };
+  async function run(swarm: Swarm): Promise<void> {
+    const { r1 } = swarm;
+    report(r1.world.body.report());
+    await swarm.pass(1000);
+    swarm.order(r1, 'resume');
+    await swarm.pass(MINUTE_MS);
+    expect(r1.timesOf('approach')).toEqual([]);
+    problem = {};
+    report(r1.world.body.report());
+    await charges(swarm, r1);
+  }
+  await play({ percent: LOW_PERCENT, isHeld: true, run }, (options) => {
+    report = (plain) => options.onReport({ ...plain, ...problem });
+    return ros2World('jazzy')({ ...options, onReport: report });
+  });
+});

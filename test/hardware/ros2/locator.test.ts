@@ -36,7 +36,9 @@ describe.each(Object.entries(MODELS))('%s', (_, model) => {
       const prepare = (robot: Nav2Robot) =>
         Object.assign(robot, { where: 'docked', position: DOCK_POSE, hasPower });
       const on = await openStage({ ...model, remembered: null, prepare });
-      expect(on.body.report()).toMatchObject({ place: 'docked', pad: 0 });
+      // A charging TurtleBot 4 has no pose, because its lidar is off.
+      const pad = hasPower && 'Robot' in model ? undefined : 0;
+      expect([on.body.report().place, on.body.report().pad]).toEqual(['docked', pad]);
       expect(on.body.report().isPlaceGuessed).toBeUndefined();
       await leave(on);
       expect(on.robot.where).toBe('away');

@@ -17,9 +17,10 @@ interface Sent {
   readonly op: string;
   readonly id: string;
   readonly action: string;
+  readonly service: string;
 }
 
-/** The test plays rosbridge, which answers only service calls by itself, with a timeout. */
+/** The test plays rosbridge, which answers only service calls by itself: Nav2 claims to be active, and cancellations time out. */
 async function openRobot(start: 'away' | 'docked') {
   const time = HandTime.withoutIo();
   const sent: Sent[] = [];
@@ -44,8 +45,9 @@ async function openRobot(start: 'away' | 'docked') {
         const response = {
           op: 'service_response',
           id: message.id,
-          result: false,
-          values: 'Timeout',
+          ...(message.service.endsWith('/get_state')
+            ? { result: true, values: { current_state: { id: 3 } } }
+            : { result: false, values: 'Timeout' }),
         };
         queueMicrotask(() => listener.onText(JSON.stringify(response)));
       };

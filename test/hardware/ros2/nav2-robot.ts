@@ -90,6 +90,8 @@ export class Nav2Robot implements RosGraph {
   isStuck = false;
   /** Navigation keeps looking for a path, and never arrives. */
   isBlocked = false;
+  /** Without a path, navigation is aborted. */
+  hasPath = true;
   /** What the costmap shows: the dock within the footprint, or an obstacle on the way out. */
   obstacle: 'dock' | 'behind' | null = null;
   /** Distance driven without collision checks. */
@@ -99,10 +101,10 @@ export class Nav2Robot implements RosGraph {
   /** In place of a WebSocket. */
   readonly openSocket: OpenSocket;
   protected readonly options: Nav2RobotOptions;
-  protected readonly bridge: RosbridgeDouble;
+  readonly bridge: RosbridgeDouble;
   private readonly batteryTimer: Timer;
   protected runs: Run[] = [];
-  private nav2: 'up' | 'crashed' | 'hung' = 'up';
+  private nav2: 'up' | 'inactive' | 'crashed' | 'hung' = 'up';
   /** Nav2 remembers the dock that it detected, and the type that it docked at, until it restarts. */
   private knowsDock = false;
   private dockedType = '';
@@ -133,8 +135,11 @@ export class Nav2Robot implements RosGraph {
     this.bridge.cut();
   }
 
-  /** Nav2's goals get no result. The servers of a hung Nav2 are still listed. */
-  breakNav2(how: 'crashed' | 'hung'): void {
+  /**
+   * Nav2's goals get no result. The servers of a hung Nav2 are still listed, and
+   * those of an inactive one reject goals.
+   */
+  breakNav2(how: 'inactive' | 'crashed' | 'hung'): void {
     this.nav2 = how;
     this.dropRuns((goal) => this.isNav2Goal(goal));
   }
@@ -154,7 +159,7 @@ export class Nav2Robot implements RosGraph {
   moveTo(position: { x: number; y: number }): void {
     this.position = position;
     const msg = { header: { frame_id: 'map' }, pose: { pose: { position } } };
-    if (this.isLocalized) this.bridge.publish(this.named('amcl_pose'), msg);
+    if (this.publishesPose) this.bridge.publish(this.named('amcl_pose'), msg);
   }
 
   /** The work program publishes one message on each of the given topics. */
@@ -182,6 +187,13 @@ export class Nav2Robot implements RosGraph {
     return this.nav2 !== 'crashed' && ACTIONS.some((name) => this.named(name) === action);
   }
 
+  serve(service: string): object | null | undefined {
+    const nodes = ['bt_navigator', ...(this.hasDockingServer ? ['docking_server'] : [])];
+    const exists = nodes.some((node) => service === this.named(`${node}/get_state`));
+    if (!exists || this.nav2 === 'crashed') return undefined;
+    return this.nav2 === 'hung' ? null : { current_state: { id: this.nav2 === 'up' ? 3 : 2 } };
+  }
+
   subscribed(topic: string, type: string): void {
     if (topic === this.named('amcl_pose')) this.moveTo(this.position);
     if (topic !== this.named('battery_state')) return;
@@ -191,7 +203,11 @@ export class Nav2Robot implements RosGraph {
 
   /** A goal preempts one of the same action. Docking and undocking wait for each other. */
   start(goal: GoalHandle): void {
-    if (this.nav2 === 'up') this.run(goal);
+    if (this.nav2 === 'inactive') goal.reject();
+    if (this.nav2 !== 'up') return;
+    // The navigator cannot load another behavior tree, and keeps its running goal.
+    if (goal.args.behavior_tree) goal.finish(ABORTED, this.resultOf(goal, { error_code: 0 }));
+    else this.run(goal);
   }
 
   protected run(goal: GoalHandle): void {
@@ -227,6 +243,10 @@ export class Nav2Robot implements RosGraph {
 
   private get isHumble(): boolean {
     return this.options.distro === 'humble';
+  }
+
+  protected get publishesPose(): boolean {
+    return this.isLocalized && this.nav2 === 'up';
   }
 
   protected get canMove(): boolean {
@@ -417,6 +437,8 @@ export class Nav2Robot implements RosGraph {
       }
       yield ['forward', FEEDBACK_EVERY_MS];
       if (this.isBlocked) continue;
+      // NO_VALID_PATH of the planner server.
+      if (!this.hasPath) return 208;
       // FAILED_TO_MAKE_PROGRESS of the controller server.
       if (!this.canMove) return 105;
       const share = Math.min(1, step / left);

@@ -14,6 +14,7 @@ const STEPS = [
   ...([
     'cut',
     'crash Nav2',
+    'deactivate Nav2',
     'restart Nav2',
     'restart Roost',
     'power',
@@ -42,6 +43,7 @@ test('a robot in a dock is never away, stop holds, and leave succeeds in the end
     for (const [step, ms] of steps) {
       if (step === 'cut') robot.cut();
       else if (step === 'crash Nav2') robot.breakNav2('crashed');
+      else if (step === 'deactivate Nav2') robot.breakNav2('inactive');
       else if (step === 'restart Nav2') robot.restartNav2();
       else if (step === 'power') robot.hasPower = !robot.hasPower;
       else if (step === 'fail') robot.failure = 905;
@@ -69,6 +71,7 @@ test('a robot in a dock is never away, stop holds, and leave succeeds in the end
       await on.pass(10_000);
     }
     expect([on.body.report().place, robot.where]).toEqual(['away', 'away']);
+    if (robot instanceof TurtleBot4) expect(robot.rejections).toBe(0);
     await on.kill();
   });
   await fc.assert(property, { seed: SEED, numRuns: isCampaign() ? 150 : 20 });

@@ -21,6 +21,13 @@ export interface RosbridgeSettings {
   readonly rosbridge?: RosbridgeVersion;
   /** False: `services_glob` excludes the cancel services, so that calls get no answer. */
   readonly services?: boolean;
+  /**
+   * rosbridge is an ordinary client of a discovery server, so it finds an action's services only
+   * through a goal. It then `remembers` them, or `forgets` them with the goal's client.
+   */
+  readonly plainClient?: 'remembers' | 'forgets' | undefined;
+  /** The first goal for each action times out before the server is discovered. */
+  readonly discoversSlowly?: boolean;
   /** A service call takes this long. It runs in a thread, so a later goal can overtake it. */
   readonly serviceDelayMs?: number;
   readonly clock: Clock;
@@ -48,6 +55,10 @@ interface GoalArgs {
   readonly time_allowance?: { readonly sec: number };
   readonly disable_collision_checks?: boolean;
   readonly pose?: PoseStamped;
+  readonly behavior_tree?: string;
+  readonly angle?: number;
+  /** Of a CancelGoal request. */
+  readonly goal_info?: object;
 }
 
 /** From a client. Each operation has some of these fields. */
@@ -79,6 +90,8 @@ export interface RosGraph {
   start(goal: GoalHandle): void;
   /** Returns how many goals were cancelled, or null if the server hangs. */
   cancel(matches: (goal: GoalHandle) => boolean): number | null;
+  /** Calls an ordinary service. Undefined if it does not exist, and null if it hangs. */
+  serve(service: string): object | null | undefined;
   subscribed(topic: string, type: string): void;
 }
 
@@ -92,8 +105,13 @@ interface Connection {
 const CANCEL_SERVICE = '/_action/cancel_goal';
 
 export class RosbridgeDouble {
-  /** Each goal, as it arrived. */
+  /** Each goal that could move the robot, as it arrived. */
   readonly goals: Message[] = [];
+  /** The goals with which Roost only checks a server. */
+  readonly trials: Message[] = [];
+  /** By id, the action of each unanswered goal. Each has a client and a polling thread. */
+  readonly clients = new Map<string, string>();
+  private readonly discovered = new Set<string>();
   /** What clients have published, by topic. */
   readonly heard = new Map<string, string[]>();
   private readonly graph: RosGraph;
@@ -122,6 +140,8 @@ export class RosbridgeDouble {
   cut(): void {
     for (const connection of this.connections) this.drop(connection, 'no rosbridge: cut');
     this.handles.clear();
+    this.clients.clear();
+    this.discovered.clear();
   }
 
   /** Returns whether the topic has a subscriber. */
@@ -179,10 +199,13 @@ export class RosbridgeDouble {
 
   private sendGoal(message: Message, from: Connection): void {
     const { id, action, action_type: type, args } = message;
-    this.goals.push(message);
+    const isTrial = (args.behavior_tree ?? args.dock_type)?.includes('roost');
+    (isTrial ? this.trials : this.goals).push(message);
+    this.clients.set(id, action);
     from.isBlocked = !this.release.threads;
     const answer = (fields: object): void => {
       this.handles.delete(id);
+      this.clients.delete(id);
       this.send(from, { op: 'action_result', id, action, ...fields });
       from.isBlocked = false;
       for (const text of from.unread.splice(0)) this.receive(text, from);
@@ -194,7 +217,7 @@ export class RosbridgeDouble {
     if (fields === undefined)
       refuse(`Unable to import action class ${name} from package ${module}`);
     else if (unknown !== undefined) refuse(`Message type ${type} does not have a field ${unknown}`);
-    else if (this.graph.hasServer(action)) {
+    else if (this.discover(action)) {
       const goal: GoalHandle = {
         ...{ action, args },
         feedback: (values) => this.send(from, { op: 'action_feedback', id, action, values }),
@@ -206,20 +229,36 @@ export class RosbridgeDouble {
     } else if (this.release.reportsMissing) refuse('No action server available');
   }
 
+  /** Returns whether a new client finds the server in time. */
+  private discover(action: string): boolean {
+    const isLate = this.settings.discoversSlowly && !this.discovered.has(action);
+    this.discovered.add(action);
+    return !isLate && this.graph.hasServer(action);
+  }
+
+  private finds(action: string): boolean {
+    const { plainClient } = this.settings;
+    if (plainClient === 'remembers') return this.discovered.has(action);
+    return plainClient === undefined || [...this.clients.values()].includes(action);
+  }
+
   /** An empty CancelGoal request cancels every goal of the action, whichever client sent it. */
+  private cancelGoals(action: string, args: GoalArgs): object | null | undefined {
+    if (!this.graph.hasServer(action) || !this.finds(action)) return undefined;
+    const count = this.graph.cancel((goal) => goal.action === action && !args.goal_info);
+    return count === null ? null : { goals_canceling: Array.from({ length: count }, () => ({})) };
+  }
+
   private callService({ id, service, args }: Message, from: Connection): void {
-    if (!service.endsWith(CANCEL_SERVICE) || Object.keys(args).length > 0)
-      throw new Error(`unexpected call of ${service}`);
-    const action = service.slice(0, -CANCEL_SERVICE.length);
     const answer = (result: boolean, values: unknown): void =>
       this.send(from, { op: 'service_response', id, service, result, values });
-    if (!this.graph.hasServer(action)) {
-      answer(false, `Service ${service} does not exist`);
-      return;
-    }
-    const count = this.graph.cancel((goal) => goal.action === action);
-    if (count === null) answer(false, 'Timeout exceeded while waiting for service response');
-    else answer(true, { goals_canceling: Array.from({ length: count }, () => ({})) });
+    let values: object | null | undefined;
+    if (service.endsWith(CANCEL_SERVICE))
+      values = this.cancelGoals(service.slice(0, -CANCEL_SERVICE.length), args);
+    else if (!this.settings.plainClient) values = this.graph.serve(service);
+    if (values === undefined) answer(false, `Service ${service} does not exist`);
+    else if (values === null) answer(false, 'Timeout exceeded while waiting for service response');
+    else answer(true, values);
   }
 
   private send(to: Connection, message: object): void {

@@ -1,6 +1,7 @@
 /**
  * A TurtleBot 4: Nav2 on top of a Create 3 base. Modelled on irobot_create_msgs 2.1.0, the docking
- * behavior of create3_sim 3.0.3, the Create 3 manual, and turtlebot4 1.0.4.
+ * behavior of create3_sim 3.0.3, the Create 3 manual, and turtlebot4 1.0.4. On Jazzy, the base's topics
+ * and actions pass through create3_republisher 1.0.0.
  */
 
 import type { Pose } from '../../../hardware/ros2/board.ts';
@@ -24,6 +25,12 @@ export class TurtleBot4 extends Nav2Robot {
   rejections = 0;
   override batteryEveryMs = 10_000;
   private isBaseUp = true;
+  /** The republisher uses the null handle of a goal that the base has rejected. */
+  hasRepublisherCrashed = false;
+  /** The service `start_motor` was called during this stay on the dock. */
+  private isLidarStarted = false;
+  /** Nav2 has started, and becomes active with the first scan. */
+  private awaitsScan = false;
   /** Subscribed before the best-effort publisher existed, so rosbridge chose an incompatible QoS. */
   private readonly deafTopics = new Set<string>();
   private readonly statusTimer: Timer;
@@ -51,6 +58,23 @@ export class TurtleBot4 extends Nav2Robot {
     this.isBaseUp = true;
   }
 
+  /** Nav2 starts with its localization, which has an initial pose in its parameters. */
+  launchNav2(): void {
+    this.breakNav2('inactive');
+    this.awaitsScan = true;
+  }
+
+  override breakNav2(how: 'inactive' | 'crashed' | 'hung'): void {
+    this.awaitsScan = false;
+    super.breakNav2(how);
+  }
+
+  override serve(service: string): object | null | undefined {
+    if (service !== this.named('start_motor')) return super.serve(service);
+    this.isLidarStarted = true;
+    return {};
+  }
+
   override end(): void {
     super.end();
     this.stopBase();
@@ -58,13 +82,14 @@ export class TurtleBot4 extends Nav2Robot {
   }
 
   override fieldsOf(type: string): readonly string[] | undefined {
+    if (type === 'irobot_create_msgs/action/RotateAngle') return ['angle', 'max_rotation_speed'];
     return /^irobot_create_msgs\/action\/(Dock|Undock)$/.test(type) ? [] : super.fieldsOf(type);
   }
 
   /** On Jazzy, a republisher on the Raspberry Pi offers the actions even without the base. */
   override hasServer(action: string): boolean {
     if (!this.isBaseAction(action)) return super.hasServer(action);
-    return this.isBaseUp || this.options.distro !== 'humble';
+    return this.hasRepublisher ? !this.hasRepublisherCrashed : this.isBaseUp;
   }
 
   override subscribed(topic: string, type: string): void {
@@ -84,10 +109,26 @@ export class TurtleBot4 extends Nav2Robot {
     const isBusy = this.runs.some((run) => this.isBaseAction(run.goal.action));
     const isPossible =
       goal.action === this.named('dock') ? !this.isCharging && this.visibleDock : this.isCharging;
-    if (isBusy || !isPossible) {
-      this.rejections += 1;
-      goal.reject();
-    } else this.run(goal);
+    if (goal.action === this.named('rotate_angle') || (isPossible && !isBusy)) {
+      this.run(goal);
+      return;
+    }
+    this.rejections += 1;
+    if (this.hasRepublisher) this.hasRepublisherCrashed = true;
+    else goal.reject();
+  }
+
+  private get hasRepublisher(): boolean {
+    return this.options.distro !== 'humble';
+  }
+
+  /** The power saver stops the lidar on the dock. */
+  private get isLidarOn(): boolean {
+    return !this.isCharging || this.isLidarStarted;
+  }
+
+  protected override get publishesPose(): boolean {
+    return super.publishesPose && this.isLidarOn;
   }
 
   protected override isNav2Goal({ action }: GoalHandle): boolean {
@@ -101,12 +142,13 @@ export class TurtleBot4 extends Nav2Robot {
   protected override scriptOf(goal: GoalHandle): Script {
     if (goal.action === this.named('dock')) return this.dockBase(goal);
     if (goal.action === this.named('undock')) return this.undockBase();
+    if (goal.action === this.named('rotate_angle')) return this.rotate(goal);
     if (goal.action === this.named('backup')) throw new Error('the base limits reversing');
     return super.scriptOf(goal);
   }
 
   protected override get canMove(): boolean {
-    return this.isBaseUp && !this.isStuck;
+    return this.isBaseUp && !this.hasRepublisherCrashed && !this.isStuck;
   }
 
   /** The base is round, so it can turn on the dock and drive off forward. */
@@ -123,11 +165,11 @@ export class TurtleBot4 extends Nav2Robot {
   }
 
   private isBaseAction(action: string): boolean {
-    return action === this.named('dock') || action === this.named('undock');
+    return ['dock', 'undock', 'rotate_angle'].some((name) => action === this.named(name));
   }
 
   private publishes(topic: string): boolean {
-    return this.isBaseUp && !this.deafTopics.has(this.named(topic));
+    return this.isBaseUp && !this.hasRepublisherCrashed && !this.deafTopics.has(this.named(topic));
   }
 
   private metersTo({ x, y }: Pose): number {
@@ -149,12 +191,18 @@ export class TurtleBot4 extends Nav2Robot {
     this.setWhere('half');
     for (let ms = 0; ms < BASE_MS.dock; ms += BASE_MS.feedback) {
       yield ['forward', BASE_MS.feedback];
-      feedback({ sees_dock: this.hasPower });
+      if (!this.hasRepublisher) feedback({ sees_dock: this.hasPower });
     }
     this.moveTo({ x: dock.x, y: dock.y });
     if (this.takeFailure() !== null) return ABORT;
     this.setWhere('docked');
     return this.isCharging ? 0 : ABORT;
+  }
+
+  private *rotate({ args }: GoalHandle): Script {
+    yield ['forward', (BASE_MS.turn * Math.abs(args.angle!)) / Math.PI];
+    this.yaw += args.angle!;
+    return 0;
   }
 
   private *undockBase(): Script {
@@ -177,6 +225,8 @@ export class TurtleBot4 extends Nav2Robot {
 
   /** The base senses neither the beams nor the contacts of a dock without power. */
   private publishStatus(): void {
+    this.isLidarStarted &&= this.isCharging;
+    if (this.awaitsScan && this.isLidarOn) this.restartNav2();
     const status = {
       is_docked: this.dockSignal ?? this.isCharging,
       dock_visible: this.visibleDock !== undefined,

@@ -1,4 +1,4 @@
-/** The true level of a battery that lasts 90 minutes at work and takes 30 minutes to charge. */
+/** The true level of a battery that by default lasts 90 minutes at work and takes 30 minutes to charge. */
 
 import { USUAL_PACE } from '../../../../src/roles/virtual-body.ts';
 import type { Clock } from '../../../../src/runtime/ports.ts';
@@ -8,11 +8,13 @@ const SPAN_PERCENT = 55;
 
 export class Battery {
   private readonly clock: Clock;
+  private readonly pace: typeof USUAL_PACE;
   private startPercent: number;
   private startMs: number;
   private percentPerMs = 0;
 
-  constructor(clock: Clock, percent: number) {
+  constructor(clock: Clock, percent: number, pace = USUAL_PACE) {
+    this.pace = pace;
     this.clock = clock;
     this.startPercent = percent;
     this.startMs = clock.nowMs();
@@ -24,7 +26,7 @@ export class Battery {
   }
 
   use(isCharging: boolean, isActive: boolean): void {
-    const { chargeMs, workMs, restShare } = USUAL_PACE;
+    const { chargeMs, workMs, restShare } = this.pace;
     this.startPercent = this.percent;
     this.startMs = this.clock.nowMs();
     const drain = (isActive ? 1 : restShare) / workMs;
