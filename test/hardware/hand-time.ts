@@ -91,7 +91,10 @@ export class HandTime implements Clock {
   async until(what: string, condition: () => boolean): Promise<void> {
     for (let passedMs = 0; passedMs < 60_000; passedMs += 5) {
       if (condition()) return;
-      await this.pass(5);
+      // Without real I/O, nothing can happen before the next timer.
+      const isQuiet = this.turns === 1 && passedMs > 0 && this.nextDue(this.timeMs + 5) === null;
+      if (isQuiet) this.timeMs += 5;
+      else await this.pass(5);
     }
     throw new Error(`not within a minute: ${what}`);
   }
