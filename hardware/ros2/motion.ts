@@ -12,23 +12,20 @@
 
 import type { Alarm } from '../../src/protocol/index.ts';
 import { type BodyCommand, type DockState, withCode } from '../../src/roles/index.ts';
+import { ActiveGoal } from './active-goal.ts';
 import { CLEARANCE_METERS, type Ros2Board } from './board.ts';
 import { DockSearch } from './dock-search.ts';
-import { CREATE3, type DockingInterface } from './docking-interfaces.ts';
+import { CREATE3 } from './docking-interfaces.ts';
 import type { Evidence } from './locator.ts';
 import {
-  BASE_CANNOT_DOCK,
-  BASE_CANNOT_UNDOCK,
   BASE_SEES_NO_DOCK,
   type DockingStage,
   type Drive,
   type Failure,
+  isApproach,
   isCollision,
-  MAX_STAGING_MS,
-  metersBetween,
   type Outcome,
   type Point,
-  undockingTimeoutMs,
 } from './nav2.ts';
 import type { Servers } from './servers.ts';
 
@@ -78,30 +75,6 @@ export interface RobotState {
   readonly isGoalGone: boolean;
 }
 
-interface ActiveGoal {
-  readonly drive: Drive;
-  readonly docking: DockingInterface;
-  /** rosbridge found the docking server just before, so it can also tell when it is gone. */
-  readonly isProbed: boolean;
-  isCancelled: boolean;
-  /** When the goal was sent, or the robot last moved. */
-  movedAtMs: number;
-  /** rosbridge waits forever for a result, so Roost has to notice that Nav2 has died. */
-  answerByMs: number;
-  /** The docking has passed the staging pose. */
-  hasEntered?: boolean;
-  /** Where the drive to the waiting pose began. */
-  from?: Point;
-}
-
-const ANSWER_TIMEOUT_MS = 10_000;
-/** ROS may drop feedback, so a docking whose server responds may stand still for this long. */
-const STANDSTILL_MS = 60_000;
-/** Through create3_republisher and without Nav2, nothing shows that a docking base moves. */
-const BASE_DOCKING_MS = 120_000;
-const PROBE_EVERY_MS = 4000;
-/** Discovery can lose a server briefly, so a single miss proves nothing. */
-const MISSES_OF_CRASH = 2;
 const RETRY_MS = 10_000;
 /** The role pauses for as long as a failed turn took, so an instant failure would flood the swarm. */
 const FAILURE_PAUSE_MS = 2000;
@@ -109,8 +82,6 @@ const ON_CABLE =
   'the robot is charging away from every dock, so Roost does not drive it: unplug its cable, or correct its localization or dockPoses';
 const UNLOCATED =
   'the robot is charging, but has no amcl_pose, so Roost assumes within a minute that it is docked: if it is on a cable, unplug it or set its initial pose';
-const SILENT =
-  'Nav2 is not responding: check that its servers are running, and that rosbridge_suite is 2.0 or later';
 
 /** Where a robot without saved state is. Otherwise, an undocking has to show it. */
 const FIRST_ZONES: Partial<Record<Evidence, Zone>> = {
@@ -133,7 +104,6 @@ export class Nav2Motion {
   /** No goal has moved the robot since it docked. */
   private isUnmoved: boolean;
   private mustCheckNavigation = false;
-  private probeAtMs: number | null = null;
   /** When to leave after a failed docking or departure. */
   private leaveAtMs: number | null = null;
   private goal: ActiveGoal | null = null;
@@ -204,7 +174,6 @@ export class Nav2Motion {
     this.linkFault = reason;
     this.wish = 'stay';
     this.leaveAtMs = null;
-    this.probeAtMs = null;
     if (this.goal !== null) this.loseGoal(false);
   }
 
@@ -238,27 +207,23 @@ export class Nav2Motion {
 
   /** The robot's pose has changed. */
   moved(nowMs: number): void {
-    if (this.goal !== null) this.goal.movedAtMs = nowMs;
+    this.goal?.noteMotion(nowMs);
   }
 
   dockingFeedback(stage: DockingStage, nowMs: number): void {
     if (this.goal === null) return;
     this.hasMoved = true;
-    this.goal.hasEntered ||= stage === 'entering';
+    this.goal.noteStage(stage, nowMs);
     if (stage === 'entering') this.zone = 'inside';
     else if (stage === 'staging' && this.zone === 'clear') this.zone = 'staging';
-    // Nav2 sends one message for each earlier stage, and a steady stream once it enters the dock.
-    this.expectAnswer(nowMs + (this.goal.hasEntered ? 0 : MAX_STAGING_MS));
   }
 
   navigationFeedback(position: Point | null, nowMs: number): void {
-    this.expectAnswer(nowMs);
-    if (this.goal?.drive === 'to-staging-pose') this.hasMoved = true;
-    if (this.goal?.drive !== 'to-waiting-pose' || position === null || this.wish !== 'clear')
-      return;
-    this.goal.from ??= position;
-    if (this.zone === 'staging' && metersBetween(this.goal.from, position) >= CLEARANCE_METERS)
-      this.arriveAway();
+    const { goal } = this;
+    goal?.noteNavigation(position, nowMs);
+    if (goal?.drive === 'to-staging-pose') this.hasMoved = true;
+    if (goal?.drive !== 'to-waiting-pose' || this.wish !== 'clear') return;
+    if (this.zone === 'staging' && goal.drivenMeters >= CLEARANCE_METERS) this.arriveAway();
   }
 
   /** With `resend`, the goal never reached the robot, and another interface may take it. */
@@ -290,7 +255,7 @@ export class Nav2Motion {
       this.leavingAlarm = null;
     }
     if (nowMs >= (this.leaveAtMs ?? Number.POSITIVE_INFINITY)) this.leave();
-    const request = (this.goal && this.supervise(this.goal, nowMs, robot)) ?? this.probe(nowMs);
+    const request = this.goal && this.supervise(this.goal, nowMs, robot);
     if (request !== null) return request;
     if (this.goal !== null || !robot.isReady || this.mayBeOnCable) return this.remember();
     if (this.wish === 'clear' && this.mustCancelDockings) {
@@ -308,7 +273,7 @@ export class Nav2Motion {
     const { isReady, servers } = this.robot();
     const isLooking = this.wish === 'dock' && isReady && !servers.isChecking && this.mayApproach;
     const lookAtMs = isLooking ? (this.search?.dueAtMs ?? null) : null;
-    return [this.goal?.answerByMs ?? null, this.probeAtMs, this.leaveAtMs, lookAtMs];
+    return [this.goal?.answerByMs ?? null, this.goal?.probeAtMs ?? null, this.leaveAtMs, lookAtMs];
   }
 
   /** The robot is on the contacts, and could not return to them. */
@@ -371,40 +336,27 @@ export class Nav2Motion {
     }
   }
 
-  /** Watches the server during a docking. */
-  private probe(nowMs: number): Request | null {
-    this.probeAtMs = this.goal?.isProbed ? (this.probeAtMs ?? nowMs + PROBE_EVERY_MS) : null;
-    if (this.probeAtMs === null || nowMs < this.probeAtMs) return null;
-    this.probeAtMs = null;
-    return { do: 'probe' };
-  }
-
   private get isInTheWay(): boolean {
     return this.zone === 'staging' ? this.board.waitingPose !== undefined : this.zone !== 'clear';
   }
 
   private supervise(goal: ActiveGoal, nowMs: number, robot: RobotState): Request | null {
-    const isDocking = goal.drive === 'dock' && !goal.isCancelled;
-    const isGone = goal.isProbed
-      ? (robot.serverMisses ?? 0) >= MISSES_OF_CRASH
-      : !robot.servers.canDock;
-    if (isDocking && isGone) goal.answerByMs = nowMs;
-    else if (isDocking && nowMs >= goal.answerByMs && !goal.hasEntered) {
-      const serverMs = robot.serverMisses === 0 ? STANDSTILL_MS : ANSWER_TIMEOUT_MS;
-      goal.answerByMs = goal.movedAtMs + (goal.docking === CREATE3 ? BASE_DOCKING_MS : serverMs);
+    if (nowMs >= (goal.probeAtMs ?? Number.POSITIVE_INFINITY)) {
+      goal.noteProbe(nowMs);
+      return { do: 'probe' };
     }
+    goal.noteServer(robot, nowMs);
     const isLate = nowMs >= goal.answerByMs;
     if (goal.isCancelled) {
       if (!isLate) return null;
-      if (goal.drive === 'dock' && this.where !== 'docked') this.dockingAlarm = silenceOf(goal);
+      if (goal.drive === 'dock' && this.where !== 'docked') this.dockingAlarm = goal.silence;
       this.loseGoal(robot.isGoalGone);
       return { do: 'abandon' };
     }
-    if (isLate) this.fail(goal.drive, { message: silenceOf(goal), code: null }, nowMs);
+    if (isLate) this.fail(goal.drive, { message: goal.silence, code: null }, nowMs);
     const isWanted = this.wish === (isApproach(goal.drive) ? 'dock' : 'clear');
     if (!isLate && isWanted && goal.docking === robot.servers.docking) return null;
-    goal.isCancelled = true;
-    goal.answerByMs = nowMs + ANSWER_TIMEOUT_MS;
+    goal.cancel(nowMs);
     return { do: 'cancel' };
   }
 
@@ -434,11 +386,7 @@ export class Nav2Motion {
     }
     // A base does not report how far it has come.
     if (drive === 'dock' && docking === CREATE3) this.zone = 'perhaps';
-    const hasFeedback = isApproach(drive) || drive === 'to-waiting-pose';
-    const answerByMs =
-      nowMs + (hasFeedback ? 0 : undockingTimeoutMs(this.board)) + ANSWER_TIMEOUT_MS;
-    const isProbed = drive === 'dock' && docking !== CREATE3 && robot.serverMisses === 0;
-    this.goal = { drive, docking, isProbed, isCancelled: false, movedAtMs: nowMs, answerByMs };
+    this.goal = new ActiveGoal(drive, this.board, robot, nowMs);
     return { do: 'drive', drive };
   }
 
@@ -466,10 +414,6 @@ export class Nav2Motion {
     if (mayBeBooting) return null;
     if (isBase) return contact === null ? null : contact ? 'undock' : 'back-out';
     return this.exit === 'undock' && !canDock ? 'back-out' : this.exit;
-  }
-
-  private expectAnswer(fromMs: number): void {
-    if (this.goal?.isCancelled === false) this.goal.answerByMs = fromMs + ANSWER_TIMEOUT_MS;
   }
 
   private approach(): void {
@@ -607,14 +551,4 @@ export class Nav2Motion {
   private suspectDock(): void {
     if (this.zone === 'unknown') this.zone = 'perhaps';
   }
-}
-
-function isApproach(drive: Drive): boolean {
-  return drive === 'dock' || drive === 'turn' || drive === 'to-staging-pose';
-}
-
-function silenceOf({ drive, docking }: ActiveGoal): string {
-  if (docking.stagingMeters === undefined) return SILENT;
-  if (drive === 'turn') return BASE_SEES_NO_DOCK;
-  return drive === 'dock' ? BASE_CANNOT_DOCK : drive === 'undock' ? BASE_CANNOT_UNDOCK : SILENT;
 }

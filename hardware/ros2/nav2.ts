@@ -198,6 +198,10 @@ export function metersBetween(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
+export function isApproach(drive: Drive): boolean {
+  return drive === 'dock' || drive === 'turn' || drive === 'to-staging-pose';
+}
+
 export function isCollision({ code }: Failure): boolean {
   return COLLISION_CODES.includes(code);
 }
