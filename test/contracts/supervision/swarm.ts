@@ -28,6 +28,8 @@ export interface SwarmOptions {
   readonly guard?: 'controller' | 'contact' | 'robots';
   readonly pads?: number;
   readonly waitUntilClear?: boolean;
+  /** How much time passes before the scenario begins. */
+  readonly startMs?: number;
   readonly openSecondWorld?: OpenWorld;
   readonly charging?: Partial<ChargingSettings>;
   /** r1 is on hold from its start. */
@@ -177,7 +179,7 @@ export class Swarm {
     }
     if (isHeld) this.order(this.r1, 'hold');
     this.sample();
-    await this.pass(START_MS);
+    await this.pass(this.options.startMs ?? START_MS);
   }
 
   async close(): Promise<void> {

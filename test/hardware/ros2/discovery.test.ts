@@ -36,12 +36,14 @@ test('a server that is discovered too late for the first goal raises no alarm', 
   expect(on.reports.filter(({ alarm }) => alarm !== null)).toEqual([]);
 });
 
-test.each([
-  ['crashed', undefined, 1],
-  ['crashed', 'forgets', 1],
-  ['inactive', undefined, 0],
-  ['inactive', 'forgets', 15],
-] as const)(
+test.each(
+  sample([
+    ['crashed', undefined, 1],
+    ['crashed', 'forgets', 1],
+    ['inactive', undefined, 0],
+    ['inactive', 'forgets', 15],
+  ]),
+)(
   'half an hour with Nav2 %s (plain client: %s) leaves at most %d threads in an old rosbridge',
   async (how, plainClient, threads) => {
     const on = await openStage({ ...MODELS['TurtleBot 4 on Humble'], plainClient });

@@ -104,7 +104,9 @@ describe.each(sample(setupsOf([...TURTLEBOTS, 'Jazzy', 'Humble'])))(
           expect(severitiesOf(swarm)).toContain('critical');
           expect([robot.where, swarm.r1.activeAtMs]).toEqual(['docked', 0]);
           robot.restartNav2();
-          await charges(swarm, swarm.r2, 6 * MINUTE_MS);
+          // An old rosbridge as a plain client may notice that only after half the outage again.
+          await swarm.until('r1 undocks', 4 * MINUTE_MS, () => robot.where !== 'docked');
+          await charges(swarm, swarm.r2, 4 * MINUTE_MS);
           expect(alarmsOf(swarm)).toEqual([]);
         });
       },

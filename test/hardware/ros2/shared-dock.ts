@@ -67,7 +67,10 @@ export function shareDock(
     };
   };
   const settings = { charging: TURTLEBOT_CHARGING, waitUntilClear: true, openSecondWorld: open };
-  return play({ ...settings, run: (swarm) => run(swarm, robots[0]!, robots[1]!) }, open);
+  return play(
+    { ...settings, startMs: 0, run: (swarm) => run(swarm, robots[0]!, robots[1]!) },
+    open,
+  );
 }
 
 export function metersFromDock({ position }: Nav2Robot): number {

@@ -184,7 +184,7 @@ test.concurrent('the two Nav2 robots of the manual share a factory dock without 
   });
 });
 
-/** The file of `roost init`, and a TurtleBot 4 for each of its robots. Only addresses are overridden. */
+/** The file of `roost init`, and a TurtleBot 4 with a discovery server for each of its robots. */
 async function withTurtleBots(
   play: (stage: Stage, robots: [TurtleBot4, TurtleBot4], addresses: string[]) => Promise<void>,
 ): Promise<void> {
@@ -194,8 +194,14 @@ async function withTurtleBots(
   rmSync(folder, { recursive: true });
   await withSwarm(yaml, async (stage) => {
     const robots: [TurtleBot4, TurtleBot4] = [
-      new TurtleBot4({ ...time, batteryPercent: 95, distro: 'humble', rosbridge: '2.0.8' }),
-      new TurtleBot4({ ...time, batteryPercent: 95 }),
+      new TurtleBot4({
+        ...time,
+        batteryPercent: 95,
+        distro: 'humble',
+        rosbridge: '2.0.8',
+        plainClient: 'remembers',
+      }),
+      new TurtleBot4({ ...time, batteryPercent: 95, plainClient: 'forgets' }),
     ];
     const addresses = [`telemetry.mqtt=${stage.broker.url}`];
     for (const [index, robot] of robots.entries()) {
@@ -217,7 +223,7 @@ async function withTurtleBots(
 /** The default lease and the robots' drives pass in real time. */
 const TURTLEBOT_STEP_MS = 180_000;
 
-test.concurrent('two TurtleBot 4s share a dock despite a failed docking and a restart of a base', {
+test.concurrent('two TurtleBot 4s share a dock despite a late Nav2, a failed docking and a restart of a base', {
   timeout: 3 * TURTLEBOT_STEP_MS,
 }, async () => {
   await withTurtleBots(async ({ start, file, broker }, [r1, r2], addresses) => {
@@ -237,10 +243,14 @@ test.concurrent('two TurtleBot 4s share a dock despite a failed docking and a re
     r2.batteryFields = { percentage: 0.35 };
     r2.failure = 1;
     start('pad', 'p1', ...addresses);
-    start('robot', 'r1', ...addresses);
+    r1.breakNav2('crashed');
+    const first = start('robot', 'r1', ...addresses);
     // No member can know that r1 is on the dock before r1 runs.
-    await reach('r1 begins to undock', () => r1.where !== 'docked');
+    await reach('r1 misses Nav2', () => first.log().includes('navigation-unavailable'));
     start('robot', 'r2', ...addresses);
+    await reach('the alarm becomes critical', () => first.log().includes('blocking-pad'));
+    expect([r1.where, r1.goals, r2.goals]).toEqual(['docked', [], []]);
+    r1.restartNav2();
     await reach('r2 is called', () => r2.goals.length > 0);
     expect(r1.where).toBe('away');
     await reach('r2 docks', () => r2.where === 'docked');
@@ -251,7 +261,7 @@ test.concurrent('two TurtleBot 4s share a dock despite a failed docking and a re
       expect(await roost([command, 'r2', '-c', file, ...set])).toMatchObject({ code: 0 });
     await reach('r1 enters the dock', () => r1.where === 'half');
     r1.stopBase();
-    await reach('r1 tries to get out', () => r1.goals.at(-1)!.action !== '/dock');
+    await reach('r1 reports that', () => first.log().includes('dock_status'));
     r1.startBase();
     await reach('r1 docks', () => r1.where === 'docked');
     expect([r1.rejections, r2.rejections]).toEqual([0, 0]);

@@ -143,12 +143,13 @@ class Ros2World implements World {
 
   carry(pad: PadIndex | null): void {
     this.target = pad ?? this.target;
-    this.robot.where = pad === null ? 'away' : 'docked';
+    this.robot.where = 'away';
     this.robot.yaw = 0;
     // The localization may not notice that the robot was carried.
     if (pad !== null && !this.options.situations.includes('names its pad'))
       this.robot.position = poseOf(pad);
     else this.robot.moveTo(pad === null ? AT_WORK : poseOf(pad));
+    if (pad !== null) this.robot.where = 'docked';
   }
 
   driveTo(pad: PadIndex): void {
