@@ -1,6 +1,12 @@
 /** What `roost init --board turtlebot4` writes and prints. */
 
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { RECOMMENDED_CHARGING } from '../../../src/roles/charging/index.ts';
+import { exampleDockPose, exampleWaitingPose } from '../../../tools/bench/record/example-poses.ts';
+import { flowText } from '../../../tools/members/append-entry.ts';
+import { onFile, quoted } from '../../terminal/shell.ts';
+import { exampleFile } from './example-file.ts';
 
 /** Off its dock, a TurtleBot 4 powers off at 12 %, and warns from 20 %. */
 export const TURTLEBOT_CHARGING = {
@@ -14,8 +20,18 @@ export const TURTLEBOT_CHARGING = {
 /** The base reverses and turns, the lidar restarts, and Nav2 drives a meter at 0.26 m/s at most. */
 const LEAVE_MS = 25_000;
 
-export const TURTLEBOT_NOTE = `# Replace the example poses with poses on your map, in meters and radians. To read one, put the
-# robot there and run: ros2 run tf2_ros tf2_echo map base_link
+export const ROSBRIDGE_UNIT = 'rosbridge.service';
+export const INSTALL_UNIT: readonly string[] = [
+  `sudo cp ${ROSBRIDGE_UNIT} /etc/systemd/system/`,
+  'sudo systemctl enable --now rosbridge',
+];
+const INSTALL_ROSBRIDGE = [
+  'sudo apt install ros-$ROS_DISTRO-rosbridge-server',
+  ...INSTALL_UNIT,
+].map((command) => `  ${command}`);
+
+export const TURTLEBOT_NOTE = `# Replace the example poses with poses on your map, in meters and radians. To record one, put the
+# robot there and run: roost bench r1 --record p1 (or --record waitingPose)
 #   dockPoses    the pose of the robot while it is docked
 #   waitingPose  where the robot goes after charging, out of the other robots' way
 # If the robot's topics have a namespace, add for example namespace: /r1.`;
@@ -23,7 +39,7 @@ export const TURTLEBOT_NOTE = `# Replace the example poses with poses on your ma
 export function turtlebotEntry(number: number, pads: number): string {
   const poses = Array.from(
     { length: pads },
-    (_, index) => `        p${index + 1}: { x: 0, y: ${2 * index}, yaw: 0 }`,
+    (_, index) => `        p${index + 1}: ${flowText(exampleDockPose(index))}`,
   );
   return `  - id: r${number}
     rank: ${number}
@@ -31,16 +47,47 @@ export function turtlebotEntry(number: number, pads: number): string {
       ros2: "ws://localhost:9090"
       dockPoses:
 ${poses.join('\n')}
-      waitingPose: { x: -2.5, y: ${-number}, yaw: 0 }
+      waitingPose: ${flowText(exampleWaitingPose(number - 1))}
       leaveMs: ${LEAVE_MS}`;
 }
 
+/** Names and contents. A unit that is already in the folder is kept. */
+export function turtlebotFiles(folder: string): [string, () => string][] {
+  if (existsSync(join(folder, ROSBRIDGE_UNIT))) return [];
+  return [[ROSBRIDGE_UNIT, () => readFileSync(exampleFile(ROSBRIDGE_UNIT), 'utf8')]];
+}
+
 /** `config` is the option that selects the swarm file. */
+function recordingSteps(config: string): string[] {
+  return [
+    'Start Nav2, set the initial pose, and dock the robot. Record the pose of each dock:',
+    `  roost bench r1 --record p1${config}`,
+    'Drive the robot to where it should wait. Record that pose, and test the docking:',
+    `  roost bench r1 --record waitingPose${config}`,
+    `  roost bench r1 --check${config}`,
+  ];
+}
+
+/** The poses are recorded before flashing, because a flashed robot would drive to the examples. */
+export function turtlebotHubSteps(swarmFile: string, ssh: string): string[] {
+  const address = ssh.replaceAll('%id', 'r1');
+  const login = quoted(/:\d+$/.test(address) ? `ssh://${address}` : address);
+  return [
+    `Copy ${join(dirname(swarmFile), ROSBRIDGE_UNIT)} to each robot, and install rosbridge there:`,
+    ...INSTALL_ROSBRIDGE,
+    'For one robot at a time, forward its rosbridge to this computer in a second terminal:',
+    `  ssh -N -L 9090:localhost:9090 ${login}`,
+    ...recordingSteps(onFile(swarmFile)),
+  ];
+}
+
 export function turtlebotSteps(config: string, hasController: boolean): string[] {
   return [
-    'Next, enter your poses and network addresses in the swarm file, and copy it and its key to each robot.',
-    'On each robot, start Nav2 and rosbridge, test the docking, and start Roost:',
-    `  roost bench r1 --check${config}`,
+    `Next, enter your network addresses in the swarm file, and copy it, its key and ${ROSBRIDGE_UNIT} to each robot.`,
+    'On each robot, install rosbridge:',
+    ...INSTALL_ROSBRIDGE,
+    ...recordingSteps(config),
+    'Start Roost:',
     `  roost robot r1${config}`,
     ...(hasController
       ? [

@@ -38,6 +38,7 @@ export const ASSETS: readonly string[] = [
   'examples/drive.py',
   'examples/motors.py',
   'examples/motors.ts',
+  'examples/rosbridge.service',
   'examples/rover.ts',
   'python/pyproject.toml',
   'python/src/roost_robot.py',
