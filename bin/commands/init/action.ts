@@ -34,7 +34,7 @@ import {
   swarmFileText,
 } from './new-swarm.ts';
 import { type OwnProgram, ownProgramOf, programFilesOf } from './own-program.ts';
-import { turtlebotSteps } from './turtlebot4.ts';
+import { turtlebotFiles, turtlebotSteps } from './turtlebot4.ts';
 
 interface Options extends Omit<NewSwarm, 'swarm' | 'broker' | 'access' | 'publicKey'> {
   readonly folder: string;
@@ -123,6 +123,9 @@ function newSwarm(
       ([name, text]): NewFile => [join(folder, 'boards', name), writeNew(text)],
     ),
     ...(own ? programFilesOf(own, folder) : []).map(
+      ([name, text]): NewFile => [join(folder, name), writeNew(text)],
+    ),
+    ...(options.board === 'turtlebot4' ? turtlebotFiles(folder) : []).map(
       ([name, text]): NewFile => [join(folder, name), writeNew(text)],
     ),
   ];

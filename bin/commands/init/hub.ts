@@ -7,6 +7,7 @@ import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
 import { secureUrl } from './add-broker.ts';
 import { boardIds, hasBoardFiles, type NewSwarm } from './new-swarm.ts';
 import { ownProgramOf } from './own-program.ts';
+import { turtlebotHubSteps } from './turtlebot4.ts';
 
 const TOPIC_BYTES = 12;
 
@@ -44,18 +45,17 @@ export function hubSteps(
   topic: string | null,
 ): string {
   const own = ownProgramOf(board);
+  const login = ssh ?? `${board === 'turtlebot4' ? 'ubuntu' : 'pi'}@%id.local`;
   const subscribe = topic === null ? '' : `subscribe to ${topic} in the ntfy app, and `;
   return withInvokedCommand(
     [
       'Back up this directory, because it holds the keys and passwords.',
       ...(own ? [`The robots are simulated until you add your code to ${own.motors}.`] : []),
       ...(hasBoardFiles(board) ? ["Describe each member's wiring in the boards directory."] : []),
-      ...(board === 'turtlebot4'
-        ? [`Enter your poses in ${swarmFile}, and start Nav2 and rosbridge on each robot.`]
-        : []),
+      ...(board === 'turtlebot4' ? turtlebotHubSteps(swarmFile, login) : []),
       `To get alarms on your phone, ${subscribe}remove the # before notify in ${swarmFile}.`,
       'Next, install Roost, the broker and the monitor on the boards:',
-      `  roost flash --all${ssh === undefined ? ' --ssh pi@%id.local' : ''}${onFile(swarmFile)}`,
+      `  roost flash --all${ssh === undefined ? ` --ssh ${login}` : ''}${onFile(swarmFile)}`,
       '',
     ].join('\n'),
   );

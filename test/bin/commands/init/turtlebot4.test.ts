@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { hubSteps } from '../../../../bin/commands/init/hub.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { warningsOf } from '../../../../tools/doctor/checked-swarm.ts';
 import { roost } from '../../run-roost.ts';
@@ -12,7 +13,7 @@ async function init(...options: string[]) {
   const outcome = await roost(['init', '--board', 'turtlebot4', '--robots', '2', ...options], {
     cwd,
   });
-  return { ...outcome, config: loadSwarm(join(cwd, 'swarm.yaml'), { env: {} }) };
+  return { ...outcome, cwd, config: loadSwarm(join(cwd, 'swarm.yaml'), { env: {} }) };
 }
 
 test('the file has a pose for each pad, and levels above the power-off at 12 %', async () => {
@@ -21,6 +22,22 @@ test('the file has a pose for each pad, and levels above the power-off at 12 %',
   expect(config.charging).toMatchObject({ emptyAt: 12, criticalBelow: 20 });
   expect(warningsOf(config)).toEqual([]);
   expect(stdout).toContain('roost pad p1');
+});
+
+test('init writes the rosbridge unit, and keeps an existing one', async () => {
+  const { cwd, stdout } = await init();
+  const unit = join(cwd, 'rosbridge.service');
+  expect(readFileSync(unit, 'utf8')).toContain('ROS_SUPER_CLIENT=True');
+  expect(stdout).toContain('sudo cp rosbridge.service');
+  for (const name of ['swarm.yaml', 'swarm.key', 'swarm.schema.json']) rmSync(join(cwd, name));
+  writeFileSync(unit, 'custom');
+  expect((await roost(['init', '--board', 'turtlebot4'], { cwd })).code).toBe(0);
+  expect(readFileSync(unit, 'utf8')).toBe('custom');
+});
+
+test('with a hub, the poses are recorded through a tunnel before flashing', () => {
+  const steps = hubSteps('swarm.yaml', { board: 'turtlebot4' }, null);
+  expect(steps).toMatch(/enable --now.*:9090 ubuntu@r1.local.*--record p1.*flash --all/s);
 });
 
 test('init and check recommend a controller if two robots guard the pad', async () => {
