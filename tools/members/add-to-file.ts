@@ -3,9 +3,6 @@
  * the original.
  */
 
-import { isUtf8 } from 'node:buffer';
-import { randomUUID } from 'node:crypto';
-import { accessSync, constants, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import {
   applySettings,
@@ -13,19 +10,18 @@ import {
   configError,
   isMapping,
   loadZones,
-  parseSource,
   readSource,
   readZones,
   type SwarmConfig,
   valueAt,
   withoutSecrets,
 } from '../../firmware/config/index.ts';
-import { ConfigError, commandFor } from '../../firmware/index.ts';
+import { commandFor } from '../../firmware/index.ts';
 import { checkStoredMembers, storedStates } from '../../firmware/member/index.ts';
 import { linksIn } from '../../firmware/radio/index.ts';
-import { writeAtomically } from '../../firmware/store/index.ts';
 import { allRobots, memberIds, NAME_PATTERN } from '../../src/protocol/index.ts';
 import { appendEntry, appendPair, flowText } from './append-entry.ts';
+import { BOM, loadEdited, parsed, readEditable, write } from './edit-file.ts';
 import { newUdpAddress } from './udp-address.ts';
 
 export interface Newcomer {
@@ -54,8 +50,6 @@ export interface AddedMember {
 }
 
 type Entry = Record<string, unknown>;
-
-const BOM = '\uFEFF';
 
 /** `set` only selects the zone. Throws ConfigError and leaves the file unchanged on any problem. */
 export function addToFile(path: string, set: readonly string[], newcomer: Newcomer): AddedMember {
@@ -212,16 +206,8 @@ function listPath(path: string, { zone }: SwarmConfig, key: string, zones: numbe
 }
 
 function editedText(path: string, list: readonly string[], entry: Entry): string {
-  const bytes = statSync(path).isFile() ? readFileSync(path) : null;
-  if (bytes === null || !isUtf8(bytes) || bytes.includes(0))
-    throw configError(
-      path,
-      'cannot edit the swarm file, because it is not a regular UTF-8 file',
-      'save it as UTF-8, then repeat this command',
-    );
-  const text = bytes.toString('utf8');
-  const mark = text.startsWith(BOM) ? BOM : '';
-  const edited = appendEntry(text.slice(mark.length), list, entry);
+  const { mark, text } = readEditable(path);
+  const edited = appendEntry(text, list, entry);
   const expected = readSource(path).value;
   (valueAt(expected, list) as unknown[]).push(entry);
   // An anchor on the list would carry the new entry to other places as well.
@@ -260,33 +246,6 @@ function withAddress(
   );
 }
 
-function parsed(text: string, path: string): Entry {
-  return parseSource(text.replace(/\r(?!\n)/g, '\n'), path).value;
-}
-
-/** Loads the text from a file next to the original, so that relative paths lead to the same files. */
-function loadEdited(
-  path: string,
-  { file }: SwarmConfig,
-  text: string,
-  id: string,
-): readonly SwarmConfig[] {
-  const draft = `${file}.${randomUUID().slice(0, 8)}.next`;
-  try {
-    writeFileSync(draft, text, { mode: 0o600 });
-    return loadZones(draft).map((zone) => ({ ...zone, file }));
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw unwritable(path, error);
-    const where = `${path} is unchanged, because it would be invalid with ${id}`;
-    throw new ConfigError(
-      path,
-      error.problems.map((problem) => ({ ...problem, where, line: null, column: null })),
-    );
-  } finally {
-    rmSync(draft, { force: true });
-  }
-}
-
 /** A copied plug would switch another pad's charger. */
 function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void {
   const board = boards.get(id)!;
@@ -300,21 +259,4 @@ function requireOwnPlug(path: string, { boards }: SwarmConfig, id: string): void
     `${id} would switch the same plug as ${other}`,
     `specify a different plug, for example: --board '${own}'`,
   );
-}
-
-function write(path: string, text: string): void {
-  try {
-    // Renaming would replace a read-only file.
-    accessSync(path, constants.W_OK);
-    writeAtomically(path, text);
-  } catch (error) {
-    throw unwritable(path, error);
-  }
-}
-
-function unwritable(path: string, error: unknown): unknown {
-  const { code } = error as NodeJS.ErrnoException;
-  if (code === undefined) return error;
-  const hint = 'check the permissions of the file and its directory, and the free disk space';
-  return configError(path, `cannot write the file (${code}), so it is unchanged`, hint);
 }

@@ -2,7 +2,7 @@
  * Adds a robot, a pad, an address or a setting to the text of a swarm file. The new entry is
  * inserted as text, so every other character stays as it is.
  */
-import { isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
+import { isAlias, isMap, isNode, isScalar, isSeq, parseDocument, stringify } from 'yaml';
 import type { Path } from '../../firmware/config/index.ts';
 
 /**
@@ -26,7 +26,10 @@ export function appendEntry(text: string, path: readonly string[], entry: object
 
 /** Appends `key: value` to the mapping at `path`. Returns null like `appendEntry`. */
 export function appendPair(text: string, path: Path, key: string, value: unknown): string | null {
-  const mapping = nodeAt(text, path);
+  return appendTo(text, nodeAt(text, path), key, value);
+}
+
+function appendTo(text: string, mapping: unknown, key: string, value: unknown): string | null {
   const last = isMap(mapping) ? mapping.items.at(-1) : undefined;
   if (!isMap(mapping) || !isNode(last?.key) || !last.key.range) return null;
   const pair = `${flowText(key)}: ${flowText(value)}`;
@@ -43,6 +46,34 @@ export function withSetting(text: string, key: string, value: unknown): string {
   if (!isNode(pair?.key)) return appendPair(text, [], key, value) ?? text;
   const { end } = endOf(text, pair.value);
   return `${text.slice(0, pair.key.range![1])}: ${flowText(value)}${text.slice(end)}`;
+}
+
+/**
+ * Sets numbers in the mapping at `path`, which is created if necessary. An alias leads to its anchor,
+ * so the change applies to everything that shares it. Returns null if the path cannot be edited.
+ */
+export function withNumbers<Key extends string>(
+  text: string,
+  path: Path,
+  numbers: Readonly<Record<Key, number>>,
+): string | null {
+  let edited: string | null = text;
+  for (const [key, value] of Object.entries<number>(numbers))
+    edited &&= withValue(edited, [...path, key], value);
+  return edited;
+}
+
+function withValue(text: string, path: Path, value: unknown): string | null {
+  const node = nodeAt(text, path, { followsAliases: true });
+  if (isScalar(node))
+    return text.slice(0, node.range![0]) + flowText(value) + text.slice(node.range![1]);
+  const [parent, key] = [path.slice(0, -1), String(path.at(-1))];
+  const mapping = nodeAt(text, parent, { followsAliases: true });
+  if (!isMap(mapping)) return parent.length > 0 ? withValue(text, parent, { [key]: value }) : null;
+  if (mapping.items.length > 0) return appendTo(text, mapping, key, value);
+  return (
+    text.slice(0, mapping.range![0]) + flowText({ [key]: value }) + text.slice(mapping.range![1])
+  );
 }
 
 /** The last item begins at the offset `start`, and ends with the node `last`. */
@@ -83,14 +114,16 @@ export function flowText(value: unknown): string {
   return isPlain ? value : JSON.stringify(value);
 }
 
-function nodeAt(text: string, path: Path): unknown {
+function nodeAt(text: string, path: Path, { followsAliases = false } = {}): unknown {
   // The parser does not take a lone CR for a line break. Replacing it keeps all offsets.
   const normalized = text.replace(/\r(?!\n)/g, '\n');
-  let node: unknown = parseDocument(normalized, { uniqueKeys: false }).contents;
+  const document = parseDocument(normalized, { uniqueKeys: false });
+  let node: unknown = document.contents;
   for (const part of path) {
     if (isSeq(node) && typeof part === 'number') node = node.items[part];
     else if (!isMap(node)) return null;
     else node = node.items.find(({ key }) => isScalar(key) && key.source === part)?.value;
+    if (followsAliases && isAlias(node)) node = node.resolve(document);
   }
   return node;
 }
