@@ -33,6 +33,7 @@ import { isTerminal } from '../../terminal/full-screen.ts';
 import { onFile } from '../../terminal/shell.ts';
 import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
+import { recordingTarget, recordPose } from './record.ts';
 import { benchRos2 } from './ros2.ts';
 import { adoptService, becomeServiceUser, pauseService } from './service.ts';
 
@@ -46,6 +47,8 @@ interface BenchOptions {
   readonly json?: boolean | undefined;
   /** Tests a robot's own program with every case that a swarm can produce. */
   readonly check?: boolean | undefined;
+  /** The pad or setting whose pose to record; true for the only pad. */
+  readonly record?: string | true | undefined;
 }
 
 /** Limits each cleanup step, so that an unresponsive board cannot block the exit. */
@@ -61,6 +64,12 @@ export async function run(given: BenchOptions): Promise<void> {
   const board = config.boards.get(id)!;
   const isProgram = role === 'robot' && ['program', 'socket', 'own'].includes(board.kind);
   const line = options.args.join(' ');
+  if (options.record !== undefined && (options.check || line !== ''))
+    throw new ExitError(
+      `--record cannot be combined with ${line || '--check'}; run them separately`,
+      EXIT.usage,
+    );
+  const target = options.record === undefined ? null : recordingTarget(config, id, options.record);
   if (isProgram && line !== '')
     throw new ExitError(
       `${id} uses its own robot program, which accepts commands only interactively; run ${commandFor('bench', id)}, then type ${line}`,
@@ -72,7 +81,7 @@ export async function run(given: BenchOptions): Promise<void> {
       `--check applies only to ROS 2 robots and robots with their own program; omit it for ${id}`,
       EXIT.usage,
     );
-  const wired = isProgram || checksRos2 ? null : requireWiredBoard(config, id);
+  const wired = isProgram || checksRos2 || target ? null : requireWiredBoard(config, id);
   if (line !== '') validateCommand(line, role);
   const isInstalled = service?.id === (config.anonymous && role === 'robot' ? IDENTICAL_ID : id);
   const resumeService = isInstalled ? await pauseService(service) : () => {};
@@ -81,12 +90,14 @@ export async function run(given: BenchOptions): Promise<void> {
     throw error instanceof IdentityTaken ? new ExitError(error.message, EXIT.config) : error;
   });
 
-  const interrupted = watchForExit(line === '' ? EXIT.done : EXIT.timeout);
+  const interrupted = watchForExit(line === '' && !target ? EXIT.done : EXIT.timeout);
   const closers: (() => unknown)[] = [resumeService, () => identity.release()];
   const work = async (): Promise<ExitCode> => {
     if (wired === null) {
-      const { set, check = false, json = false } = options;
+      const { set, check = false, json = false, yes: isSure = false } = options;
       const onEnd = (close: () => unknown) => void closers.push(close);
+      const isCopy = service !== null;
+      if (target) return await recordPose({ ...target, id, config, json, isSure, isCopy, onEnd });
       if (checksRos2) return await benchRos2({ id, config, json, onEnd });
       return await benchProgram({
         id,
@@ -185,7 +196,7 @@ function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {
   const file = shownPath(config.file);
   if (board.kind === 'ros2')
     throw new ExitError(
-      `${id} is a ROS 2 robot, which has no manual commands; run roost bench ${id} --check${onFile(file)}`,
+      `${id} is a ROS 2 robot, which has no manual commands; run roost bench ${id} --check${onFile(file)}, or use --record to record a pose`,
       EXIT.config,
     );
   if (board.kind !== 'virtual') {

@@ -12,9 +12,13 @@ For a robot with its own program, you type commands such as approach, leave and 
 the program's replies. With --check, the robot drives to the pad and back automatically, so
 clear its path first.
 
+For --record, drive the robot to the pose first. A TurtleBot 4 undocks and docks again.
+
 Examples:
   roost bench r2
   roost bench r2 --check
+  roost bench r2 --record p1
+  roost bench r2 --record waitingPose
   roost bench r2 calibrate 7.62
   roost bench p1 deadman --yes`;
 
@@ -32,6 +36,10 @@ export function addBenchCommand(program: Command): void {
     )
     .option('--json', 'print the readings as JSON every second, or once with the read command')
     .option('--check', "run automated checks on a ROS 2 robot or a robot's own program")
+    .option(
+      '--record [pad]',
+      "write the pose of a ROS 2 robot's dock, or its waitingPose, into the swarm file",
+    )
     .addHelpText('after', HELP)
     .action(async (id, args, options) => {
       await (await import('./action.ts')).run({ id, args, set: [], ...options });

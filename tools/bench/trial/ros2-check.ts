@@ -10,6 +10,8 @@ interface Trial {
   readonly body: Body;
   readonly pad: PadIndex;
   readonly clock: Clock;
+  /** Records the pad's pose. Null if Nav2's dock database has it. */
+  readonly recordCommand: string | null;
   sleep(ms: number): Promise<unknown>;
   say(text: string): void;
 }
@@ -36,13 +38,9 @@ const STEPS: readonly Step[] = [
     title: 'reports its battery and offers docking',
     async run(trial) {
       await until(trial, BATTERY_MS, ({ batteryPercent }) => batteryPercent !== null);
-      const { fault, alarm, batteryPercent } = await until(
-        trial,
-        DIAGNOSIS_MS,
-        (report) => report.alarm !== null,
-      );
+      const report = await until(trial, DIAGNOSIS_MS, (report) => report.alarm !== null);
       const noLevel = 'the battery state has no level: publish percentage, or charge and capacity';
-      return fault ?? alarm ?? (batteryPercent === null ? noLevel : null);
+      return problemOf(trial, report) ?? (report.batteryPercent === null ? noLevel : null);
     },
   },
   { title: 'starts clear of the pad', run: leave },
@@ -50,15 +48,12 @@ const STEPS: readonly Step[] = [
     title: 'docks',
     async run(trial) {
       trial.body.command({ do: 'approach', pad: trial.pad });
-      const { place, fault, alarm } = await until(
-        trial,
-        DRIVE_MS,
-        (report) => report.place !== 'approaching',
-      );
-      if (place === 'docked') return null;
+      const report = await until(trial, DRIVE_MS, ({ place }) => place !== 'approaching');
+      if (report.place === 'docked') return null;
       await leave(trial);
       return (
-        fault ?? alarm ?? 'the robot did not reach the dock: check its path and its localization'
+        problemOf(trial, report) ??
+        'the robot did not reach the dock: check its path and its localization'
       );
     },
   },
@@ -69,6 +64,7 @@ const STEPS: readonly Step[] = [
       const isPlausible = ({ charging, batteryPercent }: BodyReport): boolean =>
         charging !== false || (batteryPercent ?? 0) >= FULL_PERCENT;
       const report = await until(trial, BATTERY_MS, isPlausible);
+      if (report.isStranded) return problemOf(trial, report);
       if (isPlausible(report)) return report.fault;
       return "the robot is docked but not charging: check the contacts and the pad's power";
     },
@@ -102,6 +98,15 @@ export async function checkRos2Robot(trial: Trial): Promise<Verdict> {
   return { mistakes: [...problems], warnings: [], measuredLeaveMs };
 }
 
+function problemOf(
+  { recordCommand }: Trial,
+  { fault, alarm, alarmCode }: BodyReport,
+): string | null {
+  const mayBePose = alarmCode === 'docking-failed' || alarmCode === 'charging-off-dock';
+  if (fault !== null || !mayBePose || recordCommand === null) return fault ?? alarm;
+  return `${alarm}. If the dock's pose is missing or wrong, dock the robot and run ${recordCommand}`;
+}
+
 async function leave(trial: Trial): Promise<string | null> {
   trial.body.command({ do: 'leave' });
   const hasEnded = ({ place, alarmCode = 'docking-failed' }: BodyReport): boolean =>
@@ -112,7 +117,7 @@ async function leave(trial: Trial): Promise<string | null> {
     : (fault ?? alarm ?? 'the robot did not leave the pad: check its path');
 }
 
-/** Returns the first report that meets the condition or has a fault, or else the last one. */
+/** Returns the first report that meets the condition or shows that the robot cannot drive, or else the last one. */
 async function until(
   { body, clock, sleep }: Trial,
   withinMs: number,
@@ -121,7 +126,8 @@ async function until(
   const endMs = clock.nowMs() + withinMs;
   for (;;) {
     const report = body.report();
-    if (holds(report) || report.fault !== null || clock.nowMs() >= endMs) return report;
+    const isHalted = report.fault !== null || report.isStranded;
+    if (holds(report) || isHalted || clock.nowMs() >= endMs) return report;
     await sleep(POLL_MS);
   }
 }

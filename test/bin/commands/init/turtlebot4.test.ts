@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { hubSteps } from '../../../../bin/commands/init/hub.ts';
+import { turtlebotFiles } from '../../../../bin/commands/init/turtlebot4.ts';
 import { loadSwarm } from '../../../../firmware/config/load.ts';
 import { warningsOf } from '../../../../tools/doctor/checked-swarm.ts';
 import { roost } from '../../run-roost.ts';
@@ -29,10 +30,7 @@ test('init writes the rosbridge unit, and keeps an existing one', async () => {
   const unit = join(cwd, 'rosbridge.service');
   expect(readFileSync(unit, 'utf8')).toContain('ROS_SUPER_CLIENT=True');
   expect(stdout).toContain('sudo cp rosbridge.service');
-  for (const name of ['swarm.yaml', 'swarm.key', 'swarm.schema.json']) rmSync(join(cwd, name));
-  writeFileSync(unit, 'custom');
-  expect((await roost(['init', '--board', 'turtlebot4'], { cwd })).code).toBe(0);
-  expect(readFileSync(unit, 'utf8')).toBe('custom');
+  expect(turtlebotFiles(cwd)).toEqual([]);
 });
 
 test('with a hub, the poses are recorded through a tunnel before flashing', () => {

@@ -1,0 +1,142 @@
+/** `roost bench --record`: measures a pose of a ROS 2 robot, and writes it into the swarm file. */
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { usablePads } from '../../../firmware/body/index.ts';
+import { type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
+import { TCP_OPTIONS } from '../../../firmware/mqtt/index.ts';
+import type { Ros2Board } from '../../../hardware/ros2/board.ts';
+import { openWebSocket } from '../../../hardware/ros2/web-socket.ts';
+import { errorMessage } from '../../../src/runtime/format.ts';
+import {
+  type Measurement,
+  measureDock,
+  measureWaitingPose,
+  type Place,
+} from '../../../tools/bench/record/measure.ts';
+import { RecordingError, RobotLink } from '../../../tools/bench/record/robot-link.ts';
+import { type SavedPose, savePose, settingOf } from '../../../tools/bench/record/save-pose.ts';
+import { flowText } from '../../../tools/members/append-entry.ts';
+import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
+import { say } from '../../terminal/say.ts';
+import { openMemory, type Ros2Options } from './ros2.ts';
+
+interface Target {
+  readonly board: Ros2Board;
+  /** Null for the waiting pose. */
+  readonly pad: string | null;
+}
+
+interface Options extends Ros2Options, Target {
+  readonly isSure: boolean;
+  /** The swarm file is a flashed board's copy, which the next flash replaces. */
+  readonly isCopy: boolean;
+}
+
+const WAITING_POSE = 'waitingPose';
+/** `saved` is the byte that the member's body reads. */
+const PLACES = {
+  perhaps: { saved: 1, text: 'may be partly in the dock; put it on the dock' },
+  inside: { saved: 2, text: 'is on the dock' },
+  staging: { saved: 3, text: 'is in front of the dock, and not charging; put it on the dock' },
+} as const;
+
+/** `given` is the option's value, or true without one. Throws ExitError. */
+export function recordingTarget(config: SwarmConfig, id: string, given: string | true): Target {
+  const board = config.boards.get(id)!;
+  if (board.kind !== 'ros2')
+    throw new ExitError(`--record applies only to ROS 2 robots; omit it for ${id}`, EXIT.usage);
+  const pads = usablePads(config, id);
+  const pad = given === true && pads.length === 1 ? pads[0] : pads.find((one) => one === given);
+  if (pad === undefined && given !== WAITING_POSE) {
+    const what = given === true ? `${id} can use several pads` : `${id} has no pad '${given}'`;
+    throw new ExitError(
+      `${what}; use --record with one of: ${[...pads, WAITING_POSE].join(', ')}`,
+      EXIT.usage,
+    );
+  }
+  if (pad !== undefined && Object.hasOwn(board.docks, pad))
+    throw new ExitError(
+      `${id} takes the pose of ${pad} from Nav2's dock database; to record it, remove ${pad} from docks in ${shownPath(config.file)}`,
+      EXIT.config,
+    );
+  return { board, pad: pad ?? null };
+}
+
+export async function recordPose(options: Options): Promise<ExitCode> {
+  const { id, config, pad, json, isCopy } = options;
+  const setting = settingOf(pad).join('.');
+  const print = (text: string): void => void (json || process.stdout.write(`${text}\n`));
+  let measured: Measurement | undefined;
+  let saved: SavedPose = { robots: [], warnings: [] };
+  const mistakes: string[] = [];
+  try {
+    measured = await measure(options);
+    const pose = flowText(measured.pose);
+    print(pad === null ? `${WAITING_POSE}: ${pose}` : `dockPoses:\n  ${flowText(pad)}: ${pose}`);
+    if (isCopy) {
+      const warning = `the pose is not saved, because this board has only a copy of the swarm file; enter it under the board of ${id} in the original, and flash again`;
+      saved = { robots: [], warnings: [warning] };
+    } else {
+      saved = savePose(config, id, pad, measured.pose);
+      print(
+        `Saved for ${saved.robots.join(', ')} in ${shownPath(config.file)}. Update any copies of that file.`,
+      );
+    }
+    return EXIT.done;
+  } catch (error) {
+    mistakes.push(errorMessage(error));
+    throw error;
+  } finally {
+    const warnings = [...(measured?.warnings ?? []), ...saved.warnings];
+    const { pose = null, method = null } = measured ?? {};
+    const ok = mistakes.length === 0;
+    const result = {
+      schemaVersion: 1,
+      ok,
+      id,
+      setting,
+      pose,
+      method,
+      savedFor: saved.robots,
+      mistakes,
+      warnings,
+    };
+    if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
+    else for (const warning of warnings) say(`warning: ${warning}`);
+  }
+}
+
+async function measure(options: Options): Promise<Measurement> {
+  const { id, board, pad, isSure, onEnd } = options;
+  const { store } = openMemory(options);
+  const clock = monotonicClock();
+  const link = new RobotLink(board, {
+    clock,
+    sleep,
+    makeTimer: (fire) => clockTimer(clock, fire),
+    openSocket: (url, listener) => openWebSocket(url, listener, TCP_OPTIONS),
+  });
+  let place: Place | null = null;
+  onEnd(() => place !== null && say(`${id} ${PLACES[place].text}`));
+  onEnd(() => link.close());
+  const remember = async (now: Place): Promise<void> => {
+    place = now;
+    await store.save(Uint8Array.of(PLACES[now].saved));
+  };
+  const recording = { link, isSure, remember, say };
+  try {
+    if (pad === null)
+      return await measureWaitingPose({ ...recording, configured: board.waitingPose });
+    say(
+      `${id} may undock, turn and dock without waiting for other robots; press Ctrl-C to stop it`,
+    );
+    return await measureDock({ ...recording, configured: board.dockPoses?.[pad] });
+  } catch (error) {
+    if (!(error instanceof RecordingError)) throw error;
+    throw new ExitError(
+      `${id}: ${error.message}`,
+      link.lost === null ? EXIT.timeout : EXIT.unreachable,
+    );
+  }
+}
