@@ -32,7 +32,7 @@ const AT_DOCK_METERS = 0.5;
 const OFF_DOCK_METERS = 1;
 const FAR_METERS = 2;
 /** A base at its staging pose is nearer than `staged`, and sees a dock no further than `beam`. */
-const IN_FRONT_METERS = { staged: 0.75, beam: 1.5 } as const;
+const IN_FRONT_METERS = { staged: 0.75, beam: 1 } as const;
 /** The dock status arrives once per second, and a change needs a second message. */
 const CONFIRM_MS = 900;
 /** The dock status may lag this far behind the result of a goal. */
@@ -40,8 +40,15 @@ const STATUS_LAG_MS = 3000;
 /** A robot that does not use AMCL never reports a pose, and must not block its dock forever. */
 const POSE_WAIT_MS = 60_000;
 
+interface DockDistance {
+  readonly pad: string;
+  readonly meters: number;
+}
+
 export class Locator {
   position: Point | null = null;
+  /** Outlasts a connection, because AMCL may not be running to repeat it. */
+  private lastPosition: Point | null = null;
   /** The latest reading of the dock sensor; null without one. */
   contact: boolean | null = null;
   /** The base receives the beams of a dock. */
@@ -97,7 +104,7 @@ export class Locator {
   /** The pad in front of which the robot last was, if the pose matches exactly one. */
   get padInFront(): string | null {
     for (const limit of [IN_FRONT_METERS.staged, IN_FRONT_METERS.beam]) {
-      const near = this.docks.filter(({ meters }) => meters <= limit);
+      const near = this.docksFrom(this.lastPosition).filter(({ meters }) => meters <= limit);
       if (near.length === 1) return near[0]!.pad;
     }
     return null;
@@ -107,6 +114,7 @@ export class Locator {
   notePosition(position: Point | null): boolean {
     const before = this.position;
     this.position = position;
+    this.lastPosition = position;
     const hasMoved = before !== null && position !== null && metersBetween(before, position) > 0;
     this.sinceDocking.hasMoved ||= hasMoved;
     return hasMoved;
@@ -128,6 +136,11 @@ export class Locator {
     this.status ??= { value, fromMs: nowMs };
     if (this.status.value !== value) this.status = { value, fromMs: nowMs + CONFIRM_MS };
     if (nowMs >= this.status.fromMs) this.confirmed = value;
+  }
+
+  /** The base may have turned out of the beams since its last dock status. */
+  noteTurn(): void {
+    this.seesDock = false;
   }
 
   /** The robot is driving into a dock. */
@@ -170,9 +183,12 @@ export class Locator {
     return meters > OFF_DOCK_METERS && this.knowsEveryDock ? 'cable' : 'charging';
   }
 
+  private get docks(): DockDistance[] {
+    return this.docksFrom(this.position);
+  }
+
   /** The nearest first. Empty without a pose. */
-  private get docks(): { pad: string; meters: number }[] {
-    const { position } = this;
+  private docksFrom(position: Point | null): DockDistance[] {
     if (position === null) return [];
     return Object.entries(this.board.dockPoses ?? {})
       .map(([pad, pose]) => ({ pad, meters: metersBetween(position, pose) }))

@@ -180,6 +180,13 @@ export class Nav2Motion {
   command(command: BodyCommand['do']): void {
     if (this.linkFault !== null) return;
     this.lastCommand = command;
+    // These commands call off a departure that has not begun.
+    if (
+      (command === 'stop' || command === 'approach') &&
+      this.where === 'leaving' &&
+      this.staysDocked
+    )
+      this.arriveDocked();
     switch (command) {
       case 'approach':
         this.approach();
@@ -271,7 +278,8 @@ export class Nav2Motion {
   /** When `next` is due without new input. */
   get dueTimesMs(): (number | null)[] {
     const { isReady, servers } = this.robot();
-    const isLooking = this.wish === 'dock' && isReady && !servers.isChecking && this.mayApproach;
+    const isFree = this.goal === null && isReady && !servers.isChecking;
+    const isLooking = this.wish === 'dock' && isFree && this.mayApproach;
     const lookAtMs = isLooking ? (this.search?.dueAtMs ?? null) : null;
     return [this.goal?.answerByMs ?? null, this.goal?.probeAtMs ?? null, this.leaveAtMs, lookAtMs];
   }
@@ -290,7 +298,9 @@ export class Nav2Motion {
   private get padInReach(): string | null {
     const { servers, contact, seesDock, onlyPad, padInFront } = this.robot();
     if (servers.docking !== CREATE3 || !servers.canDock || contact !== false) return null;
-    if (!seesDock && this.zone !== 'staging') return null;
+    const isNear = this.zone === 'clear' ? padInFront !== null : this.zone !== 'unknown';
+    // A base that is still on a dock without power must stay aligned with it.
+    if (!seesDock && (!isNear || this.isUnmoved)) return null;
     // Docks look alike, and the robot may have been carried unless Roost has just driven it.
     return onlyPad ?? (this.where !== 'away' && this.hasMoved ? padInFront : null);
   }
@@ -312,8 +322,10 @@ export class Nav2Motion {
 
   /** Corrects the remembered position with what the robot reports. */
   private locate({ evidence, isChargeSteady, contact, isReady }: RobotState): void {
-    if (this.zone === 'unknown' && this.goal === null)
+    if (this.zone === 'unknown' && this.goal === null) {
       this.zone = FIRST_ZONES[evidence] ?? 'unknown';
+      this.isUnmoved = this.zone === 'inside' || this.zone === 'perhaps';
+    }
     const isOutside = this.zone === 'clear' || this.zone === 'staging';
     const isAtRest = this.goal === null && this.wish !== 'dock' && isReady;
     if (evidence === 'docked') {
@@ -501,7 +513,8 @@ export class Nav2Motion {
   private fail(drive: Drive, failure: Failure, nowMs: number): void {
     if (!isApproach(drive)) this.failToLeave(drive, failure, nowMs);
     else if (this.robot().contact) this.succeed('dock');
-    else if (drive === 'to-staging-pose' && this.isTargetInReach) this.beginSearch();
+    else if (drive === 'to-staging-pose' && failure.code === null && this.isTargetInReach)
+      this.beginSearch();
     else {
       this.dockingAlarm = failure.message;
       this.giveUpDocking(nowMs);

@@ -55,6 +55,8 @@ const NUDGE = { meters: 0.1, speed: 0.05 } as const;
 const QUARTER_TURN = { angle: Math.PI / 2, max_rotation_speed: 0.8 } as const;
 /** No behavior tree or dock plugin has this name. It appears in Nav2's log. */
 const TRIAL_NAME = 'roost-availability-check';
+/** Nav2 1.5 gives a running goal the pose of the trial, which must then fail instead of driving. */
+const OFF_THE_MAP = { x: 1e6, y: 1e6, yaw: 0 } as const;
 
 /** BackUp and DriveOnHeading use different codes for the same errors. */
 const COLLISION_CODES: readonly unknown[] = [714, 723];
@@ -84,7 +86,7 @@ export const BASE_CANNOT_UNDOCK =
 
 /** The actions that Roost may use on this robot, besides docking and undocking. */
 export function drivingActionsOf(board: Ros2Board): string[] {
-  return [straightAction(board).action, NAVIGATE_ACTION];
+  return [straightAction(board).action, NAVIGATE_ACTION, ROTATE.action];
 }
 
 /** The time after which Nav2 aborts an undocking. */
@@ -118,8 +120,8 @@ export function goalOf(
 }
 
 /** Nav2 aborts a goal with an unknown behavior tree, and does not let it replace a running one. */
-export function navigationTrial({ waitingPose = { x: 0, y: 0, yaw: 0 } }: Ros2Board): Goal {
-  const goal = navigateTo(waitingPose);
+export function navigationTrial(): Goal {
+  const goal = navigateTo(OFF_THE_MAP);
   return { ...goal, args: { ...goal.args, behavior_tree: `/${TRIAL_NAME}.xml` } };
 }
 

@@ -22,6 +22,7 @@ import {
   dockingStageOf,
   drivingActionsOf,
   goalOf,
+  isApproach,
   NAVIGATE_ACTION,
   outcomeOf,
   positionOf,
@@ -60,8 +61,8 @@ const RESUBSCRIBE_EVERY_MS = 15_000;
 const BATTERY_SILENT_MS = 90_000;
 /** Time for Nav2 to stop the robot when this process ends. */
 const STOP_MS = 1000;
-/** The saved byte is the index. Earlier releases read every value but 0 as "in a dock". */
-const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging'] as const;
+/** The saved byte is the index. Other readers take every value but 0 as "in a dock". */
+export const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging'] as const;
 const BATTERY_STATE = 'sensor_msgs/msg/BatteryState';
 /** The robot's pose on its map, from Nav2's localization. */
 const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceStamped' } as const;
@@ -302,6 +303,7 @@ class Ros2Body implements Body {
     if (outcome === 'done' && (usesInterface || drive === 'back-out'))
       this.locator.noteResult(drive === 'dock', nowMs);
     this.motion.ended(outcome, nowMs);
+    if (!('failure' in end) && isApproach(drive)) this.locator.noteTurn();
     this.update();
   }
 
@@ -462,6 +464,7 @@ class Ros2Body implements Body {
       this.motion.ended(goal, this.ports.clock.nowMs());
       return;
     }
+    if (drive === 'dock' && docking === CREATE3) this.locator.noteEntering();
     this.sent = { drive, docking, action: goal.action };
     this.bridge.send({ ...goal, action: this.named(goal.action) });
   }

@@ -18,16 +18,18 @@ import { ServerWatch } from './server-watch.ts';
 /** A base publishes its dock status every second. */
 const BASE_SILENT_MS = 15_000;
 /** A TurtleBot 4 stops its lidar on the dock, and Nav2 cannot become active without a scan. */
-const START_LIDAR = 'start_motor';
+const START_LIDAR = { service: 'start_motor', retryMs: 4000, repeatMs: 300_000 } as const;
 
 const NO_BASE =
   'the base has stopped publishing dock_status: check that it is running, or restart turtlebot4.service';
+const NO_POSES =
+  'the base finds its dock only from nearby: add dockPoses with roost bench --record, or start the docking server';
 const NO_NAVIGATION = {
   available: null,
   missing:
     'Nav2 is not running, so the robot stays where it is: start Nav2. If it is running, check namespace, and start rosbridge with ROS_SUPER_CLIENT=True',
   inactive:
-    'Nav2 is not active, so the robot stays where it is: set its initial pose, or restart Nav2. A docked TurtleBot 4 needs its lidar for that, which Roost starts if rosbridge has ROS_SUPER_CLIENT=True',
+    'Nav2 is not active, so the robot stays where it is: set its initial pose, or restart Nav2. A docked TurtleBot 4 needs its lidar for that, which Roost starts if rosbridge has ROS_SUPER_CLIENT=True and allows the service start_motor',
 } as const;
 
 export class Servers {
@@ -35,7 +37,8 @@ export class Servers {
   /** Null unless the robot has a base that docks. */
   private baseSilentAtMs: number | null = null;
   private mustReviewListing = false;
-  private hasStartedLidar = false;
+  /** From when a robot that needs its lidar asks for it again. */
+  private lidarAtMs = 0;
   private readonly navigation: ServerWatch;
   private readonly dockingServer: ServerWatch;
   private readonly board: Ros2Board;
@@ -49,7 +52,7 @@ export class Servers {
     const named = (goal: Goal): Goal => ({ ...goal, action: fullName(board, goal.action) });
     const navigator = {
       node: fullName(board, 'bt_navigator'),
-      trialGoal: () => named(navigationTrial(board)),
+      trialGoal: () => named(navigationTrial()),
     };
     const dockingServer = {
       node: fullName(board, 'docking_server'),
@@ -90,6 +93,8 @@ export class Servers {
   get outage(): Alarm | null {
     if (!this.canDock)
       return withCode('docking-unavailable', this.docking === CREATE3 ? NO_BASE : NO_INTERFACE);
+    if (this.docking === CREATE3 && !this.board.dockPoses)
+      return withCode('docking-unavailable', NO_POSES);
     if (!this.needsNavigation) return null;
     return withCode('navigation-unavailable', NO_NAVIGATION[this.navigation.status]);
   }
@@ -135,7 +140,6 @@ export class Servers {
   disconnect(): void {
     this.navigation.disconnect();
     this.dockingServer.disconnect();
-    this.hasStartedLidar = false;
   }
 
   /** `isInformed`: a base would have been heard by now. `contact` is its dock sensor. */
@@ -149,9 +153,17 @@ export class Servers {
     }
     if (!this.wantsServer) dockingServer.dismiss();
     for (const watch of [navigation, dockingServer]) watch.advance();
-    const needsLidar = navigation.status === 'inactive' && contact === true;
-    if (needsLidar && !this.hasStartedLidar)
-      bridge.call(fullName(board, START_LIDAR), {}, () => {});
-    this.hasStartedLidar = needsLidar;
+    if (navigation.status === 'inactive' && contact) this.startLidar();
+    else this.lidarAtMs = 0;
+  }
+
+  /** The lidar's node may start after Nav2, and the power saver may stop it again. */
+  private startLidar(): void {
+    const nowMs = this.clock.nowMs();
+    if (nowMs < this.lidarAtMs) return;
+    this.lidarAtMs = nowMs + START_LIDAR.retryMs;
+    this.bridge.call(fullName(this.board, START_LIDAR.service), {}, (answer) => {
+      if (typeof answer === 'object') this.lidarAtMs = nowMs + START_LIDAR.repeatMs;
+    });
   }
 }

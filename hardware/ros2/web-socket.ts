@@ -10,7 +10,7 @@ const HANDSHAKE_MS = 10_000;
 
 const CAUSES: Readonly<Record<string, string>> = {
   ECONNREFUSED:
-    'connection refused; start it with ros2 launch rosbridge_server, or correct the ros2 setting',
+    'connection refused; start it with the unit rosbridge.service (see docs/start/ros2.md), or correct the ros2 setting',
   ENOTFOUND: 'host not found; correct the ros2 setting',
   EHOSTUNREACH: 'host unreachable; check the network',
   ENETUNREACH: 'host unreachable; check the network',

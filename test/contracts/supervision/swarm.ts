@@ -145,7 +145,7 @@ export class Swarm {
     const guard = options.guard === 'robots' ? 'robots' : 'controller';
     this.options = options;
     const roster = rosterOf({ robots: 2, pads: options.pads ?? 1, guard });
-    const waits = options.waitUntilClear && { waitUntilClear: true };
+    const waits = options.waitUntilClear && { waitUntilClear: true as const };
     this.roster = { ...roster, pads: roster.pads.map((pad) => ({ ...pad, ...waits })) };
     const poweredUntilMs = guard === 'robots' ? Number.POSITIVE_INFINITY : 0;
     this.pads = this.roster.pads.map(() => ({ poweredUntilMs, hasContact: false }));

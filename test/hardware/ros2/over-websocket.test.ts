@@ -112,7 +112,7 @@ test('without rosbridge it says where it looked, and goes on looking', async () 
   const { port, reports, serve, open, until } = await stage();
   const body = await open();
   expect(body.report().fault?.replace(`${port}`, '<port>')).toMatchInlineSnapshot(
-    `"no connection to rosbridge at ws://127.0.0.1:<port>: connection refused; start it with ros2 launch rosbridge_server, or correct the ros2 setting"`,
+    `"no connection to rosbridge at ws://127.0.0.1:<port>: connection refused; start it with the unit rosbridge.service (see docs/start/ros2.md), or correct the ros2 setting"`,
   );
   await serve();
   await until('it is there', () => reports.at(-1)?.fault === null);

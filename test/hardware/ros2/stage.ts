@@ -11,6 +11,7 @@ import { Nav2Robot, type Nav2RobotOptions } from './nav2-robot.ts';
 import { TurtleBot4 } from './turtlebot4.ts';
 
 export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | 'makeTimer'>> {
+  readonly pads?: readonly string[];
   readonly usablePads?: readonly string[];
   readonly Robot?: typeof Nav2Robot;
   readonly board?: Partial<Ros2Board>;
@@ -66,7 +67,8 @@ export async function robotOnStage({
   prepare,
   after,
   isDiskStuck,
-  usablePads = ['p1', 'p2'],
+  pads = ['p1', 'p2'],
+  usablePads = pads,
   Robot = Nav2Robot,
   ...of
 }: StageOptions = {}): Promise<Stage> {
@@ -87,7 +89,7 @@ export async function robotOnStage({
       onReport: (report) => reports.push(report),
       onSpot: (spot) => spots.push(spot),
       onNotice: (text) => notices.push(text),
-      pads: ['p1', 'p2'],
+      pads,
       usablePads,
       memory: {
         remembered,

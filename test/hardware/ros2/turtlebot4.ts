@@ -23,6 +23,7 @@ export class TurtleBot4 extends Nav2Robot {
   /** Replaces `is_docked` in the dock status. */
   dockSignal: boolean | null = null;
   rejections = 0;
+  hasLidarNode = true;
   override batteryEveryMs = 10_000;
   private isBaseUp = true;
   /** The republisher uses the null handle of a goal that the base has rejected. */
@@ -70,7 +71,7 @@ export class TurtleBot4 extends Nav2Robot {
   }
 
   override serve(service: string): object | null | undefined {
-    if (service !== this.named('start_motor')) return super.serve(service);
+    if (service !== this.named('start_motor') || !this.hasLidarNode) return super.serve(service);
     this.isLidarStarted = true;
     return {};
   }
