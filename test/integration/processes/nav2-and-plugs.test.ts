@@ -1,6 +1,5 @@
 // The examples with somebody else's hardware (examples/*.yaml), as real processes beside doubles of the robot and the plug.
 
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +42,11 @@ async function withSwarm(yaml: string, play: (stage: Stage) => Promise<void>): P
   const file = join(folder, 'swarm.yaml');
   writeFileSync(file, yaml);
   writeNewKey(join(folder, 'swarm.key'));
-  expect(execFileSync(ROOST, ['check', '-c', file], { encoding: 'utf8' })).toContain('p1');
+  // A blocking call would stall the other tests' doubles, whose levels would then jump.
+  expect(await roost(['check', '-c', file])).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('p1'),
+  });
   const broker = await startMosquitto();
   const children: RunningProcess[] = [];
   await using cleanup = new AsyncDisposableStack();
