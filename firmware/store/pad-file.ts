@@ -1,11 +1,14 @@
 /**
- * The file ID.pad: one byte, 1 while the robot may be on a pad and 0 once it is clear. A file in
- * any other condition counts as 1, because a wrong 0 would let a second robot onto the pad.
+ * The file ID.pad: one byte, 1 while the robot may be on a pad and 0 once it is clear. A ROS 2
+ * robot also saves 2 and 3. A file in any other condition counts as 1, because a wrong 0 would let
+ * a second robot onto the pad.
  */
 
 import { lstatSync, statSync } from 'node:fs';
 import type { FileStore } from './file-store.ts';
 import { keepDamaged } from './unreadable.ts';
+
+const HIGHEST_VALUE = 3;
 
 /** The byte, or null if there is no file. Replaces an unusable file, and warns about it. */
 export function loadPadFile(store: FileStore, warn: (message: string) => void): Uint8Array | null {
@@ -30,7 +33,7 @@ function readPadFile(store: FileStore): Uint8Array | string {
     if (!found.isFile()) return 'is not a regular file';
     if (found.size === 0) return 'is empty';
     const bytes = found.size === 1 ? store.load() : null;
-    return bytes?.[0] === 0 || bytes?.[0] === 1 ? bytes : 'is damaged';
+    return bytes?.length === 1 && bytes[0]! <= HIGHEST_VALUE ? bytes : 'is damaged';
   } catch (error) {
     const { code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
     return `cannot be read (${code})`;

@@ -80,7 +80,7 @@ export class OwnRobot implements Body {
     this.lostReason = why;
     this.mustUndock = ports.mustUndock ?? false;
     this.undockMs = ports.leaveMs ?? ports.maxLeaveMs;
-    this.remembersPad = ports.memory.remembered?.[0] === 1;
+    this.remembersPad = Boolean(ports.memory.remembered?.[0]);
     this.tracker = new DockStateTracker(
       this.remembersPad,
       ports.crossingMs ?? CROSSING_MS,

@@ -6,6 +6,7 @@ import { type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { TCP_OPTIONS } from '../../../firmware/mqtt/index.ts';
 import type { Ros2Board } from '../../../hardware/ros2/board.ts';
+import { SAVED_ZONES } from '../../../hardware/ros2/ros2-body.ts';
 import { openWebSocket } from '../../../hardware/ros2/web-socket.ts';
 import { errorMessage } from '../../../src/runtime/format.ts';
 import {
@@ -34,11 +35,10 @@ interface Options extends Ros2Options, Target {
 }
 
 const WAITING_POSE = 'waitingPose';
-/** `saved` is the byte that the member's body reads. */
 const PLACES = {
-  perhaps: { saved: 1, text: 'may be partly in the dock; put it on the dock' },
-  inside: { saved: 2, text: 'is on the dock' },
-  staging: { saved: 3, text: 'is in front of the dock, and not charging; put it on the dock' },
+  perhaps: 'may be partly in the dock; put it on the dock',
+  inside: 'is on the dock',
+  staging: 'is in front of the dock, and not charging; put it on the dock',
 } as const;
 
 /** `given` is the option's value, or true without one. Throws ExitError. */
@@ -118,11 +118,11 @@ async function measure(options: Options): Promise<Measurement> {
     openSocket: (url, listener) => openWebSocket(url, listener, TCP_OPTIONS),
   });
   let place: Place | null = null;
-  onEnd(() => place !== null && say(`${id} ${PLACES[place].text}`));
+  onEnd(() => place !== null && say(`${id} ${PLACES[place]}`));
   onEnd(() => link.close());
   const remember = async (now: Place): Promise<void> => {
     place = now;
-    await store.save(Uint8Array.of(PLACES[now].saved));
+    await store.save(Uint8Array.of(SAVED_ZONES.indexOf(now)));
   };
   const recording = { link, isSure, remember, say };
   try {

@@ -28,7 +28,7 @@ test('a missing file is no record', async () => {
   expect(await load(() => {})).toMatchObject({ bytes: null, warnings: [] });
 });
 
-test.each([0, 1])('the byte %i is read as it is', async (byte) => {
+test.each([0, 1, 2, 3])('the byte %i is read as it is', async (byte) => {
   const loaded = await load((path) => writeFileSync(path, Uint8Array.of(byte)));
   expect(loaded).toMatchObject({ bytes: [byte], warnings: [] });
 });
