@@ -3,6 +3,7 @@
  * zod, so a member imports firmware/member/index.ts instead.
  */
 
+export { batteryPaths } from './battery-entry.ts';
 export { parseBoard, readBoardFile } from './board-file.ts';
 export { boardSchemaJson } from './board-schema.ts';
 export type { ChargingConfig } from './charging-config.ts';
@@ -60,6 +61,7 @@ export {
   linkHint,
   type Path,
   pathText,
+  startsWith,
   valueAt,
   withoutSecrets,
 } from './path.ts';
@@ -77,6 +79,7 @@ export { isSshTemplate, parseSshAddress, SSH_FORMS, sshAddressOf } from './ssh-e
 export type { StoredNumbering } from './stored-numbering.ts';
 export {
   asListed,
+  type BatterySetting,
   type BoardConfig,
   isWired,
   type LinkConfig,

@@ -8,6 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Roster } from '../../src/protocol/index.ts';
 import { withDockedLease } from '../../src/radio/timing.ts';
 import { udpWithIdenticalRobots } from '../radio/udp/file-rules.ts';
+import { resolveBatteries } from './battery-entry.ts';
 import { resolveBoard } from './board-entry.ts';
 import { readBoards, type SwarmBoards } from './boards.ts';
 import { ConfigError, type Problem, problemText } from './config-error.ts';
@@ -152,8 +153,10 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   ];
   const warnings = [...suspicious.map(problemText), ...now.warnings];
   warnings.push(...(numbers?.warnings ?? []));
+  const batteries = resolveBatteries(source, settings, locations.folder);
   return frozen({
     ...config,
+    ...(batteries.length > 0 && { batteries }),
     ...(!isDeepStrictEqual(roster, fileRoster) && { fileRoster }),
     ...(numbers?.known?.isGiven && { givenNumbers: numbers.known.members.length }),
     ...(warnings.length > 0 && { warnings }),

@@ -7,6 +7,7 @@ import * as z from 'zod';
 import { MAX_OVERTAKES, type Timing } from '../../src/protocol/index.ts';
 import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { SIGNED_NAMES } from '../telemetry/signed-commands.ts';
+import { batteryEntry } from './battery-entry.ts';
 import { boardEntry } from './board-entry.ts';
 import { brokerSchema } from './broker-entry.ts';
 import { chargingSchema, robotChargingSchema } from './charging-entry.ts';
@@ -57,6 +58,7 @@ export const robotSchema = z
     board: robotBoard,
     ssh: memberSshSchema,
     charging: robotChargingSchema,
+    battery: batteryEntry('this robot'),
     pads: z
       .array(name('The ID of a pad.', 'p1'))
       .min(1)
@@ -299,6 +301,7 @@ export const swarmSchema = z.strictObject({
       examples: [[{ id: 'way-1' }]],
     }),
   charging: chargingSchema,
+  battery: batteryEntry('the robots'),
   queue: z
     .strictObject({
       maxOvertakes: z

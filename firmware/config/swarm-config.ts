@@ -251,6 +251,8 @@ export interface SwarmConfig {
   /** One for each member, by its id. */
   readonly boards: ReadonlyMap<string, BoardConfig>;
   readonly charging: ChargingConfig;
+  /** Absent if the file describes no battery. */
+  readonly batteries?: readonly BatterySetting[];
   readonly queue: {
     /** L2: how often a request may be overtaken. */
     readonly maxOvertakes: number;
@@ -264,4 +266,15 @@ export interface SwarmConfig {
 /** The swarm as its file describes it, for commands that exchange no frames with its members. */
 export function asListed(config: SwarmConfig): SwarmConfig {
   return { ...config, roster: config.fileRoster ?? config.roster };
+}
+
+/** One `battery` of the swarm file, as written and not validated. */
+export interface BatterySetting {
+  /** Null for the setting of the whole zone. */
+  readonly robot: string | null;
+  readonly value: unknown;
+  /** The folder that a log's path is relative to. */
+  readonly folder: string;
+  /** Its location, for messages. */
+  readonly where: string;
 }

@@ -9,7 +9,14 @@
 import { basename, isAbsolute, posix, relative, resolve, sep } from 'node:path';
 import { Document, isAlias, isMap, isNode, isSeq, type Node, parseDocument } from 'yaml';
 import type { Path } from '../../firmware/config/index.ts';
-import { applySettings, readSettings, readSource } from '../../firmware/config/index.ts';
+import {
+  applySettings,
+  batteryPaths,
+  readSettings,
+  readSource,
+  startsWith,
+} from '../../firmware/config/index.ts';
+import { textWithoutBatteries, withoutBatteries } from './without-batteries.ts';
 
 interface BoardPath {
   /** As written in the swarm file. May contain `%id`. */
@@ -65,8 +72,8 @@ export interface Change {
 }
 
 /**
- * Returns the swarm file's text with some values replaced and everything else byte-identical.
- * `--set` overrides are also written in, and the sections that they touch lose their comments.
+ * Returns the swarm file's text with some values replaced, without `battery`, and otherwise
+ * byte-identical. `--set` overrides are also written in, and their sections lose their comments.
  */
 export function changedText(
   file: string,
@@ -100,10 +107,13 @@ export function newText(value: unknown, changes: readonly Change[]): string {
 }
 
 function textWith(file: string, set: readonly string[], removed: readonly Change[]): string {
-  const text = readSettings(file);
-  if (set.length + removed.length === 0) return text;
-  const { value } = readSource(file);
-  const settings = applySettings(value, set);
+  const { value: written } = readSource(file);
+  const text = textWithoutBatteries(readSettings(file), written);
+  const applied = applySettings(written, set);
+  const batteries = batteryPaths(written);
+  const settings = applied.filter(({ path }) => !batteries.some((one) => startsWith(path, one)));
+  if (settings.length + removed.length === 0) return text;
+  const value = withoutBatteries(written);
   const document = parseDocument(text);
   for (const part of new Set(settings.map(({ path }) => String(path[0]))))
     document.set(part, document.createNode(value[part], { aliasDuplicateObjects: false }));

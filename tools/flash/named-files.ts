@@ -18,6 +18,7 @@ import {
 import { brokerCredentials, MONITOR_USER, memberCredentials } from '../../firmware/mqtt/index.ts';
 import { TOKENS_FILE, tokensPath, usesHub } from '../broker/hub-settings.ts';
 import { BoardPaths, type Change, changedText, newText } from './board-paths.ts';
+import { withoutBatteries } from './without-batteries.ts';
 
 /** The board's file for a key that the administrator takes from the environment. */
 const KEY_FILE = 'swarm.key';
@@ -47,7 +48,7 @@ export interface NamedFiles {
   readonly text: string;
   /** How that text differs from the original. */
   readonly changes: readonly Change[];
-  /** The zone as the original swarm file has it. */
+  /** The zone as the original swarm file has it, without `battery`. */
   readonly value: Record<string, unknown>;
 }
 
@@ -63,7 +64,7 @@ export function namedFiles(
   { config: file, set, id, monitor, env = process.env }: NamedFilesRequest,
   { zone, config, keyText, into }: ZoneTarget,
 ): NamedFiles {
-  const { value } = zone;
+  const value = withoutBatteries(zone.value);
   const paths = new BoardPaths(dirname(config.file));
   const files: EtcFile[] = [];
   const changes: Change[] = [];

@@ -179,8 +179,12 @@ function entryFor(
     };
   }
   // A robot of the same kind has the same battery and fits the same pads.
-  const { charging, pads } = sibling;
-  const own = { ...(charging ? { charging } : {}), ...(pads ? { pads } : {}) };
+  const { charging, battery, pads } = sibling;
+  const own = {
+    ...(charging ? { charging } : {}),
+    ...(battery ? { battery } : {}),
+    ...(pads ? { pads } : {}),
+  };
   // Continue explicit ranks. A derived rank is a large number that says nothing to the reader.
   const ranks = written.flatMap((robot) => (typeof robot.rank === 'number' ? [robot.rank] : []));
   const next = rank ?? (ranks.length > 0 ? Math.max(...ranks) + 1 : undefined);

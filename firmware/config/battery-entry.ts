@@ -1,0 +1,46 @@
+/**
+ * The setting `battery`, which only forecasts use. They also validate it, so that no value and no
+ * missing log can keep a member from starting.
+ */
+
+import * as z from 'zod';
+import { locate, type Setting } from './finding.ts';
+import { type Path, startsWith, valueAt } from './path.ts';
+import type { Source } from './source.ts';
+import type { BatterySetting } from './swarm-config.ts';
+
+export function batteryEntry(whose: string) {
+  return z
+    .unknown()
+    .optional()
+    .meta({
+      description:
+        `The battery of ${whose}, for roost sim, plan and check: a preset, a CSV log or properties, ` +
+        'as for --battery. Members ignore it.',
+      examples: ['turtlebot4', 'rover', './log.csv', 'work=4h,charge=1h'],
+      anyOf: [{ type: 'string' }, { type: 'object' }],
+    });
+}
+
+/** Where one zone has the setting. The zone's own comes first. */
+export function batteryPaths(zone: unknown): Path[] {
+  const robots = valueAt(zone, ['robots']);
+  const own = Array.isArray(robots) ? robots.map((_, index) => ['robots', index, 'battery']) : [];
+  return [['battery'], ...own].filter((path) => valueAt(zone, path) !== undefined);
+}
+
+/** An empty value counts as absent, so `--set battery=` removes the setting. */
+export function resolveBatteries(
+  source: Source,
+  settings: readonly Setting[],
+  folder: string,
+): BatterySetting[] {
+  return batteryPaths(source.value).flatMap((path) => {
+    const value = valueAt(source.value, path);
+    if (value === null || value === '') return [];
+    const id = valueAt(source.value, [...path.slice(0, -1), 'id']);
+    const also = settings.map((one) => one.path).filter((other) => startsWith(other, path));
+    const { where } = locate([{ path, also, what: '', mend: '' }], source, settings)[0]!;
+    return [{ robot: id === undefined ? null : String(id), value, folder, where }];
+  });
+}

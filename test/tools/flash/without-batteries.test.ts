@@ -1,0 +1,79 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { writeNewKey } from '../../../firmware/config/index.ts';
+import { etcFilesOf, SWARM_FILE } from '../../../tools/flash/etc-files.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+
+const folder = scratchFolder();
+writeNewKey(join(folder, 'swarm.key'));
+
+const HEAD = `swarm:   lab # odd spacing
+key: {file: ./swarm.key}
+radio: { mqtt: "mqtt://hub" }
+pads: [{ id: p1, board: virtual }]
+`;
+
+function flashed(text: string, set: string[] = []) {
+  const config = join(folder, 'swarm.yaml');
+  writeFileSync(config, text);
+  const { files, digest, fixedDigest } = etcFilesOf({ config, set, id: 'r1', env: {} });
+  const copy = files.find(({ path }) => path === SWARM_FILE)!.content.toString();
+  return { copy, digest, fixedDigest };
+}
+
+/** Each «part» is optional, and @ is a value. */
+const LAYOUTS = [
+  `«battery: @ # measured\n»${HEAD}zone: main
+robots:
+  - { id: r1«, battery: @», board: virtual }
+  - { «battery: @, »id: r2, board: virtual }
+  - { id: r3, board: virtual«, battery: @» }
+  - «battery: @\n    »id: r4
+    board: virtual
+  - id: r5
+«    battery:\n      log: a.csv\n      cells: 3\n»    board: virtual
+  - id: r6
+    board: virtual
+«    battery:\n»`,
+  `${HEAD}zone: main\nrobots: [{ id: r1, board: virtual }]\nnotify: https://example.org/x\n«battery: @»`,
+  `${HEAD}zone: main\nrobots: [{ ids: r1..3, board: virtual«, battery: @» }]\n«battery: @»`,
+  `${HEAD}«battery: @\n»zones:
+  east: { robots: [{ id: r1, board: virtual }]«, battery: @» }
+  west:
+    pads: [{ id: p2, board: virtual }]
+    robots: [{ id: r2, board: virtual }, { id: r1, board: virtual, visitor: true«, battery: @» }]`,
+];
+const VALUES = ['turtlebot4', '"no such, log.csv"', '{ log: a.csv, cells: 3 }', '50', '[x]'];
+
+test.each(LAYOUTS)('a board gets the same files with any battery as with none (%#)', (layout) => {
+  const values = fc.infiniteStream(fc.option(fc.constantFrom(...VALUES)));
+  fc.assert(
+    fc.property(values, fc.constantFrom('\n', '\r\n'), (stream, newline) => {
+      const template = layout.replaceAll('\n', newline);
+      const text = template.replace(/«(.*?)»/gs, (_, part: string) => {
+        const { value } = stream.next();
+        return value === null ? '' : part.replace('@', value);
+      });
+      expect(flashed(text)).toEqual(flashed(template.replace(/«.*?»/gs, '')));
+    }),
+    { numRuns: 10, seed: 1 },
+  );
+});
+
+test('a battery from --set does not reach the board', () => {
+  const text = `${HEAD}zone: main\nrobots: [{ id: r1, board: virtual }]`;
+  expect(flashed(text, ['battery.rest=1', 'robots.r1.battery=rover'])).toEqual(flashed(text));
+  const robots = 'robots=[{ id: r1, board: virtual, battery: rover }]';
+  expect(flashed(text, [robots]).copy).not.toContain('battery');
+});
+
+test.each([
+  '[{ id: r1, <<: { board: virtual, battery: rover } }]',
+  '[{ id: r1, board: virtual, battery: &kind rover, name: *kind }]',
+])('a battery is removed from %s', (robots) => {
+  const { copy } = flashed(`${HEAD}zone: main\nrobots: ${robots}`);
+  expect(copy).toContain('board: virtual');
+  expect(copy).not.toMatch(/battery|\*kind/);
+});
