@@ -1,4 +1,4 @@
-/** The battery chemistries, and which of them fit the voltages in a board file. */
+/** The battery chemistries, their voltages, and which of them fit the voltages in a board file. */
 
 export const CHEMISTRY_NAMES = ['lithium-ion', 'lifepo4', 'nimh', 'lead-acid'] as const;
 export type ChemistryName = (typeof CHEMISTRY_NAMES)[number];
@@ -70,6 +70,46 @@ export const CHEMISTRIES: Readonly<Record<ChemistryName, Chemistry>> = {
     tolerance: 0.01,
     highest: 1.3,
     chargeEnd: { volts: 6.6, cRate: 0.03, holdMs: 900_000 },
+  },
+};
+
+/** A typical cell, for the simulator and for battery logs. All figures are assumptions. */
+export interface TypicalCell {
+  /** The resting voltage, by level. */
+  readonly millivolts: readonly (readonly [percent: number, millivolts: number])[];
+  /** The usual numbers of cells in series. */
+  readonly counts: readonly number[];
+  /** The voltage under a moderate load, at each of `WORKING_LEVELS`. */
+  readonly working: readonly number[];
+  /** The voltage on the charger at the end of a charge. */
+  readonly charged: number;
+  /** Where a linear gauge usually shows 0 and 100 %. */
+  readonly formula: Range;
+}
+
+export const WORKING_LEVELS = [0, 10, 25, 50, 75, 90, 100];
+
+// biome-ignore format: one curve per line is easier to compare.
+export const TYPICAL_CELLS: Readonly<Record<ChemistryName, TypicalCell>> = {
+  'lithium-ion': {
+    millivolts: [[0, 3300], [5, 3550], [15, 3690], [40, 3790], [60, 3890], [80, 4030], [100, 4200]],
+    working: [3.2, 3.42, 3.56, 3.7, 3.9, 4.02, 4.12], charged: 4.2, formula: [3.2, 4.15],
+    counts: [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 13, 14, 16, 20],
+  },
+  lifepo4: {
+    millivolts: [[0, 2800], [8, 3150], [20, 3240], [40, 3285], [70, 3315], [90, 3340], [100, 3400]],
+    working: [2.8, 3.1, 3.19, 3.24, 3.27, 3.29, 3.33], charged: 3.6, formula: [3, 3.35],
+    counts: [1, 2, 4, 8, 12, 15, 16],
+  },
+  'lead-acid': {
+    millivolts: [[0, 1930], [100, 2130]],
+    working: [1.8, 1.89, 1.95, 2.01, 2.06, 2.09, 2.11], charged: 2.4, formula: [1.833, 2.133],
+    counts: [3, 6, 12, 18, 24],
+  },
+  nimh: {
+    millivolts: [[0, 1000], [5, 1150], [15, 1210], [50, 1260], [80, 1300], [93, 1345], [100, 1400]],
+    working: [1.05, 1.13, 1.18, 1.21, 1.25, 1.3, 1.38], charged: 1.5, formula: [1.05, 1.35],
+    counts: [1, 4, 5, 6, 7, 8, 10, 12, 20],
   },
 };
 

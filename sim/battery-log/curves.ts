@@ -1,7 +1,9 @@
 /** Makes the curves that the simulator plays, which are compact and run over all levels. */
+
+import { WORKING_LEVELS } from '../../hardware/board/chemistry.ts';
 import type { RecordedSample } from '../world/battery-recording.ts';
 import { depthOf, type LeveledPart } from './levels.ts';
-import { LEVELS, type Scale } from './pack.ts';
+import type { Scale } from './pack.ts';
 import { interpolate, withoutPeaks } from './series.ts';
 import { DIRECTION } from './split.ts';
 
@@ -23,14 +25,16 @@ export function curveOf(part: LeveledPart, { working, percentOf }: Scale): Recor
     (interpolate(shares, seconds, to) - interpolate(shares, seconds, from)) /
     (to - from) /
     depthOf(part);
-  const typical = (level: number) => percentOf(interpolate(LEVELS, working, level));
+  const typical = (level: number) => percentOf(interpolate(WORKING_LEVELS, working, level));
   const beyond = ([second, end, reading]: RecordedSample, side: number, pace: number) =>
-    (kind === 'charge' ? LEVELS : LEVELS.toReversed()).flatMap((level): RecordedSample[] => {
-      const points = DIRECTION[kind] * (level - end);
-      return side * points > 0
-        ? [[second + points * pace, level, reading + typical(level) - typical(end)]]
-        : [];
-    });
+    (kind === 'charge' ? WORKING_LEVELS : WORKING_LEVELS.toReversed()).flatMap(
+      (level): RecordedSample[] => {
+        const points = DIRECTION[kind] * (level - end);
+        return side * points > 0
+          ? [[second + points * pace, level, reading + typical(level) - typical(end)]]
+          : [];
+      },
+    );
   // A charge slows down toward its end.
   const [early, late] =
     kind === 'charge' ? [paceOver(0, 0.5), paceOver(0.9, 1)] : [paceOver(0, 1), paceOver(0, 1)];

@@ -1,6 +1,8 @@
 /** Estimates the true levels between which each charge and discharge of a log ran. */
+
+import { WORKING_LEVELS } from '../../hardware/board/chemistry.ts';
 import type { PartKind } from './log.ts';
-import { LEVELS, type Scale } from './pack.ts';
+import type { Scale } from './pack.ts';
 import { gaugeProgress, type Progress, voltageProgress } from './progress.ts';
 import { differences, highest, indexAt, interpolate, lowest, median, quantile } from './series.ts';
 import { DIRECTION, type Part } from './split.ts';
@@ -49,7 +51,7 @@ export function gaugeLevels(parts: readonly Part[]): LeveledPart[] {
 /** A charger distorts the voltage, so a charge takes its levels from the discharges around it. */
 export function voltageLevels(parts: readonly Part[], { working, lift }: Scale): LeveledPart[] {
   const all = parts.map(withoutRecovery).map(voltageProgress);
-  const typical = (reading: number) => interpolate(working, LEVELS, reading);
+  const typical = (reading: number) => interpolate(working, WORKING_LEVELS, reading);
   const ends = all.map(endReadings);
   const top = typical(
     highest(ends.flatMap(([first], at) => (all[at]!.kind === 'discharge' && first) || [])),

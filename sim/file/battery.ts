@@ -1,14 +1,16 @@
 /** The settings of a scenario file that describe batteries and chargers. */
 
 import * as z from 'zod';
+import { CHEMISTRY_NAMES } from '../../hardware/board/chemistry.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import * as fields from '../scenario/fields.ts';
 import {
   BATTERY_PRESETS,
   type Battery,
   CHARGERS,
-  CHEMISTRY_NAMES,
   cellOf,
+  chemistryKey,
+  chemistryName,
   DEFAULT_STEP,
   GAUGES,
 } from '../world/battery-kinds.ts';
@@ -73,11 +75,15 @@ const recordingSchema = z.strictObject({
 
 /** The voltages must fit the chemistry, so a battery that has them cannot inherit it. */
 function checkVolts(
-  file: Battery & { preset?: string | undefined },
+  file: Omit<Battery, 'chemistry'> & {
+    preset?: string | undefined;
+    chemistry?: Battery['chemistry'] | 'lithium-ion';
+  },
   context: z.RefinementCtx,
 ): void {
   const battery = { ...BATTERY_PRESETS[file.preset ?? ''], ...file };
-  const { chemistry, chargerVolts, emptyVolts, fullVolts } = battery;
+  const { chargerVolts, emptyVolts, fullVolts } = battery;
+  const chemistry = battery.chemistry && chemistryKey(battery.chemistry);
   const reject = (key: string, message: string): void =>
     context.addIssue({ code: 'custom', path: [key], message });
   const key = (['emptyVolts', 'fullVolts', 'chargerVolts'] as const).find((one) => one in file);
@@ -88,7 +94,7 @@ function checkVolts(
   else if (ends[0] >= ends[1])
     reject(key, `set emptyVolts (${ends[0] / 1000}) below fullVolts (${ends[1] / 1000})`);
   else if (chargerVolts !== undefined && chargerVolts < halfVolts)
-    reject('chargerVolts', `use at least ${halfVolts} for ${chemistry}`);
+    reject('chargerVolts', `use at least ${halfVolts} for ${chemistryName(chemistry)}`);
 }
 
 export const batterySchema = described(
@@ -100,9 +106,9 @@ export const batterySchema = described(
         'turtlebot4',
       ),
       chemistry: described(
-        z.enum(CHEMISTRY_NAMES),
-        'Determines the taper and the voltage curve. Default: ideal, which has no taper.',
-        'li-ion',
+        z.enum(['ideal', ...CHEMISTRY_NAMES, 'li-ion']),
+        'Determines the taper and the voltage curve. Default: ideal, which has no taper. li-ion means lithium-ion.',
+        'lithium-ion',
       ),
       work: span('The working time on a full battery. It overrides bodies.work.', '3h'),
       charge: span(
@@ -163,7 +169,7 @@ export const batterySchema = described(
     })
     .superRefine(checkVolts),
   'A realistic battery. By default, batteries charge at a constant rate and have an exact gauge.',
-  { chemistry: 'li-ion', gauge: 'voltage' },
+  { chemistry: 'lithium-ion', gauge: 'voltage' },
 );
 
 export const chargerSettings = {
@@ -179,10 +185,11 @@ export const chargerSettings = {
 };
 
 export function batteryIn(file: NonNullable<z.output<typeof batterySchema>>): Battery {
-  const { preset, work, charge, ...others } = file;
+  const { preset, chemistry, work, charge, ...others } = file;
   return {
     ...(preset !== undefined && BATTERY_PRESETS[preset]),
     ...(file.recording && recordedBattery(file.recording)),
+    ...(chemistry && { chemistry: chemistryKey(chemistry) }),
     ...others,
     ...(work !== undefined && { workMs: parseTime(work)! }),
     ...(charge !== undefined && { chargeMs: parseTime(charge)! }),

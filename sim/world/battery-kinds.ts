@@ -1,4 +1,5 @@
 /** The batteries, gauges and chargers that can be simulated (docs/inside/simulator.md). */
+import { TYPICAL_CELLS } from '../../hardware/board/chemistry.ts';
 import { type BatteryRecording, meanMs, recordedBattery } from './battery-recording.ts';
 
 const MINUTE_MS = 60_000;
@@ -18,13 +19,23 @@ export interface Chemistry {
 // biome-ignore format: one curve per line is easier to compare.
 export const CHEMISTRIES = {
   ideal: { tapersFrom: 100, liftMillivolts: 60, surgeMillivolts: 0, millivolts: [[0, 3300], [100, 4200]] },
-  'li-ion': { tapersFrom: 75, liftMillivolts: 70, surgeMillivolts: 0, millivolts: [[0, 3300], [5, 3550], [15, 3690], [40, 3790], [60, 3890], [80, 4030], [100, 4200]] },
-  lifepo4: { tapersFrom: 92, liftMillivolts: 30, surgeMillivolts: 190, millivolts: [[0, 2800], [8, 3150], [20, 3240], [40, 3285], [70, 3315], [90, 3340], [100, 3400]] },
-  'lead-acid': { tapersFrom: 65, liftMillivolts: 55, surgeMillivolts: 260, millivolts: [[0, 1930], [100, 2130]] },
-  nimh: { tapersFrom: 95, liftMillivolts: 60, surgeMillivolts: 50, millivolts: [[0, 1000], [5, 1150], [15, 1210], [50, 1260], [80, 1300], [93, 1345], [100, 1400]] },
+  'li-ion': { tapersFrom: 75, liftMillivolts: 70, surgeMillivolts: 0, millivolts: TYPICAL_CELLS['lithium-ion'].millivolts },
+  lifepo4: { tapersFrom: 92, liftMillivolts: 30, surgeMillivolts: 190, millivolts: TYPICAL_CELLS.lifepo4.millivolts },
+  'lead-acid': { tapersFrom: 65, liftMillivolts: 55, surgeMillivolts: 260, millivolts: TYPICAL_CELLS['lead-acid'].millivolts },
+  nimh: { tapersFrom: 95, liftMillivolts: 60, surgeMillivolts: 50, millivolts: TYPICAL_CELLS.nimh.millivolts },
 } as const satisfies Record<string, Chemistry>;
 
-export const CHEMISTRY_NAMES = Object.keys(CHEMISTRIES) as (keyof typeof CHEMISTRIES)[];
+/** Users read and write `lithium-ion`. Its key stays `li-ion`, which released files and JSON have. */
+export function chemistryName(key: string): string {
+  return key === 'li-ion' ? 'lithium-ion' : key;
+}
+
+export function chemistryKey(
+  name: keyof typeof CHEMISTRIES | 'lithium-ion',
+): keyof typeof CHEMISTRIES {
+  return name === 'lithium-ion' ? 'li-ion' : name;
+}
+
 export const GAUGES = ['smooth', 'stepped', 'voltage', 'noisy', 'intermittent'] as const;
 export const CHARGERS = ['steady', 'slowing', 'pausing'] as const;
 
@@ -120,7 +131,7 @@ export function cellOf(battery: Battery): Cell {
     lift: given(battery.liftVolts, lift),
     sag: given(battery.sagVolts, SAG_SHARE * lift),
     limit: limit - (restingAt(100) - restingAt(fullAt)),
-    ends: [given(battery.emptyVolts, curve[0][1]), given(battery.fullVolts, curve.at(-1)![1])],
+    ends: [given(battery.emptyVolts, curve[0]![1]), given(battery.fullVolts, curve.at(-1)![1])],
     restingAt,
     surgeAt: (percent) => surge * (percent / fullAt) ** 3,
   };

@@ -163,7 +163,7 @@ test.each(
 });
 
 test.each([
-  ['li-ion', 2, (level: number) => 6.8 + 1.45 * level],
+  ['lithium-ion', 2, (level: number) => 6.8 + 1.45 * level],
   ['lead-acid', 6, (level: number) => 11 + 1.65 * level ** 0.7],
   ['lifepo4', 4, (level: number) => 12.7 + 0.55 * level - 1.8 * Math.exp(-20 * level)],
   ['nimh', 8, (level: number) => 8.5 + 1.5 * level ** 0.4 + level ** 8],

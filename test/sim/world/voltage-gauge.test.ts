@@ -98,7 +98,7 @@ test('a scenario file keeps the voltages', () => {
 test.each([
   ['emptyVolts: 3.2', 'also specify the chemistry'],
   ['chemistry: nimh, emptyVolts: 3.2', 'set emptyVolts (3.2) below fullVolts (1.4)'],
-  ['preset: rover, chargerVolts: 2.4', 'use at least 3.84 for li-ion'],
+  ['preset: rover, chargerVolts: 2.4', 'use at least 3.84 for lithium-ion'],
   ['chemistry: li-ion, fullVolts: 12.6', 'battery.fullVolts'],
 ])('a scenario file rejects a battery with %s', (keys, message) => {
   expect(() => parseScenario(`battery: { ${keys} }`, 'a.yaml')).toThrow(message);
