@@ -1,10 +1,14 @@
 /** Capacity planning for a mixed fleet, whose robots have their own levels and fit only some pads. */
 import { MAX_PADS, MAX_ROBOTS, type PadIndex } from '../../src/protocol/index.ts';
 import type { ChargingSettings } from '../../src/roles/charging/index.ts';
+import { USUAL_PACE } from '../../src/roles/index.ts';
+import { taperFactor } from '../world/battery-kinds.ts';
 import { type Choice, type DutyProfile, type Plan, planOf, reserveMs } from './plan.ts';
 
 export interface PlannedRobot extends ChargingSettings {
   readonly id: string;
+  /** Every robot has it if the fleet's batteries differ. */
+  readonly duty?: Pick<DutyProfile, 'batteryMs' | 'chargeMs' | 'battery'>;
 }
 
 export interface PlannedPad {
@@ -33,10 +37,10 @@ interface Group {
 /** `shared` gives the batteries, the drive and the schedule. Each robot must fit some pad. */
 export function fleetPlanOf(fleet: Group, shared: DutyProfile): FleetPlan {
   const groups = groupsOf(fleet).map(({ robots, pads }): GroupPlan => {
-    const reckonedWith = withMeanLevels(shared, robots);
+    const reckonedWith = withMeanLevels(withMeanBattery(shared, robots), robots);
     return {
       ...planOf(robots.length, pads.length, reckonedWith),
-      isInReach: shared.wayMs < reserveMs(withLowestRequest(shared, robots)),
+      isInReach: shared.wayMs < reserveMs(weakestFirst(shared, robots)[0]!),
       robotIds: robots.map(({ id }) => id),
       padIds: pads.map(({ id }) => id),
       reckonedWith,
@@ -63,15 +67,34 @@ export function fleetPlanOf(fleet: Group, shared: DutyProfile): FleetPlan {
   };
 }
 
-/** The profile of the robot that has the least charge left for the drive. */
-export function withLowestRequest(
-  profile: DutyProfile,
-  robots: readonly ChargingSettings[],
-): DutyProfile {
-  const { requestBelow, chargeTo } = robots.reduce((a, b) =>
-    b.requestBelow < a.requestBelow ? b : a,
-  );
-  return { ...profile, requestBelow, chargeTo };
+/** Each robot's profile, beginning with the one that has the least time left for the drive. */
+export function weakestFirst(shared: DutyProfile, robots: readonly PlannedRobot[]): DutyProfile[] {
+  return robots
+    .map(({ requestBelow, chargeTo, duty }) => ({ ...shared, ...duty, requestBelow, chargeTo }))
+    .sort((a, b) => reserveMs(a) - reserveMs(b));
+}
+
+/**
+ * One battery that loads the pads as the robots' different ones do. Each counts as often as it is
+ * charged, and its taper becomes part of the charging time.
+ */
+export function withMeanBattery(shared: DutyProfile, robots: readonly PlannedRobot[]): DutyProfile {
+  const cycles = robots.flatMap(({ duty, requestBelow, chargeTo }) => {
+    if (!duty) return [];
+    const chargeMs = duty.chargeMs * taperFactor(duty.battery ?? {}, requestBelow, chargeTo);
+    const rest = duty.battery?.rest ?? USUAL_PACE.restShare;
+    return [{ batteryMs: duty.batteryMs, chargeMs, rest, rate: 1 / (duty.batteryMs + chargeMs) }];
+  });
+  if (cycles.length === 0) return shared;
+  const total = cycles.reduce((sum, { rate }) => sum + rate, 0);
+  const mean = (key: 'batteryMs' | 'chargeMs' | 'rest'): number =>
+    cycles.reduce((sum, cycle) => sum + cycle.rate * cycle[key], 0) / total;
+  return {
+    ...shared,
+    batteryMs: mean('batteryMs'),
+    chargeMs: mean('chargeMs'),
+    battery: { ...shared.battery, rest: mean('rest') },
+  };
 }
 
 /**

@@ -4,8 +4,8 @@ import { USUAL_PACE } from '../../src/roles/index.ts';
 import { plural } from '../../src/runtime/format.ts';
 import { columns } from '../compare/columns.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
-import { type Battery, CHEMISTRIES, DEFAULT_STEP } from '../world/battery-kinds.ts';
-import type { FleetPlan } from './fleet-plan.ts';
+import { type Battery, CHEMISTRIES, chemistryName, DEFAULT_STEP } from '../world/battery-kinds.ts';
+import type { FleetPlan, PlannedRobot } from './fleet-plan.ts';
 import {
   type Choice,
   type DutyProfile,
@@ -25,6 +25,18 @@ export function fleetPlanText(plan: FleetPlan): string {
       (group) => `${group.padIds.join(', ')} for ${group.robotIds.join(', ')}:\n${planText(group)}`,
     ),
   ].join('\n\n');
+}
+
+/** One clause for each group of pads that is too small, with the number that it needs. */
+export function shortageTexts({ groups, pads }: FleetPlan): string[] {
+  return groups
+    .filter(({ isEnough }) => !isEnough)
+    .map((group) => {
+      const { padIds, robotIds, fewestPads, mostRobots } = group;
+      const which = group.pads === pads ? '' : ` (${padIds.join(', ')} for ${robotIds.join(', ')})`;
+      const fix = fewestPads === null ? 'several zones' : plural(fewestPads, 'pad');
+      return `${verdictText(group)}${which}: use ${fix}, or at most ${plural(mostRobots, 'robot')}`;
+    });
 }
 
 function verdictText({ robots, pads, isEnough }: Plan): string {
@@ -49,6 +61,9 @@ function planText(plan: Plan): string {
         ]),
     `${verdict}. ${busy}.`,
     `${waits}.`,
+    ...(!isEnough && plan.waitShare <= MAX_WAIT_SHARE
+      ? ['The waits will grow beyond this estimate, because waiting robots also use charge.']
+      : []),
     ...(isEnough ? [] : [fixText(robots, fewestPads)]),
     `${plural(pads, 'pad')} can serve up to ${plural(mostRobots, 'robot')}${moreText(mostRobots - robots)}.`,
     ...(plan.windows ?? []).map(windowText),
@@ -134,7 +149,7 @@ export function batteryText(battery: Battery, restShare = USUAL_PACE.restShare):
     sensor,
     charger = 'steady',
   } = battery;
-  const taper = `slow down over their last ${100 - CHEMISTRIES[chemistry].tapersFrom} points (${chemistry})`;
+  const taper = `slow down over their last ${100 - CHEMISTRIES[chemistry].tapersFrom} points (${chemistryName(chemistry)})`;
   const modeled = chemistry === 'ideal' ? 'have a constant rate' : taper;
   const kind =
     { stepped: `stepped by ${step}`, voltage: 'based on voltage' }[gauge as string] ?? gauge;
@@ -145,20 +160,43 @@ export function batteryText(battery: Battery, restShare = USUAL_PACE.restShare):
   );
 }
 
+function batteryLines({
+  batteryMs,
+  chargeMs,
+  battery,
+}: NonNullable<PlannedRobot['duty']>): string[] {
+  return [
+    `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)}${battery?.recording ? ' plus any taper' : ''} (--charge).`,
+    battery
+      ? `C${batteryText(battery).slice(1)}. Only roost sim models gauges and chargers.`
+      : 'Batteries charge at a constant rate and last until 0 % (--battery).',
+  ];
+}
+
+function mixedBatteryLines(robots: readonly PlannedRobot[]): string[] {
+  const kinds = Map.groupBy(robots, ({ duty }) => batteryLines(duty!).join(' '));
+  return [
+    'The batteries differ, so the estimate uses their average. Confirm it with roost sim.',
+    ...[...kinds].map(([text, alike]) => `${alike.map(({ id }) => id).join(', ')}: ${text}`),
+  ];
+}
+
+const LEVELS = ['requestBelow', 'topUpBelow', 'chargeTo'] as const;
+
 /** The assumptions of a plan. `distance` is the user's text, if the drive was given that way. */
 export function assumptionsText(
   profile: DutyProfile,
   distance: string | null,
-  ownLevels: readonly string[] = [],
+  robots: readonly PlannedRobot[] = [],
 ): string {
-  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, topUpBelow = 0, schedule } = profile;
+  const { wayMs, requestBelow, chargeTo, topUpBelow = 0, schedule } = profile;
   const hours = schedule?.length ? ' outside the scheduled windows' : '';
   const way = distance === null ? '' : ` (${distance})`;
+  const ownLevels = robots
+    .filter((robot) => LEVELS.some((key) => robot[key] !== profile[key]))
+    .map(({ id }) => id);
   const assumptions = [
-    `A full battery lasts ${formatRoughDuration(batteryMs)} (--work), and a full charge takes ${formatRoughDuration(chargeMs)}${profile.battery?.recording ? ' plus any taper' : ''} (--charge).`,
-    profile.battery
-      ? `C${batteryText(profile.battery).slice(1)}. Only roost sim models gauges and chargers.`
-      : 'Batteries charge at a constant rate and last until 0 % (--battery).',
+    ...(robots.some(({ duty }) => duty) ? mixedBatteryLines(robots) : batteryLines(profile)),
     `The drive to a pad${way} takes ${formatRoughDuration(wayMs)} (--drive or --distance).`,
     `Robots request a pad at ${requestBelow} % and charge to ${chargeTo} %${hours}.`,
     ...(topUpBelow > requestBelow

@@ -7,7 +7,8 @@ export {
   fleetPlanOf,
   type PlannedPad,
   type PlannedRobot,
-  withLowestRequest,
+  weakestFirst,
+  withMeanBattery,
 } from './fleet-plan.ts';
 export {
   assumptionsText,
@@ -15,5 +16,6 @@ export {
   fleetPlanText,
   longWaitText,
   outOfReachText,
+  shortageTexts,
 } from './format.ts';
 export { bodiesOf, type DutyProfile } from './plan.ts';

@@ -103,8 +103,9 @@ function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
   const periods = periodsOf(profile).map(({ levels, share }) => ({
     ...steadyState(robots, pads, levels).outlook,
     share,
+    spare: sparePower(robots, pads, levels),
   }));
-  const mean = (key: keyof Outlook): number =>
+  const mean = (key: keyof Outlook | 'spare'): number =>
     periods.reduce((sum, period) => sum + period.share * period[key], 0);
   return {
     pads,
@@ -113,8 +114,22 @@ function choiceOf(robots: number, pads: number, profile: DutyProfile): Choice {
     busyShare: mean('busyShare'),
     workShare: mean('workShare'),
     waitShare: mean('waitShare'),
-    isEnough: mean('waitShare') <= MAX_WAIT_SHARE,
+    isEnough: mean('waitShare') <= MAX_WAIT_SHARE && mean('spare') >= 0,
   };
+}
+
+/**
+ * What pads that are never free supply to a robot beyond its use at the longest acceptable wait, as
+ * a share of its working power. The queue model assumes that waiting costs no charge, which hides a
+ * shortage if the idle power is high. Zero if that power is unknown, or if no robot ever waits.
+ */
+function sparePower(robots: number, pads: number, profile: DutyProfile): number {
+  const { batteryMs, chargeMs, wayMs, requestBelow, chargeTo, battery } = profile;
+  if (battery?.rest === undefined || robots <= pads) return 0;
+  const chargingMs = ((chargeTo - requestBelow) / 100) * chargeMs;
+  const chargingShare = ((pads / robots) * chargingMs) / (chargingMs + wayMs);
+  const used = 1 - chargingShare - MAX_WAIT_SHARE * (1 - battery.rest);
+  return (chargingShare * batteryMs) / chargeMs - used;
 }
 
 /** The distinct levels of a week's working hours, each with its share of the time. */

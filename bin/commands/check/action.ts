@@ -31,6 +31,7 @@ import { checkedZones, warningsOf } from '../../../tools/doctor/checked-swarm.ts
 import { storedRoster } from '../../../tools/members/stored-roster.ts';
 import { disableOptimizers } from '../../disable-optimizers.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { chargingRows } from './charging-rows.ts';
 import { zonesSummary } from './zones-summary.ts';
 
@@ -51,6 +52,7 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
     if (json && error instanceof ConfigError) print(refusal(path, error.problems));
     throw error;
   }
+  if (compileFor === undefined) zones = await Promise.all(zones.map(withCapacityChecked));
   const config = zones[0]!;
   if (compileFor !== undefined) {
     if (zones.length > 1)
@@ -73,6 +75,10 @@ function withStoredMembersChecked(config: SwarmConfig): SwarmConfig {
 
 function withSimulatedChecked(config: SwarmConfig): SwarmConfig {
   return { ...config, warnings: [...(config.warnings ?? []), ...simulatedAmongReal([config])] };
+}
+
+async function withCapacityChecked(config: SwarmConfig): Promise<SwarmConfig> {
+  return { ...config, warnings: [...(config.warnings ?? []), ...(await capacityWarnings(config))] };
 }
 
 /**

@@ -1,18 +1,18 @@
 /** The rows of `roost check` that describe when robots charge. */
 
-import type { SwarmConfig } from '../../../firmware/config/index.ts';
+import type { BatterySetting, SwarmConfig } from '../../../firmware/config/index.ts';
 
 type Row = [name: string, text: string];
 type Charging = SwarmConfig['charging'];
 
-export function chargingRows({ charging }: SwarmConfig): Row[] {
+export function chargingRows({ charging, batteries = [] }: SwarmConfig): Row[] {
   const { requestBelow, chargeTo, criticalBelow, topUpBelow, policy } = charging;
   const { approachMs, settleMs } = charging;
   const levels = `request at ${requestBelow} %, charge to ${chargeTo} %, critical at ${criticalBelow} %`;
   const rows: Row[] = [['charging', policy ? `${levels}; policy ${policy}` : levels]];
   if (topUpBelow)
     rows.push(['top-up', `at or below ${topUpBelow} %, if no other robot needs the pad`]);
-  rows.push(...scheduleRows(charging), ...robotRows(charging));
+  rows.push(...scheduleRows(charging), ...robotRows(charging), ...batteryRows(batteries));
   if (approachMs !== undefined)
     rows.push(['approach', `${approachMs} ms time limit to reach a pad`]);
   if (settleMs !== undefined)
@@ -38,6 +38,16 @@ function robotRows({ robots = [] }: Charging): Row[] {
     'per robot',
     `${alike.map(({ id }) => id).join(', ')}: ${text}`,
   ]);
+}
+
+function batteryRows(batteries: readonly BatterySetting[]): Row[] {
+  const groups = Map.groupBy(batteries, ({ value }) =>
+    typeof value === 'string' ? value : JSON.stringify(value),
+  );
+  return [...groups].map(([text, alike]) => {
+    const ids = alike.map(({ robot }) => robot);
+    return ['battery', ids.includes(null) ? text : `${ids.join(', ')}: ${text}`];
+  });
 }
 
 function levelTexts(levels: object): string[] {

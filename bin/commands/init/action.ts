@@ -23,6 +23,7 @@ import { flowText } from '../../../tools/members/append-entry.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { onFile, quoted, withInvokedCommand } from '../../terminal/shell.ts';
+import { capacityWarnings } from '../plan/capacity-warnings.ts';
 import { addBroker, secureUrl } from './add-broker.ts';
 import { hubSteps, hubUrl, newTopic, notifyUrlText } from './hub.ts';
 import {
@@ -54,7 +55,7 @@ const NAME = /^[A-Za-z0-9_-]{1,32}$/;
 
 const SECURE_BROKER = 'mqtts://localhost:8883';
 
-export function run({ config, mosquitto, ...options }: Options): void {
+export function run({ config, mosquitto, ...options }: Options): Promise<void> | undefined {
   if (options.hub !== undefined && (config ?? mosquitto) !== undefined)
     throw new ExitError(
       config === undefined
@@ -62,10 +63,7 @@ export function run({ config, mosquitto, ...options }: Options): void {
         : `--hub creates a new swarm; for an existing one, add hub: ${options.hub} to ${config}, and run roost flash --all${onFile(config)}`,
       EXIT.usage,
     );
-  if (config === undefined) {
-    newSwarm(options, mosquitto ?? null);
-    return;
-  }
+  if (config === undefined) return warnOfCapacity(newSwarm(options, mosquitto ?? null));
   if (mosquitto === undefined || options.folder !== '.') {
     const hint = 'for example, run roost init -c swarm.yaml --mosquitto broker';
     throw new ExitError(
@@ -75,12 +73,17 @@ export function run({ config, mosquitto, ...options }: Options): void {
   }
   const url = options.broker ?? null;
   addBroker({ zones: loadZones(config, { env: {} }), folder: mosquitto, url });
+  return undefined;
+}
+
+async function warnOfCapacity(config: SwarmConfig): Promise<void> {
+  for (const warning of await capacityWarnings(config)) say(`warning: ${warning}`);
 }
 
 function newSwarm(
   { folder, swarm, broker, ...rest }: Omit<Options, 'config' | 'mosquitto'>,
   mosquitto: string | null,
-): void {
+): SwarmConfig {
   const own = ownProgramOf(rest.board);
   if (rest.speed !== undefined && rest.board !== 'virtual' && own === null) {
     const hint = 'remove --speed or --board';
@@ -160,6 +163,7 @@ function newSwarm(
     process.stdout.write(
       own ? programSteps(swarmFile, own, options) : nextCommands(swarmFile, options),
     );
+  return config;
 }
 
 /**

@@ -126,7 +126,7 @@ ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, w
 #   chargeTo       the robot leaves the pad
 #   criticalBelow  the robot parks until its turn and raises an alarm${isTurtleBot ? '\n#   emptyAt        the robot switches itself off' : ''}
 charging: ${flowText(isTurtleBot ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING)}
-
+${isTurtleBot ? TURTLEBOT_BATTERY : ''}
 # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
 queue: { maxOvertakes: 4 }
 
@@ -134,6 +134,11 @@ queue: { maxOvertakes: 4 }
 state: ./state
 `;
 }
+
+const TURTLEBOT_BATTERY = `
+# The battery that roost sim, plan and check assume: a preset, or the path of a CSV log.
+battery: turtlebot4
+`;
 
 function installationLines({ ssh, hub }: NewSwarm): string {
   const login = `

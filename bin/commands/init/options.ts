@@ -18,13 +18,21 @@ Examples:
   roost init orchard --mosquitto orchard/broker --broker mqtts://hub.local:8883
   roost init -c swarm.yaml --mosquitto broker`;
 
+/** A TurtleBot 4 spends almost half of its time on the dock. */
+const TURTLEBOTS_PER_PAD = 2;
+
 export function addInitCommand(program: Command): void {
   program
     .command('init')
     .description('create a swarm file, its schema and a key')
     .argument('[folder]', 'directory for the new files', '.')
     .option('--swarm <name>', 'name of the swarm (default: the directory name)')
-    .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 3)
+    .option(
+      '--robots <number>',
+      `number of robots; ${TURTLEBOTS_PER_PAD} for TurtleBots with one pad`,
+      wholeNumber(1, MAX_ROBOTS),
+      3,
+    )
     .option('--pads <number>', 'number of charging pads', wholeNumber(1, MAX_PADS), 1)
     .addOption(
       guardOption('what admits robots to a pad: its controller, or a majority of the robots'),
@@ -62,7 +70,12 @@ export function addInitCommand(program: Command): void {
       'existing swarm file to generate the broker for (requires --mosquitto)',
     )
     .addHelpText('after', HELP)
-    .action(async (folder, options) => {
-      (await import('./action.ts')).run({ folder, ...options });
+    .action(async (folder, options, command: Command) => {
+      const isLimited =
+        options.board === 'turtlebot4' && command.getOptionValueSource('robots') === 'default';
+      const robots = isLimited
+        ? Math.min(options.robots, TURTLEBOTS_PER_PAD * options.pads)
+        : options.robots;
+      await (await import('./action.ts')).run({ folder, ...options, robots });
     });
 }

@@ -4,7 +4,6 @@ import { existsSync } from 'node:fs';
 import {
   applySettings,
   asListed,
-  type ChargingConfig,
   chargingOf,
   checkAgainst,
   loadZones,
@@ -12,30 +11,20 @@ import {
   misleadingValues,
   parseSource,
   problemText,
-  robotCharging,
+  type SwarmConfig,
   swarmSchema,
   validateCharging,
 } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 
-import {
-  assumptionsText,
-  type DutyProfile,
-  type FleetPlan,
-  fleetPlanOf,
-  fleetPlanText,
-  longWaitText,
-  outOfReachText,
-  type PlannedPad,
-  type PlannedRobot,
-  withLowestRequest,
-} from '../../../sim/plan/index.ts';
-import { allRobots, MAX_PADS } from '../../../src/protocol/index.ts';
-import { withReserve } from '../../../src/roles/charging/index.ts';
+import type { Battery } from '../../../sim/index.ts';
+import { assumptionsText, fleetPlanText, type PlannedRobot } from '../../../sim/plan/index.ts';
+import { MAX_PADS } from '../../../src/protocol/index.ts';
 import type { Distance } from '../../arguments.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
-import { DUTY_DEFAULTS } from './duty-defaults.ts';
+import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
+import { type Fleet, fleetOf, type ZonePlan, zonePlanOf } from './zone-plan.ts';
 
 interface PlanCommand {
   readonly robots?: number;
@@ -51,14 +40,12 @@ interface PlanCommand {
   readonly json?: boolean;
 }
 
-interface Zone {
+interface Zone extends Fleet {
   readonly zone: string | null;
-  readonly robots: readonly PlannedRobot[];
-  readonly pads: readonly PlannedPad[];
-  readonly charging: ChargingConfig;
+  /** Absent without a swarm file. */
+  readonly config?: SwarmConfig;
 }
 
-const LEVELS = ['requestBelow', 'topUpBelow', 'chargeTo'] as const;
 const DEFAULT_FILE = 'swarm.yaml';
 const COMMAND_LINE = 'the command line';
 /** Typical of small robots that work among people. Use --drive for other speeds. */
@@ -66,35 +53,20 @@ const METRES_PER_SECOND = 0.5;
 
 export async function run(command: PlanCommand): Promise<void> {
   const { distance, json } = command;
-  const { battery, logs } = await batteryIn(command);
-  const batteryMs = command.work ?? battery?.workMs ?? DUTY_DEFAULTS.batteryMs;
-  const chargeMs = command.charge ?? battery?.chargeMs ?? DUTY_DEFAULTS.chargeMs;
-  const wayMs = distance
-    ? (1000 * distance.metres) / METRES_PER_SECOND
-    : (command.drive ?? DUTY_DEFAULTS.wayMs);
-  const made = zonesOf(command).map((zone) => {
-    const { requestBelow, topUpBelow, chargeTo, emptyAt } = withReserve(zone.charging);
-    const { schedule } = zone.charging;
-    const levels = { requestBelow, chargeTo, topUpBelow, schedule };
-    const profile: DutyProfile = {
-      batteryMs,
-      chargeMs,
-      wayMs,
-      ...levels,
-      ...((battery || emptyAt) && { battery: { emptyAt, ...battery } }),
-    };
-    const robots = zone.robots.map((robot) => ({ ...robot, ...withReserve(robot) }));
-    return { ...zone, robots, profile, plan: fleetPlanOf({ ...zone, robots }, profile) };
-  });
-  const assumptions = made.map(({ profile, robots }) => {
-    const differs = (robot: PlannedRobot): boolean =>
-      LEVELS.some((key) => robot[key] !== profile[key]);
-    return assumptionsText(
-      profile,
-      distance?.typed ?? null,
-      robots.filter(differs).map(({ id }) => id),
-    );
-  });
+  const drive = distance ? (1000 * distance.metres) / METRES_PER_SECOND : command.drive;
+  const zones = zonesOf(command);
+  const { batteries, logs } = await batteriesIn(zones, command.battery);
+  const made = zones.map((zone, index) => ({
+    ...zone,
+    ...zonePlanOf(zone, batteries[index] ?? [], { ...command, drive }),
+  }));
+  const isGiven = (command.battery ?? command.work) !== undefined;
+  const undescribed = zones.flatMap(({ config }) =>
+    !config || config.batteries || isGiven ? [] : [config],
+  );
+  const assumptions = Map.groupBy(made, ({ profile, robots }) =>
+    assumptionsText(profile, distance?.typed ?? null, robots),
+  );
 
   const batteryLogs = logs.length > 0 ? logs.map(({ summary }) => summary) : undefined;
   const text = json
@@ -104,22 +76,37 @@ export async function run(command: PlanCommand): Promise<void> {
           ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${fleetPlanText(plan)}`,
         ),
         ...logs.map(({ text }) => text),
-        ...new Set(assumptions),
+        ...[...assumptions].map(([text, alike]) =>
+          assumptions.size === 1
+            ? text
+            : `Zone ${alike.map(({ zone }) => zone).join(', ')}: ${text}`,
+        ),
+        ...(undescribed.length > 0
+          ? [`To describe the battery in the swarm file, ${HOW_TO_DESCRIBE}.`]
+          : []),
       ].join('\n\n');
   process.stdout.write(`${text}\n`);
-  for (const { zone, profile, robots, plan } of made) {
-    const lowest = withLowestRequest(profile, robots);
-    const warning = plan.isInReach ? longWaitText(lowest, plan.longWaitMs) : outOfReachText(lowest);
+  for (const warning of new Set(undescribed.flatMap(missingPresetWarnings)))
+    say(`warning: ${warning}`);
+  for (const { zone, warning } of made)
     if (warning !== null) say(`warning: ${zone === null ? '' : `zone ${zone}: `}${warning}`);
-  }
 }
 
-/** The reader of scenarios is slow to load, and only --battery needs it. */
-async function batteryIn(command: PlanCommand) {
-  if (command.battery === undefined) return { battery: undefined, logs: [] };
-  const battery = (await import('./battery.ts')).batteryOf(command.battery);
+/** By zone and robot. The reader of scenarios is slow to load, and only a battery needs it. */
+async function batteriesIn(zones: readonly Zone[], option: string | undefined) {
+  if (option === undefined && !zones.some(({ config }) => config?.batteries))
+    return { batteries: [], logs: [] };
+  const { batteryOf, fleetBatteries } = await import('./battery.ts');
   const { logsOf, logText } = await import('../../../sim/file/index.ts');
-  return { battery, logs: logsOf([battery]).map((log) => ({ ...log, text: logText(log) })) };
+  const batteries = zones.map(({ config, robots: { length } }) =>
+    config
+      ? fleetBatteries(config, option, length)
+      : Array<Battery>(length).fill(batteryOf(option!)),
+  );
+  return {
+    batteries,
+    logs: logsOf(batteries.flat()).map((log) => ({ ...log, text: logText(log) })),
+  };
 }
 
 /** Every group of pads would repeat a log's thousands of samples. */
@@ -127,7 +114,7 @@ function withoutCurves(key: string, value: unknown): unknown {
   return key === 'recording' ? undefined : value;
 }
 
-function jsonOf({ zone, profile, plan }: Zone & { profile: DutyProfile; plan: FleetPlan }) {
+function jsonOf({ zone, profile, plan }: Zone & ZonePlan) {
   return { zone, ...plan, reckonedWith: profile };
 }
 
@@ -170,13 +157,7 @@ function zonesOf({ robots, pads, config, set }: PlanCommand): readonly Zone[] {
   for (const warning of new Set(zones.flatMap(({ warnings = [] }) => warnings)))
     say(`warning: ${warning}`);
   return zones.map((file) => {
-    const { roster, charging } = file;
-    const zone = {
-      zone: zones.length === 1 ? null : file.zone,
-      robots: allRobots(roster).map(({ id }) => ({ ...robotCharging(file, id), id })),
-      pads: roster.pads.flatMap(({ id, corridor }, index) => (corridor ? [] : [{ id, index }])),
-      charging,
-    };
+    const zone = { ...fleetOf(file), zone: zones.length === 1 ? null : file.zone, config: file };
     return resized(zone, robots, pads);
   });
 }

@@ -1,53 +1,162 @@
-/** The option --battery, which `roost plan` and `roost sim` share. */
+/** Reads the option --battery and the setting `battery`, which have the same values. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import {
+  type BatterySetting,
+  configError,
+  describe,
+  isMapping,
+  type SwarmConfig,
+  shownPath,
+} from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
 import { parseScenario } from '../../../sim/file/index.ts';
 import { BATTERY_PRESETS, type Battery } from '../../../sim/index.ts';
+import { allRobots } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 
+/** The option has no folder, because its paths are used as typed. */
+type Description = Pick<BatterySetting, 'value' | 'where'> & { readonly folder: string | null };
+/** The keys of a scenario's `battery`. */
+type Properties = Readonly<Record<string, unknown>>;
+type Layer = Description & { readonly properties: Properties };
+
+const OPTION = '--battery';
+const CHOICES = `${Object.keys(BATTERY_PRESETS).join(', ')}, a CSV log, or properties such as chemistry=lithium-ion,rest=0.6`;
+
 /** Reads a list such as `turtlebot4,fullAt=80` or `log.csv,cells=3` like a scenario's `battery`. */
-export function batteryOf(text: string): Battery {
-  const entries = partsOf(text).map((part) => {
-    if (isLog(part)) return ['log', part];
-    const [key = '', value] = part.split(/=(.*)/s).map((word) => word.trim());
-    return value === undefined ? ['preset', key] : [key, typed(value)];
+export function batteryOf(option: string): Battery {
+  return read(layersOf([optionOf(option)], ''));
+}
+
+/**
+ * The batteries of the first `count` robots, by position. Equal descriptions give the same object.
+ * Throws a ConfigError for a setting or a log, and an ExitError (2) for the option.
+ */
+export function fleetBatteries(
+  config: SwarmConfig,
+  option: string | undefined,
+  count: number,
+): (Battery | undefined)[] {
+  const known = new Map<string, Battery>();
+  return fleetLayers(config, option, count).map((layers) => {
+    if (layers.length === 0) return undefined;
+    const key = JSON.stringify(merged(layers));
+    if (!known.has(key)) known.set(key, read(layers));
+    return known.get(key);
   });
+}
+
+/** The total size of the logs that the zone names. A pipe may never end. Throws ConfigError. */
+export function logBytes(zone: SwarmConfig): number {
+  const logs = fleetLayers(zone, undefined, allRobots(zone.roster).length).map(
+    (layers) => merged(layers).log,
+  );
+  const sizes = [...new Set(logs)].map((log) => {
+    if (typeof log !== 'string' || !existsSync(log)) return 0;
+    const stats = statSync(log);
+    return stats.isFile() || stats.isDirectory() ? stats.size : Number.POSITIVE_INFINITY;
+  });
+  return sizes.reduce((sum, size) => sum + size, 0);
+}
+
+/** Robots beyond those of the file have the zone's battery, or else that of its last robot. */
+function fleetLayers(
+  { batteries = [], roster }: SwarmConfig,
+  option: string | undefined,
+  count: number,
+): Layer[][] {
+  const robots = allRobots(roster);
+  const shared = batteries.filter(({ robot }) => robot === null);
+  const given = option === undefined ? [] : [optionOf(option)];
+  return Array.from({ length: count }, (_, position) => {
+    const { id } = robots[position] ?? robots.at(-1)!;
+    const hasEntry = position < robots.length || shared.length === 0;
+    const own = batteries.filter(({ robot }) => hasEntry && robot === id);
+    return layersOf([...shared, ...own, ...given], id);
+  });
+}
+
+function optionOf(text: string): Description {
+  return { value: text, where: `${OPTION} ${text}`, folder: null };
+}
+
+/** A preset or a log replaces the descriptions before it, and other properties adjust them. */
+function layersOf(descriptions: readonly Description[], id: string): Layer[] {
+  const last = descriptions.at(-1);
+  if (last === undefined) return [];
+  const properties = propertiesOf(last, id);
+  const isWhole = ['preset', 'log', 'recording'].some((key) => key in properties);
+  return [...(isWhole ? [] : layersOf(descriptions.slice(0, -1), id)), { ...last, properties }];
+}
+
+function merged(layers: readonly Layer[]): Properties {
+  return Object.fromEntries(layers.flatMap(({ properties }) => Object.entries(properties)));
+}
+
+function propertiesOf(description: Description, id: string): Properties {
+  const { value, folder } = description;
+  const pathOf = (log: string): string =>
+    folder === null ? log : shownPath(resolve(folder, log.replaceAll('%id', id)));
+  if (!isMapping(value) && typeof value !== 'string')
+    refuse(description, `battery cannot be ${describe(value)}`, `specify ${CHOICES}`);
+  const entries = isMapping(value)
+    ? Object.entries(value)
+    : entriesOf(value, (path) => path !== '' && existsSync(pathOf(path)));
   if (entries.filter(([key]) => key === 'log').length > 1)
-    throw new ExitError(
-      `--battery ${text}: specify only one log; a scenario file can have one for each robot`,
-      EXIT.usage,
-    );
+    refuse(description, 'specify only one log', 'each robot in a file can have a separate one');
+  const properties = Object.fromEntries(entries);
+  const { log } = properties;
+  return typeof log === 'string' && log !== '' ? { ...properties, log: pathOf(log) } : properties;
+}
+
+function read(layers: readonly Layer[]): Battery {
+  const layerWith = (key = ''): Layer =>
+    layers.findLast(({ properties }) => key in properties) ?? layers.at(-1)!;
   try {
-    const file = JSON.stringify({ battery: Object.fromEntries(entries) });
-    return parseScenario(file, '--battery').battery!;
+    return parseScenario(JSON.stringify({ battery: merged(layers) }), OPTION).battery!;
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
+    const { where, path, what, mend } = error.problems[0]!;
     // A problem in the log has its own location.
-    if (!error.problems[0]!.where.startsWith('--battery')) throw error;
-    const problems = error.problems.map(
-      ({ what, mend }) => `${what}; ${mend}${mend.endsWith('?') ? '' : '.'}`,
-    );
-    const presets = Object.keys(BATTERY_PRESETS).join(', ');
-    throw new ExitError(
-      `--battery ${text}: ${problems.join(' ')} Specify ${presets}, a CSV log, or properties such as chemistry=li-ion,rest=0.6`,
-      EXIT.usage,
-    );
+    if (!where.startsWith(OPTION)) {
+      const layer = layerWith('log');
+      throw layer.folder === null ? error : configError(layer.where, `${where}: ${what}`, mend);
+    }
+    const hints = [mend, ...error.problems.slice(1).map((one) => `${one.what}; ${one.mend}`)];
+    const sentences = hints.map((hint) => (hint.endsWith('?') ? hint : `${hint}.`));
+    refuse(layerWith(path.split('.')[1]), what, `${sentences.join(' ')} Specify ${CHOICES}`);
   }
 }
 
+function refuse({ where, folder }: Description, what: string, hint: string): never {
+  const error = configError(where, what, hint);
+  throw folder === null ? new ExitError(error.message, EXIT.usage) : error;
+}
+
+type Exists = (path: string) => boolean;
+
+function entriesOf(text: string, exists: Exists): [string, unknown][] {
+  return partsOf(text, exists).map((part) => {
+    if (isLog(part, exists)) return ['log', part];
+    const [key = '', value] = part.split(/=(.*)/s).map((word) => word.trim());
+    return value === undefined ? ['preset', key] : [key, typed(value)];
+  });
+}
+
 /** A path at the start of the list may contain commas. */
-function partsOf(text: string): string[] {
+function partsOf(text: string, exists: Exists): string[] {
   const parts = text.split(',');
   const count =
-    1 + parts.findLastIndex((_, at) => at === 0 || existsSync(parts.slice(0, at + 1).join(',')));
+    1 + parts.findLastIndex((_, at) => at === 0 || exists(parts.slice(0, at + 1).join(',')));
   return [parts.slice(0, count).join(','), ...parts.slice(count)].map((part) => part.trim());
 }
 
 /** A preset takes precedence over a file of the same name. */
-function isLog(part: string): boolean {
+function isLog(part: string, exists: Exists): boolean {
   if (Object.hasOwn(BATTERY_PRESETS, part) || /^\w+ *=/.test(part)) return false;
-  return /[./]/.test(part) || existsSync(part);
+  return /[./]/.test(part) || exists(part);
 }
 
 function typed(value: string): string | number | boolean {

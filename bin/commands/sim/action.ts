@@ -69,7 +69,9 @@ export async function run(command: SimCommand): Promise<void> {
     command: commandOf(path, command, isMixed),
   };
   const logs = logsOf(
-    [scenario, ...Object.values(scenario.fleet ?? {})].map((one) => one?.battery),
+    (plan.swarm?.zones ?? [scenario])
+      .flatMap((zone) => [zone, ...Object.values(zone.fleet ?? {})])
+      .map((one) => one?.battery),
   );
   if (!command.json) for (const log of logs) process.stdout.write(`${logText(log)}\n\n`);
   const progress = progressOn(process.stderr);

@@ -14,7 +14,7 @@ import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { paced } from './pacing.ts';
-import { robotAssumptions, robotOptionsOf, withRobots } from './robots.ts';
+import { robotAssumptions, robotOptionsOf, withBatteries, withRobots } from './robots.ts';
 import type { ScenarioFlags, SeedRange } from './scenario-options.ts';
 import { isSwarmFile, swarmZones } from './swarm-file.ts';
 
@@ -72,13 +72,18 @@ function swarmPlan(path: string, flags: ScenarioFlags, warn: Warn): Omit<Plan, '
   const base = readWith(null, [...defaultsFor({}), ...options], warn);
   const found = swarmZones(path, flags, base);
   for (const warning of new Set(found.flatMap(({ warnings }) => warnings))) warn(warning);
-  const made = found.map(({ scenario, assumptions, hasOwnBeat }) => {
-    const zone = withPacing(withRobots(scenario, flags), hasOwnBeat);
+  const made = found.map(({ scenario, batteries, assumptions, hasOwnBeat }) => {
+    const zone = withPacing(withBatteries(scenario, batteries, flags), hasOwnBeat);
     return { ...zone, assumptions: [...assumptions, ...zone.assumptions] };
   });
   const zones = made.map(({ scenario }) => scenario);
+  const byZone = zones.map((scenario) => robotAssumptions(scenario, flags));
+  const withZones = (text: string): string => {
+    const names = zones.filter((_, at) => byZone[at]!.includes(text)).map(({ zone }) => zone);
+    return names.length === zones.length ? text : `in zone ${names.join(', ')}: ${text}`;
+  };
   const assumptions = [
-    ...zones.flatMap((scenario) => robotAssumptions(scenario, flags)),
+    ...byZone.flat().map(withZones),
     ...made.flatMap((zone) => zone.assumptions),
   ];
   return {

@@ -1,12 +1,13 @@
 /** Applies the options of robot-options.ts to a scenario, and states what they assume. */
 
-import type { Scenario } from '../../../sim/index.ts';
+import type { Battery, Scenario } from '../../../sim/index.ts';
 import { batteryText, bodiesOf } from '../../../sim/plan/index.ts';
 import { formatExactDuration, formatRoughDuration } from '../../../sim/scenario/index.ts';
+import { allRobots } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { quoted } from '../../terminal/shell.ts';
 import { batteryOf } from '../plan/battery.ts';
-import { DUTY_DEFAULTS } from '../plan/duty-defaults.ts';
+import { DUTY_DEFAULTS, timesOf } from '../plan/duty-defaults.ts';
 import type { RobotFlags } from './robot-options.ts';
 
 const DEFAULT_IDLE_MS = 60_000;
@@ -32,6 +33,30 @@ export function withRobots(scenario: Scenario, flags: RobotFlags): Scenario {
     flags.battery === undefined
       ? scenario.battery
       : { ...scenario.battery, ...batteryOf(flags.battery) };
+  return withBodies(scenario, kind, flags);
+}
+
+/** Like `withRobots`, for a zone of a swarm file. `batteries` are by the robots' position. */
+export function withBatteries(
+  scenario: Scenario,
+  batteries: readonly (Battery | undefined)[],
+  flags: RobotFlags,
+): Scenario {
+  if (new Set(batteries).size === 1) return withBodies(scenario, batteries[0], flags);
+  const timed = batteries.map((battery) => ({ ...battery, ...timesOf(battery, flags) }));
+  const fleet = timed.map((battery, position) => {
+    const key = `r${position + 1}`;
+    return [key, { ...scenario.fleet?.[key], battery }];
+  });
+  // The checks derive their deadlines from the bodies.
+  const longest = {
+    workMs: Math.max(...timed.map(({ workMs }) => workMs)),
+    chargeMs: Math.max(...timed.map(({ chargeMs }) => chargeMs)),
+  };
+  return withBodies({ ...scenario, fleet: Object.fromEntries(fleet) }, longest, flags);
+}
+
+function withBodies(scenario: Scenario, kind: Battery | undefined, flags: RobotFlags): Scenario {
   const { workMs, chargeMs, ...battery } = kind ?? {};
   const { work = workMs, charge = chargeMs, drive, start } = flags;
   const given = bodiesOf({
@@ -72,21 +97,41 @@ function jobsOf({ jobs }: Scenario, { job, idle, shift }: RobotFlags): Scenario[
   );
 }
 
-/** `scenario` must come from `withRobots`. */
-export function robotAssumptions(
-  { bodies, battery, rescueMs, charging, jobs, schedule, faults }: Scenario,
-  flags: RobotFlags,
-): string[] {
+/** Robots with the same battery share their lines. */
+function batteryAssumptions(scenario: Scenario): string[] {
+  const { bodies, charging, faults, fleet, roster, robots } = scenario;
   const { workMs, chargeMs, driveMs, restShare, differ } = bodies!;
-  const fullMs = (ms: number): string =>
-    formatRoughDuration((100 * ms) / (charging.chargeTo - charging.requestBelow));
+  const fullMs = (ms: number): number => (100 * ms) / (charging.chargeTo - charging.requestBelow);
+  const described = Array.from({ length: robots }, (_, position) => {
+    const key = `r${position + 1}`;
+    const { emptyAt = charging.emptyAt } = fleet?.[key]?.charging ?? {};
+    const battery = { emptyAt, ...scenario.battery, ...fleet?.[key]?.battery };
+    return {
+      id: roster ? allRobots(roster)[position]!.id : key,
+      times:
+        `works for ${formatRoughDuration(battery.workMs ?? fullMs(workMs))} on a full battery (--work), ` +
+        `charges from empty to full in ${formatRoughDuration(battery.chargeMs ?? fullMs(chargeMs))}${battery.recording ? ' plus any taper' : ''} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
+      kind: faults.includes('batteries')
+        ? 'each robot has a random battery, gauge and charger (--faults batteries)'
+        : batteryText(battery, restShare),
+    };
+  });
+  const groups = [...Map.groupBy(described, ({ times, kind }) => times + kind).values()];
+  return groups.flatMap((alike) => {
+    const { times, kind } = alike[0]!;
+    if (groups.length === 1)
+      return [`${differ === 0 ? 'every' : 'an average'} robot ${times}`, kind];
+    const ids = alike.map(({ id }) => id).join(', ');
+    return [`${alike.length > 1 ? 'each of ' : ''}${ids} ${times}`, `for ${ids}, ${kind}`];
+  });
+}
+
+/** `scenario` must come from `withRobots` or `withBatteries`. */
+export function robotAssumptions(scenario: Scenario, flags: RobotFlags): string[] {
+  const { rescueMs, jobs, schedule } = scenario;
   const start = flags.start ? `at ${flags.start.typed}` : 'on Monday at 00:00';
   return [
-    `${differ === 0 ? 'every' : 'an average'} robot works for ${fullMs(workMs)} on a full battery (--work), ` +
-      `charges from empty to full in ${fullMs(chargeMs)}${battery?.recording ? ' plus any taper' : ''} (--charge) and takes ${formatRoughDuration(driveMs)} to reach a pad (--drive)`,
-    faults.includes('batteries')
-      ? 'each robot has a random battery, gauge and charger (--faults batteries)'
-      : batteryText({ emptyAt: charging.emptyAt, ...battery }, restShare),
+    ...batteryAssumptions(scenario),
     `batteries start at random levels, and an empty one is replaced after ${rescueMs ? formatRoughDuration(rescueMs) : '30 min'}`,
     jobs
       ? `on average, jobs take ${formatRoughDuration(jobs.jobMs)} (--job) with ${formatRoughDuration(jobs.idleMs)} between them (--idle)` +

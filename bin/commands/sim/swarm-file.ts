@@ -13,7 +13,7 @@ import {
   zoneSharers,
 } from '../../../firmware/config/index.ts';
 import { radioWarnings } from '../../../firmware/radio/index.ts';
-import type { RadioName, Scenario } from '../../../sim/index.ts';
+import type { Battery, RadioName, Scenario } from '../../../sim/index.ts';
 import { formatRoughDuration } from '../../../sim/scenario/index.ts';
 import {
   allRobots,
@@ -24,10 +24,14 @@ import {
 } from '../../../src/protocol/index.ts';
 import { sharersOf } from '../../../src/radio/timing.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { fleetBatteries } from '../plan/battery.ts';
+import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/missing-battery.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
 
 export interface SwarmZone {
   readonly scenario: Scenario;
+  /** By the robots' position, with --battery applied. */
+  readonly batteries: readonly (Battery | undefined)[];
   /** What the simulation leaves out or simplifies. */
   readonly assumptions: readonly string[];
   readonly warnings: readonly string[];
@@ -91,10 +95,23 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
       maxOvertakes: config.queue.maxOvertakes,
     };
     validateFaults(scenario);
+    const isDescribed = (config.batteries ?? flags.battery ?? flags.work) !== undefined;
     return {
       scenario,
-      assumptions: assumptionsOf(config, scenario),
-      warnings: [...(config.warnings ?? []), ...radioWarnings(config)],
+      batteries: fleetBatteries(config, flags.battery, scenario.robots),
+      assumptions: [
+        ...(isDescribed
+          ? []
+          : [
+              `the battery is a default one; to describe yours in the swarm file, ${HOW_TO_DESCRIBE}`,
+            ]),
+        ...assumptionsOf(config, scenario),
+      ],
+      warnings: [
+        ...(config.warnings ?? []),
+        ...radioWarnings(config),
+        ...(isDescribed ? [] : missingPresetWarnings(config)),
+      ],
       hasOwnBeat: given.beatMs !== undefined,
       radio: value.radio,
     };
@@ -230,7 +247,7 @@ function assumptionsOf(config: SwarmConfig, scenario: Scenario): string[] {
   const when = (condition: unknown, text: string): string[] => (condition ? [text] : []);
   const newPads = scenario.roster!.pads.filter(({ id }) => !boards.has(id));
   return [
-    'robot programs and hardware drivers do not run, the speed and battery settings of simulated robots are ignored, ' +
+    'robot programs and hardware drivers do not run, the settings under board.virtual are ignored, ' +
       `and every robot clears a pad in ${leaveMs < 100 ? `${Math.ceil(leaveMs)} ms` : formatRoughDuration(leaveMs)}${kinds.length > 1 ? ', like the slowest robot in the file' : ''}`,
     ...when(radio === 'lan', 'the network never stalls (add stalls with --radio wifi)'),
     ...when(

@@ -109,7 +109,7 @@ describe('--battery', () => {
       "roost: warning: robots may run out of battery in the queue: a waiting robot lasts 67 min, but 1 in 100 waits is longer than 4 h 33 min; add a pad, or raise charging.requestBelow
       Assumptions:
         A full battery lasts 3 h 8 min (--work), and a full charge takes 2 h 12 min (--charge).
-        Charges slow down over their last 25 points (li-ion), batteries are full at 100 % and empty at 12 %, an idle robot draws 63 % of its working power, gauges are smooth, robots have a current sensor, and chargers are steady (--battery). Only roost sim models gauges and chargers.
+        Charges slow down over their last 25 points (lithium-ion), batteries are full at 100 % and empty at 12 %, an idle robot draws 63 % of its working power, gauges are smooth, robots have a current sensor, and chargers are steady (--battery). Only roost sim models gauges and chargers.
         The drive to a pad takes 1 min (--drive or --distance).
         Robots request a pad at 35 % and charge to 90 %.
         There are enough pads if robots spend at most 5 % of their time waiting.

@@ -1,0 +1,61 @@
+/** The warnings of `roost init` and `roost check` about a fleet that does not fit its pads. */
+
+import { asListed, type SwarmConfig, shownPath } from '../../../firmware/config/index.ts';
+import { ConfigError } from '../../../firmware/index.ts';
+import type { Battery } from '../../../sim/index.ts';
+import { allRobots } from '../../../src/protocol/index.ts';
+import { onFile } from '../../terminal/shell.ts';
+import { DUTY_DEFAULTS } from './duty-defaults.ts';
+import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
+
+/** Reading this much takes about a second. */
+const MAX_LOG_BYTES = 2 ** 20;
+
+/** An invalid `battery` is only a warning, because members ignore it. The planner loads on demand. */
+export async function capacityWarnings(zone: SwarmConfig): Promise<string[]> {
+  const config = asListed(zone);
+  const robots = allRobots(config.roster);
+  if (!config.batteries) {
+    const isSimulated = robots.every(({ id }) => config.boards.get(id)!.kind === 'virtual');
+    // A board's copy of the file never has the setting.
+    if (isSimulated || process.env.ROOST_RELEASE) return [];
+    return [
+      ...missingPresetWarnings(config),
+      ...(await shortages(
+        config,
+        robots.map(() => undefined),
+      )),
+    ];
+  }
+  const { fleetBatteries, logBytes } = await import('./battery.ts');
+  try {
+    if (logBytes(config) > MAX_LOG_BYTES)
+      return [
+        `the number of pads was not checked, because the battery logs exceed 1 MB or are not regular files; run ${planCommand(config)}`,
+      ];
+    return await shortages(config, fleetBatteries(config, undefined, robots.length));
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    return [`${error.message} (members ignore this setting, but roost sim and roost plan need it)`];
+  }
+}
+
+function planCommand({ file }: SwarmConfig): string {
+  return `roost plan${onFile(shownPath(file))}`;
+}
+
+async function shortages(
+  config: SwarmConfig,
+  batteries: readonly (Battery | undefined)[],
+): Promise<string[]> {
+  const { fleetOf, zonePlanOf } = await import('./zone-plan.ts');
+  const { shortageTexts } = await import('../../../sim/plan/index.ts');
+  const { formatRoughDuration } = await import('../../../sim/scenario/index.ts');
+  const { plan, warning } = zonePlanOf(fleetOf(config), batteries);
+  const hint = batteries.includes(undefined)
+    ? `this assumes a battery that lasts ${formatRoughDuration(DUTY_DEFAULTS.batteryMs)}, so to describe yours, ${HOW_TO_DESCRIBE}`
+    : `for details, run ${planCommand(config)}`;
+  const texts = plan.isInReach ? shortageTexts(plan) : [];
+  if (texts.length === 0 && warning !== null) texts.push(warning);
+  return texts.map((text) => `${text}; ${hint}`);
+}
