@@ -5,10 +5,10 @@ import { ConfigError } from '../../../firmware/index.ts';
 import type { Battery } from '../../../sim/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { onFile } from '../../terminal/shell.ts';
-import { DUTY_DEFAULTS } from './duty-defaults.ts';
+import { DUTY_DEFAULTS, HOUR_MS } from './duty-defaults.ts';
 import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
 
-/** Reading this much takes about a second. */
+/** Larger logs would make `check` slow. */
 const MAX_LOG_BYTES = 2 ** 20;
 
 /** An invalid `battery` is only a warning, because members ignore it. The planner loads on demand. */
@@ -48,14 +48,10 @@ async function shortages(
   config: SwarmConfig,
   batteries: readonly (Battery | undefined)[],
 ): Promise<string[]> {
-  const { fleetOf, zonePlanOf } = await import('./zone-plan.ts');
-  const { shortageTexts } = await import('../../../sim/plan/index.ts');
-  const { formatRoughDuration } = await import('../../../sim/scenario/index.ts');
-  const { plan, warning } = zonePlanOf(fleetOf(config), batteries);
+  // Importing an index.ts dynamically would put all of its exports into the boards' bundle.
+  const { capacityProblems } = await import('./zone-plan.ts');
   const hint = batteries.includes(undefined)
-    ? `this assumes a battery that lasts ${formatRoughDuration(DUTY_DEFAULTS.batteryMs)}, so to describe yours, ${HOW_TO_DESCRIBE}`
+    ? `this assumes a battery that lasts ${DUTY_DEFAULTS.batteryMs / HOUR_MS} h, so to describe yours, ${HOW_TO_DESCRIBE}`
     : `for details, run ${planCommand(config)}`;
-  const texts = plan.isInReach ? shortageTexts(plan) : [];
-  if (texts.length === 0 && warning !== null) texts.push(warning);
-  return texts.map((text) => `${text}; ${hint}`);
+  return capacityProblems(config, batteries).map((text) => `${text}; ${hint}`);
 }

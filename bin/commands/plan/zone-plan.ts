@@ -14,6 +14,7 @@ import {
   outOfReachText,
   type PlannedPad,
   type PlannedRobot,
+  shortageTexts,
   weakestFirst,
   withMeanBattery,
 } from '../../../sim/plan/index.ts';
@@ -76,6 +77,16 @@ export function zonePlanOf(
   const plan = fleetPlanOf({ ...fleet, robots }, shared);
   const warning = warningOf(plan, shared, robots);
   return { robots, profile: withMeanBattery(shared, robots), plan, warning };
+}
+
+/** Why the fleet does not fit its pads. Empty if it does. */
+export function capacityProblems(
+  config: SwarmConfig,
+  batteries: readonly (Battery | undefined)[],
+): string[] {
+  const { plan, warning } = zonePlanOf(fleetOf(config), batteries);
+  const shortages = plan.isInReach ? shortageTexts(plan) : [];
+  return shortages.length > 0 || warning === null ? shortages : [warning];
 }
 
 function warningOf(

@@ -28,7 +28,7 @@ test('plan prints what it found and assumed', async () => {
     - 2 discharges to use, without rests: 100 to 0 % in 3 h 20 min, 100 to 0 % in 3 h 19 min
     Assumed for this log (to correct a setting, use --battery FILE,SETTING=VALUE):
     - column 1 "time" counts seconds; for another unit, use a header such as "time (min)"
-    - the pack has 3 li-ion cells in series, whose typical curve gives the levels at the ends of each discharge (chemistry=li-ion,cells=3)
+    - the pack has 3 lithium-ion cells in series, whose typical curve gives the levels at the ends of each discharge (chemistry=lithium-ion,cells=3)
     - the robot converts volts linearly, with 0 % at 9.6 V and 100 % at 12 V (emptyVolts=9.6,fullVolts=12)
     - the true level falls at a constant rate while the robot works
     - the charging current is constant until the reading peaks, and then tapers
