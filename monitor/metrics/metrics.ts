@@ -3,6 +3,13 @@
  * disappear. Counters and histograms are updated as telemetry arrives.
  */
 
+import {
+  CONTENT_TYPE,
+  Exposition,
+  Histogram,
+  labelled,
+  type Sample,
+} from '../../firmware/telemetry/index.ts';
 import { ALARM_CODES } from '../../src/protocol/index.ts';
 import { DROP_REASONS } from '../view/drops.ts';
 import type { Telemetry } from '../view/telemetry.ts';
@@ -16,7 +23,6 @@ import {
   type ZoneView,
 } from '../view/view.ts';
 import { Durations } from './durations.ts';
-import { CONTENT_TYPE, Exposition, Histogram, type Sample } from './exposition.ts';
 
 interface MetricsSource {
   view(): SwarmView;
@@ -205,10 +211,6 @@ function zeros(keys: readonly string[]): Map<string, number> {
 
 function increment(counts: Map<string, number>, key: string): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
-}
-
-function labelled(label: string, counts: ReadonlyMap<string, number>): Sample[] {
-  return [...counts].map(([key, count]) => [{ [label]: key }, count]);
 }
 
 function seconds(ms: number | null | undefined): number | null {

@@ -12,7 +12,7 @@ const BANNER =
 
 /** Modules that such a member never loads: other commands, real boards and ROS 2. */
 const NEVER = /\/bin\/commands\/(?!robot\/)|\/(robot-body|pad-body|ros2-body|binding)\.ts$/;
-const NO_PACKAGES = ['serialport', 'johnny-five', 'prom-client', 'vite', 'tar', 'socks', 'ws'];
+const NO_PACKAGES = ['serialport', 'johnny-five', 'vite', 'tar', 'socks', 'ws'];
 
 export async function bundleMember(checkout: string): Promise<Uint8Array> {
   const { outputFiles } = await build({

@@ -27,6 +27,11 @@ const STUBS: readonly Stub[] = [
     instead: "module.exports = require('util');",
   },
   {
+    // Here an `import` would load the WebSocket client, which takes over 10 MB.
+    name: 'node:http',
+    instead: "module.exports = require('http');",
+  },
+  {
     // Silent unless DEBUG is set. A member has its own log.
     name: 'debug',
     instead: `const silent = () => {};

@@ -1,5 +1,5 @@
 /**
- * Writes Prometheus's text format, version 0.0.4.
+ * Writes Prometheus's text format, version 0.0.4, for members and the monitor.
  *
  * A swarm of 2,000 robots has 27,000 series. Writing them straight from the view takes a fraction
  * of the time and memory that a registry with an object for each series needs.
@@ -10,6 +10,10 @@ export const CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 type Labels = Readonly<Record<string, string>>;
 /** A null value is omitted. */
 export type Sample = readonly [labels: Labels, value: number | null];
+
+export function labelled(label: string, values: Iterable<readonly [string, number]>): Sample[] {
+  return [...values].map(([key, value]) => [{ [label]: key }, value]);
+}
 
 export class Histogram {
   readonly bounds: readonly number[];
