@@ -17,7 +17,7 @@ export interface Failure {
   /** Contains no secret. */
   readonly reason: string;
   readonly kind: keyof typeof RETRY_FOR_MS;
-  /** The pause that the receiver asked for. */
+  /** The pause that the receiver asked for. At most an hour is granted. */
   readonly retryAfterMs?: number | undefined;
 }
 
@@ -154,15 +154,13 @@ export class Outbox {
     return failure;
   }
 
-  /** The pause grows with the outage, so a notification is at most a quarter later than needed. */
   private noteFailure({ reason, kind, retryAfterMs = 0 }: Failure): void {
     const { target, log } = this.options;
     const nowMs = this.options.nowMs();
     this.outage ??= { sinceMs: nowMs, kind, kindSinceMs: nowMs, reason: '', loggedMs: nowMs };
     const { outage } = this;
     if (kind !== outage.kind) Object.assign(outage, { kind, kindSinceMs: nowMs });
-    const grownMs = kind === 'rejected' ? 0 : (nowMs - outage.sinceMs) / 4;
-    const pauseMs = Math.min(Math.max(grownMs, MIN_PAUSE_MS), MAX_PAUSE_MS);
+    const pauseMs = Math.min(Math.max(backoffMs(outage, nowMs), MIN_PAUSE_MS), MAX_PAUSE_MS);
     this.nextAttemptMs = nowMs + Math.max(pauseMs, Math.min(retryAfterMs, HOUR_MS));
     if (reason === outage.reason && nowMs - outage.loggedMs < HOUR_MS) return;
     Object.assign(outage, { reason, loggedMs: nowMs });
@@ -174,6 +172,20 @@ export class Outbox {
     const [dropped] = this.queue.splice(index, 1);
     this.lost += 1;
     log.warn(`dropped a notification for ${target.label} (${why}): ${dropped!.notification.title}`);
+  }
+}
+
+function backoffMs({ kind, sinceMs }: Outage, nowMs: number): number {
+  const lastedMs = nowMs - sinceMs;
+  switch (kind) {
+    case 'unavailable':
+      // A notification is at most a quarter later than needed.
+      return lastedMs / 4;
+    case 'misconfigured':
+      // Services ban clients that repeat a refused request, so retries follow at 1 and 5 minutes.
+      return Math.max(MINUTE_MS, lastedMs * 4);
+    case 'rejected':
+      return 0;
   }
 }
 

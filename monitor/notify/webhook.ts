@@ -6,6 +6,7 @@
 import { request as httpRequest, type IncomingMessage, STATUS_CODES } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { TcpSocketConnectOpts } from 'node:net';
+import { discordFailure, isDiscord, withConfirmation } from './discord.ts';
 import { FORMATS, type FormatName } from './formats.ts';
 import type { Failure, Target } from './outbox.ts';
 
@@ -30,11 +31,19 @@ const NETWORK_ERRORS: Readonly<Record<string, string>> = {
   EPROTO: 'TLS handshake failed; check whether the URL should start with http://',
 };
 
+const REFUSAL_HINTS: Readonly<Record<number, string>> = {
+  401: "check the URL's token or password",
+  403: "check that the URL's credentials are allowed to post to this recipient",
+  404: 'check the URL, and that its webhook still exists',
+  410: 'the webhook or its channel no longer exists, so create a new one',
+};
+
 /** A user name and password in `url` are sent as basic authentication. */
 export function webhookTarget(url: URL, options: WebhookOptions): Target {
   const { label, userAgent, tcp, format = 'json', timeoutMs = TIMEOUT_MS } = options;
   const query = Object.fromEntries(url.searchParams);
-  const endpoint = new URL(url);
+  const isForDiscord = isDiscord(url, format);
+  const endpoint = isForDiscord ? withConfirmation(url) : new URL(url);
   if (FORMATS[format].takesQuery) endpoint.search = '';
   const request = url.protocol === 'https:' ? httpsRequest : httpRequest;
   return {
@@ -57,14 +66,11 @@ export function webhookTarget(url: URL, options: WebhookOptions): Target {
       };
       const reason = `no reply within ${timeoutMs / 1000} s`;
       const timer = setTimeout(() => finish({ kind: 'unavailable', reason }), timeoutMs);
-      post.on('response', (response) =>
-        finish(
-          failureOf(
-            response.on('error', () => {}),
-            format,
-          ),
-        ),
-      );
+      post.on('response', (response) => {
+        response.on('error', () => {});
+        const permanent = isForDiscord ? discordFailure(response.statusCode) : null;
+        finish(permanent ?? failureOf(response, format));
+      });
       post.on('error', (error) => finish({ kind: 'unavailable', reason: describeError(error) }));
       post.end(body);
       return outcome.promise;
@@ -78,16 +84,17 @@ function failureOf(
 ): Failure | null {
   if (status >= 200 && status < 300) return null;
   const reason = `HTTP ${status} ${STATUS_CODES[status] ?? ''}`.trim();
+  const retryAfterMs = parseRetryAfter(headers['retry-after']);
   if (status >= 500 || status === 408 || status === 425 || status === 429)
-    return { kind: 'unavailable', reason, retryAfterMs: retryAfterMs(headers['retry-after']) };
+    return { kind: 'unavailable', reason, retryAfterMs };
   if (status === 400 || status === 413 || status === 415 || status === 422)
     return { kind: 'rejected', reason: `${reason}; ${rejectionHint(format)}` };
   // A redirect could lead to a login page that answers 200, or hand the alarm to another host.
   const hint =
     status < 400
       ? 'redirects are not followed, so use the final URL'
-      : 'check the URL and its credentials';
-  return { kind: 'misconfigured', reason: `${reason}; ${hint}` };
+      : (REFUSAL_HINTS[status] ?? 'check the URL and its credentials');
+  return { kind: 'misconfigured', reason: `${reason}; ${hint}`, retryAfterMs };
 }
 
 function rejectionHint(format: FormatName): string {
@@ -98,8 +105,8 @@ function rejectionHint(format: FormatName): string {
 }
 
 /** The header holds seconds or a date. */
-function retryAfterMs(header = ''): number | undefined {
-  const ms = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now();
+function parseRetryAfter(header = ''): number | undefined {
+  const ms = /^\d+(\.\d+)?$/.test(header) ? Number(header) * 1000 : Date.parse(header) - Date.now();
   return Number.isNaN(ms) ? undefined : ms;
 }
 

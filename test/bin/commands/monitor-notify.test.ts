@@ -64,7 +64,12 @@ test('each target gets the format that the file or the options chose', async () 
     name,
   ]);
   expect((await roost(folder, [...TEST, ...options])).code).toBe(0);
-  expect(requests.map(({ url }) => url).sort()).toEqual(['/a', '/b', '/discord', '/slack']);
+  expect(requests.map(({ url }) => url).sort()).toEqual([
+    '/a',
+    '/b',
+    '/discord?wait=true',
+    '/slack',
+  ]);
   expect(received.map((body) => Object.keys(body)[0]).sort()).toEqual([
     'chat_id',
     'content',

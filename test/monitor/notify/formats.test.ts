@@ -79,7 +79,8 @@ test.each(TARGETS)(
         about('r1 is offline'),
       );
     expect(await send({ format })).toBeNull();
-    expect(requests[0]!.url).toBe(['pushover', 'telegram'].includes(format) ? '/' : `/${query}`);
+    const kept = format === 'discord' ? `/${query}&wait=true` : `/${query}`;
+    expect(requests[0]!.url).toBe(['pushover', 'telegram'].includes(format) ? '/' : kept);
     expect((await send({}))?.reason).toContain('--notify-format');
   },
 );

@@ -1,6 +1,7 @@
 /** What an owner is told, and when, in virtual time. */
 
 import { describe, expect, it } from 'vitest';
+import { discordFailure } from '../../../monitor/notify/discord.ts';
 import type { Failure } from '../../../monitor/notify/outbox.ts';
 import { isCampaign } from '../../support/campaign.ts';
 import { HubStage } from '../hub/stage.ts';
@@ -419,7 +420,7 @@ describe('a target that fails', () => {
 
   it.each([
     ['rejected', 2],
-    ['misconfigured', 30],
+    ['misconfigured', 4],
   ] as const)('gives up soon when %s, and sends later notifications', async (kind, attempts) => {
     const stage = new NotifierStage();
     stage.target.failure = { kind, reason: 'HTTP 4xx' };
@@ -428,6 +429,31 @@ describe('a target that fails', () => {
     stage.target.failure = null;
     await stage.hold(15);
     expect(stage.target.lines).toEqual([`cleared ${DEAD.id}`, 'summary']);
+  });
+
+  it('that keeps refusing gets one request in five minutes, however many alarms arise', async () => {
+    const stage = new NotifierStage();
+    stage.target.failure = { kind: 'misconfigured', reason: 'HTTP 403' };
+    for (let n = 0; n < 60; n += 1) await stage.hold(MINUTE, alarm(`member-alarm:x${n}`));
+    // The first retry comes after one minute.
+    expect(stage.target.attempts).toBe(12 + 1);
+  });
+
+  it.each([30, 4 * MINUTE])('loses nothing if it answers 404 for %i s', async (seconds) => {
+    const stage = new NotifierStage();
+    stage.target.failure = { kind: 'misconfigured', reason: 'HTTP 404' };
+    await stage.hold(seconds, DEAD);
+    stage.target.failure = null;
+    await stage.hold(90, DEAD);
+    expect(stage.target.lines).toEqual([`raised ${DEAD.id}`]);
+  });
+
+  it('that Discord has deleted gets one request an hour', async () => {
+    const stage = new NotifierStage();
+    stage.target.failure = discordFailure(404);
+    for (let n = 0; n < 9; n += 1) await stage.hold(10 * MINUTE, alarm(`member-alarm:x${n}`));
+    expect(stage.target.attempts).toBe(2);
+    expect(stage.logged.join()).toContain('copy a new URL');
   });
 
   it('may answer 404 for a moment at the end of a long outage', async () => {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { commandTarget } from '../../../monitor/notify/command-hook.ts';
+import { isDiscord } from '../../../monitor/notify/discord.ts';
 import { createNotification } from '../../../monitor/notify/notification.ts';
 import { webhookTarget } from '../../../monitor/notify/webhook.ts';
 import type { AlarmGroup } from '../../../monitor/view/alarm-groups.ts';
@@ -92,16 +93,17 @@ describe('a webhook', () => {
     [307, 'misconfigured'],
     [400, 'rejected'],
     [401, 'misconfigured'],
+    [403, 'misconfigured'],
     [404, 'misconfigured'],
     [429, 'unavailable'],
     [503, 'unavailable'],
   ])('that answers %i is %s, and its reply is not repeated', async (status, kind) => {
-    const headers = { location: '/secret', 'retry-after': '7' };
+    const headers = { location: '/secret', 'retry-after': status === 429 ? '7.0' : '7' };
     const respond = (response: ServerResponse) =>
       response.writeHead(status, 'secret', headers).end('secret');
     const { url, requests } = await startWebhook({ respond });
     const failure = await post(`${url}/secret`);
-    expect(failure).toMatchObject({ kind, ...(kind === 'unavailable' && { retryAfterMs: 7000 }) });
+    expect(failure).toMatchObject({ kind, ...(kind !== 'rejected' && { retryAfterMs: 7000 }) });
     expect(failure!.reason).not.toContain('secret');
     expect(requests).toHaveLength(1);
   });
@@ -132,6 +134,40 @@ describe('a webhook', () => {
     expect(refused).toEqual({ kind: 'unavailable', reason: 'connection refused' });
     const { url } = await startWebhook();
     expect((await post(url.replace('http', 'https')))!.reason).toMatch(/TLS/);
+  });
+});
+
+describe('a Discord webhook', () => {
+  function post(url: string) {
+    const target = webhookTarget(new URL(url), { label: '', userAgent: '', format: 'discord' });
+    return target.send(NOTIFICATION);
+  }
+
+  it.each([
+    ['/api/webhooks/1/t', '/api/webhooks/1/t?wait=true'],
+    ['/api/v10/webhooks/1/t/?#x', '/api/v10/webhooks/1/t/?wait=true'],
+    ['/t?wait=true', '/t?wait=true'],
+    ['/t?wait=false&thread_id=2', '/t?wait=true&thread_id=2'],
+  ])('at %s is asked to confirm delivery', async (path, expected) => {
+    const { url, requests } = await startWebhook();
+    expect(await post(url + path)).toBeNull();
+    expect(requests[0]!.url).toBe(expected);
+  });
+
+  it('is recognized by its host in any format', () => {
+    const hosts = ['discord.com', 'Canary.Discord.com.', 'ptb.discordapp.com:443'];
+    const all = [...hosts, 'notdiscord.com', 'discord.com.example'];
+    expect(all.filter((host) => isDiscord(new URL(`https://${host}`), 'slack'))).toEqual(hosts);
+  });
+
+  it.each([
+    [401, 'rejected'],
+    [403, 'misconfigured'],
+    [404, 'rejected'],
+    [429, 'unavailable'],
+  ])('that answers %i is %s', async (status, kind) => {
+    const { url } = await startWebhook({ respond: (response) => response.writeHead(status).end() });
+    expect(await post(url)).toMatchObject({ kind });
   });
 });
 
