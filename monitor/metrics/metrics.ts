@@ -39,8 +39,23 @@ interface PadCounters {
   readonly stays: Histogram;
 }
 
-const WAIT_BUCKETS_SECONDS = [0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600];
-const STAY_BUCKETS_SECONDS = [1, 5, 15, 60, 300, 600, 1200, 1800, 3600, 7200];
+/** A charge can take hours, and a robot may wait for several. */
+const HOUR_BUCKETS_SECONDS = [1, 1.5, 2, 3, 4, 6, 8, 12, 24, 48].map((hours) => hours * 3600);
+const WAIT_BUCKETS_SECONDS = [
+  0.5,
+  1,
+  2,
+  5,
+  10,
+  30,
+  60,
+  120,
+  300,
+  600,
+  1800,
+  ...HOUR_BUCKETS_SECONDS,
+];
+const STAY_BUCKETS_SECONDS = [1, 5, 15, 60, 300, 600, 1200, 1800, ...HOUR_BUCKETS_SECONDS];
 const MAX_PHASE_CHARACTERS = 16;
 /** Pad names in events are untrusted. Beyond this many, only pads of the view are added. */
 const MAX_PADS = 2000;

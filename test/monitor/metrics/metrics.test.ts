@@ -99,6 +99,18 @@ describe('counters and histograms', () => {
     expect(value('roost_events_total', { event: 'enter' })).toBe(2);
   });
 
+  it.each([
+    [2.5, '7200', '10800'],
+    [30, '86400', '172800'],
+  ])('place a wait and a stay of %d hours between two bounds', async (hours, below, above) => {
+    const { event, read } = stage();
+    for (const [index, name] of ['request', 'enter', 'exit'].entries())
+      event('r1', name, NOW_MS + index * hours * 3_600_000, { pad: 'p1' });
+    const { value } = await read();
+    for (const name of ['roost_wait_seconds_bucket', 'roost_stay_seconds_bucket'])
+      expect([below, above].map((le) => value(name, { pad: 'p1', le }))).toEqual([0, 1]);
+  });
+
   it('do not count a wait across a restart', async () => {
     const { event, read } = stage();
     event('r1', 'request', NOW_MS, { pad: 'p1' });
