@@ -47,16 +47,21 @@ export interface Identity {
   release(): Promise<void>;
 }
 
+/** Throws a StoreError on a platform that has no identity lock. */
+export function requireMemberPlatform(platform: NodeJS.Platform = process.platform): void {
+  if (platform === 'win32')
+    throw new StoreError(
+      'robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)',
+    );
+}
+
 /** Rejects immediately with IdentityTaken if another process is this member. */
 export async function acquireIdentity(
   stateFolder: string,
   id: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<Identity> {
-  if (platform === 'win32')
-    throw new StoreError(
-      'robots and pads cannot run on Windows; use WSL (https://learn.microsoft.com/windows/wsl/install)',
-    );
+  requireMemberPlatform(platform);
   prepareFolder(stateFolder);
   // Uses the real path, so that a link to the folder cannot bypass the lock.
   const folder = realpathSync(stateFolder);

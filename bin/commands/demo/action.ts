@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { scaledTimingText } from '../../../firmware/config/choices.ts';
 import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock, pathArgument } from '../../../firmware/index.ts';
+import { requireMemberPlatform } from '../../../firmware/store/index.ts';
 import { plural } from '../../../src/runtime/format.ts';
 import { ProgramHarness, ProgramLost, START_MS } from '../../../tools/bench/trial/harness.ts';
 import { startBroker } from '../../../tools/up/broker.ts';
@@ -41,6 +42,7 @@ const DEFAULT_LEAVE_MS = 900;
 
 export async function run(command: DemoCommand): Promise<void> {
   validateTraceOptions(command);
+  requireMemberPlatform();
   const own = command.program === undefined ? null : await programBoard(command.program);
   const { robots: count, guard, trace, speed, http, forMs, json } = command;
   const folder = mkdtempSync(join(tmpdir(), 'roost-demo-'));
