@@ -31,7 +31,7 @@ export async function packageTypes(): Promise<string> {
     ]);
     const build = await rolldown({
       input: join(separate, 'bin/index.d.ts'),
-      plugins: [dts({ dtsInput: true, tsconfig: false })],
+      plugins: [dts({ dtsOnly: true, generator: 'oxc', tsconfig: false })],
     });
     const { output } = await build.generate();
     await build.close();

@@ -1,6 +1,6 @@
 /** Lists the names in a TypeScript type, one per line: `pads[].guard`, `pads[].guard may be "robots"`. */
 
-import { type Project, SignatureKind, type Type } from 'typescript/unstable/sync';
+import { type Project, SignatureKind, type Type } from 'typescript/sync';
 
 export class TypeWalker {
   private readonly project: Project;

@@ -5,9 +5,9 @@
 
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Node } from 'typescript/unstable/ast';
-import { isObjectLiteralExpression } from 'typescript/unstable/ast/is';
-import { API, type Project, SymbolFlags, type Type } from 'typescript/unstable/sync';
+import type { Node } from 'typescript/ast';
+import { isObjectLiteralExpression } from 'typescript/ast/is';
+import { API, type Project, SymbolFlags, type Type } from 'typescript/sync';
 import { TypeWalker } from './type-walker.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -50,7 +50,7 @@ export function typedPromises(): string[] {
   const api = new API({ cwd: ROOT });
   try {
     const config = join(ROOT, 'tsconfig.json');
-    const project = api.updateSnapshot({ openProjects: [config] }).getProject(config)!;
+    const project = api.createSnapshot({ openProjects: [config] }).getConfiguredProject(config)!;
     const library = exportsOf(project, 'bin/index.ts');
     const walker = new TypeWalker(project, library);
     const literals = [...LITERALS, ...printedLiterals()].flatMap(([title, file, key]) =>
