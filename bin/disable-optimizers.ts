@@ -11,4 +11,6 @@ import { setFlagsFromString } from 'node:v8';
 
 export function disableOptimizers(): void {
   for (const flag of ['--no-opt', '--no-maglev']) setFlagsFromString(flag);
+  // Loading would also grow V8's young generation by 3 MB, which an idle member does not need.
+  setFlagsFromString('--semi-space-growth-factor=1');
 }
