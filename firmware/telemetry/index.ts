@@ -4,7 +4,6 @@
 
 export type { CommandReply } from './command.ts';
 export { commandSigner } from './command-signer.ts';
-export { CONTENT_TYPE, Exposition, Histogram, labelled, type Sample } from './exposition.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';
 export { buttonCommands } from './home-assistant/entities.ts';

@@ -4,9 +4,9 @@
  */
 import { createServer, type Server } from 'node:http';
 import type { MemberStatus } from '../../src/roles/index.ts';
+import { CONTENT_TYPE, Exposition, Histogram, labelled } from '../../src/runtime/exposition.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
 import type { LinkStatus } from '../radio/link-status.ts';
-import { CONTENT_TYPE, Exposition, Histogram, labelled } from './exposition.ts';
 import type { MemberHealth } from './health.ts';
 
 export interface ListenAddress {

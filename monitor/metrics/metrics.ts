@@ -3,14 +3,14 @@
  * disappear. Counters and histograms are updated as telemetry arrives.
  */
 
+import { ALARM_CODES } from '../../src/protocol/index.ts';
 import {
   CONTENT_TYPE,
   Exposition,
   Histogram,
   labelled,
   type Sample,
-} from '../../firmware/telemetry/index.ts';
-import { ALARM_CODES } from '../../src/protocol/index.ts';
+} from '../../src/runtime/exposition.ts';
 import { DROP_REASONS } from '../view/drops.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import {
