@@ -45,6 +45,8 @@ export class EventLog {
   private readonly roster: Roster;
   private wait: TraceRecord | null = null;
   private turn: Turn | null = null;
+  /** The level at which the robot parked. A stranded robot gets its turn in that phase. */
+  private parkedAt: number | null = null;
   private notes: readonly string[] = [];
   /** The last reason to rest that was logged since the robot worked or had a turn. */
   private restNote: string | null = null;
@@ -59,7 +61,8 @@ export class EventLog {
     const isCorridor = this.roster.pads.some(({ id, corridor }) => corridor && id === pad);
     this.trackWait(record);
     if (event === 'body') this.trackBody(record);
-    if (event === 'enter' && !isCorridor) this.turn = { fromMs: mono, before: null, after: null };
+    if (event === 'enter' && !isCorridor)
+      this.turn = { fromMs: mono, before: this.parkedAt, after: null };
     if (event === 'exit' && !isCorridor && this.turn) this.endTurn(this.turn, record);
     else reportEvent(this.log, record, `${isCorridor ? 'corridor' : 'pad'} ${pad}`);
   }
@@ -89,6 +92,7 @@ export class EventLog {
     this.notes = notesAfter(this.notes, record);
     if (phase === 'working' || phase === 'approaching') this.restNote = null;
     this.takeRest(record.restReason);
+    this.parkedAt = phase === 'parked' && typeof battery === 'number' ? battery : null;
     if (turn === null || typeof battery !== 'number') return;
     if (phase === 'charging') turn.before ??= battery;
     if (phase === 'leaving') turn.after = battery;

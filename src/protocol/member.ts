@@ -283,6 +283,12 @@ export class Member {
     return this.layers.presence.isOccupied(pad);
   }
 
+  /** The robot that has the pad's turn, which may be this one, announces that it cannot leave. */
+  isStrandedOn(pad: PadIndex): boolean {
+    const { served } = this.layers.pads[pad]!.view;
+    return served !== null && this.layers.presence.isOn(pad, served);
+  }
+
   /** This robot is on the pad, and its acceptors have not answered several renewals. */
   isRenewalOverdue(pad: PadIndex): boolean {
     return this.layers.pads[pad]?.turn.entry?.isRenewalOverdue ?? false;

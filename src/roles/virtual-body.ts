@@ -177,6 +177,13 @@ export class VirtualBody {
     this.offContactsAtMs = nowMs;
   }
 
+  /** Simulates a drive that ends off the contacts, but in the way of other robots. */
+  putInFront(nowMs: number): void {
+    this.advance(nowMs);
+    this.miss(nowMs);
+    this.arrivesAtMs = null;
+  }
+
   /** Simulates an operator putting the robot on a pad. */
   putOnPad(nowMs: number): void {
     this.advance(nowMs);

@@ -49,6 +49,8 @@ export class CycleWatch {
   private hasRisenAtWork = false;
   /** A `charging` that is always true says nothing. */
   private hasBeenOff = false;
+  /** The last stay had no planned length, and perhaps no power for a part of it. */
+  private wasStranded = false;
   private result: Result | null = null;
   /** Without a work curve, only the discharge shows what the work while settling has used. */
   private unlearned: (Cycle & { readonly usedMs: number }) | null = null;
@@ -106,6 +108,7 @@ export class CycleWatch {
     this.dueMs = NEVER;
     if (place === 'docked') this.time(report.charging, nowMs);
     else if (this.timer) this.undock(this.timer, nowMs);
+    this.wasStranded ||= place === 'docked' && !!report.isStranded;
     this.timer?.ramp.note(batteryPercent, nowMs);
     if (this.settling && batteryPercent !== null) {
       this.settling.follow(batteryPercent, place !== 'away', nowMs);
@@ -155,6 +158,7 @@ export class CycleWatch {
       this.conclude(this.settling, this.last.level!, null, nowMs);
     this.settling = null;
     this.isSettling = false;
+    this.wasStranded = false;
     curve.endDischarge();
     this.learn(nowMs);
     gauge.sags.fade();
@@ -252,7 +256,7 @@ export class CycleWatch {
     if (!offset && kind.followsVoltage && !settling.hasWorked)
       this.busyPercent = from + Math.floor(flowedMs / model.percentMs(rates.pad));
     const cycle = kind.followsVoltage || isBlind ? settling.cycleTo(to, nowMs) : null;
-    if (!cycle) return;
+    if (!cycle || this.wasStranded) return;
     const mayBeDead = isBlind || mayBeRecovery || (!hasClimbed && peak < FULL_READING.worn);
     const hasFailed = mayBeDead && cycle.expected > from + SUDDEN && !full.mayBeFullAt(to);
     const hasWorked = to > from + 1 || (hasFailed ? false : null);

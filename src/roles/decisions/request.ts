@@ -67,7 +67,9 @@ function reviewRequest(situation: Situation, pad: PadOutlook): Wish {
   const need = needOf(situation, pad);
   if (need && !(need === 'early' && reason === 'job')) return wishFor(need);
   if (reason === 'top-up') {
-    if (!couldTopUp(situation)) return wishFor(null);
+    // An occupant that cannot leave would report that this robot needs the pad.
+    const isBlocked = pad.health === 'out-of-order' && pad.occupant !== null;
+    if (isBlocked || !couldTopUp(situation)) return wishFor(null);
     const isSlow = (pad.occupant?.use ?? 'standby') !== 'standby' || pad.health === 'out-of-order';
     const holdsUp = isSlow && pad.before < pad.queue.length;
     return holdsUp ? { wantsPad: false, reason: 'holds-up-others' } : wishFor(reason);

@@ -47,7 +47,7 @@ const TABLE = {
   },
   release: {
     isStored: true,
-    robot: ({ commands }) => (commands.release() ? null : NOT_ON_A_PAD),
+    robot: ({ commands }) => commands.release(),
     pad: takePad,
     help: 'end the current charging session of a robot or pad',
     result: { robot: 'is leaving its pad', pad: 'is being released' },
@@ -108,7 +108,6 @@ export type OperatorVerb = NameWith<'help'>;
 
 export const ORDERS: Readonly<Record<OrderName, Order>> = TABLE;
 
-const NOT_ON_A_PAD = 'the robot is not on a pad';
 const NOT_OF_PADS =
   'a pad accepts only charge, release, hold, drain and resume; send this command to a robot';
 /** A controller executes `charge` itself (pad.ts), so only robots give this answer. */
@@ -139,11 +138,10 @@ interface OrderedPad {
 /** The parts of a robot that commands use. */
 export interface OrderedRobot extends OrderedPad {
   readonly commands: {
-    /** These two return the reason for a refusal, or null. */
+    /** These three return the reason for a refusal, or null. */
     charge(): string | null;
     cancel(): string | null;
-    /** Returns false if the robot is neither at a pad nor on a supposed cable. */
-    release(): boolean;
+    release(): string | null;
     /** A hold that `lasts` survives restarts. */
     hold(lasts: boolean): undefined;
     park(): undefined;

@@ -316,7 +316,9 @@ export class PadController implements Role {
     alarms.noteBody(report.isNoLoad && !this.expectsLoad ? { ...report, alarm: null } : report);
     // During a wake the operator knows what is on the pad, so contact is no cause for alarm.
     const contact = this.wakeUntilMs === null ? report.contact : null;
-    if (lease === null || contact !== false) this.missing = null;
+    // A robot that is stranded in front of the pad announces itself, and reports the cause.
+    if (lease === null || contact !== false || this.member.isStrandedOn(this.pad))
+      this.missing = null;
     else this.awaitContact(lease.robot);
     const isMissed = this.missing !== null && nowMs >= this.missing.alarmAtMs;
     alarms.set('pad', contact && !lease ? 'pad-blocked' : isMissed ? 'robot-not-docked' : null);

@@ -99,7 +99,9 @@ export class Lookout {
     const { timing } = this.member.facts;
     for (const { index: pad, view } of this.member.pads) {
       const last = this.spells[pad];
-      const fence = view.use === 'standby' ? null : (view.docked?.fence ?? view.inside);
+      // The stay of a stranded robot says nothing about the length of a visit either.
+      const isIdle = view.use === 'standby' || this.member.isStrandedOn(pad);
+      const fence = isIdle ? null : (view.docked?.fence ?? view.inside);
       const isDown = this.member.isOutOfOrder(pad) || this.member.isTurnedAway(pad);
       const spare = isDown ? 'down' : (view.use ?? 'free');
       const isOver = fence ? !last?.fence || !isSame(last.fence, fence) : last?.spare !== spare;

@@ -224,6 +224,12 @@ export class ChargeSession {
     situation.outdate();
   }
 
+  forgetFailures(): void {
+    const { situation, failures } = this.parts;
+    for (const { pad } of situation.pads) failures.noteSuccess(pad);
+    situation.outdate();
+  }
+
   /** The robot is off the contacts, or about to leave them. */
   end(): void {
     const { visit } = this.watch;

@@ -1,8 +1,7 @@
-/** Raises and clears the alarms of a robot that does not get onto its pad, or off it. */
+/** Raises and clears the alarms of a robot that does not get onto its pad. */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { Situation } from '../decisions/situation.ts';
 import type { ActiveAlarms } from '../member/active-alarms.ts';
-import type { PadOutlook } from '../queue/outlook.ts';
 import type { Turn } from './robot-state.ts';
 
 /** Consecutive turns without finding the contacts after which the robot raises an alarm. */
@@ -22,8 +21,12 @@ export class DockingAlarms {
 
   noteArrival({ pad, approaches }: Turn): void {
     this.alarms.set('pad', null);
-    this.alarms.set('dock', null);
     if (approaches > 0 && this.confusedPads.includes(pad)) this.alarms.set('map', null);
+    this.forgetMisses();
+  }
+
+  forgetMisses(): void {
+    this.alarms.set('dock', null);
     this.missedTurns = 0;
   }
 
@@ -46,17 +49,6 @@ export class DockingAlarms {
       const reason = `${alarms.id} was sent to ${situation.padId(intended)}, but docked at ${situation.padId(reached)}`;
       alarms.set('map', 'wrong-pad', intended, reason);
       this.confusedPads = [intended, reached];
-    }
-  }
-
-  /** `blocked` are the pads at which the robot is stranded, which matters once another one waits. */
-  noteStranded(blocked: readonly PadOutlook[]): void {
-    const { alarms, situation } = this;
-    const pad = blocked.find(({ queue }) => queue.length > 0)?.pad;
-    if (pad === undefined) alarms.set('stranded', null);
-    else {
-      const reason = `${alarms.id} cannot navigate, so it is blocking pad ${situation.padId(pad)}, which another robot needs`;
-      alarms.set('stranded', 'blocking-pad', pad, reason);
     }
   }
 

@@ -2,9 +2,8 @@
 import type { LeaveReason, PadIndex } from '../../protocol/index.ts';
 import { mayClaim } from '../decisions/pad.ts';
 import { isFull } from '../decisions/situation.ts';
-import type { PadOutlook } from '../queue/outlook.ts';
 import type { RobotParts } from './parts.ts';
-import type { RobotState, Staying, Turn } from './robot-state.ts';
+import type { RobotState, Staying } from './robot-state.ts';
 
 /** After leaving for these reasons, the robot keeps its turn. */
 const INTERRUPTED: readonly LeaveReason[] = ['not-renewed', 'pad-occupied', 'slipped'];
@@ -46,45 +45,18 @@ export class Guards {
     return this.parts.sensors.filtered.place === 'docked' && this.machine.stopping === null;
   }
 
-  /** The pad under a robot or within its reach, if it may ask for a turn there. */
+  /** The pad under a robot without a turn, if it may ask for one there. */
   get claimablePad(): PadIndex | null {
     const { situation, sensors, occupancy } = this.parts;
-    const { place, reachablePad = null } = sensors.filtered;
-    const mayReach = place === 'leaving' && this.mayRequest;
-    const pad = this.couldCharge ? occupancy.pad : mayReach ? reachablePad : null;
-    return pad !== null && !sensors.hasNoLevel && mayClaim(situation, pad) ? pad : null;
-  }
-
-  get isStrandedAtPad(): boolean {
-    const { isStranded = false, place } = this.parts.sensors.filtered;
-    return isStranded && place !== 'away';
-  }
-
-  /** The pads that a stranded body keeps from the other robots. */
-  strandedAt(turn: Turn | null): PadOutlook[] {
-    const { situation, occupancy, sensors } = this.parts;
-    if (!this.isStrandedAtPad || sensors.filtered.place === 'approaching') return [];
-    const pads = occupancy.isOnPad || !turn ? occupancy.blocked : [turn.pad];
-    return pads.map((pad) => situation.outlookOf(pad));
+    const { pad } = occupancy;
+    const isAble = pad !== null && this.couldCharge && !sensors.hasNoLevel;
+    return isAble && mayClaim(situation, pad) ? pad : null;
   }
 
   /** A stranded body is not on its way to the pad, and cannot get there. */
   isOutOfReach(pad: PadIndex): boolean {
     const { isStranded = false, place, reachablePad } = this.parts.sensors.filtered;
     return isStranded && reachablePad !== pad && place !== 'approaching';
-  }
-
-  /** The pad on which a robot that cannot get away should charge again now, if any. */
-  padToReturnTo(leased: Turn | null): PadIndex | null {
-    const { situation, member } = this.parts;
-    const { report, levels, demand } = situation;
-    const pad = this.mayRequest ? this.claimablePad : null;
-    if (pad === null || member.isOccupied(pad)) return null;
-    if (leased && (leased.lease !== 'live' || leased.pad !== pad)) return null;
-    const isLow = (report.batteryPercent ?? 100) <= levels.requestBelow;
-    // A switched pad supplies power only under a lease.
-    const lacksPower = !leased && report.place === 'docked';
-    return isLow || lacksPower || demand.command === 'standing' ? pad : null;
   }
 
   /** Neither the robot nor its pad is needed. */

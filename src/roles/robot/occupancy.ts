@@ -7,7 +7,6 @@ import {
   type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
-import { leasedTurnOf, type RobotState } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
 const NONE: readonly PadIndex[] = [];
@@ -19,6 +18,8 @@ export class Occupancy {
   /** A body that starts with a fault may not know its position, and must not block every pad. */
   private hasKnownPosition = false;
   private reportedDocked = false;
+  private isStranded = false;
+  private hasBeenAway = false;
   /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
   private announced = NONE;
@@ -50,12 +51,16 @@ export class Occupancy {
   update({ raw, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
     this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
     this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
-    if (raw.place === 'docked' && !this.reportedDocked) this.arrivedAt = boundFor;
+    this.isStranded = !!raw.isStranded;
+    this.hasBeenAway ||= raw.place === 'away' && !raw.isPlaceGuessed;
+    const isInFront = raw.place === 'leaving' && this.isStranded && this.hasBeenAway;
+    if (isInFront || (raw.place === 'docked' && !this.reportedDocked)) this.arrivedAt = boundFor;
     this.reportedDocked = raw.place === 'docked';
     const isOnPad = (mayBeDocked || wasDocked) && this.hasKnownPosition && !raw.isPlaceGuessed;
     if (!isOnPad) this.pad = null;
     else if (raw.place === 'docked' && raw.pad !== undefined && this.pads.includes(raw.pad))
       this.pad = raw.pad;
+    else if (raw.place === 'leaving' && raw.reachablePad !== undefined) this.pad = raw.reachablePad;
     else if (!this.isOnPad) this.pad = this.arrivedAt ?? this.onlyPad;
     this.isOnPad = isOnPad;
   }
@@ -72,6 +77,14 @@ export class Occupancy {
     return pads.find(({ missing }) => missing.includes(facts.self))?.index ?? null;
   }
 
+  /** A body that starts without navigation has no pose, but a pad may remember that it never left. */
+  adoptRecordedPad(): void {
+    if (this.pad !== null || !this.isOnPad || this.hasBeenAway) return;
+    const { pads, facts } = this.member;
+    const recorded = pads.filter(({ missing }) => missing.includes(facts.self));
+    if (recorded.length === 1) this.pad = recorded[0]!.index;
+  }
+
   /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
   releaseVacated(isDocked: boolean, isClear: boolean): void {
     for (const { index: pad } of this.member.pads) {
@@ -84,9 +97,9 @@ export class Occupancy {
    * Announces any change of the blocked pads. A lease makes that unnecessary, unless the robot is
    * stranded: the other robots should then choose another pad.
    */
-  announce(state: RobotState): void {
+  announce(leased: PadIndex | undefined): void {
     const { pad, announced } = this;
-    const isCovered = pad === leasedTurnOf(state)?.pad && state.name !== 'stranded';
+    const isCovered = pad === leased && !this.isStranded;
     const known = isCovered ? NONE : this.blocked;
     const pads = this.isUnsure ? asGuess(this.member.facts.roster, this.pads) : known;
     if (pads.length === announced.length && pads[0] === announced[0]) return;

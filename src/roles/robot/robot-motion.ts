@@ -51,6 +51,12 @@ export class RobotMotion {
     return this.sensors.filtered.place === 'away' && this.isUnderWay;
   }
 
+  /** The body started its approach, but stands in front of the pad and can try again from there. */
+  get hasBackedOut(): boolean {
+    const { place, reachablePad } = this.sensors.filtered;
+    return place === 'leaving' && reachablePad === this.boundFor && this.isUnderWay;
+  }
+
   /** Whether the body is neither on a pad nor approaching one. */
   isClear(nowMs: number): boolean {
     return this.sensors.filtered.place === 'away' && nowMs >= (this.doubtUntilMs ?? nowMs);

@@ -38,6 +38,7 @@ import {
   TRANSITIONS,
   type Turn,
 } from './robot-state.ts';
+import { Stranding } from './stranding.ts';
 
 /** The most phase changes that one input can cause, which is the number of phases. */
 const MAX_ROUNDS = 8;
@@ -57,11 +58,13 @@ export class RobotStateMachine {
   private plannedAtMs: number | null = null;
   isFinished = false;
   private readonly guards: Guards;
+  private readonly stranding: Stranding;
   private readonly parts: RobotParts;
 
   constructor(parts: RobotParts) {
     this.parts = parts;
     this.guards = new Guards(parts, this);
+    this.stranding = new Stranding(parts, this.guards);
   }
 
   /** The only way to change the state. */
@@ -75,6 +78,7 @@ export class RobotStateMachine {
         `no robot goes from ${state.name} to ${next.name}`,
       );
       parts.emit({ do: 'transition', transition });
+      if (state.name === 'stranded') this.stranding.end();
     }
     if (this.phase === phase && !isRetry) return;
     const battery = this.report.batteryPercent;
@@ -129,13 +133,17 @@ export class RobotStateMachine {
 
   /** When `decide` must run again without new input; null for never. */
   get dueMs(): number | null {
+    const { dueMs } = this.stranding;
+    return this.isFinished ? null : Math.min(dueMs, this.stateDueMs ?? dueMs);
+  }
+
+  private get stateDueMs(): number | null {
     const { state, nowMs } = this;
     const { motion, session } = this.parts;
-    if (this.isFinished) return null;
     if (state.name === 'stray') return state.untilMs;
     if (state.name === 'staying') return state.charge && state.untilMs;
     if (state.name === 'charging') return session.plan?.dueMs ?? null;
-    if (isFree(state) || state.name === 'stranded') return this.plannedAtMs;
+    if (isFree(state)) return this.plannedAtMs;
     return motion.clearAtMs(nowMs) ?? (isQueued(state) ? this.plannedAtMs : motion.deadline.dueMs);
   }
 
@@ -158,9 +166,10 @@ export class RobotStateMachine {
   decide(): void {
     const { occupancy, motion } = this.parts;
     if (this.isFinished) return;
+    this.stranding.noteReport();
     // Announce a cleared pad before the next request.
     occupancy.releaseVacated(this.report.place === 'docked', motion.isClear(this.nowMs));
-    occupancy.announce(this.state);
+    occupancy.announce(leasedTurnOf(this.state)?.pad);
     for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
       this.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
       if (rounds === MAX_ROUNDS) break;
@@ -170,8 +179,8 @@ export class RobotStateMachine {
     }
     if (this.isFinished) return;
     motion.holdStop();
-    occupancy.announce(this.state);
-    this.parts.dockingAlarms.noteStranded(this.guards.strandedAt(this.turn));
+    this.stranding.updateAlarm(leasedTurnOf(this.state));
+    occupancy.announce(leasedTurnOf(this.state)?.pad);
   }
 
   private act(): void {
@@ -195,6 +204,8 @@ export class RobotStateMachine {
   private actInState(state: RobotState): void {
     if (isQueued(state)) this.wait(state);
     else if (isAtPad(state)) this.takeTurn(state);
+    else if (state.name === 'leaving' && this.stranding.mustStay)
+      this.change({ ...state, name: 'stranded' });
     else if (state.name === 'leaving') this.superviseLeaving(state);
     else if (isFree(state) && this.stopping === null && !this.requestPad(null)) this.carryOn();
   }
@@ -300,12 +311,15 @@ export class RobotStateMachine {
     const { state } = this;
     if (state.name === 'staying' && state.charge) this.continueCharge(state.charge);
     else if (state.name === 'charging') this.announceUse({ ...state.turn, lease: 'live' });
-    else this.beginTurn(pad);
+    else if (state.name === 'stranded') {
+      this.stranding.noteGrant();
+      this.change({ ...state, turn: { pad, lease: 'live', approaches: 0 } });
+    } else this.beginTurn(pad);
   }
 
   private beginTurn(pad: PadIndex): void {
     const { request } = this;
-    const { cable, submit } = this.parts;
+    const { record, motion, occupancy, cable, submit } = this.parts;
     const isRequested = request !== null && (pad === request.pad || pad === request.second);
     this.assert(isRequested, 'a lease is granted only for a requested pad');
     if (!isRequested) {
@@ -317,16 +331,13 @@ export class RobotStateMachine {
       this.giveUp(request);
       return;
     }
-    this.beginVisit({ pad, lease: 'live', approaches: 0 });
-    this.cancel(pad === request.pad ? request.second : request.pad);
-  }
-
-  private beginVisit(turn: Turn): void {
-    const { record, motion, occupancy } = this.parts;
+    const turn: Turn = { pad, lease: 'live', approaches: 0 };
+    const isDocked = this.report.place === 'docked';
     record.begin(this.report, motion.lastCommand.do === 'work', this.nowMs);
-    if (this.report.place !== 'docked') this.approach(turn);
-    else if (occupancy.pad === turn.pad) this.arrive(turn);
+    if (!isDocked) this.approach(turn);
+    else if (occupancy.pad === pad) this.arrive(turn);
     else this.sendOff(turn);
+    this.cancel(pad === request.pad ? request.second : request.pad);
   }
 
   private approach(turn: Turn): void {
@@ -477,6 +488,11 @@ export class RobotStateMachine {
     else record.end(this.report, this.nowMs);
   }
 
+  /** A robot that could not leave when its lease was ending can use that lease again. */
+  onLeaseRenewed(pad: PadIndex): void {
+    if (this.state.name === 'stranded' && this.turn?.pad === pad) this.setLease('live');
+  }
+
   private setLease(lease: Turn['lease']): void {
     const { state } = this;
     if ('turn' in state && state.turn) this.change({ ...state, turn: { ...state.turn, lease } });
@@ -489,8 +505,8 @@ export class RobotStateMachine {
     else if (cable.mayBeAttached) this.leave('paused');
     else if (record.isCalled && isCalledOff(situation)) this.leave('done');
     else if (name === 'charging') this.slip(turn);
-    else if (this.guards.isOutOfReach(turn.pad)) this.leave('paused');
-    else if (motion.hasMissed) this.retry(turn);
+    else if (this.guards.isOutOfReach(turn.pad)) this.leave('fault');
+    else if (motion.hasMissed || motion.hasBackedOut) this.retry(turn);
     else if (motion.deadline.isOver(this.nowMs)) {
       dockingAlarms.noteTimeout(turn.pad, motion.deadline.limitMs);
       motion.deadline.noteTimeout();
@@ -560,15 +576,9 @@ export class RobotStateMachine {
   }
 
   /** Repeats an overdue `leave`. A body that stays docked without a lease may as well charge. */
-  private superviseLeaving(state: Departing): void {
-    const { motion, alarms, occupancy, graceMs } = this.parts;
+  private superviseLeaving(state: Departing | Stranded): void {
+    const { motion, alarms, occupancy } = this.parts;
     const { deadline } = motion;
-    if (this.guards.isStrandedAtPad) {
-      const { turn, reason } = state;
-      alarms.set('pad', null);
-      this.change({ name: 'stranded', turn, reason, retryAtMs: this.nowMs + graceMs });
-      return;
-    }
     if (!deadline.isOver(this.nowMs)) return;
     // The body is not yet known to be clear, and may still turn up on a pad.
     if (this.report.place === 'away') {
@@ -577,38 +587,28 @@ export class RobotStateMachine {
     }
     alarms.set('pad', 'blocking-pad', occupancy.pad ?? motion.boundFor);
     const hasRefused = deadline.repeats % 2 === 1 && state.reason !== 'released';
-    const isDocked = this.report.place === 'docked';
-    const pad = hasRefused && isDocked && !leasedTurnOf(state) ? this.guards.claimablePad : null;
+    const pad = hasRefused && !leasedTurnOf(state) ? this.guards.claimablePad : null;
     deadline.noteRepeat();
-    if (pad !== null) this.claim(pad);
-    else if (isDocked || !this.chargeAgain()) motion.vacate();
+    if (pad === null) motion.vacate();
+    else this.claim(pad);
   }
 
-  /** Waits at the pad, and charges there when necessary. Returns false once the body can leave. */
-  private stayStranded({ turn, reason, retryAtMs }: Stranded): boolean {
-    if (!this.guards.isStrandedAtPad) {
-      this.change({ name: 'leaving', turn, reason });
+  /** Keeps a lease for a body that cannot leave, and docks it again. Returns false once it can. */
+  private stayStranded(state: Stranded): boolean {
+    const { stranding } = this;
+    if (!stranding.mustStay) {
+      this.change({ ...state, name: 'leaving' });
       this.parts.motion.vacate();
       return false;
     }
-    if (this.stopping !== null) this.finish();
-    else if (this.reach(retryAtMs)) this.chargeAgain();
-    return true;
-  }
-
-  /** A robot that cannot get away from a pad must not run empty there. Returns whether it acts. */
-  private chargeAgain(): boolean {
-    const { record, motion, demand } = this.parts;
-    const leased = leasedTurnOf(this.state);
-    const pad = this.guards.padToReturnTo(leased);
-    if (pad === null) return false;
-    motion.stop();
-    if (leased === null) this.claim(pad);
-    else {
-      record.end(this.report, this.nowMs);
-      demand.update({ reason: this.demand.command ? 'command' : 'low' });
-      this.beginVisit({ ...leased, approaches: 0 });
-    }
+    const turn = leasedTurnOf(state);
+    if (!this.report.isStranded) this.superviseLeaving(state);
+    if (this.stopping !== null) {
+      this.parts.motion.stop();
+      this.finish();
+    } else if (turn?.lease === 'live' && turn.pad === stranding.padToDockOn)
+      this.approach(stranding.beginVisit(turn));
+    else stranding.stay(turn);
     return true;
   }
 
@@ -627,15 +627,12 @@ export class RobotStateMachine {
       if (state.isDocked && isQueued(during)) this.giveUp(during);
       return false;
     }
-    const pad = this.guards.claimablePad;
     const isKnown = state.name === 'stray' && state.isDocked === isDocked;
-    // A stranded body would not leave, so it may as well keep its claim.
-    const hasLimit = isKnown && !(report.isStranded && pad !== null);
-    const untilMs = hasLimit ? state.untilMs : this.nowMs + graceMs;
+    const untilMs = isKnown ? state.untilMs : this.nowMs + graceMs;
     this.change({ name: 'stray', during, isDocked, untilMs });
+    const pad = this.guards.claimablePad;
     if (isDocked) motion.stop();
-    const mustPark =
-      !isDocked && pad === null && (this.guards.mustStandStill || situation.isCritical);
+    const mustPark = !isDocked && (this.guards.mustStandStill || situation.isCritical);
     if (mustPark || this.nowMs >= untilMs) this.sendOff(null);
     else if (pad !== null) this.claim(pad);
     return true;
@@ -694,7 +691,7 @@ export class RobotStateMachine {
     }
     this.change(staying);
     motion.stop();
-    occupancy.announce(this.state);
+    occupancy.announce(leasedTurnOf(this.state)?.pad);
     if (this.stopping !== null) this.finish();
     else if (!charge) {
       const pad = occupancy.pad ?? occupancy.recordedPad;

@@ -40,8 +40,6 @@ export interface Departing {
 /** The body has been told to leave, but stays at the pad until it can travel again. */
 export interface Stranded extends Pick<Departing, 'turn' | 'reason'> {
   readonly name: 'stranded';
-  /** From when the robot may charge again. */
-  readonly retryAtMs: number;
 }
 
 /** The body moves or is docked without a turn. It is told to leave unless it gets one in time. */
@@ -65,7 +63,7 @@ export interface Staying {
 export type RobotState = Free | Queued | AtPad | Departing | Stranded | Stray | Staying;
 export type StateName = RobotState['name'];
 
-/** A robot's public phase. A stray robot keeps the phase that it had, and the other two are parked. */
+/** A robot's public phase. A stray robot keeps the phase that it had, and one that stays is parked. */
 export type Phase = Exclude<StateName, 'stray' | 'staying' | 'stranded'>;
 
 /** The states that may follow each state. A change of a state's data is not a transition. */
@@ -76,8 +74,8 @@ export const TRANSITIONS: Readonly<Record<StateName, readonly StateName[]>> = {
   waiting: ['approaching', 'working', 'parked', 'stray', 'fault'],
   approaching: ['charging', 'leaving', 'stray', 'fault'],
   charging: ['leaving', 'approaching', 'fault'],
-  leaving: ['working', 'parked', 'requesting', 'approaching', 'stranded', 'fault'],
-  stranded: ['leaving', 'requesting', 'approaching', 'charging', 'fault'],
+  leaving: ['working', 'parked', 'requesting', 'stranded', 'fault'],
+  stranded: ['leaving', 'approaching', 'fault'],
   stray: [
     'charging',
     'leaving',

@@ -430,6 +430,7 @@ export class Robot implements Role {
         if (output.reason !== 'restart') this.machine.onLeaseEnded();
         break;
       case 'event':
+        if (output.event.event === 'renew') this.machine.onLeaseRenewed(output.event.pad);
         if (output.event.event !== 'alarm' || !this.membershipAlarm.take(output.event))
           this.outputs.push(output);
         break;

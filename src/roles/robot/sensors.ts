@@ -17,7 +17,7 @@ const FALSE_DOCKINGS = 3;
 const WITHOUT_JOBS = { activity: 'idle', needPercent: undefined } as const;
 
 /** A value whose changes take effect after a delay. */
-class Debounced<Value> {
+export class Debounced<Value> {
   value: Value;
   /** Infinite while the reading agrees with `value`. */
   dueMs = Number.POSITIVE_INFINITY;
@@ -116,6 +116,8 @@ export class Sensors {
     // `leaving` confirms an unconfirmed `docked`, and refutes an `away` that is recent or a guess.
     const isOnContacts =
       report.place === 'leaving' && (wasInDoubt || wasAwayByGuess || nowMs < this.mayBounceUntilMs);
+    // A body that cannot get away from a pad blocks it, even if it never reached the contacts.
+    this.wasDocked ||= !!report.isStranded || report.reachablePad !== undefined;
     this.wasDocked = isDocked || isOnContacts || (this.wasDocked && place.value === 'leaving');
     const isMeasured = isDocked && report.charging !== null && charging.value !== null;
     charging.update(report.charging, isMeasured ? SIGNAL_SHARE * settleMs : 0, nowMs);

@@ -24,7 +24,7 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that stands on a pad without a lease tells the swarm',
     endangers: 'S8',
     file: 'src/roles/robot/occupancy.ts',
-    find: '!isOnPad || (pad !== null && pad === leased);',
+    find: 'pad === leased && !this.isStranded;',
     replace: 'true;',
     hunt: within(10, SLOW),
   },

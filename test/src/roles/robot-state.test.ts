@@ -16,6 +16,13 @@ const REPORTS: readonly Partial<BodyReport>[] = [
   { pad: 1 },
 ];
 
+const NAVIGATION: readonly Partial<BodyReport>[] = [
+  { isStranded: true },
+  { isStranded: false },
+  { reachablePad: 0, place: 'leaving' },
+  { reachablePad: undefined },
+];
+
 const KEPT = {
   pad: 0,
   fence: fence(5, 1),
@@ -34,10 +41,12 @@ function transitionsOf({ outputs }: RobotActor): string[] {
 /** Random reports, commands and grants. The actor throws if an assertion fails. */
 function randomLife(seed: number): string[] {
   const random = new Chance(seed, 'life');
+  const navigation = new Chance(seed, 'navigation');
   const notes = seed < 300 ? undefined : random.pick([{ held: true }, { charge: KEPT }] as const);
   const report = { ...(notes && { place: 'docked' as const }), ...random.pick(REPORTS) };
   const robot = new RobotActor(report, 1 + (seed % 2), undefined, 0, notes);
   for (let step = 1; step <= (notes ? 10 : 150); step += 1) {
+    if (seed % 4 === 0 && navigation.happens(0.2)) robot.body(navigation.pick(NAVIGATION));
     const held = { pad: 0, fence: fence(5, 10 * step) };
     random.pick<() => unknown>([
       ...Array(4).fill(() => robot.body(random.pick(REPORTS))),

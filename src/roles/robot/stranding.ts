@@ -1,0 +1,155 @@
+/**
+ * Keeps a robot that cannot get away from a pad from running empty there, and reports when it is in
+ * another robot's way. The robot holds a lease only for its power. It runs no charging session, whose
+ * every verdict would be to leave.
+ */
+import { dockedLeaseOf, type PadIndex, type PadUse } from '../../protocol/index.ts';
+import { WORTHWHILE_PERCENT } from '../charging/levels.ts';
+import { mayClaim } from '../decisions/pad.ts';
+import { isFull } from '../decisions/situation.ts';
+import type { Guards } from './guards.ts';
+import type { RobotParts } from './parts.ts';
+import type { Turn } from './robot-state.ts';
+import { Debounced } from './sensors.ts';
+
+/** In multiples of `settleMs`. Power lifts a voltage gauge, which would make the relay chatter. */
+const SWITCH_SETTLES = 40;
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class Stranding {
+  /** The pad that the robot has requested while it is stranded. */
+  private asked: PadIndex | null = null;
+  private announced: { readonly use: PadUse; readonly untilMs: number } | null = null;
+  /** The blocked pad that another robot needs. */
+  private readonly needed = new Debounced<PadIndex | null>(null);
+  private wasStranded = false;
+  private readonly parts: RobotParts;
+  private readonly guards: Guards;
+
+  constructor(parts: RobotParts, guards: Guards) {
+    this.parts = parts;
+    this.guards = guards;
+  }
+
+  /** When the robot must decide again without new input; infinite for never. */
+  get dueMs(): number {
+    return this.needed.dueMs;
+  }
+
+  /** The body cannot leave, or its way out has been blocked for so long that it must dock again. */
+  get mustStay(): boolean {
+    const { sensors, motion } = this.parts;
+    const { isStranded, place } = sensors.filtered;
+    if (isStranded) return place === 'docked' || place === 'leaving';
+    return motion.deadline.repeats > 0 && this.padToDockOn !== null;
+  }
+
+  /** The pad in front of the body, if the robot should drive onto it now. */
+  get padToDockOn(): PadIndex | null {
+    const { situation, member } = this.parts;
+    const { report, levels, demand, isParked } = situation;
+    const { place, reachablePad: pad, batteryPercent } = report;
+    if (place !== 'leaving' || pad === undefined || !this.guards.mayRequest) return null;
+    const isLow = (batteryPercent ?? NEVER) <= levels.requestBelow;
+    const isWanted = isLow || demand.command === 'standing' || (isParked && !!report.isStranded);
+    return isWanted && mayClaim(situation, pad) && !member.isOccupied(pad) ? pad : null;
+  }
+
+  /** Prepares to dock again, and returns the turn for that. The short drive counts as no trip. */
+  beginVisit(turn: Turn): Turn {
+    const { situation, demand, record, motion } = this.parts;
+    demand.update({ reason: demand.current.command ? 'command' : 'low' });
+    record.begin(situation.report, false, situation.nowMs);
+    motion.cleared();
+    return { ...turn, approaches: 0, hasDocked: true };
+  }
+
+  stay(leased: Turn | null): void {
+    const { sensors, motion, alarms, occupancy, submit } = this.parts;
+    const { isStranded, place } = sensors.filtered;
+    if (isStranded) {
+      alarms.set('pad', null);
+      motion.deadline.cleared();
+    }
+    // The body must not set out by itself, because a docked robot gives up its corridors.
+    if (place === 'docked') motion.stop();
+    if (!leased) this.requestLease();
+    else if ((occupancy.pad ?? leased.pad) === leased.pad) this.useLease(leased.pad);
+    else submit({ type: 'leave', pad: leased.pad, reason: 'missed-dock' });
+  }
+
+  noteGrant(): void {
+    this.asked = null;
+  }
+
+  /** Requests a lease where it is of use. That moves no docked body, so a hold does not prevent it. */
+  private requestLease(): void {
+    const { situation, occupancy, submit } = this.parts;
+    occupancy.adoptRecordedPad();
+    const near = situation.report.place === 'docked' ? occupancy.pad : this.padToDockOn;
+    const pad = situation.pads.some((fitting) => fitting.pad === near) ? near : null;
+    if (pad === this.asked) return;
+    this.end();
+    this.asked = pad;
+    if (pad !== null) submit({ type: 'want', pad, urgency: 0 });
+  }
+
+  /** Tells the pad whether to supply power. Neither use makes it expect a current. */
+  private useLease(pad: PadIndex): void {
+    const { situation, demand, submit } = this.parts;
+    const { nowMs, settleMs } = situation;
+    const { announced } = this;
+    if (isFull(situation) && demand.current.command) demand.update({ command: null });
+    const use = this.needsPower ? 'top-up' : 'standby';
+    if (announced && (use === announced.use || nowMs < announced.untilMs)) return;
+    this.announced = { use, untilMs: nowMs + SWITCH_SETTLES * settleMs };
+    submit({ type: 'docked', pad, use });
+  }
+
+  /** The estimate of a voltage gauge's level assumes that power flows, so the reading counts too. */
+  private get needsPower(): boolean {
+    const { battery, levels, targets, report } = this.parts.situation;
+    if (report.place !== 'docked') return false;
+    const level = Math.min(battery.percent ?? 0, battery.gauge.level ?? 0);
+    const margin = this.announced?.use === 'top-up' ? 0 : WORTHWHILE_PERCENT;
+    return levels.standbyPower !== false || level < targets.chargeTo - margin;
+  }
+
+  /** Withdraws the request, if any. */
+  end(): void {
+    const { asked: pad } = this;
+    this.asked = null;
+    this.announced = null;
+    if (pad !== null) this.parts.submit({ type: 'cancel', pad });
+  }
+
+  /** Turns that failed without navigation say nothing about a pad, so its return ends all backoffs. */
+  noteReport(): void {
+    const { sensors, session, dockingAlarms } = this.parts;
+    const { isStranded = false } = sensors.filtered;
+    if (this.wasStranded && !isStranded) {
+      session.forgetFailures();
+      dockingAlarms.forgetMisses();
+    }
+    this.wasStranded = isStranded;
+  }
+
+  /** A waiting robot gets time to choose another pad, and to restart without clearing the alarm. */
+  updateAlarm(leased: Turn | null): void {
+    const { situation, occupancy, alarms, graceMs } = this.parts;
+    const { report, timing, nowMs } = situation;
+    const { needed } = this;
+    if (!report.isStranded || report.place === 'away') needed.update(null, 0, nowMs);
+    else {
+      const blocked = leased ? [leased.pad, ...occupancy.blocked] : occupancy.blocked;
+      const awaited = blocked.filter((pad) => situation.outlookOf(pad).queue.length > 0);
+      const delayMs = needed.value === null ? graceMs : graceMs + dockedLeaseOf(timing);
+      needed.update(awaited[0] ?? null, delayMs, nowMs);
+    }
+    if (needed.value === null) alarms.set('stranded', null);
+    else {
+      const reason = `${alarms.id} cannot navigate, so it is blocking pad ${situation.padId(needed.value)}, which another robot needs`;
+      alarms.set('stranded', 'blocking-pad', needed.value, reason);
+    }
+  }
+}
