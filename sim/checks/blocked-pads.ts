@@ -124,7 +124,9 @@ export class BlockedPads implements Check {
     const body = robotBodyOf(host)!;
     const { nowMs } = this.swarm.schedule;
     const isFree = isResponsive(host) && !waitsForCorridor(this.swarm, host, watch.command);
-    const kind = isFree && !host.program?.isLost ? blockageOf(body, watch) : null;
+    // stranded-robots.ts checks a body that has noticed the loss of its navigation.
+    const isExcused = host.program?.isLost || body.isStranded;
+    const kind = isFree && !isExcused ? blockageOf(body, watch) : null;
     if (kind !== watch.blockage?.kind) watch.blockage = kind && { kind, sinceMs: nowMs };
     if (!watch.blockage || watch.isNamed) return;
     const boundMs = this.boundMs(body, watch, watch.blockage.kind);

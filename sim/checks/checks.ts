@@ -26,6 +26,7 @@ import { SettledEpochs } from './settled-epochs.ts';
 import { SlotOwnership } from './slot-ownership.ts';
 import { StandsStill } from './stands-still.ts';
 import { StopHolds } from './stop-holds.ts';
+import { StrandedRobots } from './stranded-robots.ts';
 
 export interface Checks {
   readonly exclusion: MutualExclusion;
@@ -77,6 +78,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   if (options.clocksWithinBound && options.faultsAreNoted) {
     const calm = new Calm(swarm);
     swarm.observers.push(calm, new ClearFloor(swarm, calm), new NoticedForks(swarm, calm));
+    if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, calm));
     if (!options.undisturbed && mayStayBlocked(swarm))
       swarm.observers.push(new EmptyPads(swarm, calm));
   }

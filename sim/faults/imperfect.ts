@@ -15,6 +15,7 @@ import {
   span,
 } from '../scenario/fields.ts';
 import type { RobotBody } from '../world/body.ts';
+import { Chance } from '../world/chance.ts';
 import { type Defects, NO_DEFECTS, PAUSE_SIGNALS } from '../world/defects.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
@@ -231,6 +232,25 @@ export const IMPERFECT_EVENTS = {
     validate: (it, scriptState) => scriptState.begin(it, 'unable to drive'),
     apply: (it, effects) => impair(effects, it, { driveFault: true }),
   }),
+  'lose-navigation': event({
+    target: target('This robot loses its navigation, unless it runs a minimal program.'),
+    fields: {
+      near: flag('near', 'Whether a current approach ends in front of the pad. Default: false.'),
+      docks: flag(
+        'docks',
+        'Whether the base can dock from where a drive ends, if there are no corridors. Default: false.',
+      ),
+      for: lasting,
+    },
+    describe: (it) => `${it.member} loses its navigation`,
+    validate: (it, scriptState) => scriptState.begin(it, 'without navigation'),
+    apply(it, effects) {
+      const { minimalPrograms, corridors } = effects.swarm.options;
+      const navigationLoss = { near: it.near, docks: it.docks && !corridors };
+      // Only the ROS 2 driver can report this.
+      if (!minimalPrograms) impair(effects, it, { navigationLoss });
+    },
+  }),
 };
 
 /** The script events from which the random faults below are built. */
@@ -239,9 +259,9 @@ type Injected = EventOf<typeof IMPERFECT_EVENTS & typeof BODY_EVENTS & typeof SI
 export const IMPERFECT_FAULTS = {
   bodies: {
     description:
-      'robots get stuck, ignore commands, slip off the contacts, dock and undock without a command, and report wrong sensor values',
+      'robots get stuck, lose their navigation, ignore commands, slip off the contacts, dock and undock without a command, and report wrong sensor values',
     trigger(context) {
-      const strike = context.random.pick(DEFECTS);
+      const strike = losesNavigation(context) ? loseNavigation : context.random.pick(DEFECTS);
       if (context.random.happens(0.5)) strike(context, victimOf(context));
       else afterNextMove(context, (member) => strike(context, member));
     },
@@ -301,6 +321,20 @@ const DEFECTS: readonly ((context: FaultContext<Injected>, member: string) => vo
     else inject(context, { do: 'loosen-contacts', member, afterMs, forMs: long(context) });
   },
 ];
+
+/** The share of the seeds whose robots depend on navigation, and its share of their defects. */
+const NAVIGATION_SHARES = { seeds: 0.5, defects: 0.2 } as const;
+
+/** A separate stream leaves the other seeds unchanged. */
+function losesNavigation({ effects: { swarm }, random }: FaultContext): boolean {
+  const navigates = new Chance(swarm.seed, 'navigation').happens(NAVIGATION_SHARES.seeds);
+  return navigates && !swarm.options.minimalPrograms && random.happens(NAVIGATION_SHARES.defects);
+}
+
+function loseNavigation(context: FaultContext<Injected>, member: string): void {
+  const [near, docks] = [context.random.happens(0.5), context.random.happens(0.5)];
+  inject(context, { do: 'lose-navigation', member, near, docks, forMs: long(context) });
+}
 
 /** Most defects matter only at a pad, so half of them go to a robot that is at one. */
 function victimOf({ effects, random }: FaultContext): string {

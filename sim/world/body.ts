@@ -7,6 +7,7 @@ import { USUAL_PACE, VirtualBody, type VirtualBodyOptions } from '../../src/role
 import { type SimulatedBattery, type Supply, WEAK_SHARE } from './battery.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
 import type { JobProgram } from './jobs.ts';
+import { LostNavigation } from './lost-navigation.ts';
 import type { Schedule } from './schedule.ts';
 
 /** The host of a body, which receives the body's reports. */
@@ -87,6 +88,7 @@ export class RobotBody implements SimulatedBody {
   hasSlipped = false;
   /** The capacity, as a multiple of the original one. */
   batterySize = 1;
+  lostNavigation: LostNavigation | null = null;
   private nextBattery: { readonly size: number; readonly percent: number } | null = null;
   private dockedAtMs = NEVER;
   private readonly owner: BodyOwner;
@@ -157,7 +159,8 @@ export class RobotBody implements SimulatedBody {
     const isDocked = truth.place === 'docked';
     const shown = this.battery ? { ...truth, batteryPercent: this.battery.reading } : truth;
     const sensed = distort(shown, this.defects, isDocked && this.takesCharge);
-    const report = this.jobs?.extend(sensed) ?? sensed;
+    const known = this.lostNavigation?.extend(sensed, this.owner.nowMs) ?? sensed;
+    const report = this.jobs?.extend(known) ?? known;
     const namesPad = this.namesPad && isDocked && report.place === 'docked';
     return namesPad ? { ...report, pad: this.pad } : report;
   }
@@ -211,7 +214,9 @@ export class RobotBody implements SimulatedBody {
   setDefects(change: Partial<Defects>): void {
     this.defects = { ...this.defects, ...change };
     if ('pause' in change) this.model.setPower(this.takesCharge, this.owner.nowMs);
-    if (this.isHeld && !this.isHalted) this.steer();
+    const { navigationLoss: loss } = this.defects;
+    this.lostNavigation = loss && (this.lostNavigation ?? new LostNavigation(loss));
+    if ((this.isHeld || change.navigationLoss) && !this.isHalted) this.steer();
     else this.holdIfBlocked();
     if (this.defects.dockInverted && this.dockState !== 'away') this.isOutOfControl = true;
     this.update();
@@ -240,6 +245,12 @@ export class RobotBody implements SimulatedBody {
   /** The true dock state. */
   get dockState(): DockState {
     return this.truth.place;
+  }
+
+  /** The body is on a pad or in front of one, and has noticed that it cannot leave. */
+  get isStranded(): boolean {
+    const { place } = this.truth;
+    return !!this.reported.isStranded && (place === 'docked' || place === 'leaving');
   }
 
   /** The body is on a pad, driving to or from one, or waiting beside one. */
@@ -276,7 +287,8 @@ export class RobotBody implements SimulatedBody {
   }
 
   private obey(command: BodyCommand): void {
-    if (command.do === 'approach' && this.onPad === null) this.pad = command.pad;
+    const isInFront = this.lostNavigation && this.currentDockState() === 'leaving';
+    if (command.do === 'approach' && this.onPad === null && !isInFront) this.pad = command.pad;
     if (command.do === 'approach') this.setPlugged(false);
     this.isSelfDocking &&= command.do !== 'approach';
     if (command.do !== 'work' && command.do !== 'leave') this.jobs?.interrupt(this.workedMs);
@@ -292,7 +304,11 @@ export class RobotBody implements SimulatedBody {
     const { nowMs } = this.owner;
     const dockState = this.currentDockState();
     this.isHeld = false;
-    if (!defects.driveFault && (defects.stuck !== 'both' || dockState === 'away')) {
+    if (this.lostNavigation) {
+      this.lostNavigation.steer(model, goal, this.pad, nowMs);
+      this.isHeld = true;
+      this.isOutOfControl ||= dockState !== 'away';
+    } else if (!defects.driveFault && (defects.stuck !== 'both' || dockState === 'away')) {
       // Work and waiting happen away from the pads, so both cancel a self-docking trip.
       const isCalledAway = goal.do === 'work' || goal.do === 'wait';
       if (this.isSelfDocking && isCalledAway && dockState === 'approaching')
@@ -319,6 +335,11 @@ export class RobotBody implements SimulatedBody {
 
   halt(): void {
     this.isHalted = true;
+    if (this.lostNavigation && this.onPad !== null) {
+      // The next driver has to find out again.
+      this.lostNavigation.noticedAtMs = NEVER;
+      this.reported = this.toReport(this.truth);
+    }
     this.model.command(STOP, this.owner.nowMs);
   }
 
@@ -330,7 +351,8 @@ export class RobotBody implements SimulatedBody {
 
   /** Drives to a pad without a command, as real robots do for rain or a button press. */
   selfDock(pad: number, namesPad: boolean): void {
-    if (this.currentDockState() !== 'away' || this.defects.driveFault) return;
+    if (this.currentDockState() !== 'away' || this.defects.driveFault || this.lostNavigation)
+      return;
     this.obey({ do: 'approach', pad });
     this.namesPad = namesPad;
     this.isSelfDocking = true;
@@ -378,6 +400,7 @@ export class RobotBody implements SimulatedBody {
 
   private replaceModel(batteryPercent: number): void {
     this.setPlugged(false);
+    if (this.lostNavigation) this.lostNavigation.reachablePad = null;
     this.workedBeforeMs = this.workedMs;
     const { workMs, chargeMs, ...others } = this.options.pace ?? USUAL_PACE;
     const size = this.batterySize;
@@ -420,12 +443,13 @@ export class RobotBody implements SimulatedBody {
     let truth = found;
     if (truth.place === 'docked' && before.place === 'approaching' && this.misses()) {
       this.missesNext = false;
-      if (this.options.corridors) this.model.miss(this.owner.nowMs);
+      if (this.lostNavigation) this.lostNavigation.endDrive(this.model, this.pad, this.owner.nowMs);
+      else if (this.options.corridors) this.model.miss(this.owner.nowMs);
       else this.replaceModel(truth.batteryPercent ?? 0);
       truth = this.withTrueLevel(this.model.report(this.owner.nowMs));
     }
     const moved = truth.place !== before.place;
-    if (moved || this.options.corridors) this.updateContact();
+    if (moved || this.options.corridors || this.lostNavigation) this.updateContact();
     if (moved && this.options.corridors) this.owner.onPlace(truth.place, this.pad);
     if (moved && truth.place === 'away') this.isOutOfControl = this.isSelfDocking = false;
     if (moved) this.updateBattery();
@@ -469,7 +493,9 @@ export class RobotBody implements SimulatedBody {
     const { model, jobs } = this;
     const { nowMs } = this.owner;
     const jobMs = jobs?.nextChangeMs(nowMs, this.workedMs, model.isWorking(nowMs));
+    const noticedAtMs = this.lostNavigation?.noticedAtMs ?? NEVER;
     const changeMs = Math.min(
+      noticedAtMs > nowMs ? noticedAtMs : NEVER,
       model.nextChangeMs(nowMs),
       jobMs ?? NEVER,
       this.battery?.dueMs ?? NEVER,
@@ -500,6 +526,7 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
     fault === other.fault &&
     alarm === other.alarm &&
     activity === other.activity &&
+    one.reachablePad === other.reachablePad &&
     one.needPercent === other.needPercent
   );
 }

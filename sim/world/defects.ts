@@ -1,5 +1,6 @@
 /** Defects of a simulated robot, and how they distort its sensor reports. */
 import type { BodyReport, DockState } from '../../src/roles/index.ts';
+import type { NavigationLoss } from './lost-navigation.ts';
 
 /** How a paused charge is reported: with `paused`, with an alarm only, or not at all. */
 export const PAUSE_SIGNALS = ['paused', 'alarm', 'silent'] as const;
@@ -28,6 +29,7 @@ interface DriveDefects {
   /** Sent to one of these pads, the robot drives to the other. If `named`, it reports where it is. */
   readonly swap: { readonly pads: readonly [number, number]; readonly named: boolean } | null;
   readonly driveFault: boolean;
+  readonly navigationLoss: NavigationLoss | null;
   /** This long after docking, the robot loses the current: in one visit, or in every visit. */
   readonly slipsOnceAfterMs: number | null;
   readonly slipsAfterMs: number | null;
@@ -51,6 +53,7 @@ export const NO_DEFECTS: Defects = {
   missesDocks: false,
   swap: null,
   driveFault: false,
+  navigationLoss: null,
   slipsOnceAfterMs: null,
   slipsAfterMs: null,
   pause: null,

@@ -132,6 +132,7 @@ export const CASES: readonly Case[] = [
 
   nightly('stick: r2', 'approach-timeout r2', { ...LONG, covers: ['bodies'] }),
   row('stick: r2, both: true', 'blocking-pad r2', { minutes: 15, note: 'on the pad' }),
+  row('lose-navigation: r2', 'navigation-unavailable r2', { minutes: 30 }),
   row('ignore-leave: r2, count: 8', 'blocking-pad r2'),
   row('flicker-dock: r2', 'blocking-pad r2', { ...SHORT, ...WORKING }),
   nightly('misalign: r2', 'dock-missed r2', { minutes: 45 }),

@@ -57,6 +57,13 @@ function anyEvent(members: MemberCounts, atMs: number): fc.Arbitrary<ScenarioEve
     fc.record({ do: one('lose-disk', 'freeze', 'mute', 'restore'), atMs: at, member, forMs }),
     fc.record({ do: one('lose-gauge', 'switch-off'), atMs: at, member: robot, forMs }),
     fc.record({
+      do: one('lose-navigation'),
+      ...ofBody,
+      near: fc.boolean(),
+      docks: fc.boolean(),
+      forMs,
+    }),
+    fc.record({
       do: one('misalign', 'freeze-gauge', 'blank-gauge', 'drive-fault'),
       ...ofBody,
       forMs,

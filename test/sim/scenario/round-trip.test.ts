@@ -16,5 +16,5 @@ test('every scenario is read back as it was written', () => {
     { numRuns: isCampaign() ? 700 : 25 },
   );
   // The scripts contained every kind of event.
-  if (isCampaign()) expect(seen.size).toBe(63);
+  if (isCampaign()) expect(seen.size).toBe(64);
 });
