@@ -1,7 +1,7 @@
 /** Records the spells in which a member waits, is on hold, is parked or is offline. */
 
 import { noteOf } from '../../src/runtime/logbook-text.ts';
-import { isOnCable } from '../view/members.ts';
+import { isOnCable, isStranded } from '../view/members.ts';
 import type { PadView, RobotView } from '../view/view.ts';
 import type { HistoryClock } from './clock.ts';
 import type { RowQueue, Statements } from './rows.ts';
@@ -119,7 +119,7 @@ function activityOf(member: RobotView | PadView): Activity | null {
   if (waiting) return { kind: 'wait', pad: waiting.pad, reason: waiting.reason };
   // Robots of the first release report no reason.
   if (wait) return { kind: 'wait', pad: wait.pad, reason: 'queue' };
-  return phase === 'parked' ? { kind: 'parked' } : null;
+  return phase === 'parked' && !isStranded(member) ? { kind: 'parked' } : null;
 }
 
 /** Null until a state has described the member. */

@@ -8,6 +8,7 @@
  */
 
 import { notesAfter } from '../../src/runtime/logbook-text.ts';
+import { isStranded } from '../view/members.ts';
 import type { MemberState } from '../view/telemetry.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { RowQueue, Statements } from './rows.ts';
@@ -136,7 +137,11 @@ export class StayRecorder {
   }
 
   /** Takes a robot's live state. */
-  state(id: string, { phase, battery, standby, boot }: MemberState, nowMs: number): void {
+  state(id: string, state: MemberState, nowMs: number): void {
+    const { battery, boot } = state;
+    // A robot that is stranded on its pad is kept charged there, like one on standby.
+    const isKept = state.phase === 'parked' && state.place === 'docked' && isStranded(state);
+    const { phase, standby } = isKept ? { phase: 'charging', standby: true } : state;
     const robot = this.robots.get(id);
     if (robot && boot !== undefined) this.alive(robot, boot, nowMs);
     this.body(id, phase, battery, nowMs);

@@ -1,7 +1,7 @@
 /** Formats the robot table: a header and one line per robot. */
 
 import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
-import { isOnCable, type NameOf, withNames } from '../view/members.ts';
+import { isOnCable, isStranded, type NameOf, withNames } from '../view/members.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
 import {
@@ -67,6 +67,7 @@ export function statusLabel(robot: RobotView): string {
   if (unknown || online === null) return 'Unknown';
   if (!online) return 'Offline';
   if (isOnCable(robot)) return 'On cable';
+  if (phase === 'parked' && isStranded(robot)) return 'Stranded';
   return standby ? 'Standby' : phaseLabel(working ? 'working' : phase);
 }
 

@@ -56,3 +56,17 @@ export function isOnCable({ phase, charging, alarms }: ChargingReport): boolean 
     !!alarms?.some(({ code }) => code === 'charging-off-dock')
   );
 }
+
+/** With these alarms, a robot can neither drive to a pad nor leave one. */
+export const STRANDED_CODES = ['navigation-unavailable', 'docking-unavailable'] as const;
+
+export function isStranded({ alarms }: Pick<ChargingReport, 'alarms'>): boolean {
+  return !!alarms?.some(({ code }) => STRANDED_CODES.includes(code as never));
+}
+
+/** Such a robot keeps its pad, although its phase is `parked`. */
+export function isStrandedAtPad(
+  robot: Pick<ChargingReport, 'alarms'> & { readonly place?: string | null },
+): boolean {
+  return (robot.place ?? 'away') !== 'away' && isStranded(robot);
+}

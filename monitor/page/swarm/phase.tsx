@@ -14,6 +14,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   // A pause symbol.
   parked: 'M2.5 2h2.4v8H2.5zM7.1 2h2.4v8H7.1z',
   // A plug.
+  stranded: 'M5 1h2v6.5H5zM5 9h2v2H5z',
   cable: 'M3.4 1h1.4v2.4h2.4V1h1.4v2.4H10V6L7 8.6V11H5V8.6L2 6V3.4h1.4z',
   // An upward arrow.
   requesting: 'M6 1.2l4.2 4.6H7.4v5H4.6v-5H1.8z',

@@ -111,6 +111,7 @@ const PHASES = [
   'standby',
   'leaving',
   'parked',
+  'stranded',
   'cable',
   'fault',
 ] as const;

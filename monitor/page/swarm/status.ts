@@ -1,6 +1,6 @@
 /** What the page may state about a member, given how current its data is. */
 import { phaseLabel } from '../../view/format.ts';
-import { isOnCable } from '../../view/members.ts';
+import { isOnCable, isStranded } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 
 /** Whether the member's last state can be shown as its present one. */
@@ -24,6 +24,7 @@ export function statusOf(robot: RobotView): string | null {
 export function reportedStatusOf(robot: RobotView): string | null {
   const { phase, standby, working, charging } = robot;
   if (isOnCable(robot)) return 'cable';
+  if (phase === 'parked' && isStranded(robot)) return 'stranded';
   if (working) return 'working';
   if (standby) return 'standby';
   return phase === 'charging' && charging === false ? 'docked' : phase;
@@ -33,6 +34,7 @@ const LABELS = new Map([
   ['offline', 'Offline'],
   ['standby', 'Standby'],
   ['cable', 'On cable'],
+  ['stranded', 'Stranded'],
   ['docked', 'Docked'],
 ]);
 

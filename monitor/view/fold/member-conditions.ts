@@ -1,6 +1,7 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
 import { alarmRecord } from '../../../src/protocol/index.ts';
 import { formatList } from '../format.ts';
+import { STRANDED_CODES } from '../members.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
 import {
@@ -136,6 +137,10 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
   const { id, waiting } = robot;
   const plain = { text: alarm.text, mend: alarm.fix, pad: alarm.pad ?? null };
   const { pads } = zone.context.registry;
+  const stranding = robot.alarms.find(({ code }) => STRANDED_CODES.includes(code as never));
+  if (stranding === alarm) return { ...plain, effects: effectsOfStranding(robot, zone) };
+  if (stranding && alarm.code === 'blocking-pad')
+    return { ...plain, causes: faultOrAlarmIds(robot, ...STRANDED_CODES) };
   switch (alarm.code) {
     case 'blocking-pad':
     case 'held-on-pad':
@@ -164,7 +169,10 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
       const obstacle = pad && zone.obstacleAt(pad);
       return {
         ...plain,
-        causes: obstacle?.robot && obstacle.robot !== robot ? obstacle.causes : wrongPadIds(robot),
+        causes: [
+          ...(stranding?.id ? [stranding.id] : []),
+          ...(obstacle?.robot && obstacle.robot !== robot ? obstacle.causes : wrongPadIds(robot)),
+        ],
       };
     }
     case 'no-majority':
@@ -172,6 +180,15 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
     default:
       return plain;
   }
+}
+
+function effectsOfStranding(robot: RobotFacts, zone: ZoneAnalysis): string[] {
+  const { id, place } = robot;
+  if (place !== 'docked' && place !== 'leaving') return [`${id} cannot navigate to a pad`];
+  return [
+    `${id} stays ${place === 'docked' ? 'on' : 'in front of'} its pad, and continues automatically once this is fixed`,
+    ...zone.effectsOf(zone.blockedBy(robot), `while ${id} is in the way`, robot),
+  ];
 }
 
 export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Condition | null {

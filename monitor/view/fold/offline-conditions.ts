@@ -182,7 +182,7 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
   const mend = `${fix} If it is off on purpose, ${acknowledgeHint(robot)}.`;
   const leftOn = zone.pads.find(({ leftBehind }) => leftBehind?.robot === id);
   // Another member's report does not explain a robot that the monitor last heard elsewhere.
-  const wasElsewhere = robot.heardAtMs !== null && isElsewhere(robot.phase);
+  const wasElsewhere = robot.heardAtMs !== null && isElsewhere(robot);
   if (leftOn && leftOn.id !== robot.lastPad && !wasElsewhere)
     return { severity: 'warning', text: `${id} ${state}`, mend, causes: [leftBehindId(leftOn)] };
   if (robot.lastPad !== null)

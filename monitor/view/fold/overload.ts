@@ -1,6 +1,6 @@
 /** The alarm that a zone's robots need more charge than its working pads can give. */
 import { formatList } from '../format.ts';
-import { isOnCable } from '../members.ts';
+import { isOnCable, STRANDED_CODES } from '../members.ts';
 import type { Condition } from './alarm-board.ts';
 import { NO_SUBJECT } from './alarm-context.ts';
 import { isDown, isUnconfirmed, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
@@ -50,7 +50,7 @@ export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condit
 /** More pads would not help a robot with a defect, however long it waits. */
 function needsPads(robot: RobotFacts): boolean {
   if (isDown(robot) || robot.held || robot.parkedBy || isOnCable(robot)) return false;
-  return !alarmOf(robot, ...DEFECT_CODES);
+  return !alarmOf(robot, ...DEFECT_CODES, ...STRANDED_CODES);
 }
 
 /** A robot's alarm about a pad ends with its next charge, but it then still avoids that pad. */

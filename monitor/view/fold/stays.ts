@@ -5,6 +5,7 @@
  * still stands there, so it is shown until the pad's acceptors end its lease. Events can be lost,
  * so states are used too, although a state may be older than an event that arrived before it.
  */
+import { isStrandedAtPad } from '../members.ts';
 import {
   compareFences,
   type FencePair,
@@ -70,9 +71,9 @@ export function notePassage(registry: Registry, corridor: PadFacts): void {
   }
 }
 
-/** The robot does not stand on a pad in this phase. */
-export function isElsewhere(phase: string | null): boolean {
-  return phase !== null && ELSEWHERE.has(phase);
+/** The robot does not stand on a pad in its phase. */
+export function isElsewhere(robot: RobotFacts): boolean {
+  return robot.phase !== null && ELSEWHERE.has(robot.phase) && !isStrandedAtPad(robot);
 }
 
 /** Robots that went down on the pad and may still be there. */
@@ -118,7 +119,7 @@ export function stayByState(
   const { phase, stay } = robot;
   // The phase is ignored in a state that closely follows an event, and the next state may be far off.
   const hasLeft = phase === 'leaving' && robot.place === 'away';
-  if (isElsewhere(phase) || hasLeft) {
+  if (isElsewhere(robot) || hasLeft) {
     const entered = stay && { atMs: stay.sinceMs, mono: stay.mono };
     if (entered && mayPrecede({ atMs, mono }, entered)) return;
     endStay(registry, robot, atMs);
@@ -129,7 +130,8 @@ export function stayByState(
   // A robot releases its corridors when it docks. Their `exit` may have been lost.
   if (phase === 'charging') robot.corridors.clear();
   // Hours on standby say nothing about how long a robot makes others wait.
-  const standsBy = robot.standby && robot.stay && registry.pads.get(robot.stay.pad);
+  const isIdle = robot.standby || (phase === 'parked' && isStrandedAtPad(robot));
+  const standsBy = isIdle && robot.stay && registry.pads.get(robot.stay.pad);
   if (standsBy) recordLength(standsBy, robot.stay!, atMs);
   const own = stay || hasLeft ? null : padsByState(robot)[0];
   const pad = own ? registry.pads.get(own.pad) : undefined;
@@ -158,9 +160,10 @@ export function placeByRetainedState(registry: Registry, robot: RobotFacts): voi
 }
 
 /** The pad and the corridors that the robot holds according to its state. */
-function padsByState({ id, phase, place, pads }: RobotFacts) {
+function padsByState(robot: RobotFacts) {
+  const { id, phase, place, pads } = robot;
   const hasBrokenDown = phase === 'fault' && place !== null && place !== 'away';
-  if (!hasBrokenDown && (phase === null || !ON_THE_PAD.has(phase))) return [];
+  if (!hasBrokenDown && !isStrandedAtPad(robot) && !ON_THE_PAD.has(phase ?? '')) return [];
   return pads.filter(({ holder, occupied }) => holder === id && occupied === true);
 }
 
@@ -215,7 +218,7 @@ function isOver(
   if (lease === robot.id) return false;
   // The robot's last report may be old, whereas the pad's is current.
   if (lease !== undefined || !isLive(robot)) return true;
-  if (robot.phase === null || isElsewhere(robot.phase)) return true;
+  if (robot.phase === null || isElsewhere(robot)) return true;
   // Renewal events can be lost, but hardly all of them for a whole lease.
   return untilMs !== null && nowMs > untilMs + Math.max(slackMs, leaseMs);
 }
@@ -227,7 +230,7 @@ function isHigher(one: FencePair | null, other: FencePair | null): boolean {
 /** An admitted robot has not arrived yet or has already left. The acceptor learns of it later. */
 function isGone(registry: Registry, id: string): boolean {
   const robot = registry.robots.get(id);
-  return robot !== undefined && isLive(robot) && isElsewhere(robot.phase);
+  return robot !== undefined && isLive(robot) && isElsewhere(robot);
 }
 
 /** Tracks how long two robots have both claimed the pad. */

@@ -1,5 +1,6 @@
 /** Keeps the list of a member's alarms, and gives each an ID that lasts until it clears. */
 import { type AlarmCode, alarmFix, alarmRecord, alarmText } from '../../../src/protocol/index.ts';
+import { STRANDED_CODES } from '../members.ts';
 import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { ReportedAlarm } from '../view.ts';
@@ -101,16 +102,19 @@ function list(
   const owner =
     alarms.find(({ code }) => known.get(code) === plainId) ??
     alarms.find(({ code }) => !known.has(code) && !SHOWN_ELSEWHERE.includes(code));
+  const stranding = alarms.find(({ code }) => STRANDED_CODES.includes(code as never));
   member.alarms = alarms.map((alarm) => {
     const isOwn = alarm.from === 'fault' || !SHOWN_ELSEWHERE.includes(alarm.code);
     const id = alarm === owner ? plainId : isOwn ? `${plainId}:${alarm.code}` : null;
-    return { ...alarm, ...wordingOf(member.id, alarm), id };
+    return { ...alarm, ...wordingOf(member.id, alarm, stranding), id };
   });
 }
 
 /** An alarm of a later release is shown with the member's own text. */
-function wordingOf(id: string, { code, reason, pad }: ReportedAlarm) {
+function wordingOf(id: string, { code, reason, pad }: ReportedAlarm, stranding?: ReportedAlarm) {
   const own = reason.split(' ').includes(id) ? reason : `${id}: ${reason}`;
+  // A stranded robot is not stuck, and freeing it would not help.
+  if (stranding && code === 'blocking-pad') return { text: own, fix: alarmFix(stranding.code, id) };
   const text = alarmRecord(code).isSummary ? own : alarmText(code, id, pad);
   return { text, fix: alarmFix(code, id, pad) };
 }

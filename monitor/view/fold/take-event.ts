@@ -142,9 +142,9 @@ function takeBody(registry: Registry, robot: RobotFacts, event: TraceRecord, atM
   if (typeof event.battery === 'number' || event.battery === null) robot.battery = event.battery;
   if (event.mono >= (robot.ask?.mono ?? 0)) endRequestByPhase(registry, robot);
   // The `exit` was lost.
-  if (isElsewhere(robot.phase) && event.mono > (robot.stay?.mono ?? event.mono))
+  if (isElsewhere(robot) && event.mono > (robot.stay?.mono ?? event.mono))
     endStay(registry, robot, atMs);
-  if (!robot.stay && isElsewhere(robot.phase)) noteElsewhere(registry, robot);
+  if (!robot.stay && isElsewhere(robot)) noteElsewhere(registry, robot);
   registry.touch(robot);
   markPadsDirty(registry, robot);
 }

@@ -1,6 +1,6 @@
 /** Alarm conditions of a robot that needs a charge and does not get it. */
 import { formatList, waitText } from '../format.ts';
-import { isOnCable } from '../members.ts';
+import { isOnCable, STRANDED_CODES } from '../members.ts';
 import type { WaitingView } from '../view.ts';
 import type { Condition } from './alarm-board.ts';
 import { subjectOf } from './alarm-context.ts';
@@ -14,6 +14,9 @@ import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 const PARKED_GRACE_MS = 5000;
 /** Long enough for an operator to finish a small job at a pad. */
 export const NEEDS_ACTION_GRACE_MS = 300_000;
+
+/** These keep a robot from charging although its pads work. */
+const OWN_CAUSES = [...DEFECT_CODES, ...STRANDED_CODES] as const;
 
 const AT_PAD: ReadonlySet<string | null> = new Set(['approaching', 'charging', 'leaving']);
 
@@ -59,7 +62,7 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
 
 function causesOfLowBattery(robot: RobotFacts, zone: ZoneAnalysis): string[] {
   if (robot.held) return [];
-  if (alarmOf(robot, ...DEFECT_CODES)) return faultOrAlarmIds(robot, ...DEFECT_CODES);
+  if (alarmOf(robot, ...OWN_CAUSES)) return faultOrAlarmIds(robot, ...OWN_CAUSES);
   return [...causesOfWait(robot, zone), `pads-overloaded:${robot.zone}`];
 }
 
@@ -67,7 +70,7 @@ function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis
   const { id, waiting, held } = robot;
   if (held) return `${id} is on hold and does not request a pad. Run "roost resume ${id}".`;
   const byHand = `Charge ${id} by hand if it does not get a charge soon.`;
-  const defect = alarmOf(robot, ...DEFECT_CODES);
+  const defect = alarmOf(robot, ...OWN_CAUSES);
   if (defect) return `${defect.fix} ${byHand}`;
   const obstacles = zone.obstaclesFor(robot).map(({ text }) => text);
   if (obstacles.length > 0) return `${id} has no pad to use: ${formatList(obstacles)}. ${byHand}`;

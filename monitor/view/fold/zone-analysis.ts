@@ -3,6 +3,7 @@
  * valid for one evaluation, and computes nothing until an alarm needs it.
  */
 import { formatList } from '../format.ts';
+import { isStrandedAtPad, STRANDED_CODES } from '../members.ts';
 import { compareIds } from '../order.ts';
 import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
 import {
@@ -241,7 +242,10 @@ export class ZoneAnalysis {
     const robot = this.robots.find((one) => blocks(one, pad));
     if (robot) {
       const verb = isDown(robot) ? 'may be' : 'is';
-      const causes = [`member-silent:${robot.id}`, ...faultOrAlarmIds(robot, ...BLOCKING_CODES)];
+      const causes = [
+        `member-silent:${robot.id}`,
+        ...faultOrAlarmIds(robot, ...STRANDED_CODES, ...BLOCKING_CODES),
+      ];
       return { causes, text: `${robot.id} ${verb} blocking ${nameOf(pad)}`, robot };
     }
     if (pad.leftBehind)
@@ -293,10 +297,12 @@ function blocks(robot: RobotFacts, pad: PadFacts): boolean {
     return pad.corridor ? isThere && !isAcknowledged(robot) : pad.lost.includes(robot.id);
   const alarm = alarmOf(robot, ...BLOCKING_CODES);
   // A robot that does not know which pad it is on keeps the others off all of them.
-  if (alarm && !alarm.pad && robot.lastPad === null && robot.place === 'docked')
-    return !pad.corridor;
+  const isUnplaced = isStrandedAtPad(robot) ? !robot.ask : alarm && !alarm.pad;
+  if (isUnplaced && robot.lastPad === null && robot.place === 'docked') return !pad.corridor;
+  // A stranded robot requests only the pad at which it stands.
+  if (isStrandedAtPad(robot) && robot.ask?.pad === pad.id) return true;
   if (alarm) return isThere || alarm.pad === pad.id;
-  return isThere && robot.fault !== null && robot.place !== 'away';
+  return isThere && (isStrandedAtPad(robot) || (robot.fault !== null && robot.place !== 'away'));
 }
 
 /** `r1 is ...` or `r1 and r2 are ...`. No sentence for an empty list. */
