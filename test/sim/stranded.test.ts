@@ -137,6 +137,20 @@ test.for(sample(PLACES))(
   },
 );
 
+test('a robot that only wants to top up raises no critical alarm', () => {
+  const { r1, alarms, until } = begin(
+    [
+      'at: 4s, park-robot: r1',
+      ON_PAD,
+      'at: 45s, swap-battery: r2, size: 10, to: 60',
+      'at: 45s, park-robot: r2',
+    ],
+    FRUGAL,
+  );
+  until(70_000);
+  expect([r1.isStranded, alarms]).toEqual([true, ['r1 navigation-unavailable']]);
+});
+
 const DOCKINGS: [string, string[]][] = [
   ['in front of the pad', [`${IN_FRONT}, docks: true`]],
   ['in sight of the pad', ['at: 5s, lose-navigation: r1, docks: true']],

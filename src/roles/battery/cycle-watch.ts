@@ -49,7 +49,7 @@ export class CycleWatch {
   private hasRisenAtWork = false;
   /** A `charging` that is always true says nothing. */
   private hasBeenOff = false;
-  /** The last stay had no planned length, and perhaps no power for a part of it. */
+  /** Such a stay teaches nothing: its power may pause, and a departure may not have taken place. */
   private wasStranded = false;
   private result: Result | null = null;
   /** Without a work curve, only the discharge shows what the work while settling has used. */
@@ -106,9 +106,8 @@ export class CycleWatch {
     const workedMs = this.noteWork(lastCommand, nowMs);
     this.percent = gauge.level;
     this.dueMs = NEVER;
-    if (place === 'docked') this.time(report.charging, nowMs);
+    if (place === 'docked') this.time(report, nowMs);
     else if (this.timer) this.undock(this.timer, nowMs);
-    this.wasStranded ||= place === 'docked' && !!report.isStranded;
     this.timer?.ramp.note(batteryPercent, nowMs);
     if (this.settling && batteryPercent !== null) {
       this.settling.follow(batteryPercent, place !== 'away', nowMs);
@@ -158,16 +157,19 @@ export class CycleWatch {
       this.conclude(this.settling, this.last.level!, null, nowMs);
     this.settling = null;
     this.isSettling = false;
-    this.wasStranded = false;
     curve.endDischarge();
     this.learn(nowMs);
     gauge.sags.fade();
   }
 
-  private time(charging: boolean | null, nowMs: number): void {
+  private time({ charging, isStranded = false }: BodyReport, nowMs: number): void {
     const { gauge, kind, rates, model, full, settleMs } = this.parts;
     const { level } = gauge;
-    if (!this.timer) this.dock(nowMs);
+    this.wasStranded ||= isStranded;
+    if (!this.timer) {
+      this.dock(nowMs);
+      this.wasStranded = isStranded;
+    }
     const isBlind = level === null && !kind.followsVoltage;
     const from = this.timer?.isBlind ? level : this.atWork(this.last.level ?? level);
     if (from !== null && this.timer?.isBlind !== isBlind)
@@ -175,7 +177,7 @@ export class CycleWatch {
     const { timer } = this;
     if (!timer) return;
     const isOff = level === null && this.timed !== null && rates.activity !== 'charging';
-    this.learnKind(() => kind.learnOnPad(timer));
+    if (!this.wasStranded) this.learnKind(() => kind.learnOnPad(timer));
     timer.update({ level, charging: isOff ? false : charging, offset: kind.offset ?? 0 }, nowMs);
     const charge = { timer, model, full, pad: rates.pad, level, charging };
     this.timed = kind.followsVoltage || isBlind ? timedLevel(charge, nowMs) : null;
@@ -238,6 +240,7 @@ export class CycleWatch {
     const to = settling.resultAt(level);
     const usedMs = curve.meanMs ? 0 : settling.usedMs;
     this.settling = null;
+    if (this.wasStranded) return;
     // A battery that is far emptier than before has been swapped.
     if (to <= from - JUMP && !isBlind) return;
     const { isReal } = this;
@@ -256,7 +259,7 @@ export class CycleWatch {
     if (!offset && kind.followsVoltage && !settling.hasWorked)
       this.busyPercent = from + Math.floor(flowedMs / model.percentMs(rates.pad));
     const cycle = kind.followsVoltage || isBlind ? settling.cycleTo(to, nowMs) : null;
-    if (!cycle || this.wasStranded) return;
+    if (!cycle) return;
     const mayBeDead = isBlind || mayBeRecovery || (!hasClimbed && peak < FULL_READING.worn);
     const hasFailed = mayBeDead && cycle.expected > from + SUDDEN && !full.mayBeFullAt(to);
     const hasWorked = to > from + 1 || (hasFailed ? false : null);

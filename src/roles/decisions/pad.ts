@@ -46,7 +46,8 @@ export function decidePad(
   if (reason === 'top-up' && !awaits) return sparePad(situation);
   const { pads, nowMs: atMs } = situation;
   const to = (pad: PadIndex, second: PadIndex | null): Destination => {
-    const avoids = !situation.defect && works(outlookOf(situation, pad)) && !pads.every(works);
+    const isSound = !situation.defect && !situation.report.isStranded;
+    const avoids = isSound && works(outlookOf(situation, pad)) && !pads.every(works);
     return { pad, second, reason: avoids ? 'others-failed' : 'soonest', atMs };
   };
   if (!awaits) {

@@ -62,7 +62,7 @@ export interface Situation {
   readonly isCritical: boolean;
   /** The robot's gauge or contacts seem to have failed, so it has no priority. */
   readonly defect: 'gauge' | 'contacts' | 'slipping' | null;
-  readonly report: Pick<BodyReport, 'activity' | 'needPercent' | 'reachMs'>;
+  readonly report: Pick<BodyReport, 'isStranded' | 'activity' | 'needPercent' | 'reachMs'>;
   readonly isParked: boolean;
   readonly demand: Demand;
   /** Null before the first visit. */

@@ -49,8 +49,11 @@ export function commandsOf(
 
     release() {
       const { isStranded, place, alarm, reachablePad } = situation.report;
-      if (isStranded && (place === 'docked' || place === 'leaving'))
+      if (isStranded && (place === 'docked' || place === 'leaving')) {
+        // A shutdown waits for the end of the session. The pad keeps supplying power.
+        machine.leave('released');
         return `the robot cannot leave its pad: ${alarm ?? STRANDED}`;
+      }
       if (machine.isAtPad) machine.leave('released');
       else if (place === 'leaving' && reachablePad !== undefined)
         return 'the robot cannot leave its pad: its way is blocked';

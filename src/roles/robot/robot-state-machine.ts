@@ -441,7 +441,9 @@ export class RobotStateMachine {
     // A robot on hold would not use a pad anyway.
     const restReason = rest && (!this.isHeld || rest.reason === 'critical') ? rest.reason : null;
     const name = restReason || this.guards.mustStandStill ? 'parked' : 'working';
-    if (this.phase !== name) this.continueAs({ name }, restReason ? { restReason } : {});
+    // An outage would blame the pads for what a stranded body reports itself.
+    const reasons = restReason && !this.report.isStranded ? { restReason } : {};
+    if (this.phase !== name) this.continueAs({ name }, reasons);
     if (name === 'parked' && (this.isHeld || this.parts.cable.mayBeAttached)) motion.stop();
     else if (name === 'parked') motion.park();
     else motion.work(metNeed(situation), this.isHeld);

@@ -37,6 +37,11 @@ test('release is refused with the cause', () => {
   ]);
 });
 
+test('release ends the session of a stranded robot, so that a shutdown does not wait', () => {
+  const robot = RobotActor.charging().body(LOST).command('release');
+  expect(robot.role.describe().phase).toBe('parked');
+});
+
 test.for(['hold', 'park', 'resume', 'charge', 'cancel'] as const)(
   '%s moves no robot that is stranded on its pad',
   (verb) => {
