@@ -88,8 +88,7 @@ export class StrandedRobots implements Observer {
     if (!serves(swarm, pad, host) || codes.includes('held-on-pad')) return {};
     const others = swarm.robots.filter((other) => other !== host);
     const waiter = swarm.members.robots.find(
-      (other) =>
-        other !== host && isResponsive(other) && other.role?.describe().waiting?.pad === id,
+      (other) => other !== host && isResponsive(other) && awaitedBy(other) === id,
     );
     const isAlone = others.every((other) => robotBodyOf(other)?.dockState === 'away');
     const misreads = defects.gaugeOffset > 0 || defects.gaugeFrozenAt !== null;
@@ -106,4 +105,9 @@ export class StrandedRobots implements Observer {
         `${host.name} was stranded on ${id} with a low battery, and got no power`,
     };
   }
+}
+
+/** The ID of the pad that the robot waits for. */
+function awaitedBy({ role }: Host): string | undefined {
+  return (role?.describe().waiting as { readonly pad: string } | undefined)?.pad;
 }

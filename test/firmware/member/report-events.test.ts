@@ -152,3 +152,13 @@ test('a robot logs the reasons for unusual decisions, and a lasting outage only 
     ]
   `);
 });
+
+test('the turn of a stranded robot counts from the level at which it parked', () => {
+  const log = loggedAll(
+    ['body', { phase: 'parked', battery: 30 }],
+    ['enter', {}],
+    ['body', { phase: 'leaving', battery: 95 }],
+    ['exit', { reason: 'done' }],
+  );
+  expect(log).toContain('charged from 30 to 95 %');
+});

@@ -151,6 +151,14 @@ const ENDS: Record<string, readonly [outcome: string, end: (swarm: Swarm) => voi
       swarm.leave('shutdown');
     },
   ],
+  'a shutdown while stranded': [
+    'completed stopped',
+    (swarm) => {
+      const alarms = [{ code: 'navigation-unavailable', reason: 'Nav2 is down' }];
+      swarm.state({ phase: 'parked', place: 'docked', alarms });
+      swarm.leave('stopped');
+    },
+  ],
   'death on the pad': ['interrupted offline', (swarm) => swarm.offline()],
   'death on the pad, and a restart hours later': [
     'interrupted offline',

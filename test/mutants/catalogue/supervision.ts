@@ -18,7 +18,51 @@ const pause = (how: 'paused' | 'alarm'): Scenario['script'] => [
   { do: 'pause-charge', atMs: 30_000, member: 'r1', how, forMs: null },
 ];
 
+/** r1 loses its navigation at `atMs`, on its way to the pad or on it, and then its lease. */
+const stranded = (atMs: number): Partial<Scenario> => ({
+  ...scripted(
+    [
+      { do: 'swap-battery', atMs: 100, robot: 'r2', size: 1, percent: 100 },
+      { do: 'swap-battery', atMs: 100, robot: 'r1', size: 1, percent: 100 },
+      { do: 'swap-battery', atMs: 3000, robot: 'r1', size: 1, percent: 30 },
+      { do: 'lose-navigation', atMs, member: 'r1', near: true, docks: false, forMs: null },
+      { do: 'partition', atMs: 4000, side: ['r1'], forMs: 10_000 },
+    ],
+    2,
+  ),
+  speed: 60,
+  forMs: 150_000,
+  charging: { ...LEVELS, requestBelow: 45 },
+});
+
 export const SUPERVISION: readonly Mutant[] = [
+  {
+    name: 'stranded-in-front-unannounced',
+    rule: 'a robot that is stranded in front of a pad keeps the others away',
+    endangers: 'S8',
+    file: 'src/roles/robot/sensors.ts',
+    find: 'this.wasDocked ||= !!report.isStranded',
+    replace: 'this.wasDocked ||= false',
+    hunt: within(3, stranded(3300)),
+  },
+  {
+    name: 'stranded-without-alarm',
+    rule: 'a stranded robot reports that another one needs its pad',
+    endangers: 'L5',
+    file: 'src/roles/robot/stranding.ts',
+    find: 'awaited[0] ?? null',
+    replace: 'null',
+    hunt: within(3, stranded(3900)),
+  },
+  {
+    name: 'stranded-without-power',
+    rule: 'a robot that is stranded on a pad requests a lease',
+    endangers: 'L6',
+    file: 'src/roles/robot/stranding.ts',
+    find: 'if (!leased) this.requestLease();',
+    replace: 'if (!leased) return;',
+    hunt: within(3, stranded(3900)),
+  },
   {
     name: 'presence-not-announced',
     rule: 'a robot that stands on a pad without a lease tells the swarm',
