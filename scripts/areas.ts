@@ -56,6 +56,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   hub: { system: ['machines/{first-charge,move-to-hub}'] },
   installation: { system: ['machines/{sd-card,maintenance,deploy-program}'] },
   machines: { system: ['machines/*'] },
+  upstream: { system: ['machines/upstream/*'] },
   flash: {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
     system: ['{firmware,released,tools}/**/*'],

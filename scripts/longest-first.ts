@@ -28,6 +28,7 @@ const LONGEST = [
   'machines/deploy-program',
   'machines/first-charge',
   'machines/move-to-hub',
+  'upstream/libraries',
   'campaign/campaign',
   'campaign/gate.campaign',
   'mutants/mutants',

@@ -26,6 +26,7 @@ jobs:
           - .ci/full hub
           - .ci/full installation
           - .ci/full machines
+          - .ci/full upstream
           - .ci/full flash
           - .ci/full python
           - .ci/full processes

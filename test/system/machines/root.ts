@@ -38,6 +38,43 @@ export const CLOUD_BOARD: Root = {
   packages: [...BOOTS, 'cloud-init', 'netplan.io'],
 };
 
+/** Third-party servers that Roost connects to. */
+export const SERVERS: Root = {
+  suite: 'trixie',
+  arch: OWN_ARCH,
+  packages: [
+    ...BOOTS,
+    'python3',
+    'curl',
+    'ca-certificates',
+    'mosquitto',
+    'mosquitto-clients',
+    'nats-server',
+    'ejabberd',
+    'prometheus',
+    'ntfy',
+  ],
+};
+
+/** A board with the libraries that robot programs commonly use. */
+export const LIBRARY_BOARD: Root = {
+  suite: 'trixie',
+  arch: OWN_ARCH,
+  packages: [
+    ...BOOTS,
+    'mosquitto',
+    'openssl',
+    'python3-opencv',
+    'python3-serial',
+    'python3-gpiozero',
+    'python3-smbus2',
+    'python3-spidev',
+    'libfastdds-dev',
+    'fastdds-tools',
+    'g++',
+  ],
+};
+
 /** Programs of a 64-bit ARM; it is entered, not booted: units are looked at on the others. */
 export const ARM_BOARD: Root = {
   suite: 'bookworm',
@@ -60,7 +97,8 @@ export function aptRepository(contents: Root): string {
   return cached(contents, 'apt', download);
 }
 
-function tarball(root: Root): string {
+/** The path of the cached root, which is downloaded if necessary. */
+export function tarball(root: Root): string {
   return cached(root, 'tar', 'mmdebstrap --format=tar --variant=minbase "$@" "$new"');
 }
 

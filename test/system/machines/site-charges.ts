@@ -6,6 +6,8 @@ import { expect } from 'vitest';
 import { poll } from './poll.ts';
 import type { BoardId, Site } from './site.ts';
 
+type Fleet = Pick<Site, 'append' | 'dataFolder'>;
+
 /** One stay on the dock. The boards share this machine's clock. */
 interface Visit {
   readonly fromMs: number;
@@ -40,22 +42,22 @@ def _advance():
 `;
 
 /** Makes the sample motors.py record each visit to the dock. */
-export function recordCharges(site: Site): void {
+export function recordCharges(site: Fleet): void {
   site.append('motors.py', RECORDER);
 }
 
-function dataFile(site: Site, id: BoardId, name: string): string {
-  return join(site.board(id).folder, 'var/lib/roost-data', name);
+function dataFile(site: Fleet, id: BoardId, name: string): string {
+  return join(site.dataFolder(id), name);
 }
 
-export function visitsOf(site: Site, id: BoardId): Visit[] {
+export function visitsOf(site: Fleet, id: BoardId): Visit[] {
   const file = dataFile(site, id, 'visits');
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
   return lines.slice(0, -1).map((line) => JSON.parse(line));
 }
 
 /** Waits until each robot has charged again, and checks that they have never shared the dock. */
-export async function expectTurns(site: Site, ...robots: BoardId[]): Promise<void> {
+export async function expectTurns(site: Fleet, ...robots: BoardId[]): Promise<void> {
   const sinceMs = Date.now();
   for (const id of robots) {
     await poll(`${id} charges`, () =>
@@ -71,7 +73,7 @@ export async function expectTurns(site: Site, ...robots: BoardId[]): Promise<voi
 }
 
 /** Waits until the robot has begun a charge that takes minutes instead of seconds. */
-export async function beginSlowCharge(site: Site, id: BoardId): Promise<void> {
+export async function beginSlowCharge(site: Fleet, id: BoardId): Promise<void> {
   writeFileSync(dataFile(site, id, 'slow'), '');
   await poll(`${id} docks`, () => existsSync(dataFile(site, id, 'staying')));
   for (const name of ['slow', 'staying']) rmSync(dataFile(site, id, name));

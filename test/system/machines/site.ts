@@ -97,6 +97,11 @@ export class Site {
     return this.#boards.get(id)!;
   }
 
+  /** A robot's `ROOST_DATA`, as seen from this machine. */
+  dataFolder(id: BoardId): string {
+    return join(this.board(id).folder, 'var/lib/roost-data');
+  }
+
   /** Replaces a board's system with one that has never booted, and has no user. */
   async replaceBoard(id: BoardId, ...nspawn: string[]): Promise<Machine> {
     await this.#boards.get(id)?.dispose();
