@@ -269,7 +269,7 @@ export class Nav2Motion {
       this.mustCancelDockings = false;
       return { do: 'cancel-all', scope: 'docking' };
     }
-    if (this.wish === 'clear' && !(docking.declinesUndocking && canDock)) this.assumeClear();
+    if (!canDock || (this.wish === 'clear' && !docking.declinesUndocking)) this.assumeClear();
     if (this.wish === 'clear' && !this.isInTheWay) this.arriveAway();
     if (this.where === 'away' && !canNavigate) this.wish = 'stay';
     return this.remember() ?? this.startGoal(nowMs, robot);

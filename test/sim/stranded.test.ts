@@ -62,7 +62,11 @@ const NIGHTS: [string, string[], Record<string, string>?][] = [
   ['a contact sensor', []],
   ['no sensor', [], { padSensors: 'false', waitUntilClear: 'true' }],
   ['a passive pad', [RESTART], { guard: 'robots' }],
-  ['a restart and two pads', [RESTART, 'at: 80s, crash: r1, for: 1s'], { pads: '2' }],
+  [
+    'a restart and two pads without sensors',
+    [RESTART, 'at: 80s, crash: r1, for: 1s'],
+    { pads: '2', padSensors: 'false', waitUntilClear: 'true' },
+  ],
   ['an update', ['at: 50s, update: r1, for: 2s']],
   ['a restart of the pad', ['at: 50s, crash: p1, for: 20s']],
   ['a shutdown', ['at: 50s, shut-down: all, for: 30s']],
@@ -124,7 +128,16 @@ test.for(sample(PLACES))(
   },
 );
 
-test.for(sample(PLACES))(
+test('a robot that may have been carried while it was off blocks both pads, with an alarm', () => {
+  const { approaches, until, codes } = begin([ON_PAD, RESTART, R2_IS_LOW], {
+    ...FRUGAL,
+    pads: '2',
+  });
+  until(130_000);
+  expect([approaches, codes()]).toEqual([['r1'], ['blocking-pad', 'navigation-unavailable']]);
+});
+
+test.for(sample(PLACES.filter(([, events]) => !events.includes(RESTART))))(
   'a robot %s sends the others to the second pad, even to queue',
   ([, events]) => {
     const low = ['r2', 'r3'].map(

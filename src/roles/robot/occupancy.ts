@@ -77,14 +77,6 @@ export class Occupancy {
     return pads.find(({ missing }) => missing.includes(facts.self))?.index ?? null;
   }
 
-  /** A body that starts without navigation has no pose, but a pad may remember that it never left. */
-  adoptRecordedPad(): void {
-    if (this.pad !== null || !this.isOnPad || this.hasBeenAway) return;
-    const { pads, facts } = this.member;
-    const recorded = pads.filter(({ missing }) => missing.includes(facts.self));
-    if (recorded.length === 1) this.pad = recorded[0]!.index;
-  }
-
   /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
   releaseVacated(isDocked: boolean, isClear: boolean): void {
     for (const { index: pad } of this.member.pads) {

@@ -1,11 +1,16 @@
 /** What an operator's commands do to a robot. */
+import type { BodyReport } from '../body.ts';
 import { needOf } from '../decisions/request.ts';
 import { isFull } from '../decisions/situation.ts';
 import type { OrderedRobot } from '../member/orders.ts';
 import type { RobotParts } from './parts.ts';
 import type { RobotStateMachine } from './robot-state-machine.ts';
 
-const STRANDED = 'its navigation is unavailable';
+function whyNotRelease({ isStranded, place, alarm, reachablePad }: BodyReport): string {
+  const isAtPad = place !== 'away' && (isStranded || reachablePad !== undefined);
+  if (!isAtPad) return 'the robot is not on a pad';
+  return `the robot cannot leave its pad: ${alarm ?? 'its way is blocked'}`;
+}
 
 export function commandsOf(
   machine: RobotStateMachine,
@@ -14,14 +19,12 @@ export function commandsOf(
   const { situation, sensors, demand, hold, parking, cable, motion } = parts;
   return {
     charge() {
-      const { fault, alarm, isStranded, place, reachablePad } = situation.report;
+      const { fault, alarm } = situation.report;
       if (machine.stopping !== null) return 'the robot is stopping';
       if (machine.phase === 'fault') return `the robot has a fault: ${fault}`;
       if (sensors.hasNoLevel)
         return `the robot cannot charge without a battery level: ${alarm ?? 'its gauge is silent'}`;
       if (isFull(situation)) return 'the battery is full';
-      if (isStranded && place !== 'docked' && reachablePad === undefined)
-        return `the robot cannot reach a pad: ${alarm ?? STRANDED}`;
       const isUnderWay = machine.isAtPad || machine.request !== null;
       if (isUnderWay && demand.isTopUp) demand.update({ reason: 'command' });
       demand.update({ command: machine.isAtPad ? 'this-turn' : 'standing' });
@@ -48,18 +51,10 @@ export function commandsOf(
     },
 
     release() {
-      const { isStranded, place, alarm, reachablePad } = situation.report;
-      if (isStranded && (place === 'docked' || place === 'leaving')) {
-        // A shutdown waits for the end of the session. The pad keeps supplying power.
-        machine.leave('released');
-        return `the robot cannot leave its pad: ${alarm ?? STRANDED}`;
-      }
       if (machine.isAtPad) machine.leave('released');
-      else if (place === 'leaving' && reachablePad !== undefined)
-        return 'the robot cannot leave its pad: its way is blocked';
       // A shutdown holds and releases every robot, which says nothing about a cable.
       else if (cable.isAttached && !hold.isOn) cable.dismiss(situation.report, situation.nowMs);
-      else if (!machine.endStay()) return 'the robot is not on a pad';
+      else if (!machine.endStay()) return whyNotRelease(situation.report);
       return null;
     },
 

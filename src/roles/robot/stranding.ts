@@ -85,8 +85,12 @@ export class Stranding {
   /** Requests a lease where it is of use. That moves no docked body, so a hold does not prevent it. */
   private requestLease(): void {
     const { situation, occupancy, submit } = this.parts;
-    occupancy.adoptRecordedPad();
-    const near = situation.report.place === 'docked' ? occupancy.pad : this.padToDockOn;
+    // Without a pose, the pad that the robot never left is worth a try. It may have been carried to
+    // another one, so it keeps blocking them all.
+    const near =
+      situation.report.place === 'docked'
+        ? (occupancy.pad ?? occupancy.recordedPad)
+        : this.padToDockOn;
     const pad = situation.pads.some((fitting) => fitting.pad === near) ? near : null;
     if (pad === this.asked) return;
     this.end();

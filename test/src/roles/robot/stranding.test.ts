@@ -50,10 +50,8 @@ test.for(['hold', 'park', 'resume', 'charge', 'cancel'] as const)(
   },
 );
 
-test('charge is refused if no pad is within reach', () => {
-  expect(new RobotActor(LOST).command('charge').take(/reply/)).toEqual([
-    'reply 1 the robot cannot reach a pad: Nav2 is down',
-  ]);
+test('charge is accepted for later if no pad is within reach', () => {
+  expect(new RobotActor(LOST).command('charge').take(/reply/)).toEqual(['reply 1 ok']);
 });
 
 test('a stranded robot stops immediately, without releasing its pad', () => {
