@@ -244,7 +244,8 @@ function fewest(robots: number, isEnough: (pads: number) => boolean): number | n
 function last(from: number, to: number, holds: (tried: number) => boolean): number {
   let [low, high] = [from, to + 1];
   while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
+    // Large fleets are slow to evaluate, so the search grows from below.
+    const middle = Math.min(2 * low + 1, Math.floor((low + high) / 2));
     if (holds(middle)) low = middle;
     else high = middle;
   }
