@@ -65,7 +65,7 @@ describe('five robots that are parked at 18:00', () => {
     ['disabled top-ups', { charging: { ...RECOMMENDED_CHARGING, topUpBelow: 0 } }],
   ];
 
-  test.each(sample(SITES, 2))('are charged at 08:00 with %s', (_, site) => {
+  test.each(sample(SITES))('are charged at 08:00 with %s', (_, site) => {
     const result = night([PARK], { ...UNTIL_MORNING, ...site });
     expect(result).toMatchObject({ workedMinutes: 0, restarts: 0, docked: site.pads ?? 1 });
     // A robot returns 10 points below `chargeTo`, and may then have to wait.
