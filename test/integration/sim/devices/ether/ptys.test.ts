@@ -261,12 +261,11 @@ test('a port whose path cannot be created again is reported', async () => {
   const host = await stage.host(0);
   rmSync(dirname(stage.paths[0]!), { recursive: true });
   await host.close();
-  await until('the ether tells', () => stage.benchEvents.some(({ event }) => event === 'trouble'));
-  expect(stage.benchEvents.at(-1)).toMatchObject({
-    event: 'trouble',
-    port: 'r1',
-    reason: expect.stringContaining('ENOENT'),
-  });
+  // The other ports have lost their paths too, and may report that first.
+  const trouble = () =>
+    stage.benchEvents.find((one) => one.event === 'trouble' && one.port === 'r1');
+  await until('the ether reports r1', () => trouble() !== undefined);
+  expect(trouble()).toMatchObject({ reason: expect.stringContaining('ENOENT') });
 });
 
 describe('a wrong speed', () => {
