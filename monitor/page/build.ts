@@ -80,6 +80,8 @@ async function build(outDir: string): Promise<string[]> {
       // No inlining: the hub's content security policy allows only its own files.
       assetsInlineLimit: 0,
       modulePreload: { polyfill: false },
+      // The hashes in the file names depend on the modules' paths from this directory.
+      rolldownOptions: { cwd: PAGE },
     },
   });
   if ('on' in built) throw new Error('vite unexpectedly started in watch mode');
