@@ -19,6 +19,7 @@ export const LEARNED: Shape = fields({
   workCurve: maybe(list(DURATION)),
   chargesSinceTest: maybe(DURATION),
   sags: maybe(PERCENT),
+  sagDepth: maybe(PERCENT),
   tripMs: maybe(DURATION),
   detectsCable: maybe(FLAG),
 });

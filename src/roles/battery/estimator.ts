@@ -41,7 +41,7 @@ export class Estimator implements BatteryForecast {
   private readonly settleMs: number;
 
   constructor(reading: number | null, settleMs: number, learned?: Learned) {
-    this.gauge = new Gauge(reading, settleMs, learned?.gauge, learned?.sags);
+    this.gauge = new Gauge(reading, settleMs, learned?.gauge, learned);
     this.kind = new GaugeKind(this.gauge, settleMs, learned?.offset);
     this.rates = new Rates(this.gauge, settleMs, { ...learned?.pointMs });
     this.curve = new WorkCurve(learned?.workCurve);
@@ -58,6 +58,7 @@ export class Estimator implements BatteryForecast {
     return {
       gauge: gauge.traits,
       sags: gauge.sags.count,
+      sagDepth: gauge.sags.depth,
       offset: this.kind.offset,
       highest: full.highest,
       limit: full.limit,

@@ -2,7 +2,7 @@
  * Filters battery readings that spike, jitter or vanish, and learns the gauge's step. All durations
  * are multiples of `settleMs`, so they scale with a fast simulation.
  */
-import { SagFilter } from './sag-filter.ts';
+import { type LearnedSags, SagFilter } from './sag-filter.ts';
 
 /** A change of this many points between two readings is neither noise nor real charge. */
 export const JUMP = 10;
@@ -75,7 +75,7 @@ export class Gauge {
   private zigzag: readonly number[] = [];
   private readonly settleMs: number;
 
-  constructor(reading: number | null, settleMs: number, traits?: GaugeTraits, sags?: number) {
+  constructor(reading: number | null, settleMs: number, traits?: GaugeTraits, sags?: LearnedSags) {
     this.reading = this.level = this.steady = reading;
     this.sags = new SagFilter(settleMs, sags);
     this.hasWorked = reading !== null || !!traits?.isIntermittent;

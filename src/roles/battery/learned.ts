@@ -1,13 +1,12 @@
 /** What a robot knows about its battery after a restart. */
 import type { GaugeTraits } from './gauge.ts';
 import { meanChargePointMs } from './rates.ts';
+import type { LearnedSags } from './sag-filter.ts';
 
-export interface Learned {
+export interface Learned extends LearnedSags {
   /** The body has declared itself simulated. Ask `isSimulated`, which also recognizes others. */
   readonly simulated?: boolean | undefined;
   readonly gauge: GaugeTraits;
-  /** The recent sags of the reading. */
-  readonly sags?: number | undefined;
   /** How far the reading falls back after a charge: 0 for a fuel gauge, null if not measured yet. */
   readonly offset: number | null;
   /** The highest level that a charge has reached. */

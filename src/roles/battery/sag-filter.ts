@@ -5,23 +5,37 @@
 
 /** A reading that drops and recovers by `points` has sagged. A drop for `settles` counts in full. */
 const SAG = { points: 7, dropSettles: 10, settles: 200, maxCount: 32, kept: 0.8 } as const;
+/** A change of more than this multiple of the deepest sag has another cause, and counts at once. */
+const MAX_DEPTHS = 3;
+
+/** See `count` and `depth`. */
+export interface LearnedSags {
+  readonly sags?: number | undefined;
+  readonly sagDepth?: number | undefined;
+}
 
 export class SagFilter {
   /** The recent sags. */
   count: number;
+  /** The largest recovery from a sag, in points; 0 if unknown. */
+  depth: number;
   /** When `follow` gives another result for the same reading. */
   dueMs = Number.POSITIVE_INFINITY;
   /** The last reading, the one before it began to drop, and the lowest since a sudden drop. */
   private last = { reading: 0, from: 0, sinceMs: 0 };
   private low = 100;
+  private droppedAtMs = 0;
+  /** The lowest reading of the last sag, until the reading falls again. */
+  private bottom = 100;
   /** On which side of the level the reading is, and since when. */
   private side = { sign: 0, sinceMs: 0 };
   private movedAtMs = 0;
   private readonly settleMs: number;
 
-  constructor(settleMs: number, count = 0) {
+  constructor(settleMs: number, learned: LearnedSags = {}) {
     this.settleMs = settleMs;
-    this.count = count;
+    this.count = learned.sags ?? 0;
+    this.depth = learned.sagDepth ?? 0;
   }
 
   /** Called at each docking. */
@@ -31,20 +45,27 @@ export class SagFilter {
 
   /** `reading` is null where a rise has another cause. */
   note(reading: number | null, nowMs: number): void {
+    // A drop that has counted in full was no sag, whatever the reading does later.
+    if (nowMs >= this.droppedAtMs + SAG.settles * this.settleMs) this.low = 100;
     const hasRecovered = reading !== null && reading >= this.low + SAG.points;
     if (hasRecovered) this.count = Math.min(this.count + 1, SAG.maxCount);
     const { last } = this;
+    if (reading === null || reading < last.reading) this.bottom = 100;
+    else if (hasRecovered) this.bottom = Math.min(this.bottom, this.low);
+    this.depth = Math.max(this.depth, (reading ?? 0) - this.bottom);
     const isNew =
       last.reading >= last.from || nowMs >= last.sinceMs + SAG.dropSettles * this.settleMs;
     const start = isNew ? { from: last.reading, sinceMs: nowMs } : last;
     this.last = { ...start, reading: reading ?? 0 };
     if (reading === null || hasRecovered) this.low = 100;
-    else if (start.from - reading >= SAG.points) this.low = Math.min(this.low, reading);
+    else if (start.from - reading >= SAG.points)
+      [this.low, this.droppedAtMs] = [Math.min(this.low, reading), start.sinceMs];
   }
 
   /** Returns what is left of the `gap` from the level to the reading. A point falls in `fallMs`. */
   follow(gap: number, fallMs: number, nowMs: number): number {
-    const sign = fallMs > 0 ? Math.sign(gap) : 0;
+    const mayBeSag = this.depth === 0 || Math.abs(gap) <= MAX_DEPTHS * this.depth;
+    const sign = fallMs > 0 && mayBeSag ? Math.sign(gap) : 0;
     const sinceMs = sign === this.side.sign ? this.side.sinceMs : nowMs;
     const pointMs = sign > 0 ? fallMs / 2 : fallMs;
     const isDue = sign !== 0 && nowMs >= this.movedAtMs + pointMs;

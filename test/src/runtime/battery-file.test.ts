@@ -12,6 +12,7 @@ const LEARNED = {
   ...{ offset: 12, highest: 90, limit: null, tripMs: 30_000 },
   pointMs: { working: 144_000, 'charging/3/0': 36_000.5 },
   ...{ timedMs: { last: 40_000 }, workCurve: [0, 90_000], chargesSinceTest: 2, sags: 1.6 },
+  sagDepth: 12,
 };
 
 test('a battery file returns what was saved', () => {
