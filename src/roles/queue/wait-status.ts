@@ -43,7 +43,6 @@ const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
 
 /** Longer than a controller waits before it issues a token. */
 const SILENT_BEATS = 30;
-const MIN_POSITION_MS = 50;
 
 interface Refusal {
   readonly reason: WaitReason;
@@ -54,7 +53,6 @@ export class WaitStatus {
   /** Null while the robot is not waiting. */
   private wait: Wait | null = null;
   private sinceMs = 0;
-  private movedAtMs = Number.NEGATIVE_INFINITY;
   private wasDocked = false;
   /**
    * By member: when it was last heard as an acceptor or voter. For a controller, any frame counts.
@@ -104,15 +102,11 @@ export class WaitStatus {
     const { pad } = outlook;
     if (before?.pad !== pad) this.sinceMs = nowMs;
     const reason = this.reasonAt(pad, nowMs);
-    // A position that lasts for milliseconds is of no use, and every waiting robot would report it.
-    const isRecent = nowMs - this.movedAtMs < MIN_POSITION_MS;
-    if (isRecent && before?.pad === pad && before.reason === reason) return;
     const position = outlook.before + 1;
     const isSame = before?.pad === pad && before.reason === reason && before.position === position;
     if (isSame && before.secondsLeft === undefined) return;
     const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
     const left = TIMED.has(reason) && { secondsLeft: Math.ceil(leftMs / 1000) };
-    if (before && position < before.position) this.movedAtMs = nowMs;
     this.wait = { pad, reason, position, ...left };
     if (!isSame) this.emit(this.wait);
   }

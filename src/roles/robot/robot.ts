@@ -30,6 +30,7 @@ import { HintSender } from '../queue/hints.ts';
 import { Lookout } from '../queue/lookout.ts';
 import type { PadOutlook, Prospect } from '../queue/outlook.ts';
 import { OverheardQueues } from '../queue/overheard-queues.ts';
+import { QueuePace } from '../queue/queue-pace.ts';
 import { WaitStatus } from '../queue/wait-status.ts';
 import type { Role, RoleInput, RoleOutput } from '../role.ts';
 import { Cable } from './cable.ts';
@@ -78,6 +79,7 @@ export class Robot implements Role {
   private readonly machine: RobotStateMachine;
   private readonly route: CorridorRoute;
   private readonly queues: OverheardQueues;
+  private readonly pace = new QueuePace();
   private readonly lookout: Lookout;
   private readonly hints: HintSender;
   private readonly waitStatus: WaitStatus;
@@ -100,6 +102,8 @@ export class Robot implements Role {
   private isClearByGuess = false;
   /** When the last report must be evaluated again. It cannot change while the robot is settled. */
   private recheckAtMs = NEVER;
+  /** When a postponed review is due. */
+  private reviewAtMs = NEVER;
   private outputs: RoleOutput[] = [];
 
   constructor(
@@ -186,7 +190,7 @@ export class Robot implements Role {
   }
 
   nextDeadlineMs(): number | null {
-    const ownMs = Math.min(this.dueMs, this.recheckAtMs, this.hints.waitingDueMs);
+    const ownMs = Math.min(this.dueMs, this.recheckAtMs, this.reviewAtMs, this.hints.waitingDueMs);
     const atMs = Math.min(this.member.nextDeadlineMs() ?? NEVER, ownMs);
     return atMs === NEVER ? null : atMs;
   }
@@ -278,17 +282,31 @@ export class Robot implements Role {
           machine.onStart(this.keptCharge);
         }
     }
-    if (this.queues.hasChanged(nowMs)) this.refreshOutlooks();
-    if (!this.isSettled) this.planRecheck();
-    if (nowMs >= this.recheckAtMs || parking.isOn !== wasParked) this.noteBody(this.sensors.raw);
-    if (!this.isSettled || member.news !== this.seenChanges || nowMs >= this.staleAtMs)
-      this.decide();
-    else if (nowMs >= this.hints.waitingDueMs) this.sendWaiting();
-    this.waitStatus.update(this.awaited, nowMs);
+    if (this.mayPostpone(input)) this.reviewAtMs = this.pace.settlesAtMs;
+    else this.review(parking.isOn !== wasParked);
     if (this.outputs.length === 0) return NOTHING;
     const outputs = this.outputs;
     this.outputs = [];
     return outputs;
+  }
+
+  private mayPostpone(input: RoleInput): boolean {
+    if (input.type !== 'message' || !this.pace.isRapid(input.message.kind, this.nowMs))
+      return false;
+    return this.machine.request !== null && this.sensors.filtered.place === 'away';
+  }
+
+  /** Decides again, if anything has changed. */
+  private review(hasParkingChanged: boolean): void {
+    const { member, nowMs } = this;
+    this.reviewAtMs = NEVER;
+    if (this.queues.hasChanged(nowMs)) this.refreshOutlooks();
+    if (!this.isSettled) this.planRecheck();
+    if (nowMs >= this.recheckAtMs || hasParkingChanged) this.noteBody(this.sensors.raw);
+    if (!this.isSettled || member.news !== this.seenChanges || nowMs >= this.staleAtMs)
+      this.decide();
+    else if (nowMs >= this.hints.waitingDueMs) this.sendWaiting();
+    this.waitStatus.update(this.awaited, nowMs);
   }
 
   private applySchedule(levels: LevelOverrides | null): void {
@@ -302,6 +320,7 @@ export class Robot implements Role {
     const { kind } = message;
     queues.heard(input, nowMs);
     this.waitStatus.observe(from, message, nowMs);
+    if (kind === 'token') this.pace.noteToken(nowMs);
     if (kind === 'enter') this.lookout.noteEnter(from, message);
     if (kind !== 'forecast') return;
     const isRepaired = this.lookout.noteForecast(from, message, nowMs);

@@ -104,3 +104,34 @@ test('the occupant does not give way to a critical robot that has canceled', () 
   const robot = RobotActor.charging().hear(1, request(3)).hear(1, waiting());
   expect(robot.body({ batteryPercent: 70 }).take(/phase/)).toEqual([]);
 });
+
+describe('a queue that moves', () => {
+  const pass = (robot: RobotActor, from: number, to: number, counter: number, next: number[]) =>
+    robot.hear(from, {
+      kind: 'token',
+      pad: 0,
+      to,
+      toBoot: 1,
+      fence: fence(5, counter),
+      released: fence(5, counter - 1),
+      lastServed: [0, 0, 0],
+      queue: next.map((index) => ({ robot: index, life: 1, urgency: 0, overtaken: 0 })),
+    });
+  const position = (robot: RobotActor) =>
+    (robot.role.describe().waiting as { position: number }).position;
+  const passTwice = (gapMs: number) => {
+    const robot = pass(behindR3().hear(1, { ...request(), n: 2 }), 1, 2, 101, [1, 0]);
+    expect(position(robot)).toBe(3);
+    return pass(robot.wait(gapMs), 2, 1, 102, [0]);
+  };
+
+  test('is shown immediately at an ordinary pace', () => {
+    expect(position(passTwice(50))).toBe(2);
+  });
+
+  test('is shown 50 ms after the last of several rapid hand-overs', () => {
+    const robot = passTwice(5);
+    expect(position(robot)).toBe(3);
+    expect(position(robot.wait(50))).toBe(2);
+  });
+});
