@@ -5,7 +5,7 @@
  * Each kind has a number and a pair of inverse functions. Decoding is strict: it checks length,
  * types and ranges, and accepts only the canonical encoding.
  */
-import { Decoder, Encoder } from 'cbor-x';
+import { Encoder } from 'cbor-x';
 import {
   CONFLICTS,
   MAX_PADS,
@@ -16,7 +16,6 @@ import {
   type RosterState,
   type Urgency,
 } from '../protocol/index.ts';
-import { equalBytes } from './bytes.ts';
 import { packChange, unpackChange } from './change-fields.ts';
 import {
   type Bounds,
@@ -396,23 +395,7 @@ const WRITERS = new Map(CODECS.map(([kind, { write }]) => [kind, write]));
 const READERS = new Map(CODECS.map(([kind, { read }]) => [kind, read]));
 const KINDS = new Map(CODECS.map(([kind, { number }]) => [number, kind]));
 
-// Use a separate encoder and decoder without records, so that a sender cannot define structures
-// that affect later frames.
 const encoder = new Encoder({ useRecords: false, tagUint8Array: false });
-const decoder = new Decoder({
-  useRecords: false,
-  mapsAsObjects: false,
-  copyBuffers: true,
-}) as unknown as { decode(source: Uint8Array, end: number): unknown };
-
-/** A reused input buffer. The decoder's set-up for a new array costs more than decoding a body. */
-const reading = new Uint8Array(8192);
-
-/** A body must start as a CBOR array whose length is below 24 or fits in one length byte. */
-function beginsArray(body: Uint8Array): boolean {
-  const first = body[0] ?? 0;
-  return (first >= 0x80 && first <= 0x97) || first === 0x98;
-}
 
 export function kindNumber(kind: ContentKind): number {
   return NUMBERS.get(kind)!;
@@ -433,18 +416,13 @@ export function decodeBody(
   pad: number,
   bounds: Bounds,
 ): Content | null {
-  if (!beginsArray(body) || body.length > reading.length) return null;
-  reading.set(body);
   try {
-    const decoded = decoder.decode(reading, body.length);
-    if (!Array.isArray(decoded)) return null;
-    const fields = new FieldReader(decoded);
+    const fields = new FieldReader(body);
     const message = READERS.get(kind)!(fields, bounds, pad);
     fields.end();
-    // Accept only the canonical encoding: no tags, floats for integers, or overlong lengths.
-    return equalBytes(encodeBody(message), body) ? message : null;
+    // A packed list or an optional field may have several encodings, of which one is canonical.
+    return fields.equals(WRITERS.get(kind)!(message)) ? message : null;
   } catch {
-    // Malformed fields, or CBOR that cbor-x rejects (it throws several kinds of error).
     return null;
   }
 }

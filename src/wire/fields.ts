@@ -5,6 +5,7 @@
  * which the codec catches.
  */
 import { type Fence, NO_FENCE } from '../protocol/index.ts';
+import { equalBytes } from './bytes.ts';
 
 export type Field = number | Uint8Array;
 
@@ -14,12 +15,55 @@ export class Malformed extends Error {}
 const MAX_UINT = 0xffffffff;
 export const MAX_BOOT = 0xffff;
 
+/** CBOR's major types (RFC 8949, section 3.1). */
+const [UNSIGNED, BYTE_STRING, ARRAY] = [0, 2, 4];
+/** The least values that need 1, 2 and 4 bytes after the initial byte. */
+const LEAST = [24, 0x100, 0x10000] as const;
+
+/** Reads canonical CBOR only. A general decoder would need a second pass to rule out the rest. */
+function fieldsOf(body: Uint8Array): Field[] {
+  let at = 0;
+  const argument = (type: number): number => {
+    const initial = body[at++];
+    if (initial === undefined || initial >> 5 !== type) throw new Malformed();
+    const size = (initial & 0x1f) - LEAST[0];
+    if (size < 0) return initial & 0x1f;
+    if (size >= LEAST.length || at + (1 << size) > body.length) throw new Malformed();
+    let value = 0;
+    for (const end = at + (1 << size); at < end; at += 1) value = value * 0x100 + body[at]!;
+    if (value < LEAST[size]!) throw new Malformed();
+    return value;
+  };
+  const fields: Field[] = [];
+  for (let left = argument(ARRAY); left > 0; left -= 1) {
+    if (body[at]! >> 5 === UNSIGNED) fields.push(argument(UNSIGNED));
+    else {
+      const length = argument(BYTE_STRING);
+      if (at + length > body.length) throw new Malformed();
+      const bytes = new Uint8Array(length);
+      for (let to = 0; to < length; to += 1) bytes[to] = body[at++]!;
+      fields.push(bytes);
+    }
+  }
+  if (at !== body.length) throw new Malformed();
+  return fields;
+}
+
 export class FieldReader {
-  private readonly fields: readonly unknown[];
+  private readonly fields: readonly Field[];
   private position = 0;
 
-  constructor(fields: readonly unknown[]) {
-    this.fields = fields;
+  constructor(body: Uint8Array) {
+    this.fields = fieldsOf(body);
+  }
+
+  equals(others: readonly Field[]): boolean {
+    if (others.length !== this.fields.length) return false;
+    return this.fields.every((field, at) => {
+      const other = others[at]!;
+      if (typeof field === 'number' || typeof other === 'number') return field === other;
+      return equalBytes(field, other);
+    });
   }
 
   get left(): number {
@@ -30,8 +74,7 @@ export class FieldReader {
   uint(max = MAX_UINT): number {
     const value = this.fields[this.position];
     this.position += 1;
-    if (typeof value !== 'number' || !Number.isInteger(value) || value < 0 || value > max)
-      throw new Malformed();
+    if (typeof value !== 'number' || value > max) throw new Malformed();
     return value;
   }
 
