@@ -16,6 +16,7 @@ import {
   NO_CREDENTIALS,
   parseBrokerUrl,
 } from './broker-url.ts';
+import { deliverDirectly } from './direct-delivery.ts';
 import { DropDetector } from './drop-detector.ts';
 import {
   type ClientConnection,
@@ -248,10 +249,12 @@ class ReconnectingLink implements BrokerLink {
     client.on('close', () => end(undefined));
     client.stream.on('error', end); // The client swallows some stream errors.
     client.onKeepaliveTimeout = () => end(`the broker at ${at.shown} stopped responding`);
-    client.on('message', (topic, payload, { retain }) => {
-      if (!mine.over && mine.subscriber.isNews(topic, payload, retain))
-        options.onMessage(topic, plain(payload), retain);
-    });
+    const deliver = (topic: string, payload: Buffer, isRetained = false): void => {
+      if (!mine.over && mine.subscriber.isNews(topic, payload, isRetained))
+        options.onMessage(topic, plain(payload), isRetained);
+    };
+    client.on('message', (topic, payload, { retain }) => deliver(topic, payload, retain));
+    if (!options.batchMs) deliverDirectly(client, deliver);
     let handled = 0;
     let handledAtMs = 0;
     client.handleMessage = (_packet, next) => {
