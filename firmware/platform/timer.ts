@@ -52,11 +52,13 @@ export function clockTimer(
 ): ClockTimer {
   let dueMs: number | null = null;
   let timer: unknown = null;
-  let isDue = false;
+  let wakesAtMs = 0;
 
   const wait = (atMs: number) => {
-    const delayMs = Math.min(Math.ceil(atMs - clock.nowMs()), LONGEST_WAIT_MS);
-    isDue = delayMs <= 0;
+    const nowMs = clock.nowMs();
+    const delayMs = Math.min(Math.ceil(atMs - nowMs), LONGEST_WAIT_MS);
+    // A timeout takes at least 1 ms, so restarting a due one more often would starve it.
+    wakesAtMs = delayMs <= 0 ? Number.NEGATIVE_INFINITY : Math.min(atMs, nowMs + delayMs);
     timer = timers.setTimeout(checkDeadline, Math.max(delayMs, 0));
   };
   const checkDeadline = () => {
@@ -71,8 +73,8 @@ export function clockTimer(
   };
   const set = (atMs: number | null) => {
     dueMs = atMs;
-    // A timeout takes at least 1 ms, so restarting a due one more often would starve it.
-    if (timer !== null && isDue && atMs !== null) return;
+    // Most frames postpone the deadline. Waking up early costs less than a new timeout for each.
+    if (timer !== null && atMs !== null && atMs >= wakesAtMs) return;
     if (timer !== null) timers.clearTimeout(timer);
     timer = null;
     if (atMs !== null) wait(atMs);
