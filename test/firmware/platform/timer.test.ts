@@ -44,6 +44,16 @@ function manualTimers(earlyMs = 0) {
 }
 
 describe('with timers by hand', () => {
+  test('a postponed deadline keeps the timeout, and rings at the new time', () => {
+    const { clock, timers, advanceTo, armed } = manualTimers();
+    const rings: number[] = [];
+    const timer = clockTimer(clock, () => rings.push(clock.nowMs()), timers);
+    for (const atMs of [1100, 1200, 1300]) timer.set(atMs);
+    expect(armed()).toBe(1);
+    advanceTo(2000);
+    expect(rings).toEqual([1300]);
+  });
+
   test('rings once, when the time has come', () => {
     const { clock, timers, advanceTo, pending } = manualTimers();
     const rings: number[] = [];
