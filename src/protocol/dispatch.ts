@@ -62,6 +62,9 @@ export function dispatchMessage(layers: Layers, heard: Heard): void {
     layers.rollCall.noteHeard(from);
   }
   if (kind === 'beat') layers.forks.noteBeat(message);
+  // An election may need the vote of a robot that is being added, whose epoch can be far ahead.
+  if (kind === 'answer' && from === context.durable.agreed?.change.place)
+    context.noteEpoch(message.epoch);
   if (!isMember(context.roster, from) && !membership.acceptsFromNonMember(from, message)) return;
   const isNewIncarnation = !isOwn && boot > (context.boots[from] ?? 0);
   context.stalls.noteHeard(from, isNewIncarnation, context.quietMs);
