@@ -12,12 +12,12 @@ import {
   withNotes,
 } from '../../src/runtime/logbook-text.ts';
 import { waitText } from '../../src/runtime/reason-text.ts';
+import { PROGRAM_CODES } from '../../src/runtime/software.ts';
 import { parkedByText } from '../view/format.ts';
 import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 import { memberOf, namesOf } from '../view/members.ts';
 import type { Severity, SwarmView } from '../view/view.ts';
 import type { HistoryCommand } from '../view/wire.ts';
-import { PROGRAM_CODES } from './alarms.ts';
 import type { Statements } from './rows.ts';
 import type { SpellKind } from './spells.ts';
 

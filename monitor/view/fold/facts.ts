@@ -2,7 +2,9 @@
  * The fold's internal state: one mutable record per member, pad and zone, from which the views are
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
+
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
+import type { ProgramError } from '../../../src/runtime/software.ts';
 import type {
   FrameCounts,
   LinkReport,
@@ -11,7 +13,14 @@ import type {
   PadReport,
   Position,
 } from '../telemetry.ts';
-import type { HealthView, OccupantView, ReportedAlarm, WaitingView, WaitView } from '../view.ts';
+import type {
+  HealthView,
+  OccupantView,
+  ReportedAlarm,
+  SoftwareView,
+  WaitingView,
+  WaitView,
+} from '../view.ts';
 import { ClockEstimator } from './clock.ts';
 
 export type FencePair = readonly [epoch: number, counter: number];
@@ -82,6 +91,9 @@ export interface MemberFacts {
   health: HealthView;
   /** Null unless the member reports several links. */
   links: readonly LinkReport[] | null;
+  software: SoftwareView | null;
+  /** `key` identifies the occurrence, so that a repeated state does not change its time. */
+  programError: { readonly key: number | string | null; readonly view: ProgramError } | null;
   frames: FrameCounts | null;
   /** Recent counts of received frames: those with a mismatched key, and those accepted. */
   readonly hearing: { readonly atMs: number; readonly misfits: number; readonly taken: number }[];
@@ -276,6 +288,8 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     via: null,
     health: NO_HEALTH,
     links: null,
+    software: null,
+    programError: null,
     frames: null,
     hearing: [],
     clock: new ClockEstimator(),

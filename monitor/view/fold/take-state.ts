@@ -1,10 +1,12 @@
 /** Applies a member's availability and state messages to its record. */
+
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
 import type { Registry } from './registry.ts';
 import { placeByRetainedState, stayByState } from './stays.ts';
 import { takeAlarms } from './take-alarms.ts';
+import { takeSoftware } from './take-software.ts';
 import { mayPrecede } from './timestamp.ts';
 import { applyPadReports, recomputeToken } from './token.ts';
 import { noteVisit } from './visits.ts';
@@ -69,6 +71,7 @@ export function takeState(
     forgetClock(member);
   takeCommon(registry, member, state, retained ? null : atMs);
   takeAlarms(member, state, atMs);
+  takeSoftware(member, state, retained, atMs);
   const growth = takeFrames(member, state, retained, atMs);
   const before = member.pads;
   member.pads = state.pads ?? [];

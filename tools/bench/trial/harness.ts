@@ -119,7 +119,7 @@ export class ProgramHarness {
           if (hasEnded && library?.launch) return;
           const last = this.lastStderr === '' ? '' : `; last line on stderr: ${this.lastStderr}`;
           if (library && !hasEnded) this.onLost(this.wording.noAnswer);
-          else this.onLost(reason, last);
+          else this.onLost(last ? reason.replace(`: ${this.lastStderr}`, '') : reason, last);
         },
       },
     );

@@ -1,0 +1,40 @@
+/** What a member publishes about its software and its program's errors (docs/reference/mqtt.md). */
+import type { AlarmCode } from '../protocol/index.ts';
+
+/** Only a flashed board has more than `version`. */
+export interface Software {
+  readonly version: string;
+  /** Each board counts its own deployments, so their numbers are not comparable. */
+  readonly deployment?: number;
+  /** On the board's clock. A rollback restores the earlier time. */
+  readonly installedAtMs?: number;
+  /** The checksum of the program's files, as `roost flash` prints it. */
+  readonly program?: string;
+  /** Equal for members that get the same program files from one folder. */
+  readonly programGroup?: string;
+  /** The checksum of the levels, schedule and names that the whole zone shares. */
+  readonly settings?: string;
+  /** Why the board gave up a later deployment. */
+  readonly rolledBack?: string;
+}
+
+export interface ProgramError {
+  readonly text: string;
+  readonly atMs: number;
+}
+
+/** Their texts are often the only trace of an error in the owner's program. */
+export const PROGRAM_CODES: ReadonlySet<unknown> = new Set<AlarmCode>([
+  'program-fault',
+  'program-alarm',
+  'program-unavailable',
+  'program-report-invalid',
+]);
+
+/** A program that is still starting has the same code as one that has crashed. */
+const STARTING =
+  /\bhas not (?:responded yet|answered yet|called report|said anything)|^no program has connected/;
+
+export function isProgramError(code: unknown, reason: string): boolean {
+  return PROGRAM_CODES.has(code) && !(code === 'program-unavailable' && STARTING.test(reason));
+}
