@@ -108,7 +108,10 @@ export class ProcessLink implements ProgramLink {
       killGroup(child);
       const how = signal === null ? `exit code ${code}` : `signal ${signal}`;
       const why = this.hasHung ? 'stopped responding and was killed' : `exited (${how})`;
-      setImmediate(() => this.ended(child, `${this.name} ${why}`));
+      setImmediate(() => {
+        const exception = code ? this.stderr.recentException : null;
+        this.ended(child, `${this.name} ${why}${exception ? `: ${exception}` : ''}`);
+      });
     });
     if (child.pid === undefined) return;
     this.retry.succeeded();

@@ -12,6 +12,11 @@ const WINDOW_MS = 60_000;
 export const MAX_LINES_PER_WINDOW = 200;
 export const MAX_BYTES_PER_WINDOW = MAX_LINE_BYTES;
 const MAX_LAST_LINE_CHARACTERS = 500;
+/** How Python and Node.js name an uncaught exception. Other output stays in the log. */
+const EXCEPTION = /^[\w.]*(?:Error|Exception)(?: \[\w+\])?(?::|$)/;
+const MAX_EXCEPTION_CHARACTERS = 160;
+/** A program that keeps running for longer has survived its exception. */
+const FATAL_WITHIN_MS = 3000;
 
 export class StderrLog {
   private readonly ports: ProgramLinkPorts;
@@ -20,6 +25,7 @@ export class StderrLog {
   private logged = { lines: 0, bytes: 0 };
   private dropped = { lines: 0, bytes: 0 };
   private lastDroppedLine: string | null = null;
+  private exception: { readonly text: string; readonly atMs: number } | null = null;
   private isOpen = true;
 
   constructor(ports: ProgramLinkPorts) {
@@ -29,11 +35,20 @@ export class StderrLog {
 
   /** A reader for one run of the program. */
   newReader(): LineReader {
+    this.exception = null;
     return new LineReader(
       (line) => this.log(line),
       () => this.drop(1, 0),
       (bytes) => this.drop(0, bytes),
     );
+  }
+
+  /** The exception that the program has just printed, or null. */
+  get recentException(): string | null {
+    const { exception, ports } = this;
+    return exception && ports.clock.nowMs() - exception.atMs <= FATAL_WITHIN_MS
+      ? exception.text
+      : null;
   }
 
   /** Also logs the last dropped line: after a crash, that line usually gives the reason. */
@@ -61,6 +76,9 @@ export class StderrLog {
   private log(line: string): void {
     if (!this.isOpen) return;
     this.advanceWindow();
+    const start = line.slice(0, MAX_EXCEPTION_CHARACTERS);
+    if (EXCEPTION.test(start))
+      this.exception = { text: plainLine(start), atMs: this.ports.clock.nowMs() };
     const { logged } = this;
     if (logged.lines < MAX_LINES_PER_WINDOW) {
       // Counted after escaping, which makes a control character several times longer.

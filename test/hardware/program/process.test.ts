@@ -91,6 +91,24 @@ test('a program that ends is started again, less and less often', async () => {
   expect(reported[0]).toMatchInlineSnapshot(`"ended: ./ends.sh exited (exit code 3)"`);
 });
 
+test.each([
+  ['OSError: [Errno 121] Remote I/O error', 0, true],
+  ['Error [ERR_MODULE_NOT_FOUND]: no motors', 0, true],
+  ['ValueError: survived', 3500, false],
+  ['logging in with a password', 0, false],
+])('an exit quotes "%s" from %i ms earlier: %s', async (line, beforeMs, isQuoted) => {
+  const flag = join(folder, `exit-${line.length}`);
+  const text = `#!/bin/sh\necho '${line}' >&2\necho bye >&2\nuntil [ -e ${flag} ]; do sleep 0.02; done\nexit 1\n`;
+  const { time, told: reported, log } = await open(script('raises.sh', text));
+  await until('the program has logged', () => log.length === 2);
+  await time.pass(beforeMs);
+  writeFileSync(flag, '');
+  await until('the program has exited', () => reported.some((one) => one.startsWith('ended')));
+  expect(reported).toContain(
+    `ended: ./raises.sh exited (exit code 1)${isQuoted ? `: ${line}` : ''}`,
+  );
+});
+
 test('a program that hangs is ended with all that it has started, and begins anew', async () => {
   const child = join(folder, 'child');
   const robot = script(
