@@ -45,6 +45,7 @@ export class MemberSettings {
   private readonly stopPolling: (() => void) | null;
   private flashed: Flashed | null;
   private fromFile: LiveSettings;
+  private sharedInFile: string;
   private update: SettingsUpdate | null;
   /** The stamp for which the swarm file was last loaded. */
   private loaded: string | undefined;
@@ -55,6 +56,7 @@ export class MemberSettings {
     this.fileName = `${sharedId(config, self)}.settings`;
     this.flashed = readFlashed(config.file, disk);
     this.fromFile = liveSettingsOf(config, memberId(config.roster, self));
+    this.sharedInFile = sharedDigest(config);
     this.update = this.flashed && this.readUpdate();
     // A member that restarts within its process is given the configuration of the first start.
     if (env.ROOST_CONFIGURATION === this.flashed?.digest) this.loaded = this.flashed?.stamp;
@@ -69,6 +71,11 @@ export class MemberSettings {
   /** The digest of the flashed configuration, or null if this is not a board. */
   get configuration(): string | null {
     return this.flashed?.digest ?? null;
+  }
+
+  /** The digest of the zone's flashed settings. An update over MQTT has only the member's own. */
+  get shared(): string | null {
+    return this.flashed && !this.override ? this.sharedInFile : null;
   }
 
   /** The value of `settings` in the health file. */
@@ -125,10 +132,12 @@ export class MemberSettings {
     if (flashed === null || flashed.stamp === this.loaded) return;
     this.loaded = flashed.stamp;
     try {
-      const fromFile = liveSettingsOf(await reload(), memberId(config.roster, self));
+      const reloaded = await reload();
+      const fromFile = liveSettingsOf(reloaded, memberId(config.roster, self));
       this.change(() => {
         this.flashed = flashed;
         this.fromFile = fromFile;
+        this.sharedInFile = sharedDigest(reloaded);
       });
     } catch (error) {
       log.warn(`settings: keeping the previous ones: ${errorMessage(error)}`);
@@ -158,4 +167,9 @@ export class MemberSettings {
     );
     return null;
   }
+}
+
+/** No member has an empty ID, so no robot's own levels apply. */
+function sharedDigest(config: SwarmConfig): string {
+  return settingsDigest(liveSettingsOf(config, ''));
 }

@@ -6,6 +6,7 @@
 import { isRobot, type MemberIndex, memberId, memberIds } from '../../src/protocol/index.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
+import { isProgramError, type ProgramError, type Software } from '../../src/runtime/software.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
@@ -19,6 +20,7 @@ import type { LinkStatus } from '../radio/link-status.ts';
 import type { SharedChannel } from '../radio/transport.ts';
 import { describeCommand } from '../telemetry/command.ts';
 import type { Commands } from '../telemetry/commands.ts';
+import { readDeployment } from '../telemetry/deployment.ts';
 import { type RadioTelemetry, startRadioTelemetry } from '../telemetry/gateway/radio-telemetry.ts';
 import type { MemberHealth } from '../telemetry/health.ts';
 import type { NumberingSource } from '../telemetry/numbering-report.ts';
@@ -64,6 +66,7 @@ interface MemberTelemetryOptions {
 const STATE_DELAY_MS = 50;
 /** Overheard facts expire with time, also while no frame arrives. */
 const RECHECK_MS = 5000;
+const MAX_ERROR_CHARACTERS = 300;
 
 export class MemberTelemetry {
   private readonly options: MemberTelemetryOptions;
@@ -71,6 +74,8 @@ export class MemberTelemetry {
   private readonly overRadio: RadioTelemetry | null;
   private readonly stopRecheck: () => void;
   private isPlanned = false;
+  private software: Software;
+  private programError: ProgramError | null = null;
 
   constructor(options: MemberTelemetryOptions) {
     const { config, self, serial, settings } = options;
@@ -78,7 +83,11 @@ export class MemberTelemetry {
     const gateway = config.telemetry?.gateway ?? null;
     this.options = options;
     const names = new PublishedNames(settings.current.names);
-    settings.onChange(() => names.set(settings.current.names));
+    this.software = softwareOf(options);
+    settings.onChange(() => {
+      names.set(settings.current.names);
+      this.software = softwareOf(options);
+    });
     const isGateway = gateway === memberId(roster, self);
     this.own = gateway === null || isGateway ? ownTelemetry(options, names) : null;
     this.overRadio =
@@ -103,6 +112,8 @@ export class MemberTelemetry {
         id: memberId(config.roster, self),
         zone: config.zone,
         ...describe(),
+        software: this.software,
+        ...(this.programError && { programError: this.programError }),
         frames: counts(),
         ...(links && { links: links() }),
       });
@@ -111,6 +122,10 @@ export class MemberTelemetry {
 
   /** Publishes an event. */
   note(record: TraceRecord): void {
+    if (record.event === 'alarm' && isProgramError(record.code, String(record.reason))) {
+      const text = String(record.reason).slice(0, MAX_ERROR_CHARACTERS);
+      this.programError = { text, atMs: Math.round(this.options.clock.wallMs()) };
+    }
     this.own?.event(record);
     this.overRadio?.note(record);
     this.changed();
@@ -134,6 +149,14 @@ export class MemberTelemetry {
     this.stopRecheck();
     await Promise.all([this.own?.close(), this.overRadio?.close()]);
   }
+}
+
+function softwareOf({ config, self, version, settings }: MemberTelemetryOptions): Software {
+  return {
+    version,
+    ...readDeployment(config.file, config.boards.get(memberId(config.roster, self))),
+    ...(settings.shared && { settings: settings.shared }),
+  };
 }
 
 function ownTelemetry(

@@ -22,6 +22,7 @@ const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
   'alarms',
   'fault',
   'faultCode',
+  'programError',
   'charging',
   'contact',
   'hasBattery',

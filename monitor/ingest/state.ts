@@ -1,7 +1,9 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
+
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
 import { isDisplayName } from '../../src/runtime/display-name.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
+import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type {
   FrameCounts,
   JoinReport,
@@ -53,6 +55,30 @@ const link = read.fields<LinkReport>(
   ['name', 'transport', 'up', 'reason'],
 );
 
+const VERSION = /^\d{1,9}\.\d{1,9}\.\d{1,9}(?:[-+][\w.+-]{1,40})?$/;
+
+const software = read.fields<Software>(
+  {
+    version: (value) => (typeof value === 'string' && VERSION.test(value) ? value : undefined),
+    deployment: read.count,
+    installedAtMs: read.time,
+    program: checksum,
+    programGroup: checksum,
+    settings: checksum,
+    rolledBack: read.text,
+  },
+  ['version'],
+);
+
+const programError = read.fields<ProgramError>({ text: read.text, atMs: read.time }, [
+  'text',
+  'atMs',
+]);
+
+function checksum(value: unknown): string | undefined {
+  return typeof value === 'string' && /^[0-9a-f]{1,64}$/.test(value) ? value : undefined;
+}
+
 /** Returns undefined for an invalid state. */
 export const readState = read.fields<MemberState>({
   // A member is still monitored if only its name is unusable.
@@ -101,6 +127,8 @@ export const readState = read.fields<MemberState>({
   }),
   pads: read.list(pad, MAX_PADS),
   links: read.list(link, MAX_LINKS),
+  software: (value) => software(value) ?? null,
+  programError: (value) => programError(value) ?? null,
   frames: read.fields<FrameCounts>({ sent: counts, heard: counts, dropped: counts }),
   health: read.fields<MemberHealth>({
     retries: read.count,

@@ -1,5 +1,7 @@
 /** Validated telemetry from members: the output of monitor/ingest and the input of the fold. */
+
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
+import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 
 export type MemberKind = 'robots' | 'pads';
@@ -115,6 +117,9 @@ export interface MemberState {
     readonly retired?: readonly string[];
   };
   readonly pads?: readonly PadReport[];
+  /** Both are absent up to release 0.4.0 and behind a gateway, and null if they are invalid. */
+  readonly software?: Software | null;
+  readonly programError?: ProgramError | null;
   readonly frames?: FrameCounts;
   readonly health?: MemberHealth;
   /** Present if the member has several links. */
