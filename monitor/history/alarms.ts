@@ -3,7 +3,8 @@
  * the owner's program gets a row even if it ends or is replaced before any list shows it.
  */
 
-import { type AlarmCode, alarmFix, alarmRecord } from '../../src/protocol/index.ts';
+import { alarmFix, alarmRecord } from '../../src/protocol/index.ts';
+import { PROGRAM_CODES } from '../../src/runtime/software.ts';
 import type { AlarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { HistoryClock } from './clock.ts';
@@ -14,13 +15,6 @@ const INSERT =
 /** Takes the duration, which a step of the wall clock cannot change. */
 const END = 'UPDATE alarms SET until_ms = at_ms + ? WHERE id = ?';
 
-/** Their texts are often the only trace of an error in the owner's program. */
-export const PROGRAM_CODES: ReadonlySet<unknown> = new Set<AlarmCode>([
-  'program-fault',
-  'program-alarm',
-  'program-unavailable',
-  'program-report-invalid',
-]);
 /** An alarm that lasts is listed within this time. */
 const LISTED_WITHIN_MS = 1000;
 /** For each lasting alarm, because a text with a live reading would fill the logbook. */

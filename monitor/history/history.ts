@@ -13,6 +13,7 @@ import type {
   HistoryFrame,
   HistoryMark,
 } from '../view/wire.ts';
+import { ActivityRecorder } from './activities.ts';
 import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
 import {
@@ -85,6 +86,7 @@ export class History {
   private readonly samples = new SampleThrottle();
   private readonly alarms: AlarmRecorder;
   private readonly spells: SpellRecorder;
+  private readonly activities: ActivityRecorder;
   private file!: OpenedFile['database'];
   private statements!: Statements;
   private writeError: string | null = null;
@@ -101,6 +103,7 @@ export class History {
     this.stays = new StayRecorder(this.rows, corridors);
     this.alarms = new AlarmRecorder(this.rows, this.clock);
     this.spells = new SpellRecorder(this.rows, this.clock);
+    this.activities = new ActivityRecorder(this.rows, this.clock);
     try {
       this.open();
     } catch (error) {
@@ -152,9 +155,16 @@ export class History {
   }
 
   /** Takes the members whose views have changed. */
-  updateMembers({ robots, pads, atMs }: Pick<Delta, 'robots' | 'pads' | 'atMs'>): void {
+  updateMembers({
+    broker,
+    robots,
+    pads,
+    atMs,
+  }: Pick<Delta, 'broker' | 'robots' | 'pads' | 'atMs'>): void {
     for (const members of [robots, pads])
       for (const id in members) this.spells.take(id, members[id] ?? null, atMs);
+    if (broker) this.activities.setConnected(broker.up, atMs);
+    for (const id in robots) this.activities.take(id, robots[id] ?? null, atMs);
   }
 
   figures({ waitP50Ms, waitP99Ms, framesPerEntry, radioShare }: FiguresView, atMs: number): void {
@@ -279,11 +289,13 @@ export class History {
     this.queries = new Queries(statements, {
       ...{ wallMs, corridors, floorMs: () => this.floorMs() },
       ongoingSpells: (member) => this.spells.ongoing(member),
+      ongoingActivity: (robot) => this.activities.ongoing(robot),
       ongoing: () => stays.ongoing(clock.read()),
     });
     this.rows.continueAfter(clock.begin(database));
     this.alarms.begin(statements);
     this.spells.begin(statements);
+    this.activities.begin(statements);
     stays.begin(statements, wallMs(), clock.read());
   }
 

@@ -7,6 +7,7 @@ import type { ChargesAnswer } from '../view/charges.ts';
 import type { LogbookAnswer } from '../view/logbook.ts';
 import type { SwarmView } from '../view/view.ts';
 import type {
+  ActivitiesAnswer,
   AroundAnswer,
   CommandsAnswer,
   HistoryAlarm,
@@ -19,6 +20,7 @@ import type {
   SeriesName,
   TimelineAnswer,
 } from '../view/wire.ts';
+import { activities } from './activities.ts';
 import { batteryLog } from './battery-log.ts';
 import { type ChargeFilter, charges } from './charges.ts';
 import { logbook } from './logbook.ts';
@@ -53,6 +55,7 @@ interface QueryContext {
   floorMs(): number;
   /** The row ids of the charges in progress. */
   ongoing(): readonly number[];
+  ongoingActivity(robot: string): number | null;
   ongoingSpells(member: string): readonly number[];
 }
 
@@ -97,6 +100,11 @@ export class Queries {
       alarms: alarms.slice(0, MAX_ALARMS).map(alarmOf),
       truncated: stays.length > MAX_STAYS || marks.length > MAX_MARKS || alarms.length > MAX_ALARMS,
     };
+  }
+
+  activities({ fromMs, toMs }: Span, robots: readonly string[]): ActivitiesAnswer {
+    const kept = { fromMs: this.kept(fromMs), toMs };
+    return activities(this.statements, kept, robots, this.context.ongoingActivity);
   }
 
   around({ fromMs, toMs }: Span, zone: string | null): DetailAnswer {

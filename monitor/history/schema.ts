@@ -60,6 +60,13 @@ CREATE TABLE IF NOT EXISTS spells (
 CREATE INDEX IF NOT EXISTS spells_at ON spells (at_ms);
 CREATE INDEX IF NOT EXISTS spells_member ON spells (member, at_ms);
 
+-- What each robot was doing, for the timeline. A gap means that the monitor did not know.
+CREATE TABLE IF NOT EXISTS activities (
+  id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, until_ms INTEGER, member TEXT NOT NULL DEFAULT '',
+  activity TEXT NOT NULL DEFAULT '');
+CREATE INDEX IF NOT EXISTS activities_at ON activities (at_ms);
+CREATE INDEX IF NOT EXISTS activities_member ON activities (member, at_ms);
+
 CREATE TABLE IF NOT EXISTS commands (
   id INTEGER PRIMARY KEY, at_ms INTEGER NOT NULL DEFAULT 0, asked_by TEXT NOT NULL DEFAULT '', verb TEXT NOT NULL DEFAULT '',
   member TEXT NOT NULL DEFAULT '', reason TEXT, outcome TEXT NOT NULL DEFAULT '', error TEXT, argument TEXT);
@@ -108,6 +115,7 @@ export const TABLES = [
   'marks',
   'alarms',
   'spells',
+  'activities',
   'commands',
   'samples',
   'figures',
@@ -123,6 +131,7 @@ const END_COLUMNS: Partial<Record<Table, readonly string[]>> = {
   passages: ['until_ms', 'lease_ms'],
   alarms: ['until_ms'],
   spells: ['until_ms'],
+  activities: ['until_ms'],
 };
 
 export function timeColumnsOf(table: Table): readonly string[] {
@@ -143,7 +152,7 @@ export function columnsOf(database: DatabaseSync, table: Table): readonly Column
 
 /** What the files of earlier releases lack. Adding these is routine, and is not reported. */
 const ADDED_LATER =
-  /^(?:passages|spells|spells\.notes|commands\.argument|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after|notes))$/;
+  /^(?:passages|activities|spells|spells\.notes|commands\.argument|alarms\.code|stays\.(?:seen_ms|reason|standby|battery_before|battery_after|notes))$/;
 
 /** Creates missing tables and columns, and returns their names, such as `marks` or `events.pad`. */
 export function addMissing(database: DatabaseSync): readonly string[] {

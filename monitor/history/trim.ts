@@ -18,7 +18,14 @@ const PAGES_A_STEP = 100;
  * Each table's guaranteed share of the size limit. Detail is trimmed until all of it is down to its
  * share, and only then the records, so these can fill about three quarters of the file.
  */
-const DETAIL = { frames: 0.02, events: 0.08, passages: 0.02, samples: 0.08, figures: 0.04 };
+const DETAIL = {
+  frames: 0.02,
+  events: 0.05,
+  activities: 0.03,
+  passages: 0.02,
+  samples: 0.08,
+  figures: 0.04,
+};
 const RECORDS = { stays: 0.5, alarms: 0.15, spells: 0.06, marks: 0.03, commands: 0.02 };
 const SHARES: Readonly<Record<Table, number>> = { ...DETAIL, ...RECORDS };
 
@@ -28,6 +35,7 @@ const TEXTS: Readonly<Record<Table, string>> = {
   events: 'zone, member, event, pad, what',
   passages: 'zone, pad, robot',
   samples: 'member, member',
+  activities: 'member, member, activity',
   figures: 'radio_share',
   stays: 'zone, pad, pad, robot, robot, reason',
   alarms: 'alarm, kind, severity, zone, member, member, pad, pad, text, mend, code',

@@ -1,6 +1,7 @@
 /** Helpers that fit text and lists to the size of the terminal. */
 
 import type { NameOf } from '../view/members.ts';
+import type { SwarmView } from '../view/view.ts';
 
 export type Tone = 'title' | 'faint' | 'good' | 'busy' | 'waits' | 'bad' | 'plain';
 /** Applies a tone's colour to text, if colours are enabled. */
@@ -61,6 +62,7 @@ export function padEnd(text: string, width: number): string {
 
 /** What the rows of a table have in common. */
 export interface RowFrame {
+  readonly view: SwarmView;
   readonly nowMs: number;
   readonly width: number;
   /** The width of the name column. Longer names are truncated. */

@@ -1,8 +1,10 @@
 /** Formats one line per pad, with its occupant and its queue. */
 
+import { blockers } from '../view/blockers.ts';
 import { formatDuration, phaseLabel } from '../view/format.ts';
 import type { PadView } from '../view/view.ts';
 import { lineOf, nameCell, type Paint, type Part, padEnd, type RowFrame } from './fit.ts';
+import { softwareParts } from './software-parts.ts';
 
 const STATUS_CELLS = 18;
 
@@ -15,13 +17,14 @@ export function padLine(pad: PadView, frame: RowFrame, paint: Paint): string {
       nameCell(id, frame),
       [tone, `${padEnd(status, STATUS_CELLS)} `],
       problem ? ['bad', problem] : ['waits', nextText(pad, frame)],
+      ...softwareParts(pad, frame),
     ],
     frame.width,
     paint,
   );
 }
 
-function statusOf(pad: PadView, { nowMs, nameOf }: RowFrame): Part {
+function statusOf(pad: PadView, { view, nowMs, nameOf }: RowFrame): Part {
   const { occupant, lost, online, unknown, looked, guard, service, waking, fault, contact } = pad;
   if (pad.retired && !occupant) return ['faint', 'Retired'];
   if (unknown === 'gateway') return ['faint', 'Unknown'];
@@ -31,7 +34,9 @@ function statusOf(pad: PadView, { nowMs, nameOf }: RowFrame): Part {
   if (lost.length > 0) return ['bad', `${lost.map(nameOf).join(', ')} (offline)`];
   if (occupant)
     return ['good', `${nameOf(occupant.robot)} for ${formatDuration(nowMs - occupant.sinceMs)}`];
-  if (pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
+  const blocker = blockers(view).get(pad.id);
+  if (blocker?.isCertain) return ['bad', `Blocked by ${nameOf(blocker.robot)}`];
+  if (blocker || pad.leftBehind !== undefined) return ['bad', 'May be occupied'];
   if (fault !== null) return ['bad', 'Fault'];
   if (online === null && guard !== 'robots') return ['faint', 'Unknown'];
   if (service !== 'open') return ['faint', phaseLabel(service)];

@@ -1,6 +1,7 @@
 /** Formats the robot table: a header and one line per robot. */
 
-import { formatDuration, phaseLabel, waitText } from '../view/format.ts';
+import { explainWait } from '../view/blockers.ts';
+import { formatDuration, phaseLabel } from '../view/format.ts';
 import { isOnCable, isStranded, type NameOf, withNames } from '../view/members.ts';
 import { queuePositionOf } from '../view/order.ts';
 import type { RobotView } from '../view/view.ts';
@@ -13,6 +14,7 @@ import {
   type RowFrame,
   type Tone,
 } from './fit.ts';
+import { softwareParts } from './software-parts.ts';
 
 const BAR_CELLS = 10;
 
@@ -47,7 +49,7 @@ export function robotLine(robot: RobotView, frame: RobotFrame, paint: Paint): st
   const tone = absence?.tone ?? toneOf(robot);
   const status: Part = [tone ?? 'plain', `${statusLabel(robot).padEnd(CELLS[0]!)} `];
   const rest: Part[] = absence ? [['plain', absence.detail]] : restOf(robot, frame);
-  const parts = [name, status, ...rest];
+  const parts = [name, status, ...rest, ...softwareParts(robot, frame)];
   if (!robot.stale || absence) return lineOf(parts, width, paint);
   return paint(
     'faint',
@@ -71,7 +73,7 @@ export function statusLabel(robot: RobotView): string {
   return standby ? 'Standby' : phaseLabel(working ? 'working' : phase);
 }
 
-function restOf(robot: RobotView, { nowMs, nameOf, padCells }: RobotFrame): Part[] {
+function restOf(robot: RobotView, { view, nowMs, nameOf, padCells }: RobotFrame): Part[] {
   const { battery, wait, waiting } = robot;
   const percent = battery === null ? '  ?' : String(Math.round(battery)).padStart(3);
   const gauge: Part = ['plain', `${bar(battery)} ${percent} % `];
@@ -84,7 +86,7 @@ function restOf(robot: RobotView, { nowMs, nameOf, padCells }: RobotFrame): Part
     wait?.expectedMs == null ? '' : formatDuration(wait.expectedMs),
     String(robot.entries).padStart(4),
   ].map((text, index) => padEnd(text, index === 0 ? padCells : CELLS[index + 2]!));
-  const reported = waiting && waitText(waiting);
+  const reported = waiting && explainWait(view, waiting);
   if (reported && (waiting.reason !== 'queue' || problem !== null))
     // The reason takes the room of the estimate and the count, so that it fits 80 columns.
     return [

@@ -8,6 +8,7 @@ import { plural } from '../../src/runtime/format.ts';
 import { formatDuration } from '../view/format.ts';
 import { isRemoved, namesOf } from '../view/members.ts';
 import { compareIds } from '../view/order.ts';
+import { outdatedMembers } from '../view/outdated.ts';
 import type { MemberView, PadView, RobotView, SwarmView } from '../view/view.ts';
 import { alarmLines } from './alarm-lines.ts';
 import { fitList, lineOf, type Paint, type Part, type Size, truncate, widthOf } from './fit.ts';
@@ -39,7 +40,7 @@ export function screen(view: SwarmView, look: TopState, frame: Frame, paint: Pai
   const robots = visibleRobots(view, look);
   if (look.help) return { lines: helpLines(frame, paint), robots: robots.length, page: 1 };
   const inZone = (zone: string | null) => look.zone === null || zone === look.zone;
-  const row = { nowMs: view.atMs, width, nameOf: namesOf(view) };
+  const row = { view, nowMs: view.atMs, width, nameOf: namesOf(view) };
   const zonePads = Object.values(view.pads).filter(
     ({ zone, corridor }) => !corridor && inZone(zone),
   );
@@ -95,7 +96,8 @@ function titleLine(view: SwarmView, look: TopState, width: number, paint: Paint)
 }
 
 /** Counts robots, pads, zones and offline members. The leader is omitted: few users need it. */
-function countsText({ robots, pads, zones }: SwarmView, zone: string | null): string {
+function countsText(view: SwarmView, zone: string | null): string {
+  const { robots, pads, zones } = view;
   const inZone = <One extends RobotView | PadView>(all: Readonly<Record<string, One>>) =>
     Object.values(all).filter((one) => !isRemoved(one) && (zone === null || one.zone === zone));
   const members = [...inZone(robots), ...inZone(pads)];
@@ -103,6 +105,7 @@ function countsText({ robots, pads, zones }: SwarmView, zone: string | null): st
     (one) => one.online === false && !one.unknown && !one.looked,
   ).length;
   const unknown = members.filter((one) => one.unknown && !one.looked).length;
+  const outdated = members.filter(({ id }) => outdatedMembers(view).has(id)).length;
   const count = Object.keys(zones).length;
   return [
     plural(inZone(robots).length, 'robot'),
@@ -110,6 +113,7 @@ function countsText({ robots, pads, zones }: SwarmView, zone: string | null): st
     ...(zone === null && count > 1 ? [plural(count, 'zone')] : []),
     ...(offline > 0 ? [`${offline} offline`] : []),
     ...(unknown > 0 ? [`${unknown} unknown`] : []),
+    ...(outdated > 0 ? [`${outdated} outdated`] : []),
   ].join(', ');
 }
 
@@ -153,6 +157,7 @@ const HELP = [
   ' ETA           Estimated time until its turn, from recent charges at that pad,',
   '               or why it is delayed: "p1 unreachable", "no majority"',
   ' CHARGES       Charging sessions since roost top started',
+  ' Outdated      The member has missed an update: run roost flash --all',
   ' Gray row      A retained state: no live message has arrived yet',
   ' No data       The broker lists the member as online, but its state is too old',
 ];

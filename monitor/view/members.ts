@@ -70,3 +70,52 @@ export function isStrandedAtPad(
 ): boolean {
   return (robot.place ?? 'away') !== 'away' && isStranded(robot);
 }
+
+/** Whether the member's last state can be shown as its present one. */
+export function isCurrent({ online, stale, heardAtMs }: RobotView | PadView): boolean {
+  // Some brokers withhold the retained availability, so a live state is enough.
+  return online !== false && !stale && (online === true || heardAtMs !== null);
+}
+
+/** Whether nothing has arrived from a member that should report. A pad without a controller never does. */
+export function isUnheard(member: RobotView | PadView): boolean {
+  const { online, heardAtMs, stale } = member;
+  return (
+    online === null &&
+    heardAtMs === null &&
+    !stale &&
+    !('queue' in member && member.guard === 'robots')
+  );
+}
+
+/** A member behind a failed gateway is unreachable, but may well be running. */
+export function isOffline({ online, unknown }: RobotView | PadView): boolean {
+  return online === false && unknown === undefined;
+}
+
+/** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
+export function statusOf(robot: RobotView): string | null {
+  if (isOffline(robot)) return 'offline';
+  return isCurrent(robot) ? reportedStatusOf(robot) : null;
+}
+
+/** The status according to the robot's last state, however old. `docked` is without a current. */
+export function reportedStatusOf(robot: RobotView): string | null {
+  const { phase, standby, working, charging } = robot;
+  if (isOnCable(robot)) return 'cable';
+  if (phase === 'parked' && isStranded(robot)) return 'stranded';
+  if (working) return 'working';
+  if (standby) return 'standby';
+  return phase === 'charging' && charging === false ? 'docked' : phase;
+}
+
+/** For a result that depends on all members, and that many rows need. */
+export function cachedPerView<Result>(
+  compute: (view: SwarmView) => Result,
+): (view: SwarmView) => Result {
+  const results = new WeakMap<SwarmView, Result>();
+  return (view) => {
+    if (!results.has(view)) results.set(view, compute(view));
+    return results.get(view)!;
+  };
+}

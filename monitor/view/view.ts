@@ -6,6 +6,7 @@
  * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
+import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { LinkReport, Position } from './telemetry.ts';
 
 export interface SwarmView {
@@ -88,6 +89,15 @@ export interface MemberView {
   /** Present if the member has several links. */
   readonly links?: readonly LinkReport[];
   readonly clock: ClockView | null;
+  /** Absent before the first state, and behind a gateway. */
+  readonly software?: SoftwareView;
+  /** The last error of the owner's program, which may have recovered since. */
+  readonly programError?: ProgramError;
+}
+
+export interface SoftwareView extends Omit<Software, 'version'> {
+  /** Null for releases up to 0.4.0, which report none. */
+  readonly version: string | null;
 }
 
 export interface RobotView extends MemberView {

@@ -114,6 +114,30 @@ export interface TimelineAnswer {
   readonly truncated: boolean;
 }
 
+export type Activity =
+  | 'working'
+  | 'waiting'
+  | 'driving'
+  | 'charging'
+  | 'parked'
+  | 'fault'
+  | 'offline';
+
+/** `untilMs` is null if the activity has not ended. */
+export interface HistoryActivity {
+  readonly activity: Activity;
+  readonly fromMs: number;
+  readonly untilMs: number | null;
+}
+
+/** GET /api/history/activities?from=MS&to=MS&member=ID...: what each robot did, oldest first. */
+export interface ActivitiesAnswer {
+  readonly schemaVersion: 1;
+  readonly robots: Readonly<Record<string, readonly HistoryActivity[]>>;
+  /** The oldest activities are missing. Request a shorter range. */
+  readonly truncated: boolean;
+}
+
 export interface HistoryAlarm extends Omit<AlarmView, 'code'> {
   /** Null if an earlier release recorded the alarm. */
   readonly code: string | null;

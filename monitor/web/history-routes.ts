@@ -28,6 +28,13 @@ export function answerHistory(
     case '/api/history/timeline':
       rejectUnknownParameters(query, ['from', 'to', 'zone']);
       return json(queries.timeline(spanOf(query, nowMs), filterOf(query, 'zone')));
+    case '/api/history/activities': {
+      rejectUnknownParameters(query, ['from', 'to', 'member']);
+      const robots = membersOf(query);
+      if (robots.length === 0)
+        throw new ParameterError('member is required: the ID of a robot, repeated for each robot');
+      return json(queries.activities(spanOf(query, nowMs), robots));
+    }
     case '/api/history/around':
       rejectUnknownParameters(query, ['at', 'window', 'zone']);
       return json(queries.around(windowOf(query), filterOf(query, 'zone')));

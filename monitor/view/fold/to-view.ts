@@ -59,6 +59,8 @@ function toMemberView(member: MemberFacts, nameOf: NameOf): MemberView {
     health,
     ...(links && { links }),
     clock: clock.view,
+    ...(member.software && { software: member.software }),
+    ...(member.programError && { programError: member.programError.view }),
   };
 }
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { Metrics } from '../../../monitor/metrics/metrics.ts';
 import { fleetCommands } from '../../../monitor/page/swarm/command-options.ts';
-import { statusOf } from '../../../monitor/page/swarm/status.ts';
 import { robotLine } from '../../../monitor/top/robot-lines.ts';
+import { statusOf } from '../../../monitor/view/members.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { Stage } from './stage.ts';
 
@@ -110,8 +110,16 @@ test.each([
   [{ ...LED, phase: 'parked', battery: 4 }, /<bad>Parked/],
   [ON_CABLE, /<plain>On cable/],
 ])('in 80 columns, roost top shows %j as %s', (state, pattern) => {
-  const { robots, atMs } = stageWith(state).at(1).view;
-  const frame = { width: 80, nameCells: 5, padCells: 9, nowMs: atMs, nameOf: (id: string) => id };
+  const { view } = stageWith({ ...state, software: { version: '1.0.0' } }).at(1);
+  const { robots, atMs } = view;
+  const frame = {
+    view,
+    width: 80,
+    nameCells: 5,
+    padCells: 9,
+    nowMs: atMs,
+    nameOf: (id: string) => id,
+  };
   expect(robotLine(robots.r1!, frame, (tone, text) => `<${tone}>${text}`)).toMatch(pattern);
 });
 

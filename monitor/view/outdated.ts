@@ -1,0 +1,89 @@
+/**
+ * Finds the members that have missed an update, for the page and the terminal. A monitor does not
+ * have the owner's folder, so the member that was flashed last represents it.
+ */
+import { cachedPerView, isRemoved } from './members.ts';
+import { compareIds } from './order.ts';
+import type { MemberView, SoftwareView, SwarmView } from './view.ts';
+
+export interface Outdated {
+  readonly part: 'release' | Part;
+  /** Completes `r1 runs ...`. */
+  readonly runs: string;
+  readonly fix: string;
+}
+
+const PARTS = ['program', 'settings'] as const;
+type Part = (typeof PARTS)[number];
+type Described = MemberView & { readonly software: SoftwareView };
+
+const OLDER: Readonly<Record<Part, string>> = {
+  program: 'an older program',
+  settings: 'older settings',
+};
+
+export function versionText({ version }: SoftwareView): string {
+  return version ?? '0.4.0 or earlier';
+}
+
+/** By ID. An offline member is judged by its last state. */
+export const outdatedMembers = cachedPerView((view: SwarmView): ReadonlyMap<string, Outdated> => {
+  const members = [...Object.values(view.robots), ...Object.values(view.pads)].filter(
+    (member) => member.software && !isRemoved(member),
+  ) as Described[];
+  const newest = members.reduce(
+    (best, { software: { version } }) => (version && isEarlier(best, version) ? version : best),
+    view.hub.version,
+  );
+  const found = new Map<string, Outdated>();
+  const add = (member: Described, part: Outdated['part'], runs: string): void => {
+    if (!found.has(member.id)) found.set(member.id, { part, runs, fix: fixFor(member) });
+  };
+  for (const member of members) {
+    const { software } = member;
+    if (software.version === null || isEarlier(software.version, newest))
+      add(member, 'release', `Roost ${versionText(software)} instead of ${newest}`);
+  }
+  for (const part of PARTS)
+    for (const peers of peerGroups(members, part)) {
+      const last = peers.reduce((a, b) => (installedAtMs(b) > installedAtMs(a) ? b : a));
+      for (const member of peers)
+        if (member.software[part] !== last.software[part])
+          add(member, part, `${OLDER[part]} than ${last.name ?? last.id}`);
+    }
+  return found;
+});
+
+/** The members that should agree on the part. Releases may have different default settings. */
+function peerGroups(members: readonly Described[], part: Part): Iterable<Described[]> {
+  const groups = new Map<string, Described[]>();
+  for (const member of members) {
+    const { zone, software } = member;
+    if (software[part] === undefined || software.installedAtMs === undefined) continue;
+    const key = `${zone} ${part === 'program' ? software.programGroup : software.version}`;
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(member);
+  }
+  return groups.values();
+}
+
+function installedAtMs({ software }: Described): number {
+  return software.installedAtMs ?? 0;
+}
+
+/** A prerelease precedes its release, and build metadata does not count. */
+function isEarlier(a: string, b: string): boolean {
+  if (a === b) return false;
+  const split = (version: string): string[] => version.replace(/\+.*/, '').split(/-(.*)/);
+  const [[coreA = '', preA], [coreB = '', preB]] = [split(a), split(b)];
+  if (coreA !== coreB) return compareIds(coreA, coreB) < 0;
+  return preA !== undefined && (preB === undefined || compareIds(preA, preB) < 0);
+}
+
+function fixFor({ online, software: { version, deployment, rolledBack } }: Described): string {
+  if (rolledBack)
+    return `The last update was rolled back (${rolledBack}). Fix the cause, then run "roost flash --all".`;
+  if (version !== null && deployment === undefined)
+    return 'Install the new release where the member runs, and restart the member.';
+  return `${online ? 'Run' : 'Switch the board on, then run'} "roost flash --all".`;
+}

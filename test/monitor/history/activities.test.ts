@@ -1,0 +1,55 @@
+/** The data of the timeline's lanes. */
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { RobotView } from '../../../monitor/view/view.ts';
+import { scratchFolder } from '../../support/scratch.ts';
+import { robot } from '../top/a-view.ts';
+import { START_MS, type Stage, stage } from './stage.ts';
+
+const scratch = scratchFolder();
+
+/** Each state lasts one second. */
+function play(it: Stage, ...states: Partial<RobotView>[]): void {
+  for (const state of states) {
+    it.history.updateMembers({ robots: { r1: robot('r1', state) }, atMs: it.nowMs });
+    it.nowMs += 1000;
+  }
+  it.history.flush();
+}
+
+function lane({ history, nowMs }: Stage, fromMs = START_MS): string[] {
+  const seconds = (atMs: number | null) => (atMs === null ? 'now' : (atMs - START_MS) / 1000);
+  const { r1 } = history.queries.activities({ fromMs, toMs: nowMs }, ['r1']).robots;
+  return r1!.map((one) => `${one.activity} ${seconds(one.fromMs)}-${seconds(one.untilMs)}`);
+}
+
+test('a robot that works in a queue is not waiting, and stale data leaves a gap', () => {
+  const it = stage(':memory:');
+  play(it, {}, { phase: 'waiting', working: true }, { phase: 'waiting' });
+  play(it, { phase: 'charging', charging: true }, { stale: true }, { online: false });
+  expect(lane(it)).toEqual(['working 0-2', 'waiting 2-3', 'charging 3-4', 'offline 5-now']);
+  expect(lane(it, START_MS + 3500)).toEqual(['charging 3-4', 'offline 5-now']);
+});
+
+test('an activity does not extend over the time in which the monitor was stopped', () => {
+  const path = join(scratch, 'history.sqlite');
+  const before = stage(path);
+  play(before, {});
+  before.history.close();
+  const after = stage(path, {}, { nowMs: START_MS + 60_000 });
+  play(after, {});
+  expect(lane(after, START_MS - 1)).toEqual([
+    expect.stringMatching(/^working 0-[01]$/),
+    'working 60-now',
+  ]);
+  after.history.close();
+});
+
+test('an outage of the broker leaves a gap', () => {
+  const it = stage(':memory:');
+  for (const up of [true, false, true]) {
+    it.history.updateMembers({ broker: { up, sinceMs: it.nowMs, reason: null }, atMs: it.nowMs });
+    play(it, {});
+  }
+  expect(lane(it)).toEqual(['working 0-1', 'working 2-now']);
+});
