@@ -4,7 +4,7 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 
-const ROUTES = ['swarm', 'timeline', 'charts', 'history', 'protocol'] as const;
+const ROUTES = ['swarm', 'timeline', 'charts', 'history', 'protocol', 'events'] as const;
 export type RouteName = (typeof ROUTES)[number];
 
 export interface Route {
@@ -14,11 +14,13 @@ export interface Route {
   readonly query: string;
 }
 
-function routeOf(hash: string): Route {
+export function routeOf(hash: string): Route {
   const text = hash.replace(/^#/, '');
   const [path = '', ...query] = text.split('?');
   const [first = '', ...rest] = path.split('/');
-  const name = ROUTES.find((route) => route === first) ?? 'swarm';
+  // Earlier releases showed events on the timeline, and their links to an event have a `window`.
+  const wanted = /^timeline\?(?:.*&)?window=/.test(text) ? 'events' : first;
+  const name = ROUTES.find((route) => route === wanted) ?? 'swarm';
   return { name, rest: decoded(rest.join('/')), query: query.join('?') };
 }
 

@@ -2,11 +2,13 @@
  * The layout around every view: swarm name, navigation, live status, access control and theme
  * switch. Views other than the swarm view are loaded on demand.
  */
+
 import { type ReadonlySignal, useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Access } from './access.ts';
 import { AccessControl } from './access-control.tsx';
+import { Lazy } from './lazy.tsx';
 import { LiveBanner, LiveMark } from './live-mark.tsx';
 import type { Route, RouteName } from './route.ts';
 import type { Store } from './store.ts';
@@ -21,14 +23,16 @@ const TITLES: Readonly<Record<RouteName, string>> = {
   charts: 'Charts',
   history: 'History',
   protocol: 'Protocol',
+  events: 'Protocol timeline',
 };
-/** The navigation tabs. The protocol view is for developers and is linked below the swarm view. */
+/** The navigation tabs. The protocol views are for developers, and are linked below the swarm view. */
 const SHOWN = ['swarm', 'timeline', 'charts', 'history'] as const satisfies readonly RouteName[];
 
 type LazyRoute = Exclude<RouteName, 'swarm'>;
 
 const LAZY: Readonly<Record<LazyRoute, () => Promise<ComponentType<ViewProps>>>> = {
-  timeline: async () => (await import('./timeline/timeline-view.tsx')).TimelineView,
+  timeline: async () => (await import('./lanes/lanes-view.tsx')).LanesView,
+  events: async () => (await import('./timeline/timeline-view.tsx')).TimelineView,
   charts: async () => (await import('./charts/charts-view.tsx')).ChartsView,
   history: async () => (await import('./history/history-view.tsx')).HistoryView,
   protocol: async () => (await import('./protocol/protocol-view.tsx')).ProtocolView,
@@ -42,7 +46,7 @@ interface Props {
 }
 
 export function Shell({ store, access, route, theme }: Props) {
-  const { name, rest } = route.value;
+  const { name, rest, query } = route.value;
   const swarm = useSwarmName(store);
   const main = useRef<HTMLElement>(null);
   // A signal effect also runs in a background tab, where the browser delays rendering.
@@ -82,7 +86,12 @@ export function Shell({ store, access, route, theme }: Props) {
         {name === 'swarm' ? (
           <SwarmView store={store} access={access} member={rest} />
         ) : (
-          <Lazy key={name} name={name} store={store} />
+          <Lazy
+            key={name}
+            what={TITLES[name].toLowerCase()}
+            load={LAZY[name]}
+            props={{ store, query }}
+          />
         )}
       </main>
     </>
@@ -94,29 +103,6 @@ function useSwarmName(store: Store): string | null {
   const [name, setName] = useState<string | null>(null);
   useEffect(() => store.view.subscribe((view) => setName(view?.swarm ?? null)), [store]);
   return name;
-}
-
-function Lazy({ name, store }: { readonly name: LazyRoute; readonly store: Store }) {
-  const [View, setView] = useState<ComponentType<ViewProps> | null>(null);
-  const [problem, setProblem] = useState(false);
-  useEffect(() => {
-    LAZY[name]().then(
-      (loaded) => setView(() => loaded),
-      () => setProblem(true),
-    );
-  }, [name]);
-  if (problem) {
-    return (
-      <p class="notice" role="alert">
-        Failed to load this view. The monitor is not responding, or it was updated.{' '}
-        <button type="button" onClick={() => location.reload()}>
-          Reload
-        </button>
-      </p>
-    );
-  }
-  if (View === null) return <p class="notice">Loading {TITLES[name].toLowerCase()}...</p>;
-  return <View store={store} />;
 }
 
 const THEME_LABELS = { system: 'auto', light: 'light', dark: 'dark' } as const;

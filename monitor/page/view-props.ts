@@ -3,4 +3,6 @@ import type { Store } from './store.ts';
 
 export interface ViewProps {
   readonly store: Store;
+  /** The part of the address after `?`. */
+  readonly query?: string;
 }

@@ -16,6 +16,11 @@ export function ProtocolView({ store }: ViewProps) {
   return (
     <>
       <h1 class="view-title">Protocol diagnostics</h1>
+      <section>
+        <p>
+          The <a href="#events">protocol timeline</a> shows elections, tokens, events and frames.
+        </p>
+      </section>
       <Zones store={store} />
       <Tokens store={store} />
       {figures !== null && (

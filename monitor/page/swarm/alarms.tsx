@@ -1,7 +1,9 @@
 /** The active alarms: each cause with its consequences beneath it, and the suggested fix. */
+
 import { useSignal } from '@preact/signals';
 import { type AlarmGroup, groupAlarms } from '../../view/alarm-groups.ts';
-import { plural } from '../../view/format.ts';
+import { formatList, plural } from '../../view/format.ts';
+import { isCurrent, isRemoved } from '../../view/members.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
 import { NO_BROKER } from '../live.ts';
 import { AlarmHelp, Fix } from '../manual-link.tsx';
@@ -96,13 +98,19 @@ function Alarm({ group, store }: GroupProps) {
 }
 
 function Consequences({ group: { cause, consequences } }: { readonly group: AlarmGroup }) {
+  const fixes = [cause, ...consequences].map((one) =>
+    one === cause || one.severity === 'critical' ? one.mend : '',
+  );
   const items = [
     ...(cause.effects ?? []).map((effect) => <li key={effect}>{effect}</li>),
-    ...consequences.map(({ id, code, text, mend, severity }) => (
+    ...consequences.map(({ id, code, text, mend, severity }, at) => (
       // A critical consequence, such as a nearly empty battery, may not wait for the main fix.
       <li key={id}>
         {text}
-        {severity === 'critical' && <Fix text={`. ${mend}`} />} <AlarmHelp code={code} />
+        {severity === 'critical' && fixes.findIndex((fix) => fix.includes(mend)) > at && (
+          <Fix text={`. ${mend}`} />
+        )}{' '}
+        <AlarmHelp code={code} />
       </li>
     )),
   ];
@@ -155,9 +163,27 @@ function summaryOf(view: SwarmView, isLive: boolean): string {
   const size = `${plural(robots, 'robot')}, ${plural(pads, 'pad')}.`;
   if (!isLive) return size;
   const groups = groupAlarms(view.alarms);
-  if (groups.length === 0) return `${size} No alarms.`;
+  if (groups.length === 0) return `${size} ${uncertaintyOf(view) ?? 'No alarms.'}`;
   const critical = groups.filter(({ cause }) => cause.severity === 'critical').length;
   const warnings = groups.length - critical;
   const counts = [critical && plural(critical, 'alarm'), warnings && plural(warnings, 'warning')];
   return `${size} ${hasUnlistedCauses(view) ? 'At least ' : ''}${counts.filter(Boolean).join(', ')}.`;
+}
+
+/** Why the lack of alarms proves nothing: many are raised only after a delay. */
+function uncertaintyOf(view: SwarmView): string | null {
+  const pads = Object.values(view.pads).filter((pad) => !isRemoved(pad) && !pad.looked);
+  const members = [
+    ...Object.values(view.robots),
+    ...pads.filter(({ guard }) => guard !== 'robots'),
+  ];
+  if (!members.some(isCurrent)) return 'No member is reporting.';
+  const names = (some: typeof members): string => formatList(some.map(({ id, name = id }) => name));
+  const unknown = members.filter((one) => !isCurrent(one) && !isRemoved(one) && !one.looked);
+  if (unknown.length > 0) return `No current data from ${names(unknown)}.`;
+  const blocked = pads.filter(
+    ({ occupant, waking, contact, leftBehind }) =>
+      !occupant && !waking && (contact || leftBehind !== undefined),
+  );
+  return blocked.length > 0 ? `A robot may be on ${names(blocked)}.` : null;
 }

@@ -1,7 +1,14 @@
 /** The commands available for each member, with the texts shown before the user confirms one. */
 
 import { formatList, plural } from '../../view/format.ts';
-import { isOnCable, isRemoved, type NameOf } from '../../view/members.ts';
+import {
+  isOnCable,
+  isRemoved,
+  isStranded,
+  isUnheard,
+  type NameOf,
+  reportedStatusOf,
+} from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
@@ -14,7 +21,7 @@ export interface CommandText {
   readonly needsReason?: boolean;
 }
 
-type CommandOption = readonly [Verb, CommandText];
+export type CommandOption = readonly [Verb, CommandText];
 
 export const SHORTEST_REASON = 3;
 export const LONGEST_REASON = 200;
@@ -22,7 +29,7 @@ export const LONGEST_REASON = 200;
 /** The commands that apply in a member's current state. An offline one can only be acknowledged. */
 export function commandsTo(member: RobotView | PadView, nameOf: NameOf): readonly CommandOption[] {
   const isPad = 'queue' in member;
-  if (member.online === false || member.unknown !== undefined)
+  if (member.online === false || member.unknown !== undefined || isUnheard(member))
     return member.looked || isRemoved(member)
       ? []
       : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
@@ -40,7 +47,7 @@ export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
   const robots = listed.filter((robot) => !isRemoved(robot) && !robot.looked);
   const offline = robots.filter(({ online }) => online === false);
   const running = robots.filter(({ online }) => online !== false);
-  const toPark = running.filter(({ parkedBy }) => parkedBy !== 'operator');
+  const toPark = running.filter(canPark);
   const parked = running.filter(({ parkedBy }) => parkedBy);
   const inRepair = parked.filter(({ held, phase }) => held || phase === 'fault');
   const toResume = parked.filter((robot) => !inRepair.includes(robot));
@@ -49,7 +56,7 @@ export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
   const command = (verb: Verb, label: string, some: readonly RobotView[], does: string) => ({
     verb,
     ids: some.map(({ id }) => id),
-    title: `${label} all`,
+    title: verb === 'park' ? 'Park all' : 'Return all to work',
     button: `${label} ${plural(some.length, 'robot')}`,
     does: does + note('Skipped because offline', offline),
   });
@@ -57,13 +64,17 @@ export function fleetCommands(listed: readonly RobotView[]): FleetCommand[] {
     'Not charged while on hold',
     toPark.filter((robot) => robot.held),
   );
+  const tooOld = note(
+    'Skipped because their release cannot park',
+    running.filter(({ software }) => software?.version === null),
+  );
   const skipped = note('Skipped because of a hold or a fault', inRepair);
   return [
     command(
       'park',
       'Park',
       toPark,
-      `The robots in this list stop working, and are kept charged until you resume them.${held}`,
+      `The robots in this list stop working, and are kept charged until you resume them.${held}${tooOld}`,
     ),
     command(
       'resume',
@@ -84,93 +95,118 @@ function dismissCommand({ id, name = id }: PadView): CommandOption {
   return ['looked', { title: 'Dismiss', button: `Dismiss ${name}`, does }];
 }
 
+/** Offered only among the protocol diagnostics. */
+export function protocolCommands(robot: RobotView): readonly CommandOption[] {
+  const { id, name = id, leader, online, unknown } = robot;
+  if (online === false || unknown || isUnheard(robot) || isRemoved(robot) || leader === id)
+    return [];
+  const does = `${name} starts an election to become the leader. Robots elect a leader automatically, so this is only needed for tests.`;
+  return [['lead', { title: 'Make leader', button: `Make ${name} the leader`, does }]];
+}
+
+/** Keeps the commands that have a text. */
+function offered(texts: Partial<Record<Verb, CommandText | false>>): CommandOption[] {
+  return Object.entries(texts).flatMap(([verb, text]) =>
+    text ? [[verb as Verb, text] as const] : [],
+  );
+}
+
 function robotCommands(robot: RobotView, name: string): readonly CommandOption[] {
-  return [
-    [
-      'charge',
-      {
-        title: 'Charge',
-        button: `Send ${name} to charge`,
-        does: `${name} requests a pad now, even if its battery is not low, and docks when it is its turn.`,
-      },
-    ],
-    [
-      'release',
-      isOnCable(robot)
-        ? {
-            title: 'Release',
-            button: `Let ${name} drive`,
-            does: `Confirms that ${name} is not on a cable, so that it drives again unless it is on hold. First check that nothing is plugged in.`,
-          }
-        : {
-            title: 'Release',
-            button: `Send ${name} off the pad`,
-            does: `${name} leaves its pad now, even if it has not finished charging. It refuses if it is not at a pad.`,
-          },
-    ],
-    [
-      'hold',
-      {
-        title: 'Hold',
-        button: `Put ${name} on hold`,
-        does: `${name} stops requesting pads until you resume it, even after a restart. It parks when its battery is nearly empty.`,
-      },
-    ],
-    [
-      'park',
-      {
-        title: 'Park',
-        button: `Park ${name}`,
-        does: robot.held
-          ? `${name} stops working until you resume it. It is on hold, so it will not request a pad: to keep it charged, resume it first.`
-          : `${name} stops working, and is kept charged until you resume it, even after a restart.`,
-      },
-    ],
-    [
-      'resume',
-      {
-        title: 'Resume',
-        button: `Resume ${name}`,
-        does: `Ends a hold or parking, and acknowledges a fault, so that ${name} works and requests a pad when it needs one.`,
-      },
-    ],
-    [
-      'lead',
-      {
-        title: 'Make leader',
-        button: `Make ${name} the leader`,
-        does: `${name} starts an election to become the leader. Robots elect a leader automatically, so this is only needed for tests.`,
-      },
-    ],
-  ];
+  return offered({
+    resume: resumeText(robot, name),
+    charge: canRequest(robot) && {
+      title: 'Charge now',
+      button: `Send ${name} to charge`,
+      does: `${name} requests a pad now, even if its battery is not low, and docks when it is its turn.`,
+    },
+    release: leaveText(robot, name),
+    park: canPark(robot) && {
+      title: robot.parkedBy ? 'Keep parked' : robot.held ? 'Park' : 'Park and keep charged',
+      button: `Park ${name}`,
+      does: robot.held
+        ? `${name} stops working until you resume it. It is on hold, so it will not request a pad: to keep it charged, resume it first.`
+        : `${name} stops working, and is kept charged until you resume it, even after a restart.`,
+    },
+    hold: !robot.held && {
+      title: 'Stop automatic charging',
+      button: `Put ${name} on hold`,
+      does: `${name} stops requesting pads until you resume it, even after a restart. It parks when its battery is nearly empty.`,
+    },
+  });
+}
+
+function canRequest(robot: RobotView): boolean {
+  const { battery, working, waiting, wait } = robot;
+  const status = reportedStatusOf(robot);
+  const isWaiting = !working && (waiting ?? wait) !== null;
+  return (
+    (status === 'working' || status === 'parked') &&
+    !isWaiting &&
+    battery !== 100 &&
+    !isRemoved(robot)
+  );
+}
+
+/** The releases that report no version do not know this command either. */
+function canPark({ parkedBy, software }: RobotView): boolean {
+  return parkedBy !== 'operator' && software?.version !== null;
+}
+
+function resumeText({ phase, held, parkedBy }: RobotView, name: string): CommandText | false {
+  const ended = [held && 'the hold', parkedBy === 'operator' && 'parking']
+    .filter(Boolean)
+    .join(' and ');
+  const button = `Resume ${name}`;
+  if (phase === 'fault') {
+    const does = `${name} tries to continue, and may drive. Fix the cause of its fault first.${ended && ` This also ends ${ended}.`}`;
+    return { title: 'Retry after the fault', button, does };
+  }
+  if (held && parkedBy !== 'operator') {
+    const does = `Ends the hold, so that ${name} requests a pad when it needs one.`;
+    return { title: 'Resume automatic charging', button, does };
+  }
+  const does = `Ends ${ended || 'parking'}, so that ${name} works and requests a pad when it needs one.`;
+  return parkedBy !== undefined && { title: 'Return to work', button, does };
+}
+
+function leaveText(robot: RobotView, name: string): CommandText | false {
+  const { phase, place, held } = robot;
+  if (isOnCable(robot)) {
+    const does = `Confirms that ${name} is not on a cable, so that it drives again. First check that nothing is plugged in.`;
+    return !held && { title: 'Confirm unplugged', button: `Let ${name} drive`, does };
+  }
+  if (phase === 'fault' || phase === 'leaving' || isStranded(robot)) return false;
+  if (phase === 'approaching') {
+    const does = `${name} turns back, and gives up its turn.`;
+    return { title: 'Stop docking', button: `Turn ${name} back`, does };
+  }
+  const does = `${name} leaves its pad now, even if it has not finished charging.`;
+  const isDocked = phase === 'charging' || place === 'docked';
+  return isDocked && { title: 'Leave the pad', button: `Send ${name} off the pad`, does };
 }
 
 function padCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
-  const { id, name = id, service } = pad;
-  const power = powerCommands(pad, nameOf);
-  if (service !== 'open') {
-    const does = `${name} admits robots again.`;
-    return [...power, ['resume', { title: 'Resume', button: `Return ${name} to service`, does }]];
-  }
-  return [
-    ...power,
-    [
-      'hold',
-      {
-        title: 'Hold',
-        button: `Take ${name} out of service`,
-        does: `${name} admits no robots until you resume it, even after a restart. A robot on it is told to leave now: check that it has left before you work on the pad.`,
-      },
-    ],
-    [
-      'drain',
-      {
-        title: 'Drain',
-        button: `Drain ${name}`,
+  const { id, name = id, service, occupant, queue } = pad;
+  const isInUse = occupant !== null || queue.length > 0;
+  const serviceCommands = offered({
+    resume: service !== 'open' && {
+      title: 'Return to service',
+      button: `Return ${name} to service`,
+      does: `${name} admits robots again.`,
+    },
+    hold: service !== 'held' && {
+      title: 'Take out of service',
+      button: `Take ${name} out of service`,
+      does: `${name} admits no robots until you resume it, even after a restart. A robot on it is told to leave now: check that it has left before you work on the pad.`,
+    },
+    drain: service === 'open' &&
+      isInUse && {
+        title: 'Serve the queue, then stop',
+        button: `Stop ${name} after its queue`,
         does: `${name} serves its occupant and the robots in its queue, but accepts no new requests. It then goes out of service.`,
       },
-    ],
-  ];
+  });
+  return [...powerCommands(pad, nameOf), ...serviceCommands];
 }
 
 /** The command that switches the pad's power off or on, if one applies now. */
@@ -183,19 +219,23 @@ function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
   }
   const release = pad.leftBehind === undefined ? [] : [clearCommand(pad, nameOf)];
   if (guard !== 'controller' || corridor || service === 'held') return release;
+  if (pad.fault !== null || pad.contact === false) return release;
   const does = `Put the robot on the contacts of ${name} first. The pad switches its power on for up to 10 minutes so that the robot can boot, and admits no other robot meanwhile. Do not touch the contacts.`;
   return [...release, ['charge', { title: 'Wake a robot', button: `Switch ${name} on`, does }]];
 }
 
 function clearCommand({ id, name = id, leftBehind }: PadView, nameOf: NameOf): CommandOption {
   const does = `Confirms that ${name} is clear. First move ${leftBehind ? nameOf(leftBehind) : 'the robot'} out of the way, or the next robot could collide with it.`;
-  return ['release', { title: 'Release', button: `Release ${name}`, does, needsReason: true }];
+  return [
+    'release',
+    { title: 'Confirm the pad is clear', button: `Release ${name}`, does, needsReason: true },
+  ];
 }
 
 function releaseText({ id, name = id, guard, corridor }: PadView, robot: string): CommandText {
   const power = guard === 'controller' && !corridor ? ' and switches the power off' : '';
   return {
-    title: 'Release',
+    title: `End the turn of ${robot}`,
     button: `Release ${name} from ${robot}`,
     does: `Stops renewing the lease of ${robot}${power}. The next robot is admitted when ${robot} has left or its lease has expired. First check that ${robot} is out of the way, or the next robot could collide with it.`,
     needsReason: true,

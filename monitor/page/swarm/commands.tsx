@@ -9,6 +9,7 @@ import type { Access } from '../access.ts';
 import { TokenForm } from '../access-control.tsx';
 import type { Store } from '../store.ts';
 import {
+  type CommandOption,
   type CommandText,
   commandsTo,
   LONGEST_REASON,
@@ -25,40 +26,7 @@ interface Props {
 export type Outcome = { readonly ok: boolean; readonly text: string } | null;
 
 export function Commands({ member, store, access }: Props) {
-  const { id } = member;
-  const [asking, setAsking] = useState<Verb | null>(null);
-  const [busy, setBusy] = useState(false);
-  const [outcome, setOutcome] = useState<Outcome>(null);
-  const buttons = useRef<HTMLParagraphElement>(null);
-  const askedLast = useRef<Verb | null>(null);
-  // When the form closes, return the focus to the button that opened it. A layout effect does so
-  // before the next key press.
-  useLayoutEffect(() => {
-    if (asking !== null) askedLast.current = asking;
-    else if (!busy && askedLast.current !== null) {
-      const opener = buttons.current?.querySelector<HTMLElement>(
-        `[data-verb="${askedLast.current}"]`,
-      );
-      // The button may be gone, as when a held pad now offers a different command.
-      (opener ?? buttons.current?.querySelector<HTMLElement>('button'))?.focus();
-      askedLast.current = null;
-    }
-  }, [asking, busy]);
   const choices = commandsTo(member, namesOf(store.view.peek()));
-  const chosen = choices.find(([verb]) => verb === asking) ?? null;
-
-  const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
-    setBusy(true);
-    setOutcome({ ok: true, text: 'Sending...' });
-    const { ok, error } = await access.command({ verb, member: id, reason });
-    setBusy(false);
-    if (ok) setAsking(null);
-    setOutcome({
-      ok,
-      text: ok ? `${commandText.title}: accepted` : `Error: ${error}`,
-    });
-  };
-
   if (!store.commands.value) {
     return (
       <section class="commands">
@@ -82,8 +50,59 @@ export function Commands({ member, store, access }: Props) {
     <section class="commands">
       <h3>Commands</h3>
       {choices.length === 0 && !isRemoved(member) && (
-        <p class="muted">Commands are available when {member.name ?? id} reports again.</p>
+        <p class="muted">Commands are available when {member.name ?? member.id} reports again.</p>
       )}
+      <CommandButtons member={member} store={store} access={access} choices={choices} />
+    </section>
+  );
+}
+
+export function CommandButtons({
+  member,
+  store,
+  access,
+  choices,
+}: Props & { readonly choices: readonly CommandOption[] }) {
+  const { id } = member;
+  const [asking, setAsking] = useState<Verb | null>(null);
+  const [busy, setBusy] = useState(false);
+  const [outcome, setOutcome] = useState<Outcome>(null);
+  const buttons = useRef<HTMLParagraphElement>(null);
+  const askedLast = useRef<Verb | null>(null);
+  // When the form closes, return the focus to the button that opened it. A layout effect does so
+  // before the next key press.
+  useLayoutEffect(() => {
+    if (asking !== null) askedLast.current = asking;
+    else if (!busy && askedLast.current !== null) {
+      const opener = buttons.current?.querySelector<HTMLElement>(
+        `[data-verb="${askedLast.current}"]`,
+      );
+      // The button may be gone, as when a held pad now offers a different command.
+      (opener ?? buttons.current?.querySelector<HTMLElement>('button'))?.focus();
+      askedLast.current = null;
+    }
+  }, [asking, busy]);
+  const chosen = choices.find(([verb]) => verb === asking) ?? null;
+
+  // A command that has ceased to apply must not reopen its form when it applies again.
+  useEffect(() => {
+    if (asking !== null && chosen === null && !busy) setAsking(null);
+  }, [asking, chosen === null, busy]);
+
+  const send = async (verb: Verb, commandText: CommandText, reason: string | null) => {
+    setBusy(true);
+    setOutcome({ ok: true, text: 'Sending...' });
+    const { ok, error } = await access.command({ verb, member: id, reason });
+    setBusy(false);
+    if (ok) setAsking(null);
+    setOutcome({
+      ok,
+      text: ok ? `${commandText.title}: accepted` : `Error: ${error}`,
+    });
+  };
+
+  return (
+    <>
       <p class="buttons" ref={buttons}>
         {choices.map(([verb, commandText]) => (
           <button
@@ -114,7 +133,7 @@ export function Commands({ member, store, access }: Props) {
       <p role="status" class="outcome" data-ok={outcome?.ok === false ? 'no' : 'yes'}>
         {outcome?.text}
       </p>
-    </section>
+    </>
   );
 }
 

@@ -1,4 +1,5 @@
 /** A definition list of names and short values. */
+import type { ComponentChildren } from 'preact';
 
 interface Props {
   readonly class: string;
@@ -16,4 +17,23 @@ export function Facts({ class: look, facts }: Props) {
       ))}
     </dl>
   );
+}
+
+export function Fact({
+  name,
+  children,
+}: {
+  readonly name: string;
+  readonly children: ComponentChildren;
+}) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+export function PanelFacts({ children }: { readonly children: ComponentChildren }) {
+  return <dl class="panel-facts">{children}</dl>;
 }

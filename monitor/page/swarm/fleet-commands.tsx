@@ -25,7 +25,9 @@ export function FleetCommands({ ids, store, access }: Props) {
   if (!store.commands.value || access.token.value === null) return null;
   const commands = fleetCommands(ids.flatMap((id) => lookup(store.view.peek()?.robots, id) ?? []));
   // The robots may have changed since the form was opened.
-  const current = busy ? chosen : commands.find(({ verb }) => verb === chosen?.verb);
+  const current = busy
+    ? chosen
+    : commands.find(({ verb, ids }) => verb === chosen?.verb && ids.length > 0);
   const close = () => {
     setChosen(null);
     opener.current?.focus();
@@ -41,21 +43,23 @@ export function FleetCommands({ ids, store, access }: Props) {
   return (
     <div class="fleet-commands">
       <p class="buttons">
-        {commands.map((command) => (
-          <button
-            key={command.verb}
-            type="button"
-            aria-expanded={current?.verb === command.verb}
-            onClick={({ currentTarget }) => {
-              if (busy) return;
-              opener.current = currentTarget;
-              setOutcome(null);
-              setChosen(current?.verb === command.verb ? null : command);
-            }}
-          >
-            {command.title}
-          </button>
-        ))}
+        {commands
+          .filter(({ ids }) => ids.length > 0)
+          .map((command) => (
+            <button
+              key={command.verb}
+              type="button"
+              aria-expanded={current?.verb === command.verb}
+              onClick={({ currentTarget }) => {
+                if (busy) return;
+                opener.current = currentTarget;
+                setOutcome(null);
+                setChosen(current?.verb === command.verb ? null : command);
+              }}
+            >
+              {command.title}
+            </button>
+          ))}
       </p>
       {current && (
         <Confirm

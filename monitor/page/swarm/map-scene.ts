@@ -6,11 +6,11 @@
  * reports no position is drawn at the pad.
  */
 
-import { type NameOf, namesOf } from '../../view/members.ts';
+import { type NameOf, namesOf, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { Position } from '../../view/telemetry.ts';
 import type { PadView, RobotView, SwarmView } from '../../view/view.ts';
-import { statusLabel, statusOf, vacancyLabel } from './status.ts';
+import { statusLabel, vacancyLabel } from './status.ts';
 
 export interface MapItem {
   readonly id: string;

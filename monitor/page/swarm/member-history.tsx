@@ -10,7 +10,6 @@ import { BatteryChart } from './battery-chart.tsx';
 import { ChargeCount } from './charges.tsx';
 import { Logbook } from './logbook.tsx';
 import { DAY_MS, useRecent } from './use-recent.ts';
-import './member-history.css';
 
 const RANGES = [
   { name: '1 h', lengthMs: DAY_MS / 24 },

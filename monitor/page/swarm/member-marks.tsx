@@ -1,10 +1,11 @@
 /** Status badges beside a member's name: offline, stale, fault, alarm, held and others. */
 
 import { parkedByText, phaseLabel } from '../../view/format.ts';
-import { isRemoved } from '../../view/members.ts';
+import { isRemoved, isUnheard } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
 import type { Store } from '../store.ts';
 import { Age } from './ages.tsx';
+import { SoftwareMarks } from './software.tsx';
 
 interface Props {
   readonly member: RobotView | PadView;
@@ -14,8 +15,6 @@ interface Props {
 export function MemberMarks({ member, store }: Props) {
   const { online, unknown, onlineSinceMs, heardAtMs, stale, looked, fault, standing } = member;
   const isPad = 'queue' in member;
-  // A pad without a controller never reports.
-  const isUnheard = online === null && heardAtMs === null && !(isPad && member.guard === 'robots');
   // An offline member's alarm may have ended since.
   const isAway = online === false || unknown !== undefined;
   const prefix = isAway ? 'Last report: ' : '';
@@ -36,8 +35,8 @@ export function MemberMarks({ member, store }: Props) {
       )}
       {isRemoved(member) && <span class="mark">Not a member</span>}
       {!isAway && stale && <span class="mark warn">Stale data</span>}
-      {isUnheard && !stale && <span class="mark">No data yet</span>}
-      {fault !== null && <span class="mark bad">{`${prefix}Fault: ${fault}`}</span>}
+      {isUnheard(member) && <span class="mark">No data yet</span>}
+      {fault !== null && <span class="mark bad reported">{`${prefix}Fault: ${fault}`}</span>}
       {member.alarms?.map(({ code, text }) => (
         <span key={code} class="mark warn reported">{`${prefix}${text}`}</span>
       ))}
@@ -51,6 +50,7 @@ export function MemberMarks({ member, store }: Props) {
       {isPad && !member.retired && member.service !== 'open' && (
         <span class="mark warn">{phaseLabel(member.service)}</span>
       )}
+      <SoftwareMarks member={member} store={store} />
     </span>
   );
 }

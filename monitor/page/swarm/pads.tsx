@@ -1,7 +1,9 @@
 /** One card per pad, with its occupant and its queue. */
+
 import { useSignal } from '@preact/signals';
+import { blockers } from '../../view/blockers.ts';
 import type { ChargesAnswer } from '../../view/charges.ts';
-import { namesOf } from '../../view/members.ts';
+import { isCurrent, isUnheard, namesOf, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
 import type { PadView, SwarmView, WaitView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
@@ -16,7 +18,8 @@ import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
 import { pageOf } from './robot-order.ts';
-import { isCurrent, statusLabel, statusOf, vacancyLabel } from './status.ts';
+import { softwareText } from './software.tsx';
+import { statusLabel, vacancyLabel } from './status.ts';
 import { DAY_MS, useRecent } from './use-recent.ts';
 import { WaitReason } from './wait-reason.tsx';
 import './pads.css';
@@ -113,6 +116,9 @@ function PadCard({ id, store, charges }: CardProps) {
         </h3>
         {manyZones && <span class="muted">{pad.zone}</span>}
         <MemberMarks member={pad} store={store} />
+        {pad.software && (
+          <span class="muted secondary pad-software">Roost {softwareText(pad)}</span>
+        )}
       </header>
       <Occupant pad={pad} store={store} />
       <Queue pad={pad} store={store} shown={QUEUE_SHOWN} />
@@ -130,7 +136,18 @@ function PadCard({ id, store, charges }: CardProps) {
 
 /** The pad's occupant, and any robots that went offline on it, even if their leases have ended. */
 export function Occupant({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
-  const { occupant, lost } = pad;
+  const { occupant } = pad;
+  // After a power cut, only the pad remembers its robot.
+  const last = occupant?.robot ?? pad.leftBehind ?? '';
+  const isSilent = useView(
+    store,
+    (view) => {
+      const robot = lookup(view?.robots, last);
+      return robot !== null && (isUnheard(robot) || robot.unknown === 'no-data');
+    },
+    [last],
+  );
+  const lost = isSilent ? [...new Set([...pad.lost, last])] : pad.lost;
   const isLost = occupant === null ? lost.length > 0 : lost.includes(occupant.robot);
   return (
     <>
@@ -164,7 +181,19 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
 function Vacancy({ pad, store }: { readonly pad: PadView; readonly store: Store }) {
   // The label depends on all robots, so it is recomputed once a second and not on every delta.
   void store.nowMs.value;
-  const robots = Object.values(store.view.peek()?.robots ?? {});
+  const view = store.view.peek();
+  const blocker = view && blockers(view).get(pad.id);
+  if (blocker)
+    return (
+      <>
+        <span class="occupant-name">
+          <MemberLink store={store} id={blocker.robot} />
+        </span>
+        <RobotShort id={blocker.robot} store={store} />
+        <strong class="bad">{blocker.isCertain ? 'Blocking the pad' : 'May be on this pad'}</strong>
+      </>
+    );
+  const robots = Object.values(view?.robots ?? {});
   return <span class="occupant-name free">{vacancyLabel(pad, robots)}</span>;
 }
 
@@ -235,7 +264,7 @@ function Obstacle({ pad, store }: { readonly pad: PadView; readonly store: Store
   if (waiting?.pad !== pad.id || waiting.reason === 'queue') return null;
   return (
     <p>
-      {name} reports:
+      {name} is waiting:
       <WaitReason store={store} waiting={waiting} />
     </p>
   );

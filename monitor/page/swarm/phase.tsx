@@ -1,9 +1,11 @@
 /** Shows a phase by icon, colour and label, each of which is sufficient. */
+
+import { isCurrent, reportedStatusOf } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
 import { lookup } from '../lookup.ts';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
-import { isCurrent, reportedStatusOf, statusLabel } from './status.ts';
+import { statusLabel } from './status.ts';
 import './signs.css';
 
 /** SVG paths in a 12 by 12 box. */

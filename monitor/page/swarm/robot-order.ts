@@ -6,12 +6,21 @@
  * also keeps rows from jumping. It returns ids, and each row looks up its own robot.
  */
 
-import { type NameOf, namesOf } from '../../view/members.ts';
+import { type NameOf, namesOf, statusOf } from '../../view/members.ts';
 import { compareIds } from '../../view/order.ts';
+import { outdatedMembers } from '../../view/outdated.ts';
 import type { RobotView, SwarmView } from '../../view/view.ts';
-import { statusOf } from './status.ts';
 
-const ROBOT_COLUMNS = ['id', 'zone', 'phase', 'battery', 'place', 'wait', 'expected'] as const;
+const ROBOT_COLUMNS = [
+  'id',
+  'zone',
+  'phase',
+  'battery',
+  'place',
+  'wait',
+  'expected',
+  'software',
+] as const;
 export type RobotColumn = (typeof ROBOT_COLUMNS)[number];
 
 export interface Sorting {
@@ -37,6 +46,7 @@ export function orderRobots(
       (filter.zone === null || robot.zone === filter.zone) &&
       (filter.phase === null || (statusOf(robot) ?? 'unknown') === filter.phase) &&
       (text === '' ||
+        (text === 'outdated' && outdatedMembers(view).has(robot.id)) ||
         searchTermsOf(robot, namesOf(view)).some((word) => word.toLowerCase().includes(text))),
   );
   const sign = sorting.descending ? -1 : 1;
@@ -78,6 +88,8 @@ function sortKey(robot: RobotView, by: RobotColumn): number | string | null {
     case 'wait':
       // Negated, so that a longer wait sorts higher.
       return robot.wait?.sinceMs == null ? null : -robot.wait.sinceMs;
+    case 'software':
+      return robot.software ? (robot.software.version ?? '0') : null;
     case 'expected':
       return robot.wait?.expectedMs ?? null;
   }

@@ -4,6 +4,7 @@
  * Each row subscribes to its own robot's record, so the cost of a delta does not grow with the
  * number of robots that are not shown.
  */
+
 import { type ReadonlySignal, useSignal } from '@preact/signals';
 import { plural } from '../../view/format.ts';
 import { queuePositionOf } from '../../view/order.ts';
@@ -20,6 +21,7 @@ import { MemberMarks } from './member-marks.tsx';
 import { Pager } from './pager.tsx';
 import { Phase } from './phase.tsx';
 import { orderRobots, pageOf, type RobotColumn, type Sorting } from './robot-order.ts';
+import { softwareText } from './software.tsx';
 import { WaitReason } from './wait-reason.tsx';
 import './robots.css';
 
@@ -41,6 +43,7 @@ const COLUMNS: readonly Column[] = [
   { by: 'place', title: 'Queue' },
   { by: 'wait', title: 'Queued for', numeric: true, secondary: true },
   { by: 'expected', title: 'ETA', numeric: true, secondary: true },
+  { by: 'software', title: 'Roost version', numeric: true, secondary: true },
 ];
 
 interface Props {
@@ -177,6 +180,7 @@ function RobotRow({ id, store, zone }: RowProps) {
       <td class="numeric secondary">
         {wait !== null && <Expected store={store} inMs={wait.expectedMs} />}
       </td>
+      <td class="numeric secondary muted">{softwareText(robot)}</td>
     </tr>
   );
 }

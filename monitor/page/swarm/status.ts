@@ -1,34 +1,7 @@
 /** What the page may state about a member, given how current its data is. */
 import { phaseLabel } from '../../view/format.ts';
-import { isOnCable, isStranded } from '../../view/members.ts';
+import { isCurrent } from '../../view/members.ts';
 import type { PadView, RobotView } from '../../view/view.ts';
-
-/** Whether the member's last state can be shown as its present one. */
-export function isCurrent({ online, stale, heardAtMs }: RobotView | PadView): boolean {
-  // Some brokers withhold the retained availability, so a live state is enough.
-  return online !== false && !stale && (online === true || heardAtMs !== null);
-}
-
-/** A member behind a failed gateway is unreachable, but may well be running. */
-export function isOffline({ online, unknown }: RobotView | PadView): boolean {
-  return online === false && unknown === undefined;
-}
-
-/** The robot's phase, refined where the reported one would mislead. Null if it is unknown. */
-export function statusOf(robot: RobotView): string | null {
-  if (isOffline(robot)) return 'offline';
-  return isCurrent(robot) ? reportedStatusOf(robot) : null;
-}
-
-/** The status according to the robot's last state, however old. `docked` is without a current. */
-export function reportedStatusOf(robot: RobotView): string | null {
-  const { phase, standby, working, charging } = robot;
-  if (isOnCable(robot)) return 'cable';
-  if (phase === 'parked' && isStranded(robot)) return 'stranded';
-  if (working) return 'working';
-  if (standby) return 'standby';
-  return phase === 'charging' && charging === false ? 'docked' : phase;
-}
 
 const LABELS = new Map([
   ['offline', 'Offline'],

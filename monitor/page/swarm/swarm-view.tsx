@@ -13,6 +13,7 @@ import { SwarmMap } from './map.tsx';
 import { MemberPanel } from './member-panel.tsx';
 import { Pads } from './pads.tsx';
 import { Robots } from './robots.tsx';
+import { OutdatedNotice } from './software.tsx';
 import { Statistics } from './statistics.tsx';
 import './swarm.css';
 
@@ -34,6 +35,7 @@ export function SwarmView({ store, access, member }: Props) {
       <h1 class="visually-hidden">Swarm status</h1>
       <Summary store={store} />
       <Alarms store={store} />
+      <OutdatedNotice store={store} />
       <FilterBar store={store} zone={zone} text={text} phase={phase} />
       <div class="ground">
         <Pads store={store} zone={zone.value} text={text.value} />

@@ -1,5 +1,5 @@
 /**
- * The timeline's position, and its encoding after `#timeline?` in the URL so that it can be shared.
+ * The timeline's position, and its encoding after `?` in the URL so that it can be shared.
  *
  * `from` and `to` are the whole range; without them the page follows the present. `at` is the
  * selected instant, and `window` the length of the visible range around it. All are milliseconds,
@@ -50,8 +50,11 @@ export function parsePosition(hash: string): TimelinePosition {
   });
 }
 
-export function hashOf({ span, close, chosen }: TimelinePosition): string {
-  if (span === null) return '#timeline';
+export function hashOf(
+  { span, close, chosen }: TimelinePosition,
+  route: 'events' | 'timeline' = 'events',
+): string {
+  if (span === null) return `#${route}`;
   const query = new URLSearchParams();
   const set = (name: string, value: number) => query.set(name, String(Math.round(value)));
   set('from', span.fromMs);
@@ -61,5 +64,5 @@ export function hashOf({ span, close, chosen }: TimelinePosition): string {
     set('at', atMs);
     set('window', lengthOf(close ?? span));
   }
-  return `#timeline?${query}`;
+  return `#${route}?${query}`;
 }

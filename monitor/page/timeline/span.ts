@@ -5,6 +5,13 @@ const DAY_MS = 86_400_000;
 export const SHORTEST_MS = 10;
 export const LONGEST_MS = 30 * DAY_MS;
 
+const MINUTE_MS = 60_000;
+export const PRESETS: readonly { readonly name: string; readonly lengthMs: number }[] = [
+  { name: '10 min', lengthMs: 10 * MINUTE_MS },
+  { name: '1 h', lengthMs: 60 * MINUTE_MS },
+  { name: '24 h', lengthMs: 24 * 60 * MINUTE_MS },
+];
+
 /** The span of this length that ends at `toMs`. */
 export function endingAt(toMs: number, lengthMs: number): Span {
   return { fromMs: toMs - lengthMs, toMs };

@@ -4,14 +4,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Span } from '../../../viewer/span.ts';
 import type { LaneFilter, LaneSelection } from './lane-selection.ts';
-import { rounded } from './span.ts';
-
-const MINUTE_MS = 60_000;
-export const PRESETS: readonly { readonly name: string; readonly lengthMs: number }[] = [
-  { name: '10 min', lengthMs: 10 * MINUTE_MS },
-  { name: '1 h', lengthMs: 60 * MINUTE_MS },
-  { name: '24 h', lengthMs: 24 * 60 * MINUTE_MS },
-];
+import { PRESETS, rounded } from './span.ts';
 
 interface Props {
   /** The visible range. */

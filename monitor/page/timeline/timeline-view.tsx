@@ -1,5 +1,5 @@
 /**
- * The timeline view: stays, leaders and alarms from the hub's history, and for short ranges all
+ * The protocol timeline: stays, leaders and alarms from the hub's history, and for short ranges all
  * frames and events.
  *
  * It follows the present, merging in live events, until the user navigates. Only the displayed
@@ -14,6 +14,7 @@ import { lengthOf, middleOf, type Span } from '../../../viewer/span.ts';
 import { localOffsetMs } from '../../../viewer/times.ts';
 import { Viewer } from '../../../viewer/viewer.tsx';
 import type { AroundAnswer, HistoryEvent, TimelineAnswer } from '../../view/wire.ts';
+import { routeOf } from '../route.ts';
 import type { Store } from '../store.ts';
 import type { ViewProps } from '../view-props.ts';
 import { hashOf, parsePosition, positionFor, type TimelinePosition } from './address.ts';
@@ -21,12 +22,13 @@ import { HistoryBegins } from './history-begins.tsx';
 import { type LaneFilter, selectLanes } from './lane-selection.ts';
 import { withAlarms, withEvents } from './live.ts';
 import { modelOf } from './model.ts';
-import { endingAt, rounded, withinHistory } from './span.ts';
+import { Pending } from './pending.tsx';
+import { endingAt, PRESETS, rounded, withinHistory } from './span.ts';
 import '../../../viewer/colours.css';
 import '../../../viewer/viewer.css';
 import '../../../viewer/transcript.css';
 import './timeline.css';
-import { PRESETS, TimelineTools } from './timeline-tools.tsx';
+import { TimelineTools } from './timeline-tools.tsx';
 import { type HistoryQuery, useHistoryQuery } from './use-history-query.ts';
 
 /** Frames are fetched only for ranges up to this length. */
@@ -92,7 +94,7 @@ export function TimelineView({ store }: ViewProps) {
   return (
     <section class="tl" aria-labelledby="tl-heading">
       <h1 id="tl-heading" class="visually-hidden">
-        Timeline
+        Protocol timeline
       </h1>
       <TimelineTools
         view={view}
@@ -171,7 +173,7 @@ function usePosition(): [TimelinePosition, (next: TimelinePosition) => void] {
   const [position, setPosition] = useState(() => parsePosition(window.location.hash));
   useLayoutEffect(() => {
     const look = () => {
-      if (window.location.hash.startsWith('#timeline'))
+      if (routeOf(window.location.hash).name === 'events')
         setPosition(parsePosition(window.location.hash));
     };
     window.addEventListener('hashchange', look);
@@ -189,31 +191,6 @@ function usePosition(): [TimelinePosition, (next: TimelinePosition) => void] {
     return () => window.clearTimeout(timer);
   }, [position]);
   return [position, setPosition];
-}
-
-/**
- * A loading or error notice for a history request; null once there is a response and no error.
- * `older` means that the previous response is still shown.
- */
-function Pending({
-  asked: { answer, problem, again },
-  older,
-}: {
-  readonly asked: HistoryQuery<unknown>;
-  readonly older: boolean;
-}) {
-  if (problem !== null) {
-    return (
-      <span class="tl-problem" role="alert">
-        Failed to load the history: {problem}.{' '}
-        {older && answer !== null && 'The timeline shows earlier data. '}
-        <button type="button" onClick={again}>
-          Retry
-        </button>
-      </span>
-    );
-  }
-  return answer === null ? <span class="tl-note">Loading history...</span> : null;
 }
 
 const MAX_LIVE_EVENTS = 2000;

@@ -143,7 +143,7 @@ describe("the monitor's timeline", () => {
   const nowMs = Date.now();
   const history = fakeHistory(nowMs);
   /** It does not follow the present, and so asks nothing by itself. */
-  const STILL = `location.hash = '#timeline?from=${nowMs - 10 * MINUTE_MS}&to=${nowMs}'`;
+  const STILL = `location.hash = '#events?from=${nowMs - 10 * MINUTE_MS}&to=${nowMs}'`;
   let hub: FakeHub;
   let opened: OpenedPage;
   let answer: (url: URL) => TimelineAnswer | undefined = history.timeline;
@@ -153,7 +153,7 @@ describe("the monitor's timeline", () => {
       view: fakeSwarm({ robots: 6, pads: 2, zones: 2, nowMs }),
       history: (url) => (url.pathname.endsWith('/around') ? around(url) : answer(url)),
     });
-    opened = await openPage(chromium(), `${hub.url}#timeline`);
+    opened = await openPage(chromium(), `${hub.url}#events`);
   });
   afterAll(async () => {
     await opened.close();
@@ -200,7 +200,7 @@ describe("the monitor's timeline", () => {
     await page.locator('.tl-take button').click();
     await page.locator('.tl-take [role="status"]', { hasText: /\S/ }).waitFor();
     const copied = await page.evaluate<string>('navigator.clipboard.readText()');
-    expect(copied).toMatch(/#timeline\?from=\d+&to=\d+&at=\d+&window=5000$/);
+    expect(copied).toMatch(/#events\?from=\d+&to=\d+&at=\d+&window=5000$/);
     const trace = await page.locator('.tl-export').getAttribute('href');
     const { searchParams } = new URL(trace!, hub.url);
     expect(Number(searchParams.get('to')) - Number(searchParams.get('from'))).toBeLessThan(5010);
@@ -304,7 +304,7 @@ describe("the monitor's timeline", () => {
       const { setTimeout } = window;
       const timers = [];
       window.setTimeout = (run, ms) => (ms > 100 ? -timers.push(run) : setTimeout(run, ms));
-      location.hash = '#timeline?from=1000&to=600000';
+      location.hash = '#events?from=1000&to=600000';
       await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
       await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       await new Promise((resolve) => setTimeout(resolve));
@@ -321,7 +321,7 @@ describe("the monitor's timeline", () => {
     const { page, problems } = opened;
     answer = crowdedTimeline;
     around = crowdedAround;
-    await page.evaluate(`location.hash = '#timeline?at=${nowMs}&window=50000'`);
+    await page.evaluate(`location.hash = '#events?at=${nowMs}&window=50000'`);
     await page.locator('.v-many').waitFor();
     // Only the rows on the screen are in the page. `bench/page.ts` measures the time of a redraw.
     const rows = page.locator('.v-row');

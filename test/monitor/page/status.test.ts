@@ -1,8 +1,9 @@
 /** What the page states about members, and its tab title, in every state. */
 import { expect, test } from 'vitest';
 import { CONNECTING, NO_BROKER } from '../../../monitor/page/live.ts';
-import { statusOf, vacancyLabel } from '../../../monitor/page/swarm/status.ts';
+import { vacancyLabel } from '../../../monitor/page/swarm/status.ts';
 import { tabTitle } from '../../../monitor/page/tab-title.ts';
+import { statusOf } from '../../../monitor/view/members.ts';
 import type { AlarmView, PadView, RobotView } from '../../../monitor/view/view.ts';
 import { pad, robot, view } from '../top/a-view.ts';
 

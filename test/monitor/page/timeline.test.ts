@@ -231,7 +231,7 @@ describe('the address', () => {
   const span = { fromMs: 1000, toMs: 61_000 };
 
   test('says what is shown, and is understood again', () => {
-    const hash = '#timeline?from=1000&to=61000&at=5000&window=1000';
+    const hash = '#events?from=1000&to=61000&at=5000&window=1000';
     const position = parsePosition(hash);
     expect(position).toEqual({
       ...{ span, close: { fromMs: 4500, toMs: 5500 }, chosen: { atMs: 5000, nth: 0 } },
@@ -242,17 +242,17 @@ describe('the address', () => {
   });
 
   test('of an instant alone shows ten minutes around it; without anything the page follows the present', () => {
-    const { span: whole, close } = parsePosition(`#timeline?at=${NOON_MS}`);
+    const { span: whole, close } = parsePosition(`#events?at=${NOON_MS}`);
     expect(whole).toEqual(spanAround(NOON_MS, 10 * MINUTE_MS));
     expect(close).toEqual(spanAround(NOON_MS, 5000));
-    expect(parsePosition('#timeline')).toEqual({ span: null, close: null, chosen: null });
-    expect(hashOf(parsePosition('#timeline'))).toBe('#timeline');
+    expect(parsePosition('#events')).toEqual({ span: null, close: null, chosen: null });
+    expect(hashOf(parsePosition('#events'))).toBe('#events');
   });
 
   test.each([
-    ['no numbers', '#timeline?from=x&to=<b>&at=NaN&window=abc'],
-    ['an end before the beginning', '#timeline?from=2000&to=1000'],
-    ['times that no calendar has', '#timeline?from=-5&to=9e99&at=1e300'],
+    ['no numbers', '#events?from=x&to=<b>&at=NaN&window=abc'],
+    ['an end before the beginning', '#events?from=2000&to=1000'],
+    ['times that no calendar has', '#events?from=-5&to=9e99&at=1e300'],
   ])('leaves out %s', (_name, hash) => {
     expect(parsePosition(hash)).toEqual({ span: null, close: null, chosen: null });
   });

@@ -20,7 +20,7 @@ describe('the swarm view shows', () => {
     expect(page.text('.occupant')).toMatchInlineSnapshot(`"r1 Charging 61 % admitted at <time>"`);
     expect(page.texts('.robots tr')).toMatchInlineSnapshot(`
       [
-        "Robot Status Battery Queue Queued for ETA",
+        "Robot Status Battery Queue Queued for ETA Roost version",
         "r1 Charging at p1 61 %",
         "r2 Waiting 12 % 1st for p1 3 min 20 s 3 min",
         "r3 Waiting 18 % 2nd for p1 2 min 37 s 6 min",
@@ -246,7 +246,7 @@ describe('the commands of a panel', () => {
     await page.goTo('#token=t');
     expect(page.text('.bar-tools .quiet')).toMatchInlineSnapshot(`"Token set"`);
     await page.goTo('#swarm/r2');
-    await page.fire('[data-verb="charge"]', 'click');
+    await page.fire('[data-verb="park"]', 'click');
     await page.fire('.confirm', 'submit');
     expect(page.text('.outcome')).toMatchInlineSnapshot(`"Error: r2 is full"`);
     await page.show(swarmOf(2), false);
@@ -400,8 +400,8 @@ describe('the charts', () => {
   });
 });
 
-describe('the timeline', () => {
-  const range = (minutes: number) => `#timeline?from=${NOW_MS - minutes * 60_000}&to=${NOW_MS}`;
+describe('the protocol timeline', () => {
+  const range = (minutes: number) => `#events?from=${NOW_MS - minutes * 60_000}&to=${NOW_MS}`;
 
   test('reports an empty or truncated range, and a failure after earlier data', async () => {
     let answer: (url: URL) => unknown = () => undefined;

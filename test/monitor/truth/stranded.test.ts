@@ -1,7 +1,7 @@
 /** What the owner sees of a robot that loses its navigation at the only pad. */
 import { expect, test } from 'vitest';
-import { statusOf } from '../../../monitor/page/swarm/status.ts';
 import { statusLabel } from '../../../monitor/top/robot-lines.ts';
+import { statusOf } from '../../../monitor/view/members.ts';
 import { parseScenario } from '../../../sim/file/read.ts';
 import { sample } from '../../support/campaign.ts';
 import { MonitoredRun } from './monitored-run.ts';

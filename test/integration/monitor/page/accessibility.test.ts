@@ -50,6 +50,8 @@ function pastDay(url: URL): unknown {
       ],
     };
   }
+  if (url.pathname.endsWith('/activities'))
+    return { robots: { r1: [{ activity: 'charging', fromMs: nowMs - 9e5, untilMs: null }] } };
   if (!url.pathname.endsWith('/timeline')) return emptyHistory(url);
   const alarms = troubled().alarms.map((alarm, at) => ({
     ...alarm,
@@ -84,7 +86,7 @@ function troubled(): SwarmView {
       ...view.robots,
       r3: { ...r3!, phase: 'approaching', pad: 'p2', at: [9, 6] },
       r5: { ...r5!, online: false, onlineSinceMs: nowMs - 65_000 },
-      r7: { ...r7!, phase: 'parked', battery: 8 },
+      r7: { ...r7!, phase: 'parked', battery: 8, software: { version: null } },
       r9: { ...r9!, phase: 'fault', fault: 'the left motor draws no current', battery: 41 },
       r14: { ...r14!, stale: true, held: true },
     },
@@ -149,6 +151,13 @@ const looks: readonly Look[] = [
     size: PHONE,
     hash: '#history',
     ready: table('.history-table'),
+  },
+  {
+    name: 'timeline, phone',
+    theme: 'dark',
+    size: PHONE,
+    hash: '#timeline',
+    ready: table('.lane > svg > rect'),
   },
   { name: 'protocol, phone', size: PHONE, hash: '#protocol', ready: table('.tokens') },
 ];

@@ -215,7 +215,7 @@ describe('commands', () => {
     await prompt.click();
     expect(await dialog().locator('[data-verb]').count()).toBe(0);
     await enterToken('another');
-    await verb('resume').click();
+    await verb('park').click();
     await submit(form());
     expect(await textOf(outcome('no'))).toContain(interpretResponse(401, '').error);
     await page.keyboard.press('Escape');
@@ -230,7 +230,7 @@ describe('commands', () => {
     expect(hub.commands).toEqual([{ verb: 'hold', member: 'r2', reason: null }]);
     expect(await hasFocus('[data-verb="hold"]')).toBe(true);
     answer = { schemaVersion: 1, ok: false, error: 'r2 is full' };
-    await verb('charge').click();
+    await verb('park').click();
     await submit(form());
     expect(await textOf(outcome('no'))).toContain('r2 is full');
   });
@@ -239,7 +239,7 @@ describe('commands', () => {
     await passTokenInAddress();
     await page.reload();
     await openPanel('r1');
-    await verb('charge').waitFor();
+    await verb('release').waitFor();
     await page.keyboard.press('Escape');
     await accessButton().click();
     // The first of them forgets the token.
@@ -295,6 +295,16 @@ describe('commands', () => {
     expect(hub.commands.slice(before)).toEqual(
       ['charge', 'release'].map((name) => ({ verb: name, member: 'p1', reason: null })),
     );
+  });
+
+  test('include the choice of a leader only among the protocol diagnostics', async () => {
+    await passTokenInAddress();
+    await openPanel('r1');
+    expect(await dialog().innerText()).not.toMatch(/leader|epoch|election/i);
+    await dialog().locator('.panel-more summary').click();
+    await verb('lead').click();
+    await confirm();
+    expect(hub.commands.at(-1)).toEqual({ verb: 'lead', member: 'r1', reason: null });
   });
 
   test('offer only acknowledging or dismissing for an offline member', async () => {

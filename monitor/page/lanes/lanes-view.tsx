@@ -1,0 +1,200 @@
+/**
+ * The timeline: one lane per robot, with what it did and its battery level. Only one page of robots
+ * is fetched, so the monitor's work does not depend on the size of the swarm.
+ */
+import { useSignal } from '@preact/signals';
+import { useMemo } from 'preact/hooks';
+import { lengthOf, type Span } from '../../../viewer/span.ts';
+import { localOffsetMs, spanText, ticksOf } from '../../../viewer/times.ts';
+import type { ActivitiesAnswer, SeriesAnswer } from '../../view/wire.ts';
+import { lookup } from '../lookup.ts';
+import { navigate } from '../route.ts';
+import { FilterBar } from '../swarm/filter-bar.tsx';
+import { Pager } from '../swarm/pager.tsx';
+import { orderRobots, pageOf } from '../swarm/robot-order.ts';
+import { hashOf, parsePosition } from '../timeline/address.ts';
+import { HistoryBegins } from '../timeline/history-begins.tsx';
+import { Pending } from '../timeline/pending.tsx';
+import { endingAt, PRESETS, rounded, withinHistory } from '../timeline/span.ts';
+import { useHistoryQuery } from '../timeline/use-history-query.ts';
+import { useView } from '../use-view.ts';
+import type { ViewProps } from '../view-props.ts';
+import { ACTIVITY_LABELS, Lane, percentOf } from './lane.tsx';
+import '../timeline/timeline.css';
+import './lanes.css';
+
+const PER_PAGE = 20;
+const MINUTE_MS = 60_000;
+/** As many labels as fit on a phone. */
+const MAX_TICKS = 6;
+
+export function LanesView({ store, query = '' }: ViewProps) {
+  const zone = useSignal<string | null>(null);
+  const text = useSignal('');
+  const phase = useSignal<string | null>(null);
+  const turned = useSignal(0);
+  const preset = useSignal(PRESETS.at(-1)!.lengthMs);
+  const sinceMs = useView(
+    store,
+    (view) => view && (view.hub.historySinceMs ?? view.hub.startedAtMs),
+  );
+  const live = store.live.value;
+  const nowMs = live.up ? store.nowMs.value : live.sinceMs;
+  const position = useMemo(() => parsePosition(`?${query}`), [query]);
+  // A young history is not squeezed into a corner.
+  const recentMs = Math.min(preset.value, Math.max(MINUTE_MS, nowMs - (sinceMs ?? 0)));
+  const span = position.span
+    ? withinHistory(position.span, Number.POSITIVE_INFINITY)
+    : endingAt(nowMs, recentMs);
+
+  const view = store.view.peek();
+  const filter = { zone: zone.value, text: text.value, phase: phase.value };
+  const ids = view ? orderRobots(view, filter, { by: 'id', descending: false }) : [];
+  const page = pageOf(ids, turned.value, PER_PAGE);
+  const range = rangeQuery(span, nowMs, page.items);
+  const asked = useHistoryQuery<ActivitiesAnswer>(
+    store,
+    range && `api/history/activities?${range}`,
+  );
+  const levels = useHistoryQuery<SeriesAnswer>(
+    store,
+    range && `api/history/series?name=battery&${range}`,
+  );
+  if (view === null) return <p class="notice">Waiting for data from the monitor...</p>;
+
+  const show = (toMs: number, lengthMs: number): void => {
+    const next = toMs >= nowMs - MINUTE_MS ? null : rounded(endingAt(toMs, lengthMs));
+    navigate(hashOf({ span: next, close: null, chosen: null }, 'timeline'));
+  };
+  const lengthMs = position.span ? lengthOf(span) : preset.value;
+  return (
+    <section class="tl" aria-labelledby="lanes-title">
+      <h1 id="lanes-title" class="visually-hidden">
+        Timeline
+      </h1>
+      <div class="tl-tools" role="toolbar" aria-label="Timeline">
+        <span class="tl-group">
+          {PRESETS.map((one) => (
+            <button
+              key={one.name}
+              type="button"
+              aria-pressed={one.lengthMs === lengthMs}
+              onClick={() => {
+                preset.value = one.lengthMs;
+                show(span.toMs, one.lengthMs);
+              }}
+            >
+              {one.name}
+            </button>
+          ))}
+        </span>
+        <span class="tl-group">
+          <button
+            type="button"
+            disabled={span.fromMs <= (sinceMs ?? 0)}
+            onClick={() => show(span.fromMs, lengthMs)}
+          >
+            Earlier
+          </button>
+          <button
+            type="button"
+            disabled={!position.span}
+            onClick={() => show(span.toMs + lengthMs, lengthMs)}
+          >
+            Later
+          </button>
+          <button type="button" disabled={!position.span} onClick={() => show(nowMs, lengthMs)}>
+            Now
+          </button>
+        </span>
+      </div>
+      <FilterBar store={store} zone={zone} text={text} phase={phase} />
+      <p class="tl-range">
+        <span>{spanText(span, localOffsetMs(span.toMs))}</span>
+        <HistoryBegins store={store} span={span} />
+        {range ? (
+          <Pending asked={asked.problem === null && levels.problem ? levels : asked} older />
+        ) : (
+          <span>No robots to show.</span>
+        )}
+        {asked.answer?.truncated && (
+          <span class="tl-note">Some records are not shown. Select a shorter range.</span>
+        )}
+      </p>
+      <Legend />
+      <Pager
+        what="robots"
+        at="top"
+        page={page}
+        turn={(next) => {
+          turned.value = next;
+        }}
+      />
+      <Axis span={span} />
+      <ul class="lanes">
+        {asked.answer &&
+          page.items.map((id) => (
+            <Lane
+              key={id}
+              id={id}
+              store={store}
+              span={span}
+              nowMs={nowMs}
+              markedMs={position.chosen?.atMs}
+              activities={lookup(asked.answer?.robots, id) ?? []}
+              levels={levels.answer}
+            />
+          ))}
+      </ul>
+      <p class="foot">
+        <a href={hashOf(position)}>Protocol diagnostics</a>
+      </p>
+    </section>
+  );
+}
+
+/** The range is rounded, so that a long one is fetched again only once a minute. */
+function rangeQuery(span: Span, nowMs: number, ids: readonly string[]): string | null {
+  if (ids.length === 0) return null;
+  const stepMs = lengthOf(span) > 60 * MINUTE_MS ? MINUTE_MS : 5000;
+  const fromMs = Math.max(0, Math.floor(span.fromMs / stepMs) * stepMs);
+  const toMs = Math.max(fromMs, (Math.floor(Math.min(span.toMs, nowMs) / stepMs) + 1) * stepMs);
+  return `from=${fromMs}&to=${toMs}${ids.map((id) => `&member=${encodeURIComponent(id)}`).join('')}`;
+}
+
+function Legend() {
+  return (
+    <ul class="lane-legend" aria-label="Legend">
+      {Object.entries({ ...ACTIVITY_LABELS, unknown: 'No data' }).map(([activity, label]) => (
+        <li key={activity}>
+          <span class="swatch" data-activity={activity} />
+          {label}
+        </li>
+      ))}
+      <li>
+        <span class="swatch line" />
+        Battery, 0 to 100 %
+      </li>
+    </ul>
+  );
+}
+
+function Axis({ span }: { readonly span: Span }) {
+  return (
+    <svg class="lane-axis" aria-hidden="true">
+      {ticksOf(span, MAX_TICKS, 1, localOffsetMs(span.toMs)).map(({ atMs, label }) => {
+        const x = percentOf(span, atMs);
+        return (
+          <g key={atMs}>
+            {x > 7 && x < 93 && (
+              <text x={`${x}%`} y="12" text-anchor="middle">
+                {label}
+              </text>
+            )}
+            <line x1={`${x}%`} x2={`${x}%`} y1="16" y2="22" />
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
