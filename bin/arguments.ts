@@ -50,10 +50,22 @@ export function listenAddress(text: string): { readonly host: string; readonly p
   throw new InvalidArgumentError('Use PORT or HOST:PORT, for example 9464 or 0.0.0.0:9464.');
 }
 
+const WEEK_MS = 7 * 86_400_000;
+
+/** Like `parseDuration`, but also reads `1w` and `2 weeks 3 days`. */
+export function parseWithWeeks(text: string): number | null {
+  const [, weeks, rest] = /^\s*(\d{1,6}(?:[.,]\d\d?)?)\s*w(?:eeks?)?\s*(\d.*)?$/i.exec(text) ?? [];
+  if (weeks === undefined) return parseDuration(text);
+  const restMs = rest === undefined ? 0 : parseTime(rest);
+  if (restMs === null) return null;
+  const ms = Number(weeks.replace(',', '.')) * WEEK_MS + restMs;
+  return ms > 0 ? ms : null;
+}
+
 /** Reads milliseconds. `examples` are typical values of the option, for the error message. */
 export function duration(examples: string): (text: string) => number {
   return (text) => {
-    const ms = parseDuration(text);
+    const ms = parseWithWeeks(text);
     if (ms !== null) return ms;
     const ambiguity = durationAmbiguity(text);
     if (ambiguity !== null)

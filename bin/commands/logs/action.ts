@@ -5,17 +5,17 @@ import { loadZones } from '../../../firmware/config/index.ts';
 import { monotonicClock } from '../../../firmware/index.ts';
 import type { LogbookReply } from '../../../monitor/hub/logbook-requests.ts';
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
-import { formatDuration } from '../../../src/runtime/format.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { findTarget } from '../operate/targets.ts';
 import { type LogbookConnection, openLogbookConnection } from './connection.ts';
-import { lineOf, newEntries } from './lines.ts';
+import { lineOf, localTime, newEntries } from './lines.ts';
 
 interface LogsCommand {
   readonly config: string;
   readonly set: readonly string[];
-  readonly lengthMs: number;
+  /** On this computer's wall clock. */
+  readonly fromMs: number;
   readonly timeoutMs: number;
   readonly follow?: boolean | undefined;
   readonly json?: boolean | undefined;
@@ -30,12 +30,12 @@ export async function run(typed: string, command: LogsCommand): Promise<void> {
   const { id, label } = findTarget(zones, typed, command);
   const monitor = openLogbookConnection(zones, command);
   try {
-    const reply = await monitor.ask(id, command.lengthMs);
+    const reply = await monitor.ask(id, Date.now() - command.fromMs);
     if (typeof reply === 'string') throw new ExitError(reply, EXIT.unreachable);
     const { entries, truncated } = reply;
     if (truncated) say(`only the newest ${entries.length} entries are shown`);
     if (entries.length === 0 && !command.json)
-      say(`nothing was recorded for ${label} in the last ${formatDuration(command.lengthMs)}`);
+      say(`nothing was recorded for ${label} since ${localTime(command.fromMs)}`);
     print(id, reply, null, command);
     if (command.follow) await follow(monitor, id, entries, command);
   } finally {
@@ -54,7 +54,7 @@ async function follow(
   // The reader of a pipe, such as head, has exited.
   process.stdout.once('error', () => process.exit(EXIT.done));
   const clock = monotonicClock();
-  let fromMs = clock.nowMs() - Math.min(OVERLAP_MS, command.lengthMs);
+  let fromMs = clock.nowMs() - Math.min(OVERLAP_MS, Date.now() - command.fromMs);
   let previous = first;
   let isFailing = false;
   for (;;) {

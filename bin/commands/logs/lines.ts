@@ -2,6 +2,7 @@
 
 import type { LogbookEntry } from '../../../monitor/view/logbook.ts';
 import { plainLine } from '../../../src/runtime/plain-text.ts';
+import { localZone } from './time-zone.ts';
 
 const MARKS: Readonly<Record<LogbookEntry['severity'], string>> = {
   critical: '!!',
@@ -31,9 +32,11 @@ export function lineOf(
   { kind, severity, code, untilMs, text }: LogbookEntry,
   atMs: number,
 ): string {
-  const local = new Date(atMs - 60_000 * new Date(atMs).getTimezoneOffset());
-  const time = local.toISOString().slice(0, 19).replace('T', ' ');
   const hasCode = code !== null && (kind === 'alarm' || (kind === 'charge' && code !== 'done'));
   const suffix = `${hasCode ? ` [${code}]` : ''}${untilMs === null ? ' (ongoing)' : ''}`;
-  return plainLine(`${time} ${MARKS[severity] ?? MARKS.info} ${text}${suffix}`);
+  return plainLine(`${localTime(atMs)} ${MARKS[severity] ?? MARKS.info} ${text}${suffix}`);
+}
+
+export function localTime(atMs: number): string {
+  return new Date(atMs + localZone(atMs)).toISOString().slice(0, 19).replace('T', ' ');
 }

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { duration } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
+import { parseSince } from './since.ts';
 
 const DAY_MS = 86_400_000;
 const PATIENCE_MS = 5000;
@@ -18,14 +19,21 @@ export function addLogsCommand(program: Command): void {
   addSwarmOptions(program.command('logs'))
     .description('show the charges, waits, commands and alarms of a robot or pad')
     .argument('<id>', 'ID or name of a robot or pad')
-    .option('--since <time>', 'how far back to start (default: 24h)', duration('2h or 7d'))
+    .option(
+      '--since <time>',
+      'when to start: 2h, 1w, 08:00, yesterday or a date (default: 24h)',
+      (text) => parseSince(text, Date.now()),
+    )
     .option('-f, --follow', 'keep printing new entries')
     .option('--patience <time>', 'timeout for the reply (default: 5s)', duration('10s or 1min'))
     .option('--json', 'print the logbook as JSON; with --follow, one line for each update')
     .addHelpText('after', HELP)
     .action(
-      async (id, { since: lengthMs = DAY_MS, patience: timeoutMs = PATIENCE_MS, ...options }) => {
-        await (await import('./action.ts')).run(id, { set: [], ...options, lengthMs, timeoutMs });
+      async (
+        id,
+        { since: fromMs = Date.now() - DAY_MS, patience: timeoutMs = PATIENCE_MS, ...options },
+      ) => {
+        await (await import('./action.ts')).run(id, { set: [], ...options, fromMs, timeoutMs });
       },
     );
 }
