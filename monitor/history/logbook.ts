@@ -26,6 +26,8 @@ interface LogbookQuery {
   readonly member: string;
   readonly fromMs: number;
   readonly toMs: number;
+  /** The most entries to return. */
+  readonly limit?: number | undefined;
   readonly view: SwarmView;
   /** The row ids of the charges and spells in progress. */
   readonly ongoingStays: readonly number[];
@@ -70,7 +72,7 @@ interface AlarmRow extends Row {
   readonly text: string;
 }
 
-const MAX_ENTRIES = 300;
+const DEFAULT_LIMIT = 300;
 /** How long before the range a stay may have begun. It bounds the search on a busy pad. */
 const LONGEST_STAY_MS = 31 * 86_400_000;
 /** Over a slow radio, the state follows a command this much later at most. */
@@ -79,20 +81,21 @@ const OVERLAPS = 'at_ms <= :toMs AND coalesce(until_ms, :toMs) >= :fromMs';
 const ONGOING_FIRST = 'ORDER BY until_ms IS NULL DESC, at_ms DESC';
 
 export function logbook(query: LogbookQuery): Pick<LogbookAnswer, 'entries' | 'truncated'> {
+  const { limit = DEFAULT_LIMIT } = query;
   // A command precedes its effects, also within one millisecond.
   const entries = [...alarms(query), ...charges(query), ...spells(query), ...commands(query)].sort(
     (a, b) => Number(b.untilMs === null) - Number(a.untilMs === null) || b.atMs - a.atMs,
   );
-  return { entries: entries.slice(0, MAX_ENTRIES), truncated: entries.length > MAX_ENTRIES };
+  return { entries: entries.slice(0, limit), truncated: entries.length > limit };
 }
 
 function select<Found>(
-  { statements, member, fromMs, toMs }: LogbookQuery,
+  { statements, member, fromMs, toMs, limit = DEFAULT_LIMIT }: LogbookQuery,
   from: string,
   values: Record<string, string | null> = {},
 ): Found[] {
   return statements
-    .of(`SELECT * FROM ${from}, id DESC LIMIT ${MAX_ENTRIES + 1}`)
+    .of(`SELECT * FROM ${from}, id DESC LIMIT ${limit + 1}`)
     .all({ member, fromMs, toMs, ...values }) as Found[];
 }
 

@@ -145,12 +145,13 @@ export class Queries {
   }
 
   /** `view` provides the members' names and zones. */
-  logbook({ fromMs, toMs }: Span, member: string, view: SwarmView): LogbookAnswer {
+  logbook({ fromMs, toMs }: Span, member: string, view: SwarmView, limit?: number): LogbookAnswer {
     const { statements, context } = this;
     const found = logbook({
       statements,
       member,
       view,
+      limit,
       fromMs: this.kept(fromMs),
       toMs,
       ongoingStays: context.ongoing(),

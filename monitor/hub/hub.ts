@@ -18,10 +18,12 @@ import { CommandLog, requestText } from './command-log.ts';
 import { Commander, type CommandResult } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
+import { pagesOf } from './logbook-pages.ts';
 import {
   type LogbookReply,
   logbookReplyTopic,
   logbookRequestTopic,
+  MAX_PAGED_ENTRIES,
   readLogbookRequest,
 } from './logbook-requests.ts';
 import type {
@@ -74,6 +76,8 @@ const TRIM_AGAIN_MS = 50;
 const FIGURES_MS = 10_000;
 /** Clients repeat a request that exceeds this limit. */
 const LOGBOOKS_A_SECOND = 10;
+/** A longer logbook counts as several requests. */
+const ENTRIES_PER_REQUEST = 500;
 const REPUBLISH_STATE_MS = 30_000;
 /** In a larger swarm, messages are handled in batches, and the view is updated less often. */
 const LARGE_SWARM_MEMBERS = 500;
@@ -255,7 +259,7 @@ export class Hub {
   }
 
   private sendLogbook(payload: Uint8Array): void {
-    const { history, swarm, name: hub, log } = this.options;
+    const { history, swarm, name: hub, log, ports } = this.options;
     const request = readLogbookRequest(payload);
     if (history === null || request === null || (request.hub ?? hub) !== hub) return;
     this.logbooksThisSecond += 1;
@@ -265,13 +269,15 @@ export class Hub {
     const toMs = this.wallMs();
     const span = { fromMs: toMs - request.lengthMs, toMs };
     try {
-      const answer = history.queries.logbook(span, request.member, this.view());
+      const limit = request.paged ? MAX_PAGED_ENTRIES : undefined;
+      const answer = history.queries.logbook(span, request.member, this.view(), limit);
+      this.logbooksThisSecond += Math.floor(answer.entries.length / ENTRIES_PER_REQUEST);
       const reply: LogbookReply = { ...answer, hub, sinceMs: history.status().sinceMs };
-      this.publish(
-        logbookReplyTopic(swarm, request.client),
-        utf8.encode(JSON.stringify(reply)),
-        false,
-      );
+      const texts = request.paged
+        ? pagesOf(reply, ports.newTransaction())
+        : [JSON.stringify(reply)];
+      for (const text of texts)
+        this.publish(logbookReplyTopic(swarm, request.client), utf8.encode(text), false);
     } catch (error) {
       log.warn(`cannot read the logbook of ${request.member}: ${String(error)}`);
     }

@@ -7,6 +7,9 @@ import * as read from '../ingest/fields.ts';
 import { readJson } from '../ingest/json.ts';
 import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 
+export const MAX_PAGED_ENTRIES = 5000;
+export const MAX_REPLY_BYTES = 4 * 1024 * 1024;
+
 export interface LogbookRequest {
   /** The last level of the reply's topic. */
   readonly client: string;
@@ -15,6 +18,8 @@ export interface LogbookRequest {
   readonly lengthMs: number;
   /** If set, only the hub with this name replies. */
   readonly hub?: string | undefined;
+  /** Asks for pages (logbook-pages.ts). Release 0.4.0 neither sets nor reads this. */
+  readonly paged: boolean;
 }
 
 export interface LogbookReply extends Pick<LogbookAnswer, 'entries' | 'truncated'> {
@@ -38,12 +43,16 @@ export function readLogbookRequest(payload: Uint8Array): LogbookRequest | null {
   const [client, member] = [read.id(fields.client), read.id(fields.member)];
   const lengthMs = read.time(fields.lengthMs);
   if (client === undefined || member === undefined || lengthMs === undefined) return null;
-  return { client, member, lengthMs, hub: read.text(fields.hub) };
+  return { client, member, lengthMs, hub: read.text(fields.hub), paged: fields.paged === true };
 }
 
 /** Null if the reply is invalid. Its texts still need escaping for a terminal. */
 export function readLogbookReply(payload: Uint8Array): LogbookReply | null {
-  const fields = readJson(payload, { bytes: 1024 * 1024, depth: 4, values: 20_000 });
+  const fields = readJson(payload, {
+    bytes: MAX_REPLY_BYTES,
+    depth: 4,
+    values: 40 * MAX_PAGED_ENTRIES,
+  });
   if (typeof fields === 'string') return null;
   const { hub, entries, truncated, sinceMs } = fields;
   if (typeof hub !== 'string' || !Array.isArray(entries) || !entries.every(isEntry)) return null;

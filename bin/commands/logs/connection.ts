@@ -3,15 +3,15 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
-import { onFile } from '../../../firmware/index.ts';
+import { monotonicClock, onFile } from '../../../firmware/index.ts';
 import { brokerCredentials, MONITOR_USER, openClusterLink } from '../../../firmware/mqtt/index.ts';
 import { telemetryUrls } from '../../../firmware/telemetry/index.ts';
+import { ReplyCollector } from '../../../monitor/hub/logbook-pages.ts';
 import {
   type LogbookReply,
   type LogbookRequest,
   logbookReplyTopic,
   logbookRequestTopic,
-  readLogbookReply,
 } from '../../../monitor/hub/logbook-requests.ts';
 
 export interface LogbookConnection {
@@ -31,7 +31,8 @@ export function openLogbookConnection(
 ): LogbookConnection {
   const { swarm } = zones[0]!;
   const client = `c${randomBytes(8).toString('hex')}`;
-  const replies: LogbookReply[] = [];
+  let collector = new ReplyCollector();
+  const clock = monotonicClock();
   let downReason: string | null = null;
   /** Monitors number their entries differently, so the same one is asked for as long as it replies. */
   let hub: string | undefined;
@@ -48,8 +49,7 @@ export function openLogbookConnection(
       downReason = reason;
     },
     onMessage(_topic, payload) {
-      const reply = readLogbookReply(payload);
-      if (reply && reply.hub === (hub ?? reply.hub)) replies.push(reply);
+      collector.take(payload);
     },
   });
   const send = (request: LogbookRequest): boolean =>
@@ -58,23 +58,37 @@ export function openLogbookConnection(
       Buffer.from(JSON.stringify(request)),
       false,
     );
+  const replies = (): LogbookReply[] =>
+    collector.replies.filter((reply) => reply.hub === (hub ?? reply.hub));
   return {
     async ask(member, lengthMs) {
+      // The start stays fixed, however long connecting and retrying take.
+      const fromMs = clock.nowMs() - Math.max(0, lengthMs);
       await link.triedAllNodes();
-      replies.length = 0;
-      for (let poll = 0; replies.length === 0 && poll * POLL_MS < timeoutMs; poll += 1) {
+      collector = new ReplyCollector();
+      for (let poll = 0; replies().length === 0 && poll * POLL_MS < timeoutMs; poll += 1) {
         if (downReason !== null) return downReason;
-        if (poll % POLLS_PER_REQUEST === 0) send({ client, member, lengthMs, hub });
-        await sleep(POLL_MS);
+        if (poll % POLLS_PER_REQUEST === 0)
+          send({ client, member, lengthMs: clock.nowMs() - fromMs, hub, paged: true });
+        await waitForPages(collector);
       }
       const start = ({ sinceMs }: LogbookReply): number => sinceMs ?? Number.MAX_SAFE_INTEGER;
-      const [longest] = replies.sort((a, b) => start(a) - start(b));
+      const [longest] = replies().sort((a, b) => start(a) - start(b));
       hub = longest?.hub;
       return (
         longest ??
-        `no monitor replied. If the broker limits the message size, use a shorter --since. The logbook needs a running monitor of version 0.4.0 or later, without --history none; to start one, run: roost monitor${onFile(config)}`
+        `no monitor replied. The logbook needs a running monitor of version 0.4.0 or later (0.5.0 if the broker limits the message size), without --history none; to start one, run: roost monitor${onFile(config)}`
       );
     },
     close: () => link.close(),
   };
+}
+
+/** Waits for one poll, and then for as long as pages keep arriving. */
+async function waitForPages(collector: ReplyCollector): Promise<void> {
+  let before: number;
+  do {
+    before = collector.pendingPages;
+    await sleep(POLL_MS);
+  } while (collector.pendingPages > before);
 }

@@ -1,11 +1,14 @@
 /** `roost monitor` as a process with a real broker. */
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { hash } from 'node:crypto';
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { connectAsync, type MqttClient } from 'mqtt';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { writeNewKey } from '../../../firmware/config/key.ts';
+import { History } from '../../../monitor/history/history.ts';
 import type { SwarmView } from '../../../monitor/view/view.ts';
 import { ROOST } from '../../bin/run-roost.ts';
 
@@ -234,6 +237,40 @@ it('exits with 4 if its port is in use', async () => {
   expect(await monitor.ended).toBe(4);
   expect(monitor.stderr).toContain(`127.0.0.1:${broker.port}`);
 });
+
+it.each(['max_packet_size 1000', 'message_size_limit 1000'])(
+  'roost logs prints a long logbook through a broker with %s',
+  async (limit) => {
+    const own = await startMosquitto({ lines: [limit] });
+    onTestFinished(() => own.dispose());
+    const path = swarmIn(limit, own.url);
+    const file = join(path, 'history.sqlite');
+    const history = new History({
+      path: file,
+      keepMs: null,
+      maxBytes: 64e6,
+      wallMs: Date.now,
+      onWarning() {},
+    });
+    const reasons = Array.from({ length: 2000 }, (_, count) => hash('sha1', `${count}`));
+    const atMs = Date.now();
+    for (const reason of reasons)
+      history.command({
+        atMs,
+        by: '',
+        verb: 'hold',
+        member: 'r1',
+        reason,
+        outcome: 'ok',
+        error: null,
+      });
+    history.close();
+    await new Monitor(path, '--history', file).ready();
+    const words = ['logs', 'r1', '--since', 'yesterday', '--patience', '1min'];
+    const { stdout } = await promisify(execFile)(ROOST, words, { cwd: path });
+    expect(stdout.match(/(?<=put on hold: ).*/g)).toEqual(reasons);
+  },
+);
 
 it('roost logs needs a monitor, and then prints and follows the commands of any client', async () => {
   const path = swarmIn('logs', broker.url);
