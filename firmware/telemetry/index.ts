@@ -2,7 +2,7 @@
  * Entry point for the telemetry topics, commands and reports that host tools share with members.
  */
 
-export type { CommandReply } from './command.ts';
+export { type CommandReply, parseCommand } from './command.ts';
 export { commandSigner } from './command-signer.ts';
 export { homeAssistantAnnouncer } from './home-assistant/announcer.ts';
 export { type Discovery, discoveryOf, discoveryTopic } from './home-assistant/discovery.ts';

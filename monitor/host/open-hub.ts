@@ -15,7 +15,7 @@ import {
   newProbeTopic,
   openClusterLink,
 } from '../../firmware/mqtt/index.ts';
-import { commandSigner, telemetryUrls } from '../../firmware/telemetry/index.ts';
+import { commandSigner, parseCommand, telemetryUrls } from '../../firmware/telemetry/index.ts';
 import { memberIds } from '../../src/protocol/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import { History } from '../history/history.ts';
@@ -112,6 +112,7 @@ export async function openHub(options: OpenHubOptions): Promise<OpenedHub> {
     replyWithinMs: zones.some(({ telemetry }) => telemetry?.gateway)
       ? SERIAL_REPLY_WITHIN_MS
       : REPLY_WITHIN_MS,
+    parseCommand,
     signer: commandSigner(zones, (text) => log.warn(text)),
     watcher: metrics,
     notifier,

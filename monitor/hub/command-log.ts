@@ -15,7 +15,14 @@ import type { HistoryCommand } from '../view/wire.ts';
 type Request = Omit<HistoryCommand, 'atMs' | 'outcome' | 'error'>;
 type Result = Pick<HistoryCommand, 'outcome' | 'error'>;
 
+/** The members' parser. `transaction` is the one that their reply repeats. */
+export type CommandParser = (
+  verb: string,
+  payload: Uint8Array,
+) => { readonly error?: string; readonly transaction: string | null };
+
 interface CommandLogOptions {
+  readonly parseCommand: CommandParser;
   readonly swarm: string;
   readonly history: History;
   readonly replyWithinMs: number;
@@ -23,11 +30,20 @@ interface CommandLogOptions {
   zoneOf(id: string): string | null;
 }
 
+/** A request that awaits its reply. */
+interface Pending {
+  readonly row: number;
+  ageMs: number;
+  readonly pad: string | undefined;
+  /** The refusal to expect, if the payload is invalid. */
+  readonly error: string | undefined;
+}
+
 /** What has been seen under one topic and transaction. */
 interface Exchange {
   ageMs: number;
-  /** The rows that await a reply, oldest first. Only requests without a transaction share a key. */
-  readonly rows: number[];
+  /** Oldest first. Only requests without a transaction share a key. */
+  readonly pending: Pending[];
   /** A cluster may deliver a reply before its request. */
   earlyResult?: Result | undefined;
   /** The request, if it is signed. Its further attempts share its row. */
@@ -43,10 +59,13 @@ const BOUNDS: JsonBounds = { bytes: 8192, depth: 4, values: 64 };
 const CHANGE = /^\s*(?:repair\s+\d+\s+)?(\w+)\s+(\S+)/;
 /** Enough for two commands to each member of the largest swarm. */
 const MAX_EXCHANGES = 20_000;
+const MAX_PENDING = 1000;
 const MAX_OWN = 256;
 const LATE_REPLY_MS = 120_000;
 /** Per robot, within `LATE_REPLY_MS`. */
 const MAX_FLEET_ACTIONS = 20;
+/** Members refuse further commands while this many are in progress. That refusal has no code. */
+const BUSY = { commands: 16, error: 'too many commands' };
 const NO_ANSWER: Result = { outcome: 'no-answer', error: null };
 const ACCEPTED: Result = { outcome: 'ok', error: null };
 
@@ -98,9 +117,17 @@ export class CommandLog {
     // Members ignore retained commands.
     if (verb === undefined || !isId(id) || retained || this.isOwn(topic, payload)) return !reply;
     const fields = fieldsOf(payload);
-    const transaction = read.text(fields.transaction) ?? '';
+    const parsed = reply ? null : this.options.parseCommand(verb, payload);
+    const transaction = read.text((parsed ?? fields).transaction) ?? '';
     const key = `${kind}/${id}/${verb}/${parseSignature(transaction)?.nonce ?? transaction}`;
-    if (!reply) this.takeRequest(key, { verb, member: id }, fields, kind === 'pads');
+    if (!reply)
+      this.takeRequest(
+        key,
+        { verb, member: id },
+        fields,
+        kind === 'pads',
+        read.text(parsed?.error),
+      );
     else this.takeReply(key, { verb, member: id }, fields);
     return !reply;
   }
@@ -116,10 +143,13 @@ export class CommandLog {
   tick(elapsedMs: number): void {
     const { replyWithinMs } = this.options;
     for (const [key, exchange] of this.exchanges) {
-      const wasOverdue = exchange.ageMs > replyWithinMs;
+      for (const request of exchange.pending) {
+        const wasOverdue = request.ageMs > replyWithinMs;
+        request.ageMs += elapsedMs;
+        if (!wasOverdue && request.ageMs > replyWithinMs)
+          this.end(request.row, exchange.interimResult ?? NO_ANSWER);
+      }
       exchange.ageMs += elapsedMs;
-      if (!wasOverdue && exchange.ageMs > replyWithinMs)
-        for (const row of exchange.rows) this.end(row, exchange.interimResult ?? NO_ANSWER);
       if (exchange.ageMs > LATE_REPLY_MS) this.exchanges.delete(key);
     }
   }
@@ -129,6 +159,7 @@ export class CommandLog {
     { verb, member: recipient }: Pick<Request, 'verb' | 'member'>,
     fields: JsonFields,
     isPad: boolean,
+    error: string | undefined,
   ): void {
     const argument = read.text(fields.change ?? fields.zone);
     const [, how, subject] = (verb === 'member' && CHANGE.exec(argument ?? '')) || [];
@@ -139,9 +170,10 @@ export class CommandLog {
     const member = pad ?? read.id(subject) ?? recipient;
     const [by, reason] = [read.text(fields.by) ?? '', read.text(fields.reason) || null];
     const request = { verb, member, by, reason, ...(argument && { argument }) };
-    // A new request takes over the key from those that are overdue.
+    const isRecent = ({ ageMs }: Exchange | Pending): boolean =>
+      ageMs <= this.options.replyWithinMs;
     const known = this.exchanges.get(key);
-    const recent = known && known.ageMs <= this.options.replyWithinMs ? known : undefined;
+    const recent = known && isRecent(known) ? known : undefined;
     const text = JSON.stringify(request);
     if (recent?.signedRequest === text) return;
     const row = this.begin(request, isPad || pad !== undefined);
@@ -149,8 +181,12 @@ export class CommandLog {
     if (recent?.earlyResult) {
       this.end(row, recent.earlyResult);
       this.exchanges.delete(key);
-    } else if (recent) recent.rows.push(row);
-    else this.remember(key, { ageMs: 0, rows: [row], signedRequest });
+      return;
+    }
+    // A new request takes over the key from those that are overdue.
+    const earlier = recent?.pending.filter(isRecent).slice(1 - MAX_PENDING) ?? [];
+    const pending = [...earlier, { row, ageMs: 0, pad, error }];
+    this.remember(key, { signedRequest, ...recent, ageMs: 0, pending });
   }
 
   private takeReply(
@@ -166,18 +202,18 @@ export class CommandLog {
       if (exchange) exchange.interimResult = result;
       return;
     }
-    const rows = exchange?.rows ?? [];
-    const row = rows.shift();
-    if (rows.length === 0) this.exchanges.delete(key);
-    if (row !== undefined) this.end(row, result);
+    const pending = exchange?.pending ?? [];
+    const [answered] = pending.splice(indexOfAnswered(pending, result), 1);
+    if (pending.length === 0) this.exchanges.delete(key);
+    if (answered) this.end(answered.row, result);
     else if (transaction === FLEET_MANAGER) this.takeFleetAction(recipient, result);
-    else if (transaction) this.remember(key, { ageMs: 0, rows, earlyResult: result });
+    else if (transaction) this.remember(key, { ageMs: 0, pending, earlyResult: result });
   }
 
   /** The robot itself reports these, and must not push the other commands out of the history. */
   private takeFleetAction(action: Pick<Request, 'verb' | 'member'>, result: Result): void {
     const key = `${FLEET_MANAGER}/${action.member}`;
-    const recent = this.exchanges.get(key) ?? { ageMs: 0, rows: [] };
+    const recent = this.exchanges.get(key) ?? { ageMs: 0, pending: [] };
     const fleetActions = (recent.fleetActions ?? 0) + 1;
     if (fleetActions > MAX_FLEET_ACTIONS) return;
     this.remember(key, { ...recent, fleetActions });
@@ -193,6 +229,21 @@ export class CommandLog {
   private isOwn(topic: string, payload: Uint8Array): boolean {
     return payload.length <= BOUNDS.bytes && this.own.delete(topic + Buffer.from(payload));
   }
+}
+
+/** An immediate refusal overtakes the replies to earlier commands. Other replies keep their order. */
+function indexOfAnswered(pending: readonly Pending[], { error }: Result): number {
+  const valid = pending.filter((one) => one.error === undefined);
+  // The advice after the cause may list other pads, and differs between releases.
+  const causeOf = (text: string | null | undefined) => text?.split(';', 1)[0];
+  const cause = causeOf(error) ?? '';
+  const words = cause.split(/[^\w-]+/);
+  const refused = cause.startsWith(BUSY.error)
+    ? (valid[BUSY.commands] ?? valid.at(-1))
+    : (pending.find((one) => causeOf(one.error) === cause) ??
+      valid.find(({ pad }) => pad !== undefined && words.includes(pad)));
+  const answered = refused ?? valid[0];
+  return answered ? pending.indexOf(answered) : 0;
 }
 
 /** Empty for an invalid payload, whose refusal is still worth recording. */

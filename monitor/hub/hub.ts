@@ -14,7 +14,7 @@ import type { SwarmView } from '../view/view.ts';
 import type { CommandRequest } from '../view/wire.ts';
 import { acknowledge } from './acknowledge.ts';
 import { boundedState } from './bounded-state.ts';
-import { CommandLog, requestText } from './command-log.ts';
+import { CommandLog, type CommandParser, requestText } from './command-log.ts';
 import { Commander, type CommandResult } from './commander.ts';
 import { healthText, UsageMeter } from './health.ts';
 import { LiveBroadcaster } from './live.ts';
@@ -54,6 +54,7 @@ export interface HubOptions {
   readonly commands: boolean;
   readonly replyWithinMs: number;
   readonly signer?: CommandSender;
+  readonly parseCommand: CommandParser;
   /** Notified of all telemetry and of each frame's kind. */
   readonly watcher?: HubWatcher | null;
   readonly notifier?: NotifierPort | null;
@@ -135,6 +136,7 @@ export class Hub {
       new CommandLog({
         swarm,
         history,
+        parseCommand: options.parseCommand,
         replyWithinMs: options.replyWithinMs,
         wallMs: () => ports.wallMs(),
         zoneOf: (id) => this.recorder.zoneOf(id),

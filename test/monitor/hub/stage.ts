@@ -1,5 +1,6 @@
 /** A hub with ports that are moved by hand: a broker that is an array, a clock, timers. */
 
+import { parseCommand } from '../../../firmware/telemetry/index.ts';
 import { History } from '../../../monitor/history/history.ts';
 import { Hub, type HubOptions } from '../../../monitor/hub/hub.ts';
 import type { HubLinkOptions, HubPorts } from '../../../monitor/hub/ports.ts';
@@ -58,6 +59,7 @@ export class HubStage {
       }),
       history: this.history,
       radios: [],
+      parseCommand,
       zones: new Map(expected.map(({ id, zone }) => [id, zone])),
       ...{ commands: true, replyWithinMs: 5000, watcher: null },
       log: { info: (text) => this.logged.push(text), warn: (text) => this.logged.push(text) },
