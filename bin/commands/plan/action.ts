@@ -96,13 +96,15 @@ export async function run(command: PlanCommand): Promise<void> {
 async function batteriesIn(zones: readonly Zone[], option: string | undefined) {
   if (option === undefined && !zones.some(({ config }) => config?.batteries))
     return { batteries: [], logs: [] };
-  const { batteryOf, fleetBatteries } = await import('./battery.ts');
+  const { batteryOf, batteryWarnings, fleetBatteries } = await import('./battery.ts');
   const { logsOf, logText } = await import('../../../sim/file/index.ts');
   const batteries = zones.map(({ config, robots: { length } }) =>
     config
       ? fleetBatteries(config, option, length)
       : Array<Battery>(length).fill(batteryOf(option!)),
   );
+  const warnings = zones.flatMap(({ config }) => batteryWarnings(config ?? null, option));
+  for (const warning of new Set(warnings)) say(`warning: ${warning}`);
   return {
     batteries,
     logs: logsOf(batteries.flat()).map((log) => ({ ...log, text: logText(log) })),

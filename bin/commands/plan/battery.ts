@@ -4,6 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
   type BatterySetting,
+  chargingFractions,
   configError,
   describe,
   isMapping,
@@ -15,12 +16,13 @@ import { parseScenario } from '../../../sim/file/index.ts';
 import { BATTERY_PRESETS, type Battery } from '../../../sim/index.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
+import { chemistryNamed, type Entry, entriesOf } from './battery-list.ts';
 
 /** The option has no folder, because its paths are used as typed. */
 type Description = Pick<BatterySetting, 'value' | 'where'> & { readonly folder: string | null };
 /** The keys of a scenario's `battery`. */
 type Properties = Readonly<Record<string, unknown>>;
-type Layer = Description & { readonly properties: Properties };
+type Layer = Description & { readonly entries: readonly Entry[] };
 
 const OPTION = '--battery';
 const CHOICES = `${Object.keys(BATTERY_PRESETS).join(', ')}, a CSV log, or properties such as chemistry=lithium-ion,rest=0.6`;
@@ -46,6 +48,28 @@ export function fleetBatteries(
     if (!known.has(key)) known.set(key, read(layers));
     return known.get(key);
   });
+}
+
+/** Values in the zone's settings and in the option that are probably mistakes. Throws as above. */
+export function batteryWarnings(zone: SwarmConfig | null, option: string | undefined): string[] {
+  const layers = zone
+    ? fleetLayers(zone, option, allRobots(zone.roster).length).flat()
+    : layersOf(option === undefined ? [] : [optionOf(option)], '');
+  return [...new Set(layers.flatMap(warningsOf))];
+}
+
+function warningsOf({ where, value, entries }: Layer): string[] {
+  const properties = Object.fromEntries(entries);
+  const fractions = chargingFractions({ charging: properties }).map(
+    ({ what, mend }) => `${what}; ${isMapping(value) ? mend : mend.replace(': ', '=')}`,
+  );
+  const ignored = entries
+    .filter(([key, given]) => given !== '' && !Object.is(given, properties[key]))
+    .map(
+      ([key, given]) =>
+        `'${given}' is ignored, because ${key} is set to ${properties[key]} later in the list; correct or remove it`,
+    );
+  return [...fractions, ...ignored].map((text) => `${where}: ${text}`);
 }
 
 /** The total size of the logs that the zone names. A pipe may never end. Throws ConfigError. */
@@ -86,34 +110,38 @@ function optionOf(text: string): Description {
 function layersOf(descriptions: readonly Description[], id: string): Layer[] {
   const last = descriptions.at(-1);
   if (last === undefined) return [];
-  const properties = propertiesOf(last, id);
-  const isWhole = ['preset', 'log', 'recording'].some((key) => key in properties);
-  return [...(isWhole ? [] : layersOf(descriptions.slice(0, -1), id)), { ...last, properties }];
+  const entries = entriesIn(last, id);
+  const isWhole = entries.some(([key]) => ['preset', 'log', 'recording'].includes(key));
+  return [...(isWhole ? [] : layersOf(descriptions.slice(0, -1), id)), { ...last, entries }];
 }
 
 function merged(layers: readonly Layer[]): Properties {
-  return Object.fromEntries(layers.flatMap(({ properties }) => Object.entries(properties)));
+  return Object.fromEntries(layers.flatMap(({ entries }) => entries));
 }
 
-function propertiesOf(description: Description, id: string): Properties {
+function entriesIn(description: Description, id: string): Entry[] {
   const { value, folder } = description;
   const pathOf = (log: string): string =>
     folder === null ? log : shownPath(resolve(folder, log.replaceAll('%id', id)));
   if (!isMapping(value) && typeof value !== 'string')
     refuse(description, `battery cannot be ${describe(value)}`, `specify ${CHOICES}`);
-  const entries = isMapping(value)
+  const entries: Entry[] = isMapping(value)
     ? Object.entries(value)
     : entriesOf(value, (path) => path !== '' && existsSync(pathOf(path)));
   if (entries.filter(([key]) => key === 'log').length > 1)
     refuse(description, 'specify only one log', 'each robot in a file can have a separate one');
-  const properties = Object.fromEntries(entries);
-  const { log } = properties;
-  return typeof log === 'string' && log !== '' ? { ...properties, log: pathOf(log) } : properties;
+  return entries.map(([key, given]) => {
+    if (key === 'chemistry') return [key, chemistryNamed(given) ?? given];
+    return [
+      key,
+      key === 'log' && typeof given === 'string' && given !== '' ? pathOf(given) : given,
+    ];
+  });
 }
 
 function read(layers: readonly Layer[]): Battery {
   const layerWith = (key = ''): Layer =>
-    layers.findLast(({ properties }) => key in properties) ?? layers.at(-1)!;
+    layers.findLast(({ entries }) => entries.some(([name]) => name === key)) ?? layers.at(-1)!;
   try {
     return parseScenario(JSON.stringify({ battery: merged(layers) }), OPTION).battery!;
   } catch (error) {
@@ -133,33 +161,4 @@ function read(layers: readonly Layer[]): Battery {
 function refuse({ where, folder }: Description, what: string, hint: string): never {
   const error = configError(where, what, hint);
   throw folder === null ? new ExitError(error.message, EXIT.usage) : error;
-}
-
-type Exists = (path: string) => boolean;
-
-function entriesOf(text: string, exists: Exists): [string, unknown][] {
-  return partsOf(text, exists).map((part) => {
-    if (isLog(part, exists)) return ['log', part];
-    const [key = '', value] = part.split(/=(.*)/s).map((word) => word.trim());
-    return value === undefined ? ['preset', key] : [key, typed(value)];
-  });
-}
-
-/** A path at the start of the list may contain commas. */
-function partsOf(text: string, exists: Exists): string[] {
-  const parts = text.split(',');
-  const count =
-    1 + parts.findLastIndex((_, at) => at === 0 || exists(parts.slice(0, at + 1).join(',')));
-  return [parts.slice(0, count).join(','), ...parts.slice(count)].map((part) => part.trim());
-}
-
-/** A preset takes precedence over a file of the same name. */
-function isLog(part: string, exists: Exists): boolean {
-  if (Object.hasOwn(BATTERY_PRESETS, part) || /^\w+ *=/.test(part)) return false;
-  return /[./]/.test(part) || exists(part);
-}
-
-function typed(value: string): string | number | boolean {
-  if (value === 'true' || value === 'false') return value === 'true';
-  return value !== '' && Number.isFinite(Number(value)) ? Number(value) : value;
 }

@@ -27,13 +27,14 @@ export async function capacityWarnings(zone: SwarmConfig): Promise<string[]> {
       )),
     ];
   }
-  const { fleetBatteries, logBytes } = await import('./battery.ts');
+  const { batteryWarnings, fleetBatteries, logBytes } = await import('./battery.ts');
   try {
     if (logBytes(config) > MAX_LOG_BYTES)
       return [
         `the number of pads was not checked, because the battery logs exceed 1 MB or are not regular files; run ${planCommand(config)}`,
       ];
-    return await shortages(config, fleetBatteries(config, undefined, robots.length));
+    const batteries = fleetBatteries(config, undefined, robots.length);
+    return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return [`${error.message} (members ignore this setting, but roost sim and roost plan need it)`];

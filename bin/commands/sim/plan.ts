@@ -13,6 +13,7 @@ import { formatExactDuration } from '../../../sim/scenario/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { quoted } from '../../terminal/shell.ts';
+import { batteryWarnings } from '../plan/battery.ts';
 import { paced } from './pacing.ts';
 import { robotAssumptions, robotOptionsOf, withBatteries, withRobots } from './robots.ts';
 import type { ScenarioFlags, SeedRange } from './scenario-options.ts';
@@ -112,6 +113,7 @@ function scenarioPlan(
   const settings = [...settingsOf(flags), ...overridesOf(flags)];
   if (robotOptionsOf(flags).length === 0) return { scenario: readWith(path, settings, warn) };
   const real = withRobots(readWith(path, [...defaultsFor(written), ...settings], warn), flags);
+  for (const warning of batteryWarnings(null, flags.battery)) warn(warning);
   const hasOwnBeat = path !== null || settings.some((setting) => setting.path[1] === 'beatMs');
   const { scenario, assumptions } = withPacing(real, hasOwnBeat || real.speed !== 1);
   return { scenario, assumptions: [...robotAssumptions(scenario, flags), ...assumptions] };

@@ -24,7 +24,7 @@ import {
 } from '../../../src/protocol/index.ts';
 import { sharersOf } from '../../../src/radio/timing.ts';
 import { EXIT, ExitError } from '../../errors.ts';
-import { fleetBatteries } from '../plan/battery.ts';
+import { batteryWarnings, fleetBatteries } from '../plan/battery.ts';
 import { HOW_TO_DESCRIBE, missingPresetWarnings } from '../plan/missing-battery.ts';
 import type { ScenarioFlags } from './scenario-options.ts';
 
@@ -110,6 +110,7 @@ export function swarmZones(path: string, flags: ScenarioFlags, base: Scenario): 
       warnings: [
         ...(config.warnings ?? []),
         ...radioWarnings(config),
+        ...batteryWarnings(config, flags.battery),
         ...(isDescribed ? [] : missingPresetWarnings(config)),
       ],
       hasOwnBeat: given.beatMs !== undefined,

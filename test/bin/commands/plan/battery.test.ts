@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { batteryOf } from '../../../../bin/commands/plan/battery.ts';
+import { batteryOf, batteryWarnings } from '../../../../bin/commands/plan/battery.ts';
 import { planOf } from '../../../../bin/commands/sim/plan.ts';
 import type { ScenarioFlags } from '../../../../bin/commands/sim/scenario-options.ts';
 import { loadSwarm, writeNewKey } from '../../../../firmware/config/index.ts';
@@ -155,3 +155,28 @@ test.each([['fullVolts=4.1'], [log]])(
     );
   },
 );
+
+test.each([
+  ['rest=0,6,turtlebot4', 'turtlebot4,rest=0.6'],
+  ['rest = 0, 6', 'rest=0.6'],
+  ['work=1,5h,fullAt=80,5,rover', 'rover,work=90m,fullAt=80.5'],
+  ['lipo,emptyVolts=3,25,rover', 'rover,chemistry=lithium-ion,emptyVolts=3.25'],
+  ['li-ion', 'chemistry=lithium-ion'],
+  ['chemistry=LiPo', 'chemistry=lithium-ion'],
+  ['LiFePO4,rover', 'rover,chemistry=lifepo4'],
+])('--battery %s means %s', (typed, meant) => {
+  expect(batteryOf(typed)).toEqual(batteryOf(meant));
+  expect(batteryWarnings(null, typed)).toEqual([]);
+});
+
+test.each([
+  ['emptyAt=0.12', 'for 12 percent, use emptyAt=12'],
+  ['step=2,5,rover', "'5' is ignored"],
+  ['rover,turtlebot4', "'rover' is ignored"],
+])('the battery %s is accepted with a warning by plan, sim and check', async (battery, warning) => {
+  const printed = [(await roost('plan', '-c', file({}), '--battery', battery)).stderr];
+  planOf(null, { battery }, (text) => printed.push(text));
+  planOf(file({ battery }), {}, (text) => printed.push(text));
+  printed.push(await warnings(file({ battery })));
+  expect(printed.filter((text) => text.includes(warning))).toHaveLength(4);
+});
