@@ -19,6 +19,7 @@ export interface Setting {
   readonly typedAt?: (path: Path) => string | null;
   /** A character in the value that looks like another one. */
   readonly suspect?: Problem | undefined;
+  readonly misreadings?: readonly Problem[];
 }
 
 export interface Finding {
@@ -66,9 +67,13 @@ export function suspectsOf(source: Source, settings: readonly Setting[]): Proble
   return [...source.suspects, ...settings.flatMap(({ suspect }) => suspect ?? [])];
 }
 
+export function misreadingsOf(source: Source, settings: readonly Setting[]): Problem[] {
+  return [...source.misreadings, ...settings.flatMap(({ misreadings = [] }) => misreadings)];
+}
+
 /**
  * Lists lookalike characters first. One that shares a line with a problem is reported alone, as the
- * cause.
+ * cause. A misreading on such a line is added, because it may explain the problem.
  */
 export function withCause(
   problems: readonly Problem[],
@@ -77,8 +82,11 @@ export function withCause(
 ): Problem[] {
   const suspects = suspectsOf(source, settings);
   const lineOf = ({ where }: Problem): string => where.replace(/:\d+$/, '');
-  const cause = suspects.find((suspect) => problems.some((one) => lineOf(one) === lineOf(suspect)));
-  return cause === undefined ? [...suspects, ...problems] : [cause];
+  const lines = new Set(problems.map(lineOf));
+  const sharesLine = (one: Problem): boolean => lines.has(lineOf(one));
+  const cause = suspects.find(sharesLine);
+  if (cause !== undefined) return [cause];
+  return [...suspects, ...problems, ...misreadingsOf(source, settings).filter(sharesLine)];
 }
 
 function problemOf(finding: Finding, source: Source, settings: readonly Setting[]): Problem {

@@ -20,7 +20,14 @@ import {
   timingWith,
   zoneSharers,
 } from './defaults.ts';
-import { type Finding, locate, suspectsOf, withCause, withoutReported } from './finding.ts';
+import {
+  type Finding,
+  locate,
+  misreadingsOf,
+  suspectsOf,
+  withCause,
+  withoutReported,
+} from './finding.ts';
 import { frozen } from './frozen.ts';
 import { asWritten, withListedRobots } from './identical-robots.ts';
 import { type Locations, locationsIn, locationsOf } from './locations.ts';
@@ -144,6 +151,7 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
         mend: `${one.mend}; if the character is part of a path, also rename that file or directory`,
       };
     }),
+    ...misreadingsOf(source, settings),
     ...located([
       ...misleadingValues(source, settings),
       ...warningsIn(value, config, now),

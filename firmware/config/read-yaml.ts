@@ -2,6 +2,7 @@
 
 import { type Document, parseDocument } from 'yaml';
 import { parseLarge } from './large-yaml.ts';
+import { hiddenBracket } from './misreadings.ts';
 import { type Cause, knownSyntaxCause, lookalike, normalizeKeys, tooDeep } from './yaml-causes.ts';
 
 interface Yaml {
@@ -37,7 +38,9 @@ export function readYaml(text: string, { allowsUnknownTags = false } = {}): Yaml
   const [syntax] = [...document.errors, ...(allowsUnknownTags ? [] : document.warnings)];
   if (syntax !== undefined) {
     const [what, hint] = syntaxOf(syntax.code, syntax.message);
-    return [suspect ?? knownSyntaxCause(text) ?? { offset: syntax.pos[0], what, mend: hint }];
+    const [offset] = syntax.pos;
+    const cause = suspect ?? knownSyntaxCause(text) ?? hiddenBracket(text, offset);
+    return [cause ?? { offset, what, mend: hint }];
   }
   const keyCauses = normalizeKeys(document, text);
   if (keyCauses.length > 0) return keyCauses;

@@ -9,6 +9,7 @@
 import { boardMapping } from '../body/bodies.ts';
 import { ConfigError, type Problem } from './config-error.ts';
 import type { Setting } from './finding.ts';
+import { misreadings } from './misreadings.ts';
 import { suggestion } from './nearest.ts';
 import { describe, isMapping, type Path, pathText, withoutSecrets } from './path.ts';
 import { readYaml } from './read-yaml.ts';
@@ -21,8 +22,16 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
   const problems: Problem[] = [];
   for (const text of texts) {
     const option = `--set ${withoutSecrets(text)}`;
+    const problemOf = ({ what, mend }: Omit<Cause, 'offset'>): Problem => ({
+      where: option,
+      line: null,
+      column: null,
+      path: '',
+      what,
+      mend,
+    });
     const refuse = (what: string, hint: string): void => {
-      problems.push({ where: option, line: null, column: null, path: '', what, mend: hint });
+      problems.push(problemOf({ what, mend: hint }));
     };
     const split = /^\s*([^=]*?)\s*=(.*)$/s.exec(text);
     const parts = split?.[1]?.split('.') ?? [];
@@ -45,21 +54,14 @@ export function applySettings(value: Record<string, unknown>, texts: readonly st
       continue;
     }
     const path = set(value, parts, yaml.value, refuse);
-    const suspect = yaml.suspect && {
-      where: option,
-      line: null,
-      column: null,
-      path: '',
-      what: yaml.suspect.what,
-      mend: yaml.suspect.mend,
-    };
     if (path === null) continue;
     settings.push({
       path,
       option,
       typed,
       typedAt: (inside) => typedAt(yaml.document, inside, false),
-      ...(suspect && { suspect }),
+      ...(yaml.suspect && { suspect: problemOf(yaml.suspect) }),
+      misreadings: misreadings(yaml.document, split[2]!, true).map(problemOf),
     });
   }
   if (problems.length > 0) throw new ConfigError('the command line', problems);

@@ -11,6 +11,7 @@ import {
   type Node,
 } from 'yaml';
 import { ConfigError, type Problem } from './config-error.ts';
+import { misreadings } from './misreadings.ts';
 import { isMapping, type Path, valueAt } from './path.ts';
 import { readYaml } from './read-yaml.ts';
 import {
@@ -39,6 +40,8 @@ export interface Source {
   has(path: Path): boolean;
   /** Characters that look like other ones: the likely cause if the file is invalid, and else a warning. */
   readonly suspects: readonly Problem[];
+  /** Warnings about a `#` or a comma that probably belongs to a value. */
+  readonly misreadings: readonly Problem[];
   /** The value or key at `path` as typed, if it is an unquoted scalar; otherwise null. */
   typedAt(path: Path, key?: boolean): string | null;
   /** The position of the key or value at `path`, or of its nearest existing parent. */
@@ -103,6 +106,7 @@ export function parseSource(text: string, path: string, hints: FileHints = SWARM
     isWritten: !text.includes('<<'),
     has: (at) => valueAt(written, at) !== undefined,
     suspects: suspect === null ? [] : [problemAt(suspect)],
+    misreadings: misreadings(document, text).map(problemAt),
     typedAt: (at, key = false) => typedAt(document, at, key),
     positionOf: (at, key) => positionAt(offsetOf(document, at, key)),
   };

@@ -157,6 +157,7 @@ export function zoneSource(source: Source, name: string | null): Source {
       name === null && source.isWritten && JSON.stringify(value) === JSON.stringify(source.value),
     has: (path) => source.has(writtenPath(path)),
     suspects: source.suspects,
+    misreadings: source.misreadings,
     typedAt: (path, key) => source.typedAt(writtenPath(path), key),
     positionOf: (path, key) =>
       source.positionOf(writtenPath(path), key || (name !== null && path[0] === 'zone')),

@@ -54,9 +54,12 @@ export function readScenario(
 ): Scenario {
   const source = readSource(path, SCENARIO_FILE);
   const scenario = scenarioOf(source, options);
+  const levels = robotLevelPaths(source.value);
+  const batteries = [['battery'], ...levels.map((path) => path.with(-1, 'battery'))];
   const warnings = [
     ...source.suspects,
-    ...locate(chargingFractions(source.value, robotLevelPaths(source.value)), source, options),
+    ...source.misreadings,
+    ...locate(chargingFractions(source.value, [...levels, ...batteries]), source, options),
     ...locate(misleadingValues(source, options), source, options),
   ];
   for (const warning of warnings) onWarning(problemText(warning));
