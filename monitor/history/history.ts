@@ -16,6 +16,7 @@ import type {
 import { ActivityRecorder } from './activities.ts';
 import { AlarmRecorder } from './alarms.ts';
 import { HistoryClock } from './clock.ts';
+import { MaintenanceRecorder } from './maintenance.ts';
 import {
   damageOf,
   isDiskFull,
@@ -94,12 +95,14 @@ export class History {
   /** True while an empty in-memory database replaces a file that cannot be opened. */
   private isFallback = false;
   queries!: Queries;
+  readonly maintenance: MaintenanceRecorder;
 
   /** Throws the system's error if the file cannot be opened, unless the disk is merely full. */
   constructor(options: HistoryOptions) {
     this.options = options;
     const { wallMs, monoMs = () => performance.now(), corridors = new Set() } = options;
     this.clock = new HistoryClock(this.rows, wallMs, monoMs);
+    this.maintenance = new MaintenanceRecorder(this.rows, this.clock);
     this.stays = new StayRecorder(this.rows, corridors);
     this.alarms = new AlarmRecorder(this.rows, this.clock);
     this.spells = new SpellRecorder(this.rows, this.clock);
@@ -293,6 +296,7 @@ export class History {
       ongoing: () => stays.ongoing(clock.read()),
     });
     this.rows.continueAfter(clock.begin(database));
+    this.maintenance.begin(statements);
     this.alarms.begin(statements);
     this.spells.begin(statements);
     this.activities.begin(statements);

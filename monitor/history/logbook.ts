@@ -1,6 +1,6 @@
 /**
- * A member's logbook: its charges, spells, commands and alarms in one list. The texts are built for
- * each query, so they cost nothing per message and use the current names.
+ * A member's logbook: its charges, spells, maintenance, commands and alarms in one list. The texts
+ * are built for each query, so they cost nothing per message and use the current names.
  */
 
 import { formatDuration } from '../../src/runtime/format.ts';
@@ -18,6 +18,7 @@ import type { LogbookAnswer, LogbookEntry } from '../view/logbook.ts';
 import { memberOf, namesOf } from '../view/members.ts';
 import type { Severity, SwarmView } from '../view/view.ts';
 import type { HistoryCommand } from '../view/wire.ts';
+import { MAINTENANCE_TEXTS, type MaintenanceCode } from './maintenance.ts';
 import type { Statements } from './rows.ts';
 import type { SpellKind } from './spells.ts';
 
@@ -83,9 +84,9 @@ const ONGOING_FIRST = 'ORDER BY until_ms IS NULL DESC, at_ms DESC';
 export function logbook(query: LogbookQuery): Pick<LogbookAnswer, 'entries' | 'truncated'> {
   const { limit = DEFAULT_LIMIT } = query;
   // A command precedes its effects, also within one millisecond.
-  const entries = [...alarms(query), ...charges(query), ...spells(query), ...commands(query)].sort(
-    (a, b) => Number(b.untilMs === null) - Number(a.untilMs === null) || b.atMs - a.atMs,
-  );
+  const entries = [alarms, charges, spells, maintenance, commands]
+    .flatMap((source) => source(query))
+    .sort((a, b) => Number(b.untilMs === null) - Number(a.untilMs === null) || b.atMs - a.atMs);
   return { entries: entries.slice(0, limit), truncated: entries.length > limit };
 }
 
@@ -209,6 +210,24 @@ function notesOf({ notes }: StayRow | SpellRow): string[] {
 
 function batteryText(percent: number | null): string {
   return percent === null ? '' : ` with ${percent} % battery`;
+}
+
+function maintenance(query: LogbookQuery): LogbookEntry[] {
+  const rows = select<Row & { reason: MaintenanceCode; notes: string | null }>(
+    query,
+    `spells WHERE member = :member AND kind = 'maintenance' AND at_ms BETWEEN :fromMs AND :toMs
+     ORDER BY at_ms DESC`,
+  );
+  return rows.map(({ id, at_ms: atMs, reason: code, notes }) => ({
+    id: `maintenance:${id}`,
+    kind: 'maintenance',
+    atMs,
+    untilMs: atMs,
+    severity: code === 'rolled-back' ? 'warning' : 'info',
+    code,
+    other: null,
+    text: `${MAINTENANCE_TEXTS[code] ?? code}${notes ? `: ${notes}` : ''}`,
+  }));
 }
 
 function commands(query: LogbookQuery): LogbookEntry[] {

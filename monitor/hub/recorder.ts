@@ -64,6 +64,7 @@ export class Recorder {
     const { from, event } = record;
     const pad = typeof record.pad === 'string' ? record.pad : null;
     const entry = { atMs, from, event, pad, what: record };
+    history?.maintenance.event(record, atMs);
     this.lastId += 1;
     onEvent(history?.event(entry, this.zoneOf(from)) ?? { id: this.lastId, ...entry });
   }
@@ -77,6 +78,7 @@ export class Recorder {
     member.stateT = state.t;
     member.hasGateway = state.via !== undefined;
     if (state.fault !== undefined) this.fault(id, kind, member, state.fault, retained, atMs);
+    history?.maintenance.state(telemetry, atMs);
     // A retained state may be hours old.
     if (!retained && kind === 'robots') history?.state(id, state, atMs);
   }

@@ -4,12 +4,20 @@ import type { Severity } from './view.ts';
 export interface LogbookEntry {
   /** Stays the same when an ongoing entry ends. */
   readonly id: string;
-  readonly kind: 'charge' | 'wait' | 'hold' | 'parked' | 'offline' | 'command' | 'alarm';
+  readonly kind:
+    | 'charge'
+    | 'wait'
+    | 'hold'
+    | 'parked'
+    | 'offline'
+    | 'command'
+    | 'alarm'
+    | 'maintenance';
   readonly atMs: number;
   /** Null while the entry is ongoing. */
   readonly untilMs: number | null;
   readonly severity: Severity | 'info';
-  /** The alarm's code, the command's verb, or the reason for a wait or for the end of a charge. */
+  /** The code of an alarm or maintenance, a command's verb, or why a robot waited or left a pad. */
   readonly code: string | null;
   /** The other robot or pad that is involved. */
   readonly other: string | null;
