@@ -10,6 +10,7 @@ const PATIENCE_MS = 5000;
 
 const HELP = `
 The logbook comes from a running roost monitor, on any computer that uses the same broker.
+Times are local unless they name a zone, as in --since "2026-03-04 08:00 UTC".
 
 Exit codes:
   3  the ID is unknown
