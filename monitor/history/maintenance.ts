@@ -24,6 +24,7 @@ type StateMessage = Extract<Telemetry, { what: 'state' }>;
 
 interface Member extends Required<Pick<MemberState, 'zone' | 'standing' | 'boot' | 't' | 'mono'>> {
   rosterVersion: number;
+  readonly joinEpoch: number | undefined;
   readonly retired: readonly string[] | undefined;
 }
 
@@ -60,8 +61,11 @@ export class MaintenanceRecorder {
     // A retained state may be older than what is already known.
     if (retained && before) return;
     const { zone = '', standing = '', boot = 0, t = 0, mono = 0, roster, software } = state;
-    const [rosterVersion, retired] = [roster?.version ?? 0, roster?.retired];
-    this.members.set(id, { zone, standing, boot, t, mono, rosterVersion, retired });
+    const [joinEpoch, retired] = [roster?.join?.epoch, roster?.retired];
+    // A state can lag behind an event. Only a restart or a join really lowers the version.
+    const isSameRun = before?.boot === boot && before.joinEpoch === joinEpoch;
+    const rosterVersion = Math.max(roster?.version ?? 0, isSameRun ? before.rosterVersion : 0);
+    this.members.set(id, { zone, standing, boot, t, mono, rosterVersion, joinEpoch, retired });
     // A gateway forwards neither the software nor the member's clocks.
     if (state.via !== undefined) return;
     if (kind === 'pads' && before && hasLostState(before, state))

@@ -89,6 +89,16 @@ test.each([
   expect(logged(stage, 'p1')).toEqual(texts);
 });
 
+test('a state from just before a change does not make that change new again', () => {
+  const stage = new HubStage();
+  for (const from of ['r1', 'r2']) {
+    stage.state(from, { boot: 1 });
+    stage.event(from, 'roster', { version: 1, change: 'remove', who: 'r1' });
+    stage.state(from, { boot: 1 });
+  }
+  expect(logged(stage, 'r1')).toEqual(['removed from the swarm']);
+});
+
 test('two boards with one ID cannot fill the history', () => {
   const stage = new HubStage();
   for (let count = 0; count < 200; count += 1)
