@@ -1,8 +1,10 @@
 /** Paths into the configuration, such as `robots.0.board`, and how messages print its values. */
 
 import { homedir } from 'node:os';
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import { plainLine, withoutSecrets } from '../../src/runtime/plain-text.ts';
 import { quoted } from '../platform/shell-word.ts';
+
+export { withoutSecrets };
 
 export type Path = readonly (string | number)[];
 
@@ -56,18 +58,6 @@ export function invalidValue(path: Path, value: unknown): string {
 
 function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 57)}...` : text;
-}
-
-/**
- * Removes keys, and everything before a URL's host, since a password may contain any character. The
- * path and query of a web URL go too, because a webhook's token is there.
- */
-export function withoutSecrets(text: string): string {
-  return text
-    .replace(/^(\s*notify\b[^=]*=).+/s, '$1...')
-    .replace(/(:\/\/).*@/gs, '$1...@')
-    .replace(/(https?:\/\/[^\s/?#]*)[/?#]\S+/gi, '$1/...')
-    .replace(/\b[0-9a-f]{64}\b/gi, '...');
 }
 
 /** Whether the text is 32 bytes in hex or base64, or a key file or master key. */

@@ -3,7 +3,7 @@
  * the disk that holds the member's state. The limit spans restarts of the program.
  */
 
-import { plainLine } from '../../src/runtime/plain-text.ts';
+import { plainLine, withoutSecrets } from '../../src/runtime/plain-text.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { ProgramLinkPorts } from './link.ts';
@@ -76,9 +76,12 @@ export class StderrLog {
   private log(line: string): void {
     if (!this.isOpen) return;
     this.advanceWindow();
-    const start = line.slice(0, MAX_EXCEPTION_CHARACTERS);
-    if (EXCEPTION.test(start))
-      this.exception = { text: plainLine(start), atMs: this.ports.clock.nowMs() };
+    if (EXCEPTION.test(line.slice(0, MAX_EXCEPTION_CHARACTERS))) {
+      // The text reaches notification services, and exceptions often quote a URL.
+      const text = withoutSecrets(line.slice(0, MAX_LAST_LINE_CHARACTERS));
+      const atMs = this.ports.clock.nowMs();
+      this.exception = { text: plainLine(text.slice(0, MAX_EXCEPTION_CHARACTERS)), atMs };
+    }
     const { logged } = this;
     if (logged.lines < MAX_LINES_PER_WINDOW) {
       // Counted after escaping, which makes a control character several times longer.

@@ -94,6 +94,7 @@ test('a program that ends is started again, less and less often', async () => {
 test.each([
   ['OSError: [Errno 121] Remote I/O error', 0, true],
   ['Error [ERR_MODULE_NOT_FOUND]: no motors', 0, true],
+  ['OSError: cannot open rtsp://me:secret@camera', 0, true],
   ['ValueError: survived', 3500, false],
   ['logging in with a password', 0, false],
 ])('an exit quotes "%s" from %i ms earlier: %s', async (line, beforeMs, isQuoted) => {
@@ -105,7 +106,7 @@ test.each([
   writeFileSync(flag, '');
   await until('the program has exited', () => reported.some((one) => one.startsWith('ended')));
   expect(reported).toContain(
-    `ended: ./raises.sh exited (exit code 1)${isQuoted ? `: ${line}` : ''}`,
+    `ended: ./raises.sh exited (exit code 1)${isQuoted ? `: ${line.replace('me:secret', '...')}` : ''}`,
   );
 });
 
