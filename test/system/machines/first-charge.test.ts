@@ -4,7 +4,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { poll } from './poll.ts';
+import { outdatedMembers } from '../../../monitor/view/outdated.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
+import { poll, TIMEOUT_MS } from './poll.ts';
 import { ADDRESSES, type BoardId, NOTIFY_URL, useSite } from './site.ts';
 import { beginSlowCharge, expectTurns, recordCharges, visitsOf } from './site-charges.ts';
 import { expectHealthy, expectWorkingPage, getJson, linksIn, pressResume } from './site-monitor.ts';
@@ -21,6 +23,7 @@ const REFUSED = /not authori[sz]ed/i;
 
 const site = useSite('trixie');
 let links: string[];
+let notificationsBeforeAddition: number;
 
 /** Returns the standard output of a command that must succeed without a warning. */
 async function runCleanly(command: string): Promise<string> {
@@ -157,10 +160,36 @@ test('robots take turns while the broker is stopped, and a flash starts it again
 
 test('a robot charges after its line is added', async () => {
   await site.insertBlankCard('r3');
+  notificationsBeforeAddition = site.notifications().length;
   site.editSwarmFile(/^robots:\n/m, `robots:\n${R3}`);
   await runCleanly('roost flash --all');
   await expectTurns(site, 'r1', 'r2', 'r3');
   await expectHealthy(site, links[0]!, 'r1', 'r2', 'r3');
+});
+
+test('the addition appears in the logbook, and sends no notification', async () => {
+  const { entries } = JSON.parse((await site.run('roost logs r3 --since yesterday --json')).stdout);
+  expect(entries).toContainEqual(expect.objectContaining({ kind: 'maintenance', code: 'added' }));
+  expect(
+    site
+      .notifications()
+      .slice(notificationsBeforeAddition)
+      .filter(({ event }) => event === 'raised'),
+  ).toEqual([]);
+});
+
+test('the monitor marks the robots that have missed a new program, until they are flashed', async () => {
+  const outdated = async () => {
+    const view = await getJson<SwarmView>(site, links[0]!, '/api/state');
+    return [...outdatedMembers(view)].map(([id, { part }]) => `${id} ${part}`).sort();
+  };
+  const polling = { timeout: TIMEOUT_MS, interval: 1000 };
+  expect(await outdated()).toEqual([]);
+  site.write('drive.py', `${site.read('drive.py')}\n# A new version.\n`);
+  await site.run('roost flash r1');
+  await expect.poll(outdated, polling).toEqual(['r2 program', 'r3 program']);
+  await runCleanly('roost flash --all');
+  await expect.poll(outdated, polling).toEqual([]);
 });
 
 test('a docked robot is locked out after its line is deleted, and the others charge', async () => {
