@@ -6,7 +6,7 @@
 import { isRobot, type MemberIndex, memberId, memberIds } from '../../src/protocol/index.ts';
 import type { Timeline } from '../../src/radio/timeline.ts';
 import type { FrameCounts } from '../../src/runtime/frame-counts.ts';
-import { isProgramError, type ProgramError, type Software } from '../../src/runtime/software.ts';
+import { PROGRAM_CODES, type ProgramError, type Software } from '../../src/runtime/software.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
 import type { KeyRing } from '../../src/wire/keyring.ts';
 import type { ServiceFrame } from '../../src/wire/service-frames.ts';
@@ -54,6 +54,7 @@ interface MemberTelemetryOptions {
   readonly seal: (serviceFrame: ServiceFrame) => Uint8Array | null;
   /** Returns the current state (`Role.describe`). */
   readonly describe: () => Readonly<Record<string, unknown>>;
+  readonly isProgramStarting?: () => boolean;
   readonly counts: () => FrameCounts;
   /** Returns the current communication health. */
   readonly health: () => MemberHealth;
@@ -122,7 +123,11 @@ export class MemberTelemetry {
 
   /** Publishes an event. */
   note(record: TraceRecord): void {
-    if (record.event === 'alarm' && isProgramError(record.code, String(record.reason))) {
+    if (
+      record.event === 'alarm' &&
+      PROGRAM_CODES.has(record.code) &&
+      !this.options.isProgramStarting?.()
+    ) {
       const text = String(record.reason).slice(0, MAX_ERROR_CHARACTERS);
       this.programError = { text, atMs: Math.round(this.options.clock.wallMs()) };
     }

@@ -269,6 +269,7 @@ class MemberProcess implements RunningMember, ResourceListener {
       clock: { wallMs: platform.wallMs, monoMs: () => clock.monoMs() },
       serial: this.air.serial,
       commands: this.commands,
+      isProgramStarting: () => resources.report().report.isStarting === true,
       ring: this.keys.ring,
       settings: resources.settings,
       ...(!config.anonymous && { numbering: this.numbering }),

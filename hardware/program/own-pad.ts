@@ -29,6 +29,7 @@ export class OwnPad implements PadBody {
   /** The last valid value. */
   private contact: boolean | null = null;
   private lostReason: string | null;
+  private isStarting = true;
   /** Until when the role allows power. */
   private untilMs = Number.NEGATIVE_INFINITY;
   /** The deadline that was last sent to the program; null for off. */
@@ -54,6 +55,7 @@ export class OwnPad implements PadBody {
     return {
       // An occupied pad stays occupied until a valid report says otherwise.
       contact: isCurrent || this.contact === true ? this.contact : null,
+      ...(this.isStarting && { isStarting: true }),
       ...problemFields(
         withCode('program-unavailable', this.lostReason) ??
           withCode(
@@ -78,6 +80,7 @@ export class OwnPad implements PadBody {
 
   hear(values: PadFields, bad: readonly BadField[] = []): void {
     this.lostReason = null;
+    this.isStarting = false;
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if (values.contact !== undefined) this.contact = values.contact;
     this.switch();
@@ -87,6 +90,7 @@ export class OwnPad implements PadBody {
   /** The program is unreachable. An occupied pad stays occupied. */
   lost(reason: string): void {
     this.lostReason = reason;
+    this.isStarting = false;
     this.change();
   }
 

@@ -62,6 +62,7 @@ export class OwnRobot implements Body {
   private reportsPercent = false;
   /** Why the program is unreachable; null while it responds. */
   private lostReason: string | null;
+  private isStarting = true;
   /** The role's last command. A role starts at `work` without sending it. */
   private desired: BodyCommand = { do: 'work' };
   /** The running program has been sent `desired`. */
@@ -111,6 +112,7 @@ export class OwnRobot implements Body {
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
       ...(paused ? { paused } : {}),
+      ...(this.isStarting && { isStarting: true }),
       ...problemFields(this.fault(), this.alarm(battery)),
       ...(reach.length > 0 ? { reachMs: Object.fromEntries(reach) } : {}),
       ...(leaveMs ? { leaveMs } : {}),
@@ -146,6 +148,7 @@ export class OwnRobot implements Body {
   /** The program has sent a report, or an acknowledgement (messages.ts). */
   hear(values: RobotFields, bad: readonly BadField[] = [], isAcknowledgement = false): void {
     this.lostReason = null;
+    this.isStarting = false;
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if ((values.battery ?? 0) > 1) this.reportsPercent = true;
     // An empty answer confirms the last place. A bad place leaves the pad reserved.
@@ -163,6 +166,7 @@ export class OwnRobot implements Body {
   /** The program is unreachable. With `hasEnded`, its successor will start without its state. */
   lost(reason: string, hasEnded: boolean): void {
     this.lostReason = reason;
+    this.isStarting = false;
     this.isSent = false;
     this.cancelPendingApproach();
     if (hasEnded) {

@@ -103,3 +103,11 @@ export function withReleasedCode(
   }
   return { code: otherwise, reason };
 }
+
+const STARTING =
+  /\bhas not (?:responded yet|answered yet|called report|said anything)|^no program has connected/;
+
+/** Without `programError`, only the text tells a program that is starting from one that has crashed. */
+export function isProgramStarting(code: unknown, reason: string): boolean {
+  return code === 'program-unavailable' && STARTING.test(reason);
+}

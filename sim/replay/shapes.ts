@@ -78,6 +78,7 @@ const bodyReport = z.object({
   alarm: z.string().nullable().default(null),
   faultCode: alarmCode.optional(),
   alarmCode: alarmCode.optional(),
+  isStarting: z.boolean().optional(),
   reachMs: z.record(z.string(), duration).optional(),
   leaveMs: duration.optional(),
   activity: z.enum(['idle', 'busy']).optional(),
@@ -110,6 +111,7 @@ const padReport = z.object({
   alarm: z.string().nullable().default(null),
   faultCode: alarmCode.optional(),
   alarmCode: alarmCode.optional(),
+  isStarting: z.boolean().optional(),
 });
 
 const start = {

@@ -13,6 +13,8 @@ export type DockState = 'away' | 'approaching' | 'docked' | 'leaving';
 interface ProblemCodes {
   readonly faultCode?: AlarmCode | undefined;
   readonly alarmCode?: AlarmCode | undefined;
+  /** The fault says only that the program has yet to send its first report. */
+  readonly isStarting?: boolean | undefined;
 }
 
 export type Problems = Pick<BodyReport, 'fault' | 'alarm' | keyof ProblemCodes>;

@@ -30,11 +30,3 @@ export const PROGRAM_CODES: ReadonlySet<unknown> = new Set<AlarmCode>([
   'program-unavailable',
   'program-report-invalid',
 ]);
-
-/** A program that is still starting has the same code as one that has crashed. */
-const STARTING =
-  /\bhas not (?:responded yet|answered yet|called report|said anything)|^no program has connected/;
-
-export function isProgramError(code: unknown, reason: string): boolean {
-  return PROGRAM_CODES.has(code) && !(code === 'program-unavailable' && STARTING.test(reason));
-}

@@ -1,5 +1,6 @@
 /** Takes a member's software and its program's last error from its state. */
-import { isProgramError } from '../../../src/runtime/software.ts';
+import { PROGRAM_CODES } from '../../../src/runtime/software.ts';
+import { isProgramStarting } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
 import type { SoftwareView } from '../view.ts';
 import type { MemberFacts } from './facts.ts';
@@ -18,11 +19,14 @@ export function takeSoftware(
     software === undefined && via === undefined ? EARLY_RELEASE : (software ?? null);
   // Earlier releases and gateways report an error only while it lasts.
   const text =
-    reported?.text ??
-    member.alarms.find(
-      ({ code, reason, from }) =>
-        (from === 'state' || from === 'fault') && isProgramError(code, reason),
-    )?.reason;
+    reported || software
+      ? reported?.text
+      : member.alarms.find(
+          ({ code, reason, from }) =>
+            (from === 'state' || from === 'fault') &&
+            PROGRAM_CODES.has(code) &&
+            !isProgramStarting(code, reason),
+        )?.reason;
   const known = member.programError;
   if (text === undefined) {
     if (known) member.programError = { ...known, key: null };
