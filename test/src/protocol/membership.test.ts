@@ -175,6 +175,15 @@ describe('a candidate', () => {
     expect(robot.hear(3, vote).state.election.phase).toBe('claiming');
     expect(robot.hear(0, vote).state.election.phase).toBe('leading');
   });
+
+  it('exceeds the epoch of a robot that is being added, but not that of another non-member', () => {
+    const agreed = { epoch: 3, change: { ...ADD, place: 2, id: 'r2' } };
+    const robot = Actor.ready(0, { robots: 1, durable: { agreed, epoch: 3 } });
+    robot.hear(2, { kind: 'answer', epoch: 1003 }).hear(3, { kind: 'answer', epoch: 5000 });
+    robot.state.context.setTimer('leader', robot.now);
+    const epochs = robot.step({ type: 'tick' }).messages('claim');
+    expect(epochs.map(({ epoch }) => epoch)).toContain(1004);
+  });
 });
 
 describe('a pad that robots guard', () => {
