@@ -11,12 +11,12 @@ import {
   labelled,
   type Sample,
 } from '../../src/runtime/exposition.ts';
+import { MONITOR_CODES } from '../view/alarm-records.ts';
 import { DROP_REASONS } from '../view/drops.ts';
 import type { Telemetry } from '../view/telemetry.ts';
 import {
   ALARM_KINDS,
   type AlarmView,
-  MONITOR_CODES,
   type PadView,
   type RobotView,
   type SwarmView,

@@ -4,10 +4,10 @@
  */
 
 import { plainLine } from '../../src/runtime/plain-text.ts';
+import { isOver, isRecovering } from '../view/alarm-end.ts';
 import { type AlarmGroup, groupAlarms } from '../view/alarm-groups.ts';
-import { NEEDS_ACTION_GRACE_MS } from '../view/fold/wait-conditions.ts';
+import { reportedAlarmId } from '../view/alarm-records.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
-import { isKnownOver, isRecovering } from './evidence.ts';
 
 export interface Report {
   readonly event: 'raised' | 'cleared';
@@ -48,10 +48,6 @@ const FORGET_MS = 60_000;
 /** How long an alarm must be over before it is cleared, by how often it was cleared recently. */
 const CLEAR_WAITS_MS = [GROUP_WAIT_MS, GROUP_WAIT_MS, 5 * 60_000, 30 * 60_000];
 const RECENT_MS = 3_600_000;
-/** After connecting, the monitor needs this long to detect slow conditions again. */
-const REDETECT_MS = 120_000;
-/** These kinds are raised only after their condition has lasted for minutes. */
-const SLOW_KINDS: ReadonlySet<string> = new Set(['long-wait', 'pad-out-of-service']);
 /** The rate limit for all reports together. Reports that have to wait are combined. */
 const BURST_REPORTS = 10;
 const REPORT_EVERY_MS = 60_000;
@@ -72,7 +68,6 @@ export class AlarmTracker {
   private readonly entries = new Map<string, Entry>();
   private readonly recentClears = new Map<string, { count: number; atMs: number }>();
   private lastMs: number | null = null;
-  private connectedMs: number | null = null;
   private caughtUpMs = Number.NEGATIVE_INFINITY;
   private budget = BURST_REPORTS;
 
@@ -100,7 +95,6 @@ export class AlarmTracker {
     if (elapsedMs >= LONG_PAUSE_MS) this.caughtUpMs = nowMs + CATCH_UP_MS;
     const stepMs = Math.min(elapsedMs, MAX_STEP_MS);
     this.lastMs = nowMs;
-    this.connectedMs = observation.view.broker.up ? (this.connectedMs ?? nowMs) : null;
     this.budget = Math.min(this.budget + stepMs / REPORT_EVERY_MS, BURST_REPORTS);
     const candidates = this.notePresent(observation, nowMs, stepMs);
     this.noteAbsent(observation.view, nowMs);
@@ -121,7 +115,7 @@ export class AlarmTracker {
     const candidates: Entry[] = [];
     for (const group of groupAlarms(alarms)) {
       const { cause, consequences } = group;
-      const isEnding = view.broker.up && isRecovering(cause, view);
+      const isEnding = isRecovering(cause, view);
       // An alarm that the rate limit holds back must not be reported as "r1 is back online".
       const known = this.entries.get(keyOf(cause));
       const entry = this.see(isEnding && known && known.waitMs <= 0 ? known.group : group, nowMs);
@@ -168,14 +162,11 @@ export class AlarmTracker {
   }
 
   private noteAbsent(view: SwarmView, nowMs: number): void {
-    const { connectedMs } = this;
     for (const [id, entry] of this.entries) {
       if (entry.seenMs === nowMs) continue;
       const { cause } = entry.group;
-      if (entry.overSinceMs === null && connectedMs !== null) {
-        const redetectMs = REDETECT_MS + (SLOW_KINDS.has(cause.kind) ? NEEDS_ACTION_GRACE_MS : 0);
-        const isSettled = entry.seenMs > connectedMs || nowMs - connectedMs >= redetectMs;
-        if (!isKnownOver(cause, view, isSettled)) continue;
+      if (entry.overSinceMs === null) {
+        if (!isOver(cause, view, nowMs - entry.seenMs)) continue;
         entry.overSinceMs = nowMs;
         this.log.info(plainLine(`alarm cleared: ${cause.text} (${cause.id})`));
       }
@@ -228,10 +219,8 @@ export class AlarmTracker {
 }
 
 /** A member's alarms take turns with one ID, and may have other IDs after the monitor restarts. */
-function keyOf({ id, kind, member, code }: AlarmView): string {
-  return kind === 'member-alarm' && id.startsWith(`member-alarm:${member}`)
-    ? `${member} ${code}`
-    : id;
+function keyOf({ id, member, code }: AlarmView): string {
+  return member !== null && id.startsWith(reportedAlarmId(member)) ? `${member} ${code}` : id;
 }
 
 /** A warning that becomes critical is reported again, once. */

@@ -6,9 +6,9 @@
  * a member that fails to start again, is still reported.
  */
 
+import { isHeard, membersOf } from '../view/alarm-end.ts';
 import { memberOf } from '../view/members.ts';
 import type { AlarmView, MemberView, SwarmView } from '../view/view.ts';
-import { isHeard, membersOf } from './evidence.ts';
 
 /** A stopped member, and the boot number with which it stopped. */
 export type SavedStop = readonly [id: string, boot: number | null];

@@ -3,10 +3,11 @@
  * of a removal only from what members publish.
  */
 
+import { isHeard } from '../view/alarm-end.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
+import { alarmFields } from '../view/alarm-records.ts';
 import { isRemoved, memberOf, namesOf } from '../view/members.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
-import { isHeard } from './evidence.ts';
 
 interface Removal {
   /** The number of updates that found the member removed. Short removals add up. */
@@ -73,15 +74,10 @@ export class Removals {
 }
 
 function noticeOf(id: string, view: SwarmView): AlarmView {
+  const kind = Object.hasOwn(view.pads, id) ? 'pads' : 'robots';
   return {
-    id: `member-removed:${id}`,
-    kind: 'member-silent',
-    code: 'member-removed',
-    severity: 'warning',
+    ...alarmFields('member-removed', { kind, id, zone: memberOf(view, id)?.zone ?? null }),
     sinceMs: view.atMs,
-    zone: memberOf(view, id)?.zone ?? null,
-    member: id,
-    pad: Object.hasOwn(view.pads, id) ? id : null,
     text: `${namesOf(view)(id)} was removed from monitoring, because it is not a member of the swarm`,
     mend: `If you removed it, no action is needed. Otherwise, check ${id}, and run "roost member replace ${id}" to bring it back.`,
   };

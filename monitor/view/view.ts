@@ -225,37 +225,6 @@ export const ALARM_KINDS = [
 ] as const;
 type AlarmKind = (typeof ALARM_KINDS)[number];
 
-/**
- * The codes of the problems that only the monitor detects. Its other alarms have the code that a
- * member would report. Like those, a code is never renamed or reused.
- */
-export const MONITOR_CODES = [
-  'member-offline',
-  'member-stopped',
-  'member-no-data',
-  'member-never-connected',
-  'member-removed',
-  'zone-offline',
-  'zone-shut-down',
-  'pad-not-charging',
-  'pad-out-of-service',
-  'long-wait',
-  'long-stay',
-  'pads-overloaded',
-  'queue-stalled',
-  'radio-silent',
-  'no-leader',
-  'stale-leader',
-  'two-on-a-pad',
-  'clock-drift',
-  'clock-jump',
-  'key-mismatch',
-  'hostile-input',
-  'broker-down',
-  'certificate-expiring',
-] as const;
-export type MonitorCode = (typeof MONITOR_CODES)[number];
-
 /** An alarm as a member reports it. */
 export interface ReportedAlarm {
   /** Any keyword, since it comes from the network. */
@@ -284,6 +253,8 @@ export interface AlarmView {
   readonly mend: string;
   /** The id of the alarm that explains this one. That alarm is listed, and has no cause itself. */
   readonly causedBy?: string;
+  /** Present while the alarm is not notified, because a start or maintenance is likely to end it. */
+  readonly deferred?: true;
   /** Consequences that are not alarms themselves, as sentences without a final full stop. */
   readonly effects?: readonly string[];
 }

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { word } from '../../monitor/ingest/fields.ts';
-import { MONITOR_CODES } from '../../monitor/view/view.ts';
+import { MONITOR_CODES } from '../../monitor/view/alarm-records.ts';
 import { ALARM_CODES } from '../../src/protocol/index.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buildProgram } from '../../bin/program.ts';
+import { MONITOR_ALARMS, type MonitorAlarmRecord } from '../../monitor/view/alarm-records.ts';
 import { ALARM_GROUPS, type AlarmRecord } from '../../src/protocol/index.ts';
 import { TRANSITIONS } from '../../src/roles/index.ts';
 
@@ -55,7 +56,11 @@ test('the tables of alarms show the record of each code', async () => {
     });
     return [group, ['| Code | Severity | Meaning and fix |', '| --- | --- | --- |', ...rows]];
   });
-  await expectGenerated('run/alarms.md', Object.fromEntries(tables));
+  const rows = Object.entries<MonitorAlarmRecord>(MONITOR_ALARMS).flatMap(
+    ([code, { kind, manual }]) => (manual ? `| \`${code}\` | \`${kind}\` | ${manual} |` : []),
+  );
+  const monitor = ['| Code | Kind | Meaning and fix |', '| --- | --- | --- |', ...rows];
+  await expectGenerated('run/alarms.md', { ...Object.fromEntries(tables), monitor });
 });
 
 test('the list of commands shows the description of each command', async () => {

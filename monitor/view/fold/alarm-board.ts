@@ -4,25 +4,12 @@
  * A condition must last a while to raise an alarm and be over for a while to clear it, because
  * operators learn to ignore flapping alarms.
  */
-import { groupAlarms } from '../alarm-groups.ts';
-import type { AlarmView } from '../view.ts';
 
-export interface Condition extends Omit<AlarmView, 'sinceMs' | 'causedBy'> {
-  /** How long the condition must last before the alarm is raised. */
-  readonly graceMs: number;
-  /** How long the alarm stays after the condition ends. */
-  readonly holdMs: number;
-  /** When the condition began. Defaults to when it was first seen. */
-  readonly sinceMs?: number | null;
-  /** The ids of alarms that would explain this one. The first that is raised counts. */
-  readonly causes?: readonly string[];
-  /**
-   * - `covered`: its cause says everything, so it is raised only if it has none.
-   * - `unconfirmed`: it rests on old data, so it keeps a raised alarm but raises none.
-   * - `recovering`: it is over, and keeps a raised alarm only while that has consequences.
-   */
-  readonly mode?: 'covered' | 'unconfirmed' | 'recovering' | undefined;
-}
+import { hasLapsed } from '../alarm-end.ts';
+import { groupAlarms } from '../alarm-groups.ts';
+import type { AlarmId } from '../alarm-records.ts';
+import type { AlarmView } from '../view.ts';
+import type { Condition } from './condition.ts';
 
 interface Entry {
   condition: Condition;
@@ -43,7 +30,7 @@ const MAX_DELAY_MS = 30_000;
 const MAX_DEPTH = 5;
 
 export class AlarmBoard {
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<AlarmId, Entry>();
   private raisedCount = 0;
 
   /**
@@ -56,8 +43,7 @@ export class AlarmBoard {
     for (const condition of conditions) this.see(condition, nowMs);
     for (const [id, { isCurrent, sinceMs, lastSeenMs, condition }] of entries) {
       if (isCurrent) continue;
-      if (sinceMs === null || (!frozen && nowMs - lastSeenMs >= condition.holdMs))
-        entries.delete(id);
+      if (sinceMs === null || hasLapsed(condition, nowMs - lastSeenMs, frozen)) entries.delete(id);
     }
     // Raising a cause releases the consequences that wait for it.
     while (this.raiseDue(nowMs));

@@ -1,6 +1,5 @@
 /** The inputs of alarm evaluation: the swarm's records, its configuration and its thresholds. */
-import type { AlarmView, BrokerView } from '../view.ts';
-import type { MemberFacts } from './facts.ts';
+import type { BrokerView } from '../view.ts';
 import type { Registry } from './registry.ts';
 
 export interface RobotRules {
@@ -68,12 +67,4 @@ export interface AlarmContext extends AlarmOptions {
   /** The reasons for which the hub recently dropped messages. */
   readonly thrownAway: readonly string[];
   readonly nowMs: number;
-}
-
-/** Defaults for an alarm's subject. */
-export const NO_SUBJECT = { zone: null, member: null, pad: null } satisfies Partial<AlarmView>;
-
-/** The subject of an alarm about one member. */
-export function subjectOf({ kind, id, zone }: MemberFacts) {
-  return { zone, member: id, pad: kind === 'pads' ? id : null };
 }

@@ -3,22 +3,32 @@
  * `mend` suggests a fix. This runs four times a second, so a check allocates nothing for a healthy
  * member.
  */
-import type { Condition } from './alarm-board.ts';
-import { type AlarmContext, type ExpiringCertificate, NO_SUBJECT } from './alarm-context.ts';
+
+import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
+import { type Condition, condition } from './condition.ts';
 import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
-import { mixedUpPads } from './mixed-up-pads.ts';
+import { mixedUpPads, updateMixUps } from './mixed-up-pads.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
 import { overload } from './overload.ts';
-import { longStay, noCharge, outOfService, overlap, stalledQueue } from './pad-conditions.ts';
-import { unansweredRobot, unansweringPad } from './radio-conditions.ts';
+import {
+  longStay,
+  noCharge,
+  outOfService,
+  overlap,
+  stalledQueue,
+  updateStall,
+} from './pad-conditions.ts';
+import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
 import { blameFork, zoneConditions } from './zone-conditions.ts';
 
 type Check<Member> = (member: Member, zone: ZoneAnalysis) => Condition | null;
 
+/** These update the facts that depend on the analysis of a zone. */
+const PAD_UPDATES = [updateStall, updatePassedOver, updateMixUps];
 const MEMBER_CHECKS = [offlineCondition, clockDrift];
 const ROBOT_CHECKS: readonly Check<RobotFacts>[] = [
   ...MEMBER_CHECKS,
@@ -56,6 +66,9 @@ export function conditionsOf(context: AlarmContext): Condition[] {
     if (overloaded) found.push(overloaded);
     found.push(...zoneConditions(zone, analysis));
   }
+  // The checks change no facts, so their order does not matter.
+  for (const pad of registry.pads.values())
+    for (const update of PAD_UPDATES) update(pad, analyses.get(pad.zone) ?? noZone);
   const run = <Member extends RobotFacts | PadFacts>(
     members: Iterable<Member>,
     checks: readonly Check<Member>[],
@@ -65,25 +78,20 @@ export function conditionsOf(context: AlarmContext): Condition[] {
       const analysis = analyses.get(member.zone) ?? noZone;
       if (member.alarms.length > 0) found.push(...ownAlarms(member, analysis));
       for (const check of member.member ? checks : []) {
-        const condition = check(member, analysis);
-        if (condition) found.push(condition);
+        const one = check(member, analysis);
+        if (one) found.push(one);
       }
     }
   };
   run(registry.pads.values(), PAD_CHECKS);
   run(registry.robots.values(), ROBOT_CHECKS);
-  return found.map((condition) => blameFork(condition, registry.zones.get(condition.zone ?? '')));
+  return found.map((one) => blameFork(one, analyses.get(one.zone) ?? noZone));
 }
 
 function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Condition {
   const { reason, sinceMs, effect } = broker;
   const wasUp = brokerLostAtMs > startedAtMs;
-  return {
-    ...NO_SUBJECT,
-    id: 'broker-down',
-    kind: 'broker-down',
-    code: 'broker-down',
-    severity: 'critical',
+  return condition('broker-down', null, {
     text: `No connection to the broker${reason === null ? '' : `: ${reason}`}`,
     mend: 'Check that the broker is running, and that this computer can reach it. With a hub, "roost flash --all" restarts it.',
     effects: [
@@ -92,41 +100,24 @@ function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Cond
         ? 'All robots and pads show their last known state'
         : 'The state of all robots and pads is unknown',
     ],
-    graceMs: 1000,
-    holdMs: 0,
     sinceMs,
-  };
+  });
 }
 
 function expiringCertificate(certificate: ExpiringCertificate): Condition {
   const { broker, isAuthority, lastDay, hasHub } = certificate;
-  return {
-    ...NO_SUBJECT,
-    id: 'certificate-expiring',
-    // Released clients know a fixed list of kinds, and `broker-down` would announce an outage.
-    kind: 'key-mismatch',
-    code: 'certificate-expiring',
-    severity: 'warning',
+  return condition('certificate-expiring', null, {
     text: `The ${isAuthority ? 'CA certificate' : 'certificate'} of ${broker} is only valid until ${lastDay}`,
     mend: hasHub
       ? 'To renew it, run "roost flash --all" on your computer.'
       : 'Renew the certificate, and restart the broker (docs/run/broker.md).',
     effects: ['After that date, robots and pads cannot connect to this broker'],
-    graceMs: 0,
-    holdMs: 0,
-  };
+  });
 }
 
 function hostileInput(reasons: readonly string[]): Condition {
-  return {
-    ...NO_SUBJECT,
-    id: 'hostile-input',
-    kind: 'hostile-input',
-    code: 'hostile-input',
-    severity: 'warning',
+  return condition('hostile-input', null, {
     text: `Invalid messages are being published on this swarm's topics (${reasons.join(', ')})`,
     mend: 'After an update, install the same version on all robots, pads and the monitor. Otherwise, check which clients may publish to the broker (docs/run/broker.md).',
-    graceMs: 0,
-    holdMs: 0,
-  };
+  });
 }

@@ -5,6 +5,7 @@
 
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ProgramError } from '../../../src/runtime/software.ts';
+import type { AlarmId } from '../alarm-records.ts';
 import type {
   FrameCounts,
   LinkReport,
@@ -29,7 +30,7 @@ export interface ListedAlarm extends ReportedAlarm {
   readonly text: string;
   readonly fix: string;
   /** Null if another condition reports this alarm. */
-  readonly id: string | null;
+  readonly id: AlarmId | null;
   /** A `kept` alarm is about a pad that the robot has given up on (visits.ts). */
   readonly from: 'fault' | 'state' | 'event' | 'kept';
   /** When an event or a kept alarm is no longer shown. */

@@ -2,10 +2,6 @@
 import { isUnconfirmed, type MemberFacts, type ZoneFacts } from './facts.ts';
 import { alarmOf, FORK_CODE } from './take-alarms.ts';
 
-export function forkId({ id }: ZoneFacts): string {
-  return `member-alarm:${id}:${FORK_CODE}`;
-}
-
 /** `witnesses` are the running members, or all of them if none runs. */
 export function forkAmong(witnesses: readonly MemberFacts[]): ZoneFacts['fork'] {
   if (witnesses.some((one) => alarmOf(one, FORK_CODE))) return 'heard';

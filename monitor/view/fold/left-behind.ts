@@ -2,7 +2,9 @@
  * A robot that stopped responding on a pad, as the pad's controller or the leader reports it. The
  * alarm belongs to the pad, so it stays the same when the leader changes.
  */
-import type { Condition } from './alarm-board.ts';
+
+import { alarmId } from '../alarm-records.ts';
+import { type Condition, condition } from './condition.ts';
 import {
   isAcknowledged,
   isDown,
@@ -15,7 +17,7 @@ import {
 } from './facts.ts';
 import type { Registry } from './registry.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
-import { leftBehindId, type ZoneAnalysis } from './zone-analysis.ts';
+import type { ZoneAnalysis } from './zone-analysis.ts';
 
 export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFacts): void {
   for (const pad of members) {
@@ -45,27 +47,19 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
   if (pad.leftBehind === null || (isDown(pad) && isAcknowledged(pad))) return null;
   const { id } = pad;
   const { robot, reporter } = pad.leftBehind;
+  const facts = zone.context.registry.robots.get(robot ?? '');
   // The robot's own alarm came first, and already names the pad.
-  const isKnown = robot !== null && pad.lastOn.has(robot);
-  return {
-    id: leftBehindId(pad),
-    kind: 'member-alarm',
-    code: LEFT_ON_PAD,
-    severity: 'critical',
-    zone: pad.zone,
-    member: null,
-    pad: id,
+  const isKnown = facts !== undefined && pad.lastOn.has(facts.id);
+  return condition(LEFT_ON_PAD, pad, {
     text: `${robot ?? 'A robot'} never reported leaving pad ${id}, and may still be on it`,
     mend: `Switch ${robot ?? 'that robot'} on, or move it off the pad and run "roost release ${id}".`,
     effects: zone.waitsUntilClear(pad)
-      ? zone.effectsOf([pad], 'until it is clear', zone.context.registry.robots.get(robot ?? ''))
+      ? zone.effectsOf([pad], 'until it is clear', facts)
       : [`Robots prefer other pads, but may still be sent to ${id}`],
     causes: [
-      ...(isKnown ? [`member-silent:${robot}`] : []),
-      ...(isDown(pad) ? [`member-silent:${id}`] : []),
+      ...(isKnown ? [alarmId('member-offline', facts)] : []),
+      ...(isDown(pad) ? [alarmId('member-offline', pad)] : []),
     ],
     mode: isUnconfirmed(reporter) ? 'unconfirmed' : undefined,
-    graceMs: 0,
-    holdMs: 2000,
-  };
+  });
 }

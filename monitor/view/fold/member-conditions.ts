@@ -1,9 +1,9 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
 import { alarmRecord } from '../../../src/protocol/index.ts';
+import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
 import { STRANDED_CODES } from '../members.ts';
-import type { Condition } from './alarm-board.ts';
-import { subjectOf } from './alarm-context.ts';
+import { type Condition, condition, type Finding } from './condition.ts';
 import {
   isAcknowledged,
   isDown,
@@ -14,8 +14,6 @@ import {
   type PadFacts,
   type RobotFacts,
 } from './facts.ts';
-import { mixUpId } from './mixed-up-pads.ts';
-import { radioId } from './radio-conditions.ts';
 import { alarmOf, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
@@ -23,8 +21,6 @@ import type { ZoneAnalysis } from './zone-analysis.ts';
 const JUMP_SHOWN_MS = 600_000;
 /** The robot on a pad gets this long to leave, to report that it is stuck, or to go offline. */
 const OCCUPANT_GRACE_MS = 20_000;
-
-type Wording = Pick<Condition, 'text' | 'mend'> & Partial<Condition>;
 
 export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Condition[] {
   // A problem has not been fixed just because its member went offline.
@@ -34,16 +30,16 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
     const isOver = from === 'event' && isRefuted(code, member);
     if (id === null || isOver || zone.context.nowMs >= untilMs) return [];
     const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';
+    const finding = wordingOf(member, alarm, zone);
     return {
-      ...subjectOf(member),
+      ...REPORTED,
+      ...subjectFields(member),
       id,
-      kind: 'member-alarm',
       code,
       severity: isCritical ? 'critical' : 'warning',
-      graceMs: 0,
-      holdMs: 2000,
       mode: isUnconfirmed(member) ? 'unconfirmed' : undefined,
-      ...wordingOf(member, alarm, zone),
+      ...finding,
+      graceMs: finding.graceMs ?? REPORTED.graceMs,
     };
   });
 }
@@ -62,18 +58,18 @@ function isOnUnknownPad({ place, phase, lastPad }: RobotFacts, { context }: Zone
 }
 
 /** The alarms that say that the robot confuses two pads. */
-function wrongPadIds(robot: RobotFacts): string[] {
-  return [alarmOf(robot, 'wrong-pad')?.id ?? mixUpId(robot)];
+function wrongPadIds(robot: RobotFacts): AlarmId[] {
+  return [alarmOf(robot, 'wrong-pad')?.id ?? alarmId('wrong-pad', robot)];
 }
 
-function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Wording {
+function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Finding {
   const { id } = member;
   const isFault = alarm.from === 'fault';
   if (isDown(member))
     return {
       text: `Last report: ${isFault ? `${id} has a fault: ${alarm.reason}` : alarm.text}`,
       mend: alarm.fix,
-      causes: [`member-silent:${id}`],
+      causes: [alarmId('member-offline', member)],
     };
   if (member.kind === 'robots')
     return isFault ? robotFault(member, alarm, zone) : robotAlarm(member, alarm, zone);
@@ -85,7 +81,7 @@ function wordingOf(member: RobotFacts | PadFacts, alarm: ListedAlarm, zone: Zone
   };
 }
 
-function robotFault(robot: RobotFacts, { reason, fix }: ListedAlarm, zone: ZoneAnalysis): Wording {
+function robotFault(robot: RobotFacts, { reason, fix }: ListedAlarm, zone: ZoneAnalysis): Finding {
   const { id } = robot;
   const blocked = zone.blockedBy(robot);
   const mend = `${fix} If the fault remains after you fix the cause, run "roost resume ${id}".`;
@@ -102,7 +98,7 @@ function padAlarm(
   pad: PadFacts,
   { id, text, fix, code }: ListedAlarm,
   zone: ZoneAnalysis,
-): Wording {
+): Finding {
   const causes = zone.obstacleAt(pad)?.causes.filter((cause) => cause !== id) ?? [];
   if (code === 'pad-blocked' && causes.length > 0)
     return {
@@ -133,10 +129,11 @@ function padAlarm(
   };
 }
 
-function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Wording {
+function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): Finding {
   const { id, waiting } = robot;
   const plain = { text: alarm.text, mend: alarm.fix, pad: alarm.pad ?? null };
   const { pads } = zone.context.registry;
+  const pad = pads.get(alarm.pad ?? '');
   const stranding = robot.alarms.find(({ code }) => STRANDED_CODES.includes(code as never));
   if (stranding === alarm) return { ...plain, effects: effectsOfStranding(robot, zone) };
   if (stranding && alarm.code === 'blocking-pad')
@@ -158,14 +155,16 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
       };
     }
     case 'no-charge':
-      return { ...plain, causes: [mixUpId(robot), `member-alarm:${alarm.pad}:no-charge`] };
+      return {
+        ...plain,
+        causes: [alarmId('wrong-pad', robot), ...(pad ? [alarmId('pad-not-charging', pad)] : [])],
+      };
     case 'gauge-stuck':
     case 'contacts-failed':
       // The pad works, so the alarm belongs neither on its card nor in its logbook.
-      return { ...plain, pad: null, causes: [mixUpId(robot)] };
+      return { ...plain, pad: null, causes: [alarmId('wrong-pad', robot)] };
     case 'dock-missed':
     case 'approach-timeout': {
-      const pad = pads.get(alarm.pad ?? '');
       const obstacle = pad && zone.obstacleAt(pad);
       return {
         ...plain,
@@ -176,7 +175,10 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
       };
     }
     case 'no-majority':
-      return { ...plain, causes: [`no-leader:${robot.zone}`, ...zone.radioCauses, radioId(robot)] };
+      return {
+        ...plain,
+        causes: [alarmId('no-leader', zone), ...zone.radioCauses, alarmId('radio-silent', robot)],
+      };
     default:
       return plain;
   }
@@ -199,29 +201,17 @@ export function clockDrift(member: MemberFacts, { context }: ZoneAnalysis): Cond
   const hasJumped = jump !== null && nowMs - jump.atMs <= JUMP_SHOWN_MS;
   const likelyPpm = clock.view?.driftPpm ?? 0;
   if (!isDrifting && !hasJumped && Math.abs(likelyPpm) <= driftBoundPpm) return null;
-  const common = {
-    ...subjectOf(member),
-    id: `clock-drift:${id}`,
-    kind: 'clock-drift',
-    severity: 'warning',
-    graceMs: 0,
-    holdMs: 60_000,
-  } as const;
   if (isDrifting || !hasJumped)
-    return {
-      ...common,
-      code: 'clock-drift',
+    return condition('clock-drift', member, {
       // A network stall makes the drift uncertain, which does not mean that it has ended.
       mode: isDrifting ? undefined : 'unconfirmed',
       text: `The clock of ${id} runs ${(drift || likelyPpm) > 0 ? 'fast' : 'slow'} by more than ${Math.round(driftBoundPpm * 0.0864)} s a day`,
       mend: `Leases are unsafe with this much drift. Stop ${id} and check its board, or increase timing.drift and restart the whole swarm.`,
-    };
+    });
   const seconds = Math.abs(jump.byMs / 1000).toFixed(1);
-  return {
-    ...common,
-    code: 'clock-jump',
+  return condition('clock-jump', member, {
     sinceMs: jump.atMs,
     text: `The clock of ${id} ${jump.byMs < 0 ? 'paused for' : 'jumped forward by'} ${seconds} s`,
     mend: `Disable suspend on the computer of ${id}. A member whose clock pauses can overrun a lease.`,
-  };
+  });
 }

@@ -1,10 +1,10 @@
 /** Alarm conditions of members that are down: one member, a gateway, or a whole zone. */
 
+import { alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatDuration, formatList } from '../format.ts';
 import { compareIds } from '../order.ts';
-import type { MonitorCode } from '../view.ts';
-import type { Condition } from './alarm-board.ts';
-import { type AlarmContext, NO_SUBJECT, subjectOf } from './alarm-context.ts';
+import type { AlarmContext } from './alarm-context.ts';
+import { type Condition, condition, type Finding } from './condition.ts';
 import {
   isAcknowledged,
   isDown,
@@ -17,10 +17,8 @@ import {
 } from './facts.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
 import { isElsewhere } from './stays.ts';
-import { leftBehindId, type ZoneAnalysis } from './zone-analysis.ts';
+import type { ZoneAnalysis } from './zone-analysis.ts';
 
-/** A connection that drops and returns immediately raises no alarm. */
-const OFFLINE_GRACE_MS = 1000;
 /** A docked robot that announced a restart is back within this time, even on a slow board. */
 const RESTART_GRACE_MS = 60_000;
 /** A stopping broker sends all last wills just before its clients notice the disconnect. */
@@ -32,12 +30,7 @@ const RECOVERING = {
   severity: 'warning',
   mend: 'No action is needed yet. Related alarms that last another minute are then listed separately.',
   mode: 'recovering',
-  graceMs: 0,
-  holdMs: 0,
 } as const;
-
-type Wording = Pick<Condition, 'severity' | 'text' | 'mend'> &
-  Partial<Pick<Condition, 'pad' | 'effects' | 'causes' | 'mode' | 'graceMs'>>;
 
 export function offlineCondition(
   member: RobotFacts | PadFacts,
@@ -48,13 +41,9 @@ export function offlineCondition(
   const isBack = backAtMs !== null && context.nowMs - backAtMs < RECOVERY_MS;
   if (!isDown(member) && !isBack) return null;
   if (isAcknowledged(member)) return null;
-  const common = {
-    ...subjectOf(member),
-    id: `member-silent:${id}`,
-    kind: 'member-silent',
-    code: offlineCode(member),
-  } as const;
-  if (!isDown(member)) return { ...common, ...RECOVERING, text: `${id} is back online` };
+  const code = offlineCode(member);
+  if (!isDown(member))
+    return condition(code, member, { ...RECOVERING, text: `${id} is back online` });
   const behind = behindGateway(member, zone);
   const wording =
     member.kind === 'pads' ? padWording(member, zone, behind) : robotWording(member, zone);
@@ -62,33 +51,35 @@ export function offlineCondition(
   const isOnPad = member.kind === 'robots' && wording.pad !== undefined;
   const staysDocked =
     isOnPad && member.parkedBy !== null && member.stopped !== null && member.place === 'docked';
-  return {
-    ...common,
+  return condition(code, member, {
     ...wording,
     ...(behind.length > 0 && {
       severity: 'critical',
       effects: [...behind, ...(wording.effects ?? [])],
     }),
     ...(isInOutage && {
-      causes: [`all-silent:${member.zone}`],
+      causes: [alarmId('zone-offline', zone)],
       mode: isOnPad && !staysDocked ? undefined : 'covered',
       effects: [],
     }),
     ...(mayComeBack(member, context) && { mode: 'unconfirmed' }),
     graceMs: graceOf(member, isOnPad, context),
-    holdMs: 0,
     sinceMs: downSinceMs(member),
-  };
+  });
 }
 
-function graceOf(member: RobotFacts | PadFacts, isOnPad: boolean, context: AlarmContext): number {
+function graceOf(
+  member: RobotFacts | PadFacts,
+  isOnPad: boolean,
+  context: AlarmContext,
+): number | undefined {
   if (context.isSnapshot) return 0;
   if (member.kind === 'robots' && member.isRestarting) return RESTART_GRACE_MS;
   // The member's last will may come first when its gateway has lost power.
   const gateway = member.stopped === null ? gatewayOf(member, context) : null;
   if (gateway && (gateway.signAtMs ?? 0) <= (downSinceMs(member) ?? 0)) return TOGETHER_MS;
   if (member.isOverdue) return 0;
-  return isOnPad ? BROKER_ENDS_MS : OFFLINE_GRACE_MS;
+  return isOnPad ? BROKER_ENDS_MS : undefined;
 }
 
 function behindGateway(gateway: MemberFacts, zone: ZoneAnalysis): string[] {
@@ -98,7 +89,7 @@ function behindGateway(gateway: MemberFacts, zone: ZoneAnalysis): string[] {
   return [`The state of ${names} is unknown, because ${gateway.id} is the gateway`];
 }
 
-function offlineCode(member: MemberFacts): MonitorCode {
+function offlineCode(member: MemberFacts): Extract<MonitorCode, `member-${string}`> {
   if (member.stopped !== null) return 'member-stopped';
   if (member.online === false) return 'member-offline';
   return wasHeard(member) ? 'member-no-data' : 'member-never-connected';
@@ -129,7 +120,7 @@ function acknowledgeHint({ id }: MemberFacts): string {
   return `run "roost acknowledge ${id}"`;
 }
 
-function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]): Wording {
+function padWording(pad: PadFacts, zone: ZoneAnalysis, behind: readonly string[]): Finding {
   const { state, fix } = describe(pad);
   const name = pad.corridor ? `The controller of ${nameOf(pad)}` : `Pad ${pad.id}`;
   const mayStillRun = zone.mayStillRun(pad) || (behind.length > 0 && pad.stopped === null);
@@ -156,7 +147,7 @@ function dockedEffect({ id, occupant }: PadFacts, { context, rules }: ZoneAnalys
   return [`${robot.id} is still docked, and leaves${within} unless ${id} renews its lease`];
 }
 
-function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
+function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
   const { id, battery } = robot;
   const { state, fix } = describe(robot);
   const blocked = zone.blockedBy(robot);
@@ -184,7 +175,12 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Wording {
   // Another member's report does not explain a robot that the monitor last heard elsewhere.
   const wasElsewhere = robot.heardAtMs !== null && isElsewhere(robot);
   if (leftOn && leftOn.id !== robot.lastPad && !wasElsewhere)
-    return { severity: 'warning', text: `${id} ${state}`, mend, causes: [leftBehindId(leftOn)] };
+    return {
+      severity: 'warning',
+      text: `${id} ${state}`,
+      mend,
+      causes: [alarmId('robot-left-on-pad', leftOn)],
+    };
   if (robot.lastPad !== null)
     return {
       severity: 'critical',
@@ -238,13 +234,7 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
   if (!outage) return null;
   const { context, where } = zone;
   const members = [...outage.members];
-  const common = {
-    ...NO_SUBJECT,
-    zone: id,
-    id: `all-silent:${id}`,
-    kind: 'member-silent',
-    code: outage.isOrderly ? 'zone-shut-down' : 'zone-offline',
-  } as const;
+  const code = outage.isOrderly ? 'zone-shut-down' : 'zone-offline';
   const name = where === '' ? 'The swarm' : `Zone ${id}`;
   const down = members.filter(
     (member) => member.member && isDown(member) && !isAcknowledged(member),
@@ -252,30 +242,29 @@ export function outageCondition({ id, outage }: ZoneFacts, zone: ZoneAnalysis): 
   if (outage.endedAtMs !== null) {
     const names = formatList(down.map((member) => member.id).sort(compareIds));
     const effects = down.length === 0 ? [] : [`Still offline: ${names}`];
-    return { ...common, ...RECOVERING, text: `${name} is coming back online`, effects };
+    return condition(code, zone, { ...RECOVERING, text: `${name} is coming back online`, effects });
   }
   if (down.length === 0) return null;
   const timing = {
-    graceMs: context.isSnapshot ? 0 : OFFLINE_GRACE_MS,
-    holdMs: 0,
+    graceMs: context.isSnapshot ? 0 : undefined,
     mode: down.some((member) => mayComeBack(member, context)) ? 'unconfirmed' : undefined,
   } as const;
   if (outage.isOrderly)
-    return {
-      ...{ ...common, ...timing, severity: 'warning' },
+    return condition(code, zone, {
+      ...timing,
       text: `${name} is shut down`,
       mend: 'Start its robots and pads to resume charging.',
-    };
+    });
   const mayStillRun = context.outlastTelemetry?.has(id);
   const wasWatched = down.some((member) => downSinceMs(member) !== null);
-  return {
-    ...{ ...common, ...timing, severity: 'critical' },
+  return condition(code, zone, {
+    ...timing,
     text: down.some(wasHeard)
       ? `All robots and pads${where} are offline`
       : `No robot or pad${where} has connected`,
     mend: `${wasWatched ? 'Check' : 'Unless they are off on purpose, check'} what they share: power, the network, or the computer that they run on.`,
     effects: mayStillRun ? ['If they have only lost the broker, charging continues'] : [],
-  };
+  });
 }
 
 /** After a restart of the broker or the monitor, members appear offline until they reconnect. */

@@ -1,17 +1,12 @@
 /** The alarm that a zone's robots need more charge than its working pads can give. */
 import { formatList } from '../format.ts';
 import { isOnCable, STRANDED_CODES } from '../members.ts';
-import type { Condition } from './alarm-board.ts';
-import { NO_SUBJECT } from './alarm-context.ts';
+import { type Condition, condition } from './condition.ts';
 import { isDown, isUnconfirmed, type PadFacts, type RobotFacts, type ZoneFacts } from './facts.ts';
 import { alarmOf, DEFECT_CODES, SUSPECT_PAD_CODES } from './take-alarms.ts';
-import { NEEDS_ACTION_GRACE_MS } from './wait-conditions.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
-/** Longer than a robot's visit to a failed pad, which seems to work meanwhile. */
-const HOLD_MS = 30 * 60_000;
-
-export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
+export function overload({ members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
   if (![...members].some((one) => one.kind === 'robots' && one.waiting)) return null;
   const robots = zone.robots.filter(needsPads);
   const pads = zone.pads.filter(({ corridor }) => !corridor);
@@ -31,20 +26,13 @@ export function overload({ id, members }: ZoneFacts, zone: ZoneAnalysis): Condit
   // Robots that are often idle need less than their batteries suggest, so the queue must show it.
   const isFelt =
     queued.length > working && queued.some((one) => !one.working && !isUnconfirmed(one));
-  return {
-    ...NO_SUBJECT,
-    zone: id,
-    id: `pads-overloaded:${id}`,
-    kind: 'long-wait',
-    code: 'pads-overloaded',
-    severity: 'warning',
+  return condition('pads-overloaded', zone, {
     text: `The robots${zone.where} need ${needed} pads, but only ${working} ${working === 1 ? 'is' : 'are'} working`,
     mend: `Either ${steps.join(' and ')}, or switch off ${surplus} of the ${robots.length} robots.`,
     effects: ['Robots work less, so that their batteries last until their turns'],
     mode: isFelt ? undefined : 'unconfirmed',
-    graceMs: zone.context.isSnapshot ? 0 : NEEDS_ACTION_GRACE_MS,
-    holdMs: HOLD_MS,
-  };
+    graceMs: zone.context.isSnapshot ? 0 : undefined,
+  });
 }
 
 /** More pads would not help a robot with a defect, however long it waits. */

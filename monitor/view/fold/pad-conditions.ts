@@ -1,18 +1,12 @@
 /** Alarm conditions of a pad that its controller does not report itself. */
 
+import { alarmId, reportedAlarmId } from '../alarm-records.ts';
 import { formatDuration, formatList, waitText } from '../format.ts';
 import { isOnCable } from '../members.ts';
-import type { MonitorCode } from '../view.ts';
-import type { Condition } from './alarm-board.ts';
+import { type Condition, condition } from './condition.ts';
 import { isAcknowledged, isDown, isUnconfirmed, nameOf, type PadFacts } from './facts.ts';
-import { radioId } from './radio-conditions.ts';
 import { deadPadOf } from './take-alarms.ts';
-import {
-  causesOfSilence,
-  isBeingServed,
-  NEEDS_ACTION_GRACE_MS,
-  waitAdvice,
-} from './wait-conditions.ts';
+import { causesOfSilence, isBeingServed, waitAdvice } from './wait-conditions.ts';
 import { obstaclesAt } from './waiting.ts';
 import { sentence, type ZoneAnalysis } from './zone-analysis.ts';
 
@@ -27,32 +21,28 @@ const MIN_LONG_STAY_MS = 2 * HOUR_MS;
 const DEFAULT_LONG_STAY_MS = 6 * HOUR_MS;
 const MIN_STAYS = 3;
 
-function about({ id, zone }: PadFacts, kind: Condition['kind'], code: MonitorCode) {
-  return { id: `${kind}:${id}`, kind, code, zone, pad: id, member: null, graceMs: 0, holdMs: 2000 };
-}
-
 export function overlap(pad: PadFacts, { context }: ZoneAnalysis): Condition | null {
   const { crowded } = pad;
   if (!crowded || context.nowMs - crowded.atMs >= OVERLAP_SHOWN_MS) return null;
-  return {
-    ...about(pad, 'two-on-a-pad', 'two-on-a-pad'),
-    severity: 'critical',
+  return condition('two-on-a-pad', pad, {
     text: `${formatList(crowded.robots)} reported using ${nameOf(pad)} at the same time`,
     mend: `Check ${pad.id}. If only one robot is there, messages were late or lost: the timeline shows what each reported.`,
-    holdMs: 0,
-  };
+  });
+}
+
+/** An obstacle has its own alarm, which lists the waiting robots. The queue recovers after it. */
+export function updateStall(pad: PadFacts, zone: ZoneAnalysis): void {
+  if (pad.stalledSinceMs !== null && zone.obstacleAt(pad)) pad.stalledSinceMs = zone.context.nowMs;
 }
 
 export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   const { registry, nowMs, tokenBoundMs, broker } = zone.context;
   const { token, stalledSinceMs } = pad;
   if (stalledSinceMs === null || pad.isBehindGateway) return null;
-  // An obstacle has its own alarm, which lists the waiting robots. The queue recovers after it.
-  if (zone.obstacleAt(pad)) pad.stalledSinceMs = nowMs;
   const [wait] = obstaclesAt(registry, pad);
   // Robots that cannot reach the pad keep passing the token, which is no progress.
   const movedAtMs = wait?.reason === 'pad-unreachable' ? 0 : (token?.sinceMs ?? 0);
-  const sinceMs = Math.max(pad.stalledSinceMs!, movedAtMs, broker.sinceMs);
+  const sinceMs = Math.max(stalledSinceMs, movedAtMs, broker.sinceMs);
   if (nowMs - sinceMs <= tokenBoundMs) return null;
   const effects = zone.waitsAt(pad);
   if (effects.length === 0) return null;
@@ -60,17 +50,18 @@ export function stalledQueue(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   const queued = pad.queue.flatMap(({ robot }) => registry.robots.get(robot) ?? []);
   const holder = token?.holder ?? null;
   const turn = holder === null ? 'no robot has the turn' : `${holder} has the turn`;
-  return {
-    ...about(pad, 'token-old', 'queue-stalled'),
-    severity: 'warning',
+  return condition('queue-stalled', pad, {
     member: reported ? null : holder,
     text: `The queue for ${nameOf(pad)} is not moving: ${reported?.label ?? turn}`,
     mend: (wait && waitAdvice(wait, zone)) ?? stallHint(pad),
     effects,
-    causes: [...causesOfSilence(wait?.reason, zone), ...[pad, ...queued].map(radioId)],
+    causes: [
+      ...causesOfSilence(wait?.reason, zone),
+      ...[pad, ...queued].map((one) => alarmId('radio-silent', one)),
+    ],
     graceMs: wait?.reason === 'pad-unreachable' ? KEEPALIVE_MS : 0,
     sinceMs,
-  };
+  });
 }
 
 function stallHint({ id, guard }: PadFacts): string {
@@ -90,17 +81,13 @@ export function longStay(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
       : Math.max(MIN_LONG_STAY_MS, 2 * Math.max(...staysMs));
   if (nowMs - occupant.sinceMs <= limitMs || zone.obstacleAt(pad)) return null;
   if (queue.every(({ robot }) => canAffordToWait(robot, zone))) return null;
-  return {
-    ...about(pad, 'long-wait', 'long-stay'),
-    severity: 'warning',
+  return condition('long-stay', pad, {
     member: occupant.robot,
     text: `${occupant.robot} has occupied ${nameOf(pad)} for over ${formatDuration(limitMs)}`,
     mend: `Check that its battery level is rising. Run "roost release ${occupant.robot}" to free the pad.`,
     effects: zone.waitsAt(pad),
-    causes: [`member-alarm:${occupant.robot}`, `member-alarm:${pad.id}`],
-    // A robot on standby gives way, which takes a moment.
-    graceMs: NEEDS_ACTION_GRACE_MS,
-  };
+    causes: [reportedAlarmId(occupant.robot), reportedAlarmId(pad.id)],
+  });
 }
 
 /** A parked robot loses no work in a queue, so its wait matters only once its battery is low. */
@@ -126,28 +113,23 @@ export function outOfService(pad: PadFacts, zone: ZoneAnalysis): Condition | nul
   const isUrgent = starving.some((robot) => robot.battery! <= zone.rulesOf(robot).criticalBelow);
   const name = pad.corridor ? 'Corridor' : 'Pad';
   const [needs] = sentence(starving, 'needs', 'need', 'a charge');
-  return {
-    ...about(pad, 'pad-out-of-service', 'pad-out-of-service'),
-    severity: 'warning',
+  return condition('pad-out-of-service', pad, {
     text: `${name} ${pad.id} is out of service, and ${needs}`,
     mend: `Run "roost resume ${pad.id}" to put it back into service.`,
     effects: zone.effectsOf([pad], `while ${pad.id} is out of service`),
     mode: starving.every(isUnconfirmed) ? 'unconfirmed' : undefined,
-    graceMs: isUrgent || zone.context.isSnapshot ? 0 : NEEDS_ACTION_GRACE_MS,
-  };
+    graceMs: isUrgent || zone.context.isSnapshot ? 0 : undefined,
+  });
 }
 
 /** One robot that gets no charge may be at fault itself. Several point to the pad. */
 export function noCharge(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   const robots = zone.uncharged.filter((robot) => !robot.mixUp && deadPadOf(robot) === pad.id);
   if (robots.length < 2) return null;
-  return {
-    ...about(pad, 'member-alarm', 'pad-not-charging'),
-    id: `member-alarm:${pad.id}:no-charge`,
-    severity: 'critical',
+  return condition('pad-not-charging', pad, {
     text: `Pad ${pad.id} has failed to charge ${formatList(robots.map(({ id }) => id))}`,
     mend: `Check the charger, the fuse and the contacts of ${pad.id}.`,
     effects: zone.effectsOf([pad], `while ${pad.id} delivers no power`),
-    causes: [`member-silent:${pad.id}`],
-  };
+    causes: [alarmId('member-offline', pad)],
+  });
 }

@@ -1,6 +1,7 @@
 /** Alarm conditions of a member that reaches the monitor, but not the other members. */
-import type { Condition } from './alarm-board.ts';
-import { subjectOf } from './alarm-context.ts';
+
+import { type AlarmId, alarmId } from '../alarm-records.ts';
+import { type Condition, condition } from './condition.ts';
 import { isUp, type MemberFacts, type PadFacts, type RobotFacts } from './facts.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
 
@@ -9,20 +10,8 @@ const QUIET_MS = 60_000;
 /** Longer than the start of a pad, during which robots also choose other pads. */
 const PASSED_OVER_MS = 600_000;
 
-export function radioId({ id }: MemberFacts): string {
-  return `long-wait:${id}:radio`;
-}
-
-function about(member: MemberFacts, zone: ZoneAnalysis) {
-  return {
-    ...subjectOf(member),
-    id: radioId(member),
-    kind: 'long-wait',
-    code: 'radio-silent',
-    severity: 'warning',
-    causes: [...zone.radioCauses, `no-leader:${member.zone}`, `member-silent:${member.id}`],
-    holdMs: 3000,
-  } as const;
+function causesOf(member: MemberFacts, zone: ZoneAnalysis): AlarmId[] {
+  return [...zone.radioCauses, alarmId('no-leader', zone), alarmId('member-offline', member)];
 }
 
 /** A robot is `requesting` until it hears that another member has heard it. */
@@ -30,13 +19,13 @@ export function unansweredRobot(robot: RobotFacts, zone: ZoneAnalysis): Conditio
   const { id, phase } = robot;
   if (phase !== 'requesting' || !isUp(robot) || robot.via !== null) return null;
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
-  return {
-    ...about(robot, zone),
+  return condition('radio-silent', robot, {
+    causes: causesOf(robot, zone),
     text: `${id} is online, but its requests for a pad get no answer over the radio`,
     mend: `Check the radio and the antenna of ${id}, and whether it is in range. Run "sudo roost doctor" on ${id} and on another member.`,
     mode: pad && isCutOff(robot, pad, zone) ? undefined : 'unconfirmed',
     graceMs: Math.max(QUIET_MS, zone.context.tokenBoundMs),
-  };
+  });
 }
 
 /** The pad's guards hear other members, but they do not hear the robot, or it hears nothing. */
@@ -54,16 +43,19 @@ function isCutOff(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean
 
 /** Robots give up on a silent pad within seconds, so no wait shows that it has failed. */
 export function unansweringPad(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
-  if (pad.passedOver && (pad.guests.size > 0 || zone.obstacleAt(pad))) pad.passedOver = null;
   const { id, passedOver } = pad;
   if (!passedOver || passedOver.lastMs - passedOver.firstMs < PASSED_OVER_MS) return null;
-  return {
-    ...about(pad, zone),
+  return condition('radio-silent', pad, {
+    causes: causesOf(pad, zone),
     text: `Pad ${id} is online and free, but robots get no answer from it over the radio`,
     mend: `Check the radio and the antenna of ${id}, and run "sudo roost doctor" on it.`,
     effects: zone.effectsOf([pad], `while ${id} does not answer`),
-    graceMs: 0,
-  };
+  });
+}
+
+/** Robots have a good reason to pass over a pad that is in use or has an obstacle. */
+export function updatePassedOver(pad: PadFacts, zone: ZoneAnalysis): void {
+  if (pad.passedOver && (pad.guests.size > 0 || zone.obstacleAt(pad))) pad.passedOver = null;
 }
 
 export function noteRequest(robot: RobotFacts, pad: PadFacts): void {

@@ -1,5 +1,6 @@
 /** Keeps the list of a member's alarms, and gives each an ID that lasts until it clears. */
 import { type AlarmCode, alarmFix, alarmRecord, alarmText } from '../../../src/protocol/index.ts';
+import { type AlarmId, reportedAlarmId } from '../alarm-records.ts';
 import { STRANDED_CODES } from '../members.ts';
 import { alarmsOf, withReleasedCode } from '../released-alarms.ts';
 import type { MemberState } from '../telemetry.ts';
@@ -14,15 +15,15 @@ const KEPT_MS = 24 * 3_600_000;
 const MAX_ALARMS = 32;
 
 export const LINK_CODES = ['link-down', 'all-links-down'] as const;
-export const LEFT_ON_PAD: AlarmCode = 'robot-left-on-pad';
-export const FORK_CODE: AlarmCode = 'members-disagree';
+export const LEFT_ON_PAD = 'robot-left-on-pad';
+export const FORK_CODE = 'members-disagree';
 /** These are reported for the whole zone, together with their reason, or for their pad. */
 const SHOWN_ELSEWHERE: readonly string[] = [
   ...LINK_CODES,
   FORK_CODE,
   'battery-critical',
   LEFT_ON_PAD,
-];
+] satisfies AlarmCode[];
 export const UNREACHED_CODES = ['dock-missed', 'approach-timeout'] as const;
 const NO_GAIN_CODES = ['no-charge', 'charger-weak', 'gauge-not-rising'] as const;
 /** The pad may be to blame for the robot's failed turn. */
@@ -44,7 +45,7 @@ export function deadPadOf({ alarms }: MemberFacts): string | undefined {
 }
 
 /** The IDs of the member's fault and of its alarms with these codes. */
-export function faultOrAlarmIds(member: MemberFacts, ...codes: AlarmCode[]): string[] {
+export function faultOrAlarmIds(member: MemberFacts, ...codes: AlarmCode[]): AlarmId[] {
   return member.alarms
     .filter(
       ({ code, from }) => from === 'fault' || (from !== 'kept' && codes.includes(code as never)),
@@ -98,14 +99,14 @@ function list(
     .filter(({ code }) => !hasDefect || !NO_GAIN_CODES.includes(code as never))
     .filter((alarm, at, all) => all.findIndex((other) => isSame(alarm, other)) === at)
     .slice(0, MAX_ALARMS);
-  const plainId = `member-alarm:${member.id}`;
+  const plainId = reportedAlarmId(member.id);
   const owner =
     alarms.find(({ code }) => known.get(code) === plainId) ??
     alarms.find(({ code }) => !known.has(code) && !SHOWN_ELSEWHERE.includes(code));
   const stranding = alarms.find(({ code }) => STRANDED_CODES.includes(code as never));
   member.alarms = alarms.map((alarm) => {
     const isOwn = alarm.from === 'fault' || !SHOWN_ELSEWHERE.includes(alarm.code);
-    const id = alarm === owner ? plainId : isOwn ? `${plainId}:${alarm.code}` : null;
+    const id = alarm === owner ? plainId : isOwn ? reportedAlarmId(member.id, alarm.code) : null;
     return { ...alarm, ...wordingOf(member.id, alarm, stranding), id };
   });
 }

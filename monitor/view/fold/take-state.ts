@@ -13,6 +13,8 @@ import { noteVisit } from './visits.ts';
 import { takeWaitReport } from './waiting.ts';
 import { endRequestByPhase, isAsking } from './waits.ts';
 
+/** How long the counts of received frames are kept. */
+export const HEARING_MS = 60_000;
 /** One minute of samples at ten states a second. */
 const MAX_HEARING = 600;
 
@@ -158,7 +160,8 @@ function takeFrames(
   if (growth && growth.misfits + growth.taken > 0) {
     const { misfits, taken } = growth;
     member.hearing.push({ atMs, misfits, taken });
-    if (member.hearing.length > MAX_HEARING) member.hearing.shift();
+    while (member.hearing.length > MAX_HEARING || atMs - member.hearing[0]!.atMs > HEARING_MS)
+      member.hearing.shift();
   }
   return growth;
 }

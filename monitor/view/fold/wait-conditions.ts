@@ -1,19 +1,14 @@
 /** Alarm conditions of a robot that needs a charge and does not get it. */
+
+import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { formatList, waitText } from '../format.ts';
 import { isOnCable, STRANDED_CODES } from '../members.ts';
 import type { WaitingView } from '../view.ts';
-import type { Condition } from './alarm-board.ts';
-import { subjectOf } from './alarm-context.ts';
+import { type Condition, condition } from './condition.ts';
 import { isDown, isUnconfirmed, isUp, nameOf, type RobotFacts } from './facts.ts';
-import { radioId } from './radio-conditions.ts';
 import { alarmOf, DEFECT_CODES, FAILED_TURN_CODES, faultOrAlarmIds } from './take-alarms.ts';
 import { isAsking } from './waits.ts';
 import { awaited, type ZoneAnalysis } from './zone-analysis.ts';
-
-/** A robot is parked for a moment between two requests, and after its start. */
-const PARKED_GRACE_MS = 5000;
-/** Long enough for an operator to finish a small job at a pad. */
-export const NEEDS_ACTION_GRACE_MS = 300_000;
 
 /** These keep a robot from charging although its pads work. */
 const OWN_CAUSES = [...DEFECT_CODES, ...STRANDED_CODES] as const;
@@ -44,26 +39,20 @@ export function criticalBattery(robot: RobotFacts, zone: ZoneAnalysis): Conditio
     : phase === 'parked'
       ? 'is parked with'
       : 'has';
-  return {
-    ...subjectOf(robot),
-    id: `robot-critical-waiting:${id}`,
-    kind: 'robot-critical-waiting',
-    code: 'battery-critical',
-    severity: 'critical',
+  return condition('battery-critical', robot, {
     pad: pad?.id ?? null,
     text: `${id} ${state} ${left}`,
     mend: batteryAdvice(robot, isWaiting, zone),
     causes: causesOfLowBattery(robot, zone),
     mode: isServed || isUnconfirmed(robot) ? 'unconfirmed' : undefined,
-    graceMs: isWaiting || zone.context.isSnapshot ? 0 : PARKED_GRACE_MS,
-    holdMs: 3000,
-  };
+    graceMs: isWaiting || zone.context.isSnapshot ? 0 : undefined,
+  });
 }
 
-function causesOfLowBattery(robot: RobotFacts, zone: ZoneAnalysis): string[] {
+function causesOfLowBattery(robot: RobotFacts, zone: ZoneAnalysis): AlarmId[] {
   if (robot.held) return [];
   if (alarmOf(robot, ...OWN_CAUSES)) return faultOrAlarmIds(robot, ...OWN_CAUSES);
-  return [...causesOfWait(robot, zone), `pads-overloaded:${robot.zone}`];
+  return [...causesOfWait(robot, zone), alarmId('pads-overloaded', zone)];
 }
 
 function batteryAdvice(robot: RobotFacts, isWaiting: boolean, zone: ZoneAnalysis): string {
@@ -91,21 +80,14 @@ export function refusedWait(robot: RobotFacts, zone: ZoneAnalysis): Condition | 
   const { label, needsAction } = waitText(waiting);
   const pad = zone.context.registry.pads.get(waiting.pad);
   if (!needsAction || !pad || pad.waking) return null;
-  return {
-    ...subjectOf(robot),
-    id: `long-wait:${id}`,
-    kind: 'long-wait',
-    code: 'long-wait',
-    severity: 'warning',
+  return condition('long-wait', robot, {
     pad: pad.id,
     text: `${id} cannot get its turn at ${nameOf(pad)}: ${label}`,
     mend: waitAdvice(waiting, zone) ?? `Check the log of ${id}.`,
     // The alarm about a critical battery gives the same reason.
-    causes: [...causesOfWait(robot, zone), `robot-critical-waiting:${id}`],
+    causes: [...causesOfWait(robot, zone), alarmId('battery-critical', robot)],
     mode: isUnconfirmed(robot) ? 'unconfirmed' : 'covered',
-    graceMs: NEEDS_ACTION_GRACE_MS,
-    holdMs: 3000,
-  };
+  });
 }
 
 /** The robot's own hint, unless the monitor knows better. Null for an ordinary queue. */
@@ -118,7 +100,7 @@ export function waitAdvice(waiting: WaitingView, zone: ZoneAnalysis): string | n
   return waitText(waiting).hint;
 }
 
-function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
+function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): AlarmId[] {
   const pad = zone.context.registry.pads.get(awaited(robot) ?? '');
   const obstacles = [pad && zone.obstacleAt(pad), ...zone.obstaclesFor(robot)];
   return [
@@ -129,18 +111,18 @@ function causesOfWait(robot: RobotFacts, zone: ZoneAnalysis): string[] {
       'charge-paused',
       'charge-interrupted',
     ),
-    radioId(robot),
+    alarmId('radio-silent', robot),
     ...obstacles.flatMap((obstacle) => obstacle?.causes ?? []),
     ...causesOfSilence(robot.waiting?.reason, zone),
-    ...(pad ? [`token-old:${pad.id}`, `long-wait:${pad.id}`] : []),
+    ...(pad ? [alarmId('queue-stalled', pad), alarmId('long-stay', pad)] : []),
     ...(pad ? faultOrAlarmIds(pad, 'robot-not-docked') : []),
   ];
 }
 
 /** The alarms that explain why a waiting robot gets no answer. `reason` is the one it reports. */
-export function causesOfSilence(reason: string | undefined, zone: ZoneAnalysis): string[] {
+export function causesOfSilence(reason: string | undefined, zone: ZoneAnalysis): AlarmId[] {
   if (reason !== 'pad-unreachable' && reason !== 'no-majority') return [];
   // Missing robots explain a missing leader, but not a controller that does not answer.
   const isRelated = reason === 'no-majority' || zone.missingVoters.length === 0;
-  return [...zone.radioCauses, ...(isRelated ? [`no-leader:${zone.zone?.id}`] : [])];
+  return [...zone.radioCauses, ...(isRelated ? [alarmId('no-leader', zone)] : [])];
 }

@@ -2,6 +2,8 @@
  * What keeps each pad of a zone from serving robots, and what that means for them. An analysis is
  * valid for one evaluation, and computes nothing until an alarm needs it.
  */
+
+import { type AlarmId, alarmId } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
 import { isStrandedAtPad, STRANDED_CODES } from '../members.ts';
 import { compareIds } from '../order.ts';
@@ -15,13 +17,12 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
-import { forkId } from './forks.ts';
 import { downSinceMs, wasHeard } from './presence.ts';
-import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds, LEFT_ON_PAD } from './take-alarms.ts';
+import { alarmOf, BLOCKING_CODES, deadPadOf, faultOrAlarmIds } from './take-alarms.ts';
 
 export interface Obstacle {
   /** The alarms that may report it. */
-  readonly causes: readonly string[];
+  readonly causes: readonly AlarmId[];
   /** A clause: `p1 is offline`. */
   readonly text: string;
   /** The pad or corridor that an operator has taken out of service, if that is the obstacle. */
@@ -30,14 +31,10 @@ export interface Obstacle {
   readonly robot?: RobotFacts;
 }
 
-/** Part of the id of the alarm about members without any link. */
-export const ALL_LINKS_DOWN = 'redundancy lost: all links are down';
-
-export function leftBehindId({ id }: PadFacts): string {
-  return `member-alarm:${id}:${LEFT_ON_PAD}`;
-}
-
 export class ZoneAnalysis {
+  /** With these two, the analysis is the subject of its zone's alarms. */
+  readonly kind = 'zones';
+  readonly id: string;
   readonly context: AlarmContext;
   /** Null for members whose zone is not known yet. */
   readonly zone: ZoneFacts | null;
@@ -50,6 +47,7 @@ export class ZoneAnalysis {
   constructor(zone: ZoneFacts | null, context: AlarmContext) {
     this.context = context;
     this.zone = zone;
+    this.id = zone?.id ?? '';
     this.rules = zone ? context.rules?.get(zone.id) : undefined;
   }
 
@@ -106,16 +104,13 @@ export class ZoneAnalysis {
   }
 
   /** The alarms that explain why members of the zone cannot hear each other. */
-  get radioCauses(): string[] {
-    const { zone, rules, context } = this;
-    const repeaters = (rules?.repeaters ?? []).filter((id) => {
-      const pad = context.registry.pads.get(id);
-      return pad !== undefined && isDown(pad);
-    });
+  get radioCauses(): AlarmId[] {
+    const { rules, context } = this;
+    const repeaters = (rules?.repeaters ?? []).flatMap((id) => context.registry.pads.get(id) ?? []);
     return [
-      `member-alarm:${zone?.id}:${ALL_LINKS_DOWN}`,
-      `key-mismatch:${zone?.id}`,
-      ...repeaters.map((id) => `member-silent:${id}`),
+      alarmId('all-links-down', this),
+      alarmId('key-mismatch', this),
+      ...repeaters.filter(isDown).map((pad) => alarmId('member-offline', pad)),
     ];
   }
 
@@ -235,7 +230,7 @@ export class ZoneAnalysis {
 
   private ownObstacle(pad: PadFacts): Obstacle | null {
     const { id, service } = pad;
-    if (isDown(pad)) return { causes: [`member-silent:${id}`], text: `${id} is offline` };
+    if (isDown(pad)) return { causes: [alarmId('member-offline', pad)], text: `${id} is offline` };
     if (pad.fault !== null) return { causes: faultOrAlarmIds(pad), text: `${id} has a fault` };
     if (alarmOf(pad, 'all-links-down'))
       return { causes: this.radioCauses, text: `${id} has no working link` };
@@ -243,26 +238,36 @@ export class ZoneAnalysis {
     if (robot) {
       const verb = isDown(robot) ? 'may be' : 'is';
       const causes = [
-        `member-silent:${robot.id}`,
+        alarmId('member-offline', robot),
         ...faultOrAlarmIds(robot, ...STRANDED_CODES, ...BLOCKING_CODES),
       ];
       return { causes, text: `${robot.id} ${verb} blocking ${nameOf(pad)}`, robot };
     }
     if (pad.leftBehind)
       return {
-        causes: [leftBehindId(pad)],
+        causes: [alarmId('robot-left-on-pad', pad)],
         text: `${pad.leftBehind.robot ?? 'a robot'} may be blocking ${nameOf(pad)}`,
       };
     if (pad.guard === 'robots' && this.zone?.fork === 'heard')
-      return { causes: [forkId(this.zone)], text: `${id} is closed while the robots disagree` };
+      return {
+        causes: [alarmId('members-disagree', this)],
+        text: `${id} is closed while the robots disagree`,
+      };
     const missing = pad.guard === 'robots' ? this.missingVoters : [];
     if (missing.length > 0)
       return {
-        causes: [`no-leader:${pad.zone}`, ...missing.map((one) => `member-silent:${one.id}`)],
+        causes: [
+          alarmId('no-leader', this),
+          ...missing.map((one) => alarmId('member-offline', one)),
+        ],
         text: `${id} needs a majority of the robots`,
       };
     if (service === 'open') return null;
-    return { causes: [`pad-out-of-service:${id}`], text: `${id} is out of service`, closed: pad };
+    return {
+      causes: [alarmId('pad-out-of-service', pad)],
+      text: `${id} is out of service`,
+      closed: pad,
+    };
   }
 
   private contactObstacle(pad: PadFacts): Obstacle | null {

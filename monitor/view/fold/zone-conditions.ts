@@ -1,10 +1,10 @@
 /** Alarm conditions of a whole zone: a fork, no leader, two leaders, lost links and mismatched keys. */
 
-import { alarmFix, alarmText } from '../../../src/protocol/index.ts';
+import { type AlarmCode, alarmFix, alarmText } from '../../../src/protocol/index.ts';
+import { ALL_LINKS_DOWN, alarmId, type MonitorCode } from '../alarm-records.ts';
 import { formatList } from '../format.ts';
 import { compareIds } from '../order.ts';
-import type { Condition } from './alarm-board.ts';
-import { NO_SUBJECT } from './alarm-context.ts';
+import { type Condition, condition, type Finding } from './condition.ts';
 import {
   isDown,
   isLive,
@@ -14,25 +14,21 @@ import {
   nameOf,
   type ZoneFacts,
 } from './facts.ts';
-import { forkId } from './forks.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
-import { radioId } from './radio-conditions.ts';
 import { alarmOf, FORK_CODE, LINK_CODES } from './take-alarms.ts';
-import { ALL_LINKS_DOWN, type ZoneAnalysis } from './zone-analysis.ts';
+import { HEARING_MS } from './take-state.ts';
+import type { ZoneAnalysis } from './zone-analysis.ts';
 
-const LEADER_GRACE_MS = 10_000;
 /** How long a replaced leader may take to learn of its successor. */
 const OUSTED_GRACE_MS = 2000;
 /** A member reports a link as down until it has worked for 10 s. */
 const LINK_RECOVERS_MS = 15_000;
-const HEARING_MS = 60_000;
 /** Noise and damaged frames cause a few key mismatches, too. */
 const MIN_MISMATCHES = 5;
 /** As a share of a member's received frames. With a wrong key, all of them mismatch. */
 const MISMATCH_SHARE = 1 / 3;
 
 export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Condition[] {
-  const about = { ...NO_SUBJECT, zone: zone.id };
   const members = [...zone.members];
   const found = lostLinks(members, analysis);
   if (zone.fork !== null) found.push(fork(zone, analysis));
@@ -42,24 +38,19 @@ export function zoneConditions(zone: ZoneFacts, analysis: ZoneAnalysis): Conditi
   if (leaders) {
     const [one, other] = leaders;
     const inOneEpoch = one.epoch === other.epoch;
-    found.push({
-      ...about,
-      member: inOneEpoch ? null : one.id,
-      id: `two-leaders:${zone.id}`,
-      kind: 'two-leaders',
-      code: inOneEpoch ? 'two-leaders' : 'stale-leader',
-      severity: inOneEpoch ? 'critical' : 'warning',
-      text: `${one.id} and ${other.id} both claim to be the leader${analysis.where}`,
-      mend: inOneEpoch
-        ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/operating.md, A new swarm).'
-        : `${one.id} cannot hear the other robots. Check its radio. Pads are still used by one robot at a time.`,
-      causes: inOneEpoch ? [] : [...analysis.radioCauses, radioId(one)],
-      graceMs: 0,
-      holdMs: 10_000,
-    });
+    found.push(
+      condition(inOneEpoch ? 'two-leaders' : 'stale-leader', analysis, {
+        member: inOneEpoch ? null : one.id,
+        text: `${one.id} and ${other.id} both claim to be the leader${analysis.where}`,
+        mend: inOneEpoch
+          ? 'Stop the swarm, check for cloned members and restored state files, then start a new swarm (docs/run/operating.md, A new swarm).'
+          : `${one.id} cannot hear the other robots. Check its radio. Pads are still used by one robot at a time.`,
+        causes: inOneEpoch ? [] : [...analysis.radioCauses, alarmId('radio-silent', one)],
+      }),
+    );
   }
   const misfits = keyMismatch(members, analysis.context.nowMs);
-  if (misfits) found.push({ ...about, id: `key-mismatch:${zone.id}`, ...misfits });
+  if (misfits) found.push(condition('key-mismatch', analysis, misfits));
   return found;
 }
 
@@ -67,26 +58,18 @@ function fork(zone: ZoneFacts, analysis: ZoneAnalysis): Condition {
   const guarded = analysis.pads.filter(({ guard }) => guard === 'robots');
   const isHeard = zone.fork === 'heard';
   const fix = alarmFix(FORK_CODE, '');
-  return {
-    ...NO_SUBJECT,
-    zone: zone.id,
-    id: forkId(zone),
-    kind: 'member-alarm',
-    code: FORK_CODE,
-    severity: 'critical',
+  return condition(FORK_CODE, analysis, {
     text: `${alarmText(FORK_CODE, '')}${analysis.where}`,
     mend: isHeard ? fix : `Bring the robots within range of each other. ${fix}`,
     effects: isHeard
       ? analysis.effectsOf(guarded, 'until the robots agree')
       : guarded.map((pad) => `Two robots could be sent onto ${nameOf(pad)}`),
     mode: [...zone.members].every(isUnconfirmed) ? 'unconfirmed' : undefined,
-    graceMs: 0,
-    holdMs: 2000,
-  };
+  });
 }
 
 /** Each side of a fork has its own leader and members, and ignores the other's requests. */
-const FORK_CONSEQUENCES: ReadonlySet<string> = new Set([
+const FORK_CONSEQUENCES: ReadonlySet<string> = new Set<MonitorCode | AlarmCode>([
   'two-leaders',
   'stale-leader',
   'no-leader',
@@ -98,16 +81,13 @@ const FORK_CONSEQUENCES: ReadonlySet<string> = new Set([
 ]);
 
 /** Makes a fork the cause of a condition that follows from it, whose own advice would mislead. */
-export function blameFork(condition: Condition, zone: ZoneFacts | undefined): Condition {
-  if (!zone?.fork || !FORK_CONSEQUENCES.has(condition.code)) return condition;
-  const causes = [forkId(zone), ...(condition.causes ?? [])];
-  return { ...condition, causes, mend: alarmFix(FORK_CODE, '') };
+export function blameFork(found: Condition, analysis: ZoneAnalysis): Condition {
+  if (!analysis.zone?.fork || !FORK_CONSEQUENCES.has(found.code)) return found;
+  const causes = [alarmId(FORK_CODE, analysis), ...(found.causes ?? [])];
+  return { ...found, causes, mend: alarmFix(FORK_CODE, '') };
 }
 
-function noLeader(
-  { id, leader, online, members }: ZoneFacts,
-  zone: ZoneAnalysis,
-): Condition | null {
+function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): Condition | null {
   // A leader may outlast its majority, which takes at least one member that is not online.
   if (leader !== null && online === members.size) return null;
   if (leader !== null && ![...members].some(isDown)) return null;
@@ -125,39 +105,30 @@ function noLeader(
     needed > 0
       ? `Start at least ${needed} more ${needed === 1 ? 'robot' : 'robots'}.`
       : 'The robots probably cannot hear each other. Run "sudo roost doctor" on one of them.';
-  const common = {
-    ...NO_SUBJECT,
-    zone: id,
-    id: `no-leader:${id}`,
-    kind: 'no-leader',
-    code: needed > 0 ? 'no-majority' : 'no-leader',
+  const common = condition(needed > 0 ? 'no-majority' : 'no-leader', zone, {
+    text:
+      needed > 0 ? `No majority${where}: only ${count}` : `No leader${where}, although ${count}`,
+    mend: `${fix} Pads with a controller do not need a leader.`,
     causes: lacksMajority
-      ? missingVoters.map((robot) => `member-silent:${robot.id}`)
+      ? missingVoters.map((robot) => alarmId('member-offline', robot))
       : zone.radioCauses,
-    graceMs: context.isSnapshot && lacksMajority ? 0 : (context.leaderGraceMs ?? LEADER_GRACE_MS),
-    holdMs: 0,
-  } as const;
-  const text =
-    needed > 0 ? `No majority${where}: only ${count}` : `No leader${where}, although ${count}`;
-  if (guarded.length === 0)
-    return {
-      ...common,
-      severity: 'warning',
-      text,
-      mend: `${fix} Pads with a controller do not need a leader.`,
-    };
+    graceMs: context.isSnapshot && lacksMajority ? 0 : context.leaderGraceMs,
+  });
+  if (guarded.length === 0) return common;
   const names = formatList(guarded.map(nameOf));
   return {
     ...common,
     severity: 'critical',
-    text,
     mend: `${fix} A majority of the robots must grant each turn at ${names}.`,
     effects: zone.effectsOf(guarded, 'without a majority'),
   };
 }
 
 /** A link usually fails for many members at once, so members with the same alarm share one. */
-function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): Condition[] {
+function lostLinks(
+  members: readonly MemberFacts[],
+  { kind, id, context }: ZoneAnalysis,
+): Condition[] {
   const linkAlarm = (member: MemberFacts) => alarmOf(member, ...LINK_CODES);
   const affected = members.filter((one) => linkAlarm(one) && !isDown(one));
   if (affected.length === 0) return [];
@@ -169,28 +140,23 @@ function lostLinks(members: readonly MemberFacts[], { context }: ZoneAnalysis): 
     alarmOf(member, 'all-links-down') ? ALL_LINKS_DOWN : linkAlarm(member)!.reason;
   return [...Map.groupBy(affected, textOf)].map(([alarm, group]) => {
     const ids = group.map(({ id }) => id).sort(compareIds);
-    const { zone } = group[0]!;
     const isCutOff = alarm === ALL_LINKS_DOWN;
     const names = formatList(ids);
-    return {
-      ...NO_SUBJECT,
-      zone,
-      member: ids.length === 1 ? ids[0]! : null,
-      id: `member-alarm:${zone}:${alarm}`,
-      kind: 'member-alarm',
-      code: isCutOff ? 'all-links-down' : 'link-down',
-      severity: isCutOff ? 'critical' : 'warning',
-      text: `${names}: ${alarm}`,
-      mend: linkAlarm(group[0]!)!.fix,
-      effects: [
-        isCutOff
-          ? `${names} cannot take part in charging without a link`
-          : 'Charging continues while another link works',
-      ],
-      mode: isRecovering || group.every(isUnconfirmed) ? 'unconfirmed' : undefined,
-      graceMs: 0,
-      holdMs: 2000,
-    };
+    return condition(
+      isCutOff ? 'all-links-down' : 'link-down',
+      { kind, id, variant: alarm },
+      {
+        member: ids.length === 1 ? ids[0]! : null,
+        text: `${names}: ${alarm}`,
+        mend: linkAlarm(group[0]!)!.fix,
+        effects: [
+          isCutOff
+            ? `${names} cannot take part in charging without a link`
+            : 'Charging continues while another link works',
+        ],
+        mode: isRecovering || group.every(isUnconfirmed) ? 'unconfirmed' : undefined,
+      },
+    );
   });
 }
 
@@ -209,7 +175,7 @@ function twoLeaders(members: readonly MemberFacts[]): [MemberFacts, MemberFacts]
   return null;
 }
 
-function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
+function keyMismatch(members: readonly MemberFacts[], nowMs: number): Finding | null {
   const suspects = members.filter(({ hearing }) => hearing.some(({ misfits }) => misfits > 0));
   const heard = suspects.map((member) => ({ member, ...hearingOf(member, nowMs) }));
   const many = heard.filter(({ misfits }) => misfits >= MIN_MISMATCHES);
@@ -221,21 +187,16 @@ function keyMismatch(members: readonly MemberFacts[], nowMs: number) {
   const who = many.length === 1 ? `${worst.id} receives` : `${worst.id} and ${others} receive`;
   return {
     member: worst.id,
-    kind: 'key-mismatch',
-    code: 'key-mismatch',
-    severity: 'warning',
     text: `${who} frames that were signed with a different key`,
     mend: `Check that ${worst.id} has the same key file as the others (docs/run/keys.md). Heavy interference, or another swarm on the same radio channel, has the same effect.`,
-    graceMs: 0,
-    holdMs: 10_000,
-  } as const;
+  };
 }
 
 function hearingOf({ hearing }: MemberFacts, nowMs: number) {
-  while (hearing.length > 0 && nowMs - hearing[0]!.atMs > HEARING_MS) hearing.shift();
   let misfits = 0;
   let taken = 0;
   for (const one of hearing) {
+    if (nowMs - one.atMs > HEARING_MS) continue;
     misfits += one.misfits;
     taken += one.taken;
   }

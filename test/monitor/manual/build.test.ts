@@ -3,7 +3,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { buildManual, renderPage } from '../../../monitor/manual/build.ts';
-import { MONITOR_CODES } from '../../../monitor/view/view.ts';
+import { MONITOR_CODES } from '../../../monitor/view/alarm-records.ts';
 import { ALARM_CODES } from '../../../src/protocol/index.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 

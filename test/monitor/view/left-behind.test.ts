@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { readState } from '../../../monitor/ingest/state.ts';
-import { isKnownOver } from '../../../monitor/notify/evidence.ts';
 import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
+import { isOver } from '../../../monitor/view/alarm-end.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { START_MS, Stage, THREE_AND_A_PAD } from './stage.ts';
 
@@ -59,7 +59,7 @@ test("after a power cut, the pad's alarm explains the missing robot until the pa
   ]);
   expect(new Map(commandsTo(stage.view.pads.p1!, String)).has('release')).toBe(true);
   expect(stage.state('p1', {}).at(95).alarmIds).toEqual(['member-silent:r1']);
-  expect(isKnownOver(alarm!, stage.view, true)).toBe(true);
+  expect(isOver(alarm!, stage.view, 0)).toBe(true);
 });
 
 test('each pad that robots guard has one alarm, which survives a change of leader', () => {

@@ -1,9 +1,9 @@
 /** Removed robots and retired pads raise no alarm, and count for nothing. */
 
 import { describe, expect, test } from 'vitest';
-import { isKnownOver } from '../../../monitor/notify/evidence.ts';
 import { screen } from '../../../monitor/top/screen.ts';
 import { INITIAL_STATE } from '../../../monitor/top/state.ts';
+import { isOver } from '../../../monitor/view/alarm-end.ts';
 import { memberOf } from '../../../monitor/view/members.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import { kindOf, Stage, THREE_AND_A_PAD } from './stage.ts';
@@ -22,7 +22,7 @@ describe.each(['r3', 'p2'])('after %s was removed', (id) => {
     const { alarms } = stage.view;
     const { view } = stage.state('r2', { ...LED, roster: REDUCED }).at(6);
     expect(view.alarms).toEqual([]);
-    expect(alarms.map((alarm) => isKnownOver(alarm, view, false))).toEqual([true, true]);
+    expect(alarms.map((alarm) => isOver(alarm, view, Infinity))).toEqual([true, true]);
     stage.state('r2', { ...LED, roster: { ...WHOLE, version: 5 } }).at(9);
     expect(stage.alarmIds).toEqual([`member-silent:${id}`]);
   });

@@ -1,7 +1,7 @@
 /** A monitor that has just connected knows its members only from their retained states. */
 import { expect, test } from 'vitest';
-import { isKnownOver } from '../../../monitor/notify/evidence.ts';
 import { PlannedStops } from '../../../monitor/notify/planned-stops.ts';
+import { isOver } from '../../../monitor/view/alarm-end.ts';
 import type { MemberState } from '../../../monitor/view/telemetry.ts';
 import type { AlarmView } from '../../../monitor/view/view.ts';
 import { kindOf, START_MS, Stage } from './stage.ts';
@@ -81,7 +81,7 @@ test('a state from a clock that is ahead is current, but does not prove that the
   const { view } = retained(-20_000).at(1);
   expect(view.robots.r1?.stale).toBe(false);
   const alarm = { kind: 'member-silent', zone: 'east', member: 'r1', pad: null } as AlarmView;
-  expect(isKnownOver(alarm, view, true)).toBe(false);
+  expect(isOver(alarm, view, 0)).toBe(false);
   const stops = new PlannedStops([['r1', null]], START_MS);
   stops.update(view, view.atMs);
   expect(stops.explains(alarm)).toBe(true);

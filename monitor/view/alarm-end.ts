@@ -1,0 +1,97 @@
+/**
+ * Decides when an alarm is over. That takes two steps:
+ *
+ * 1. It *lapses*, and leaves the view, once its condition has been absent for its record's `holdMs`.
+ * 2. It is *over* once there is evidence for that. A condition is also absent when the monitor cannot
+ *    tell: its robot is offline, the whole zone is silent, or the monitor has just connected.
+ *
+ * The second step uses kinds and the view, because the alarm may be one that an earlier run saved.
+ */
+
+import { alarmId, MONITOR_ALARMS, type MonitorAlarmRecord } from './alarm-records.ts';
+import { isRemoved, memberOf } from './members.ts';
+import type { AlarmView, MemberView, SwarmView } from './view.ts';
+
+/** After connecting, the monitor needs this long to hear or miss every member. */
+const REDETECT_MS = 120_000;
+const CARRIED_OVER_MS = 1000;
+const RECORDS_BY_KIND = Map.groupBy(
+  Object.values<MonitorAlarmRecord>(MONITOR_ALARMS),
+  ({ kind }) => kind,
+);
+
+/** Alarms that depend on what their member reports. */
+const SELF_REPORTED: ReadonlySet<AlarmView['kind']> = new Set([
+  'member-alarm',
+  'robot-critical-waiting',
+  'clock-drift',
+  'long-wait',
+]);
+
+export function hasLapsed(
+  { holdMs }: { readonly holdMs: number },
+  absentMs: number,
+  isBrokerDown: boolean,
+): boolean {
+  return !isBrokerDown && absentMs >= holdMs;
+}
+
+/** For an alarm that was last raised `absentMs` ago, which is infinite for that of an earlier run. */
+export function isOver(alarm: AlarmView, view: SwarmView, absentMs: number): boolean {
+  if (!view.broker.up) return false;
+  const connectedMs = view.atMs - view.broker.sinceMs;
+  const gracesMs = RECORDS_BY_KIND.get(alarm.kind)?.map(({ graceMs = 0 }) => graceMs) ?? [0];
+  // Just after connecting, an alarm is raised only because it has not lapsed yet.
+  const wasConfirmed = connectedMs - absentMs > CARRIED_OVER_MS;
+  return hasEvidence(
+    alarm,
+    view,
+    wasConfirmed || connectedMs >= REDETECT_MS + Math.max(...gracesMs),
+  );
+}
+
+/** `isSettled` means that the monitor would have detected the alarm's condition by now. */
+function hasEvidence(alarm: AlarmView, view: SwarmView, isSettled: boolean): boolean {
+  const { kind, zone } = alarm;
+  if (kind === 'broker-down') return true;
+  const isAboutMember = kind === 'member-silent' || SELF_REPORTED.has(kind);
+  const subject = memberOf(view, isAboutMember ? (alarm.member ?? alarm.pad) : alarm.pad);
+  if (subject !== undefined) {
+    if (subject.looked || isRemoved(subject)) return true;
+    if (isStillOccupying(alarm, view)) return false;
+    return kind === 'member-silent'
+      ? isHeard(subject, view)
+      : isSettled && subject.online !== false && subject.unknown === undefined;
+  }
+  const isZoneKnown = zone !== null && Object.hasOwn(view.zones, zone);
+  if (!isZoneKnown || (isAboutMember && alarm.member !== null)) return isSettled;
+  const members = membersOf(view).filter((member) => member.zone === zone);
+  if (!members.some((member) => isHeard(member, view)))
+    return isSettled && members.every(({ online, looked }) => looked || online === null);
+  if (kind === 'no-leader') return view.zones[zone]!.leader !== null;
+  return kind === 'member-silent' || isSettled;
+}
+
+/** A member or zone that is back keeps its alarm for a while, to group what it has caused. */
+export function isRecovering(alarm: AlarmView, view: SwarmView): boolean {
+  return alarm.kind === 'member-silent' && view.broker.up && hasEvidence(alarm, view, false);
+}
+
+/** A restarted monitor does not know when a stay began, and takes hours to find it too long. */
+function isStillOccupying({ id, zone, member, pad }: AlarmView, { pads }: SwarmView): boolean {
+  if (pad === null || !Object.hasOwn(pads, pad)) return false;
+  if (id !== alarmId('long-stay', { kind: 'pads', id: pad, zone })) return false;
+  const { occupant, queue } = pads[pad]!;
+  return occupant?.robot === member && queue.length > 0;
+}
+
+/** A retained `online` proves nothing, because a member can die together with its broker. */
+export function isHeard({ online, heardAtMs }: MemberView, { broker }: SwarmView): boolean {
+  return online === true && heardAtMs !== null && heardAtMs >= broker.sinceMs;
+}
+
+/** The members that run a process. A pad that robots guard has none. */
+export function membersOf({ robots, pads }: SwarmView): MemberView[] {
+  const controllers = Object.values(pads).filter(({ guard }) => guard !== 'robots');
+  return [...Object.values(robots), ...controllers].filter((member) => !isRemoved(member));
+}
