@@ -4,6 +4,7 @@
  */
 
 import type { Notification } from './notification.ts';
+import { prefixOf } from './text.ts';
 
 export type FormatName = 'json' | 'slack' | 'discord' | 'gotify' | 'pushover' | 'telegram';
 
@@ -86,5 +87,5 @@ function fit(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text.toWellFormed();
   const endingAt = text.indexOf('\n', text.length - ENDING_LENGTH);
   const ending = `…${endingAt < 0 ? '' : text.slice(endingAt)}`;
-  return (text.slice(0, maxLength - ending.length) + ending).toWellFormed();
+  return (prefixOf(text, maxLength - ending.length) + ending).toWellFormed();
 }

@@ -1,10 +1,9 @@
 /** The JSON document that webhooks and commands receive (docs/reference/monitoring.md). */
 
-import { withoutJoiners } from '../../src/runtime/display-name.ts';
 import { plural } from '../../src/runtime/format.ts';
-import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
 import type { AlarmView, Severity } from '../view/view.ts';
+import { prefixOf, visibleLine } from './text.ts';
 
 export interface Notification {
   readonly schemaVersion: 1;
@@ -146,13 +145,13 @@ function notified(alarm: AlarmView): NotifiedAlarm {
 
 /** A member's own alarm may contain any text. */
 export function oneLine(text: string): string {
-  return clip(plainLine(withoutJoiners(text)), MAX_TEXT_BYTES);
+  return clip(visibleLine(text), MAX_TEXT_BYTES);
 }
 
 function clip(text: string, maxBytes: number): string {
   if (Buffer.byteLength(text) <= maxBytes) return text;
   const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxBytes - 3));
-  return `${text.slice(0, read)}…`;
+  return `${prefixOf(text, read)}…`;
 }
 
 /** Chat services read `<!channel>`, `<url|label>` and `@name` in a message as markup. */
