@@ -18,7 +18,7 @@ interface Observation {
   /** All raised alarms, without the view's cap. */
   readonly alarms: readonly AlarmView[];
   readonly view: SwarmView;
-  /** Whether an alarm results from a planned shutdown. */
+  /** Whether an alarm results from a planned shutdown or from maintenance. */
   isPlanned(alarm: AlarmView): boolean;
 }
 

@@ -5,6 +5,7 @@
 
 import { plural } from '../../src/runtime/format.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
+import type { MonitorCode } from '../view/alarm-records.ts';
 import { isRemoved, memberOf, namesOf } from '../view/members.ts';
 import type { AlarmView, MemberView, SwarmView } from '../view/view.ts';
 import { AlarmTracker, type Report } from './alarm-tracker.ts';
@@ -68,14 +69,16 @@ export class Notifier {
     this.stops.noteAccepted(id);
   }
 
-  /** Call once a second. `alarms` is the uncapped list. */
-  update(alarms: readonly AlarmView[], view: SwarmView): void {
+  /** Call once a second. `all` is the uncapped list. */
+  update(all: readonly AlarmView[], view: SwarmView): void {
+    // This alarm only bridges the time until a robot is heard or missed.
+    const alarms = all.filter(({ code }) => code !== ('robot-unheard' satisfies MonitorCode));
     const nowMs = this.options.nowMs();
     const reported = this.tracker.reported.flatMap((one) => [one.cause, ...one.consequences]);
     const haveStopsChanged = this.stops.update(view, nowMs, [...alarms, ...reported]);
-    const isPlanned = (alarm: AlarmView) => this.stops.explains(alarm);
+    const isPlanned = (alarm: AlarmView) => alarm.deferred === true || this.stops.explains(alarm);
     const reports = this.tracker.update(
-      { alarms: this.stops.uncover(alarms), view, isPlanned },
+      { alarms: uncoverDeferred(this.stops.uncover(alarms)), view, isPlanned },
       nowMs,
     );
     const removedBefore = this.removals.reported.length;
@@ -135,4 +138,15 @@ export class Notifier {
       outboxes: this.outboxes.map(({ saved }) => saved),
     });
   }
+}
+
+/** Robots wait longer during maintenance. Any other consequence of a deferred alarm is reported itself. */
+function uncoverDeferred(alarms: readonly AlarmView[]): readonly AlarmView[] {
+  const deferred = new Set(alarms.filter((alarm) => alarm.deferred).map(({ id }) => id));
+  if (deferred.size === 0) return alarms;
+  return alarms.map((alarm) => {
+    const { causedBy = '', ...uncovered } = alarm;
+    const canWait = alarm.deferred || alarm.kind === 'long-wait' || alarm.kind === 'token-old';
+    return deferred.has(causedBy) && !canWait ? uncovered : alarm;
+  });
 }

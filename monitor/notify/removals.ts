@@ -6,32 +6,39 @@
 import { isHeard } from '../view/alarm-end.ts';
 import type { AlarmGroup } from '../view/alarm-groups.ts';
 import { alarmFields } from '../view/alarm-records.ts';
+import { STEP_MS } from '../view/fold/maintenance-steps.ts';
 import { isRemoved, memberOf, namesOf } from '../view/members.ts';
 import type { AlarmView, SwarmView } from '../view/view.ts';
 
 interface Removal {
   /** The number of updates that found the member removed. Short removals add up. */
   updates: number;
+  readonly sinceMs: number;
   seenMs: number;
   isReported: boolean;
 }
 
 /** Long enough for all retained states to arrive, and for the member's alarms to clear first. */
 const WAIT_UPDATES = 15;
+/** The retained states arrive within this time. Until then, a removed member may seem to belong. */
+const RETAINED_MS = 2000;
 const REPORT_EVERY_MS = 60_000;
 /** A member that keeps leaving and returning is reported only once. */
 const FORGET_MS = 10 * 60_000;
 
 export class Removals {
   private readonly watched: Set<string>;
+  /** Listed members that this run has not seen in the swarm, so they may be waiting to be added. */
+  private readonly unseen: Set<string>;
   private readonly removals = new Map<string, Removal>();
   private nextReportMs = Number.NEGATIVE_INFINITY;
 
   /** `listed` are the members in the swarm file, which may have been removed before this run. */
   constructor(listed: readonly string[], reported: readonly string[], nowMs: number) {
     this.watched = new Set(listed);
+    this.unseen = new Set(listed);
     for (const id of reported)
-      this.removals.set(id, { updates: 0, seenMs: nowMs, isReported: true });
+      this.removals.set(id, { updates: 0, sinceMs: nowMs, seenMs: nowMs, isReported: true });
   }
 
   get reported(): string[] {
@@ -46,13 +53,19 @@ export class Removals {
     for (const id of this.watched) {
       const member = memberOf(view, id);
       if (member && !isRemoved(member)) continue;
-      const removal = this.removals.get(id) ?? { updates: 0, seenMs: nowMs, isReported: false };
+      const removal = this.removals.get(id) ?? {
+        updates: 0,
+        sinceMs: nowMs,
+        seenMs: nowMs,
+        isReported: false,
+      };
       this.removals.set(
         id,
         Object.assign(removal, { updates: removal.updates + 1, seenMs: nowMs }),
       );
       if (removal.isReported || removal.updates < WAIT_UPDATES || nowMs < this.nextReportMs)
         continue;
+      if (this.mayBeNew(id, view, nowMs - removal.sinceMs)) continue;
       removal.isReported = true;
       due.push(id);
       if (!member) this.watched.delete(id);
@@ -63,13 +76,29 @@ export class Removals {
     return due.map((id) => ({ cause: noticeOf(id, view), consequences: [] }));
   }
 
-  /** A member that the swarm file does not list counts once it has been heard or missed. */
+  /** A robot that is never added reports that itself. */
+  private mayBeNew(id: string, view: SwarmView, outsideMs: number): boolean {
+    if (memberOf(view, id)?.alarms?.some(({ code }) => code === 'not-a-member')) return true;
+    const isWaiting = memberOf(view, id)?.online !== false;
+    return isWaiting && this.unseen.has(id) && outsideMs < STEP_MS;
+  }
+
+  /** A member counts once it has a state or is missed, even if the swarm file does not list it. */
   private watch(alarms: readonly AlarmView[], view: SwarmView): void {
+    const see = (id: string): void => {
+      this.watched.add(id);
+      this.unseen.delete(id);
+    };
+    const hasAllStates = view.atMs - view.broker.sinceMs >= RETAINED_MS;
     for (const members of [view.robots, view.pads])
-      for (const member of Object.values(members))
-        if (!isRemoved(member) && isHeard(member, view)) this.watched.add(member.id);
-    for (const { kind, member } of alarms)
-      if (kind === 'member-silent' && member !== null) this.watched.add(member);
+      for (const member of Object.values(members)) {
+        const isKnown = member.boot !== null || ('guard' in member && member.guard === 'robots');
+        if (!isRemoved(member) && (isHeard(member, view) || (hasAllStates && isKnown)))
+          see(member.id);
+      }
+    for (const { kind, code, member } of alarms)
+      if (kind === 'member-silent' && code !== 'member-never-connected' && member !== null)
+        see(member);
   }
 }
 

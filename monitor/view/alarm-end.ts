@@ -10,7 +10,7 @@
 
 import { alarmId, MONITOR_ALARMS, type MonitorAlarmRecord } from './alarm-records.ts';
 import { isRemoved, memberOf } from './members.ts';
-import type { AlarmView, MemberView, SwarmView } from './view.ts';
+import type { AlarmView, MemberView, PadView, RobotView, SwarmView } from './view.ts';
 
 /** After connecting, the monitor needs this long to hear or miss every member. */
 const REDETECT_MS = 120_000;
@@ -57,7 +57,8 @@ function hasEvidence(alarm: AlarmView, view: SwarmView, isSettled: boolean): boo
   const isAboutMember = kind === 'member-silent' || SELF_REPORTED.has(kind);
   const subject = memberOf(view, isAboutMember ? (alarm.member ?? alarm.pad) : alarm.pad);
   if (subject !== undefined) {
-    if (subject.looked || isRemoved(subject)) return true;
+    if (subject.looked) return true;
+    if (isRemoved(subject)) return !isLeftOnPad(subject, view);
     if (isStillOccupying(alarm, view)) return false;
     return kind === 'member-silent'
       ? isHeard(subject, view)
@@ -75,6 +76,17 @@ function hasEvidence(alarm: AlarmView, view: SwarmView, isSettled: boolean): boo
 /** A member or zone that is back keeps its alarm for a while, to group what it has caused. */
 export function isRecovering(alarm: AlarmView, view: SwarmView): boolean {
   return alarm.kind === 'member-silent' && view.broker.up && hasEvidence(alarm, view, false);
+}
+
+/** Removing a robot and switching it off does not move it. */
+function isLeftOnPad(member: RobotView | PadView, { pads }: SwarmView): boolean {
+  if (member.online !== false || !('place' in member) || (member.place ?? 'away') === 'away')
+    return false;
+  return Object.values(pads).some(
+    ({ zone, leftBehind, occupant, contact }) =>
+      zone === member.zone &&
+      ((leftBehind ?? occupant?.robot) === member.id || (contact === true && !occupant)),
+  );
 }
 
 /** A restarted monitor does not know when a stay began, and takes hours to find it too long. */

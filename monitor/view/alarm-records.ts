@@ -78,6 +78,13 @@ export const MONITOR_ALARMS = {
     ...SILENT,
     manual: 'A member has never connected. Run `sudo roost doctor` on it.',
   },
+  'robot-unheard': {
+    ...SILENT,
+    about: 'pad',
+    prefix: 'robot-unheard',
+    manual:
+      'A robot that may be on a pad has sent no data yet, as after a power cut. Switch it on. Only the alarm that follows is notified.',
+  },
   'member-removed': {
     ...SILENT,
     prefix: 'member-removed',

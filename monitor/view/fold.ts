@@ -307,7 +307,17 @@ export class SwarmFold {
   private context(): AlarmContext {
     const { options, registry, broker, brokerLostAtMs, certificate, nowMs } = this;
     const thrownAway = this.hostile.lately(nowMs);
-    return { ...options, registry, broker, brokerLostAtMs, certificate, thrownAway, nowMs };
+    const { isRaised } = this.board;
+    return {
+      ...options,
+      isRaised,
+      registry,
+      broker,
+      brokerLostAtMs,
+      certificate,
+      thrownAway,
+      nowMs,
+    };
   }
 
   private updateFigures(): void {

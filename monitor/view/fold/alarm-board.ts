@@ -51,6 +51,8 @@ export class AlarmBoard {
     return this.show();
   }
 
+  readonly isRaised = (id: AlarmId): boolean => this.entries.get(id)?.sinceMs != null;
+
   /** Causes by severity, then by age. Each cause is followed by its consequences. */
   alarms(): AlarmView[] {
     const all = [...this.entries.values()].flatMap(({ shown }) => shown ?? []);
@@ -152,6 +154,7 @@ export class AlarmBoard {
         text,
         mend,
         ...(entry.root && { causedBy: entry.root.condition.id }),
+        ...(entry.condition.deferred && { deferred: true }),
         ...(effects.length > 0 && { effects }),
       };
       if (entry.shown && isSame(entry.shown, alarm)) continue;
@@ -169,6 +172,7 @@ function isSame(one: AlarmView, other: AlarmView): boolean {
     one.mend === other.mend &&
     one.severity === other.severity &&
     one.causedBy === other.causedBy &&
+    one.deferred === other.deferred &&
     one.member === other.member &&
     one.pad === other.pad &&
     one.effects?.join() === other.effects?.join()

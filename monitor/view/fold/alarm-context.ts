@@ -1,4 +1,6 @@
 /** The inputs of alarm evaluation: the swarm's records, its configuration and its thresholds. */
+
+import type { AlarmId } from '../alarm-records.ts';
 import type { BrokerView } from '../view.ts';
 import type { Registry } from './registry.ts';
 
@@ -67,4 +69,6 @@ export interface AlarmContext extends AlarmOptions {
   /** The reasons for which the hub recently dropped messages. */
   readonly thrownAway: readonly string[];
   readonly nowMs: number;
+  /** As of the previous evaluation. */
+  readonly isRaised: (id: AlarmId) => boolean;
 }

@@ -8,6 +8,7 @@ import type { AlarmContext, ExpiringCertificate } from './alarm-context.ts';
 import { type Condition, condition } from './condition.ts';
 import { isUnconfirmed, type PadFacts, type RobotFacts } from './facts.ts';
 import { leftBehind } from './left-behind.ts';
+import { deferInMaintenance } from './maintenance.ts';
 import { clockDrift, ownAlarms } from './member-conditions.ts';
 import { mixedUpPads, updateMixUps } from './mixed-up-pads.ts';
 import { offlineCondition, outageCondition } from './offline-conditions.ts';
@@ -21,6 +22,7 @@ import {
   updateStall,
 } from './pad-conditions.ts';
 import { unansweredRobot, unansweringPad, updatePassedOver } from './radio-conditions.ts';
+import { unheardRobots } from './unheard-robots.ts';
 import { criticalBattery, refusedWait } from './wait-conditions.ts';
 import { ZoneAnalysis } from './zone-analysis.ts';
 import { blameFork, zoneConditions } from './zone-conditions.ts';
@@ -41,6 +43,7 @@ const PAD_CHECKS: readonly Check<PadFacts>[] = [
   ...MEMBER_CHECKS,
   overlap,
   leftBehind,
+  unheardRobots,
   stalledQueue,
   longStay,
   outOfService,
@@ -85,7 +88,10 @@ export function conditionsOf(context: AlarmContext): Condition[] {
   };
   run(registry.pads.values(), PAD_CHECKS);
   run(registry.robots.values(), ROBOT_CHECKS);
-  return found.map((one) => blameFork(one, analyses.get(one.zone) ?? noZone));
+  return found.map((one) => {
+    const analysis = analyses.get(one.zone) ?? noZone;
+    return deferInMaintenance(blameFork(one, analysis), analysis);
+  });
 }
 
 function brokerDown({ broker, brokerLostAtMs, startedAtMs }: AlarmContext): Condition {

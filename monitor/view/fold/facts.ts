@@ -81,6 +81,8 @@ export interface MemberFacts {
   standing: string | null;
   leader: string | null;
   epoch: number | null;
+  /** When it was seen to change `leader` or `epoch`. */
+  leaderChangedAtMs: number | null;
   /** Since when the member has claimed leadership in this epoch. */
   leadsSinceMs: number | null;
   fault: string | null;
@@ -241,6 +243,8 @@ export interface ZoneFacts {
   roster: ReadonlySet<string> | null;
   /** Members have conflicting histories. They close their passive pads only if they have `heard` that. */
   fork: 'heard' | 'unheard' | null;
+  /** The first and the last step of the latest maintenance (maintenance.ts). */
+  maintenance: { readonly sinceMs: number; readonly stepAtMs: number } | null;
 }
 
 const NO_HEALTH: HealthView = {
@@ -282,6 +286,7 @@ function newMember<Kind extends MemberKind>(kind: Kind, id: string, expected: bo
     standing: null,
     leader: null,
     epoch: null,
+    leaderChangedAtMs: null,
     leadsSinceMs: null,
     fault: null,
     alarms: [],
@@ -368,6 +373,7 @@ export function newZone(id: string): ZoneFacts {
     online: 0,
     roster: null,
     fork: null,
+    maintenance: null,
   };
   return { id, members: new Set(), outage: null, ...nobody };
 }

@@ -10,6 +10,7 @@ import {
   isDown,
   isLive,
   isUnconfirmed,
+  isUp,
   type ListedAlarm,
   type MemberFacts,
   type PadFacts,
@@ -19,11 +20,14 @@ import type { Registry } from './registry.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
+/** A guard that was away has an outdated record, until the robot that it names has answered. */
+const ANSWER_MS = 60_000;
+
 export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFacts): void {
   for (const pad of members) {
     if (pad.kind !== 'pads') continue;
-    // Without a leader, the last report stands.
-    const speaker = pad.guard === 'robots' ? registry.robots.get(leader ?? '') : pad;
+    const speaker =
+      pad.guard === 'robots' ? (registry.robots.get(leader ?? '') ?? standIn(pad, members)) : pad;
     if (!speaker) continue;
     // A robot that names another leader must not silence the one that is still leading.
     const rivals =
@@ -34,6 +38,15 @@ export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFa
     if (report?.robot !== pad.leftBehind?.robot) registry.touch(pad);
     pad.leftBehind = report;
   }
+}
+
+/** Without a leader, any robot may report. Otherwise the last report stands until its robot is back. */
+function standIn(pad: PadFacts, members: ZoneFacts['members']): MemberFacts | undefined {
+  const running = [...members].filter((one) => one.member && isUp(one));
+  return (
+    running.find((one) => one.kind === 'robots' && reportOf(one, pad)) ??
+    running.find(({ id }) => id === pad.leftBehind?.robot)
+  );
 }
 
 function reportOf({ id, alarms }: MemberFacts, pad: PadFacts): ListedAlarm | undefined {
@@ -50,6 +63,11 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
   const facts = zone.context.registry.robots.get(robot ?? '');
   // The robot's own alarm came first, and already names the pad.
   const isKnown = facts !== undefined && pad.lastOn.has(facts.id);
+  const isDisputed =
+    facts !== undefined &&
+    isLive(facts) &&
+    !isKnown &&
+    (facts.place === 'away' || facts.stay !== null);
   return condition(LEFT_ON_PAD, pad, {
     text: `${robot ?? 'A robot'} never reported leaving pad ${id}, and may still be on it`,
     mend: `Switch ${robot ?? 'that robot'} on, or move it off the pad and run "roost release ${id}".`,
@@ -60,6 +78,7 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
       ...(isKnown ? [alarmId('member-offline', facts)] : []),
       ...(isDown(pad) ? [alarmId('member-offline', pad)] : []),
     ],
+    graceMs: isDisputed && !zone.context.isSnapshot ? ANSWER_MS : undefined,
     mode: isUnconfirmed(reporter) ? 'unconfirmed' : undefined,
   });
 }

@@ -103,18 +103,17 @@ function isSameTime(one: number | null, other: number | null): boolean {
 /**
  * Updates the zone's leader and online count, and returns whether anything changed.
  *
- * The leader is the one with the highest epoch that any online member reports. Offline members are
+ * The leader is the one with the highest epoch among the credible claims. Offline members are
  * ignored, because a new swarm's epochs start at one again.
  */
 function settleZone(registry: Registry, zone: ZoneFacts, nowMs: number): boolean {
   const members = [...zone.members];
   const live = members.filter((member) => isLive(member));
-  const claim = highestClaim(live) ?? highestClaim(members.filter((member) => !isDown(member)));
-  const claimant = claim && registry.robots.get(claim.leader);
-  const isOff = claimant != null && isDown(claimant);
-  const leader = claim === null || isOff ? null : claim.leader;
+  const isBelieved = (member: MemberFacts) => isCredible(registry, member);
+  const claim = highestClaim(live, isBelieved) ?? highestClaim(members, isBelieved);
+  const leader = claim?.leader ?? null;
   // The epoch outlives its leader.
-  const epoch = claim?.epoch ?? zone.epoch;
+  const epoch = (claim ?? highestClaim(live, () => true))?.epoch ?? zone.epoch;
   const online = members.filter(isUp).length;
   if (leader === zone.leader && epoch === zone.epoch && online === zone.online) return false;
   if (leader !== zone.leader || epoch !== zone.epoch)
@@ -123,10 +122,26 @@ function settleZone(registry: Registry, zone: ZoneFacts, nowMs: number): boolean
   return true;
 }
 
-function highestClaim(members: readonly MemberFacts[]) {
+/** A member remembers a leader until it hears another, so the named robot's own report decides. */
+function isCredible(registry: Registry, witness: MemberFacts): boolean {
+  if (witness.leader === null || isDown(witness) || witness.doubt !== null) return false;
+  const named = registry.robots.get(witness.leader);
+  if (named && (isDown(named) || !named.member)) return false;
+  // Robots notice that their leader is gone, but a pad does not.
+  if (!named || named.epoch === null || named.doubt !== null) return witness.kind === 'robots';
+  if (named.leader === named.id && named.epoch === witness.epoch) return true;
+  // The winner's own report of an election may be late, above all through a gateway.
+  const reportedAtMs = Math.max(named.heardAtMs ?? 0, named.leaderChangedAtMs ?? 0);
+  const isNews = (witness.leaderChangedAtMs ?? 0) > reportedAtMs;
+  return isNews && named.epoch > 0 && (witness.epoch ?? 0) > named.epoch;
+}
+
+function highestClaim(members: readonly MemberFacts[], counts: (member: MemberFacts) => boolean) {
   let highest: { readonly leader: string; readonly epoch: number } | null = null;
-  for (const { leader, epoch } of members)
-    if (leader !== null && epoch !== null && epoch > (highest?.epoch ?? -1))
+  for (const member of members) {
+    const { leader, epoch } = member;
+    if (leader !== null && epoch !== null && epoch > (highest?.epoch ?? -1) && counts(member))
       highest = { leader, epoch };
+  }
   return highest;
 }

@@ -32,6 +32,8 @@ export const SUSPECT_PAD_CODES = [...NO_GAIN_CODES, ...UNREACHED_CODES] as const
 export const DEFECT_CODES = ['gauge-stuck', 'contacts-failed'] as const;
 /** The robot's last turn ended without a charge. */
 export const FAILED_TURN_CODES = [...SUSPECT_PAD_CODES, ...DEFECT_CODES] as const;
+/** A new card keeps its robot from voting until the swarm has accepted it. */
+export const VOTELESS_CODES = ['state-lost', 'state-unverified', 'join-incomplete'] as const;
 export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn', 'held-on-pad'] as const;
 
 /** The member's alarm with one of these codes, according to its state. */

@@ -6,6 +6,7 @@
 import type { TraceRecord } from '../../../src/runtime/trace.ts';
 import { withReleasedCode } from '../released-alarms.ts';
 import { compareFences, type FencePair, type PadFacts, type RobotFacts } from './facts.ts';
+import { isNewCard, noteMaintenance, UPDATE_REASON } from './maintenance-steps.ts';
 import { noteAdmission, noteRequest } from './radio-conditions.ts';
 import type { Registry } from './registry.ts';
 import {
@@ -47,11 +48,13 @@ export function takeEvent(
     case 'boot':
     case 'stop':
       restart(registry, member, event);
+      if (member.stopped === UPDATE_REASON) noteMaintenance(registry, member, atMs);
       break;
     case 'alarm': {
       const reason = String(event.reason ?? 'unspecified alarm');
       const code = typeof event.code === 'string' ? event.code : undefined;
       const alarm = withReleasedCode({ code, reason, pad: pad?.id }, 'other-alarm');
+      if (isNewCard(member, alarm.code)) noteMaintenance(registry, member, atMs);
       takeAlarmEvent(member, alarm, atMs);
       break;
     }

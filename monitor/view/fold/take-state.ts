@@ -3,6 +3,7 @@
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
+import { isMaintenanceStep, noteMaintenance } from './maintenance-steps.ts';
 import type { Registry } from './registry.ts';
 import { placeByRetainedState, stayByState } from './stays.ts';
 import { takeAlarms } from './take-alarms.ts';
@@ -71,6 +72,7 @@ export function takeState(
   if (state.zone !== undefined) registry.moveTo(member, state.zone);
   if (member.kind === 'robots' && state.boot !== undefined && state.boot !== member.boot)
     forgetClock(member);
+  if (isMaintenanceStep(member, state)) noteMaintenance(registry, member, atMs);
   takeCommon(registry, member, state, retained ? null : atMs);
   takeAlarms(member, state, atMs);
   takeSoftware(member, state, retained, atMs);
@@ -138,6 +140,8 @@ export function setLeader(
 ): void {
   if (leader !== member.id || atMs === null) member.leadsSinceMs = null;
   else if (member.leadsSinceMs === null || member.epoch !== epoch) member.leadsSinceMs = atMs;
+  if (member.epoch !== null && (member.leader !== leader || member.epoch !== epoch))
+    member.leaderChangedAtMs = atMs;
   member.leader = leader;
   member.epoch = epoch;
   registry.touch(member);

@@ -11,6 +11,7 @@ import type { AlarmContext, RobotRules, ZoneRules } from './alarm-context.ts';
 import {
   isAcknowledged,
   isDown,
+  isUp,
   type MemberFacts,
   nameOf,
   type PadFacts,
@@ -39,8 +40,14 @@ export class ZoneAnalysis {
   /** Null for members whose zone is not known yet. */
   readonly zone: ZoneFacts | null;
   readonly rules: ZoneRules | undefined;
-  private members: { readonly robots: RobotFacts[]; readonly pads: PadFacts[] } | null = null;
+  private members: {
+    readonly robots: RobotFacts[];
+    /** The members, and running robots that are none, which can still be in the way. */
+    readonly bodies: RobotFacts[];
+    readonly pads: PadFacts[];
+  } | null = null;
   private unchargedRobots: RobotFacts[] | null = null;
+  private unheardRobots: RobotFacts[] | null = null;
   private hidden: MemberFacts[] | null = null;
   private obstacles: Map<PadFacts, Obstacle | null> | null = null;
 
@@ -80,6 +87,23 @@ export class ZoneAnalysis {
       if (one.kind === 'robots' && deadPadOf(one)) found.push(one);
     this.unchargedRobots = found.sort((one, other) => compareIds(one.id, other.id));
     return found;
+  }
+
+  /** The robots of the swarm file without current data, by id. */
+  get unheard(): readonly RobotFacts[] {
+    if (this.unheardRobots) return this.unheardRobots;
+    const found: RobotFacts[] = [];
+    for (const one of this.zone?.members ?? [])
+      if (one.kind === 'robots' && one.expected && one.member && !this.hasCurrentData(one))
+        found.push(one);
+    this.unheardRobots = found.sort((one, other) => compareIds(one.id, other.id));
+    return found;
+  }
+
+  /** Whether the member was heard on this connection, or is online with a recent retained state. */
+  hasCurrentData({ signAtMs, recentAtMs, online }: MemberFacts): boolean {
+    if (signAtMs !== null && signAtMs >= this.context.broker.sinceMs) return true;
+    return online === true && recentAtMs !== null;
   }
 
   get behindGateway(): readonly MemberFacts[] {
@@ -234,7 +258,7 @@ export class ZoneAnalysis {
     if (pad.fault !== null) return { causes: faultOrAlarmIds(pad), text: `${id} has a fault` };
     if (alarmOf(pad, 'all-links-down'))
       return { causes: this.radioCauses, text: `${id} has no working link` };
-    const robot = this.robots.find((one) => blocks(one, pad));
+    const robot = this.sorted().bodies.find((one) => blocks(one, pad));
     if (robot) {
       const verb = isDown(robot) ? 'may be' : 'is';
       const causes = [
@@ -285,6 +309,9 @@ export class ZoneAnalysis {
     const all = [...(this.zone?.members ?? [])].sort((one, other) => compareIds(one.id, other.id));
     this.members = {
       robots: all.filter((one): one is RobotFacts => one.kind === 'robots' && one.member),
+      bodies: all.filter(
+        (one): one is RobotFacts => one.kind === 'robots' && (one.member || isUp(one)),
+      ),
       pads: all.filter((one): one is PadFacts => one.kind === 'pads' && one.member),
     };
     return this.members;

@@ -15,7 +15,7 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import { BROKER_RETURNS_MS } from './offline-conditions.ts';
-import { alarmOf, FORK_CODE, LINK_CODES } from './take-alarms.ts';
+import { alarmOf, FORK_CODE, LINK_CODES, VOTELESS_CODES } from './take-alarms.ts';
 import { HEARING_MS } from './take-state.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
@@ -101,17 +101,23 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
   if (up === 0 || isLed) return null;
   const count = `${up} of ${voters.length} robots ${up === 1 ? 'is' : 'are'} online`;
   const needed = Math.floor(voters.length / 2) + 1 - up;
+  const voteless = voters
+    .filter(isUp)
+    .flatMap((one) => alarmOf(one, ...VOTELESS_CODES, 'state-restored')?.id ?? []);
+  const lacksVotes = needed + voteless.length > 0;
   const fix =
     needed > 0
       ? `Start at least ${needed} more ${needed === 1 ? 'robot' : 'robots'}.`
-      : 'The robots probably cannot hear each other. Run "sudo roost doctor" on one of them.';
+      : lacksVotes
+        ? 'Too many of them have lost their stored state. Run "roost flash --all".'
+        : 'The robots probably cannot hear each other. Run "sudo roost doctor" on one of them.';
   const common = condition(needed > 0 ? 'no-majority' : 'no-leader', zone, {
     text:
       needed > 0 ? `No majority${where}: only ${count}` : `No leader${where}, although ${count}`,
     mend: `${fix} Pads with a controller do not need a leader.`,
     causes: lacksMajority
       ? missingVoters.map((robot) => alarmId('member-offline', robot))
-      : zone.radioCauses,
+      : [...zone.radioCauses, ...(lacksVotes ? voteless : [])],
     graceMs: context.isSnapshot && lacksMajority ? 0 : context.leaderGraceMs,
   });
   if (guarded.length === 0) return common;

@@ -1,88 +1,11 @@
 /** Whatever r1 publishes on its own topics, the owner hears about the other members. */
 
 import { describe, expect, test } from 'vitest';
-import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.ts';
-import type { MemberState } from '../../../monitor/view/telemetry.ts';
-import { Stage, THREE_AND_A_PAD } from '../view/stage.ts';
-import { FakeTarget } from './stage.ts';
+import { Yard } from './yard.ts';
 
-const LED = { zone: 'east', leader: 'r3', epoch: 1, boot: 1 };
 const WITHOUT_R2 = { roster: { version: 1, robots: { r1: 1, r3: 3 } } };
 const HELD = { pads: [{ pad: 'p1', lease: null, service: 'held' }] };
 const FLAT = { battery: 5, phase: 'parked' };
-
-/** The real fold and notifier. Each running member publishes its state once a second. */
-class Yard {
-  readonly stage: Stage;
-  readonly target = new FakeTarget();
-  readonly running = new Map<string, MemberState>();
-  private seconds = 0;
-  private saved: NotifierState | null = null;
-  notifier = this.open();
-
-  constructor(guard: 'controller' | 'robots' = 'controller') {
-    this.stage = new Stage({ expected: THREE_AND_A_PAD.map((one) => ({ ...one, guard })) });
-    for (const id of ['r1', 'r2', 'r3', ...(guard === 'robots' ? [] : ['p1'])]) this.set({}, id);
-  }
-
-  open(): Notifier {
-    return new Notifier({
-      swarm: 'orchard',
-      targets: [this.target],
-      listed: THREE_AND_A_PAD.map(({ id }) => id),
-      saved: this.saved,
-      save: (state) => {
-        this.saved = state;
-      },
-      log: { info() {}, warn() {} },
-      onActive() {},
-      nowMs: () => this.seconds * 1000,
-      wallMs: () => this.seconds * 1000,
-      newId: () => 'id',
-    });
-  }
-
-  set(state: MemberState, ...ids: string[]): this {
-    for (const id of ids) {
-      this.running.set(id, state);
-      this.stage.state(id, { ...LED, ...state });
-    }
-    return this;
-  }
-
-  kill(...ids: string[]): this {
-    for (const id of ids) {
-      this.running.delete(id);
-      this.stage.offline(id);
-    }
-    return this;
-  }
-
-  stop(...ids: string[]): this {
-    for (const id of ids) {
-      this.notifier.onStopAccepted(id);
-      this.stage.event(id, 'stop', { reason: 'command' });
-    }
-    return this.kill(...ids);
-  }
-
-  /** Returns all that the owner was sent so far, as `EVENT CODE SUBJECT`. */
-  async run(seconds: number, act: (yard: Yard) => unknown = () => {}): Promise<string[]> {
-    for (let second = 0; second < seconds; second += 1) {
-      for (const [id, state] of this.running) this.set(state, id);
-      act(this);
-      this.seconds += 1;
-      const { fold, view } = this.stage.at(this.seconds);
-      this.notifier.update(fold.allAlarms(), view);
-      await new Promise(setImmediate);
-    }
-    return this.target.received.flatMap(({ event, alarms }) =>
-      alarms
-        .flatMap((cause) => [cause, ...cause.consequences])
-        .map(({ code, member, pad, zone }) => `${event} ${code} ${member ?? pad ?? zone}`),
-    );
-  }
-}
 
 const MANY = Array.from({ length: 32 }, (_, n) => ({ code: `a${n}`, reason: '€'.repeat(300) }));
 const CLAIMS: Record<string, (yard: Yard) => unknown> = {
@@ -90,6 +13,7 @@ const CLAIMS: Record<string, (yard: Yard) => unknown> = {
   stops: (yard) => yard.stop('r1'),
   'omits the other robots': (yard) => yard.set({ roster: { version: 9, robots: { r1: 1 } } }, 'r1'),
   'removes the others': (yard) => yard.set({ roster: { removed: ['r2'], retired: ['p1'] } }, 'r1'),
+  'announces an update': ({ stage }) => stage.event('r1', 'stop', { reason: 'update' }),
   'opens the pad': (yard) => yard.set({ pads: [{ pad: 'p1', lease: null }] }, 'r1'),
   'invents a pad': (yard) => yard.set({ pads: [{ pad: 'p9' }] }, 'r1'),
   'names another leader': (yard) => yard.set({ leader: 'r2', epoch: 9 }, 'r1'),
@@ -184,12 +108,20 @@ describe('a removal', () => {
 
   test('is notified again after the member was back', async () => {
     const yard = new Yard();
+    await yard.run(1);
     await yard.set(WITHOUT_R2, 'r1', 'r3').run(20);
     await yard.set({}, 'r1', 'r3').run(610);
     yard.notifier = yard.open();
+    await yard.run(1);
     expect(await yard.set(WITHOUT_R2, 'r1', 'r3').run(20)).toEqual(
       Array(2).fill('raised member-removed r2'),
     );
+  });
+
+  test('before the start of the monitor waits five minutes for the robot to be added again', async () => {
+    const yard = new Yard().set(WITHOUT_R2, 'r1', 'r3');
+    expect(await yard.run(290)).toEqual([]);
+    expect(await yard.run(20)).toEqual(['raised member-removed r2']);
   });
 
   test('by the only running member is notified', async () => {

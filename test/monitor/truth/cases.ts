@@ -62,6 +62,7 @@ export const CASES: readonly Case[] = [
   row('link-down: 1, of: r2', 'member-offline r2', { ...SHORT, covers: ['links'] }),
   row('travel: r2', 'member-stopped r2', SHORT),
   row('update: r2', 'member-stopped r2', { ...SHORT, covers: ['updates'] }),
+  row('update: r2', null, { ...SHORT, ...WORKING, note: 'away from the pads' }),
   row('update: r2', null, { minutes: 0.5, note: '30 s' }),
   row('router-restart: all', 'zone-offline', SHORT),
   row('link-freeze: 1', 'zone-offline', SHORT),
@@ -188,7 +189,7 @@ export const CASES: readonly Case[] = [
   row('settle: all', null),
 ];
 
-/** These combine the faults above, except for `batteries`, which the healthy days have. */
+/** These combine the faults above, except for `batteries`. That and `people` have their own tests. */
 export const NOT_SINGLE: readonly FaultName[] = [
   'ambush',
   'lasting',

@@ -9,7 +9,7 @@ import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { foldOptions } from '../../../monitor/host/new-fold.ts';
 import { Ingest } from '../../../monitor/ingest/ingest.ts';
 import type { Notification } from '../../../monitor/notify/notification.ts';
-import { Notifier } from '../../../monitor/notify/notifier.ts';
+import { Notifier, type NotifierState } from '../../../monitor/notify/notifier.ts';
 import { SwarmFold } from '../../../monitor/view/fold.ts';
 import { Run } from '../../../sim/run/run.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -24,17 +24,18 @@ export class MonitoredRun {
   readonly notifications: Notification[] = [];
   /** How many alarms were notified and not cleared. */
   activeAlarms = 0;
-  readonly fold: SwarmFold;
+  fold!: SwarmFold;
   readonly swarm: Swarm;
   private readonly run: Run;
-  private readonly notifier: Notifier;
+  private notifier!: Notifier;
+  private ingest!: Ingest;
+  private saved: NotifierState | null = null;
+  private readonly retained = new Map<string, string>();
 
   constructor(scenario: Scenario, hasSeparateTelemetry = false) {
-    const ingest = new Ingest({ swarm: 'z1' });
     const deliver = (topic: string, text: string) => {
-      const telemetry = ingest.take(topic, Buffer.from(text), false);
-      if (telemetry) this.fold.take(telemetry, this.nowMs);
-      else this.fold.setHub({ dropped: { ...ingest.dropped } });
+      if (!topic.endsWith('/event')) this.retained.set(topic, text);
+      this.take(topic, text, false);
     };
     // The hub learns of `roost shutdown` from each member's reply.
     const onEvent: Observer['onEvent'] = ({ isShutDown, name }, { event }) => {
@@ -45,8 +46,16 @@ export class MonitoredRun {
       observe: (swarm) => [new SimulatedBroker(swarm, hasSeparateTelemetry, deliver), { onEvent }],
     });
     this.swarm = this.run.zones[0]!.swarm;
-    this.fold = new SwarmFold(foldOptions([configOf(this.swarm)], 0));
-    this.fold.setBroker(true, null, 0);
+    this.startMonitor();
+  }
+
+  /** Starts the monitor anew. Its broker may have restarted too, and lost its retained messages. */
+  startMonitor({ hasRetained = true } = {}): void {
+    this.ingest = new Ingest({ swarm: 'z1' });
+    this.fold = new SwarmFold(foldOptions([configOf(this.swarm)], this.nowMs));
+    this.fold.setBroker(true, null, this.nowMs);
+    if (!hasRetained) this.retained.clear();
+    for (const [topic, text] of this.retained) this.take(topic, text, true);
     const send = async (notification: Notification) => {
       this.notifications.push(notification);
       return null;
@@ -55,9 +64,11 @@ export class MonitoredRun {
       swarm: 'z1',
       targets: [{ label: 'the owner', send }],
       listed: this.swarm.hosts.map(({ name }) => name),
-      saved: null,
+      saved: this.saved,
       log: { info: () => {}, warn: () => {} },
-      save: () => {},
+      save: (state) => {
+        this.saved = state;
+      },
       onActive: ({ length }) => {
         this.activeAlarms = length;
       },
@@ -65,6 +76,12 @@ export class MonitoredRun {
       wallMs: () => this.nowMs,
       newId: () => `n${this.nowMs}`,
     });
+  }
+
+  private take(topic: string, text: string, isRetained: boolean): void {
+    const telemetry = this.ingest.take(topic, Buffer.from(text), isRetained);
+    if (telemetry) this.fold.take(telemetry, this.nowMs);
+    else this.fold.setHub({ dropped: { ...this.ingest.dropped } });
   }
 
   get nowMs(): number {

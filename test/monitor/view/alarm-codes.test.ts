@@ -230,7 +230,7 @@ describe('one kind with several problems', () => {
     for (const id of IDS) stage.offline(id);
     expect(codes(stage.at(25))[0]).toBe('zone-offline');
     const alone = new Stage().online('r1').state('r1', { leader: null, epoch: 0 });
-    expect(codes(alone.at(11))).toEqual(['no-majority']);
+    expect(codes(alone.at(11))).toEqual(['robot-unheard', 'no-majority']);
   });
 
   test('two leaders in one epoch, or a former one', () => {

@@ -57,7 +57,7 @@ test('a short break of a connection is none; an orderly end has its reason', () 
 test('a member that tells nothing, though its connection stands; and one that never came', () => {
   const stage = new Stage().online('r1', 'r2', 'p1').at(50);
   for (const id of ['r1', 'p1']) stage.state(id, { leader: 'r1', epoch: 1 });
-  expect(alarms(stage.at(75))).toBe('');
+  expect(stage.at(75).alarmIds).toEqual(['robot-unheard:p1']);
   expect(alarms(stage.at(76))).toMatchInlineSnapshot(`
     "warning member-silent:r2: r2 has stopped sending data
     warning member-silent:r3: r3 is in the swarm file, but has not connected"
@@ -71,7 +71,7 @@ test('a passive pad has no process that could be silent', () => {
 });
 
 test('no leader: only after an election has had its time, and only where somebody runs', () => {
-  const stage = new Stage().at(20);
+  const stage = new Stage().state('p1', { contact: false }).at(20);
   expect(alarms(stage)).toBe('');
   stage.online('r1').state('r1', { leader: null, epoch: 0 });
   expect(alarms(stage.at(29.5))).toBe('');
@@ -90,7 +90,10 @@ test('no leader is critical where robots guard a pad or a corridor', () => {
   const stage = new Stage({ expected: [...THREE_AND_A_PAD, way] });
   expect(
     alarms(stage.online('r1').state('r1', { leader: null, epoch: 0 }).at(11)),
-  ).toMatchInlineSnapshot(`"critical no-leader:east: No majority: only 1 of 3 robots is online"`);
+  ).toMatchInlineSnapshot(`
+    "critical no-leader:east: No majority: only 1 of 3 robots is online
+    warning robot-unheard:p1: No data yet from r2 and r3, so pad p1 may be occupied"
+  `);
   expect(stage.view.alarms[0]?.mend).toMatchInlineSnapshot(
     `"Start at least 1 more robot. A majority of the robots must grant each turn at corridor way."`,
   );

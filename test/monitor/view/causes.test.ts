@@ -170,7 +170,11 @@ test('a charging robot behind a gateway dies', async () => {
     swarm.crash(from);
     await swarm.run(150 * SECOND_MS);
     expect(watcher.alarms).toMatchSnapshot();
-    expect(watcher.roots).toEqual([`+member-silent:${from}`]);
+    expect(watcher.roots).toEqual([
+      '+robot-unheard:p1',
+      `+member-silent:${from}`,
+      '-robot-unheard:p1',
+    ]);
   });
 });
 

@@ -127,7 +127,7 @@ describe('a robot that fell silent on a pad may still stand there', () => {
     };
     expect(later(null)).toContainEqual(LOST);
     expect(later(-1000)).toContainEqual(LOST);
-    expect(later(1000)).toEqual([]);
+    expect(later(1000)).toEqual(['No data yet from r2 and r3, so a pad may be occupied']);
   });
 });
 

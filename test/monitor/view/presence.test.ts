@@ -21,7 +21,7 @@ function others(): Stage {
 test.each([-DAY_MS, -START_MS, DAY_MS])('a retained state dated %d ms from now', (byMs) => {
   const dead = retained(others(), 'r1', START_MS + byMs, { fault: 'an old fault' }).at(34);
   expect(dead.view.robots.r1).toMatchObject({ online: null, unknown: 'no-data' });
-  expect([dead.alarmIds, dead.view.zones.east?.online]).toEqual([[], 3]);
+  expect([dead.alarmIds, dead.view.zones.east?.online]).toEqual([['robot-unheard:p1'], 3]);
   expect(dead.at(36).alarmIds).toEqual(['member-silent:r1']);
 
   const wrongClock = retained(others(), 'r1', START_MS + byMs).at(30);
