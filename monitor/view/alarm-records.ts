@@ -83,7 +83,7 @@ export const MONITOR_ALARMS = {
     about: 'pad',
     prefix: 'robot-unheard',
     manual:
-      'A robot that may be on a pad has sent no data yet, as after a power cut. Switch it on. Only the alarm that follows is notified.',
+      'A robot that may be on a pad has sent no data yet. Switch it on. Only the alarm that follows is notified.',
   },
   'member-removed': {
     ...SILENT,

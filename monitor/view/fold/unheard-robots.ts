@@ -66,8 +66,10 @@ function unplaced(pad: PadFacts, zone: ZoneAnalysis): RobotFacts[] {
   // By then, each of them has its own alarm.
   if (nowMs - broker.sinceMs > silentAfterMs + 2 * TOGETHER_MS) return [];
   if (zone.unheard.length === 0 || !mayBeOccupied(pad, zone)) return [];
+  const isReconnecting = nowMs - broker.sinceMs < BROKER_RETURNS_MS;
   const hasKnownPlace = ({ lastPad, signAtMs }: RobotFacts) =>
-    lastPad !== null || (signAtMs !== null && nowMs - broker.sinceMs < BROKER_RETURNS_MS);
+    lastPad !== null ||
+    (signAtMs !== null && (isReconnecting || broker.sinceMs - signAtMs <= silentAfterMs));
   return zone.unheard.filter((robot) => !hasKnownPlace(robot) && isUnheard(robot, zone));
 }
 

@@ -168,7 +168,8 @@ describe('one alarm is enough', () => {
     }
     stage.at(108);
     look();
-    expect([...seen]).toEqual(['broker-down']);
+    // The robot on p1 is the only one whose silence matters before it reconnects.
+    expect([...seen]).toEqual(['broker-down', 'robot-unheard:p1']);
   });
 
   test('but whoever does not come back is told, and whoever was gone before stays', () => {
