@@ -333,7 +333,9 @@ class MemberProcess implements RunningMember, ResourceListener {
     const byGuard = this.commandedEnd ? undefined : successorKeepsCharge(platform.disk);
     const keepsCharge = !mustUndock && byGuard;
     const charge = keepsCharge !== undefined && { keepsCharge };
-    this.feed({ type: 'stop', reason, now: this.stops > 1, ...charge });
+    // The monitor recognizes maintenance by this reason.
+    const published = byGuard === undefined ? reason : 'update';
+    this.feed({ type: 'stop', reason: published, now: this.stops > 1, ...charge });
     if (this.stops > 1) return;
     this.overdue = this.timers.setTimeout(() => {
       this.options.log.warn(stopOverdueText(leaveMs));

@@ -5,6 +5,7 @@
 
 import { alarmFix, alarmRecord } from '../../src/protocol/index.ts';
 import { PROGRAM_CODES } from '../../src/runtime/software.ts';
+import { reportedAlarmId } from '../view/alarm-records.ts';
 import type { AlarmView } from '../view/view.ts';
 import type { HistoryEvent } from '../view/wire.ts';
 import type { HistoryClock } from './clock.ts';
@@ -107,14 +108,7 @@ export class AlarmRecorder {
     while (this.unlisted[0] && this.unlisted[0].dueMs <= nowMs) {
       const { member, zone, code, reason, atMs } = this.unlisted.shift()!;
       const severity = alarmRecord(code).severity === 'warning' ? 'warning' : 'critical';
-      const alarm = [
-        `member-alarm:${member}:${code}`,
-        'member-alarm',
-        severity,
-        zone,
-        member,
-        null,
-      ];
+      const alarm = [reportedAlarmId(member, code), 'member-alarm', severity, zone, member, null];
       const values = [atMs, ...alarm, `${member}: ${reason}`, alarmFix(code, member), code];
       this.rows.add(END, 0, this.rows.insert('alarms', INSERT, ...values));
     }

@@ -154,7 +154,9 @@ export class History {
 
   /** Takes all active alarms. Starts and ends are found by comparing with the previous call. */
   updateAlarms(alarms: readonly AlarmView[], atMs: number): void {
-    this.alarms.take(alarms, atMs);
+    // This alarm would otherwise appear in the logbook after every start.
+    const lasting = alarms.filter(({ code }) => code !== 'robot-unheard');
+    this.alarms.take(lasting, atMs);
   }
 
   /** Takes the members whose views have changed. */
