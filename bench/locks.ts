@@ -12,38 +12,23 @@ import { progress } from './contenders.ts';
 import { type Figure, figure } from './figures.ts';
 import { type Column, comparison, markdown } from './locks/comparison.ts';
 import { GUARANTEES } from './locks/guarantees.ts';
-import {
-  type HandOvers,
-  type Measured,
-  measure,
-  measureHandOvers,
-  warmUp,
-} from './locks/measure.ts';
+import { type Measured, measure, warmUp } from './locks/measure.ts';
 import type { Servers } from './locks/servers.ts';
-import { CLUSTERS, QUEUES, SYSTEMS, type System } from './locks/systems.ts';
+import { SYSTEMS, type System } from './locks/systems.ts';
 
-const ROUNDS = 5;
-const UDP_ROUNDS = 3;
+const ROUNDS = 3;
 
-type Quantity<Turn> = readonly [
+type Quantity = readonly [
   name: string,
   unit: string,
-  of: (turn: Turn) => number | readonly number[],
+  of: (turn: Measured) => number | readonly number[],
 ];
 
-const HAND_OVER: readonly Quantity<HandOvers>[] = [
+const QUANTITIES: readonly Quantity[] = [
   ['hand-over, median', 'ms', ({ busy }) => busy.medianMs],
   ['hand-over, p99', 'ms', ({ busy }) => busy.p99Ms],
   ['entries', '1/s', ({ busy }) => busy.entriesPerSecond],
-  ['20 ms hold: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
-  ['20 ms hold: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
-];
-
-const QUANTITIES: readonly Quantity<Measured>[] = [
-  ['hand-over, median', 'ms', ({ busy }) => busy.medianMs],
-  ['hand-over, p99', 'ms', ({ busy }) => busy.p99Ms],
-  ['entries', '1/s', ({ busy }) => busy.entriesPerSecond],
-  ['bytes per entry', 'B', ({ busy }) => busy.bytesPerEntry],
+  ['TCP bytes per entry', 'B', ({ busy }) => busy.bytesPerEntry],
   ["Jain's fairness", '1', ({ busy }) => busy.fairness],
   ['20 ms hold: hand-over, median', 'ms', ({ sections }) => sections.medianMs],
   ['20 ms hold: hand-over, p99', 'ms', ({ sections }) => sections.p99Ms],
@@ -54,53 +39,39 @@ const QUANTITIES: readonly Quantity<Measured>[] = [
 ];
 
 export async function locks(): Promise<Figure[]> {
-  const columns = await compare([...SYSTEMS, ...CLUSTERS], ROUNDS, measure, QUANTITIES);
-  const [ours, ...baselines] = columns.slice(0, SYSTEMS.length);
-  const clusters = columns.slice(SYSTEMS.length);
+  const columns = await compare();
+  const [ours, ...baselines] = columns;
   progress(`medians, with the ratio to Roost in parentheses\n${comparison([ours!, ...baselines])}`);
-  progress(`compared with server clusters\n${comparison([ours!, ...clusters])}`);
   progress(`guarantees of each system (docs/algorithms/locks.md)\n${markdown(GUARANTEES)}`);
   return figuresOf(columns);
 }
 
-/** A shorter comparison of the hand-over alone, with Roost over UDP. */
-export async function udpHandOver(): Promise<Figure[]> {
-  const [ours, ...baselines] = await compare(QUEUES, UDP_ROUNDS, measureHandOvers, HAND_OVER);
-  progress(`medians, with the ratio to Roost in parentheses\n${comparison([ours!, ...baselines])}`);
-  return figuresOf([ours!, ...baselines]);
-}
-
-async function compare<Turn extends HandOvers>(
-  systems: readonly System[],
-  rounds: number,
-  measureTurn: (client: string, servers: Servers) => Promise<Turn>,
-  quantities: readonly Quantity<Turn>[],
-): Promise<Column[]> {
+async function compare(): Promise<Column[]> {
   execFileSync(join(import.meta.dirname, 'locks/provision'), { stdio: 'inherit' });
-  const turns = new Map<System, Turn[]>(systems.map((system) => [system, []]));
+  const turns = new Map<System, Measured[]>(SYSTEMS.map((system) => [system, []]));
   const running = new Map<System, Servers>();
   try {
-    for (const system of systems) {
+    for (const system of SYSTEMS) {
       const servers = await system.start();
       running.set(system, servers);
       if (system.warmUpMs) await warmUp(system.client, servers, system.warmUpMs);
     }
-    for (let round = 1; round <= rounds; round += 1)
-      for (const system of systems) {
-        const turn = await measureTurn(system.client, running.get(system)!);
+    for (let round = 1; round <= ROUNDS; round += 1)
+      for (const system of SYSTEMS) {
+        const turn = await measure(system.client, running.get(system)!);
         turns.get(system)!.push(turn);
         const { medianMs, entriesPerSecond } = turn.busy;
         progress(
-          `locks ${round}/${rounds}, ${system.name}: hand-over ${medianMs.toFixed(2)} ms, ` +
+          `locks ${round}/${ROUNDS}, ${system.name}: hand-over ${medianMs.toFixed(2)} ms, ` +
             `${entriesPerSecond.toFixed(0)} entries/s`,
         );
       }
   } finally {
     await Promise.all([...running.values()].map((servers) => servers.dispose()));
   }
-  return systems.map((system) => ({
+  return SYSTEMS.map((system) => ({
     system: system.name,
-    figures: quantities.map(([name, unit, of]) =>
+    figures: QUANTITIES.map(([name, unit, of]) =>
       figure(name, unit, turns.get(system)!.flatMap(of)),
     ),
   }));

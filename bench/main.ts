@@ -39,11 +39,10 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   firmware: async () => (await import('./firmware.ts')).firmware(),
   'link-cpu': async () => (await import('./link-cpu.ts')).linkCpu(),
   locks: async () => (await import('./locks.ts')).locks(),
-  'udp-hand-over': async () => (await import('./locks.ts')).udpHandOver(),
 };
 
 /** These install other servers, so they run only when they are named. */
-const BY_NAME = ['locks', 'udp-hand-over'];
+const BY_NAME = ['locks'];
 
 const { values } = parseArgs({
   options: {

@@ -17,7 +17,7 @@ export const GUARANTEES: readonly (readonly string[])[] = [
   ],
   [
     'If the holder is disconnected',
-    'It leaves before its lease expires',
+    'It leaves in time, or the pad waits for it',
     'Your code must stop in time',
     'Your code must stop in time',
     'Your code must stop in time',

@@ -48,17 +48,6 @@ export function measure(system: string, servers: Servers): Promise<Measured> {
   });
 }
 
-export type HandOvers = Pick<Measured, 'busy' | 'sections'>;
-
-/** The part of `measure` that concerns hand-overs. */
-export function measureHandOvers(system: string, servers: Servers): Promise<HandOvers> {
-  return withCrew(system, servers, async (crew) => {
-    await mustBeLock(crew);
-    const busy = await contend(crew, servers, 0);
-    return { busy, sections: await contend(crew, servers, SECTION_MS) };
-  });
-}
-
 /** Keeps servers busy that get quicker with what they have done. */
 export function warmUp(system: string, servers: Servers, forMs: number): Promise<void> {
   return withCrew(system, servers, async (crew) => {

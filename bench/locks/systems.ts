@@ -24,24 +24,14 @@ const JAVA_MS = 30_000;
 
 /** Redlock's page wants five masters; what one alone costs says what they do. */
 export const SYSTEMS: readonly System[] = [
-  { name: 'Roost', client: 'roost', start: () => startRoost(CLIENTS) },
+  { name: 'Roost, MQTT', client: 'roost', start: () => startRoost(CLIENTS) },
+  { name: 'Roost, UDP', client: 'roost', start: () => startRoostOverUdp(CLIENTS) },
   { name: 'Redlock', client: 'redlock', start: () => startRedis(5) },
   { name: 'Redlock, fast retry', client: 'redlock-quick', start: () => startRedis(5) },
   { name: 'single Redis, fast retry', client: 'redlock-quick', start: () => startRedis(1) },
   { name: 'etcd', client: 'etcd', start: () => startEtcd(1) },
   { name: 'ZooKeeper', client: 'zookeeper', start: () => startZookeeper(1), warmUpMs: JAVA_MS },
-];
-
-/** Roost without a broker, and the systems with a queue that it is compared with. */
-export const QUEUES: readonly System[] = [
-  { name: 'Roost, UDP', client: 'roost', start: () => startRoostOverUdp(CLIENTS) },
-  ...SYSTEMS.filter(({ client }) => ['roost', 'etcd', 'zookeeper'].includes(client)).map(
-    (system) => (system.client === 'roost' ? { ...system, name: 'Roost, MQTT' } : system),
-  ),
-];
-
-/** In production etcd and ZooKeeper are three servers or more. */
-export const CLUSTERS: readonly System[] = [
+  // In production, etcd and ZooKeeper have three servers or more.
   { name: '3 etcd', client: 'etcd', start: () => startEtcd(3) },
   { name: '3 ZooKeeper', client: 'zookeeper', start: () => startZookeeper(3), warmUpMs: JAVA_MS },
 ];
