@@ -22,9 +22,12 @@ export function readDeployment(swarmFile: string, board: BoardConfig | undefined
     const installedAtMs = installationTime(etc);
     const program = installedProgramId(etc);
     const rolledBack = rollbackReason(join(root, 'deployments'), installedAtMs);
+    const sentAtMs = (name: string): number => Math.round(statSync(join(etc, name)).mtimeMs);
     return {
       deployment: Number(number),
       installedAtMs,
+      settingsAtMs: sentAtMs('member.env'),
+      ...(program && { programAtMs: sentAtMs(PROGRAM_LIST) }),
       ...(program && board && { program, programGroup: programGroup(etc, board) }),
       ...(rolledBack && { rolledBack }),
     };
@@ -33,7 +36,7 @@ export function readDeployment(swarmFile: string, board: BoardConfig | undefined
   }
 }
 
-/** Every flashing creates this file. Its modification time is that of the archive, which is 0. */
+/** Every deployment creates this file, although a copy keeps the modification time. */
 function installationTime(etc: string): number {
   const { birthtimeMs, ctimeMs } = statSync(join(etc, 'member.env'));
   return Math.round(birthtimeMs || ctimeMs);

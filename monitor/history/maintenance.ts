@@ -24,6 +24,8 @@ type StateMessage = Extract<Telemetry, { what: 'state' }>;
 
 interface Member extends Required<Pick<MemberState, 'zone' | 'standing' | 'boot' | 't' | 'mono'>> {
   rosterVersion: number;
+  /** An old retained state may belong to an earlier swarm of this name. */
+  isCurrent: boolean;
   readonly joinEpoch: number | undefined;
   readonly retired: readonly string[] | undefined;
 }
@@ -65,7 +67,18 @@ export class MaintenanceRecorder {
     // A state can lag behind an event. Only a restart or a join really lowers the version.
     const isSameRun = before?.boot === boot && before.joinEpoch === joinEpoch;
     const rosterVersion = Math.max(roster?.version ?? 0, isSameRun ? before.rosterVersion : 0);
-    this.members.set(id, { zone, standing, boot, t, mono, rosterVersion, joinEpoch, retired });
+    const isCurrent = !retained || atMs - t < HOUR_MS;
+    this.members.set(id, {
+      isCurrent,
+      zone,
+      standing,
+      boot,
+      t,
+      mono,
+      rosterVersion,
+      joinEpoch,
+      retired,
+    });
     // A gateway forwards neither the software nor the member's clocks.
     if (state.via !== undefined) return;
     if (kind === 'pads' && before && hasLostState(before, state))
@@ -79,8 +92,10 @@ export class MaintenanceRecorder {
     if (event !== 'roster' || typeof version !== 'number' || typeof who !== 'string') return;
     const reporter = this.members.get(from);
     if (reporter === undefined) return;
+    reporter.isCurrent = true;
     const isKnown = [...this.members.values()].some(
-      ({ zone, rosterVersion }) => zone === reporter.zone && rosterVersion >= version,
+      ({ isCurrent, zone, rosterVersion }) =>
+        isCurrent && zone === reporter.zone && rosterVersion >= version,
     );
     reporter.rosterVersion = version;
     const code = isKnown ? null : this.codeOf(change, who, reporter);
@@ -98,7 +113,9 @@ export class MaintenanceRecorder {
 
   private compare(id: string, now: Installed, atMs: number): void {
     const before = this.installed.get(id);
-    if (before && COMPARED.every((key) => before[key] === now[key])) return;
+    // A deployment that fails before it connects leaves only the reason for its rollback.
+    if (before && !hasNewRollback(before, now) && COMPARED.every((key) => before[key] === now[key]))
+      return;
     this.installed.set(id, now);
     if (before || now.version) this.insert(id, atMs, 'software', null, JSON.stringify(now));
     if (!before) return;
@@ -129,11 +146,19 @@ function hasLostState(before: Member, { boot, t = 0, mono = 0 }: MemberState): b
   return boot < before.boot || (boot === before.boot && mono < before.mono);
 }
 
+function hasNewRollback(before: Installed, { rolledBack }: Installed): boolean {
+  return rolledBack !== undefined && rolledBack !== before.rolledBack;
+}
+
 /** A new card also has a lower deployment number, but was installed later. */
 function isRollback(before: Installed, now: Installed): boolean {
   const hasFallen = (key: 'deployment' | 'installedAtMs'): boolean =>
     (now[key] ?? Number.POSITIVE_INFINITY) < (before[key] ?? 0);
-  return now.version === undefined || (hasFallen('deployment') && hasFallen('installedAtMs'));
+  return (
+    now.version === undefined ||
+    hasNewRollback(before, now) ||
+    (hasFallen('deployment') && hasFallen('installedAtMs'))
+  );
 }
 
 function detailsOf(before: Installed, now: Installed): string {

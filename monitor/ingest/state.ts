@@ -62,6 +62,8 @@ const software = read.fields<Software>(
     version: (value) => (typeof value === 'string' && VERSION.test(value) ? value : undefined),
     deployment: read.count,
     installedAtMs: read.time,
+    programAtMs: read.time,
+    settingsAtMs: read.time,
     program: checksum,
     programGroup: checksum,
     settings: checksum,

@@ -142,7 +142,8 @@ export class Metrics {
     const raised = zeros(ALARM_KINDS);
     const byCode = zeros([...ALARM_CODES, ...MONITOR_CODES]);
     for (const { kind, code } of source.alarms?.() ?? alarms) {
-      increment(raised, kind);
+      // This warning follows an ordinary start, and must not trigger an alert rule for its kind.
+      if (code !== 'robot-unheard') increment(raised, kind);
       // Codes come from the network, and must not create new series.
       increment(byCode, byCode.has(code) ? code : 'other-alarm');
     }

@@ -68,6 +68,7 @@ export class AlarmTracker {
   private readonly entries = new Map<string, Entry>();
   private readonly recentClears = new Map<string, { count: number; atMs: number }>();
   private lastMs: number | null = null;
+  private connectedAtMs: number | null = null;
   private caughtUpMs = Number.NEGATIVE_INFINITY;
   private budget = BURST_REPORTS;
 
@@ -95,6 +96,7 @@ export class AlarmTracker {
     if (elapsedMs >= LONG_PAUSE_MS) this.caughtUpMs = nowMs + CATCH_UP_MS;
     const stepMs = Math.min(elapsedMs, MAX_STEP_MS);
     this.lastMs = nowMs;
+    this.connectedAtMs = observation.view.broker.up ? (this.connectedAtMs ?? nowMs) : null;
     this.budget = Math.min(this.budget + stepMs / REPORT_EVERY_MS, BURST_REPORTS);
     const candidates = this.notePresent(observation, nowMs, stepMs);
     this.noteAbsent(observation.view, nowMs);
@@ -162,11 +164,12 @@ export class AlarmTracker {
   }
 
   private noteAbsent(view: SwarmView, nowMs: number): void {
+    const connectedMs = nowMs - (this.connectedAtMs ?? nowMs);
     for (const [id, entry] of this.entries) {
       if (entry.seenMs === nowMs) continue;
       const { cause } = entry.group;
       if (entry.overSinceMs === null) {
-        if (!isOver(cause, view, nowMs - entry.seenMs)) continue;
+        if (!isOver(cause, view, nowMs - entry.seenMs, connectedMs)) continue;
         entry.overSinceMs = nowMs;
         this.log.info(plainLine(`alarm cleared: ${cause.text} (${cause.id})`));
       }

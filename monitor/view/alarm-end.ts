@@ -36,10 +36,17 @@ export function hasLapsed(
   return !isBrokerDown && absentMs >= holdMs;
 }
 
-/** For an alarm that was last raised `absentMs` ago, which is infinite for that of an earlier run. */
-export function isOver(alarm: AlarmView, view: SwarmView, absentMs: number): boolean {
+/**
+ * For an alarm that was last raised `absentMs` ago, which is infinite for that of an earlier run. Both
+ * durations must come from a monotonic clock, because a board sets its wall clock after booting.
+ */
+export function isOver(
+  alarm: AlarmView,
+  view: SwarmView,
+  absentMs: number,
+  connectedMs: number,
+): boolean {
   if (!view.broker.up) return false;
-  const connectedMs = view.atMs - view.broker.sinceMs;
   const gracesMs = RECORDS_BY_KIND.get(alarm.kind)?.map(({ graceMs = 0 }) => graceMs) ?? [0];
   // Just after connecting, an alarm is raised only because it has not lapsed yet.
   const wasConfirmed = connectedMs - absentMs > CARRIED_OVER_MS;

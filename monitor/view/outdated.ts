@@ -46,7 +46,7 @@ export const outdatedMembers = cachedPerView((view: SwarmView): ReadonlyMap<stri
   }
   for (const part of PARTS)
     for (const peers of peerGroups(members, part)) {
-      const last = peers.reduce((a, b) => (installedAtMs(b) > installedAtMs(a) ? b : a));
+      const last = peers.reduce((a, b) => (isNewer(part, b.software, a.software) ? b : a));
       for (const member of peers)
         if (member.software[part] !== last.software[part])
           add(member, part, `${OLDER[part]} than ${last.name ?? last.id}`);
@@ -67,8 +67,10 @@ function peerGroups(members: readonly Described[], part: Part): Iterable<Describ
   return groups.values();
 }
 
-function installedAtMs({ software }: Described): number {
-  return software.installedAtMs ?? 0;
+/** An update over MQTT makes a new deployment, but may keep the old program and settings. */
+function isNewer(part: Part, a: SoftwareView, b: SoftwareView): boolean {
+  const leadMs = (key: `${Part | 'installed'}AtMs`): number => (a[key] ?? 0) - (b[key] ?? 0);
+  return (leadMs(`${part}AtMs`) || leadMs('installedAtMs')) > 0;
 }
 
 /** A prerelease precedes its release, and build metadata does not count. */

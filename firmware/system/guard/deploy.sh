@@ -22,6 +22,9 @@ run_deploy() {
   [ "$how" != --program ] || take_program
   [ "$how" = --keep-etc ] || complete_program
   check_member_env "$UNFINISHED/etc/member.env"
+  # The monitor ranks settings and programs by these dates, which later deployments keep with the files.
+  [ "$how" != --etc ] || touch "$UNFINISHED/etc/member.env"
+  [ "$how" = --keep-etc ] || touch -c "$UNFINISHED/etc/program.list"
   set_etc_modes "$UNFINISHED/etc"
   set_program_modes "$UNFINISHED/etc"
   install_requirements

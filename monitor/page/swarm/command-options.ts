@@ -181,7 +181,9 @@ function leaveText(robot: RobotView, name: string): CommandText | false {
     return { title: 'Stop docking', button: `Turn ${name} back`, does };
   }
   const does = `${name} leaves its pad now, even if it has not finished charging.`;
-  const isDocked = phase === 'charging' || place === 'docked';
+  // A robot that starts on hold stays where it is, even halfway onto a pad.
+  const isDocked =
+    phase === 'charging' || (held ? (place ?? 'away') !== 'away' : place === 'docked');
   return isDocked && { title: 'Leave the pad', button: `Send ${name} off the pad`, does };
 }
 

@@ -39,6 +39,9 @@ function isExpected({ code, member: id, pad }: Condition, zone: ZoneAnalysis): b
   if (code !== 'member-stopped' || member.stopped === UPDATE_REASON) return true;
   // Earlier releases give no such reason. A renamed robot is stopped until its new ID is added.
   return (
-    member.kind === 'robots' && [...zone.zone!.members].some((one) => !one.member && isUp(one))
+    member.kind === 'robots' &&
+    [...zone.zone!.members].some(
+      (one) => !one.member && isUp(one) && !one.roster?.removed?.includes(one.id),
+    )
   );
 }

@@ -3,7 +3,7 @@
 import type { MemberState, Telemetry } from '../telemetry.ts';
 import type { MemberFacts, PadFacts, RobotFacts } from './facts.ts';
 import { type CounterIncrease, increaseOf } from './frames.ts';
-import { isMaintenanceStep, noteMaintenance } from './maintenance-steps.ts';
+import { isMaintenanceStep, noteMaintenance, STEP_MS } from './maintenance-steps.ts';
 import type { Registry } from './registry.ts';
 import { placeByRetainedState, stayByState } from './stays.ts';
 import { takeAlarms } from './take-alarms.ts';
@@ -72,7 +72,8 @@ export function takeState(
   if (state.zone !== undefined) registry.moveTo(member, state.zone);
   if (member.kind === 'robots' && state.boot !== undefined && state.boot !== member.boot)
     forgetClock(member);
-  if (isMaintenanceStep(member, state)) noteMaintenance(registry, member, atMs);
+  const isRecent = !retained || atMs - (state.t ?? 0) < STEP_MS;
+  if (isRecent && isMaintenanceStep(member, state)) noteMaintenance(registry, member, atMs);
   takeCommon(registry, member, state, retained ? null : atMs);
   takeAlarms(member, state, atMs);
   takeSoftware(member, state, retained, atMs);

@@ -32,6 +32,12 @@ test.each([
     SECOND,
     { ...FIRST, program: 'b', rolledBack: 'no reply' },
   ],
+  ['rolled back: it crashed', FIRST, { ...FIRST, rolledBack: 'it crashed' }],
+  [
+    'rolled back: previous settings; by hand',
+    FIRST,
+    { ...SECOND, settings: 'b', rolledBack: 'by hand' },
+  ],
   ['rolled back: Roost 0.4.0 or earlier', FIRST, undefined],
 ])('a change of software is logged once as "%s"', (text, before, after) => {
   const stage = new HubStage();
@@ -104,4 +110,13 @@ test('two boards with one ID cannot fill the history', () => {
   for (let count = 0; count < 200; count += 1)
     stage.state('r1', { software: count % 2 ? FIRST : SECOND });
   expect(logged(stage, 'r1').length).toBeLessThanOrEqual(30);
+});
+
+test('the old retained state of a discarded robot hides no change', () => {
+  const stage = new HubStage();
+  const zone = 'main';
+  stage.hear('robots/r9/state', { v: 1, id: 'r9', zone, t: 1, roster: { version: 5 } }, true);
+  stage.state('r1', { zone });
+  stage.event('r1', 'roster', { version: 1, change: 'add', who: 'r2' });
+  expect(logged(stage, 'r2')).toEqual(['added to the swarm']);
 });

@@ -59,7 +59,7 @@ test("after a power cut, the pad's alarm explains the missing robot until the pa
   ]);
   expect(new Map(commandsTo(stage.view.pads.p1!, String)).has('release')).toBe(true);
   expect(stage.state('p1', {}).at(95).alarmIds).toEqual(['member-silent:r1']);
-  expect(isOver(alarm!, stage.view, 0)).toBe(true);
+  expect(isOver(alarm!, stage.view, 0, 60_000)).toBe(true);
 });
 
 test('each pad that robots guard has one alarm, which survives a change of leader', () => {

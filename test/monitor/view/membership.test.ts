@@ -22,7 +22,7 @@ describe.each(['r3', 'p2'])('after %s was removed', (id) => {
     const { alarms } = stage.view;
     const { view } = stage.state('r2', { ...LED, roster: REDUCED }).at(6);
     expect(view.alarms).toEqual([]);
-    expect(alarms.map((alarm) => isOver(alarm, view, Infinity))).toEqual([true, true]);
+    expect(alarms.map((alarm) => isOver(alarm, view, Infinity, 0))).toEqual([true, true]);
     stage.state('r2', { ...LED, roster: { ...WHOLE, version: 5 } }).at(9);
     expect(stage.alarmIds).toEqual([`member-silent:${id}`]);
   });

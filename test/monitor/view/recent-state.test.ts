@@ -81,7 +81,7 @@ test('a state from a clock that is ahead is current, but does not prove that the
   const { view } = retained(-20_000).at(1);
   expect(view.robots.r1?.stale).toBe(false);
   const alarm = { kind: 'member-silent', zone: 'east', member: 'r1', pad: null } as AlarmView;
-  expect(isOver(alarm, view, 0)).toBe(false);
+  expect(isOver(alarm, view, 0, 60_000)).toBe(false);
   const stops = new PlannedStops([['r1', null]], START_MS);
   stops.update(view, view.atMs);
   expect(stops.explains(alarm)).toBe(true);

@@ -72,3 +72,13 @@ test.each([
   const stage = new Stage().state('r1', { fault }).at(1).state('r1', { fault: null }).at(2);
   expect(stage.view.robots.r1!.programError?.text).toBe(isKept ? fault : undefined);
 });
+
+test.each(['program', 'settings'])(
+  'a later deployment that kept its old %s is outdated',
+  (part) => {
+    const kept = earlier({ installedAtMs: 3000, [part]: 'b2', [`${part}AtMs`]: 1000 });
+    const current = { software: { ...CURRENT, [`${part}AtMs`]: 2000 } };
+    const stage = new Stage().state('r1', readState(kept)!).state('r2', readState(current)!);
+    expect([...outdatedMembers(stage.at(1).view).keys()]).toEqual(['r1']);
+  },
+);

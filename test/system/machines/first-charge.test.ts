@@ -181,6 +181,8 @@ test('the addition appears in the logbook, and sends no notification', async () 
 test('the monitor marks the robots that have missed a new program, until they are flashed', async () => {
   const outdated = async () => {
     const view = await getJson<SwarmView>(site, links[0]!, '/api/state');
+    const { programAtMs = 0, settingsAtMs = 0 } = view.robots.r1!.software!;
+    expect(Math.min(programAtMs, settingsAtMs)).toBeGreaterThan(0);
     return [...outdatedMembers(view)].map(([id, { part }]) => `${id} ${part}`).sort();
   };
   const polling = { timeout: TIMEOUT_MS, interval: 1000 };
