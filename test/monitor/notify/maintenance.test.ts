@@ -94,3 +94,10 @@ test('a removed robot on a pad is one alarm, which switching it off does not cle
   expect(await yard.kill('r4').run(30)).not.toContain('cleared blocking-pad r4');
   expect(await yard.set({ contact: false }, 'p1').run(30)).toContain('cleared blocking-pad r4');
 });
+
+test("an old retained state of a new card does not defer another robot's alarm", async () => {
+  const yard = new Yard();
+  yard.stage.state('r9', { ...NEW_CARD, t: 1 }, true);
+  yard.set(reporting('wire-version-mismatch'), 'r2');
+  expect((await yard.run(60)).join()).toContain('wire-version-mismatch');
+});

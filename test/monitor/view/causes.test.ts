@@ -188,7 +188,10 @@ test('the broker is the only link, and fails for five minutes', async () => {
     expect(swarm.status('p1').power).toBe(false);
     swarm.broker.setRoute(hosts, 'up');
     await swarm.run(3 * MINUTE_MS);
-    expect(watcher.roots).toEqual(once('broker-down'));
+    // The monitor may reconnect before the robot that it last saw on the pad.
+    const roots = watcher.roots.filter((root) => root.slice(1) !== 'robot-unheard:p1');
+    expect(roots).toEqual(once('broker-down'));
+    expect(watcher.alarms).toBe('');
   });
 });
 
