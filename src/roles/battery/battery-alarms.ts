@@ -55,12 +55,8 @@ export class BatteryAlarms {
   private gaugeProblem({ alarmCode }: BodyReport): AlarmCode | null {
     const { gauge, kind, full } = this.estimator;
     if (gauge.problem === 'gauge-silent' && GAUGE_FAILURES.includes(alarmCode)) return null;
-    return (
-      gauge.problem ??
-      ((kind.offset ?? 0) >= BIASED_PERCENT && !full.limit && !full.hasTested()
-        ? 'gauge-biased'
-        : null)
-    );
+    const isBiased = kind.followsVoltage && kind.offset! >= BIASED_PERCENT;
+    return gauge.problem ?? (isBiased && !full.limit && !full.hasTested() ? 'gauge-biased' : null);
   }
 
   /** The alarm stays between jobs, or every job would send a notification. */

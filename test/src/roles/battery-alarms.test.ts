@@ -18,3 +18,15 @@ test('battery-worn outlasts a dropped limit, and clears when the level meets the
   estimator.full.limit = null;
   expect([isWornFor(90), isWornFor(75)]).toEqual([true, false]);
 });
+
+test.each([
+  [3000, true],
+  [0, false],
+])('with settleMs %i, a gauge that jumps on the pad counts as biased: %s', (settleMs, isBiased) => {
+  const { report } = new RobotActor();
+  const alarms = new ActiveAlarms(config(0), () => {});
+  const estimator = new Estimator(20, settleMs);
+  estimator.kind.offset = 80;
+  new BatteryAlarms(estimator, alarms, settleMs).update(report, false, 0);
+  expect(alarms.describe(report).alarmCode === 'gauge-biased').toBe(isBiased);
+});
