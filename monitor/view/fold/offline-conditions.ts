@@ -203,19 +203,23 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
 }
 
 /** Whether the pad will stay closed when the lease of this docked robot expires. */
-function mayWait({ id, phase }: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
-  const isDocked = pad.occupant?.robot === id && phase === 'charging';
+function mayWait(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
+  const isDocked = pad.occupant?.robot === robot.id && mayBeDocked(robot);
   return isDocked && pad.contact === null && zone.waitsUntilClear(pad);
+}
+
+function mayBeDocked({ phase }: RobotFacts): boolean {
+  return phase === 'charging' || phase === null;
 }
 
 /** Whether the pad still keeps other robots away. */
 function leaseEffect(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): string[] {
-  const { id, phase, stopped } = robot;
+  const { id, stopped } = robot;
   const { rules } = zone;
   if (mayWait(robot, pad, zone) || (pad.leftBehind && zone.waitsUntilClear(pad)))
     return [`${pad.id} admits no other robot until ${id} reports or you release the pad`];
   if (pad.occupant?.robot === id) {
-    const leaseMs = phase === 'charging' ? rules?.dockedLeaseMs : rules?.leaseMs;
+    const leaseMs = mayBeDocked(robot) ? rules?.dockedLeaseMs : rules?.leaseMs;
     const when =
       leaseMs === undefined ? '' : `, about ${formatDuration(leaseMs)} after the last renewal`;
     return [`${pad.id} stays reserved until the lease of ${id} expires${when}`];

@@ -185,6 +185,8 @@ export class ZoneAnalysis {
 
   /** The pads and corridors that the robot blocks, or may block. */
   blockedBy(robot: RobotFacts): PadFacts[] {
+    // Only a pad's lease shows where a robot without any data is.
+    if (!wasHeard(robot)) return this.pads.filter(({ occupant }) => occupant?.robot === robot.id);
     if (robot.lastPad === null && robot.corridors.size === 0 && robot.alarms.length === 0)
       return [];
     const blocked = this.pads.filter((pad) => blocks(robot, pad));

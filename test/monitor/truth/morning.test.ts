@@ -39,19 +39,14 @@ async function morning(
 }
 
 test.for(sample(MORNINGS))(
-  'a robot that stays off on $pad always has an alarm (retained messages: $hasRetained)',
+  'a robot that stays off on $pad always has an alarm that names the pad (retained messages: $hasRetained)',
   async (site) => {
     const run = await morning(site, '1h');
     await run.advance(4000);
     while (run.nowMs < 360_000) {
       await run.advance(1);
-      expect(
-        run.fold
-          .view()
-          .alarms.map(({ text }) => text)
-          .join(),
-        `at ${run.nowMs} ms`,
-      ).toContain('r1');
+      const texts = run.fold.view().alarms.map(({ text }) => text);
+      expect(texts, `at ${run.nowMs} ms`).toContainEqual(expect.stringMatching(/r1.*p1/));
     }
     const titles = run.notifications.map(({ title }) => title);
     expect(titles.length).toBeGreaterThan(0);
