@@ -64,7 +64,7 @@ export const MONITOR_ALARMS = {
   'member-offline': {
     ...SILENT,
     manual:
-      'A member has been offline for 1 s, or up to a minute during restarts or behind a gateway. [Check it](troubleshooting.md#the-robot-is-offline), or run `roost acknowledge r3`.',
+      'A member has been offline for 1 s, or up to a minute during restarts or behind a gateway. [Check it](troubleshooting.md#the-robot-is-offline), or run `roost acknowledge r1`.',
   },
   'member-stopped': {
     ...SILENT,
