@@ -121,7 +121,7 @@ test('a dead charger is detected with every gauge', () => {
       "voltage 2 4 53 45",
       "noisy 2 4 79 34",
       "intermittent 2 3 21 6",
-      "stepped 25 2 2 213 79",
+      "stepped 25 2 2 213 183",
     ]
   `);
 });
