@@ -70,6 +70,12 @@ export class CycleWatch {
     return meanMs ?? rates.pointMs.working ?? null;
   }
 
+  /** A charger lifts the level, or the sag filter has not yet followed the drop after a charge. */
+  get isLifted(): boolean {
+    const isBehind = this.settling !== null && this.parts.gauge.sags.isFalling;
+    return this.isSettling || isBehind || !!this.timed?.isRunning;
+  }
+
   /** The battery is as slow as a real one. */
   private get isReal(): boolean {
     return (this.workPointMs ?? 0) > LOAD_SETTLES * this.parts.settleMs;
@@ -235,10 +241,9 @@ export class CycleWatch {
     workedUntilMs: number | null,
     nowMs: number,
   ): void {
-    const { kind, rates, curve, full, model } = this.parts;
+    const { kind, rates, full, model } = this.parts;
     const { from, peak, offset, isBlind, hasClimbed, mayBeRecovery, flowedMs } = settling.charge;
-    const to = settling.resultAt(level);
-    const usedMs = curve.meanMs ? 0 : settling.usedMs;
+    const { level: to, usedMs } = settling.resultAt(level);
     this.settling = null;
     if (this.wasStranded) return;
     // A battery that is far emptier than before has been swapped.

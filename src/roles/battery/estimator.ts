@@ -130,7 +130,7 @@ export class Estimator implements BatteryForecast {
   learn(activity: Activity, pad: PadIndex | null, nowMs: number): boolean {
     const { rates, cycle, percent } = this;
     const { samples } = rates.recent.charging;
-    const isLifted = cycle.isSettling || !!cycle.timed?.isRunning;
+    const { isLifted } = cycle;
     rates.learn({ activity, pad, isLifted, mayFollowVoltage: this.kind.offset !== 0 }, nowMs);
     const isRising = rates.recent.charging.samples > samples;
     if (percent !== null && !this.followsVoltage) this.full.noteLevel(percent, { isRising });

@@ -38,6 +38,11 @@ export class SagFilter {
     this.depth = learned.sagDepth ?? 0;
   }
 
+  /** The level is above the reading, and falls at the filter's rate instead of the battery's. */
+  get isFalling(): boolean {
+    return this.side.sign < 0;
+  }
+
   /** Called at each docking. */
   fade(): void {
     this.count *= SAG.kept;

@@ -17,6 +17,12 @@ export interface Cycle {
   readonly isSettled: boolean;
 }
 
+/** The level at the end of a charge. Without a work curve, it still lacks what `usedMs` has cost. */
+interface EndLevel {
+  readonly level: number;
+  readonly usedMs: number;
+}
+
 /**
  * A voltage settles for up to 20 minutes, but the work of more `points` would blur the result. A
  * reading of 100 hides the fall for three minutes, and one point in two minutes is consumption.
@@ -39,7 +45,7 @@ export class Settling {
   workedMs = 0;
   usedMs = 0;
   /** The level at the end of the charge, as the readings at work have shown it. */
-  private underLoad = 0;
+  private underLoad: EndLevel = { level: 0, usedMs: 0 };
   /** The lowest reading, the time until it came, and what its last point took. */
   private fall: { readonly to: number; readonly ms: number; readonly pointMs: number };
   /** The part of the fall that came in jumps. */
@@ -83,9 +89,13 @@ export class Settling {
   }
 
   /** The level at the end of the charge. A reading at rest is higher, so it is the second choice. */
-  resultAt(level: number): number {
-    const isLoaded = this.hasWorked && this.charge.offset > 0;
-    return isLoaded ? this.underLoad : this.curve.levelBefore(level, this.usedMs);
+  resultAt(level: number): EndLevel {
+    return this.hasWorked && this.charge.offset > 0 ? this.underLoad : this.endLevelOf(level);
+  }
+
+  private endLevelOf(level: number): EndLevel {
+    const { curve, usedMs } = this;
+    return { level: curve.levelBefore(level, usedMs), usedMs: curve.meanMs ? 0 : usedMs };
   }
 
   cycleTo(to: number, nowMs: number): Cycle | null {
@@ -111,8 +121,9 @@ export class Settling {
     this.usedMs += isWorking ? ms : REST_SHARE * ms;
     if (!isWorking) return;
     this.workedMs += ms;
-    const best = isSagging && this.workedMs > this.windowMs / 2 ? this.underLoad : 0;
-    this.underLoad = Math.max(best, this.curve.levelBefore(level, this.usedMs));
+    const end = this.endLevelOf(level);
+    const keepsBest = isSagging && this.workedMs > this.windowMs / 2;
+    if (!keepsBest || end.level >= this.underLoad.level) this.underLoad = end;
   }
 
   follow(reading: number, isDriving: boolean, nowMs: number): void {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Estimator } from '../../../../src/roles/battery/estimator.ts';
+import { SAME_LEVEL } from '../../../../src/roles/battery/gauge.ts';
 import type { Learned } from '../../../../src/roles/battery/learned.ts';
 import { type Activity, meanChargePointMs } from '../../../../src/roles/battery/rates.ts';
 import type { BodyCommand, BodyReport, DockState } from '../../../../src/roles/body.ts';
@@ -164,6 +165,32 @@ describe('a gauge that is based on voltage', () => {
     bench.ramp(55, 100, MINUTE_MS).program = { activity: 'idle', needPercent: 80 };
     expect(bench.at('away').ramp(100, 70, 20_000).estimator.isSettling).toBe(true);
     expect([bench.read(70, 10 * MINUTE_MS), bench.estimator.isSettling]).toEqual([70, false]);
+  });
+
+  describe('with sags and no work curve', () => {
+    const POINT_MS = 2.5 * MINUTE_MS;
+    const sagging = () =>
+      new Bench(35, { ...new Bench(35).estimator.learned, offset: 16, sags: 5, sagDepth: 15 });
+
+    /** The charge ends at a reading of 45 under load, and the robot then works down to 35. */
+    function cycle(bench: Bench) {
+      bench.at('docked').read(51, MINUTE_MS);
+      bench.ramp(51, 61, MINUTE_MS).read(61, 100 * MINUTE_MS);
+      bench.at('away').read(45, POINT_MS);
+      return bench.ramp(45, 35, POINT_MS);
+    }
+
+    test("the filter's fall after a proven charge is not taken for consumption", () => {
+      const bench = sagging();
+      bench.estimator.model.isProven[0] = true;
+      expect(cycle(bench).estimator.learned.pointMs.working! / POINT_MS).toBeCloseTo(1, 1);
+    });
+
+    test('the result of a charge includes only the work before its best reading', () => {
+      const bench = cycle(cycle(sagging()));
+      bench.at('docked').read(35, 1000);
+      expect(Math.abs(bench.estimator.learned.highest - 45)).toBeLessThanOrEqual(SAME_LEVEL);
+    });
   });
 
   test('a gauge that has been replaced is believed again', () => {
