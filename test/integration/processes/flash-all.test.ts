@@ -1,6 +1,6 @@
 // A whole swarm is flashed over ssh while it shares its pad: real members, a real broker, a real sshd for each board.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { newKeyText, writeNewSecret } from '../../../firmware/config/key.ts';
@@ -14,7 +14,12 @@ import { type SshBoard, startSshBoard } from '../../support/ssh-server.ts';
 import { until } from '../../support/until.ts';
 import { byTime, judge, type TraceLine } from './judge.ts';
 import { finalError } from './stable-text.ts';
-import { STEPPED_CHARGING, STEPPED_TIMING, steppedBoard } from './stepped-robot.ts';
+import {
+  STEPPED_CHARGING,
+  STEPPED_PROGRAM,
+  STEPPED_TIMING,
+  steppedBoard,
+} from './stepped-robot.ts';
 
 const scratch = scratchFolder();
 const ROBOTS = ['r1', 'r2', 'r3'];
@@ -38,8 +43,12 @@ exec ${ROOST} "$@" --trace "${traces}/$2.ndjson"
 beforeAll(async () => {
   mosquitto = await startMosquitto();
   mkdirSync(traces);
+  // A board refuses an absolute path if the checkout is in a folder that the service cannot access.
+  const program = './program/stepped_robot.py';
+  cpSync(STEPPED_PROGRAM, join(scratch, program));
   // A robot stays on its pad during an update.
-  const boardOf = (id: string) => steppedBoard({ dockedFile: join(scratch, `${id}.docked`) });
+  const boardOf = (id: string) =>
+    steppedBoard({ dockedFile: join(scratch, `${id}.docked`) }, program);
   const robots = ROBOTS.map((id) => `  - { id: ${id}, board: ${boardOf(id)} }\n`);
   writeFileSync(
     join(scratch, 'swarm.yaml'),

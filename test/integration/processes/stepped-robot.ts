@@ -40,10 +40,10 @@ export const LEASE_MS = 4000;
 /** The value of `timing`. A program's default docked lease is three minutes. */
 export const STEPPED_TIMING = `{ profile: lan, leaseMs: ${LEASE_MS}, dockedLeaseMs: ${LEASE_MS} }`;
 
-const PROGRAM = join(import.meta.dirname, 'own/stepped_robot.py');
+export const STEPPED_PROGRAM = join(import.meta.dirname, 'own/stepped_robot.py');
 
 /** The value of a robot's `board`. */
-export function steppedBoard(steps: Partial<Steps> = {}): string {
+export function steppedBoard(steps: Partial<Steps> = {}, path = STEPPED_PROGRAM): string {
   const { leaveMs, ...options } = { ...USUAL_STEPS, ...steps };
-  return JSON.stringify({ program: ['python3', '-S', PROGRAM, JSON.stringify(options)], leaveMs });
+  return JSON.stringify({ program: ['python3', '-S', path, JSON.stringify(options)], leaveMs });
 }
