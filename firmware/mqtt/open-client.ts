@@ -80,11 +80,18 @@ function openerBy(createClient: ClientFactory, at: BrokerAddress): OpenClient {
       client,
       reset() {
         endHandshake();
-        if (!socket.connecting && !socket.destroyed) socket.resetAndDestroy();
+        if (canReset(socket)) socket.resetAndDestroy();
         client.end(true);
       },
     };
   };
+}
+
+/** Node never closes a socket that is reset while it sends its FIN, and then cannot exit. */
+function canReset(socket: Socket): boolean {
+  const isSendingFin =
+    socket.writableEnded && socket.writableLength === 0 && !socket.writableFinished;
+  return !socket.connecting && !socket.destroyed && !isSendingFin;
 }
 
 function withAccess(
