@@ -99,6 +99,8 @@ export class ChargeCompletion implements Check {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.forget(host);
+    // A renewal that arrives from now on is too late to save the charge.
+    if (event.event === 'body' && event.phase === 'leaving') this.dockedAtMs.delete(host);
     if (event.event === 'stop' || (event.event === 'body' && event.phase === 'requesting'))
       this.resuming.delete(host);
     if (event.event !== 'renew' || !this.isCovered || !this.covers(longestStallMs(this.swarm)))
