@@ -262,6 +262,7 @@ export class Member {
     const isUnsure = !join.offPad || join.isOffPadGuessed;
     const robot = leftRobot ?? (leads && isUnsure ? acceptor.leftBehind?.robot : undefined);
     if (robot === undefined || presence.isOn(pad, robot)) return null;
+    if (acceptor.record.isHearsay(robot)) return null;
     // The lease may still be live, although it was not restored.
     if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
     const isController = !isRobot(context.roster, context.self);

@@ -56,6 +56,8 @@ export class OccupancyRecord {
   private announcedAtMs = Number.NEGATIVE_INFINITY;
   /** Departures that other members may not know of. */
   private news: readonly Docking[] = [];
+  /** The last occupant that only another acceptor has reported, and its time to deny that. */
+  private hearsay: { readonly robot: MemberIndex; readonly untilMs: number } | null = null;
   private readonly context: Context;
   private readonly pad: PadIndex;
   private readonly store: AcceptorStore;
@@ -68,6 +70,11 @@ export class OccupancyRecord {
 
   get occupants(): readonly Docking[] {
     return this.store.dockings.filter(({ hasLeft }) => !hasLeft);
+  }
+
+  /** The report may come from an acceptor that missed the departure, and the robot may yet answer. */
+  isHearsay(robot: MemberIndex): boolean {
+    return this.hearsay?.robot === robot && this.context.now < this.hearsay.untilMs;
   }
 
   /** Records and announces the departures that the evidence proves, except that of `spared`. */
@@ -98,6 +105,8 @@ export class OccupancyRecord {
     const report = { robot, boot, fence, hasLeft };
     const known = this.store.counterpartOf(report);
     const order = compare(report, known);
+    if (order > 0 && !hasLeft && !this.occupants.some((each) => each.robot === robot))
+      this.hearsay = { robot, untilMs: this.context.now + minGapMs(this.context) };
     if (order > 0) this.store.setDocking(report);
     const isOutdated = order < 0 && !hasLeft;
     if (order >= 0 || isOutdated) this.news = this.news.filter((each) => each !== known);

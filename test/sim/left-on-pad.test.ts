@@ -2,6 +2,9 @@
 
 import { describe, expect, test } from 'vitest';
 import { CALM } from '../../sim/air/weather.ts';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
+import { robotBodyOf } from '../../sim/world/body.ts';
+import type { Host } from '../../sim/world/host.ts';
 import { sample } from '../support/campaign.ts';
 import { DRIVE_MS, EXPIRY_MS, GUARDS, makeLab, phaseOf } from './lab.ts';
 
@@ -199,4 +202,31 @@ test('a guard that missed a whole visit does not believe one that missed only it
   change('add', 2, 3);
   expect([lab.swarm.members.version, lab.r2.role!.describe().leader]).toEqual([4, 'r2']);
   expect(lab.raised).not.toContain('robot-left-on-pad');
+});
+
+test.each([
+  ['has left', false, []],
+  ['is still there', true, [ALARM.code]],
+])('the leader hears late of a robot without a turn that %s', (_, stays, alarms) => {
+  const lab = makeLab({ guard: 'robots', waitUntilClear: true, robots: 5 });
+  const { r1, r2, swarm } = lab;
+  const cuts = new LinkCuts(swarm.air, swarm.hosts.length);
+  const separate = (...hosts: Host[]) => {
+    const isInside = (station: number) => hosts.some((host) => host.station === station);
+    return cuts.cut((from, to) => isInside(from) !== isInside(to));
+  };
+  r1.command('hold');
+  const joinBoth = separate(r1, r2);
+  robotBodyOf(r1)!.putOnPad(0, true);
+  lab.run(5000);
+  const joinWitness = separate(r2);
+  if (stays) r1.crash('switched off', false);
+  else lab.carryAway(r1);
+  lab.run(2 * EXPIRY_MS);
+  joinBoth();
+  lab.run(EXPIRY_MS);
+  lab.raised.length = 0;
+  joinWitness();
+  lab.run(EXPIRY_MS);
+  expect(lab.raised.filter((code) => code === ALARM.code)).toEqual(alarms);
 });
