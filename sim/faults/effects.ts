@@ -145,8 +145,8 @@ export class FaultEffects {
       host.start();
       if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
       if (host.program?.seemsDocked) host.command('release');
-      // A backup may bring back a `park` that the operator had ended.
-      if (host.disk.lost && host.role?.describe().parkedBy === 'operator') host.command('resume');
+      // A backup may bring back a `park`, `hold` or `drain` that the operator had ended.
+      if (host.lostDisks > 0 && isSuspended(host)) host.command('resume');
     }
     // A split swarm needs an operator first.
     swarm.onHeal(swarm.members.isSplit ? [] : servableAfterHeal(swarm));
@@ -159,6 +159,12 @@ export class FaultEffects {
     for (const host of servable) setBattery(host);
     this.swarm.onSettle(servable);
   }
+}
+
+function isSuspended({ role, isRobot }: Host): boolean {
+  const state = role?.describe();
+  if (isRobot) return state?.parkedBy === 'operator';
+  return !!state?.pads.some(({ service = 'open' }) => service !== 'open');
 }
 
 /** Sets the level of a robot that is not on a pad. */
