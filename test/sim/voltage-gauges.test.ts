@@ -66,6 +66,23 @@ describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
     expect(readies.filter(({ percent }) => percent < jobs.needPercent! - 5)).toEqual([]);
   });
 
+  test.each(sample(['hobby', 'resistive', 'heavy load', 'nimh', 'lifepo4'] as const))(
+    'a robot that has given up its job keeps waiting while its %s pack recovers',
+    (name) => {
+      const pack = { ...PACKS[name], sensor };
+      const forMs = 1.2 * pack.workMs;
+      const { log, all } = batteryDay({
+        ...trialOf(pack, 'steady').scenario,
+        forMs,
+        jobs: { jobMs: 1000 * forMs, idleMs: 1000, reports: true },
+        script: [{ do: 'hold-pad', pad: 'p1', atMs: 1000, forMs }],
+      });
+      const stop = all('wait').find(({ percent }) => percent < 15);
+      expect(stop).toBeDefined();
+      expect(log.slice(log.indexOf(stop!)).map(({ what }) => what)).not.toContain('work');
+    },
+  );
+
   // The earlier estimator has learned these from this pack, when it was worn or its charger slow.
   test.each(['slow-day', 'worn'])('the values in %s.battery of 0.4.0 are unlearned', (name) => {
     const bytes = readFileSync(join(import.meta.dirname, 'old-batteries', `${name}.battery`));

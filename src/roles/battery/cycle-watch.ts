@@ -7,7 +7,15 @@ import type { BodyCommand, BodyReport } from '../body.ts';
 import type { ChargeModel } from './charge-model.ts';
 import { ChargeTimer } from './charge-timer.ts';
 import type { FullLevel } from './full-level.ts';
-import { FULL_READING, type Gauge, JUMP, LOAD_SETTLES, SAME_LEVEL, SUDDEN } from './gauge.ts';
+import {
+  FULL_READING,
+  type Gauge,
+  JUMP,
+  LOAD_SETTLES,
+  MAX_RECOVERY,
+  SAME_LEVEL,
+  SUDDEN,
+} from './gauge.ts';
 import type { GaugeKind } from './gauge-kind.ts';
 import type { Rates } from './rates.ts';
 import { type Cycle, Settling, WARM_UP_SETTLES } from './settling.ts';
@@ -128,7 +136,7 @@ export class CycleWatch {
   private discountRest({ activity, needPercent, place, charging }: BodyReport): void {
     const { percent, busyPercent } = this;
     const isNew =
-      place === 'docked' || charging || (percent ?? 0) > (busyPercent ?? 100) + 2 * JUMP;
+      place === 'docked' || charging || (percent ?? 0) > (busyPercent ?? 100) + MAX_RECOVERY;
     if (isNew || !this.parts.kind.followsVoltage) this.busyPercent = null;
     else if (activity === 'busy') this.busyPercent = percent;
     else if (needPercent === undefined && activity !== 'idle') this.busyPercent = null;

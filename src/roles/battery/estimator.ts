@@ -8,7 +8,7 @@ import { ChargeModel } from './charge-model.ts';
 import { CycleWatch } from './cycle-watch.ts';
 import type { BatteryForecast } from './forecast.ts';
 import { FullLevel } from './full-level.ts';
-import { Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';
+import { Gauge, LOAD_SETTLES, MAX_RECOVERY, SUDDEN } from './gauge.ts';
 import { GaugeKind } from './gauge-kind.ts';
 import { isSimulated, type Learned } from './learned.ts';
 import { type Activity, meanChargePointMs, Rates } from './rates.ts';
@@ -96,6 +96,11 @@ export class Estimator implements BatteryForecast {
 
   get uncertainty(): number {
     return this.gauge.maxStep + 2 * this.gauge.noise + (this.followsVoltage ? SUDDEN : 0);
+  }
+
+  /** The points that the level may regain at rest. A gauge of unknown kind may follow the voltage. */
+  get recovery(): number {
+    return this.kind.offset === 0 || this.settleMs === 0 ? 0 : MAX_RECOVERY;
   }
 
   get isSettling(): boolean {

@@ -10,6 +10,8 @@ export const JUMP = 10;
 export const SUDDEN = 5;
 /** Two charges that stop within this many points of each other have stopped at the same level. */
 export const SAME_LEVEL = 3;
+/** A voltage regains at most this many points when its load ends. */
+export const MAX_RECOVERY = 20;
 /** After a change of load, a reading may follow the voltage for this many `settleMs`. */
 export const LOAD_SETTLES = 5;
 /** The readings of a full battery under load: a usual one, the least when healthy, and when worn. */

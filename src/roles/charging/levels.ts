@@ -182,12 +182,7 @@ export function urgencyOf(percent: number | null, levels: ChargingSettings): Urg
 /** Hysteresis: a parked robot's battery recovers slightly, which does not make it fit to work. */
 const RECOVERED_PERCENT = 2;
 
-/** Whether the robot must park. `was` is the previous result, which a missing reading keeps. */
-export function isCritical(
-  percent: number | null,
-  levels: ChargingSettings,
-  was: boolean,
-): boolean {
-  if (percent === null) return was;
+/** Whether the robot must park. `was` is the previous result. */
+export function isCritical(percent: number, levels: ChargingSettings, was: boolean): boolean {
   return percent <= levels.criticalBelow + (was ? RECOVERED_PERCENT : 0);
 }

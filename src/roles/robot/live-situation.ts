@@ -42,6 +42,7 @@ export class LiveSituation implements Situation {
   levels: ChargingSettings;
   private ownTargets: Targets;
   isCritical = false;
+  lowestPercent = 100;
   private overrides: LevelOverrides | null = null;
   private outageSinceMs: number | null = null;
   private outlooks: readonly PadOutlook[] | null = null;
@@ -148,11 +149,14 @@ export class LiveSituation implements Situation {
   }
 
   /** The noise filter must not delay parking, and noise must not end it. */
-  observeLevel(): void {
-    const { percent, gauge } = this.battery;
-    const lowest =
-      percent && Math.min(percent, gauge.reading!) - (this.isCritical ? gauge.noise : 0);
-    this.isCritical = isCritical(lowest, this.levels, this.isCritical);
+  observeLevel(mayCharge: boolean): void {
+    const { percent, gauge, recovery } = this.battery;
+    if (percent === null) return;
+    const level = percent && Math.min(percent, gauge.reading!);
+    const isCharged = mayCharge || level > this.lowestPercent + recovery;
+    this.lowestPercent = isCharged ? level : Math.min(level, this.lowestPercent);
+    const noise = this.isCritical ? gauge.noise : 0;
+    this.isCritical = isCritical(this.lowestPercent - noise, this.levels, this.isCritical);
   }
 
   configure(settings: ChargingSettings): void {

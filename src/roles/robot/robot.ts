@@ -509,7 +509,7 @@ export class Robot implements Role {
     cable.update(sensors, motion.isWorking, nowMs);
     const activity = cable.isAttached ? null : activityOf(report, phase, motion.lastCommand.do);
     this.session.observe(activity);
-    situation.observeLevel();
+    situation.observeLevel(report.place === 'docked' || cable.isAttached);
     this.rereadAtMs = situation.battery.nextPointMs(nowMs);
     if (!situation.isCritical || cable.isAttached) alarms.set('battery', null);
     this.saveLearned();

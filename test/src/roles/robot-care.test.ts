@@ -71,6 +71,18 @@ describe('a battery below the critical level', () => {
     expect(robot.body({ batteryPercent: 10 }).take(/alarm/)).toHaveLength(1);
   });
 
+  it.each([
+    ['a voltage that recovers at rest', 30, false],
+    ['a missing reading', null, false],
+    ['a new battery', 31, true],
+  ])('after %s (%s), the robot works again: %s', (_, batteryPercent, works) => {
+    const robot = new RobotActor({ batteryPercent: 11 }, 1, undefined, SETTLE_MS).command('hold');
+    robot.body({ batteryPercent: 10 }).body({ batteryPercent }).wait(MINUTE_MS);
+    expect(robot.role.describe().phase).toBe(works ? 'working' : 'parked');
+    const codes = robot.role.describe().alarms?.map(({ code }) => code) ?? [];
+    expect(codes.includes('battery-critical')).toBe(!works);
+  });
+
   it('still brings it to the pad when it is admitted, and the call is over as it charges', () => {
     const robot = dock(new RobotActor({ batteryPercent: 8 }));
     expect(takeOwn(robot, SHOWN)).toEqual([

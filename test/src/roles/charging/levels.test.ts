@@ -22,13 +22,6 @@ describe('critical', () => {
       false,
     ]);
   });
-
-  it('a gauge that says nothing changes nothing', () => {
-    expect([isCritical(null, LEVELS, true), isCritical(null, LEVELS, false)]).toEqual([
-      true,
-      false,
-    ]);
-  });
 });
 
 it('urgency has four classes, and none for who does not know', () => {
