@@ -1,10 +1,11 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { generate } from 'mqtt-packet';
 import { expect, onTestFinished, test } from 'vitest';
 import { type BrokerAddress, parseBrokerUrl } from '../../../firmware/mqtt/broker-url.ts';
 import { clientOpener } from '../../../firmware/mqtt/open-client.ts';
 
-const CONNACK = Uint8Array.of(0x20, 2, 0, 0);
+const CONNACK = generate({ cmd: 'connack', returnCode: 0, sessionPresent: false });
 
 /** Connects to a server that accepts the client, and never closes its own side. */
 async function connect() {

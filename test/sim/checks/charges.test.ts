@@ -1,10 +1,13 @@
 /** L4 fails a run whose charges do not finish, and the outcomes count what happened at the pads. */
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { ChargeCompletion } from '../../../sim/checks/charge-completion.ts';
 import type { ScenarioEvent } from '../../../sim/faults/faults.ts';
 import { run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { LAN_TIMING } from '../../../src/radio/timing.ts';
+import type { TraceEvent } from '../../../src/runtime/trace.ts';
+import { Scene } from './scene.ts';
 
 /** Everybody is hungry after 3 s; a robot docks 3 s later, and charges for three minutes. */
 function runWith(...script: ScenarioEvent[]) {
@@ -38,4 +41,22 @@ test('Wi-Fi without a docked lease fails, although no robot is ever in danger', 
   expect(failure?.what.replace(/r\d/, 'ROBOT')).toMatchInlineSnapshot(
     `"3 consecutive charges of ROBOT were interrupted (reason: lease-over)"`,
   );
+});
+
+const RENEW = { event: 'renew' } as TraceEvent;
+const LEAVE = { event: 'body', phase: 'leaving' } as TraceEvent;
+
+test.each([
+  ['before it leaves covers the charge', [RENEW, LEAVE], 'L4'],
+  ['while it leaves comes too late', [LEAVE, RENEW], null],
+])('after an outage, a renewal that reaches a robot %s', (_, events, broken) => {
+  const scene = new Scene({ timing: { ...LAN_TIMING, dockedLeaseMs: 180_000 } });
+  const check = new ChargeCompletion(scene.stage.swarm, false, true);
+  const host = scene.robot(1);
+  check.onDock(host);
+  scene.stage.run(60_000);
+  check.onHeal([host]);
+  for (const event of events) check.onEvent(host, event);
+  check.onChargeEnd(host, 'not-renewed');
+  expect(scene.broken).toBe(broken);
 });
