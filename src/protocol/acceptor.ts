@@ -392,7 +392,7 @@ export class Acceptor {
     const others = this.record.occupants.filter(({ robot }) => robot !== from);
     if (presence.isOccupied(pad, from)) return true;
     // A robot that is already on the pad proves that a silent one has left.
-    if (presence.occupantOf(pad) === from) return false;
+    if (presence.isOnContacts(pad, from)) return false;
     const waits = this.waitsUntilClear && attempt < DOCKED_ATTEMPTS;
     return !!contact || others.some(({ robot }) => waits || presence.mayBeOn(pad, robot));
   }

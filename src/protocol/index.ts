@@ -71,7 +71,7 @@ export {
   type WelcomeAnswer,
 } from './message.ts';
 export type { PadFacts } from './pad.ts';
-export { asGuess } from './presence.ts';
+export { asGuess, asInFront } from './presence.ts';
 export {
   bootOf,
   enqueue,

@@ -36,6 +36,7 @@ const MISSED_ANNOUNCEMENTS = 2.5;
 
 /** Wire format 1 has no room for a flag, but older releases ignore a pad that their zone lacks. */
 const GUESS: PadIndex = MAX_PADS - 1;
+const IN_FRONT: PadIndex = MAX_PADS - 2;
 
 /** Marks a list of pads as a guess, which neither adds its robot to a record nor clears it. */
 export function asGuess(roster: Roster, pads: readonly PadIndex[]): readonly PadIndex[] {
@@ -44,6 +45,11 @@ export function asGuess(roster: Roster, pads: readonly PadIndex[]): readonly Pad
 
 export function isGuess(roster: Roster, pads: readonly PadIndex[]): boolean {
   return !roster.pads[GUESS] && pads.includes(GUESS);
+}
+
+/** Marks the list of a robot that blocks a pad, but is not on its contacts. */
+export function asInFront(roster: Roster, pads: readonly PadIndex[]): readonly PadIndex[] {
+  return roster.pads[IN_FRONT] || pads.length === 0 ? pads : [...pads, IN_FRONT];
 }
 
 export class Presence {
@@ -140,7 +146,14 @@ export class Presence {
 
   /** The robot that is announcing exactly this pad, or null. */
   occupantOf(pad: PadIndex): MemberIndex | null {
-    return this.current(pad).find(({ pads }) => pads.length === 1)?.robot ?? null;
+    const { roster } = this.context;
+    const isOnlyPad = (each: PadIndex): boolean => each === pad || !roster.pads[each];
+    return this.current(pad).find(({ pads }) => pads.every(isOnlyPad))?.robot ?? null;
+  }
+
+  /** Whether `robot` is announcing exactly this pad, and may be what has closed its contact. */
+  isOnContacts(pad: PadIndex, robot: MemberIndex): boolean {
+    return this.current(pad).some((seen) => seen.robot === robot && seen.pads.length === 1);
   }
 
   private current(pad: PadIndex): readonly Claim[] {

@@ -179,6 +179,29 @@ test.for(sample(DOCKINGS))('a base docks unaided %s', ([, events]) => {
   expect(codes()).toEqual(['navigation-unavailable']);
 });
 
+const SWITCH_OFF = 'switch-off: r2, for: 70s';
+const OCCUPANTS: [string, string[], Record<string, string>][] = [
+  ['a sensor detects', [`at: 3s, ${SWITCH_OFF}`, 'at: 3s, carry: r2, pad: p1'], {}],
+  [
+    'the pad remembers',
+    ['at: 3s, carry: r2, pad: p1', `at: 3.2s, ${SWITCH_OFF}`],
+    { padSensors: 'false', waitUntilClear: 'true' },
+  ],
+];
+
+test.for(OCCUPANTS)(
+  'a base in front of the pad does not dock onto a switched-off robot that %s',
+  ([, occupant, settings]) => {
+    const arrival = ['at: 4s, self-dock: r1, pad: p1', `${IN_FRONT}, docks: true`];
+    const events = [...occupant, ...arrival, 'at: 65s, carry: r2'];
+    const { r1, r2, approaches, until } = begin(events, { bodies: FRUGAL.bodies, ...settings });
+    until(60_000);
+    expect([r1.isStranded, r2.onPad, approaches]).toEqual([true, 0, []]);
+    until(150_000);
+    expect(r1.dockState).toBe('docked');
+  },
+);
+
 test('a robot that is stranded on its way frees the pad, and docks as soon as it can', () => {
   const events = ['at: 5s, lose-navigation: r1', 'at: 6s, swap-battery: r2, size: 1, to: 34'];
   const { r1, alarms, approaches, until, repair } = begin(events, FRUGAL);

@@ -1,6 +1,7 @@
 /** Tracks which pad a robot's body is on, and which pads it must therefore announce as blocked. */
 import {
   asGuess,
+  asInFront,
   isCorridor,
   isRetired,
   type Member,
@@ -19,6 +20,8 @@ export class Occupancy {
   private hasKnownPosition = false;
   private reportedDocked = false;
   private isStranded = false;
+  /** The body is in the way, but would have to drive to reach the contacts. */
+  private isOffContacts = false;
   private hasBeenAway = false;
   /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
@@ -52,6 +55,8 @@ export class Occupancy {
     this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
     this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
     this.isStranded = !!raw.isStranded;
+    this.isOffContacts =
+      raw.place !== 'docked' && (this.isStranded || raw.reachablePad !== undefined);
     this.hasBeenAway ||= raw.place === 'away' && !raw.isPlaceGuessed;
     const isInFront = raw.place === 'leaving' && this.isStranded && this.hasBeenAway;
     if (isInFront || (raw.place === 'docked' && !this.reportedDocked)) this.arrivedAt = boundFor;
@@ -92,8 +97,10 @@ export class Occupancy {
   announce(leased: PadIndex | undefined): void {
     const { pad, announced } = this;
     const isCovered = pad === leased && !this.isStranded;
-    const known = isCovered ? NONE : this.blocked;
-    const pads = this.isUnsure ? asGuess(this.member.facts.roster, this.pads) : known;
+    const { roster } = this.member.facts;
+    const blocked = isCovered ? NONE : this.blocked;
+    const known = this.isOffContacts ? asInFront(roster, blocked) : blocked;
+    const pads = this.isUnsure ? asGuess(roster, this.pads) : known;
     if (pads.length === announced.length && pads[0] === announced[0]) return;
     this.announced = pads;
     this.submit({ type: 'present', pads });

@@ -29,7 +29,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     rule: 'a robot that is unsure of its place blocks only a pad whose record names it',
     endangers: 'L7',
     file: 'src/roles/robot/occupancy.ts',
-    find: 'asGuess(this.member.facts.roster, this.pads)',
+    find: 'asGuess(roster, this.pads)',
     replace: 'this.pads',
     hunt: PEOPLE,
   },
