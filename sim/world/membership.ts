@@ -87,8 +87,16 @@ export class Membership implements Observer {
   onEvent(host: Host, { event }: TraceEvent): void {
     if (event !== 'roster') return;
     // A join may take back the change that accepted this disk.
-    if (joinEpochOf(host.history) > 0 && host.standing === 'outsider') host.disk.lost = true;
+    if (joinEpochOf(host.history) > 0) host.disk.lost = this.isLostAfterJoin(host);
     this.review(host);
+  }
+
+  /** A robot that was apart when its disk was accepted reaches that change only as it catches up. */
+  private isLostAfterJoin(host: Host): boolean {
+    const { change } = host.history.at(-1)!;
+    const isAccepted =
+      change.place === host.index && 'disk' in change && change.disk === this.diskOf(host);
+    return host.standing === 'outsider' || (host.disk.lost && (host.disk.restored || !isAccepted));
   }
 
   /** A repair needs no other member, so it counts without an announcement. */

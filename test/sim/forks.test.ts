@@ -150,6 +150,41 @@ describe.each(['lan', 'wifi', 'hc12'] as const)('a fork over %s', (profile) => {
   });
 });
 
+test('a new disk that is accepted after a join votes once its robot has caught up', () => {
+  const { swarm, host, run, runOnly, force, isolate, stateOf } = swarmOf('lan', { robots: 3 });
+  const add = (id: string) => {
+    const order = { how: 'add', id, place: host(id).index, rank: host(id).index + 1 } as const;
+    for (const robot of swarm.robots) robot.command('member', undefined, order);
+    run(3 * DOCKED_MS);
+  };
+  for (const [by, other] of [
+    ['r1', 'r2'],
+    ['r2', 'r1'],
+  ] as const) {
+    runOnly(by);
+    for (const id of ['r3', other]) force(by, { how: 'remove', id });
+    run(DOCKED_MS + 1000);
+  }
+  runOnly('r1', 'r2');
+  run(DOCKED_MS);
+  force('r1', { how: 'join', id: 'r1' });
+  run(DOCKED_MS);
+  add('r2');
+  const late = host('r3');
+  late.loseDisk();
+  late.start();
+  const knownDisk = () => host('r2').disk.stored(swarm.crypto)?.peers[late.index]?.bootDisk;
+  const before = knownDisk();
+  for (let step = 0; step < 10_000 && knownDisk() === before; step += 1) run(0.2);
+  const heal = isolate('r3');
+  add('r3');
+  heal();
+  run(DOCKED_MS);
+  runOnly('r1', 'r3');
+  run(DOCKED_MS);
+  expect([swarm.failure, stateOf('r1').leader]).toEqual([null, 'r3']);
+});
+
 describe('members', () => {
   test('notice on a probe that a new SD card has started a second history without a repair', () => {
     const { swarm, run, host, runOnly, alarmsOf, rosterOf } = swarmOf('lan', {
