@@ -10,7 +10,7 @@ import { roostHere } from '../../bin/roost-here.ts';
 import { cleanEnvironment, ROOST } from '../../bin/run-roost.ts';
 import { freePort } from '../../support/free-port.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { STEPPED_CHARGING, steppedBoard } from './stepped-robot.ts';
+import { steppedBoard } from './stepped-robot.ts';
 
 const cwd = scratchFolder();
 const ROBOTS = ['r1', 'r2'];
@@ -74,7 +74,6 @@ state: ./state
 radio: ${link}
 telemetry: ${link}
 timing: wifi
-charging: ${STEPPED_CHARGING}
 robots: [${robots.join(', ')}]
 pads: [{ id: p1, board: virtual, waitUntilClear: true }]
 `,
