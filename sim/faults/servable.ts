@@ -2,9 +2,11 @@
 import {
   controllerOf,
   isCorridor,
+  isMember,
   majority,
   type PadIndex,
   padOf,
+  rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -80,7 +82,15 @@ export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
   // A dead robot blocks the pad until a person carries it away.
   if (swarm.robots.some(({ alive, body }) => !alive && body?.onPad === pad)) return false;
   const works = swarm.acceptorsOf(pad).every((host) => host.isRobot || isFit(swarm, host));
-  return works && reachesAcceptors(swarm, pad, robot);
+  return works && reachesAcceptors(swarm, pad, robot) && isRemembered(swarm, robot);
+}
+
+/** An added robot that has lost its disk needs a running member that knows of the addition. */
+function isRemembered(swarm: Swarm, robot: Host): boolean {
+  const knows = (other: Host): boolean =>
+    hearEachOther(swarm, robot, other) &&
+    isMember(rosterAfter(other.config.roster, other.history), robot.index);
+  return !robot.disk.lost || swarm.processes.some(knows);
 }
 
 export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
