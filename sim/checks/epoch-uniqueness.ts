@@ -2,7 +2,7 @@
  * S2, epoch uniqueness: an epoch has at most one leader. Per pad, it has at most one token from
  * that leader and one from each disk of the pad's controller. Every pass and entry takes a new
  * fence, so a duplicated token shows as two robots using the same fence. In a split swarm, this holds
- * within each side.
+ * within each side, but both sides may have issued a token in one epoch, and robots accept either.
  */
 import { isDeepStrictEqual } from 'node:util';
 import {
@@ -31,7 +31,7 @@ export class EpochUniqueness implements Check {
   readonly promise = 'S2';
   private readonly swarm: Swarm;
   private readonly leaders = new RecentMap<Use>();
-  private readonly mints = new RecentMap<Use>();
+  private readonly mints = new RecentMap<Use & { readonly isRepeated: boolean }>();
   /** By controller: the last token that it sent, and how many disks it had lost by then. */
   private readonly issued = new Map<Host, { readonly fence: Fence; readonly lostDisks: number }>();
   /** By fence: the member that first used it, and in which message. */
@@ -58,14 +58,18 @@ export class EpochUniqueness implements Check {
         `${host.name} issued fencing token ${formatFence(event.fence)}, which is outside its counter range`,
       );
     if (!host.isRobot) return;
-    const key = event.fence.epoch * this.swarm.roster.pads.length + event.pad;
+    const key = this.mintKey(event.pad, event.fence);
     const before = this.onSideOf(host, this.mints.get(key))?.host;
     if (before)
       this.swarm.fail(
         'S2',
         `${before.name} and then ${host.name} issued a token for the same pad in epoch ${event.fence.epoch}`,
       );
-    this.mints.set(key, { host, history: host.history });
+    this.mints.set(key, { host, history: host.history, isRepeated: !!this.mints.get(key) });
+  }
+
+  private mintKey(pad: number, { epoch }: Fence): number {
+    return epoch * this.swarm.roster.pads.length + pad;
   }
 
   private onSideOf<Known extends Use>(host: Host, use: Known | undefined): Known | undefined {
@@ -93,7 +97,7 @@ export class EpochUniqueness implements Check {
     const before = this.onSideOf(host, this.users.get(key));
     // Forwarding an unchanged TOKEN does not use its fence.
     if (before?.host === host || (before && isDeepStrictEqual(before.message, message))) return;
-    if (before)
+    if (before && !this.mints.get(this.mintKey(pad, fence))?.isRepeated)
       this.swarm.fail(
         'S2',
         `${before.host.name} and ${host.name} both used fencing token ${formatFence(fence)}`,

@@ -1,6 +1,6 @@
 /** Process faults: crashes, freezes, power loss and lost disks. */
 
-import { majority } from '../../src/protocol/index.ts';
+import { majority, robotMembers } from '../../src/protocol/index.ts';
 import { down, flag, lasting, member } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
 import { spareSlots } from '../world/rosters.ts';
@@ -121,9 +121,17 @@ export function mayLoseDisk({ effects }: FaultContext, host: Host): boolean {
     return !options.roster && lost < spareSlots(all.length);
   }
   const { robots } = members;
-  if (!host.isRobot || host.disk.lost || !robots.includes(host)) return true;
+  if (!host.isRobot || host.disk.lost) return true;
+  if (!robots.includes(host)) return !wouldStartAnew(effects.swarm, host);
   const fit = robots.filter((robot) => !robot.disk.lost && !robot.dead).length;
   return fit > majority(robots.length) + (mayChange(effects.swarm) ? 1 : 0);
+}
+
+/** A removed robot with an empty disk follows the first roster again, and counts in its majority. */
+function wouldStartAnew({ hosts }: Swarm, host: Host): boolean {
+  const first = robotMembers(host.config.roster).map((index) => hosts[index]!);
+  const blank = first.filter((robot) => robot === host || robot.disk.lost);
+  return blank.includes(host) && blank.length >= majority(first.length);
 }
 
 /** A pending change may need a majority of a larger roster. */

@@ -1,11 +1,15 @@
 /** Separate repairs fork a swarm, whose members must notice that (docs/protocol.md, "Forks"). */
 import { describe, expect, test } from 'vitest';
+import { EpochUniqueness } from '../../sim/checks/epoch-uniqueness.ts';
+import type { FaultContext } from '../../sim/faults/context.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
+import { mayLoseDisk } from '../../sim/faults/processes.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { rollCallMs } from '../../src/protocol/index.ts';
 import { RADIO_PROFILES } from '../../src/radio/profiles.ts';
 import { timingOf } from '../../src/radio/timing.ts';
 import type { MemberOrder } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { shownStateOf } from '../../tools/members/zone-states.ts';
 import { makeStage, type StageOptions } from './stage.ts';
 
@@ -386,4 +390,35 @@ test("a join voids both sides' tokens for a pad with a controller", () => {
   expect(admitted).toEqual(['r1']);
   expect(stateOf('p1').pads[0]!.fence[0]).toBeGreaterThan(epoch);
   expect(swarm.failure).toBeNull();
+});
+
+test('two sides may repeat the fences of an epoch in which each has issued a token', () => {
+  const { swarm, fork, host, runOnly } = swarmOf('lan');
+  fork();
+  runOnly('r1', 'r2');
+  const [r1, r2] = [host('r1'), host('r2')];
+  const sameSide = Object.create(r1, { name: { value: 'r3' } });
+  const violationWith = (epoch: number, issuers: Host[]) => {
+    const check = new EpochUniqueness(swarm);
+    const fence = { epoch, counter: 1 };
+    for (const issuer of issuers)
+      check.onEvent(issuer, { event: 'mint', pad: 0, fence, reason: 'first-token' } as TraceEvent);
+    for (const [attempt, user] of [r1, sameSide].entries())
+      check.onSay(user, { kind: 'enter', pad: 0, fence, attempt, released: null });
+    return swarm.failure?.promise;
+  };
+  expect([violationWith(9000, [r1, r2]), violationWith(9001, [r1])]).toEqual([undefined, 'S2']);
+});
+
+test('random faults do not let removed robots with empty disks outnumber the first roster', () => {
+  const { swarm, host, runOnly, force } = swarmOf('lan', { robots: 5 });
+  runOnly('r1');
+  for (const id of ['r2', 'r3', 'r4', 'r5']) force('r1', { how: 'remove', id });
+  const context = { effects: { swarm } } as FaultContext;
+  const allowed = ['r2', 'r3', 'r4'].map((id) => {
+    const mayLose = mayLoseDisk(context, host(id));
+    host(id).loseDisk();
+    return mayLose;
+  });
+  expect(allowed).toEqual([true, true, false]);
 });
