@@ -86,10 +86,10 @@ export class Stranding {
   private requestLease(): void {
     const { situation, occupancy, submit } = this.parts;
     // Without a pose, the pad that the robot never left is worth a try. It may have been carried to
-    // another one, so it keeps blocking them all.
+    // another one, so it keeps blocking them all. Its own grant hides the record, so the choice stays.
     const near =
       situation.report.place === 'docked'
-        ? (occupancy.pad ?? occupancy.recordedPad)
+        ? (occupancy.pad ?? this.asked ?? occupancy.recordedPad)
         : this.padToDockOn;
     const pad = situation.pads.some((fitting) => fitting.pad === near) ? near : null;
     if (pad === this.asked) return;
