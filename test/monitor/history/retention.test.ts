@@ -135,12 +135,11 @@ describe.each(RELEASES)('the history of release $name', (release) => {
     settle(it);
     it.history.close();
     expect(it.warnings).toEqual([]);
-    // Alarms that were open get an end.
-    const alarms = before.alarms!.map((row) => ({
-      ...row,
-      until_ms: row.until_ms ?? expect.any(Number),
-    }));
-    expect(rowsIn(path)).toMatchObject({ ...before, alarms });
+    // Alarms and activities that were open get an end.
+    const [alarms, activities] = [before.alarms, before.activities].map((rows) =>
+      rows?.map((row) => ({ ...row, until_ms: row.until_ms ?? expect.any(Number) })),
+    );
+    expect(rowsIn(path)).toMatchObject({ ...before, alarms, ...(activities && { activities }) });
     expect(before.events!.length).toBeGreaterThan(50);
   });
 
