@@ -82,6 +82,16 @@ export interface ChargeProgress {
   readonly highest: number;
   readonly limit: number | null;
   readonly stop: Stop | null;
+  /** The visit before this one, if the robot has docked again because its charge stopped. */
+  readonly slip?: Slip | null;
+  /** The last charge that stopped has resumed in its own time, and docking again did not help. */
+  readonly isKnownToPause?: boolean;
+}
+
+/** A charge that has stopped. Until `untilMs`, a pause explains that as well as a slip does. */
+export interface Slip {
+  readonly hasGained: boolean;
+  readonly untilMs: number;
 }
 
 type ChargeState = Purpose & ChargeProgress;
@@ -119,7 +129,7 @@ export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending 
 /** What it means if the level stops at `top`. */
 function endOfStall(state: ChargeState, top: number): Ending {
   const { visit, levels, goal, limit, stop, lostPercent, isWanted } = state;
-  const { doubtMs, guessMs, sureMs, fallenMs, dryMs, flatMs } = stallTimes(state);
+  const { doubtMs, guessMs, sureMs, fallenMs, dryMs, flatMs, pauseEndsAtMs } = stallTimes(state);
   const percent = state.percent ?? top;
   const hasEnough = percent > midpointOf(levels);
   const lacksCharge = percent < state.needPercent;
@@ -128,7 +138,7 @@ function endOfStall(state: ChargeState, top: number): Ending {
   if (flows && !visit.hasGained && hasFallen(state)) return ['charger-weak', fallenMs];
   if (mayBeFull && limit !== null && top >= limit - SAME_LEVEL) return ['limit', guessMs];
   // A charger may test a battery briefly, and then refuse it.
-  const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull ? 0 : dryMs);
+  const isAlive = visit.hasGained || visit.flowedMs > (mayBeFull && !state.slip ? 0 : dryMs);
   if (!isAlive) return hasEnough && mayBeFull ? endNearFull(state, percent) : endOnDeadPad(state);
   // Many gauges stop just below 100, where a pause could not withhold much either.
   if (mayBeFull && top >= goal - NEAR)
@@ -145,10 +155,11 @@ function endOfStall(state: ChargeState, top: number): Ending {
   // A slow fall on a precise gauge shows a slip. A voltage also drops when the charger pauses.
   const isPrecise = state.seenUncertainty <= 1;
   const pausedUntilMs = Math.max(visit.gainedAtMs, visit.dryAtMs ?? NOW) + SHORT_PAUSE_MS;
-  const slipMs = Math.min(sureMs, Math.max(doubtMs, pausedUntilMs));
+  const waitsOut = state.isKnownToPause && !isWanted;
+  const slipMs = waitsOut ? pauseEndsAtMs : Math.min(sureMs, Math.max(doubtMs, pausedUntilMs));
   const mustStay = hasEnough ? lacksCharge : visit.hasGained;
   if (!flows && !maySink && lostPercent >= state.seenUncertainty && (mustStay || !isWanted))
-    return ['slipped', isPrecise && lostPercent < SAME_LEVEL ? doubtMs : slipMs];
+    return ['slipped', isPrecise && lostPercent < SAME_LEVEL && !waitsOut ? doubtMs : slipMs];
   // Other parked robots wait for standby without a request, and a guess costs this one nothing.
   if (state.isParked && hasEnough && !isWanted)
     return ['refused', Math.max(guessMs, visit.gainedAtMs + CHARGER_PAUSE_MS)];
@@ -185,18 +196,26 @@ function endNearFull(state: ChargeState, percent: number): Ending {
   // Only a working charger holds the level of a running robot.
   const provenMs = Math.max(sureMs, stop.atMs + heldMs);
   const isHeld = percent >= stop.percent && (!isWanted || provenMs === sureMs);
-  return isHeld ? ['limit', provenMs] : ['stalled', sureMs];
+  return isHeld ? ['limit', provenMs] : ['stalled', Math.max(sureMs, awaitsChargerUntilMs(state))];
 }
 
 /** The visit has shown neither current nor a gain. */
 function endOnDeadPad(state: ChargeState): Ending {
   const { visit, isPadKnown, isWanted, hasOtherPad, uncertainty, pointMs } = state;
   const { doubtMs, fallenMs, flatMs } = stallTimes(state);
+  if (state.slip) return ['stalled', Math.max(doubtMs, awaitsChargerUntilMs(state))];
   if (hasFallen(state)) return ['no-charge', Math.min(doubtMs, fallenMs)];
   const isSharp = isPadKnown && pointMs !== null && (uncertainty < NEAR || state.isUnlifted);
   if (visit.dryAtMs !== null || isSharp) return ['no-charge', doubtMs];
   const leavingHelps = !isPadKnown && (isWanted || hasOtherPad);
   return leavingHelps ? ['stalled', doubtMs] : ['no-charge', doubtMs + flatMs];
+}
+
+/** A robot that has docked again in vain stays, unless that would harm it or another robot. */
+function awaitsChargerUntilMs(state: ChargeState): number {
+  const { slip, isWanted, hasOtherPad, percent, lostPercent, levels } = state;
+  const needsOtherPad = hasOtherPad && (percent ?? 100) <= levels.criticalBelow;
+  return slip && !isWanted && !needsOtherPad && lostPercent <= FAR ? slip.untilMs : NOW;
 }
 
 /** Until the rate is known: a slow charge, and longer than a charger takes to test a battery. */
@@ -230,6 +249,7 @@ export function stallTimes({
   const doubtMs = fromMs + (dryAtMs === null ? flatMs : dryMs);
   const flows = flowedMs === Number.POSITIVE_INFINITY;
   const surePoints = (flows ? 20 : 4) * flatPoints;
+  const stoppedMs = timeFor(dryAtMs === null ? surePoints : 30);
   // A battery that has never been higher may be full, so the charge just seen bounds the wait.
   const top = visit.maxPercent ?? 0;
   const seenMs = gain && !flows && top >= highest - SAME_LEVEL ? gain.ms : Number.POSITIVE_INFINITY;
@@ -240,6 +260,8 @@ export function stallTimes({
     /** How long a sensor may report no current, and the gauge may stay unchanged. */
     dryMs,
     flatMs,
+    /** Until when a charger that has worked may pause. A fast test battery gets less time. */
+    pauseEndsAtMs: fromMs + Math.max(stoppedMs, Math.min(MAX_PAUSE_MS, 1.5 * stoppedMs)),
     /** From when a level below the one at docking is more than a dip. */
     fallenMs: visit.sinceMs + timeFor(NEAR),
     /** When charging has probably stopped. */
@@ -247,7 +269,7 @@ export function stallTimes({
     /** Like `doubtMs`, but far later while a sensor reports current. */
     guessMs: flows ? fromMs + timeFor(4 * flatPoints) : doubtMs,
     /** When neither a pause nor a slower charger is a likely explanation. */
-    sureMs: fromMs + Math.min(maxMs, timeFor(dryAtMs === null ? surePoints : 30)),
+    sureMs: fromMs + Math.min(maxMs, stoppedMs),
     /** How long a level must hold to show that a charger is holding it. */
     heldMs: Math.min(maxMs, Math.max(timeFor(60), bounded(2 * uncertainty * restPointMs))),
   };

@@ -1,7 +1,12 @@
 /** Follows the battery through a visit to a pad, and teaches the estimator what the visit has shown. */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyReport } from '../body.ts';
-import { type ChargeProgress, type ChargeVerdict, stallTimes } from './charge-verdict.ts';
+import {
+  type ChargeProgress,
+  type ChargeVerdict,
+  type Slip,
+  stallTimes,
+} from './charge-verdict.ts';
 import type { Estimator } from './estimator.ts';
 import type { Stop } from './full-level.ts';
 import { JUMP, LOAD_SETTLES, SUDDEN } from './gauge.ts';
@@ -24,6 +29,10 @@ export class ChargeWatch {
   private alarm: { text: string | null; is: 'harmless' | 'pause' | 'unclear' } | null = null;
   /** When the pad's controller was last found unreachable; null while it responds. */
   private unreachableAtMs: number | null = null;
+  /** The last visit if its charge stopped, and whether the next one has then stalled too. */
+  private slip: (Slip & { readonly pad: PadIndex; readonly isFutile?: true }) | null = null;
+  /** See `ChargeProgress`. */
+  isKnownToPause = false;
   private readonly estimator: Estimator;
   private readonly settleMs: number;
 
@@ -54,6 +63,10 @@ export class ChargeWatch {
       noise: estimator.gauge.noise + (estimator.cycle.timer?.mayBeRecovery ? SUDDEN : 0),
     });
     this.visit = { ...this.visit, ...visit };
+    if (this.slip && visit.hasGained) {
+      this.isKnownToPause = !!this.slip.isFutile;
+      this.slip = null;
+    }
     const isRising = hasRisen || (visit.isTimed && visit.hasGained);
     if (isRising && hasGainedDuringAlarm(visit)) this.alarm = { text, is: 'harmless' };
   }
@@ -69,6 +82,7 @@ export class ChargeWatch {
   }
 
   begin(report: BodyReport, pad: PadIndex, nowMs: number): void {
+    if (this.slip?.pad !== pad || nowMs >= this.slip.untilMs) this.slip = null;
     this.visit = { ...beginVisit(nowMs, this.interpret(report)), pad };
   }
 
@@ -129,6 +143,8 @@ export class ChargeWatch {
       highest,
       limit,
       stop,
+      slip: this.slip,
+      isKnownToPause: this.isKnownToPause,
       seenUncertainty: uncertainty - gauge.maxStep + gauge.seenStep,
       isCoarse: gauge.seenStep >= SUDDEN,
       noise: gauge.noise,
@@ -147,11 +163,23 @@ export class ChargeWatch {
     const { estimator } = this;
     const { visit } = progress;
     const top = visit.maxPercent ?? 0;
+    this.followSlip(verdict, progress, nowMs);
     if (verdict === 'limit' && estimator.full.isAtStop(top)) estimator.full.confirmLimit(top);
     const hasStopped =
       ['stalled', 'paused', 'slipped'].includes(verdict) ||
       (verdict === 'give-way' && !visit.isTimed && nowMs >= stallTimes(progress).guessMs);
     if (hasStopped && !visit.isPaused && (visit.hasGained || visit.flowedMs > 0))
       estimator.full.noteStop({ percent: top, atMs: nowMs, gain: progress.gain });
+  }
+
+  private followSlip(verdict: ChargeVerdict, progress: ChargeProgress, nowMs: number): void {
+    const { hasGained } = progress.visit;
+    const docksAgain = verdict === 'slipped' || (verdict === 'stalled' && hasGained);
+    if (!this.slip && !docksAgain) return;
+    const { doubtMs, pauseEndsAtMs } = stallTimes(progress);
+    if (docksAgain) {
+      this.slip = { pad: this.visit!.pad, hasGained, untilMs: pauseEndsAtMs };
+      this.isKnownToPause = false;
+    } else if (nowMs >= doubtMs) this.slip &&= { ...this.slip, isFutile: true };
   }
 }

@@ -93,6 +93,7 @@ export class ChargeSession {
     watch.observe(report, record.isOnStandby ? null : activity, nowMs);
     record.observe(report, activity === 'resting', nowMs);
     if (watch.visit?.hasGained) this.noteGain(watch.visit.pad);
+    if (watch.isKnownToPause) record.noteSlip(false);
     if (!record.isGaugeFlat && alarms.has('charge', 'gauge-stuck')) alarms.set('charge', null);
     const result = situation.battery.cycle.takeResult();
     this.hasNews ||= result !== null;
@@ -174,7 +175,8 @@ export class ChargeSession {
   /** A paused battery would pause anywhere, so it backs off from all pads. */
   private noteStall(pad: PadIndex, progress: ChargeProgress, code: AlarmCode | null): void {
     const { situation, failures } = this.parts;
-    const { isPaused, hasGained, dryAtMs, flowedMs, sinceMs } = progress.visit;
+    const { isPaused, dryAtMs, flowedMs, sinceMs } = progress.visit;
+    const hasGained = progress.visit.hasGained || !!progress.slip?.hasGained;
     const delayMs = stallTimes(progress)[code === 'gauge-not-rising' ? 'flatMs' : 'dryMs'];
     const times = failures.noteFailure(
       isPaused ? EVERY_PAD : pad,

@@ -34,6 +34,7 @@ const to = (percent: number, charging?: boolean): Reading[] => {
     [0, percent, ...now],
   ] as Reading[];
 };
+const SLIP = { slip: { hasGained: true, untilMs: 32 * 60_000 } };
 const WANTED = { isWanted: true };
 const STOP = { stop: { percent: 75, atMs: 0 }, highest: 75 };
 const NEED = { needPercent: 87 };
@@ -60,7 +61,15 @@ const CASES: Record<string, readonly Case[]> = {
     ['without a gauge if no current flows', [[0, null, false]], {}, 'no-charge', 2],
     ['never without a gauge', [[0, null]], {}, 'no-charge', Number.POSITIVE_INFINITY],
   ],
+  'a visit after a slip that gets no charge': [
+    ['waits for the end of a pause', [[0, 49, false]], SLIP, 'stalled', 32],
+    ['waits without a sensor, although the level falls', [[0, 49], [9, 45]], SLIP, 'stalled', 32],
+    ['waits above the midpoint', [[0, 74]], { ...STOP, ...SLIP }, 'stalled', 32],
+    ['makes room for a waiting robot, and blames no pad', [[0, 49, false]], { ...SLIP, ...WANTED }, 'stalled', 2],
+    ['lets a critical robot try another pad', [[0, 9, false]], { ...SLIP, hasOtherPad: true }, 'stalled', 2],
+  ],
   'a charge that stops early': [
+    ['is waited out if the last one had only paused', [...to(70), [1, 69]], { isKnownToPause: true }, 'slipped', 30],
     ['is waited out', to(70), {}, 'stalled', 20],
     ['is waited out if the current stops', to(70, false), {}, 'stalled', 30],
     ['is waited out far longer while current flows', to(70, true), {}, 'stalled', 100],
