@@ -2,6 +2,7 @@
 
 import { CLEARANCE_METERS, defaultRos2LeaveMs } from '../../hardware/ros2/board.ts';
 import { memberId } from '../../src/protocol/index.ts';
+import { robotCharging } from '../config/defaults.ts';
 import type { Finding } from '../config/finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
@@ -162,6 +163,7 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
     return openRos2Body(board, {
       openSocket: (url, listener) => openWebSocket(url, listener, TCP_OPTIONS),
       ...ownRobotPorts(context, onReport),
+      offDock: robotCharging(config, memberId(config.roster, self)).offDock,
       usablePads: usablePads(config, memberId(config.roster, self)),
     });
   },

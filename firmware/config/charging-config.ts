@@ -6,7 +6,8 @@ import type {
   ScheduleWindow,
 } from '../../src/roles/charging/index.ts';
 
-export interface ChargingConfig extends Omit<ChargingSettings, 'pads' | 'staleMs'> {
+export interface ChargingConfig
+  extends Omit<ChargingSettings, 'pads' | 'staleMs' | 'predatesCables'> {
   readonly schedule?: readonly ScheduleWindow[] | undefined;
   /** The IANA time zone of the schedule. Absent means that each board uses its own. */
   readonly timeZone?: string | undefined;
@@ -15,7 +16,9 @@ export interface ChargingConfig extends Omit<ChargingSettings, 'pads' | 'staleMs
 }
 
 /** What one robot's entry overrides. `robotCharging` merges it with the swarm's settings. */
-export interface RobotChargingConfig extends NumbersIn<'window' | 'robot'> {
+export interface RobotChargingConfig
+  extends NumbersIn<'window' | 'robot'>,
+    Pick<ChargingSettings, 'offDock'> {
   readonly id: string;
   /** The ids of the pads that the robot fits. Absent means all. */
   readonly pads?: readonly string[] | undefined;

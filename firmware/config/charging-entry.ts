@@ -4,6 +4,7 @@ import * as z from 'zod';
 import {
   CHARGING_NUMBERS,
   type NameIn,
+  OFF_DOCK_SOURCES,
   POLICY_NAMES,
   type Scope,
 } from '../../src/roles/charging/index.ts';
@@ -25,9 +26,18 @@ function numbersIn<S extends Scope>(scope: S) {
 
 const windowLevels = numbersIn('window');
 const levels = { ...windowLevels, ...numbersIn('robot') };
+const offDock = z
+  .enum(OFF_DOCK_SOURCES)
+  .optional()
+  .meta({
+    description:
+      'Where a charging current away from the pads comes from: a cable, for which the robot stops, ' +
+      'or an onboard source such as a solar panel, with which it keeps working.',
+    examples: ['cable'],
+  });
 
 export const robotChargingSchema = z
-  .strictObject(levels)
+  .strictObject({ ...levels, offDock })
   .optional()
   .meta({
     description: "Charging levels for this robot, in percent. They override the swarm's levels.",
@@ -88,6 +98,7 @@ export const chargingSchema = z
           'Whether a pad stays on under an idle robot that is charged. With false, the battery does not rise above chargeTo. Defaults to true.',
         examples: [false],
       }),
+    offDock,
     ...numbersIn('swarm'),
     schedule: scheduleSchema.optional(),
     timeZone: timeZoneSchema.optional(),

@@ -11,7 +11,7 @@ import {
 import { type ChargingSettings, SETTLE_MS } from '../../src/roles/charging/index.ts';
 import { virtualUndockMs } from '../../src/roles/index.ts';
 import type { ChargingConfig } from './charging-config.ts';
-import type { SwarmConfig } from './swarm-config.ts';
+import { isWired, type SwarmConfig } from './swarm-config.ts';
 
 export const DEFAULT_PROFILE: TimingProfile = 'lan';
 export const DEFAULT_STATE = './state';
@@ -34,10 +34,8 @@ export function chargingOf(given: Some<ChargingConfig> | undefined): ChargingCon
  * The charging settings of one robot: the swarm's, with its own levels and pads. The readings of a
  * fast virtual body also settle faster.
  */
-export function robotCharging(
-  { charging, boards, roster }: Pick<SwarmConfig, 'charging' | 'boards' | 'roster'>,
-  id: string,
-): ChargingSettings {
+export function robotCharging(config: SwarmConfig, id: string): ChargingSettings {
+  const { charging, boards, roster } = config;
   const { schedule: _schedule, timeZone: _timeZone, robots, ...shared } = charging;
   const { id: _id, pads, ...own } = robots?.find((robot) => robot.id === id) ?? { id };
   const board = boards.get(id);
@@ -45,10 +43,21 @@ export function robotCharging(
     ...(board?.kind === 'virtual' && { settleMs: SETTLE_MS / board.speed }),
     ...shared,
     ...withoutUndefined(own),
+    ...(predatesCables(config) && { predatesCables: true }),
     ...(pads && {
       pads: roster.pads.flatMap((pad, index) => (pads.includes(pad.id) ? [index] : [])),
     }),
   };
+}
+
+/** Whether the swarm uses none of the settings that 0.5.0 added. */
+function predatesCables(config: SwarmConfig): boolean {
+  const { batteries, hub, ssh, signedCommands, charging, boards } = config;
+  const parks = charging.schedule?.some(({ park }) => park !== undefined);
+  const hasChemistry = [...boards.values()].some(
+    (board) => isWired(board) && 'battery' in board.board && board.board.battery?.chemistry,
+  );
+  return !(batteries || hub || ssh || signedCommands || parks || hasChemistry);
 }
 
 /**

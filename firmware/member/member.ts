@@ -34,7 +34,7 @@ import { AlarmLimit } from './alarm-limit.ts';
 import { type MemberKeys, openMemberKeys } from './member-keys.ts';
 import { MemberNumbering } from './member-numbering.ts';
 import { MemberTelemetry } from './member-telemetry.ts';
-import { assertionLogger, EventLog } from './report-events.ts';
+import { assertionLogger, assumedSourceText, EventLog } from './report-events.ts';
 import {
   type MemberResources,
   openResources,
@@ -249,6 +249,7 @@ class MemberProcess implements RunningMember, ResourceListener {
         },
         onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
         onAssertionFailed: assertionLogger(log),
+        onSourceAssumed: (source) => log.warn(assumedSourceText(source)),
         onLearned: (learned) => resources.battery?.save(learned),
       },
       { self, roster, traceFrames: options.traceFrames, life: incarnation, health: this.health },

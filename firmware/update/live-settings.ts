@@ -54,13 +54,17 @@ export function settingsDigest(settings: LiveSettings): string {
 /** The part of a valid, parsed swarm file that takes effect only at a start. */
 export function withoutLiveSettings(file: Readonly<Record<string, unknown>>): object {
   const fixed = (members: unknown): unknown =>
-    Array.isArray(members) ? members.map((one) => omit(one, ['name', 'charging', 'ssh'])) : members;
+    Array.isArray(members) ? members.map(fixedOfMember) : members;
   return {
     ...omit(file, ['charging', 'ssh']),
     robots: fixed(file.robots),
     pads: fixed(file.pads),
     charging: omit(file.charging ?? {}, [...LEVELS, 'schedule', 'timeZone']),
   };
+}
+
+function fixedOfMember(member: { readonly charging?: object }): object {
+  return { ...omit(member, ['name', 'charging', 'ssh']), ...omit(member.charging ?? {}, LEVELS) };
 }
 
 function omit(value: object, names: readonly string[]): object {

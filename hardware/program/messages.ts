@@ -55,6 +55,8 @@ export interface RobotFields {
   readonly activity?: 'idle' | 'busy' | null;
   /** The charge in percent that the next job needs. A `work` command with `ready` confirms it. */
   readonly need?: number | null;
+  /** Whether a charging cable is plugged in. With null, Roost infers that from `charging`. */
+  readonly roostCable?: boolean | null;
   /** The program's work is running. Only `roost bench --check` reads this. */
   readonly roostWorking?: boolean | null;
   /** The readings come from simulated motors, so what Roost learns from them is temporary. */

@@ -60,6 +60,7 @@ export class OwnRobot implements Body {
   private reported = new Reported<RobotFields>();
   /** A battery above 1 proves that the program reports percent. */
   private reportsPercent = false;
+  private hasRoostKeys = false;
   /** Why the program is unreachable; null while it responds. */
   private lostReason: string | null;
   private isStarting = true;
@@ -95,7 +96,7 @@ export class OwnRobot implements Body {
   }
 
   report(): BodyReport {
-    const { leaveMs, reachMs, roostSimulated } = this.reported.values;
+    const { leaveMs, reachMs, roostSimulated, roostCable = null } = this.reported.values;
     // The measurements and the job of a program that does not answer are not current.
     const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused, activity, need } = current;
@@ -111,6 +112,8 @@ export class OwnRobot implements Body {
       ...(pad !== null && place !== 'away' ? { pad } : {}),
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
+      ...(roostCable !== null && { isPlugged: roostCable }),
+      ...(this.hasRoostKeys && { hasRoostKeys: true }),
       ...(paused ? { paused } : {}),
       ...(this.isStarting && { isStarting: true }),
       ...problemFields(this.fault(), this.alarm(battery)),
@@ -151,6 +154,7 @@ export class OwnRobot implements Body {
     this.isStarting = false;
     this.reported.update(values, bad, this.ports.clock.nowMs());
     if ((values.battery ?? 0) > 1) this.reportsPercent = true;
+    this.hasRoostKeys ||= Object.keys(values).some((key) => key.startsWith('roost'));
     // An empty answer confirms the last place. A bad place leaves the pad reserved.
     const isEmpty = Object.keys(values).length === 0 && bad.length === 0 && !isAcknowledgement;
     const place = isEmpty ? this.tracker.ignored : values.place;
@@ -249,7 +253,7 @@ export class OwnRobot implements Body {
     return (
       withCode('program-unavailable', this.lostReason) ??
       withCode('leave-time-too-long', this.tooSlow()) ??
-      withCode('program-fault', this.reported.values.fault)
+      withCode('program-fault', this.reported.values.fault ?? this.pluggedAtPad())
     );
   }
 
@@ -259,6 +263,12 @@ export class OwnRobot implements Body {
     const invalid = joinProblems([...problems, this.fractionHint(battery), this.namedPad.problem]);
     const code = invalid === null ? 'program-alarm' : 'program-report-invalid';
     return withCode(code, joinProblems([invalid, this.reported.values.alarm]));
+  }
+
+  /** Only a fault stops a robot in the middle of its turn, and keeps the pad reserved. */
+  private pluggedAtPad(): string | null {
+    const isTied = this.reported.values.roostCable && this.tracker.place !== 'away';
+    return isTied ? 'a cable is plugged in, so the robot cannot clear the pad; unplug it' : null;
   }
 
   private tooSlow(): string | null {

@@ -128,6 +128,7 @@ const SHARED_KEYS: readonly string[] = [
   'paused',
   'activity',
   'need',
+  'roostCable',
   'roostWorking',
   'roostSimulated',
 ];
@@ -144,6 +145,7 @@ const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   at: optional(at),
   activity: optional(activity),
   need: optional(need),
+  roostCable: optional(flag),
   roostWorking: optional(flag),
   roostSimulated: optional(flag),
   ...PROBLEMS,

@@ -1,6 +1,6 @@
 /** What a robot's pose, battery and dock sensor show about its position relative to the docks. */
 
-import { ChargeDetector } from '../../src/roles/charging/index.ts';
+import { ChargeDetector, type OffDockSource } from '../../src/roles/charging/index.ts';
 import type { BatteryReading } from './battery-reader.ts';
 import type { Ros2Board } from './board.ts';
 import { metersBetween, type Point } from './nav2.ts';
@@ -55,6 +55,7 @@ export class Locator {
   seesDock = false;
   private readonly board: Ros2Board;
   private readonly knowsEveryDock: boolean;
+  private readonly offDock: OffDockSource;
   private readonly chargeDetector = new ChargeDetector();
   private charge: 'unread' | 'no' | 'started' | 'steady' = 'unread';
   private firstReadingMs: number | null = null;
@@ -66,7 +67,8 @@ export class Locator {
   private sinceDocking = { hasMoved: true, hasStoppedCharging: true };
 
   /** `pads` are the ids of the pads that the robot may use. */
-  constructor(board: Ros2Board, pads: readonly string[]) {
+  constructor(board: Ros2Board, pads: readonly string[], offDock: OffDockSource = 'cable') {
+    this.offDock = offDock;
     this.board = board;
     this.knowsEveryDock = pads.every((pad) => board.dockPoses?.[pad] !== undefined);
   }
@@ -75,7 +77,8 @@ export class Locator {
     if (this.confirmed === 'docked') return 'docked';
     const { hasMoved, hasStoppedCharging } = this.sinceDocking;
     const meters = hasMoved && hasStoppedCharging ? this.docks[0]?.meters : undefined;
-    const isCharging = this.charge === 'started' || this.charge === 'steady';
+    const isOnboard = this.offDock === 'onboard' && this.isOffDock(meters);
+    const isCharging = !isOnboard && (this.charge === 'started' || this.charge === 'steady');
     if (isCharging && this.contact === null) return this.explainCharge(meters);
     if (meters !== undefined && meters > FAR_METERS && this.knowsEveryDock)
       return isCharging && !this.contact ? 'cable' : 'far';
@@ -180,7 +183,11 @@ export class Locator {
     if (detectDocking ?? this.pad !== null) return this.isChargeSteady ? 'docked' : 'charging';
     if (dockPoses === undefined) return 'charging';
     if (meters === undefined) return this.awaitsPose ? 'unlocated' : 'charging';
-    return meters > OFF_DOCK_METERS && this.knowsEveryDock ? 'cable' : 'charging';
+    return this.isOffDock(meters) ? 'cable' : 'charging';
+  }
+
+  private isOffDock(meters = 0): boolean {
+    return meters > OFF_DOCK_METERS && this.knowsEveryDock;
   }
 
   private get docks(): DockDistance[] {

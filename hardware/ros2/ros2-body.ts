@@ -5,6 +5,7 @@
  * release the robot from `approach`, `leave` or `stop` until the next `work` or `wait`.
  */
 
+import type { OffDockSource } from '../../src/roles/charging/index.ts';
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
@@ -46,6 +47,7 @@ interface Ros2Ports {
   readonly pads: readonly string[];
   /** The pads that this robot may charge on. Defaults to all. */
   readonly usablePads?: readonly string[];
+  readonly offDock?: OffDockSource | undefined;
   /** Whether the robot may be in a dock. */
   readonly memory: PadMemory;
   /** Replaces the WebSocket in tests. */
@@ -124,7 +126,7 @@ class Ros2Body implements Body {
     this.undockMs = board.leaveMs;
     const { usablePads = ports.pads } = ports;
     this.target = usablePads[0] ?? '';
-    this.locator = new Locator(board, usablePads);
+    this.locator = new Locator(board, usablePads, ports.offDock);
     this.motion = new Nav2Motion(board, zoneOf(memory.remembered), () => this.robotState());
     this.listenTimer = makeTimer(() => this.missMessages());
     this.job = new JobState(ports, () => this.update());

@@ -17,7 +17,7 @@ interface Knowledge {
   pluggedAtMs: number;
   /** Since when the robot has been away with a working current sensor, which has read "off". */
   awaySinceMs: number;
-  /** A sensor has misread, or an operator has denied the cable, so the robot may doubt it. */
+  /** A sensor has misread, or an operator or `offDock` has denied the cable, so the robot may doubt it. */
   mayDoubt: boolean;
 }
 
@@ -41,7 +41,8 @@ export class StandsStill implements Check {
   onStart(host: Host): void {
     if (!robotBodyOf(host)) return;
     const parkedAtMs = host.hasStoredPark ? Number.NEGATIVE_INFINITY : NEVER;
-    const cable = { pluggedAtMs: NEVER, awaySinceMs: NEVER, mayDoubt: false };
+    const mayDoubt = host.charging.offDock === 'onboard';
+    const cable = { pluggedAtMs: NEVER, awaySinceMs: NEVER, mayDoubt };
     this.known.set(host, { ...cable, command: null, parkedAtMs });
   }
 

@@ -8,7 +8,11 @@ import {
   memberCount,
   type Roster,
 } from '../../src/protocol/index.ts';
-import { CHARGING_NUMBERS, POLICY_NAMES } from '../../src/roles/charging/index.ts';
+import {
+  CHARGING_NUMBERS,
+  OFF_DOCK_SOURCES,
+  POLICY_NAMES,
+} from '../../src/roles/charging/index.ts';
 import type { Learned, RoleInput } from '../../src/roles/index.ts';
 import { VERBS } from '../../src/roles/index.ts';
 import { LEARNED } from '../../src/runtime/battery-file.ts';
@@ -66,6 +70,8 @@ const timing = z.object({
 const bodyReport = z.object({
   place: z.enum(['away', 'approaching', 'docked', 'leaving']),
   pad: count.optional(),
+  isPlugged: z.boolean().optional(),
+  hasRoostKeys: z.boolean().optional(),
   isSimulated: z.boolean().optional(),
   isPlaceGuessed: z.boolean().optional(),
   isStranded: z.boolean().optional(),
@@ -99,6 +105,8 @@ const charging = z.object({
   pads: z.array(count).optional(),
   policy: z.enum(POLICY_NAMES).optional(),
   standbyPower: z.boolean().optional(),
+  offDock: z.enum(OFF_DOCK_SOURCES).optional(),
+  predatesCables: z.boolean().optional(),
   staleMs: count.optional(),
 });
 const levelOverrides = z.object({ ...chargingNumbers, park: z.boolean().optional() });

@@ -425,7 +425,7 @@ const DRIVER = {
   'charging-off-dock': {
     ...DETAILED_WARNING,
     text: '{id} may be charging by cable, so Roost does not drive it',
-    fix: 'Unplug {id} when it has enough charge. If it has no cable, run `roost release {id}`, or correct its ROS 2 localization.',
+    fix: 'Unplug {id} when it has enough charge. If it has no cable, run `roost release {id}`, or correct its ROS 2 localization. For a solar panel, set `charging.offDock: onboard`.',
     see: 'run/supervision.md#charging-by-cable',
   },
   'docking-failed': { ...DETAILED_WARNING, text: 'Nav2 could not dock the robot', fix: CHECK_LOG },

@@ -8,7 +8,9 @@
  * Inputs that arrive while outputs are being executed wait until the member's messages to itself
  * have been processed. A member's behaviour therefore depends only on its inputs and their order.
  */
+
 import type { Durable, MemberIndex, Message, Roster } from '../protocol/index.ts';
+import type { OffDockSource } from '../roles/charging/index.ts';
 import type { Learned, Role, RoleInput, RoleOutput } from '../roles/index.ts';
 import type { Frame } from '../wire/frame.ts';
 import type { Link, Received } from '../wire/link.ts';
@@ -48,6 +50,8 @@ interface DriverListener {
   onDuplicateIdentity(reason: string): void;
   /** A bug has broken an assumption of the role or the protocol. The driver continues. */
   onAssertionFailed(assumption: string): void;
+  /** The robot has had to assume what a current away from the pads means. */
+  onSourceAssumed?(source: OffDockSource): void;
   /** A robot has changed its state (src/roles/robot/robot-state.ts). */
   onTransition?(transition: string): void;
   /** A robot's next incarnation should start with this. Nothing waits for it to be saved. */
@@ -339,6 +343,9 @@ export class Driver {
         break;
       case 'transition':
         this.listener.onTransition?.(output.transition);
+        break;
+      case 'assume-source':
+        this.listener.onSourceAssumed?.(output.source);
         break;
       case 'remember':
         this.listener.onLearned?.(output.learned);

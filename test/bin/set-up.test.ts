@@ -116,7 +116,9 @@ describe('init', () => {
       #   topUpBelow     the robot may use a pad that no other robot needs
       #   chargeTo       the robot leaves the pad
       #   criticalBelow  the robot parks until its turn and raises an alarm
-      charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10 }
+      # With offDock: cable, a robot that charges away from the pads stops until you unplug it.
+      # Use offDock: onboard for a source such as a solar panel.
+      charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10, offDock: cable }
 
       # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
       queue: { maxOvertakes: 4 }

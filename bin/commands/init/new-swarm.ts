@@ -125,7 +125,9 @@ ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, w
 #   topUpBelow     the robot may use a pad that no other robot needs
 #   chargeTo       the robot leaves the pad
 #   criticalBelow  the robot parks until its turn and raises an alarm${isTurtleBot ? '\n#   emptyAt        the robot switches itself off' : ''}
-charging: ${flowText(isTurtleBot ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING)}
+# With offDock: cable, a robot that charges away from the pads stops until you unplug it.
+# Use offDock: onboard for a source such as a solar panel.
+charging: ${flowText({ ...(isTurtleBot ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING), offDock: 'cable' })}
 ${isTurtleBot ? TURTLEBOT_BATTERY : ''}
 # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
 queue: { maxOvertakes: 4 }

@@ -198,7 +198,7 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
   const fleet = allRobots(roster).flatMap(({ id }, position) => {
     const own = robots.find((robot) => robot.id === id);
     if (!own) return [];
-    const { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt } = robotCharging(
+    const { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt, offDock } = robotCharging(
       config,
       id,
     );
@@ -209,7 +209,7 @@ function chargingOf(config: SwarmConfig, roster: Roster): Partial<Scenario> {
       refuse(
         `${id} fits none of the remaining pads, because it needs ${own.pads.join(' or ')}; increase --pads`,
       );
-    const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt };
+    const levels = { requestBelow, topUpBelow, chargeTo, criticalBelow, emptyAt, offDock };
     return [[`r${position + 1}`, { charging: levels, ...(own.pads && { pads }) }] as const];
   });
   return {

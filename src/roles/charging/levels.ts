@@ -5,6 +5,10 @@ import { MAX_URGENCY, type PolicyName } from './policy.ts';
 /** Longer than contact bounce, and than the voltage sag when motors start. */
 export const SETTLE_MS = 3000;
 
+/** A robot may keep driving with an `onboard` source, such as a solar panel. */
+export const OFF_DOCK_SOURCES = ['cable', 'onboard'] as const;
+export type OffDockSource = (typeof OFF_DOCK_SOURCES)[number];
+
 const LEVEL = { min: 0, max: 100, scope: 'window' } as const;
 const AT_OR_BELOW = 'The battery level, in percent, at or below which a robot';
 
@@ -76,6 +80,10 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly policy?: PolicyName | undefined;
   /** Whether a pad stays on under a robot on standby. Defaults to true. */
   readonly standbyPower?: boolean | undefined;
+  /** Where a current away from the pads comes from, if the owner has stated it. */
+  readonly offDock?: OffDockSource | undefined;
+  /** The swarm file uses nothing from 0.5.0, the first release that stopped robots for a cable. */
+  readonly predatesCables?: boolean | undefined;
   /** The body's `staleMs`. A shorter stall may be a hung body, so it says nothing about the pad. */
   readonly staleMs?: number | undefined;
 }

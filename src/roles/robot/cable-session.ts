@@ -13,9 +13,13 @@ const LOSS = { unconfirmed: 2, confirmed: 10 } as const;
 const NOISE_SETTLES = 100;
 /** Within this many points of the battery's limit, a charger slows down, and then switches off. */
 const FULL_POINTS = 5;
+/** A current that ends within this time came from braking, and has filled no battery. */
+const BRIEF_SETTLES = 5;
 
 export class CableSession {
   readonly sinceMs: number;
+  /** The sensor shows that the current has ended soon after it began. */
+  wasBrief = false;
   /** The level once the battery has recovered from its load; null while the gauge is silent. */
   private from: Mark | null = null;
   private peak = 0;
@@ -39,6 +43,8 @@ export class CableSession {
 
   update({ charging, paused, batteryPercent: percent }: BodyReport, nowMs: number): void {
     this.offSinceMs = charging || paused ? NEVER : Math.min(this.offSinceMs, nowMs);
+    this.wasBrief =
+      charging === false && this.offSinceMs < this.sinceMs + BRIEF_SETTLES * this.settleMs;
     if (percent === null) return;
     const { gauge, uncertainty } = this.estimator;
     const loadMs = LOAD_SETTLES * this.settleMs;
@@ -66,7 +72,7 @@ export class CableSession {
     const lost = this.peak - this.percent - 2 * gauge.noise;
     if (offSinceMs !== NEVER) {
       // Without current or a reading, only a falling level shows that the cable is gone.
-      const isUnclear = charging === null || this.isFull;
+      const isUnclear = charging === null || (this.isFull && !this.wasBrief);
       return isUnclear && lost < 1 ? NEVER : offSinceMs + settleMs;
     }
     if (lost >= LOSS.confirmed) return sinceMs;

@@ -1,11 +1,12 @@
 /**
- * Decides whether a robot is on a cable: a charge has begun away from the pads. A solar panel or a
- * sloppy program reports the same, so the battery level has to confirm it.
+ * Decides whether a robot is on a cable. Its program may state that. Otherwise, a charge that has
+ * begun away from the pads suggests it, and the battery level has to confirm it.
  */
 
 import { type Charge, ChargeDetector } from '../battery/charge-detector.ts';
 import type { Estimator } from '../battery/estimator.ts';
 import type { BodyReport } from '../body.ts';
+import { type ChargingSettings, type OffDockSource, SETTLE_MS } from '../charging/levels.ts';
 import { CableSession } from './cable-session.ts';
 import type { Sensors } from './sensors.ts';
 
@@ -17,30 +18,49 @@ const WORKS_CHARGING_MS = 5 * MINUTE_MS;
 const DISTRUST_MS = 24 * 60 * MINUTE_MS;
 /** The alarm waits, because a robot that was put on a pad may report the charge before the docking. */
 const ALARM_SETTLES = 2;
+/** How long a running program may take to report its current: at most, and after its first level. */
+const FIRST_READING_SETTLES = { max: 100, afterLevel: 3 } as const;
+
+/**
+ * What a current away from the pads means. Without the setting, 0.4.0 let the robot work and 0.5.0
+ * stopped it, so a setup gets the behavior of the release that it was written for.
+ */
+function offDockSource(settings: ChargingSettings, report: BodyReport): OffDockSource {
+  const isOld = settings.predatesCables && !report.hasRoostKeys;
+  return settings.offDock ?? (isOld ? 'onboard' : 'cable');
+}
 
 export class Cable {
   /** `charging` has been off away from the pads, and is not refuted. This survives restarts. */
   isSignalTrusted: boolean;
   /** When `update` must be called again with the same report. */
   dueMs = NEVER;
-  private charge: Charge = 'no';
+  /** What the robot took its first current away from the pads for, if no setting stated that. */
+  assumed: OffDockSource | null = null;
+  private isPlugged = false;
+  private charge: Charge | 'unread' = 'no';
   private session: CableSession | null = null;
   private hasLasted = false;
-  private distrustedUntilMs = Number.NEGATIVE_INFINITY;
+  /** A robot that is known to have a current sensor waits until then for its first reading. */
+  private unreadUntilMs: number;
+  private distrustedUntilMs: number | null = null;
   private worksChargingSinceMs = NEVER;
   private readonly detector: ChargeDetector;
   private readonly estimator: Estimator;
+  private readonly settings: ChargingSettings;
   private readonly settleMs: number;
 
-  constructor(estimator: Estimator, settleMs: number, isSignalTrusted: boolean) {
+  constructor(estimator: Estimator, settings: ChargingSettings, isSignalTrusted: boolean) {
     this.estimator = estimator;
-    this.settleMs = settleMs;
+    this.settings = settings;
+    this.settleMs = settings.settleMs ?? SETTLE_MS;
     this.isSignalTrusted = isSignalTrusted;
-    this.detector = new ChargeDetector(settleMs);
+    this.unreadUntilMs = isSignalTrusted ? NEVER : Number.NEGATIVE_INFINITY;
+    this.detector = new ChargeDetector(this.settleMs);
   }
 
   get isAttached(): boolean {
-    return this.session !== null;
+    return this.isPlugged || this.session !== null;
   }
 
   /** True from the first sign. That is enough not to start a move, but not to interrupt one. */
@@ -49,35 +69,65 @@ export class Cable {
   }
 
   get needsAlarm(): boolean {
-    return this.isAttached && this.hasLasted;
+    return this.isPlugged || (this.session !== null && this.hasLasted);
   }
 
   update({ raw, filtered: report, wasDocked }: Sensors, isWorking: boolean, nowMs: number): void {
-    const { detector } = this;
+    const { settings } = this;
     this.dueMs = NEVER;
+    this.isPlugged = !!report.isPlugged;
     // A docking that is not confirmed yet may or may not explain the charge.
     if (raw.place === 'docked' && !wasDocked) return;
-    const isAway = report.place === 'away';
-    this.judgeSignal(isAway ? report.charging : null, isWorking, nowMs);
-    if (wasDocked || !this.isSignalTrusted) {
-      detector.reset();
-      this.charge = 'no';
-      this.session = null;
+    this.judgeSignal(report.place === 'away' ? report.charging : null, isWorking, nowMs);
+    const charge = this.readCharge(report, wasDocked, nowMs);
+    const source = report.isPlugged === undefined ? offDockSource(settings, report) : null;
+    if (charge === 'steady' && !settings.offDock) this.assumed ??= source;
+    if (charge === null || source !== 'cable') {
+      this.end();
       return;
     }
-    // The contacts may close before an approach ends.
-    this.charge = detector.update(isAway ? report : { ...report, charging: null }, nowMs);
-    if (this.charge === 'started') this.dueMs = detector.steadyAtMs;
-    if (this.charge === 'steady')
+    this.charge = charge;
+    if (charge === 'steady')
       this.session ??= new CableSession(this.estimator, this.settleMs, nowMs);
     if (this.session) this.follow(this.session, report, nowMs);
+  }
+
+  /** Null if a pad explains the signal, or if it is not trusted. */
+  private readCharge(
+    report: BodyReport,
+    wasDocked: boolean,
+    nowMs: number,
+  ): Cable['charge'] | null {
+    // A program counts as docked until its first report, which explains no charge in that report.
+    if (wasDocked && report.isPlaceGuessed) return null;
+    const { detector, settleMs } = this;
+    const { place, charging, batteryPercent, fault } = report;
+    const waitMs = FIRST_READING_SETTLES[batteryPercent === null ? 'max' : 'afterLevel'] * settleMs;
+    if (wasDocked || charging !== null) this.unreadUntilMs = Number.NEGATIVE_INFINITY;
+    else if (fault === null) this.unreadUntilMs = Math.min(this.unreadUntilMs, nowMs + waitMs);
+    if (nowMs < this.unreadUntilMs) {
+      this.dueMs = this.unreadUntilMs;
+      return 'unread';
+    }
+    const isStated = this.settings.offDock === 'cable' && this.distrustedUntilMs === null;
+    if (wasDocked || !(this.isSignalTrusted || isStated)) {
+      detector.reset();
+      return null;
+    }
+    // The contacts may close before an approach ends.
+    const charge = detector.update(
+      place === 'away' ? report : { ...report, charging: null },
+      nowMs,
+    );
+    if (charge === 'started') this.dueMs = detector.steadyAtMs;
+    return charge;
   }
 
   private follow(session: CableSession, report: BodyReport, nowMs: number): void {
     session.update(report, nowMs);
     const endMs = session.endMs(report);
-    const alarmAtMs = session.sinceMs + ALARM_SETTLES * this.settleMs;
-    this.hasLasted = nowMs >= alarmAtMs;
+    const alarmAtMs = session.wasBrief ? NEVER : session.sinceMs + ALARM_SETTLES * this.settleMs;
+    this.hasLasted ||= nowMs >= alarmAtMs;
     if (nowMs >= endMs) this.dismiss(report, nowMs);
     else this.dueMs = Math.min(this.dueMs, endMs, this.hasLasted ? NEVER : alarmAtMs);
   }
@@ -85,12 +135,17 @@ export class Cable {
   /** There is no cable. If the robot still reports a charge, that has another source. */
   dismiss({ charging }: BodyReport, nowMs: number): void {
     if (charging) this.distrust(nowMs);
+    this.end();
+  }
+
+  private end(): void {
     this.charge = 'no';
     this.session = null;
+    this.hasLasted = false;
   }
 
   private judgeSignal(charging: boolean | null, isWorking: boolean, nowMs: number): void {
-    const isDistrusted = nowMs < this.distrustedUntilMs;
+    const isDistrusted = nowMs < (this.distrustedUntilMs ?? nowMs);
     const worksCharging = charging && isWorking && !this.mayBeAttached;
     this.worksChargingSinceMs = worksCharging ? Math.min(this.worksChargingSinceMs, nowMs) : NEVER;
     const hasWorked = nowMs >= this.worksChargingSinceMs + WORKS_CHARGING_MS;

@@ -52,6 +52,7 @@ export function commandsOf(
 
     release() {
       if (machine.isAtPad) machine.leave('released');
+      else if (situation.report.isPlugged) return 'the robot reports a cable; unplug it';
       // A shutdown holds and releases every robot, which says nothing about a cable.
       else if (cable.isAttached && !hold.isOn) cable.dismiss(situation.report, situation.nowMs);
       else if (!machine.endStay()) return whyNotRelease(situation.report);

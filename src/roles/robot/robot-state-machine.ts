@@ -709,7 +709,8 @@ export class RobotStateMachine {
   private leaveIfRecorded(): void {
     const { motion, occupancy } = this.parts;
     const { state, report } = this;
-    if (!report.isPlaceGuessed || report.place !== 'away' || this.isHeld) return;
+    if (!report.isPlaceGuessed || report.place !== 'away' || report.isPlugged || this.isHeld)
+      return;
     if (!(isFree(state) || isQueued(state)) || occupancy.recordedPad === null) return;
     if (isQueued(state)) this.giveUp(state);
     this.change({ name: 'leaving', turn: null, reason: 'done' });

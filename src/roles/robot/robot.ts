@@ -133,7 +133,7 @@ export class Robot implements Role {
     );
     this.sensors = new Sensors(report, settleMs, estimator, this.parking);
     this.detectsCable = learned?.detectsCable ?? false;
-    this.cable = new Cable(estimator, settleMs, this.detectsCable);
+    this.cable = new Cable(estimator, charging, this.detectsCable);
     this.batteryAlarms = new BatteryAlarms(estimator, this.alarms, settleMs);
     this.membershipAlarm = new MembershipAlarm(this.member, this.alarms);
     this.keptCharge = charge && config.roster.pads[charge.pad] ? charge : null;
@@ -506,7 +506,10 @@ export class Robot implements Role {
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
     motion.noteReport(before);
     const { cable } = this;
+    const { assumed } = cable;
     cable.update(sensors, motion.isWorking, nowMs);
+    if (cable.assumed && !assumed)
+      this.outputs.push({ do: 'assume-source', source: cable.assumed });
     const activity = cable.isAttached ? null : activityOf(report, phase, motion.lastCommand.do);
     this.session.observe(activity);
     situation.observeLevel(report.place === 'docked' || cable.isAttached);

@@ -47,7 +47,7 @@ describe('init', () => {
   });
 
   test('writes the recommended charging levels', async () => {
-    expect((await init()).config.charging).toEqual(RECOMMENDED_CHARGING);
+    expect((await init()).config.charging).toEqual({ ...RECOMMENDED_CHARGING, offDock: 'cable' });
   });
 });
 

@@ -20,6 +20,7 @@ test.each<[string, string[], object]>([
     expect(validateIncarnation(incarnation)).toHaveProperty('value.charging', {
       ...LEVELS,
       ...times,
+      predatesCables: true,
     });
   });
 });

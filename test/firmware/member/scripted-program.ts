@@ -15,6 +15,7 @@ export class ScriptedProgram {
   /** The time to charge one point. Using it takes ten times as long. */
   pointMs = 2000;
   extraFields: RobotFields = {};
+  isSilent = false;
   private body: OwnRobot | null = null;
 
   readonly makeBody: MakeBody = (context, feed) => {
@@ -33,7 +34,7 @@ export class ScriptedProgram {
     const step = (): void => {
       const change = ((place === 'docked' ? 1 : -0.1) * STEP_MS) / this.pointMs;
       this.battery = Math.min(100, this.battery + change);
-      body.hear({ place, battery: this.battery, ...this.extraFields });
+      if (!this.isSilent) body.hear({ place, battery: this.battery, ...this.extraFields });
       timer.set(ports.clock.nowMs() + STEP_MS);
     };
     const timer = ports.makeTimer(step);

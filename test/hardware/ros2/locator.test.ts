@@ -64,6 +64,15 @@ describe.each(Object.entries(MODELS))('%s', (_, model) => {
   });
 });
 
+test('a robot with an onboard source docks and leaves while it reports a charge', async () => {
+  const on = await openStage({ ...MODELS.Jazzy, prepare: plugIn, offDock: 'onboard' });
+  await on.pass(20_000);
+  expect(on.body.report()).toMatchObject({ place: 'away', charging: true, alarm: null });
+  await dock(on);
+  await leave(on);
+  expect([on.robot.where, on.body.report().alarm]).toEqual(['away', null]);
+});
+
 describe('a robot on a cable', () => {
   const options = {
     ...MODELS.Jazzy,

@@ -16,6 +16,7 @@ export interface StageOptions extends Partial<Omit<Nav2RobotOptions, 'clock' | '
   readonly Robot?: typeof Nav2Robot;
   readonly board?: Partial<Ros2Board>;
   /** What Roost has saved in an earlier life. */
+  readonly offDock?: 'cable' | 'onboard';
   readonly remembered?: Uint8Array | null;
   /** Saving never completes. */
   readonly isDiskStuck?: boolean;
@@ -69,6 +70,7 @@ export async function robotOnStage({
   isDiskStuck,
   pads = ['p1', 'p2'],
   usablePads = pads,
+  offDock,
   Robot = Nav2Robot,
   ...of
 }: StageOptions = {}): Promise<Stage> {
@@ -91,6 +93,7 @@ export async function robotOnStage({
       onNotice: (text) => notices.push(text),
       pads,
       usablePads,
+      offDock,
       memory: {
         remembered,
         store: {

@@ -117,6 +117,12 @@ describe('a robot that reports a charge without a cable', () => {
     expect(commands(robot)).toEqual(['wait', 'approach']);
   });
 
+  test.each([61, 100])('works again 3 s after it has braked at %i percent', (batteryPercent) => {
+    const robot = start({ batteryPercent }).body({ charging: true }).wait(6000);
+    robot.body({ charging: false }).wait(3100);
+    expect([commands(robot), robot.take(/alarm/)]).toEqual([['stop', 'work'], []]);
+  });
+
   test('works on if the signal lags behind an undocking', () => {
     const robot = start({ batteryPercent: 30 }).admit().body({ place: 'docked', charging: true });
     robot.command('release').body({ place: 'away', batteryPercent: 61 }).wait(MINUTE_MS);
