@@ -19,6 +19,8 @@ interface Knowledge {
   faultSinceMs: number | null;
   unknownSinceMs: number | null;
   criticalSinceMs: number | null;
+  /** Like `criticalSinceMs`, but the reading may differ from the true level. */
+  readsCriticalSinceMs: number | null;
   /** The process has seen a level, so null is no longer a gauge that has yet to start. */
   hasSeenLevel: boolean;
 }
@@ -27,6 +29,8 @@ interface Knowledge {
 const SETTLE_MARGIN = 2;
 /** In settle times: how long a robot may work on if its gauge has come back from a gap before. */
 const MAX_GAP_SETTLES = 200;
+/** In settle times: how long a critical reading may pass for a sag, which is a minute by default. */
+const MAX_SAG_SETTLES = 20;
 
 export class StopHolds implements Check {
   readonly promise = 'S9';
@@ -43,7 +47,12 @@ export class StopHolds implements Check {
   onStart(host: Host): void {
     const body = robotBodyOf(host);
     if (!body) return;
-    const causes = { faultSinceMs: null, unknownSinceMs: null, criticalSinceMs: null };
+    const causes = {
+      faultSinceMs: null,
+      unknownSinceMs: null,
+      criticalSinceMs: null,
+      readsCriticalSinceMs: null,
+    };
     this.known.set(host, { ...causes, command: null, hasSeenLevel: false });
     this.onReport(host, body.report());
   }
@@ -65,13 +74,15 @@ export class StopHolds implements Check {
     const since = (isSo: boolean, sinceMs: number | null): number | null =>
       isSo ? (sinceMs ?? schedule.nowMs + host.slowMs) : null;
     const percent = robotBodyOf(host)!.batteryPercent!;
-    const isCritical = percent <= host.charging.criticalBelow && batteryPercent === percent;
+    const readsCritical = batteryPercent !== null && batteryPercent <= host.charging.criticalBelow;
+    const isCritical = readsCritical && batteryPercent === percent;
     const isUnknown = batteryPercent === null && (known.hasSeenLevel || alarm !== null);
     if (known.unknownSinceMs !== null && batteryPercent !== null) this.hadGap.add(host);
     known.hasSeenLevel ||= batteryPercent !== null;
     known.faultSinceMs = since(fault !== null, known.faultSinceMs);
     known.unknownSinceMs = since(isUnknown && fault === null, known.unknownSinceMs);
     known.criticalSinceMs = since(isCritical, known.criticalSinceMs);
+    known.readsCriticalSinceMs = since(readsCritical, known.readsCriticalSinceMs);
   }
 
   onDrive(host: Host, command: BodyCommand): void {
@@ -108,6 +119,11 @@ export class StopHolds implements Check {
     const works = (known.command ?? 'work') === 'work';
     if (works && hasLasted(known.criticalSinceMs, settledMs))
       return `its battery was at ${body.batteryPercent} %`;
+    if (
+      works &&
+      hasLasted(known.readsCriticalSinceMs, MAX_SAG_SETTLES * options.charging.settleMs!)
+    )
+      return 'its gauge kept showing a critical level';
     return null;
   }
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { PACKS, type Pack, trialOf, tryGauge } from '../../bench/gauge-rig.ts';
 import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import { StopHolds } from '../../sim/checks/stop-holds.ts';
 import { decodeLearned } from '../../src/runtime/battery-file.ts';
 import { sample } from '../support/campaign.ts';
 import { batteryDay } from './battery-day.ts';
@@ -80,6 +81,24 @@ describe.each(sample([false, true]))('with a charging flag: %s', (sensor) => {
       const stop = all('wait').find(({ percent }) => percent < 15);
       expect(stop).toBeDefined();
       expect(log.slice(log.indexOf(stop!)).map(({ what }) => what)).not.toContain('work');
+    },
+  );
+
+  test.each(sample([500, 460, 540]))(
+    'a robot with load peaks stops within a minute when a cell fails at minute %i',
+    (minute) => {
+      const atMs = minute * 60_000;
+      const { log } = batteryDay(
+        {
+          ...trialOf({ ...PACKS.pulsed, sensor }, 'steady').scenario,
+          forMs: atMs + 20 * 60_000,
+          script: [{ do: 'swap-battery', robot: 'r1', atMs, size: 1, percent: 4 }],
+        },
+        (swarm) => new StopHolds(swarm),
+      );
+      const stop = log.find((entry) => entry.minute >= minute && entry.what !== 'work');
+      expect(stop?.percent).toBeLessThanOrEqual(4);
+      expect(stop?.minute).toBeLessThanOrEqual(minute + 1);
     },
   );
 

@@ -97,11 +97,15 @@ export class CycleWatch {
     return Math.max(3 * this.parts.settleMs, (this.workPointMs ?? 0) / 3);
   }
 
-  private mayWork({ activity, needPercent, charging }: BodyReport): boolean {
+  isCharging({ charging, isPlugged }: BodyReport): boolean {
+    return !!isPlugged || (!!charging && this.hasBeenOff);
+  }
+
+  private mayWork(report: BodyReport): boolean {
+    const { activity, needPercent } = report;
     const awaitsReady = (this.isSettling || !!this.timer) && needPercent !== undefined;
     return (
-      !(charging && this.hasBeenOff) &&
-      (activity === 'busy' || (activity !== 'idle' && !awaitsReady))
+      !this.isCharging(report) && (activity === 'busy' || (activity !== 'idle' && !awaitsReady))
     );
   }
 

@@ -8,9 +8,10 @@ import { ChargeModel } from './charge-model.ts';
 import { CycleWatch } from './cycle-watch.ts';
 import type { BatteryForecast } from './forecast.ts';
 import { FullLevel } from './full-level.ts';
-import { Gauge, LOAD_SETTLES, MAX_RECOVERY, SUDDEN } from './gauge.ts';
+import { Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';
 import { GaugeKind } from './gauge-kind.ts';
 import { isSimulated, type Learned } from './learned.ts';
+import { LowestLevel } from './lowest-level.ts';
 import { type Activity, meanChargePointMs, Rates } from './rates.ts';
 import { Trips } from './trips.ts';
 import { WorkCurve } from './work-curve.ts';
@@ -37,6 +38,7 @@ export class Estimator implements BatteryForecast {
   readonly model: ChargeModel;
   readonly cycle: CycleWatch;
   readonly trips: Trips;
+  readonly lowest: LowestLevel;
   private isBodySimulated = false;
   private readonly settleMs: number;
 
@@ -50,6 +52,7 @@ export class Estimator implements BatteryForecast {
     this.model = new ChargeModel({ kind, rates, curve, full }, learned?.timedMs);
     this.cycle = new CycleWatch({ gauge, kind, rates, curve, full, model: this.model, settleMs });
     this.trips = new Trips(learned?.tripMs);
+    this.lowest = new LowestLevel(settleMs);
     this.settleMs = settleMs;
   }
 
@@ -98,11 +101,6 @@ export class Estimator implements BatteryForecast {
     return this.gauge.maxStep + 2 * this.gauge.noise + (this.followsVoltage ? SUDDEN : 0);
   }
 
-  /** The points that the level may regain at rest. A gauge of unknown kind may follow the voltage. */
-  get recovery(): number {
-    return this.kind.offset === 0 || this.settleMs === 0 ? 0 : MAX_RECOVERY;
-  }
-
   get isSettling(): boolean {
     return this.cycle.isSettling;
   }
@@ -113,7 +111,7 @@ export class Estimator implements BatteryForecast {
   }
 
   /** Updates the level. `report` has the raw reading and the debounced place. */
-  read(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number): void {
+  read(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number, criticalBelow = 0): void {
     const { gauge, rates, cycle, settleMs } = this;
     const { batteryPercent: reading, place, fault, alarm } = report;
     this.isBodySimulated = report.isSimulated === true;
@@ -124,11 +122,25 @@ export class Estimator implements BatteryForecast {
     const usualMs = SUDDEN * (cycle.workPointMs ?? (first * settleMs) / SUDDEN);
     const bridgeMs = isDocked || alarm !== null ? 0 : Math.min(usualMs, max * settleMs);
     const fallMs = cycle.fallMs(report);
-    gauge.update({ reading, hasFault: fault !== null, isDriving, bridgeMs, fallMs }, nowMs);
+    gauge.update(
+      { reading, hasFault: fault !== null, isDriving, bridgeMs, fallMs, criticalBelow },
+      nowMs,
+    );
     // Noise looks like a very fast charge until the reading falls again.
     const hasFallen = isDocked && gauge.level !== null && gauge.level < (before ?? 0) - 1;
     if (hasFallen && rates.recent.charging.samples < PROVEN_SAMPLES) rates.doubtCharging();
     cycle.update(report, lastCommand, nowMs);
+    const { percent } = cycle;
+    if (percent === null) return;
+    // A gauge of unknown kind may follow the voltage.
+    const isRiseReal =
+      isDocked || cycle.isCharging(report) || this.kind.offset === 0 || settleMs === 0;
+    // The noise filter must not delay parking.
+    this.lowest.update(
+      percent && Math.min(percent, gauge.reading!),
+      { isRiseReal, isSagging: this.kind.isSagging },
+      nowMs,
+    );
   }
 
   /** Learns the rates. Returns whether the gauge has shown a real charge, rather than a jump. */

@@ -49,6 +49,7 @@ export interface GaugeSample {
   readonly bridgeMs: number;
   /** The least time in which the level falls by a point; null where the robot has no load. */
   readonly fallMs: number | null;
+  readonly criticalBelow: number;
 }
 
 export class Gauge {
@@ -123,7 +124,8 @@ export class Gauge {
     const { steady, sags } = this;
     sags.note(sample.fallMs === null ? null : steady, nowMs);
     const gap = steady === null ? 0 : steady - (this.reading ?? steady);
-    const left = sags.follow(gap, sample.fallMs ?? 0, nowMs);
+    const isCritical = steady !== null && steady <= sample.criticalBelow;
+    const left = sags.follow(gap, sample.fallMs ?? 0, nowMs, { isCritical });
     if (!this.pending || sample.fallMs) this.accept(steady === null ? null : steady - left, nowMs);
     if (steady !== before) this.changedAtMs = nowMs;
     const missingDueMs = this.watchMissing(sample, nowMs);

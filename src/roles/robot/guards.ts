@@ -35,9 +35,11 @@ export class Guards {
 
   /** The robot stands still between its turns. */
   get mustStandStill(): boolean {
-    const { sensors, parking, motion, cable } = this.parts;
+    const { sensors, parking, motion, cable, situation } = this.parts;
     const isOnCable = motion.isWorking ? cable.isAttached : cable.mayBeAttached;
-    return sensors.hasNoLevel || parking.isOn || isOnCable;
+    return (
+      sensors.hasNoLevel || parking.isOn || isOnCable || situation.battery.gauge.sags.isTesting
+    );
   }
 
   /** The body is docked, and the robot is not shutting down. */

@@ -42,7 +42,6 @@ export class LiveSituation implements Situation {
   levels: ChargingSettings;
   private ownTargets: Targets;
   isCritical = false;
-  lowestPercent = 100;
   private overrides: LevelOverrides | null = null;
   private outageSinceMs: number | null = null;
   private outlooks: readonly PadOutlook[] | null = null;
@@ -65,6 +64,10 @@ export class LiveSituation implements Situation {
 
   get targets(): Targets {
     return this.battery.full.scale(this.ownTargets);
+  }
+
+  get lowestPercent(): number {
+    return this.battery.lowest.percent;
   }
 
   get report(): BodyReport {
@@ -148,13 +151,10 @@ export class LiveSituation implements Situation {
     else if (hasGained || working.some(({ occupant }) => occupant)) this.outageSinceMs = null;
   }
 
-  /** The noise filter must not delay parking, and noise must not end it. */
-  observeLevel(mayCharge: boolean): void {
-    const { percent, gauge, recovery } = this.battery;
+  /** Noise must not end a critical level. */
+  observeLevel(): void {
+    const { percent, gauge } = this.battery;
     if (percent === null) return;
-    const level = percent && Math.min(percent, gauge.reading!);
-    const isCharged = mayCharge || level > this.lowestPercent + recovery;
-    this.lowestPercent = isCharged ? level : Math.min(level, this.lowestPercent);
     const noise = this.isCritical ? gauge.noise : 0;
     this.isCritical = isCritical(this.lowestPercent - noise, this.levels, this.isCritical);
   }

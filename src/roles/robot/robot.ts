@@ -500,7 +500,13 @@ export class Robot implements Role {
     if (situation.battery.hasSimulationEnded(raw)) this.forgetSimulation();
     // A stuck or faulty robot may be carried to any pad, and one `away` does not show that it was.
     const isCarried = phase === 'fault' || motion.deadline.repeats > 0;
-    sensors.update(raw, motion.lastCommand.do, turn?.lease === 'ending' && !isCarried, nowMs);
+    sensors.update(
+      raw,
+      motion.lastCommand.do,
+      turn?.lease === 'ending' && !isCarried,
+      nowMs,
+      situation.levels.criticalBelow,
+    );
     const report = sensors.filtered;
     occupancy.update(sensors, isCarried ? null : motion.boundFor);
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
@@ -512,7 +518,7 @@ export class Robot implements Role {
       this.outputs.push({ do: 'assume-source', source: cable.assumed });
     const activity = cable.isAttached ? null : activityOf(report, phase, motion.lastCommand.do);
     this.session.observe(activity);
-    situation.observeLevel(report.place === 'docked' || cable.isAttached);
+    situation.observeLevel();
     this.rereadAtMs = situation.battery.nextPointMs(nowMs);
     if (!situation.isCritical || cable.isAttached) alarms.set('battery', null);
     this.saveLearned();

@@ -94,6 +94,7 @@ export class Sensors {
     lastCommand: BodyCommand['do'],
     isLeaseEnding: boolean,
     nowMs: number,
+    criticalBelow?: number,
   ): void {
     const { estimator, place, charging, settleMs } = this;
     const wasInDoubt = this.raw.place === 'docked' && place.value !== 'docked';
@@ -121,7 +122,7 @@ export class Sensors {
     this.wasDocked = isDocked || isOnContacts || (this.wasDocked && place.value === 'leaving');
     const isMeasured = isDocked && report.charging !== null && charging.value !== null;
     charging.update(report.charging, isMeasured ? SIGNAL_SHARE * settleMs : 0, nowMs);
-    estimator.read({ ...report, place: place.value }, lastCommand, nowMs);
+    estimator.read({ ...report, place: place.value }, lastCommand, nowMs, criticalBelow);
     this.dueMs = Math.min(estimator.dueMs, place.dueMs, charging.dueMs);
     this.filtered = {
       ...report,

@@ -77,7 +77,7 @@ describe('a battery below the critical level', () => {
     ['a new battery', 31, true],
   ])('after %s (%s), the robot works again: %s', (_, batteryPercent, works) => {
     const robot = new RobotActor({ batteryPercent: 11 }, 1, undefined, SETTLE_MS).command('hold');
-    robot.body({ batteryPercent: 10 }).body({ batteryPercent }).wait(MINUTE_MS);
+    robot.wait(MINUTE_MS).body({ batteryPercent: 10 }).body({ batteryPercent }).wait(MINUTE_MS);
     expect(robot.role.describe().phase).toBe(works ? 'working' : 'parked');
     const codes = robot.role.describe().alarms?.map(({ code }) => code) ?? [];
     expect(codes.includes('battery-critical')).toBe(!works);

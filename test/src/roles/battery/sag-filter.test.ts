@@ -27,3 +27,18 @@ test.each([
   const filter = new SagFilter(SETTLE_MS, { sags: 1, sagDepth: 10 });
   expect(filter.follow(gap, MINUTE_MS, 1)).toBe(hidden);
 });
+
+test.each([
+  ['lasts at rest', (second: number) => second >= 0, 54],
+  ['ends with the load', (second: number) => second < 46, null],
+  ['returns with the work', (second: number) => second < 46 || second >= 50, 62],
+])('a critical reading that %s is tested once', (_, isLow, countsAt) => {
+  const filter = new SagFilter(3000, { sags: 9, sagDepth: 40 });
+  const seconds = Array.from({ length: 120 }, (_, second) => {
+    const isCritical = isLow(second);
+    const left = filter.follow(isCritical ? -60 : 0, 60_000, 1000 * second, { isCritical });
+    return { second, isTesting: filter.isTesting, counts: isCritical && left === 0 };
+  });
+  expect(seconds.find(({ isTesting }) => isTesting)?.second).toBe(42);
+  expect(seconds.find(({ counts }) => counts)?.second ?? null).toBe(countsAt);
+});
