@@ -14,6 +14,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
   gate: {
     campaigns: [
       'mutants/apply',
+      'released/days.campaign',
       'sim/regressions',
       'sim/campaign/gate.campaign',
       'sim/explore/repairs',

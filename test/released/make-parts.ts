@@ -5,7 +5,11 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'esbuild';
+import semver from 'semver';
 import { until } from '../support/until.ts';
+import { runDay } from './days/day.ts';
+import type { Outcome } from './days/outcome.ts';
+import { PROGRAMS } from './days/programs.ts';
 import { packed } from './packed.ts';
 import { HABITS, type HabitName } from './programs/sloppy.ts';
 import { chargeOnce } from './sloppy-swarms.ts';
@@ -49,6 +53,15 @@ export async function recordUpdateCheck({ checkout, out }: Recording): Promise<v
 export async function recordTypes({ checkout, out }: Recording): Promise<void> {
   const { packageTypes } = await import(join(checkout, 'scripts/package/types.ts'));
   writeFileSync(join(out, 'index.d.ts.br'), packed(await packageTypes()));
+}
+
+/** What each program that existed at the time gets from the release in a day. */
+export async function recordDays({ checkout, out }: Recording): Promise<void> {
+  const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+  const days: Record<string, Outcome> = {};
+  for (const [name, program] of Object.entries(PROGRAMS))
+    if (semver.gte(version, program.since)) days[name] = await runDay(checkout, program);
+  writeFileSync(join(out, 'days.json'), `${JSON.stringify(days, null, 2)}\n`);
 }
 
 /** What disturbs the charge of each sloppy program. */

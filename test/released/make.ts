@@ -29,6 +29,7 @@ import { until } from '../support/until.ts';
 import { bundleMember } from './bundle-member.ts';
 import { framesOf } from './frames.ts';
 import {
+  recordDays,
   recordNames,
   recordSloppyPrograms,
   recordTypes,
@@ -282,6 +283,7 @@ const PARTS: Readonly<Record<string, () => unknown>> = {
   types: () => recordTypes(recording),
   'user-swarms': () => recordUserSwarms(recording),
   'sloppy-programs': () => recordSloppyPrograms(recording),
+  days: () => recordDays(recording),
   setups: () =>
     execFileSync(process.execPath, [join(import.meta.dirname, 'setups-record.ts'), release, name]),
 };
