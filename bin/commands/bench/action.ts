@@ -31,6 +31,7 @@ import { parseBench, type Role } from '../../../tools/bench/parse.ts';
 import { EXIT, type ExitCode, ExitError, fail } from '../../errors.ts';
 import { isTerminal } from '../../terminal/full-screen.ts';
 import { onFile } from '../../terminal/shell.ts';
+import { confirmPadIsFree } from './confirm-pad.ts';
 import { type Bench, runOneCommand, runPanel, runPipedCommands, streamJson } from './modes.ts';
 import { benchProgram, type ProgramBoard } from './program.ts';
 import { recordingTarget, recordPose } from './record.ts';
@@ -83,6 +84,8 @@ export async function run(given: BenchOptions): Promise<void> {
     );
   const wired = isProgram || checksRos2 || target ? null : requireWiredBoard(config, id);
   if (line !== '') validateCommand(line, role);
+  const mayDock = wired === null ? target?.pad !== null : offersDocking(line, options);
+  if (role === 'robot' && mayDock) await confirmPadIsFree(id, options.yes ?? false);
   const isInstalled = service?.id === (config.anonymous && role === 'robot' ? IDENTICAL_ID : id);
   const resumeService = isInstalled ? await pauseService(service) : () => {};
   if (service && wired === null) becomeServiceUser(service);
@@ -208,6 +211,11 @@ function requireWiredBoard(config: SwarmConfig, id: string): WiredBoardConfig {
       `set board: { johnny-five: firmata, port: /tmp/roost-%id } in ${file}, and run roost board${onFile(file)}`,
     EXIT.config,
   );
+}
+
+/** Whether a wired robot may get `dock`. Its other motor commands ask for raised wheels. */
+function offersDocking(line: string, { json }: BenchOptions): boolean {
+  return line === '' ? !json : parseBench(line, 'robot').do === 'dock';
 }
 
 /** Reports a mistyped command before the board is opened. */

@@ -12,6 +12,9 @@ For a robot with its own program, you type commands such as approach, leave and 
 the program's replies. With --check, the robot drives to the pad and back automatically, so
 clear its path first.
 
+The bench does not wait for a turn, so keep other robots away from the pad. At a terminal, it
+asks you to confirm this first.
+
 For --record, drive the robot to the pose first. A TurtleBot 4 undocks and docks again.
 
 Examples:

@@ -56,6 +56,7 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
     });
   if (!check)
     return await opened(runManualTest({ ...context, pads, input: process.stdin, say }, onEnd));
+  if (!json) notify(drivingNotice(id, pads[0]!));
   const verdict = await opened(
     checkProgram({
       ...context,
@@ -70,6 +71,10 @@ export async function benchProgram(options: Options): Promise<ExitCode> {
     verdict,
     json,
   );
+}
+
+export function drivingNotice(id: string, pad: string): string {
+  return `${id} will drive to ${pad} without waiting for a turn; press Ctrl-C to stop it`;
 }
 
 interface CheckedRobot {

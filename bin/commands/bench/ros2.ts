@@ -11,7 +11,7 @@ import { checkRos2Robot } from '../../../tools/bench/trial/ros2-check.ts';
 import { EXIT, type ExitCode, ExitError } from '../../errors.ts';
 import { say as notify } from '../../terminal/say.ts';
 import { onFile, withInvokedCommand } from '../../terminal/shell.ts';
-import { printVerdict } from './program.ts';
+import { drivingNotice, printVerdict } from './program.ts';
 
 export interface Ros2Options {
   readonly id: string;
@@ -43,7 +43,7 @@ export async function benchRos2(options: Ros2Options): Promise<ExitCode> {
   const { fault } = body.report();
   if (fault !== null) throw new ExitError(`${id}: ${fault}`, EXIT.unreachable);
   const [padId] = usablePads(config, id);
-  notify(`${id} will drive to ${padId} without waiting for a turn; press Ctrl-C to stop it`);
+  notify(drivingNotice(id, padId!));
   const pad = config.roster.pads.findIndex((one) => one.id === padId);
   const say = (text: string): void => void (json || process.stdout.write(`${text}\n`));
   const board = config.boards.get(id) as Ros2Board;
