@@ -2,7 +2,8 @@
 
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
-import { Aedes } from 'aedes';
+import type { Aedes } from 'aedes';
+import { createAedes } from '../../tools/up/broker.ts';
 import { freePort } from './free-port.ts';
 
 export interface AedesBroker {
@@ -20,7 +21,7 @@ export async function startAedes(tls?: TlsOptions): Promise<AedesBroker> {
   const sockets = new Set<Socket>();
 
   const start = async () => {
-    const aedes = await Aedes.createBroker();
+    const aedes = await createAedes();
     const handle = (socket: Socket) => {
       sockets.add(socket);
       socket.setNoDelay(true);

@@ -14,9 +14,28 @@ export interface OwnBroker {
   close(): Promise<void>;
 }
 
+/**
+ * Aedes numbers each message, stores it if it is retained or has QoS 1 or 2, and then forwards it.
+ * If a later one overtakes it meanwhile, it is dropped as a duplicate. So messages take turns.
+ */
+export async function createAedes(): Promise<Aedes> {
+  const aedes = await Aedes.createBroker();
+  const publish = aedes.publish.bind(aedes);
+  let forwarded: Promise<void> = Promise.resolve();
+  aedes.publish = (...args: Parameters<Aedes['publish']>): void => {
+    forwarded = forwarded.then(() => {
+      publish(...args);
+      // The in-memory store needs only microtasks, which all run before this tick. Waiting for the
+      // callback instead would let one slow subscriber delay every message.
+      return new Promise((resolve) => process.nextTick(resolve));
+    });
+  };
+  return aedes;
+}
+
 /** Listens on a loopback address. Port 0 picks a free port. Rejects with the system's error. */
 export async function startBroker(host: LoopbackHost, port: number): Promise<OwnBroker> {
-  const aedes = await Aedes.createBroker();
+  const aedes = await createAedes();
   const sockets = new Set<Socket>();
   const servers: Server[] = [];
   const accept = (socket: Socket): void => {
