@@ -36,9 +36,6 @@ export interface RunResult {
   readonly traceHash: string;
 }
 
-/** More events than this at one instant mean that the run is stuck. */
-const STUCK_AFTER = 1_000_000;
-
 export class Run {
   readonly scenario: Scenario;
   readonly zones: readonly Zone[];
@@ -130,20 +127,8 @@ function firstOf(zones: readonly { readonly failure: Failure | null }[]): Failur
 }
 
 function advanceZone(swarm: Swarm, untilMs: number): void {
-  const { schedule } = swarm;
-  let instantMs = -1;
-  let eventCount = 0;
-  const stop = (): boolean => {
-    if (schedule.nowMs !== instantMs) {
-      instantMs = schedule.nowMs;
-      eventCount = schedule.eventCount;
-    } else if (schedule.eventCount - eventCount > STUCK_AFTER) {
-      throw new Error(`simulated time stopped advancing at ${instantMs} ms`);
-    }
-    return swarm.failure !== null;
-  };
   try {
-    schedule.run(untilMs, stop);
+    swarm.schedule.run(untilMs, () => swarm.failure !== null);
   } catch (error) {
     swarm.fail('crash', error instanceof Error ? (error.stack ?? error.message) : String(error));
   }

@@ -5,14 +5,21 @@
  */
 import type { Timeline } from '../../src/radio/timeline.ts';
 
+/**
+ * This many events within this time mean that a run is stuck. Testing for a single instant would
+ * miss a timer that is always due, because each wake-up adds a rounding margin.
+ */
+const STUCK = { events: 1_000_000, withinMs: 10 } as const;
+
 export class Schedule implements Timeline {
   nowMs = 0;
-  /** Number of events run so far. Used to detect a run that is stuck at one instant. */
+  /** Number of events run so far. */
   eventCount = 0;
   private readonly times: number[] = [];
   private readonly orders: number[] = [];
   private readonly actions: (() => void)[] = [];
   private order = 0;
+  private checkedAtMs = 0;
 
   /** Schedules `action` for `atMs`, or for now if that time has passed. */
   at(atMs: number, action: () => void): void {
@@ -37,7 +44,7 @@ export class Schedule implements Timeline {
     this.at(this.nowMs + delayMs, action);
   }
 
-  /** Runs all events up to `untilMs`, or until `stop` returns true. */
+  /** Runs all events up to `untilMs`, or until `stop` returns true. Throws if time is stuck. */
   run(untilMs: number, stop: () => boolean = () => false): void {
     while (this.runNext(untilMs, stop));
     if (!stop()) this.nowMs = Math.max(this.nowMs, untilMs);
@@ -48,8 +55,15 @@ export class Schedule implements Timeline {
     if (this.times.length === 0 || this.times[0]! > untilMs || stop()) return false;
     this.nowMs = this.times[0]!;
     this.eventCount += 1;
+    if (this.eventCount % STUCK.events === 0) this.checkProgress();
     this.pop()();
     return true;
+  }
+
+  private checkProgress(): void {
+    if (this.nowMs - this.checkedAtMs < STUCK.withinMs)
+      throw new Error(`simulated time stopped advancing at ${this.nowMs} ms`);
+    this.checkedAtMs = this.nowMs;
   }
 
   private pop(): () => void {
