@@ -5,6 +5,7 @@ import { OwnPad } from '../../hardware/program/own-pad.ts';
 import { parsePadReport } from '../../hardware/program/read-report.ts';
 import { Reported } from '../../hardware/program/reported.ts';
 import { portsOf } from '../body/context.ts';
+import type { MakeBody } from '../body/open-body.ts';
 import {
   type JoinEnd,
   type JoinOptions,
@@ -52,7 +53,7 @@ export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPa
     // The handler runs in a microtask, outside the member's step, because it may throw.
     queueMicrotask(() => turn(commanded));
   };
-  const { ended, close } = await joinAs('pad', { ...options, ...identity }, (context, feed) => {
+  const makeBody: MakeBody = (context, feed) => {
     const ports = portsOf(context, (report: ReturnType<OwnPad['report']>) =>
       feed({ type: 'pad-body', report }),
     );
@@ -60,9 +61,9 @@ export async function joinSwarmAsPad(options: JoinOptions = {}): Promise<SwarmPa
     body.hear(reported.values, reported.badFields);
     watch ??= new SilenceWatch('contact', ports, (field) => hear({}, [field]));
     return body;
-  });
+  };
   const closeWatch = (): void => watch?.close();
-  ended.then(closeWatch, closeWatch);
+  const { ended, close } = await joinAs('pad', { ...options, ...identity }, makeBody, closeWatch);
   return {
     ended,
     close,

@@ -2,6 +2,7 @@
 
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import { ownRobotPorts } from '../body/context.ts';
+import type { MakeBody } from '../body/open-body.ts';
 import { createLog } from '../platform/log.ts';
 import { joinBench } from './bench.ts';
 import { type JoinOptions, joinAs, loadIdentity } from './member.ts';
@@ -25,7 +26,7 @@ export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRo
   const onBench = await joinBench(robot, config, id);
   if (onBench !== null) return onBench;
   let watch: SilenceWatch | undefined;
-  const member = await joinAs('robot', { ...options, config, id }, (context, feed) => {
+  const makeBody: MakeBody = (context, feed) => {
     const ports = ownRobotPorts(context, (report) => feed({ type: 'body', report }));
     watch = robot.watchBattery(ports);
     return robot.createBody(
@@ -36,8 +37,7 @@ export async function joinSwarm(options: JoinRobotOptions = {}): Promise<SwarmRo
           'the program has not called report() yet',
         ),
     );
-  });
-  const closeWatch = (): void => watch?.close();
-  member.ended.then(closeWatch, closeWatch);
+  };
+  const member = await joinAs('robot', { ...options, config, id }, makeBody, () => watch?.close());
   return robot.joined(member);
 }

@@ -30,7 +30,7 @@ export interface JoinOptions {
 export type JoinEnd = 'closed' | 'shut-down' | 'twin';
 
 export interface JoinedMember {
-  /** Resolves when the member has stopped, whether or not `close` was called. */
+  /** Resolves when the member has stopped, with or without `close`. Rejects if it has failed. */
   readonly ended: Promise<JoinEnd>;
   /** Stops gracefully: a robot leaves its pad first. */
   close(): Promise<void>;
@@ -76,16 +76,21 @@ function inheritedSettings(json: string | undefined): string[] {
   throw configError('ROOST_SET', 'not a JSON list of strings', 'for example, use ["timing=lan"]');
 }
 
-/** Rejects with a user-facing error if the id is wrong or the member already runs. */
+/**
+ * Rejects with a user-facing error if the id is wrong or the member already runs. Clean up in
+ * `onEnded`: a handler on `ended` would hide a failure, and keep a program alive without its member.
+ */
 export async function joinAs(
   role: 'robot' | 'pad',
   { config, id, set = [], trace = null, logLevel = 'info' }: Identity & Omit<JoinOptions, 'config'>,
   makeBody: MakeBody,
+  onEnded: () => void,
 ): Promise<JoinedMember> {
   const self = findMember(config, id, role);
   const log = createLog({ member: id, level: logLevel });
   for (const warning of memberWarnings(config, id)) log.warn(warning);
   const ended = Promise.withResolvers<JoinEnd>();
+  const outcome = ended.promise.finally(onEnded);
   let running: RunningMember;
   let isClosing = false;
   const start = async (): Promise<void> => {
@@ -96,17 +101,19 @@ export async function joinAs(
     });
     if (isClosing) running.stop(CLOSED);
   };
-  const next = async ({ how }: MemberEnd): Promise<void> => {
-    if (how === 'renew' && !isClosing) await start().catch(ended.reject);
+  const next = async (end: MemberEnd): Promise<void> => {
+    const { how } = end;
+    if (how === 'failed') ended.reject(end.error);
+    else if (how === 'renew' && !isClosing) await start().catch(ended.reject);
     else ended.resolve(how === 'twin' ? how : how === 'for-good' ? 'shut-down' : 'closed');
   };
   await start();
   const member: JoinedMember = {
-    ended: ended.promise,
+    ended: outcome,
     async close() {
       if (!isClosing) running.stop(CLOSED);
       isClosing = true;
-      await ended.promise;
+      await outcome;
     },
   };
   if (openNotifier(process.env) !== null) runAsService(member);

@@ -23,7 +23,7 @@ export function runAsService(member: Member): void {
   };
   // First, so that a handler added with `once` is still counted.
   process.prependListener('SIGTERM', stop);
-  // The derived promise is not caught: a member that fails to restart must end the service.
+  // The derived promise is not caught: a member that has failed must end the service.
   void member.ended.then((end) => {
     process.off('SIGTERM', stop);
     if (end === 'closed' && !isStopping) return;

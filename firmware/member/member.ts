@@ -61,12 +61,14 @@ interface MemberOptions extends ResourceOptions {
 
 /**
  * Why a member stopped: gracefully, on a command, to restart because its boot has run out of
- * sequence numbers (`renew`), or because another process uses its identity (`twin`).
+ * sequence numbers (`renew`), because another process uses its identity (`twin`), or because of a
+ * bug (`failed`).
  */
 export type MemberEnd =
   | CommandedEnd
   | { readonly how: 'in-order' | 'renew' }
-  | { readonly how: 'twin'; readonly reason: string };
+  | { readonly how: 'twin'; readonly reason: string }
+  | { readonly how: 'failed'; readonly error: Error };
 
 export interface RunningMember {
   /**
@@ -250,6 +252,7 @@ class MemberProcess implements RunningMember, ResourceListener {
         onDuplicateIdentity: (reason) => void this.close({ how: 'twin', reason }),
         onAssertionFailed: assertionLogger(log),
         onSourceAssumed: (source) => log.warn(assumedSourceText(source)),
+        onFailed: (error) => this.onFailed(error),
         onLearned: (learned) => resources.battery?.save(learned),
       },
       { self, roster, traceFrames: options.traceFrames, life: incarnation, health: this.health },
@@ -457,6 +460,13 @@ class MemberProcess implements RunningMember, ResourceListener {
     if (this.commandedEnd?.how === 'for-good') this.feed({ type: 'rest' });
     const end = this.commandedEnd ?? { how: again ? 'renew' : 'in-order' };
     this.timers.setTimeout(() => void this.close(end), this.lingerMs);
+  }
+
+  private onFailed(error: Error): void {
+    this.options.log.error(
+      `stopping because of a bug in Roost; please report it: ${error.message}`,
+    );
+    void this.close({ how: 'failed', error });
   }
 
   private async close(end: MemberEnd): Promise<void> {

@@ -9,7 +9,13 @@
  * have been processed. A member's behaviour therefore depends only on its inputs and their order.
  */
 
-import type { Durable, MemberIndex, Message, Roster } from '../protocol/index.ts';
+import {
+  type Durable,
+  isRobot,
+  type MemberIndex,
+  type Message,
+  type Roster,
+} from '../protocol/index.ts';
 import type { OffDockSource } from '../roles/charging/index.ts';
 import type { Learned, Role, RoleInput, RoleOutput } from '../roles/index.ts';
 import type { Frame } from '../wire/frame.ts';
@@ -52,6 +58,11 @@ interface DriverListener {
   onAssertionFailed(assumption: string): void;
   /** The robot has had to assume what a current away from the pads means. */
   onSourceAssumed?(source: OffDockSource): void;
+  /**
+   * A bug has caused an endless loop. The driver has closed, and has stopped the motors or the
+   * power. Without this callback, it throws the error.
+   */
+  onFailed?(error: Error): void;
   /** A robot has changed its state (src/roles/robot/robot-state.ts). */
   onTransition?(transition: string): void;
   /** A robot's next incarnation should start with this. Nothing waits for it to be saved. */
@@ -88,6 +99,12 @@ const PLACEHOLDER: ServiceFrame = {
 };
 
 const RENEWAL: RoleInput = { type: 'stop', reason: 'sequence numbers used up', now: false };
+
+/**
+ * The limit for the consequences of one input. A backlog of frames or saves does not add up, because
+ * each is drained separately, and a save releases no more messages than the outbox holds.
+ */
+export const MAX_STEPS_PER_INPUT = 10_000;
 
 export class Driver {
   /** Frame counts, indexed by wire kind number. */
@@ -272,7 +289,11 @@ export class Driver {
     this.draining = true;
     try {
       if (first) this.step(first);
-      while (this.hasMore && !this.closed) {
+      for (let steps = 1; this.hasMore && !this.closed; steps += 1) {
+        if (steps === MAX_STEPS_PER_INPUT) {
+          this.abortLoop(first?.type ?? 'saved');
+          break;
+        }
         const input = this.inputs.shift() ?? this.takeArrival();
         this.hasMore = this.inputs.length > 0 || this.arrivals.length > 0;
         if (input) this.step(input);
@@ -284,6 +305,19 @@ export class Driver {
     const dueMs = this.role.nextDeadlineMs();
     if (this.recorder) this.dueMs = dueMs;
     this.ports.timer.set(dueMs);
+  }
+
+  /** The role can no longer be trusted, so nothing is announced: the other members see a crash. */
+  private abortLoop(cause: string): void {
+    const { roster, self } = this.options;
+    this.close();
+    if (isRobot(roster, self)) (this.ports.body as Body).command({ do: 'stop' });
+    else (this.ports.body as PadBody).command({ do: 'power', on: false });
+    const error = new Error(
+      `one input (${cause}) caused ${MAX_STEPS_PER_INPUT} steps without an end [endless-loop]`,
+    );
+    if (!this.listener.onFailed) throw error;
+    this.listener.onFailed(error);
   }
 
   private step(input: RoleInput): void {

@@ -101,6 +101,7 @@ export async function run(command: MemberCommand): Promise<void> {
     running = member;
     if (stopReason !== null) member.stop(stopReason);
     const end = await stopped.promise;
+    if (end.how === 'failed') throw end.error;
     if (end.how === 'twin' && self === null) {
       log.error(
         `another robot is also using the ID ${id} (${end.reason}); acquiring a different slot`,

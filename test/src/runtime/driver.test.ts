@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Durable, freshDurable, type Message } from '../../../src/protocol/index.ts';
 import type { Role, RoleInput, RoleOutput } from '../../../src/roles/role.ts';
-import { Driver } from '../../../src/runtime/driver.ts';
+import { Driver, MAX_STEPS_PER_INPUT } from '../../../src/runtime/driver.ts';
 import type { TraceEvent } from '../../../src/runtime/trace.ts';
 import { Link } from '../../../src/wire/link.ts';
 import { codec, ROSTER } from '../wire/swarm.ts';
@@ -366,5 +366,35 @@ describe('outputs', () => {
     bench.driver.hear(said(2));
     bench.driver.hear(said(2));
     expect(bench.heardFrom).toEqual([1]);
+  });
+});
+
+describe('the limit on steps', () => {
+  const toSelf = send(1, { air: false, self: true });
+
+  it.each([
+    ['messages to itself', [toSelf]],
+    ['messages that multiply', [toSelf, toSelf]],
+    ['inputs from a port', [send(1)]],
+  ])('stops the motors and the driver in a loop of %s', async (_, outputs) => {
+    const bench = await Bench.started();
+    bench.onSend = () => bench.driver.feed({ type: 'tick' });
+    bench.role.deadlineMs = 200;
+    bench.tick(persist(1, 2), send(2, { durable: true }));
+    for (let step = 0; step < 2 * MAX_STEPS_PER_INPUT; step += 1) bench.role.next(...outputs);
+    expect(() => bench.tick()).toThrow('[endless-loop]');
+    bench.saves[1]!.resolve();
+    await settle();
+    expect(bench.tick().take().at(-1)).toBe('body stop');
+    expect(bench.deadlines.at(-1)).toBeNull();
+  });
+
+  it('is not reached by a backlog behind a slow disk', async () => {
+    const bench = await Bench.started();
+    for (let epoch = 0; epoch < 2 * MAX_STEPS_PER_INPUT; epoch += 1)
+      bench.tick(persist(1, epoch), send(1, { durable: true, self: true }));
+    for (const save of bench.saves) save.resolve();
+    await settle();
+    expect(bench.tick(send(7)).take().at(-1)).toBe('sent 7 boot 1');
   });
 });
