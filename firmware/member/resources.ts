@@ -10,6 +10,7 @@ import {
 } from '../../src/protocol/index.ts';
 import type { LevelOverrides } from '../../src/roles/charging/index.ts';
 import type { BodyReport, PadReport, RoleInput } from '../../src/roles/index.ts';
+import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { DiskWatch } from '../../src/runtime/disk-watch.ts';
 import { stateStore } from '../../src/runtime/durable-file.ts';
 import type { Body, PadBody } from '../../src/runtime/ports.ts';
@@ -178,7 +179,7 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
         onBoard: (answers) => service.setBoard(answers),
         onSpot: (at) => spot.hear(at),
       },
-      (input) => listener?.feed(input),
+      (input) => listener?.feed(withoutCredentials(input)),
     );
     closers.push(() => body.close());
 
@@ -187,9 +188,11 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
       durable: options.isNewSlot ? atNewSlot(durable) : durable,
       noteRoleStarted: roleStarted.resolve,
       report: () =>
-        robot
-          ? { type: 'body', report: (body as Body).report() }
-          : { type: 'pad-body', report: (body as PadBody).report() },
+        withoutCredentials<BodyInput>(
+          robot
+            ? { type: 'body', report: (body as Body).report() }
+            : { type: 'pad-body', report: (body as PadBody).report() },
+        ),
       attach(given) {
         listener = given;
       },
@@ -219,4 +222,16 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     await close();
     throw error;
   }
+}
+
+/** A body's texts are published, and may quote an exception, a command line or an address. */
+function withoutCredentials<Input extends RoleInput>(input: Input): Input {
+  if (input.type !== 'body' && input.type !== 'pad-body') return input;
+  const { fault, alarm } = input.report;
+  const report = {
+    ...input.report,
+    ...(fault && { fault: hideCredentials(fault) }),
+    ...(alarm && { alarm: hideCredentials(alarm) }),
+  };
+  return { ...input, report };
 }

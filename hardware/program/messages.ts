@@ -4,6 +4,7 @@
  */
 
 import type { DockState } from '../../src/roles/index.ts';
+import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
 /** A command to a robot. */
@@ -107,15 +108,17 @@ export type Reading<Values> = Report<Values> | { readonly issue: ReportIssue };
 /** The monitor keeps this much of an alarm or a fault. */
 const MAX_TEXT_CHARACTERS = 300;
 
-export function truncateText(text: string): string {
+/** Hides credentials first, because half of one may be unrecognizable. */
+export function truncateText(given: string): string {
+  const text = hideCredentials(given);
   if (text.length <= MAX_TEXT_CHARACTERS) return text;
   return `${text.slice(0, MAX_TEXT_CHARACTERS - 1).replace(/[\ud800-\udbff]$/, '')}…`;
 }
 
 const MAX_LOG_CHARACTERS = 100;
 
-/** Escapes and truncates untrusted text for the log. */
+/** Escapes and truncates untrusted text for the log, without its credentials. */
 export function forLog(text: string): string {
-  const clean = plainLine(text);
+  const clean = plainLine(hideCredentials(text));
   return clean.length > MAX_LOG_CHARACTERS ? `${clean.slice(0, MAX_LOG_CHARACTERS)}...` : clean;
 }

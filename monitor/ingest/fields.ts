@@ -2,6 +2,7 @@
  * Validators for single values. Each returns the value, or `undefined` if its type is wrong. One
  * invalid known field discards the whole message, because a partial message would look complete.
  */
+import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { Position } from '../view/telemetry.ts';
 import type { JsonFields } from './json.ts';
@@ -119,10 +120,12 @@ export function fields<Shape extends object>(
 }
 
 const MAX_CHARACTERS = 300;
+/** Limits the cost of a long text, and still covers a credential that the truncation would split. */
+const MAX_SEARCHED_CHARACTERS = 1000;
 
-/** Truncates a member's text and makes it safe to display. */
-function plainText(text: string): string {
-  // Truncate first, so that a long text costs no more than a short one.
+/** Truncates a member's text and makes it safe to display. Releases up to 0.5.0 publish credentials. */
+function plainText(given: string): string {
+  const text = hideCredentials(given.slice(0, MAX_SEARCHED_CHARACTERS));
   const short = text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS - 1)}…` : text;
   return plainLine(short);
 }

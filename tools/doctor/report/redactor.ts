@@ -4,12 +4,15 @@
  */
 
 import { unescape as percentDecoded } from 'node:querystring';
+import {
+  credentialSpans,
+  looksRandom,
+  replaceSpans,
+  SECRET_NAME,
+  type Span,
+} from '../../../src/runtime/credentials.ts';
 
 export const REDACTED = 'REDACTED';
-
-/** Matches the name of a variable, option or setting that holds a secret. */
-export const SECRET_NAME =
-  /pass(?:word|wd|phrase)|secret|token|credential|api.?key|authorization|cookie|(?:^|[\W_])(?:pass|pw|psk|kek|auth|sig)$|[\W_](?:key\d?|pwd)$/i;
 
 /** Includes spaces in a password, which the URL parser accepts. */
 const URL_TEXT =
@@ -19,12 +22,8 @@ const ASSIGNMENT =
   /(?<![\w.-])([\w.-]{1,64})(\\?["']?[ \t]{0,9}[=:][ \t]{0,9}|[ \t])(?=("[^"\n]{0,999}"|'[^'\n]{0,999}'|\S{1,999}))/g;
 
 const SHAPES: readonly RegExp[] = [
-  /-----BEGIN [A-Z ]{0,20}PRIVATE KEY[\s\S]*?(?:-----END [A-Z ]*-----|$)/g,
-  /roost-(?:key|master)-\d+ .*/g,
   /(?<=\b(?:Bearer|Basic) )[\w+/=.~-]{8,}/g,
-  // A password hash, a JSON web token, and a key in hex.
-  /\$(?:\d[a-z]?|y|apr1)\$\S{16,}/g,
-  /\beyJ[\w.-]{16,}/g,
+  // A key in hex.
   /[0-9a-f]{32,}/gi,
   // An access point's MAC address reveals where the owner lives.
   /\b(?:[0-9a-f]{2}:){5,}[0-9a-f]{2}\b/gi,
@@ -84,17 +83,8 @@ export class Redactor {
 
   /** All rules search the original text, so that one cannot leave half of another's secret. */
   redact(text: string): string {
-    const hidden = new Uint8Array(text.length);
-    for (const [start, length] of [...this.knownSpans(text), ...shapedSpans(text)])
-      hidden.fill(1, start, start + length);
-    let result = '';
-    for (let at = 0; at !== -1; ) {
-      const start = hidden.indexOf(1, at);
-      if (start === -1) return result + text.slice(at);
-      result += text.slice(at, start) + REDACTED;
-      at = hidden.indexOf(0, start);
-    }
-    return result;
+    const spans = [...this.knownSpans(text), ...credentialSpans(text), ...suspectSpans(text)];
+    return replaceSpans(text, spans, REDACTED);
   }
 
   private *knownSpans(text: string): Generator<Span> {
@@ -107,9 +97,8 @@ export class Redactor {
   }
 }
 
-type Span = readonly [start: number, length: number];
-
-function* shapedSpans(text: string): Generator<Span> {
+/** A report goes to strangers, so it also omits what only might be a secret. */
+function* suspectSpans(text: string): Generator<Span> {
   for (const shape of SHAPES)
     for (const { 0: found, index } of text.matchAll(shape)) yield [index, found.length];
   for (const { 0: word, index } of text.matchAll(/[\w+/-]{20,}/g))
@@ -147,14 +136,6 @@ function* secretAssignments(text: string): Generator<{ start: number; value: str
     const isFile = /file$/i.test(name) || /\.(key|password): $/.test(head);
     if (isAssigned && isSecret && !isFile) yield { start: match.index + head.length, value };
   }
-}
-
-/** Random text changes between capitals, small letters and digits far more often than names do. */
-function looksRandom(word: string): boolean {
-  const changes =
-    word.match(/[a-z](?=[A-Z\d])|[A-Z](?=\d)|\d(?=[a-zA-Z])|[A-Z]{2}(?=[a-z])/g) ?? [];
-  const isKeySized = word.length === 43 && !word.startsWith('/');
-  return /[A-Z]/.test(word) && changes.length >= (isKeySized ? 4 : word.length / 5);
 }
 
 /** Whether the word is a long option, a path or the name of a script. */

@@ -2,8 +2,9 @@
 
 import { basename, dirname, resolve } from 'node:path';
 import { readableText } from '../../../firmware/config/index.ts';
+import { SECRET_NAME } from '../../../src/runtime/credentials.ts';
 import { type RunScript, readFiles } from './machine.ts';
-import { isPlainArgument, type Redactor, SECRET_NAME, unquoted } from './redactor.ts';
+import { isPlainArgument, type Redactor, unquoted } from './redactor.ts';
 import type { SettingsFilter } from './settings.ts';
 
 /** Files with Wi-Fi passwords, or with variables of the services. */
