@@ -4,9 +4,12 @@ from gpiozero import MCP3008, Button, Motor
 motor, contacts, gauge = Motor(17, 18), Button(4), MCP3008(0)
 stop = motor.stop
 
+def docked() -> bool:
+    return bool(contacts.is_pressed)
+
 def dock(pad: str) -> None:
     motor.forward(0.3)
-    while not contacts.is_pressed:
+    while not docked():
         roost.sleep(0.02)
 
 def undock() -> None:

@@ -27,6 +27,14 @@ export async function backOff({ signal }: Partial<Motion> = {}): Promise<void> {
   await sleep(TRIP_MS, undefined, { signal });
 }
 
+/**
+ * Returns whether the robot is on the contacts. Read a real sensor here, or Roost may send another
+ * robot onto one that was switched on at the pad.
+ */
+export function isDocked(): boolean {
+  return state === 'charging';
+}
+
 /** Does the robot's job between charges. Roost calls it again if it returns. */
 export async function work({ signal }: Motion): Promise<void> {
   state = 'working';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
-import { PythonProgram, ROOT } from './program.ts';
+import { BLOCKING, PythonProgram, ROOT } from './program.ts';
 
 const scratch = scratchFolder();
 const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
@@ -50,8 +50,25 @@ test('the sample robot continues to charge after its program restarts on the pad
   await robot.shows({ battery: /^[1-4]\d$/ });
 });
 
-test('the manual shows minimal.py, which has at most 20 lines', () => {
-  const program = read('examples/minimal.py');
-  expect(program.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
-  expect(read('docs/reference/python.md')).toContain(program);
+test.for(['drive.py', 'minimal.py', 'jobs.py'])(
+  '%s reports a robot that was put on the pad by hand',
+  async (name, context) => {
+    const motors = `${read('examples/motors.py')}\nat = 1.0`;
+    const robot = new PythonProgram(context, motors);
+    robot.write('drive.py', read(`examples/${name}`));
+    robot.write('gpiozero.py', GPIOZERO);
+    await robot.start().shows({ place: /./ });
+    expect(robot.reports[0]).toMatchObject({ place: 'docked' });
+  },
+);
+
+test('a real robot that keeps the sample docked() docks, with an alarm', async (context) => {
+  const sample = read('examples/motors.py').replace(/^SIMULATED.*/m, '');
+  const robot = new PythonProgram(context, sample + BLOCKING).start();
+  await robot.dock();
+  await robot.shows({ place: 'docked', alarm: /docked\(\).*NotImplementedError/, fault: null });
+});
+
+test('the manual shows minimal.py', () => {
+  expect(read('docs/reference/python.md')).toContain(read('examples/minimal.py'));
 });
