@@ -28,4 +28,5 @@ def work() -> None:  # type: ignore[no-redef]
     due_at = time.monotonic() + PAUSE_SECONDS
 
 
-roost.run()
+if __name__ == "__main__":
+    roost.run()

@@ -19,4 +19,5 @@ def undock() -> None:
 def battery() -> "float | None":
     return roost.percent_of_volts(3 * gauge.voltage, "lithium-ion", cells=2)
 
-roost.run()
+if __name__ == "__main__":
+    roost.run()

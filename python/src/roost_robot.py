@@ -143,6 +143,8 @@ def run(functions: object = None, *, socket: str | os.PathLike[str] | None = Non
     `socket` is the path in `board.socket`. Without it, Roost must have started this program.
     """
     global _robot
+    if _is_imported_by_worker():
+        return  # type: ignore[misc]  # as if the script had a __main__ guard
     if threading.current_thread() is not threading.main_thread():
         raise RuntimeError("call run() in the main thread, which receives the signals")
     if socket is None and os.isatty(0):
@@ -1012,6 +1014,14 @@ def _load_namesake() -> bool:
     module = sys.modules[__name__] = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(module)
     return True
+
+
+def _is_imported_by_worker() -> bool:
+    """Whether multiprocessing is importing the main script again, before a worker's function."""
+    return any(
+        frame.f_globals.get("__name__") == "__mp_main__" and frame.f_code.co_name == "<module>"
+        for frame, _ in traceback.walk_stack(sys._getframe())
+    )
 
 
 def _is_imported_by_piped_script() -> bool:

@@ -314,6 +314,42 @@ def dock(pad): note("on"); time.sleep(1000)`,
   });
 });
 
+describe.concurrent.each(['spawn', 'forkserver'])('a process started with %s', (method) => {
+  const IN_WORKER = `
+import multiprocessing
+def in_worker(target, *args):
+    worker = multiprocessing.get_context("${method}").Process(target=target, args=args)
+    worker.start(); worker.join()
+`;
+
+  test('runs its function and prints to the log, although drive.py has no guard', async (context) => {
+    const code = 'def look(): print("looking")\ndef dock(pad): in_worker(look)';
+    const robot = new PythonProgram(context, BLOCKING + IN_WORKER + code);
+    robot.write('drive.py', 'import roost_robot as roost\nimport motors\nroost.run(motors)');
+    await robot.start().dock();
+    await robot.kill('SIGTERM');
+    expect(robot.log).toBe('looking\n');
+    expect(robot.reports.filter(({ line }) => line)).toEqual([]);
+  });
+
+  test('does not import motors.py through the generated drive.py', async (context) => {
+    const code = 'note("import")\ndef dock(pad): in_worker(os.system, "echo worker >> calls")';
+    const robot = await start(context, IN_WORKER + code);
+    await robot.dock();
+    expect(robot.motions).toBe('import worker');
+  });
+
+  test('may call run() in its function', async (context) => {
+    const code = `
+def stop(): note("stop"); os._exit(0)
+def drive(): roost.run(socket="r1.sock")
+if __name__ == "__main__": in_worker(drive)`;
+    const robot = new PythonProgram(context, BLOCKING + IN_WORKER + code);
+    await robot.start(['python3', 'motors.py']).exited;
+    expect(robot.calls).toBe('stop');
+  });
+});
+
 describe.concurrent('the place', () => {
   const damages: Record<string, (robot: PythonProgram) => void> = {
     intact() {},
