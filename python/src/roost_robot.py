@@ -151,7 +151,7 @@ def run(functions: object = None, *, socket: str | os.PathLike[str] | None = Non
         sys.exit("Roost starts this program; to try it, run: roost bench ID")
     path = None if socket is None else os.path.abspath(socket)
     source = sys.modules["__main__"] if functions is None else functions
-    robot = _robot = _Robot(source, _data_folder(path))
+    robot = _robot = _Robot(source, _data_folder(path), is_started_by_roost=path is None)
     link = _Link(robot, path)
     _handle_signals(robot)
     threading.excepthook = partial(_on_thread_error, robot, threading.excepthook)
@@ -632,7 +632,8 @@ def _check_function(name: str, function: Callable[..., object] | None) -> str | 
 class _Robot:
     """Turns commands into calls, and calls into reports. Only the main thread changes it."""
 
-    def __init__(self, source: object, folder: Path) -> None:
+    def __init__(self, source: object, folder: Path, *, is_started_by_roost: bool = False) -> None:
+        self.is_started_by_roost = is_started_by_roost
         self.functions = _find_functions(source)
         self.is_simulated = getattr(source, "SIMULATED", False) is True
         self.sensors = {n: _Sensor(n, f) for n, f in self.functions.items() if n in _CONVERSIONS}
@@ -650,6 +651,7 @@ class _Robot:
         # started its work on import, and could not resume it.
         self.must_stop = self.is_blocking
         self.stopped_at = -math.inf
+        self.stop_failing_since = math.inf
         self.move_failure, self.stop_failure, self.work_failure = _Failure(), _Failure(), _Failure()
         self.undock_timeout_s = _UNDOCK_TIMEOUT_S
         # work() may leave the motors on between its calls.
@@ -753,6 +755,13 @@ class _Robot:
         self.stopping = None
         if call.error is not None:
             self.stop_failure.note(_describe_error("stop()", call.error))
+        if call.error is None and not call.is_stuck:
+            self.stop_failing_since = math.inf
+        elif self.is_started_by_roost:
+            # Programs open their devices on import, so only a restart recovers a lost USB port.
+            # A program on a socket keeps trying instead, because nothing may restart it.
+            self.stop_failing_since = min(self.stop_failing_since, _now())
+            self.restart_if_overdue(_now() - self.stop_failing_since, self.stop_failure)
 
     def supervise_motion(self) -> None:
         call, wanted = self.motion, self.wanted()
@@ -780,8 +789,13 @@ class _Robot:
                 # Otherwise it would hang again at each approach, and the robot would never dock.
                 self.memory.work_hang, self.work_hung_at = failure.text, _now()
         failure.retry_at = _now() + failure.pause_s
+        self.restart_if_overdue(overdue_s, failure)
+
+    def restart_if_overdue(self, overdue_s: float, failure: _Failure) -> None:
         if overdue_s >= _RESTART_S and self.exit_code is None:
             _log(f"exiting to be restarted: {failure.text}")
+            # The last stop() must log its traceback, from which Roost takes the cause of the exit.
+            _logged_at.clear()
             self.exit(1)
 
     def start_stop_or_motion(self) -> None:

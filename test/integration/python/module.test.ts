@@ -240,6 +240,55 @@ def work():
   });
 });
 
+describe.concurrent('a lost port', () => {
+  /** Virtual time, in which each call returns within one step. */
+  const CLOCK = `
+seconds, step = 0, roost._Robot.step
+def timed_step(robot):
+    global seconds
+    step(robot)
+    for call in filter(None, [robot.stopping, *robot.reading_calls()]): call.join()
+    seconds += 0.5
+    if seconds == 60: note("minute")
+roost._now, roost._Robot.step = lambda: seconds, timed_step
+`;
+
+  test.for([
+    ['raises', 'raise OSError(5, "gone")', /OSError.*gone\n$/],
+    ['calls sys.exit()', 'sys.exit("gone")', /SystemExit: gone\n$/],
+    ['polls forever', 'time.sleep(0.01)', /stop\(\).*motors\.py.*\n$/],
+  ] as const)(
+    'a stop() that always %s exits the program, which logs the cause last and remembers the pad',
+    async ([, code, cause], context) => {
+      const robot = await start(context, `def stop():\n    while os.path.exists("lost"): ${code}`);
+      await robot.dock();
+      robot.write('lost');
+      robot.send('stop');
+      expect(await robot.exited).toEqual([1, null]);
+      expect(robot.log).toMatch(cause);
+      rmSync(join(robot.folder, 'lost'));
+      await robot.start().shows({ place: 'docked', fault: null });
+    },
+  );
+
+  test.for([
+    ['stop() fails once', 'results = [0]\ndef stop(): results and 1 / results.pop()'],
+    [
+      'every other stop() fails',
+      'results = __import__("itertools").cycle([0, 1])\ndef stop(): 1 / next(results)',
+    ],
+    ['a sensor always fails', 'def charging(): 1 / 0'],
+    [
+      'stop() always fails on a socket',
+      'def stop(): 1 / 0\nroost.run(sys.modules[__name__], socket="r1.sock")',
+    ],
+  ])('the program keeps running if %s', async ([, code], context) => {
+    const robot = new PythonProgram(context, BLOCKING + CLOCK + code).start();
+    await robot.called(/minute/);
+    expect(await robot.kill('SIGTERM')).toEqual([0, null]);
+  });
+});
+
 describe.concurrent('the connection', () => {
   test('neither output nor reading stdin touches the protocol', async (context) => {
     const robot = await start(
