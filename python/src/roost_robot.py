@@ -56,6 +56,8 @@ _UNDOCK_TIMEOUT_S = 30.0
 _WORK_SUSPENDED_S = 1800.0
 
 _STATUS_KEYS = ("fault", "alarm", "paused", "at", "reachMs", "activity", "need")
+# Reported only once status() has returned them, because Roost notes which keys a program uses.
+_OPT_IN_STATUS_KEYS = ("roostCable",)
 _MANUAL = "see docs/reference/python.md"
 
 # A resting cell's millivolts at each of these levels.
@@ -368,8 +370,9 @@ def _to_flag(value: Any) -> bool | None:
 
 def _to_status(value: Any) -> Any:
     status = {} if value is None else value
-    if not isinstance(status, Mapping) or not set(status) <= set(_STATUS_KEYS):
-        raise ValueError(f"expected a dict with keys from {_STATUS_KEYS}, but got {value!r}")
+    keys = (*_STATUS_KEYS, *_OPT_IN_STATUS_KEYS)
+    if not isinstance(status, Mapping) or not set(status) <= set(keys):
+        raise ValueError(f"expected a dict with keys from {keys}, but got {value!r}")
     return json.loads(json.dumps(dict(status), default=str))
 
 
@@ -637,6 +640,8 @@ class _Robot:
         self.functions = _find_functions(source)
         self.is_simulated = getattr(source, "SIMULATED", False) is True
         self.sensors = {n: _Sensor(n, f) for n, f in self.functions.items() if n in _CONVERSIONS}
+        # Roost keeps the value of an omitted key, so a key that status() drops is sent as null.
+        self.blank_status = dict.fromkeys(_STATUS_KEYS)
         self.memory = _Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
         self.is_blocking = "dock" in self.functions
         self.docking: _Docking = (
@@ -703,6 +708,7 @@ class _Robot:
     def step(self) -> None:
         for sensor in self.sensors.values():
             sensor.collect()
+        self.blank_status.update(dict.fromkeys(self.reading("status") or ()))
         self.collect_motion()
         self.collect_stop()
         self.docking.update(has_fault=bool(self.fault()))
@@ -840,7 +846,7 @@ class _Robot:
         report.update(battery=self.reading("battery"), charging=self.reading("charging"))
         is_in_work = self.motion is not None and self.motion.name == "work"
         if "status" in self.sensors:
-            report.update(dict.fromkeys(_STATUS_KEYS), **(self.reading("status") or {}))
+            report.update(self.blank_status, **(self.reading("status") or {}))
         if job := self.sensors.get("next_job"):
             is_busy = is_in_work or job.is_pending
             is_idle = job.value is None and job.error is None
@@ -850,8 +856,8 @@ class _Robot:
             report["pad"] = self.reading("docked_at") if place == "docked" else None
         if "work" in self.functions:
             report["roostWorking"] = self.is_working or is_in_work
-        if self.is_simulated:
-            report["roostSimulated"] = True
+        # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
+        report["roostSimulated"] = self.is_simulated
         alarms = [sensor.problem for sensor in self.sensors.values()]
         # The alarm outlasts the pause, so that an error that recurs is one alarm.
         alarms += [self.work_failure.current(linger_s=2 * _FIRST_RETRY_S), self.memory.work_hang]

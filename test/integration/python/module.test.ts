@@ -114,6 +114,24 @@ def work():
   });
 });
 
+test('roostCable is reported from its first use, and is null while status() omits it or fails', async (context) => {
+  const robot = new PythonProgram(
+    context,
+    `${BLOCKING}def status(): return eval(open("status").read())`,
+  );
+  robot.write('status', '{}');
+  await robot.start().shows({ place: 'away', roostCable: undefined });
+  for (const [status, report] of [
+    ['{"roostCable": True}', { roostCable: true }],
+    ['{"need": 60}', { roostCable: null, need: 60 }],
+    ['{"roostCable": False}', { roostCable: false }],
+    ['1 / 0', { roostCable: null, alarm: /status/ }],
+  ] as const) {
+    robot.write('status', status);
+    await robot.shows(report);
+  }
+});
+
 describe.concurrent('errors', () => {
   test.for(['raise OSError(121)', '__import__("time").sleep(1000)'])(
     '%s in next_job() names the line, and the robot still docks',
@@ -433,7 +451,8 @@ describe.concurrent('the place', () => {
     await robot.shows({ roostSimulated: true });
     await robot.kill('SIGTERM');
     robot.write('motors.py', BLOCKING);
-    await robot.start().shows({ place: 'away', roostSimulated: undefined });
+    await robot.start().shows({ place: 'away' });
+    expect(robot.reports[0]).toMatchObject({ roostSimulated: false });
   });
 
   test.for([
