@@ -33,6 +33,7 @@ from functools import cache, partial
 from pathlib import Path
 from socket import AF_UNIX
 from socket import socket as Socket
+from string import hexdigits
 from typing import Any, NoReturn
 
 __all__ = ["Cancelled", "cancelled", "held", "percent_of_volts", "ready", "run", "sleep"]
@@ -248,7 +249,17 @@ def _describe_error(subject: str, error: BaseException) -> str:
         lines = traceback.format_exception(type(error), error, error.__traceback__)
         _log(f"{what}\n{''.join(lines).rstrip()}")
     summary = "".join(traceback.format_exception_only(type(error), error))
-    return f"{what}: {' '.join(summary.split())[:200]}"
+    return f"{what}: {_truncate(' '.join(summary.split()), 200)}"
+
+
+def _truncate(text: str, length: int) -> str:
+    """Never cut inside a URL's password or a key, because Roost hides only complete ones."""
+    scheme_end = text.find("://")
+    if 0 <= scheme_end < length <= text.rfind("@"):
+        return f"{text[:scheme_end]}://..."
+    if len(text) > length and text[length] in hexdigits:
+        return text[:length].rstrip(hexdigits) + "..."
+    return text[:length]
 
 
 def _log(text: str) -> None:
@@ -892,7 +903,7 @@ def _join(problems: Iterable[object]) -> str | None:
     """Roost reads the omitted words as "no problem"."""
     texts = [str(problem).strip() for problem in problems if problem]
     fine = ("", "0", "false", "null", "none", "[]", "{}")
-    return ". ".join(text for text in texts if text.lower() not in fine)[:300] or None
+    return _truncate(". ".join(text for text in texts if text.lower() not in fine), 300) or None
 
 
 # The process and its connection

@@ -158,6 +158,22 @@ describe.concurrent('errors', () => {
       },
     );
 
+  test.for([
+    [
+      'a password in an exception',
+      'raise OSError("x" * 165 + " rtsp://me:abc " + "y" * 40 + "@cam")',
+    ],
+    [
+      'a password in an alarm',
+      'return {"alarm": "x" * 280 + " rtsp://me:abc" + "y" * 40 + "@cam"}',
+    ],
+    ['a key', 'return {"alarm": "x" * 240 + " " + "abcd" * 16}'],
+  ])('truncation leaves no part of %s', async ([, code], context) => {
+    const robot = await start(context, `def status(): ${code}`);
+    await robot.shows({ alarm: /xxx/ });
+    expect(robot.reports.at(-1)!.alarm).not.toContain('abc');
+  });
+
   const loop = (wait: string, caught: string) => `
 def work():
     while True:
