@@ -726,12 +726,22 @@ class _Robot:
         if self.docking.place() == "docked" or _now() - self.work_hung_at >= _WORK_SUSPENDED_S:
             self.memory.work_hang = None
         self.supervise_motion()
+        self.must_stop |= self.is_port_in_doubt()
         if self.stopping is None and (self.is_blocking or self.is_bus_free()):
             self.start_stop_or_motion()
         due = [s for s in self.sensors.values() if s.call is None and s.due_at <= _now()]
         if due and self.is_bus_free():
             min(due, key=lambda sensor: sensor.due_at).poll()
         self.memory.save()
+
+    def is_port_in_doubt(self) -> bool:
+        """During a charge, only an extra stop() shows whether the motors failed with the gauge."""
+        gauge = self.sensors["battery"]
+        is_lost = gauge.error is not None and gauge.last_value is not None
+        # A nonblocking program does not expect stop() during a charge.
+        is_at_rest = self.is_blocking and self.docking.place() == "docked"
+        is_due = _now() - max(gauge.failed_at, self.stopped_at) >= _RESTART_S
+        return self.is_started_by_roost and is_lost and is_at_rest and is_due
 
     def is_bus_free(self) -> bool:
         """Sensors take turns. So do all nonblocking functions, which expect a single thread."""

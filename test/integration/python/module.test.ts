@@ -305,6 +305,26 @@ roost._now, roost._Robot.step = lambda: seconds, timed_step
     },
   );
 
+  const LOST_GAUGE = `${BLOCKING}${CLOCK}
+def battery(): return 50 if seconds < 5 else 1 / 0
+def docked(): return True
+`;
+
+  test('a docked robot that loses its gauge and motors exits without a command', async (context) => {
+    const robot = new PythonProgram(context, `${LOST_GAUGE}stop = battery`).start();
+    await robot.shows({ place: 'docked', fault: /stop\(\)/ });
+    expect(await robot.exited).toEqual([1, null]);
+  });
+
+  test.for([
+    ['on a pad', '', 'stop stop stop'],
+    ['away', 'del docked', 'stop'],
+  ])('a robot that loses only its gauge %s keeps running', async ([, code, calls], context) => {
+    const robot = new PythonProgram(context, LOST_GAUGE + code).start();
+    await robot.called(new RegExp(`^${calls} minute`));
+    expect(await robot.kill('SIGTERM')).toEqual([0, null]);
+  });
+
   test.for([
     ['stop() fails once', 'results = [0]\ndef stop(): results and 1 / results.pop()'],
     [
