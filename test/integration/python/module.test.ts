@@ -8,6 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
 import { describe, expect, type TestContext, test } from 'vitest';
 import { SEED } from '../../support/seed.ts';
+import { until } from '../../support/until.ts';
 import { BLOCKING, PythonProgram, RECORDER } from './program.ts';
 
 async function start(context: TestContext, code = '', base = BLOCKING): Promise<PythonProgram> {
@@ -288,8 +289,8 @@ roost._now, roost._Robot.step = lambda: seconds, timed_step
 `;
 
   test.for([
-    ['raises', 'raise OSError(5, "gone")', /OSError.*gone\n$/],
-    ['calls sys.exit()', 'sys.exit("gone")', /SystemExit: gone\n$/],
+    ['raises', 'raise OSError(5, "gone")', /\nOSError.*gone\n$/],
+    ['calls sys.exit()', 'sys.exit("gone")', /\nSystemExit: gone\n$/],
     ['polls forever', 'time.sleep(0.01)', /stop\(\).*motors\.py.*\n$/],
   ] as const)(
     'a stop() that always %s exits the program, which logs the cause last and remembers the pad',
@@ -298,6 +299,7 @@ roost._now, roost._Robot.step = lambda: seconds, timed_step
       await robot.dock();
       robot.write('lost');
       robot.send('stop');
+      await until('the exit', () => robot.child.exitCode !== null);
       expect(await robot.exited).toEqual([1, null]);
       expect(robot.log).toMatch(cause);
       rmSync(join(robot.folder, 'lost'));
