@@ -53,6 +53,6 @@ function batteryRows(batteries: readonly BatterySetting[]): Row[] {
 function levelTexts(levels: object): string[] {
   return Object.entries(levels).map(([key, value]) => {
     if (key === 'park') return value ? 'robots are parked' : 'robots are not parked';
-    return `${key} ${value} %`;
+    return key === 'offDock' ? `${key} ${value}` : `${key} ${value} %`;
   });
 }

@@ -108,6 +108,7 @@ describe('check', () => {
         { id: 'r1', ...small },
         { id: 'r2', ...small },
         { id: 'r3', board: 'virtual' },
+        { id: 'r4', board: 'virtual', charging: { offDock: 'onboard' } },
       ],
       charging: {
         topUpBelow: 55,
@@ -121,6 +122,7 @@ describe('check', () => {
         "  top-up     at or below 55 %, if no other robot needs the pad",
         "  schedule   sun, mon 22:00 to 06:00 (Europe/Berlin): chargeTo 100 %",
         "  per robot  r1, r2: requestBelow 45 %, uses only p1",
+        "  per robot  r4: offDock onboard",
       ]
     `);
   });
