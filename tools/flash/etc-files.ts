@@ -20,6 +20,7 @@ import {
   numberingOf,
   parseSource,
   readZones,
+  robotCharging,
   shownPath,
   simulatedAmongReal,
 } from '../../firmware/config/index.ts';
@@ -130,6 +131,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
         ...configs.flatMap(localBrokers),
         ...configs.flatMap(localUdpAddresses),
         ...configs.flatMap(signatureWarnings),
+        ...(role === 'robot' ? cableWarnings(config, id) : []),
         ...simulatedAmongReal(configs),
         ...program.warnings,
       ]),
@@ -141,6 +143,17 @@ export function etcFilesOf(request: EtcRequest): Etc {
     needs: systemNeedsOf(boardToFlash(config, id), devices),
     udp: udpOf(config, id),
   };
+}
+
+/** A board's copy lacks `battery` and another zone's hub, which may be all that implies a cable. */
+function cableWarnings(config: SwarmConfig, id: string): string[] {
+  const { batteries: _, hub, ...rest } = config;
+  const onBoard = robotCharging({ ...rest, ...(hub && config.boards.has(hub) && { hub }) }, id);
+  if (onBoard.offDock || onBoard.predatesCables === robotCharging(config, id).predatesCables)
+    return [];
+  return [
+    'a flashed robot may keep driving with a charging cable plugged in; in the swarm file, set charging.offDock to cable, or to onboard for a source such as a solar panel',
+  ];
 }
 
 /** Identical robots are all flashed as `robot`, because their slots are not known yet. */

@@ -77,3 +77,15 @@ test.each([
   expect(copy).toContain('board: virtual');
   expect(copy).not.toMatch(/battery|\*kind/);
 });
+
+test.each([
+  ['battery: rover', true],
+  ['battery: rover\ncharging: { offDock: cable }', false],
+  ['battery: rover\nsignedCommands: [repair]', false],
+  ['', false],
+])('with %j, flashing asks for charging.offDock: %s', (lines, asks) => {
+  const config = join(folder, 'swarm.yaml');
+  writeFileSync(config, `${HEAD}zone: main\nrobots: [{ id: r1, board: virtual }]\n${lines}`);
+  const { warnings } = etcFilesOf({ config, set: [], id: 'r1', env: {} });
+  expect(warnings.some((text) => text.includes('charging.offDock'))).toBe(asks);
+});
