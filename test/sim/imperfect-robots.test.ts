@@ -198,7 +198,7 @@ describe('a robot that misreports', () => {
 
   test('pause-charge, silent: a long pause looks like a slip, so it docks again and returns', () => {
     const { first, second } = play(['at: 8m, pause-charge: r1, how: silent, for: 20m'], '105m');
-    expect(first.exits).toMatchObject([{ reason: 'slipped' }, { reason: 'no-charge' }, CHARGED]);
+    expect(first.exits).toMatchObject([{ reason: 'slipped' }, { reason: 'paused' }, CHARGED]);
     expect(second.exits).toEqual([CHARGED]);
   });
 

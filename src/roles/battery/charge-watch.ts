@@ -173,12 +173,14 @@ export class ChargeWatch {
   }
 
   private followSlip(verdict: ChargeVerdict, progress: ChargeProgress, nowMs: number): void {
-    const { hasGained } = progress.visit;
+    const { hasGained, flowedMs, firstPercent, percent } = progress.visit;
     const docksAgain = verdict === 'slipped' || (verdict === 'stalled' && hasGained);
     if (!this.slip && !docksAgain) return;
     const { doubtMs, pauseEndsAtMs } = stallTimes(progress);
     if (docksAgain) {
-      this.slip = { pad: this.visit!.pad, hasGained, untilMs: pauseEndsAtMs };
+      // Noise can pass for a gain on a dead pad, but leaves the level no higher.
+      const hasCharged = flowedMs > 0 || percent! > firstPercent!;
+      this.slip = hasCharged ? { pad: this.visit!.pad, hasGained, untilMs: pauseEndsAtMs } : null;
       this.isKnownToPause = false;
     } else if (nowMs >= doubtMs) this.slip &&= { ...this.slip, isFutile: true };
   }
