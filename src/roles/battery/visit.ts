@@ -78,12 +78,13 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   // If the battery has gained during an alarm or a pause, that report is not about charging.
   const hasNoGainSince = (level: number | null = null): boolean =>
     level !== null && percent - level < PROOF_PERCENT;
+  const hasNeverFlowed = charging === false && visit.flowedMs === 0;
   // Without a reading, only a sensor shows that there was no gain.
-  const isSeen =
-    (batteryPercent !== null && report.reading !== null) ||
-    (charging === false && visit.flowedMs === 0);
+  const isSeen = (batteryPercent !== null && report.reading !== null) || hasNeverFlowed;
   const isPaused =
     (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
+    // A voltage that recovers at rest rises too, although no current has flowed.
+    (alarm !== null && hasNeverFlowed && !visit.hasGained) ||
     (charging !== true && isSeen && hasNoGainSince(alarm?.percent));
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;

@@ -61,3 +61,10 @@ test('a voltage that recovers after docking does not prove that the pad works', 
     true,
   ]);
 });
+
+test('an alarm still explains a lack of current after the voltage has recovered', () => {
+  const report = { batteryPercent: 63, charging: false, alarm: 'too hot' };
+  const settling = { ...report, batteryPercent: 66, isSettling: true };
+  const visit = updateVisit(beginVisit(0, report), 3000, settling);
+  expect(updateVisit(visit, 60_000, { ...report, batteryPercent: 67 }).isPaused).toBe(true);
+});
