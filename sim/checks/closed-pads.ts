@@ -14,6 +14,8 @@ export class ClosedPads implements Check {
   private readonly holding = new Set<string>();
   /** Acceptors that have announced the hold, with their `lostDisks`. It must be on that disk. */
   private readonly announced = new Map<string, number>();
+  /** Acceptors whose refusals from an earlier hold may still be waiting for the disk. */
+  private readonly backlogged = new Set<string>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
@@ -23,6 +25,9 @@ export class ClosedPads implements Check {
     if (event.event === 'service') {
       const name = this.nameOf(host, event.pad);
       this.announced.delete(name);
+      // One pending save is that of this change.
+      if (host.disk.pendingSaves <= 1) this.backlogged.delete(name);
+      else if (this.holding.has(name)) this.backlogged.add(name);
       // A retired pad is closed only until a swarm file or a roster change brings it back.
       const changes = host.disk.stored(this.swarm.crypto)?.changes ?? [];
       const roster = rosterAfter(host.config.roster, changes);
@@ -37,7 +42,9 @@ export class ClosedPads implements Check {
     if (message.kind !== 'refuse' || message.reason !== 'held') return;
     // A refusal may have waited for the disk while the pad was reopened.
     const name = this.nameOf(host, message.pad);
-    if (this.holding.has(name)) this.announced.set(name, host.lostDisks);
+    if (host.disk.pendingSaves === 0) this.backlogged.delete(name);
+    if (this.holding.has(name) && !this.backlogged.has(name))
+      this.announced.set(name, host.lostDisks);
   }
 
   onDown(host: Host): void {

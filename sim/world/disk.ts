@@ -68,6 +68,11 @@ export class Disk {
     this.schedule = schedule;
   }
 
+  /** The saves that would not survive a power cut yet. */
+  get pendingSaves(): number {
+    return this.writing.length + this.waiting.length;
+  }
+
   /** The file's content; null if the disk was never written or was wiped. */
   get bytes(): Uint8Array | null {
     return this.written && bytesOf(this.written);
