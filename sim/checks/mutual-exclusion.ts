@@ -137,12 +137,15 @@ export class MutualExclusion implements Check {
     if (!isResponsive(acceptor) || !this.swarm.hasSensor(acceptor.index)) return;
     if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
     const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
-    // A robot that is docked without a turn may be admitted where it is.
+    // A robot that is docked without a turn may be admitted where it is, also if it has just decided to leave.
     if (
       other &&
       !(
         other.index === robot &&
-        (isOutOfControl(other) || this.keepers.has(other) || isCharging(other))
+        (isOutOfControl(other) ||
+          this.keepers.has(other) ||
+          this.stayers.has(other) ||
+          isCharging(other))
       )
     )
       this.swarm.fail(
