@@ -55,7 +55,9 @@ export class Cable {
     this.settings = settings;
     this.settleMs = settings.settleMs ?? SETTLE_MS;
     this.isSignalTrusted = isSignalTrusted;
-    this.unreadUntilMs = isSignalTrusted ? NEVER : Number.NEGATIVE_INFINITY;
+    // Programs for earlier releases may report nothing before their first task.
+    const awaitsReading = isSignalTrusted && settings.offDock === 'cable';
+    this.unreadUntilMs = awaitsReading ? NEVER : Number.NEGATIVE_INFINITY;
     this.detector = new ChargeDetector(this.settleMs);
   }
 

@@ -70,7 +70,7 @@ describe('a robot that starts on a cable', () => {
     ['its sensors', MINUTE_MS, { battery: null }],
     ['its current', 5000, {}],
   ])('stands still if its program does not report %s for %i ms', (_, delayMs, early) =>
-    withRobot([SIGNED], { charging: false }, async (swarm, program) => {
+    withRobot([early ? CABLE : SIGNED], { charging: false }, async (swarm, program) => {
       swarm.crash('r1');
       Object.assign(program, { isSilent: early === null, extraFields: early, battery: 20 });
       await swarm.start('r1');
@@ -81,6 +81,18 @@ describe('a robot that starts on a cable', () => {
     }),
   );
 });
+
+test.each([{}, { battery: null }])(
+  'without offDock, a first report with %j delays no work',
+  (early) =>
+    withRobot([SIGNED], { charging: false }, async (swarm, program) => {
+      swarm.crash('r1');
+      program.extraFields = early;
+      await swarm.start('r1');
+      await swarm.run(500);
+      expect(commands(program)).toEqual(['work']);
+    }),
+);
 
 test('a robot whose current sensor was removed works after ten seconds', () =>
   withRobot([CABLE], { charging: false }, async (swarm, program) => {
