@@ -105,13 +105,23 @@ export class Estimator implements BatteryForecast {
     return this.cycle.isSettling;
   }
 
+  /** Only a rest shows whether a low reading is a sag under load. */
+  get needsRest(): boolean {
+    return this.gauge.sags.isTesting;
+  }
+
   /** When `read` must be called again with the same report. */
   get dueMs(): number {
     return Math.min(this.gauge.dueMs, this.cycle.dueMs);
   }
 
   /** Updates the level. `report` has the raw reading and the debounced place. */
-  read(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number, criticalBelow = 0): void {
+  read(
+    report: BodyReport,
+    lastCommand: BodyCommand['do'],
+    nowMs: number,
+    criticalBelow: number,
+  ): void {
     const { gauge, rates, cycle, settleMs } = this;
     const { batteryPercent: reading, place, fault, alarm } = report;
     this.isBodySimulated = report.isSimulated === true;

@@ -37,9 +37,7 @@ export class Guards {
   get mustStandStill(): boolean {
     const { sensors, parking, motion, cable, situation } = this.parts;
     const isOnCable = motion.isWorking ? cable.isAttached : cable.mayBeAttached;
-    return (
-      sensors.hasNoLevel || parking.isOn || isOnCable || situation.battery.gauge.sags.isTesting
-    );
+    return sensors.hasNoLevel || parking.isOn || isOnCable || situation.battery.needsRest;
   }
 
   /** The body is docked, and the robot is not shutting down. */

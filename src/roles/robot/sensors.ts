@@ -94,7 +94,7 @@ export class Sensors {
     lastCommand: BodyCommand['do'],
     isLeaseEnding: boolean,
     nowMs: number,
-    criticalBelow?: number,
+    criticalBelow: number,
   ): void {
     const { estimator, place, charging, settleMs } = this;
     const wasInDoubt = this.raw.place === 'docked' && place.value !== 'docked';

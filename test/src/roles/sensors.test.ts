@@ -15,9 +15,9 @@ test.each(['docked', 'leaving'] as const)(
   'a robot that restarts while %s debounces "away"',
   (place) => {
     const sensors = new Sensors(at(place), 3000, new Estimator(50, 3000), { isOn: false });
-    sensors.update(at('away'), 'leave', false, 100);
+    sensors.update(at('away'), 'leave', false, 100, 0);
     expect(sensors.filtered.place).toBe('leaving');
-    sensors.update(at('away'), 'leave', false, 600);
+    sensors.update(at('away'), 'leave', false, 600, 0);
     expect(sensors.filtered.place).toBe('away');
   },
 );

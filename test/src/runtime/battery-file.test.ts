@@ -99,7 +99,7 @@ test('any readings give valid levels and times, a later deadline, and a file tha
             atMs <= nowMs + everyMs;
             atMs = Math.max(estimator.dueMs, atMs + everyMs / 20)
           ) {
-            estimator.read(report, command, atMs);
+            estimator.read(report, command, atMs, 0);
             estimator.learn(isDocked ? 'charging' : load, isDocked ? pad : null, atMs);
             if (!isSound(estimator, atMs))
               expect.fail(

@@ -36,6 +36,7 @@ class Bench {
         { ...AWAY, ...this.program, place, fault, batteryPercent },
         this.command,
         atMs,
+        0,
       );
       estimator.learn(place === 'docked' ? 'charging' : this.activity, this.pad, atMs);
     }
