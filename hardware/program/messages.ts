@@ -108,9 +108,9 @@ export type Reading<Values> = Report<Values> | { readonly issue: ReportIssue };
 /** The monitor keeps this much of an alarm or a fault. */
 const MAX_TEXT_CHARACTERS = 300;
 
-/** Hides credentials first, because half of one may be unrecognizable. */
+/** The member hides credentials when it takes a report, but would not recognize half of one. */
 export function truncateText(given: string): string {
-  const text = hideCredentials(given);
+  const text = given.length > MAX_TEXT_CHARACTERS ? hideCredentials(given) : given;
   if (text.length <= MAX_TEXT_CHARACTERS) return text;
   return `${text.slice(0, MAX_TEXT_CHARACTERS - 1).replace(/[\ud800-\udbff]$/, '')}…`;
 }

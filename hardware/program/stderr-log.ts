@@ -3,8 +3,8 @@
  * the disk that holds the member's state. The limit spans restarts of the program.
  */
 
-import { hideCredentials } from '../../src/runtime/credentials.ts';
-import { plainLine, withoutSecrets } from '../../src/runtime/plain-text.ts';
+import { hidePossibleCredentials } from '../../src/runtime/credentials.ts';
+import { plainLine } from '../../src/runtime/plain-text.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { LineReader, MAX_LINE_BYTES } from './line-reader.ts';
 import type { ProgramLinkPorts } from './link.ts';
@@ -79,7 +79,7 @@ export class StderrLog {
     this.advanceWindow();
     if (EXCEPTION.test(line.slice(0, MAX_EXCEPTION_CHARACTERS))) {
       // The text reaches notification services, and exceptions often quote a URL.
-      const text = withoutSecrets(hideCredentials(line).slice(0, MAX_LAST_LINE_CHARACTERS));
+      const text = hidePossibleCredentials(line);
       const atMs = this.ports.clock.nowMs();
       this.exception = { text: plainLine(text.slice(0, MAX_EXCEPTION_CHARACTERS)), atMs };
     }

@@ -24,6 +24,12 @@ const SHAPES: readonly RegExp[] = [
   /\b(eyJ[\w.-]{16,})/g,
 ];
 
+/** A swarm key looks like a digest, and the path of a notification topic like any other. */
+const POSSIBLE_SHAPES: readonly RegExp[] = [
+  /\b([0-9a-f]{64})\b/gi,
+  /https?:\/\/[^\s/?#]*[/?#](\S+)/gi,
+];
+
 /** What follows a URL's scheme, up to the next URL. A password may contain spaces. */
 const ADDRESS =
   /(?<=:\\?\/\\?\/)(?:[^\s:/@[]{0,99}:(?!\d+\b|\s)[^\n@/]{1,199}@)?(?:(?!:\\?\/\\?\/)\S)+/g;
@@ -45,9 +51,17 @@ export function hideCredentials(text: string): string {
   return replaceSpans(text, credentialSpans(text), '...');
 }
 
+/** For text that a program never meant to publish: also hides whatever may be a key or a topic. */
+export function hidePossibleCredentials(text: string): string {
+  return replaceSpans(text, credentialSpans(text, [...SHAPES, ...POSSIBLE_SHAPES]), '...');
+}
+
 /** All rules search the original text, so that one cannot leave half of another's secret. */
-export function* credentialSpans(text: string): Generator<Span> {
-  for (const shape of SHAPES)
+export function* credentialSpans(
+  text: string,
+  shapes: readonly RegExp[] = SHAPES,
+): Generator<Span> {
+  for (const shape of shapes)
     for (const { 0: found, 1: secret = '', index } of text.matchAll(shape))
       yield [index + found.length - secret.length, secret.length];
   for (const { 0: address, index } of text.matchAll(ADDRESS)) {

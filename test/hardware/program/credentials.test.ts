@@ -5,6 +5,10 @@ import { readPadLine, readRobotLine } from '../../../hardware/program/read-repor
 import { joinProblems } from '../../../hardware/program/reported.ts';
 import { StderrLog } from '../../../hardware/program/stderr-log.ts';
 import * as read from '../../../monitor/ingest/fields.ts';
+import { hideCredentials } from '../../../src/runtime/credentials.ts';
+
+/** What the member makes of a body's report. */
+const published = (report: unknown): string => hideCredentials(JSON.stringify(report));
 
 function lastException(text: string): string | null {
   const log = new StderrLog({
@@ -17,10 +21,13 @@ function lastException(text: string): string | null {
 }
 
 test.each<[string, (text: string) => unknown]>([
-  ["a robot's fault", (fault) => readRobotLine(JSON.stringify({ fault }))],
-  ["a pad's structured alarm", (text) => readPadLine(JSON.stringify({ alarm: { text } }))],
+  ["a robot's fault", (fault) => published(readRobotLine(JSON.stringify({ fault })))],
+  [
+    "a pad's structured alarm",
+    (text) => published(readPadLine(JSON.stringify({ alarm: { text } }))),
+  ],
   ['an invalid field', (battery) => readRobotLine(JSON.stringify({ battery }))],
-  ["the library's errors", (text) => joinProblems([text])],
+  ["the library's errors", (text) => published(joinProblems([text]))],
   ['the exception of a crash', lastException],
   ["an older member's text in the monitor", read.text],
 ])('no part of a password remains in %s, wherever the text is truncated', (_, show) => {
@@ -28,4 +35,10 @@ test.each<[string, (text: string) => unknown]>([
     JSON.stringify(show(`${'x'.repeat(padding)} rtsp://me:7777@cam --password 7777`));
   expect(shown(0)).toContain('@cam');
   for (let padding = 0; padding < 520; padding += 1) expect(shown(padding)).not.toContain('7');
+});
+
+test('the exception of a crash shows neither a key nor the path of a URL', () => {
+  expect(lastException(`${'ab'.repeat(32)} https://ntfy.example/topic failed`)).toBe(
+    'OSError: ... https://ntfy.example/... failed',
+  );
 });
