@@ -43,16 +43,18 @@ export function robotCharging(config: SwarmConfig, id: string): ChargingSettings
     ...(board?.kind === 'virtual' && { settleMs: SETTLE_MS / board.speed }),
     ...shared,
     ...withoutUndefined(own),
-    ...(predatesCables(config) && { predatesCables: true }),
     ...(pads && {
       pads: roster.pads.flatMap((pad, index) => (pads.includes(pad.id) ? [index] : [])),
     }),
   };
 }
 
-/** Whether the swarm uses none of the settings that 0.5.0 added. */
-function predatesCables(config: SwarmConfig): boolean {
-  const { batteries, hub, ssh, signedCommands, charging, boards } = config;
+/** Whether the swarm uses none of the settings that 0.5.0 added. A board's copy may lack two of them. */
+export function predatesCables(
+  config: SwarmConfig,
+  { batteries, hub }: { readonly batteries?: unknown; readonly hub?: unknown } = config,
+): boolean {
+  const { ssh, signedCommands, charging, boards } = config;
   const parks = charging.schedule?.some(({ park }) => park !== undefined);
   const hasChemistry = [...boards.values()].some(
     (board) => isWired(board) && 'battery' in board.board && board.board.battery?.chemistry,

@@ -12,7 +12,14 @@ export { compileSwarm } from './compile.ts';
 export { hashOfFile } from './compiled.ts';
 export { configError, type Problem, problemText } from './config-error.ts';
 export { type BoardRole, isShippedBoard, shippedBoardFile } from './default-boards.ts';
-export { chargingOf, robotCharging, slowestSpeed, timingWith, zoneSharers } from './defaults.ts';
+export {
+  chargingOf,
+  predatesCables,
+  robotCharging,
+  slowestSpeed,
+  timingWith,
+  zoneSharers,
+} from './defaults.ts';
 export { schemaJson } from './file-schema.ts';
 export { findMember } from './find-member.ts';
 export { type Finding, locate, type Setting, withCause, withoutReported } from './finding.ts';

@@ -19,6 +19,7 @@ import {
   MEMBERS_LOCK,
   numberingOf,
   parseSource,
+  predatesCables,
   readZones,
   robotCharging,
   shownPath,
@@ -131,7 +132,7 @@ export function etcFilesOf(request: EtcRequest): Etc {
         ...configs.flatMap(localBrokers),
         ...configs.flatMap(localUdpAddresses),
         ...configs.flatMap(signatureWarnings),
-        ...(role === 'robot' ? cableWarnings(config, id) : []),
+        ...(role === 'robot' ? cableWarnings(config, id, text) : []),
         ...simulatedAmongReal(configs),
         ...program.warnings,
       ]),
@@ -145,12 +146,11 @@ export function etcFilesOf(request: EtcRequest): Etc {
   };
 }
 
-/** A board's copy lacks `battery` and another zone's hub, which may be all that implies a cable. */
-function cableWarnings(config: SwarmConfig, id: string): string[] {
-  const { batteries: _, hub, ...rest } = config;
-  const onBoard = robotCharging({ ...rest, ...(hub && config.boards.has(hub) && { hub }) }, id);
-  if (onBoard.offDock || onBoard.predatesCables === robotCharging(config, id).predatesCables)
-    return [];
+/** The board's copy of the swarm file may lack the only settings that imply a cable. */
+function cableWarnings(config: SwarmConfig, id: string, copy: string): string[] {
+  if (robotCharging(config, id).offDock || predatesCables(config)) return [];
+  const { value } = parseSource(copy, SWARM_FILE);
+  if (!predatesCables(config, { batteries: value.battery, hub: value.hub })) return [];
   return [
     'a flashed robot may keep driving with a charging cable plugged in; in the swarm file, set charging.offDock to cable, or to onboard for a source such as a solar panel',
   ];
