@@ -1,5 +1,6 @@
 /** Entry point for running many seeds, summarizing them and shrinking a failure. */
 
+export { EXCEPTION_NAMES, EXCEPTIONS } from '../world/exceptions.ts';
 export {
   type FleetFigures,
   fleetFigures,
@@ -8,7 +9,8 @@ export {
   type RobotFigures,
 } from './fleet.ts';
 export { FleetLedger } from './ledger.ts';
-export { type MixedPart, mixScenario } from './mix.ts';
+export type { MixedPart } from './mix.ts';
+export { campaignScenario, type Mix } from './mix-owners.ts';
 export {
   describeCauses,
   formatShare,

@@ -6,6 +6,7 @@
 import { TRANSITIONS } from '../../src/roles/index.ts';
 import { SOMETIMES, type SometimesCounts, type SometimesName } from '../checks/sometimes.ts';
 import { type RunResult, sumByKey, sumCounts } from '../run/run.ts';
+import { type ExceptionCounts, sumExceptions } from '../world/exceptions.ts';
 import { NO_WEAR, type Wear, worstWear } from '../world/wear.ts';
 import { type FleetFigures, fleetWorkShare, mergeFleets, NO_FLEET } from './fleet.ts';
 import { mergeOutcomes, NO_OUTCOMES, type OutcomeFigures, outcomeFigures } from './outcomes.ts';
@@ -30,6 +31,8 @@ export interface Summary extends OutcomeFigures, FleetFigures {
   /** The share of their time that all robots together worked, 0 to 1. */
   readonly workShare: number | null;
   readonly failures: readonly SeedFailure[];
+  /** How often a check let a run continue, by the name of the exception. */
+  readonly exceptions: ExceptionCounts;
   readonly entries: number;
   /** By kind. */
   readonly frames: Readonly<Record<string, number>>;
@@ -61,6 +64,7 @@ export function emptySummary(commit: string | null): Summary {
     ...NO_OUTCOMES,
     workShare: null,
     failures: [],
+    exceptions: sumExceptions([]),
     entries: 0,
     frames: {},
     entryFrames: 0,
@@ -103,6 +107,7 @@ export function summaryOf(
     failures: failure
       ? [{ seed, promise: failure.promise, at: failure.atMs, what: failure.what, command }]
       : [],
+    exceptions: result.exceptions,
     entries,
     frames,
     entryFrames,
@@ -135,6 +140,7 @@ export function mergeSummaries(one: Summary, other: Summary): Summary {
     ...mergeOutcomes(one, other),
     workShare: fleetWorkShare(fleet),
     failures: [...one.failures, ...other.failures].sort((a, b) => a.seed - b.seed),
+    exceptions: sumExceptions([one.exceptions, other.exceptions]),
     entries,
     frames: sumByKey([one.frames, other.frames]),
     entryFrames,

@@ -3,11 +3,11 @@
 import type { Swarm } from '../world/swarm.ts';
 import { BlockedPads } from './blocked-pads.ts';
 import { BoundedOvertaking } from './bounded-overtaking.ts';
-import { Calm } from './calm.ts';
 import { ChargeCompletion } from './charge-completion.ts';
 import { ClearFloor } from './clear-floor.ts';
 import { ClosedPads } from './closed-pads.ts';
 import { FreeCorridors } from './corridors.ts';
+import { Deliveries } from './deliveries.ts';
 import { DurableVotes } from './durable-votes.ts';
 import { EmptyPads } from './empty-pads.ts';
 import { EpochUniqueness } from './epoch-uniqueness.ts';
@@ -25,6 +25,7 @@ import { RosterAgreement } from './roster-agreement.ts';
 import { SettledEpochs } from './settled-epochs.ts';
 import { SlotOwnership } from './slot-ownership.ts';
 import { StandsStill } from './stands-still.ts';
+import { Stays } from './stays.ts';
 import { StopHolds } from './stop-holds.ts';
 import { StrandedRobots } from './stranded-robots.ts';
 
@@ -75,18 +76,22 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
     checks.utilization,
   );
+  const deliveries = new Deliveries(swarm);
+  const stays = new Stays(swarm, deliveries);
+  swarm.observers.push(deliveries);
+  if (options.clocksWithinBound)
+    swarm.observers.push(stays, new ClearFloor(swarm, deliveries, stays));
   if (options.clocksWithinBound && options.faultsAreNoted) {
-    const calm = new Calm(swarm);
-    swarm.observers.push(calm, new ClearFloor(swarm, calm), new NoticedForks(swarm, calm));
-    if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, calm));
+    swarm.observers.push(new NoticedForks(swarm, deliveries));
+    if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, deliveries));
     if (!options.undisturbed && mayStayBlocked(swarm))
-      swarm.observers.push(new EmptyPads(swarm, calm));
+      swarm.observers.push(new EmptyPads(swarm, deliveries));
   }
   if (options.faultsAreNoted) swarm.observers.push(new FirstCharge(swarm));
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)
     swarm.observers.push(
-      new OccupiedPads(swarm),
+      new OccupiedPads(swarm, deliveries),
       new StopHolds(swarm),
       new BlockedPads(swarm),
       checks.charged,

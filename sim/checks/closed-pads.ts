@@ -13,7 +13,7 @@ export class ClosedPads implements Check {
   /** Acceptors whose current incarnation has a pad on hold, as `p1/r2`. */
   private readonly holding = new Set<string>();
   /** Acceptors that have announced the hold, with their `lostDisks`. It must be on that disk. */
-  private readonly announced = new Map<string, number>();
+  private readonly announced = new Map<string, { lostDisks: number; isAmbiguous: boolean }>();
   /** Acceptors whose refusals from an earlier hold may still be waiting for the disk. */
   private readonly backlogged = new Set<string>();
 
@@ -43,8 +43,11 @@ export class ClosedPads implements Check {
     // A refusal may have waited for the disk while the pad was reopened.
     const name = this.nameOf(host, message.pad);
     if (host.disk.pendingSaves === 0) this.backlogged.delete(name);
-    if (this.holding.has(name) && !this.backlogged.has(name))
-      this.announced.set(name, host.lostDisks);
+    if (this.holding.has(name))
+      this.announced.set(name, {
+        lostDisks: host.lostDisks,
+        isAmbiguous: this.backlogged.has(name),
+      });
   }
 
   onDown(host: Host): void {
@@ -60,9 +63,11 @@ export class ClosedPads implements Check {
     const roster = rosterAfter(host.config.roster, durable.changes ?? []);
     this.swarm.roster.pads.forEach(({ id }, pad) => {
       if (isRetired(roster, pad)) return;
-      const isPromised = this.announced.get(this.nameOf(host, pad)) === host.lostDisks;
-      if (isPromised && serviceOn(durable, pad) !== 'held')
-        this.swarm.fail('S6', `${name} restarted and forgot that ${id} is on hold`);
+      const announced = this.announced.get(this.nameOf(host, pad));
+      if (announced?.lostDisks !== host.lostDisks || serviceOn(durable, pad) === 'held') return;
+      this.announced.delete(this.nameOf(host, pad));
+      if (announced.isAmbiguous) this.swarm.countException('hold-not-saved');
+      else this.swarm.fail('S6', `${name} restarted and forgot that ${id} is on hold`);
     });
   }
 

@@ -10,8 +10,8 @@ import { serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Calm } from './calm.ts';
 import type { Check } from './check.ts';
+import type { Deliveries } from './deliveries.ts';
 import { controllerTokenMs, resumesWithinMs } from './resumption.ts';
 
 /** After this many releases without a docking, the alarm's advice counts as futile. */
@@ -21,16 +21,14 @@ interface Departure {
   readonly atMs: number;
   /** Another side of a split swarm may have missed it. */
   readonly history: History;
-  /** The robot has had time to report it. */
-  isKnown: boolean;
-  /** No fault can have hidden even its first report. */
-  wasHeard: boolean;
+  /** The members that have received all of the robot's frames around that time; null until known. */
+  heardBy: readonly Host[] | null;
 }
 
 export class EmptyPads implements Check {
   readonly promise = 'L7';
   private readonly swarm: Swarm;
-  private readonly calm: Calm;
+  private readonly deliveries: Deliveries;
   /** By robot: since when it has been waiting for an empty pad without an alarm. */
   private readonly waitingSinceMs = new Map<Host, number>();
   /** By robot: its last departure, if it could notice that. */
@@ -38,33 +36,33 @@ export class EmptyPads implements Check {
   /** By acceptor: releases since a robot last docked. */
   private readonly releases = new Map<Host, number>();
 
-  constructor(swarm: Swarm, calm: Calm) {
+  constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
-    this.calm = calm;
+    this.deliveries = deliveries;
     this.poll();
   }
 
-  onDock(host: Host): void {
-    this.departures.delete(host);
+  onDock(): void {
     this.releases.clear();
     this.waitingSinceMs.clear();
   }
 
-  onUndock(host: Host): void {
-    if (!host.awake || host.program?.isUnsure) return;
+  onMove(host: Host): void {
+    this.departures.delete(host);
+    if (!knowsItIsClear(host)) return;
     this.departures.set(host, {
       atMs: this.swarm.schedule.nowMs,
       history: host.history,
-      isKnown: false,
-      wasHeard: false,
+      heardBy: null,
     });
   }
 
   /** A prompt operator would hide a false alarm by releasing the pad. */
   onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'admit') this.departures.delete(this.swarm.memberAt(event.robot)!);
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);
-    if (robot && this.departureOf(robot, host)?.wasHeard)
+    if (robot && this.departureOf(robot, host)?.heardBy?.includes(host))
       this.swarm.fail(
         'L7',
         `${host.name} is waiting for ${robot.name}, which has reported its departure`,
@@ -92,29 +90,21 @@ export class EmptyPads implements Check {
   }
 
   private poll(): void {
-    const { swarm, calm } = this;
+    const { swarm, deliveries } = this;
     const { nowMs } = swarm.schedule;
     for (const [host, departure] of this.departures) {
       const agoMs = nowMs - departure.atMs;
-      if (departure.isKnown || agoMs <= calm.newsMs || robotBodyOf(host)!.dockState !== 'away')
-        continue;
-      departure.isKnown = this.reachesAll(host, calm.newsMs);
-      departure.wasHeard = this.reachesAll(host, calm.newsMs + agoMs);
+      if (departure.heardBy || agoMs <= deliveries.newsMs) continue;
+      departure.heardBy = swarm.processes.filter(
+        (member) => deliveries.contactMs([host, member], 'lossless') > deliveries.newsMs + agoMs,
+      );
     }
     for (const host of swarm.members.robots) this.check(host);
-    swarm.schedule.after(calm.newsMs / 4, () => this.poll());
-  }
-
-  private reachesAll(host: Host, forMs: number): boolean {
-    const { swarm, calm } = this;
-    const isIntact = ({ alive, disk }: Host): boolean => alive && !disk.lost;
-    return swarm.roster.pads.every(
-      (_, pad) => calm.contactMs(host, pad) > forMs && swarm.acceptorsOf(pad).every(isIntact),
-    );
+    swarm.schedule.after(deliveries.newsMs / 4, () => this.poll());
   }
 
   private check(host: Host): void {
-    const { swarm, calm, waitingSinceMs } = this;
+    const { swarm, deliveries, waitingSinceMs } = this;
     const { nowMs } = swarm.schedule;
     const id = (host.role?.describe().waiting as { pad: string } | undefined)?.pad;
     const pad = id === undefined ? null : swarm.padIndexOf(id);
@@ -125,7 +115,10 @@ export class EmptyPads implements Check {
     if (!waitingSinceMs.has(host)) waitingSinceMs.set(host, nowMs);
     const { timing, robots } = swarm.options;
     const boundMs = resumesWithinMs(timing, robots) + controllerTokenMs(swarm);
-    if (Math.min(nowMs - waitingSinceMs.get(host)!, calm.contactMs(host, pad)) > boundMs)
+    if (
+      Math.min(nowMs - waitingSinceMs.get(host)!, deliveries.padContactMs(host, pad, 'usable')) >
+      boundMs
+    )
       swarm.fail(
         'L7',
         `${host.name} waited ${boundMs.toFixed(0)} ms for the empty pad ${id}, and no true alarm said how to free it`,
@@ -147,11 +140,19 @@ export class EmptyPads implements Check {
   }
 
   private isExcused(pad: number): boolean {
-    const { swarm } = this;
+    const { swarm, deliveries } = this;
     return swarm.acceptorsOf(pad).some((acceptor) => {
       const robot = swarm.leftRobotOf(acceptor, pad);
       if (!robot || (this.releases.get(acceptor) ?? 0) > MAX_RELEASES) return false;
-      return acceptor.disk.lost || !this.departureOf(robot, acceptor)?.isKnown;
+      return (
+        !knowsItIsClear(robot) ||
+        deliveries.contactMs([robot, acceptor], 'usable') < deliveries.newsMs
+      );
     });
   }
+}
+
+function knowsItIsClear(robot: Host): boolean {
+  const isMisled = robot.program?.isUnsure || robot.program?.seemsDocked;
+  return robot.awake && !isMisled && robotBodyOf(robot)!.dockState === 'away';
 }

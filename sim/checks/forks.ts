@@ -11,13 +11,12 @@ import {
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { hearEachOther } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote } from '../world/observer.ts';
 import { conflicts } from '../world/sides.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Calm } from './calm.ts';
 import type { Check } from './check.ts';
+import type { Deliveries } from './deliveries.ts';
 
 /** An operator may need a join for each side. */
 const JOIN_ROUNDS = 5;
@@ -25,19 +24,19 @@ const JOIN_ROUNDS = 5;
 export class NoticedForks implements Check {
   readonly promise = 'S7';
   private readonly swarm: Swarm;
-  private readonly calm: Calm;
+  private readonly deliveries: Deliveries;
   private readonly changedAtMs = new Map<Host, number>();
   private reconcilesSinceMs = Number.POSITIVE_INFINITY;
   private isPolling = false;
 
-  constructor(swarm: Swarm, calm: Calm) {
+  constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
-    this.calm = calm;
+    this.deliveries = deliveries;
   }
 
   /** Members that come into range without a restart may wait for the next announcement. */
   private get noticeMs(): number {
-    return this.calm.newsMs + dockedLeaseOf(this.swarm.options.timing) / 3;
+    return this.deliveries.newsMs + dockedLeaseOf(this.swarm.options.timing) / 3;
   }
 
   onFault({ fault }: FaultNote): void {
@@ -92,17 +91,16 @@ export class NoticedForks implements Check {
     forMs: number,
     matches: (history: History) => boolean = () => true,
   ): Host | undefined {
-    const { swarm, calm, changedAtMs } = this;
+    const { swarm, deliveries, changedAtMs } = this;
     const isSteady = (one: Host): boolean =>
-      swarm.schedule.nowMs - Math.max(calm.sinceMs, one.awakeSinceMs, changedAtMs.get(one) ?? 0) >
-      forMs;
+      swarm.schedule.nowMs - Math.max(one.awakeSinceMs, changedAtMs.get(one) ?? 0) > forMs;
     if (!isSteady(host)) return undefined;
     return swarm.processes.find(
       (other) =>
         isSteady(other) &&
-        hearEachOther(swarm, host, other) &&
         conflicts(host.history, other.history) &&
-        matches(other.history),
+        matches(other.history) &&
+        deliveries.contactMs([host, other], 'lossless') > forMs,
     );
   }
 }

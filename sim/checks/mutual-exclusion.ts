@@ -137,17 +137,15 @@ export class MutualExclusion implements Check {
     if (!isResponsive(acceptor) || !this.swarm.hasSensor(acceptor.index)) return;
     if (this.swarm.schedule.nowMs - acceptor.awakeSinceMs <= REACTION_MS) return;
     const other = this.swarm.robots.find((host) => host.body?.onPad === pad);
+    if (!other) return;
     // A robot that is docked without a turn may be admitted where it is, also if it has just decided to leave.
-    if (
-      other &&
-      !(
-        other.index === robot &&
-        (isOutOfControl(other) ||
-          this.keepers.has(other) ||
-          this.stayers.has(other) ||
-          isCharging(other))
-      )
-    )
+    const mayStay =
+      isOutOfControl(other) ||
+      this.keepers.has(other) ||
+      this.stayers.has(other) ||
+      isCharging(other);
+    if (other.index === robot && mayStay) this.swarm.countException('admitted-in-place');
+    else
       this.swarm.fail(
         'S1',
         `${acceptor.name} admitted ${this.swarm.memberAt(robot)?.name} while ${other.name} was already on its contacts`,

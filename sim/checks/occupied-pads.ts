@@ -5,27 +5,19 @@
  * running process, and a frame about it has had time to arrive. S1 covers contact sensors.
  */
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
-import { isImperfection } from '../faults/faults.ts';
 import { type RobotBody, robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
-import type { FaultNote } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { longestStallMs } from './charge-completion.ts';
 import type { Check } from './check.ts';
-import { isResponsive } from './mutual-exclusion.ts';
+import type { Deliveries } from './deliveries.ts';
 
-/** Faults that leave the processes and the network alone. */
-const LOCAL_FAULTS = ['lose-gauge', 'miss-dock', 'remove-sensor', 'break-pad', 'heal'];
-/** A member that has just started needs this long to prove itself to the others. */
-const JOIN_BEATS = 3;
-/** A lost announcement is repeated when the next frame of the approaching robot shows the loss. */
-const REPEAT_LEASES = 2;
 /** A robot treats `docked` within this share of `settleMs` after `away` as signal bounce. */
 const BOUNCE_SHARE = 1 / 6;
 
 export class OccupiedPads implements Check {
   readonly promise = 'S8';
   private readonly swarm: Swarm;
+  private readonly deliveries: Deliveries;
   /** By robot: since when its process has known that it is on a pad. */
   private readonly dockedAtMs = new Map<Host, number>();
   private readonly commands = new Map<Host, BodyCommand>();
@@ -35,32 +27,11 @@ export class OccupiedPads implements Check {
   private readonly lastPads = new Map<Host, { readonly pad: number; awayAtMs: number | null }>();
   /** By robot: until when its dock signal may make it believe that it has arrived. */
   private readonly misledUntilMs = new Map<Host, number>();
-  /** By sender: until when a lost frame excuses its receivers. */
-  private readonly excusedUntilMs = new Map<number, number>();
-  /** From when frames arrive reliably; infinite during faults of the network or of processes. */
-  private reliableAtMs = 0;
 
-  constructor(swarm: Swarm) {
+  constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
+    this.deliveries = deliveries;
     this.poll();
-  }
-
-  onFault({ fault }: FaultNote): void {
-    if (!isImperfection(fault) && !LOCAL_FAULTS.includes(fault))
-      this.reliableAtMs = Number.POSITIVE_INFINITY;
-  }
-
-  onHeal(): void {
-    if (!Number.isFinite(this.reliableAtMs)) this.reliableAtMs = this.repeatedAtMs();
-  }
-
-  onLost(from: number, _to: number | null, _bytes: Uint8Array, reason: string): void {
-    if (reason !== 'down') this.excusedUntilMs.set(from, this.repeatedAtMs());
-  }
-
-  private repeatedAtMs(): number {
-    const { schedule, options } = this.swarm;
-    return schedule.nowMs + REPEAT_LEASES * options.timing.leaseMs;
   }
 
   onDrive(host: Host, command: BodyCommand): void {
@@ -91,7 +62,7 @@ export class OccupiedPads implements Check {
     // or has just left.
     const isMistaken = pad === undefined && (assumed ?? body.onPad) !== body.onPad;
     this.dockedAtMs.set(host, isMistaken ? Number.POSITIVE_INFINITY : this.swarm.schedule.nowMs);
-    this.swarm.schedule.after(this.deliveryMs, () => this.checkAll());
+    this.swarm.schedule.after(this.deliveries.transitMs, () => this.checkAll());
   }
 
   private recordLastPad(host: Host, { onPad, dockState }: RobotBody): void {
@@ -117,12 +88,6 @@ export class OccupiedPads implements Check {
       this.misledUntilMs.set(host, schedule.nowMs + options.charging.settleMs! / 2);
   }
 
-  /** Time for the robot's frame and an acceptor's answer. */
-  private get deliveryMs(): number {
-    const { swarm } = this;
-    return swarm.options.timing.beatMs + longestStallMs(swarm);
-  }
-
   private poll(): void {
     this.checkAll();
     this.swarm.schedule.after(this.swarm.options.timing.beatMs, () => this.poll());
@@ -138,7 +103,7 @@ export class OccupiedPads implements Check {
     if (this.swarm.schedule.nowMs < (this.misledUntilMs.get(host) ?? 0)) return;
     for (const [other, sinceMs] of this.dockedAtMs) {
       const body = robotBodyOf(other)!;
-      if (other === host || !this.isKnown(host, other, body, sinceMs) || body.onPad !== pad)
+      if (other === host || body.onPad !== pad || !this.isKnown(host, other, body, sinceMs))
         continue;
       const { id } = this.swarm.roster.pads[pad]!;
       this.swarm.fail(
@@ -149,21 +114,15 @@ export class OccupiedPads implements Check {
   }
 
   private isKnown(host: Host, occupant: Host, body: RobotBody, sinceMs: number): boolean {
-    const { schedule, options, network } = this.swarm;
-    if (!isResponsive(host) || !isResponsive(occupant) || body.defects.dockInverted) return false;
-    if (
-      !occupant.role ||
-      occupant.program?.isLost ||
-      !network.reaches(occupant.station, host.station)
-    )
-      return false;
-    const startedMs = Math.max(host.awakeSinceMs, occupant.awakeSinceMs);
-    const fromMs = Math.max(
-      sinceMs,
-      startedMs + JOIN_BEATS * options.timing.beatMs,
-      this.reliableAtMs,
-      this.excusedUntilMs.get(occupant.station) ?? 0,
+    const { swarm, deliveries } = this;
+    if (body.defects.dockInverted || !occupant.role || occupant.program?.isLost) return false;
+    const agoMs = swarm.schedule.nowMs - sinceMs;
+    // A lost announcement is repeated when the next frame of the approaching robot shows the loss.
+    const repeatedMs = 2 * swarm.options.timing.leaseMs + deliveries.transitMs;
+    return (
+      agoMs >= deliveries.transitMs &&
+      !swarm.members.isSplit &&
+      deliveries.contactMs([host, occupant], 'lossless') > repeatedMs
     );
-    return schedule.nowMs >= fromMs + this.deliveryMs;
   }
 }

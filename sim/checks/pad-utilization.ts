@@ -75,7 +75,7 @@ export class PadUtilization implements Check {
   }
 
   private isTaken(pad: number): boolean {
-    const isOn = this.swarm.robots.some(({ body }) => body?.onPad === pad);
+    const isOn = this.swarm.robotsInTheWay(pad).length > 0;
     return isOn || this.exclusion.occupants(pad).length > 0;
   }
 }

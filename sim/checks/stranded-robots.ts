@@ -9,7 +9,7 @@ import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import type { Calm } from './calm.ts';
+import type { Deliveries } from './deliveries.ts';
 import { isResponsive } from './mutual-exclusion.ts';
 
 type Violations = Partial<Record<'L5' | 'L6', string | false | undefined>>;
@@ -19,15 +19,15 @@ const REACTION_SETTLES = 60;
 
 export class StrandedRobots implements Observer {
   private readonly swarm: Swarm;
-  private readonly calm: Calm;
+  private readonly deliveries: Deliveries;
   /** By robot: the pad that it was sent to. A robot that was carried cannot tell pads apart. */
   private readonly sent = new Map<Host, number>();
   /** Since when a robot, by its name, has been stranded, and a violation, by its text, has lasted. */
   private sinceMs = new Map<string, number>();
 
-  constructor(swarm: Swarm, calm: Calm) {
+  constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
-    this.calm = calm;
+    this.deliveries = deliveries;
     this.poll();
   }
 
@@ -35,11 +35,14 @@ export class StrandedRobots implements Observer {
     if (command.do === 'work' || command.do === 'wait') this.sent.delete(host);
     if (command.do !== 'approach') return;
     this.sent.set(host, command.pad);
-    const { swarm, calm } = this;
+    const { swarm, deliveries } = this;
     for (const other of swarm.robots) {
       const sinceMs = this.sinceMs.get(other.name) ?? swarm.schedule.nowMs;
-      const knownMs = Math.min(swarm.schedule.nowMs - sinceMs, calm.contactMs(host, command.pad));
-      if (other !== host && knownMs > calm.newsMs && this.padOf(other) === command.pad)
+      const knownMs = Math.min(
+        swarm.schedule.nowMs - sinceMs,
+        deliveries.padContactMs(host, command.pad, 'lossless'),
+      );
+      if (other !== host && knownMs > deliveries.newsMs && this.padOf(other) === command.pad)
         swarm.fail('S8', `${host.name} was sent to the pad at which ${other.name} was stranded`);
     }
   }
@@ -50,21 +53,22 @@ export class StrandedRobots implements Observer {
 
   /** The pad at which the robot is stranded, if it knows that and can tell the others. */
   private padOf(host: Host): number | null {
-    const { swarm, calm } = this;
+    const { swarm, deliveries } = this;
     const body = robotBodyOf(host);
     if (!body?.isStranded || body.defects.dockInverted || body.defects.driveFault) return null;
     const isKnown = swarm.roster.pads.length === 1 || this.sent.get(host) === body.pad;
     const isMember = swarm.members.robots.includes(host) && !swarm.members.isSplit;
-    const isHeard = isResponsive(host) && calm.contactMs(host, body.pad) > calm.newsMs;
+    const isHeard =
+      isResponsive(host) && deliveries.padContactMs(host, body.pad, 'usable') > deliveries.newsMs;
     return isKnown && isMember && isHeard ? body.pad : null;
   }
 
   private poll(): void {
-    const { swarm, calm, sinceMs: before } = this;
+    const { swarm, deliveries, sinceMs: before } = this;
     const { nowMs } = swarm.schedule;
     const { timing, charging } = swarm.options;
     const boundMs =
-      calm.newsMs + 2 * dockedLeaseOf(timing) + REACTION_SETTLES * (charging.settleMs ?? 0);
+      deliveries.newsMs + 2 * dockedLeaseOf(timing) + REACTION_SETTLES * (charging.settleMs ?? 0);
     this.sinceMs = new Map();
     for (const host of swarm.robots) {
       const pad = this.padOf(host);

@@ -125,9 +125,8 @@ export class FaultEffects {
   }
 
   /**
-   * Ends all faults. Dead robots stay dead and are carried off the pads, like those that do not know
-   * that they are on one. All other members run, hear each other and have clocks within the drift
-   * bound. Their robots need a charge and must be served.
+   * Ends all faults. Dead robots stay dead and are carried off the pads. All other members run, hear
+   * each other and have clocks within the drift bound. Their robots need a charge and must be served.
    */
   heal(): void {
     const { swarm } = this;
@@ -143,34 +142,34 @@ export class FaultEffects {
       if (host.dead && body instanceof RobotBody) body.carryAway(host.charging.chargeTo);
       setBattery(host);
       host.start();
-      if (host.program?.isLost) this.bodyOf(host)!.carryAway(host.charging.requestBelow);
-      if (host.program?.seemsDocked) host.command('release');
-      // A backup may bring back a `park`, `hold` or `drain` that the operator had ended.
-      if (host.lostDisks > 0 && isSuspended(host)) host.command('resume');
+      this.operator.endRestoredStop(host);
     }
     // A split swarm needs an operator first.
-    swarm.onHeal(swarm.members.isSplit ? [] : servableAfterHeal(swarm));
+    swarm.onHeal(swarm.members.isSplit ? [] : servableAfterHeal(swarm).filter(mayRequest));
   }
 
   /** Declares the current faults permanent. Robots that can still be served now need a charge. */
   settle(): void {
     const { swarm, coverage } = this;
-    const servable = coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited));
+    const servable = coverage
+      .nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited))
+      .filter(mayRequest);
     for (const host of servable) setBattery(host);
     this.swarm.onSettle(servable);
   }
 }
 
-function isSuspended({ role, isRobot }: Host): boolean {
-  const state = role?.describe();
-  if (isRobot) return state?.parkedBy === 'operator';
-  return !!state?.pads.some(({ service = 'open' }) => service !== 'open');
+/** A robot that stands on a pad without knowing it may charge there, and never ask for a turn. */
+function mayRequest({ program }: Host): boolean {
+  return !program?.isLost;
 }
 
-/** Sets the level of a robot that is not on a pad. */
+/** Sets the level of a robot that is not in the way at a pad. */
 export function setBattery(host: Host, percent = host.charging.requestBelow): void {
   const { body, dead } = host;
-  if (!dead && body instanceof RobotBody && body.onPad === null) body.carryAway(percent);
+  if (dead || !(body instanceof RobotBody) || body.onPad !== null) return;
+  const isProtected = host.config.roster.pads[body.pad]?.waitUntilClear;
+  if (!isProtected || !body.isInTheWay(body.pad)) body.carryAway(percent);
 }
 
 /** Raises each probability of `weather` to at least that of `clear`. */

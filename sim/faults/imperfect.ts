@@ -344,7 +344,7 @@ function victimOf({ effects, random }: FaultContext): string {
 }
 
 /** Approaches and departures are too short to be hit at random, so this waits for the next one. */
-function afterNextMove(context: FaultContext, strike: (member: string) => void): void {
+export function afterNextMove(context: FaultContext, strike: (member: string) => void): void {
   const { effects, random } = context;
   const { swarm, heals } = effects;
   const dockStates = new Map(swarm.robots.map((host) => [host, effects.bodyOf(host)?.dockState]));

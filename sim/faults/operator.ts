@@ -2,6 +2,8 @@
  * A simulated operator, who takes pads out of service, chooses a leader and shuts the swarm down.
  * Commands can be lost, so the operator repeats essential ones until they take effect.
  */
+import type { AlarmCode } from '../../src/protocol/index.ts';
+import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { hearEachOther } from './servable.ts';
@@ -10,35 +12,60 @@ import { hearEachOther } from './servable.ts';
 const POLL_BEATS = 1;
 /** A shutdown continues after this time even if robots are still on their pads. */
 const TIMEOUT_BEATS = 40;
+/** These alarms make a person look at the pads. */
+const OBSTRUCTIONS: readonly AlarmCode[] = ['pad-blocked', 'dock-missed', 'approach-timeout'];
 
 export class Operator {
   private readonly swarm: Swarm;
   /** Incremented by each shutdown and restart, which cancels the previous one. */
   private generation = 0;
   private absences = 0;
+  /** The members that have reported a restored backup. */
+  private readonly restored = new Set<Host>();
 
   constructor(swarm: Swarm) {
     this.swarm = swarm;
     swarm.observers.push({
       onEvent: (host, event) => {
-        if (event.event === 'alarm' && event.code === 'robot-left-on-pad')
-          this.inspect(host, event.pad!);
+        if (event.event !== 'alarm') return;
+        if (event.code === 'robot-left-on-pad') this.inspect(host, event.pad!);
+        if (event.code === 'state-restored') this.restored.add(host);
+        if (OBSTRUCTIONS.includes(event.code)) this.clearPads();
       },
     });
   }
 
-  /** While the alarm lasts, releases the pad if it is empty and the robot cannot report that. */
+  /** While the alarm lasts, releases the pad if its robot is gone and cannot report that. */
   private inspect(reporter: Host, pad: number): void {
     const { swarm } = this;
+    const mayReport = (robot: Host): boolean =>
+      hearEachOther(swarm, reporter, robot) && !robot.disk.hasFailed && !robot.program?.isUnsure;
     this.later(() => {
       const robot = swarm.leftRobotOf(reporter, pad);
       if (!robot) return;
-      const mayReport =
-        hearEachOther(swarm, reporter, robot) && !robot.disk.hasFailed && !robot.program?.isUnsure;
-      if (!this.isAway && !mayReport && swarm.robots.every(({ body }) => body?.onPad !== pad))
+      if (!this.isAway && !mayReport(robot) && swarm.robotsInTheWay(pad).every(mayReport))
         reporter.command('release', pad);
       this.inspect(reporter, pad);
     });
+  }
+
+  /** Removes the robots that stand at a pad without knowing it. */
+  private clearPads(): void {
+    const lost = this.swarm.robots.filter(({ program }) => program?.isLost);
+    if (lost.length === 0) return;
+    this.later(() => {
+      if (this.isAway) this.clearPads();
+      else
+        for (const robot of lost.filter(({ program }) => program?.isLost))
+          robotBodyOf(robot)!.carryAway(robotBodyOf(robot)!.batteryPercent!);
+    });
+  }
+
+  /** A backup may bring back a `park`, `hold` or `drain` that the operator had ended. */
+  endRestoredStop(host: Host): void {
+    if (host.lostDisks === 0 || !isSuspended(host)) return;
+    if (host.disk.restored && !this.restored.has(host)) this.swarm.countException('stop-restored');
+    host.command('resume');
   }
 
   get isAway(): boolean {
@@ -196,4 +223,10 @@ function isUp({ alive, disk }: Host): boolean {
 
 function leaderOf(robots: readonly Host[]): Host | null {
   return robots.find(({ role, name }) => role?.describe().leader === name) ?? null;
+}
+
+function isSuspended({ role, isRobot }: Host): boolean {
+  const state = role?.describe();
+  if (isRobot) return state?.parkedBy === 'operator';
+  return !!state?.pads.some(({ service = 'open' }) => service !== 'open');
 }

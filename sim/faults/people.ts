@@ -2,6 +2,7 @@
 
 import { everybody, lasting, optional, pad, robot } from '../scenario/fields.ts';
 import type { Host } from '../world/host.ts';
+import type { AIR_EVENTS } from './air.ts';
 import {
   type FaultContext,
   inject,
@@ -12,7 +13,7 @@ import {
   shuffled,
 } from './context.ts';
 import type { DISK_EVENTS } from './disks.ts';
-import type { IMPERFECT_EVENTS } from './imperfect.ts';
+import { afterNextMove, type IMPERFECT_EVENTS } from './imperfect.ts';
 import { type EventOf, event, type FaultTable } from './kind.ts';
 import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import type { OPERATOR_EVENTS } from './operator-actions.ts';
@@ -82,6 +83,7 @@ export const PEOPLE_EVENTS = {
 /** The script events from which the random faults below are built. */
 type Injected = EventOf<
   typeof PEOPLE_EVENTS &
+    typeof AIR_EVENTS &
     typeof DISK_EVENTS &
     typeof IMPERFECT_EVENTS &
     typeof MEMBERSHIP_EVENTS &
@@ -106,6 +108,7 @@ export const PEOPLE_FAULTS = {
         inject(context, { do: 'ignore-alarms', forMs: randomBodyMinutes(context, 5, 180) });
       if (context.random.happens(VISIT_SHARE)) attendTo(context, pickRobot(context));
       else if (context.random.happens(MISHAP_SHARE)) interruptCharge(context);
+      else if (context.random.happens(MISHAP_SHARE)) interruptMove(context);
     },
     isOptIn: true,
     inBodyTime: true,
@@ -149,6 +152,31 @@ function interruptCharge(context: Context): void {
   });
 }
 
+/** A robot stops on its way to or from a pad, while others need that pad. */
+function interruptMove(context: Context): void {
+  const { effects, random } = context;
+  const [first, ...others] = shuffled(context, effects.swarm.robots) as [Host, ...Host[]];
+  inject(context, {
+    do: first.body?.onPad == null ? 'charge-robot' : 'release-robot',
+    robot: first.name,
+  });
+  afterNextMove(context, (member) => {
+    random.pick([switchOff, abandonStuck, cutOffStuck, carryOff])(context, member);
+    for (const { name } of others.slice(0, 2)) inject(context, { do: 'charge-robot', robot: name });
+  });
+}
+
+function cutOffStuck(context: Context, member: string): void {
+  const forMs = aWhile(context);
+  inject(context, { do: 'stick', member, both: true, forMs: forMs + aWhile(context) });
+  inject(context, { do: 'partition', side: [member], forMs });
+}
+
+function carryOff(context: Context, robot: string): void {
+  switchOff(context, robot);
+  injectLater(context, context.beatMs / 2, { do: 'carry', robot, pad: null });
+}
+
 /** Fast bodies make minutes too short for the protocol, so some beats are added. */
 function aWhile(context: Context): number {
   const maxMinutes = context.random.pick([2, 15, 120]);
@@ -157,7 +185,7 @@ function aWhile(context: Context): number {
 
 type Action = (context: Context, robot: string) => void;
 
-const MISHAPS: readonly Action[] = [switchOff, abandonStuck, takeToWorkbench, retire];
+const MISHAPS: readonly Action[] = [switchOff, abandonStuck, takeToWorkbench, carryOff, retire];
 
 const ACTIONS: readonly Action[] = [
   (context, robot) => inject(context, { do: 'carry', robot, pad: null }),

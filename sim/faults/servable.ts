@@ -80,7 +80,7 @@ export function servableDespiteFaults(swarm: Swarm, mayElect = true): Host[] {
 /** Whether the pad works, is not blocked, and the robot has two-way links to its acceptors. */
 export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
   // A dead robot blocks the pad until a person carries it away.
-  if (swarm.robots.some(({ alive, body }) => !alive && body?.onPad === pad)) return false;
+  if (swarm.robotsInTheWay(pad).some(({ alive }) => !alive)) return false;
   const works = swarm.acceptorsOf(pad).every((host) => host.isRobot || isFit(swarm, host));
   return works && reachesAcceptors(swarm, pad, robot) && isRemembered(swarm, robot);
 }

@@ -137,6 +137,14 @@ const settings = {
         'Whether robots report no pad and no current, and forget their place when they restart. Default: false.',
       examples: [true],
     }),
+  remembersPlace: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'Whether minimal programs report their last place after a restart, even if the robot was carried. Default: false.',
+      examples: [true],
+    }),
   anonymous: z
     .boolean()
     .optional()

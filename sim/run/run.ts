@@ -5,6 +5,7 @@
 
 import { SOMETIMES, type SometimesCounts } from '../checks/sometimes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { type ExceptionCounts, sumExceptions } from '../world/exceptions.ts';
 import type { Failure } from '../world/failure.ts';
 import { type Outcomes, sumOutcomes } from '../world/outcomes.ts';
 import { Schedule } from '../world/schedule.ts';
@@ -16,6 +17,7 @@ import { makeZone, type Zone } from './zone.ts';
 export interface RunResult {
   readonly failure: Failure | null;
   readonly outcomes: Outcomes;
+  readonly exceptions: ExceptionCounts;
   readonly disk: Wear;
   readonly simulatedMs: number;
   readonly entries: number;
@@ -81,6 +83,7 @@ function resultOf({ swarm, tally, sometimes, checks, digest }: Zone): RunResult 
   return {
     failure: swarm.failure,
     outcomes: swarm.outcomes.total,
+    exceptions: sumExceptions([swarm.exceptions]),
     disk: wearOf(swarm.processes, swarm.schedule.nowMs),
     simulatedMs: swarm.schedule.nowMs,
     entries: tally.entries,
@@ -104,6 +107,7 @@ export function combineResults(zones: readonly RunResult[]): RunResult {
   return {
     failure: firstOf(zones),
     outcomes: sumOutcomes(zones.map(({ outcomes }) => outcomes)),
+    exceptions: sumExceptions(zones.map(({ exceptions }) => exceptions)),
     disk: worstWear(zones.map(({ disk }) => disk)),
     simulatedMs: Math.min(...zones.map(({ simulatedMs }) => simulatedMs)),
     entries: sum(({ entries }) => entries),

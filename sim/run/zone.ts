@@ -84,6 +84,7 @@ export function makeZone(
     padSensors: scenario.padSensors,
     padRelays: scenario.padRelays,
     minimalPrograms: scenario.minimalPrograms,
+    remembersPlace: scenario.remembersPlace,
     anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),
     links: scenario.links?.map((radio) => linkOf(radio, scenario)) ?? [],
@@ -114,10 +115,8 @@ export function makeZone(
     undisturbed: scenario.faults.length === 0 && scenario.script.length === 0,
     faultsAreNoted: true,
   });
-  if (mayRepeat(scenario) || scenario.links?.length) {
-    swarm.watchTaken = true;
+  if (mayRepeat(scenario) || scenario.links?.length)
     swarm.observers.push(new AtMostOnceDelivery(swarm));
-  }
   const zone = {
     swarm,
     checks,

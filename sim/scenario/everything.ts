@@ -8,7 +8,7 @@ import type { Scenario } from './scenario.ts';
 /** The chance of each fault. With few or none, the slow consequences of what people do can show. */
 const SHARES = [0, 0, 0.05, 0.1, 0.25, 0.6] as const;
 /** Half of the seeds have the hardware of docs/start/first-charge.md. */
-const FIRST_CHARGE = {
+export const FIRST_CHARGE = {
   waitUntilClear: true,
   padSensors: false,
   padRelays: false,

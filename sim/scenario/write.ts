@@ -54,7 +54,7 @@ function settings(scenario: Scenario): string[] {
     ...(scenario.corridors === 0 ? [] : [`corridors: ${scenario.corridors}`]),
     `guard: ${scenario.guard}`,
     ...(scenario.waitUntilClear ? ['waitUntilClear: true'] : []),
-    ...(['padSensors', 'padRelays', 'minimalPrograms'] as const).flatMap((key) =>
+    ...(['padSensors', 'padRelays', 'minimalPrograms', 'remembersPlace'] as const).flatMap((key) =>
       scenario[key] === undefined ? [] : `${key}: ${scenario[key]}`,
     ),
     `anonymous: ${scenario.anonymous}`,

@@ -50,6 +50,8 @@ export interface SimulatedBody {
 export interface BodyListener {
   /** The role has given a command, whether or not the body obeys. */
   onDrive(command: BodyCommand): void;
+  /** The body's true dock state or its pad has changed. */
+  onMove(): void;
   /** The body is about to report to its role. */
   onReport(report: BodyReport): void;
 }
@@ -253,6 +255,18 @@ export class RobotBody implements SimulatedBody {
     return !!this.reported.isStranded && (place === 'docked' || place === 'leaving');
   }
 
+  /** Another robot that drives to `pad` would hit this body. */
+  isInTheWay(pad: number): boolean {
+    const { place } = this.truth;
+    if (pad !== this.pad || place === 'away') return false;
+    return place !== 'approaching' || this.model.hasReachedLane(this.owner.nowMs);
+  }
+
+  /** The body can stand between the contacts and the open floor. */
+  get hasLane(): boolean {
+    return !!this.options.hasLane || !!this.options.corridors;
+  }
+
   /** The body is on a pad, driving to or from one, or waiting beside one. */
   get isNearPad(): boolean {
     return this.truth.place !== 'away' || this.goal.do === 'wait';
@@ -287,8 +301,9 @@ export class RobotBody implements SimulatedBody {
   }
 
   private obey(command: BodyCommand): void {
-    const isInFront = this.lostNavigation && this.currentDockState() === 'leaving';
-    if (command.do === 'approach' && this.onPad === null && !isInFront) this.pad = command.pad;
+    const isInFront =
+      (this.lostNavigation || this.options.hasLane) && this.currentDockState() === 'leaving';
+    if (command.do === 'approach' && this.onPad === null && !isInFront) this.headFor(command.pad);
     if (command.do === 'approach') this.setPlugged(false);
     this.isSelfDocking &&= command.do !== 'approach';
     if (command.do !== 'work' && command.do !== 'leave') this.jobs?.interrupt(this.workedMs);
@@ -297,6 +312,12 @@ export class RobotBody implements SimulatedBody {
     this.steer();
     // Deferred: a report is a separate input and must not arrive during the command.
     this.owner.schedule.after(0, () => this.update());
+  }
+
+  private headFor(pad: number): void {
+    const hasTurned = pad !== this.pad && this.dockState !== 'away';
+    this.pad = pad;
+    if (hasTurned) this.listener?.onMove();
   }
 
   private steer(): void {
@@ -444,16 +465,17 @@ export class RobotBody implements SimulatedBody {
     if (truth.place === 'docked' && before.place === 'approaching' && this.misses()) {
       this.missesNext = false;
       if (this.lostNavigation) this.lostNavigation.endDrive(this.model, this.pad, this.owner.nowMs);
-      else if (this.options.corridors) this.model.miss(this.owner.nowMs);
+      else if (this.hasLane) this.model.miss(this.owner.nowMs);
       else this.replaceModel(truth.batteryPercent ?? 0);
       truth = this.withTrueLevel(this.model.report(this.owner.nowMs));
     }
     const moved = truth.place !== before.place;
-    if (moved || this.options.corridors || this.lostNavigation) this.updateContact();
+    if (moved || this.hasLane || this.lostNavigation) this.updateContact();
     if (moved && this.options.corridors) this.owner.onPlace(truth.place, this.pad);
     if (moved && truth.place === 'away') this.isOutOfControl = this.isSelfDocking = false;
     if (moved) this.updateBattery();
     this.truth = truth;
+    if (moved) this.listener?.onMove();
     if (truth.place === 'docked') {
       const isDenied = !this.takesCharge || this.supply === 'weak';
       // The relay closes a moment after the body has docked.

@@ -3,6 +3,7 @@
  * continue while the process is frozen. A power cut aborts them and may leave the file torn.
  */
 import { type Durable, freshDurable } from '../../src/protocol/index.ts';
+import type { DockState } from '../../src/roles/index.ts';
 import { decodeDurable, encodeDurable } from '../../src/runtime/durable-file.ts';
 import type { Crypto } from '../../src/wire/crypto.ts';
 import type { Schedule } from './schedule.ts';
@@ -36,6 +37,9 @@ interface Save {
 const FLUSHES_PER_WRITE = 2;
 
 export class Disk {
+  /** The number of the last save that was requested. */
+  saveCount = 0;
+  private readonly aborted = new Set<number>();
   flushes = 0;
   bytesWritten = 0;
   /** Called when a write fails, and with null when the disk works again. */
@@ -52,6 +56,8 @@ export class Disk {
   slowMs: number | null = null;
   /** `ID.pad`, and its next content while the disk has failed. */
   padFile: Uint8Array | null = null;
+  /** The place that a program has saved for its next start. */
+  programPlace: DockState = 'away';
   private unsavedPadFile: Uint8Array | null = null;
   private readonly schedule: Schedule;
   private readonly errors: string[] = [];
@@ -105,6 +111,7 @@ export class Disk {
 
   /** Queues a save behind earlier ones. `done` is called once it would survive a power cut. */
   save(content: Content, takesMs: number, done: () => void): void {
+    this.saveCount += 1;
     this.waiting.push({ content, takesMs, done });
     this.write();
     const { onWrite } = this;
@@ -172,9 +179,14 @@ export class Disk {
     return awaitable((done) => this.schedule.after(0, () => resume(done)));
   }
 
+  wasAborted(save: number): boolean {
+    return this.aborted.has(save);
+  }
+
   /** Aborts pending writes. With `torn`, an aborted write also destroys the old state. */
   cutPower(torn: boolean): void {
     const write = this.hasFailed ? undefined : this.writing.at(-1)?.content;
+    for (let age = 0; age < this.pendingSaves; age += 1) this.aborted.add(this.saveCount - age);
     this.writing = [];
     this.waiting = [];
     this.unsavedPadFile = null;
@@ -204,6 +216,7 @@ export class Disk {
   wipe(): void {
     this.bytes = null;
     this.padFile = null;
+    this.programPlace = 'away';
     this.restored = false;
     this.lost = true;
   }

@@ -27,6 +27,8 @@ export interface FleetOptions {
   readonly padRelays?: boolean | undefined;
   /** A `MinimalProgram` drives each robot. */
   readonly minimalPrograms?: boolean | undefined;
+  /** Those programs save their place, as the Python module does. */
+  readonly remembersPlace?: boolean | undefined;
   /** Body time until a person finds a robot with an empty battery. Default: `RESCUE_MS`. */
   readonly rescueMs?: number | undefined;
   /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */

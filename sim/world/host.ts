@@ -71,8 +71,6 @@ export interface HostEnvironment {
   readonly crypto: Crypto;
   readonly codec: FrameCodec;
   readonly mtuBytes: number;
-  /** Whether to report each frame that a link accepts. */
-  readonly watchTaken: boolean;
   readonly options: {
     readonly version: string;
     readonly diskMs: number;
@@ -80,6 +78,7 @@ export interface HostEnvironment {
     /** Robots are identical and get their slots at run time. */
     readonly anonymous: boolean;
     readonly minimalPrograms?: boolean | undefined;
+    readonly remembersPlace?: boolean | undefined;
   };
   readonly scheduleFeed?: { levelsOf(host: Host): LevelOverrides | null };
   chargingOf(host: Host): ChargingSettings;
@@ -316,6 +315,7 @@ export class Host implements BodyOwner, SlotHost {
       body,
       pads: this.config.roster.pads.map(({ id }) => id),
       startsDocked: notesOf(durable).charge !== undefined,
+      remembersPlace: this.environment.options.remembersPlace ?? false,
       act: (what) => this.act(incarnation, what),
       onReport: (report) => this.driver?.feed({ type: 'body', report }),
     });
@@ -407,8 +407,7 @@ export class Host implements BodyOwner, SlotHost {
     if (message.kind === 'seat') this.slots?.hear(message);
     if (!this.link) return;
     const received = this.link.accept(frame);
-    if (this.environment.watchTaken && received.type === 'message')
-      this.environment.onTake(this, frame);
+    if (received.type === 'message') this.environment.onTake(this, frame);
     this.driver?.take(received, bytes);
   }
 

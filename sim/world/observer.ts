@@ -24,7 +24,7 @@ export interface Observer {
   onEvent?(host: Host, event: TraceEvent): void;
   /** A member hands a frame to its radio. */
   onSay?(host: Host, message: Message, frame: Frame, bytes: Uint8Array): void;
-  /** A member's link has accepted a frame. Only called with `Swarm.watchTaken`. */
+  /** A member's link has accepted a frame. */
   onTake?(host: Host, frame: Frame): void;
   /** A pad's process has received a sensor report. */
   onPadReport?(host: Host, report: PadReport): void;
@@ -34,6 +34,8 @@ export interface Observer {
   onDrive?(host: Host, command: BodyCommand): void;
   /** A body reports to its robot's process, truthfully or not. */
   onReport?(host: Host, report: BodyReport): void;
+  /** A body's true dock state or its pad has changed. */
+  onMove?(host: Host): void;
   /** Only with corridors: a body's dock state at `pad` has changed. */
   onPlace?(host: Host, dockState: DockState, pad: number): void;
   /** A body has come onto the contacts of a pad. */

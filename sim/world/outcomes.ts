@@ -23,7 +23,7 @@ export interface Outcomes {
   readonly falseReady: number;
   /** Alarms about a battery, a gauge or a charger that had no such problem. */
   readonly falseAlarms: number;
-  /** A robot was sent to a pad while another body was on it. */
+  /** A robot was sent to a pad while another body was in the way. */
   readonly sentToOccupiedPad?: number;
   /** The interrupted charges by cause. */
   readonly interruptions: Readonly<Partial<Record<Interruption, number>>>;
@@ -55,6 +55,7 @@ interface CountedSwarm {
   readonly roster: Roster;
   readonly robots: readonly Host[];
   readonly signals: FalseSignals;
+  robotsInTheWay(pad: number, sent: Host): readonly Host[];
   onChargeEnd(host: Host, cause: Interruption | null): void;
 }
 
@@ -102,7 +103,8 @@ export class OutcomeCounter implements Observer {
   }
 
   onDrive(host: Host, command: BodyCommand): void {
-    if (command.do === 'approach' && host.isTaken(command.pad)) this.sentToOccupiedPad += 1;
+    if (command.do === 'approach' && this.swarm.robotsInTheWay(command.pad, host).length > 0)
+      this.sentToOccupiedPad += 1;
     if (command.do === 'leave') this.onUndock(host);
   }
 

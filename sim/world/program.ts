@@ -1,6 +1,6 @@
 /**
  * A program like the one that `roost init` writes, behind the firmware's real adapter. It reports no
- * pad and no current, and after a restart it reports `away` until the robot moves.
+ * pad and no current, and after a restart it reports `away`, or what it remembers, until the robot moves.
  */
 import type { RobotOrder } from '../../hardware/program/messages.ts';
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
@@ -18,6 +18,7 @@ interface ProgramPorts {
   readonly body: RobotBody;
   readonly pads: readonly string[];
   readonly startsDocked: boolean;
+  readonly remembersPlace: boolean;
   /** Runs a function in the member's process. */
   act(what: () => void): void;
   onReport(report: BodyReport): void;
@@ -29,12 +30,15 @@ export class MinimalProgram {
   isUnsure = true;
   /** Where the body stood at the start; null once it has moved. */
   private forgotten: DockState | null;
+  /** What the program reports until then. */
+  private readonly assumed: DockState;
   private readonly ports: ProgramPorts;
 
   constructor(ports: ProgramPorts) {
     const { schedule, clock, disk, body, act } = ports;
     this.ports = ports;
     this.forgotten = body.dockState;
+    this.assumed = ports.remembersPlace ? disk.programPlace : 'away';
     const save = (bytes: Uint8Array): PromiseLike<void> => disk.savePadFile(bytes, act);
     this.adapter = new OwnRobot(
       {
@@ -54,19 +58,24 @@ export class MinimalProgram {
 
   /** The robot is at a pad, but the program reports `away`. */
   get isLost(): boolean {
-    return this.forgotten !== null && this.forgotten !== 'away';
+    return this.forgotten !== null && this.forgotten !== 'away' && this.assumed === 'away';
   }
 
-  /** The robot was carried off its pad during an update, and the adapter takes it to be docked. */
+  /** The robot was carried off its pad while it was off, and the adapter or the program does not know. */
   get seemsDocked(): boolean {
+    if (this.forgotten === 'away' && this.assumed !== 'away') return true;
     return this.ports.startsDocked && this.isUnsure && !this.isLost;
   }
 
   hear({ place, batteryPercent, fault, alarm, paused, activity, needPercent }: BodyReport): void {
     if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
-    this.isUnsure &&= this.isLost || place === 'away';
+    const isAssumed = this.isLost || (this.forgotten !== null && this.assumed !== 'away');
+    const reported = isAssumed ? this.assumed : place;
+    const { disk } = this.ports;
+    if (!disk.hasFailed) disk.programPlace = reported === 'approaching' ? 'leaving' : reported;
+    this.isUnsure &&= reported === 'away';
     this.adapter.hear({
-      place: this.isLost ? 'away' : place,
+      place: reported,
       battery: batteryPercent,
       fault,
       alarm,

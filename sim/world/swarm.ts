@@ -26,6 +26,7 @@ import type { Transmission } from '../air/transmission.ts';
 import type { Supply } from './battery.ts';
 import { RobotBody, robotBodyOf, type SimulatedBody } from './body.ts';
 import { Chance } from './chance.ts';
+import type { ExceptionName } from './exceptions.ts';
 import type { DownReason, Failure } from './failure.ts';
 import { FalseSignals } from './false-signals.ts';
 import { profileOf, type RobotProfile } from './fleet.ts';
@@ -68,12 +69,11 @@ export class Swarm implements HostEnvironment {
   readonly signals = new FalseSignals();
   readonly outcomes = new OutcomeCounter(this);
   readonly observers: Observer[] = [];
-  /** Whether to notify observers of each accepted frame, which is expensive. */
-  watchTaken = false;
   /** Frames delivered to a member, accepted or not. */
   deliveries = 0;
   /** The first violation or crash; null if there is none. */
   failure: Failure | null = null;
+  readonly exceptions: Partial<Record<ExceptionName, number>> = {};
   /** How often robots took each transition between their states. */
   readonly transitions: Record<string, number> = {};
   /** Controllers whose pads have no contact sensor at present. */
@@ -275,10 +275,14 @@ export class Swarm implements HostEnvironment {
     const model = {
       ...bodyOptionsOf(options, profile, host, wallClock),
       imperfect: options.imperfectBodies ?? false,
+      hasLane: this.roster.pads.some((pad) => pad.waitUntilClear),
     };
     return new RobotBody(host, model, {
       onDrive: (command) => {
         for (const observer of this.observerIndex.of('onDrive')) observer.onDrive(host, command);
+      },
+      onMove: () => {
+        for (const observer of this.observerIndex.of('onMove')) observer.onMove(host);
       },
       onReport: (report) => {
         for (const observer of this.observerIndex.of('onReport')) observer.onReport(host, report);
@@ -352,6 +356,15 @@ export class Swarm implements HostEnvironment {
 
   isTaken(pad: number, host: Host): boolean {
     return this.robots.some((robot) => robot !== host && robot.body?.onPad === pad);
+  }
+
+  /** The robots, other than `sent`, on the pad or, if it has `waitUntilClear`, in its lane. */
+  robotsInTheWay(pad: number, sent?: Host): Host[] {
+    const { waitUntilClear } = this.roster.pads[pad]!;
+    return this.robots.filter((robot) => {
+      const body = robotBodyOf(robot);
+      return robot !== sent && body?.isInTheWay(pad) && (waitUntilClear || body.onPad === pad);
+    });
   }
 
   onPlace(host: Host, dockState: DockState, pad: number): void {
@@ -461,6 +474,10 @@ export class Swarm implements HostEnvironment {
 
   onSettle(servable: readonly Host[]): void {
     for (const observer of this.observerIndex.of('onSettle')) observer.onSettle(servable);
+  }
+
+  countException(name: ExceptionName): void {
+    this.exceptions[name] = (this.exceptions[name] ?? 0) + 1;
   }
 
   fail(promise: string, what: string): void {

@@ -71,7 +71,7 @@ export {
   type WelcomeAnswer,
 } from './message.ts';
 export type { PadFacts } from './pad.ts';
-export { asGuess, asInFront } from './presence.ts';
+export { asGuess, asInFront, isGuess } from './presence.ts';
 export {
   bootOf,
   enqueue,
@@ -92,6 +92,7 @@ export {
   allRobots,
   controllerOf,
   corridorsTo,
+  isAcceptor,
   isCorridor,
   isMajority,
   isMember,

@@ -32,6 +32,8 @@ export interface VirtualBodyOptions {
   readonly measures?: boolean;
   /** The last part of the route to the pads leads through corridors. */
   readonly corridors?: boolean;
+  /** Without corridors, the body is off the contacts for the second half of its departure. */
+  readonly hasLane?: boolean;
   /** Defaults to `USUAL_PACE`. */
   readonly pace?: BodyPace;
   /** The time to clear the pad and its corridors. Defaults to `virtualUndockMs`. */
@@ -65,7 +67,8 @@ export class VirtualBody {
   private readonly driveMs: number;
   private readonly nearMs: number;
   private readonly measures: boolean;
-  private readonly corridorMs: number;
+  /** The drive between the contacts and the point at which the body is clear. */
+  private readonly laneMs: number;
   readonly undockMs: number;
   private dockState: DockState = 'away';
   /** An approach has started since the last call of `reportsSince`. */
@@ -97,8 +100,9 @@ export class VirtualBody {
     const usualUndockMs = virtualUndockMs(options.speed, options.corridors);
     this.undockMs = options.undockMs ?? usualUndockMs;
     const shortened = Math.min(1, this.undockMs / usualUndockMs);
-    this.corridorMs = options.corridors ? (shortened * CORRIDOR_MS) / options.speed : 0;
-    this.nearMs = Math.max(Math.min(nearMs, driveMs) / options.speed, this.corridorMs);
+    const ownLaneMs = options.hasLane ? this.undockMs / 2 : 0;
+    this.laneMs = options.corridors ? (shortened * CORRIDOR_MS) / options.speed : ownLaneMs;
+    this.nearMs = Math.max(Math.min(nearMs, driveMs) / options.speed, this.laneMs);
     this.farMs = this.driveMs;
     this.percent = options.batteryPercent;
     if (options.startsDocked) this.dockState = 'docked';
@@ -170,10 +174,15 @@ export class VirtualBody {
     );
   }
 
+  /** An approach has reached the lane. One that has stopped is assumed to have stopped there. */
+  hasReachedLane(nowMs: number): boolean {
+    return (this.arrivesAtMs ?? nowMs) - nowMs <= this.laneMs;
+  }
+
   /** Simulates an approach that misses the contacts: the body drives out again. */
   miss(nowMs: number): void {
     this.dockState = 'leaving';
-    this.arrivesAtMs = nowMs + this.corridorMs;
+    this.arrivesAtMs = nowMs + this.laneMs;
     this.offContactsAtMs = nowMs;
   }
 
@@ -210,10 +219,10 @@ export class VirtualBody {
     if (nowMs < this.offContactsAtMs) this.offContactsAtMs = Number.POSITIVE_INFINITY;
   }
 
-  /** Backing out of a corridor takes as long as the drive into it did. */
+  /** Backing out of the lane takes as long as the drive into it did. */
   private turnRound(nowMs: number): void {
     const leftMs = Math.max(0, (this.arrivesAtMs ?? nowMs) - nowMs);
-    const deepMs = this.corridorMs - leftMs;
+    const deepMs = this.laneMs - leftMs;
     this.farMs = Math.max(leftMs, this.nearMs);
     this.dockState = deepMs > 0 ? 'leaving' : 'away';
     this.arrivesAtMs = deepMs > 0 ? nowMs + deepMs : null;
@@ -224,8 +233,8 @@ export class VirtualBody {
     const touches = this.isOnContacts(nowMs);
     this.dockState = 'leaving';
     if (this.arrivesAtMs !== null) return;
-    this.arrivesAtMs = nowMs + (touches ? this.undockMs : this.corridorMs);
-    if (touches) this.offContactsAtMs = this.arrivesAtMs - this.corridorMs;
+    this.arrivesAtMs = nowMs + (touches ? this.undockMs : this.laneMs);
+    if (touches) this.offContactsAtMs = this.arrivesAtMs - this.laneMs;
   }
 
   /** When the report will next change, unless a command arrives first. */

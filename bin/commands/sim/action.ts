@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname } from 'node:path';
-import type { MixedPart, Summary } from '../../../sim/campaign/index.ts';
+import type { Mix, MixedPart, Summary } from '../../../sim/campaign/index.ts';
 import { outcomeWarning, type Shard, seedsOf } from '../../../sim/campaign/index.ts';
 import { ALL_FAULTS } from '../../../sim/faults/index.ts';
 import { type BatteryLog, logsOf, logText } from '../../../sim/file/index.ts';
@@ -30,6 +30,7 @@ import { failureText, type SummaryOptions, summaryText } from './summary-text.ts
 interface SimCommand extends ScenarioFlags, Outputs {
   /** Path of a scenario file or swarm file. */
   readonly scenario?: string;
+  readonly mix?: Mix;
   readonly shard?: Shard;
   readonly threads?: number;
   /** Wall-clock milliseconds. */
@@ -58,6 +59,11 @@ export async function run(command: SimCommand): Promise<void> {
   if (assumptions && !hasFile && command.robots === undefined && existsSync('swarm.yaml'))
     say('swarm.yaml is not used in this run; add -c swarm.yaml to simulate its robots');
   const isMixed = command.seeds !== undefined && !hasFile && !assumptions;
+  if (command.mix && !isMixed)
+    throw new ExitError(
+      '--mix applies only to random swarms; use it with --seeds, and without a file or robot options',
+      EXIT.usage,
+    );
   const keepsHistory =
     seeds.length === 1 && (assumptions !== undefined || command.report !== undefined);
   const task: SeedTask = {
@@ -65,6 +71,7 @@ export async function run(command: SimCommand): Promise<void> {
     zones: plan.swarm?.zones,
     historyMs: keepsHistory ? scenario.forMs : undefined,
     given: isMixed ? givenParts(command) : null,
+    mix: command.mix,
     commit: commitOf(import.meta.dirname),
     command: commandOf(path, command, isMixed),
   };
@@ -219,7 +226,8 @@ function jsonOf(summary: Summary, { overview }: SummaryOptions): object {
  */
 function commandOf(path: string | null, command: SimCommand, isMixed: boolean): string {
   const template = repeatCommand(path, command, 0);
-  return template.replace('--seed 0', isMixed ? '--seeds {seed}..{seed}' : '--seed {seed}');
+  const mix = command.mix ? ` --mix ${command.mix}` : '';
+  return template.replace('--seed 0', isMixed ? `--seeds {seed}..{seed}${mix}` : '--seed {seed}');
 }
 
 function givenParts(command: SimCommand): MixedPart[] {

@@ -69,6 +69,8 @@ function parseSummary(text: string, path: string): Summary {
       whole.outcomes,
     );
   if (!isMapping(whole.transitions)) return bad('transitions is not a mapping');
+  if (!isMapping(whole.exceptions) || !Object.values(whole.exceptions).every(Number.isFinite))
+    return bad('the exception counts are not numbers');
   if (!isMapping(whole.disk)) return bad('disk is not a mapping');
   if (!Array.isArray(whole.robots)) return bad('robots is not a list');
   if (!hasValidOutcomes(whole)) return bad('the outcome counts are not numbers');

@@ -1,6 +1,6 @@
 /** Arguments, options and help of `roost sim`. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { duration, shard, wholeNumber } from '../../arguments.ts';
 import { addScenarioOptions } from './scenario-options.ts';
 
@@ -30,6 +30,12 @@ export function addSimCommand(program: Command): void {
     .option('--trace <file>', 'write a trace of the run, including every radio message')
     .option('--report <file>', 'write an HTML report of the run')
     .option('--shrink <file>', 'write a minimal scenario that reproduces the violation')
+    .addOption(
+      new Option(
+        '--mix <swarms>',
+        'with --seeds, draw only small swarms as roost init sets them up, or only large ones',
+      ).choices(['owners', 'large']),
+    )
     .option(
       '--shard <i/n>',
       'run only one share of the seeds, for example 2/5 for the second of five',

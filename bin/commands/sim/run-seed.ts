@@ -1,11 +1,12 @@
 /** Runs one seed of a campaign and summarizes the result. */
 import { nodeCrypto } from '../../../firmware/index.ts';
 import {
+  campaignScenario,
   type FleetFigures,
   FleetLedger,
   fleetFigures,
+  type Mix,
   type MixedPart,
-  mixScenario,
   RecoveryCounter,
   type Summary,
   summaryOf,
@@ -27,15 +28,23 @@ export interface SeedTask {
   readonly historyMs?: number | undefined;
   /** Settings that the seed must not vary. Null if the seed only drives the random source. */
   readonly given: readonly MixedPart[] | null;
+  /** Default: the seed chooses. */
+  readonly mix?: Mix | undefined;
   readonly commit: string | null;
   /** The command that repeats a run, with `{seed}` as a placeholder. */
   readonly command: string;
 }
 
 /** `zone` matters only for a swarm file, which has a scenario for each zone. */
-export function scenarioOf({ scenario, zones, given }: SeedTask, seed: number, zone = 0): Scenario {
+export function scenarioOf(
+  { scenario, zones, given, mix }: SeedTask,
+  seed: number,
+  zone = 0,
+): Scenario {
   if (zones) return { ...zones[zone]!, seed };
-  return given === null ? { ...scenario, seed } : mixScenario(scenario, seed, new Set(given));
+  return given === null
+    ? { ...scenario, seed }
+    : campaignScenario(scenario, seed, new Set(given), mix);
 }
 
 /** The result of a run or of one zone. It must be plain data, because workers return it. */

@@ -3,6 +3,8 @@
 import type { UncheckedGuarantee } from '../../../sim/campaign/index.ts';
 import {
   describeCauses,
+  EXCEPTION_NAMES,
+  EXCEPTIONS,
   formatShare,
   missedStates,
   missedTransitions,
@@ -96,6 +98,7 @@ function outcomeLines(summary: Summary): string[] {
     ...(outcomes.falseReady > 0 ? [row('false ready', outcomes.falseReady)] : []),
     ...(outcomes.falseAlarms > 0 ? [row('false alarms', outcomes.falseAlarms)] : []),
     ...(outcomes.sentToOccupiedPad ? [row('sent onto a robot', outcomes.sentToOccupiedPad)] : []),
+    ...exceptionLines(summary),
     ...atWork,
     ...wearLines(summary),
     ...(runsWithOutcomes < seeds
@@ -104,6 +107,13 @@ function outcomeLines(summary: Summary): string[] {
         ]
       : []),
   ];
+}
+
+function exceptionLines({ exceptions }: Summary): string[] {
+  return EXCEPTION_NAMES.filter((name) => exceptions[name] > 0).map(
+    (name, index) =>
+      `${row(index === 0 ? 'exceptions' : '', exceptions[name])}  ${EXCEPTIONS[name]} (${name})`,
+  );
 }
 
 /** In a run of less than an hour, the writes of the start would dominate the daily figure. */

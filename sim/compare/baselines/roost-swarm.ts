@@ -101,7 +101,6 @@ function scriptedBody(carrier: BodyOwner): ScriptedBody {
 
 /** Reports the messages of Roost's members to a `MessageObserver`. */
 function watchMessages(swarm: Swarm, observer: MessageObserver): void {
-  swarm.watchTaken = true;
   swarm.observers.push({
     onSay: ({ index }, { kind }, frame) =>
       observer.onSend(index, kind, frameNameOf(`${index}`, frame)),

@@ -1,0 +1,81 @@
+/** Varies a campaign's scenario among the swarms that owners have: those that `roost init` sets up. */
+import { WIFI_TIMING, withDockedLease } from '../../src/radio/timing.ts';
+import { neededRobots } from '../scenario/defaults.ts';
+import { FIRST_CHARGE, withDrawnFaults } from '../scenario/everything.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { Chance } from '../world/chance.ts';
+import { type MixedPart, mixScenario } from './mix.ts';
+import { withMixedRules } from './mix-rules.ts';
+
+export type Mix = 'owners' | 'large';
+
+/** A large swarm takes several times as long to simulate, so it gets only one seed in this many. */
+const LARGE_EVERY = 10;
+const ROBOTS = [2, 3, 3, 4, 5] as const;
+const PADS = [1, 1, 2] as const;
+/** `shortened` divides both leases, so that a short run sees many of them end. */
+const PACES = [
+  { shortened: 1, speed: 10 },
+  { shortened: 5, speed: 30 },
+  { shortened: 10, speed: 10 },
+  { shortened: 10, speed: 60 },
+] as const;
+/** Robots that report their contacts, programs that forget their place, and ones that remember it. */
+const PROGRAMS = [
+  { minimalPrograms: false },
+  { minimalPrograms: true },
+  { minimalPrograms: true, remembersPlace: true },
+] as const;
+export const INIT_CHARGING = {
+  requestBelow: 30,
+  topUpBelow: 50,
+  chargeTo: 90,
+  criticalBelow: 10,
+  offDock: 'cable',
+} as const;
+
+/** The scenario of a mixed campaign for one seed. Without `mix`, the seed also chooses that. */
+export function campaignScenario(
+  base: Scenario,
+  seed: number,
+  given: ReadonlySet<MixedPart>,
+  mix: Mix = mixOf(base, seed, given),
+): Scenario {
+  return mix === 'large' ? mixScenario(base, seed, given) : mixOwnersSwarm(base, seed, given);
+}
+
+/** Options that describe another kind of swarm leave only the large mix. */
+function mixOf(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Mix {
+  const isGiven = given.has('robots') || given.has('speed') || !hasOwnersTiming(base);
+  const isSpecial = base.anonymous || base.corridors > 0;
+  return isGiven || isSpecial || seed % LARGE_EVERY === 0 ? 'large' : 'owners';
+}
+
+function hasOwnersTiming({ radio, timing }: Scenario): boolean {
+  return timing === radio && (radio === 'lan' || radio === 'wifi');
+}
+
+function mixOwnersSwarm(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Scenario {
+  const random = new Chance(seed, 'owners');
+  // Wi-Fi's stalls do not shrink with the leases.
+  const { shortened, speed } = random.pick(base.stalls ? PACES.slice(0, 1) : PACES);
+  const { leaseMs, dockedLeaseMs } = withDockedLease(WIFI_TIMING);
+  const leases = { leaseMs: leaseMs / shortened, dockedLeaseMs: dockedLeaseMs / shortened };
+  const drawn = {
+    robots: random.pick(ROBOTS),
+    pads: random.pick(PADS),
+    guard: random.pick(['controller', 'robots'] as const),
+    speed,
+    timing: hasOwnersTiming(base) ? { ...WIFI_TIMING, ...leases } : base.timing,
+  };
+  const swarm: Scenario = {
+    ...FIRST_CHARGE,
+    ...random.pick(PROGRAMS),
+    ...base,
+    ...Object.fromEntries(Object.entries(drawn).filter(([part]) => !given.has(part as MixedPart))),
+    seed,
+    charging: { ...base.charging, ...INIT_CHARGING },
+  };
+  const mixed = withDrawnFaults({ ...swarm, ...neededRobots(swarm) });
+  return mixed.faults.includes('charging-rules') ? withMixedRules(mixed) : mixed;
+}

@@ -1,0 +1,292 @@
+/**
+ * Follows each body from the start of its approach until it is clear, and which members have been
+ * told of it. It reads true positions and frames, and never a member's own record.
+ */
+import {
+  DOCKED_ATTEMPTS,
+  type Fence,
+  type History,
+  isAcceptor,
+  isGuess,
+  isRobot,
+  isSame,
+  type Message,
+  padOf,
+  renewAfterMs,
+  rosterAfter,
+} from '../../src/protocol/index.ts';
+import type { BodyCommand, BodyReport, Verb } from '../../src/roles/index.ts';
+import type { TraceEvent } from '../../src/runtime/trace.ts';
+import { robotBodyOf } from '../world/body.ts';
+import type { ExceptionName } from '../world/exceptions.ts';
+import type { Host } from '../world/host.ts';
+import type { Observer } from '../world/observer.ts';
+import type { Swarm } from '../world/swarm.ts';
+import type { Deliveries, Delivery } from './deliveries.ts';
+
+/** When a member was told, and what it needs in order to remember that. */
+export interface Notice {
+  readonly atMs: number;
+  readonly lostDisks: number;
+  /** The number of the member's save that has to complete. An ADMIT needs none, as it is a promise. */
+  readonly save: number | null;
+}
+
+/** A robot's admission to a pad. */
+export interface Grant {
+  readonly fence: Fence;
+  readonly history: History;
+  readonly acceptors: Map<Host, Notice>;
+  /** The robots that have overheard it, each with its incarnation. */
+  readonly witnesses: Map<Host, number>;
+  isLive: boolean;
+}
+
+export interface Stay {
+  readonly robot: Host;
+  readonly pad: number;
+  readonly sinceMs: number;
+  /** Null if the body came without a turn. */
+  grant: Grant | null;
+  /** By member: the reports that it has received, oldest first. */
+  readonly notices: Map<Host, Notice[]>;
+  /** Witnesses that a controller with a new disk has asked, and that have not answered. */
+  readonly silentWitnesses: Set<Host>;
+  hasReportedAway: boolean;
+  /** The robot has taken this pad for another one. */
+  isMistaken: boolean;
+}
+
+/** An event after which a pad may forget what it knew of a robot. */
+interface Erasure {
+  readonly exception: ExceptionName;
+  readonly atMs: number;
+}
+
+/** Late frames may still concern this many earlier entries, and precede this many reports. */
+const KEPT_OFFERS = 8;
+const KEPT_NOTICES = 32;
+
+export class Stays implements Observer {
+  private readonly swarm: Swarm;
+  private readonly stays = new Map<Host, Stay>();
+  /** By robot and pad. An offer is a grant that has no quorum yet. */
+  private readonly offers = new Map<string, Grant[]>();
+  private readonly grants = new Map<string, Grant>();
+  private readonly erasures = new Map<string, Erasure>();
+  /** By acceptor, robot and pad. */
+  private readonly renewedAtMs = new Map<string, number>();
+  /** By robot: the pad of its last command, if that was `approach`. */
+  private readonly sentTo = new Map<Host, number>();
+
+  constructor(swarm: Swarm, deliveries: Deliveries) {
+    this.swarm = swarm;
+    deliveries.listen(['present', 'docking', 'admit', 'stuck'], (one) => this.noteDelivery(one));
+  }
+
+  of(robot: Host): Stay | undefined {
+    return this.stays.get(robot);
+  }
+
+  at(pad: number): Stay[] {
+    return [...this.stays.values()].filter((stay) => stay.pad === pad);
+  }
+
+  /** The robot's last admission to the pad. */
+  grantOf(robot: Host, pad: number): Grant | undefined {
+    return this.grants.get(keyOf(robot, pad));
+  }
+
+  /** The last erasure that concerns this stay. */
+  erasureOf({ robot, pad, sinceMs, grant }: Stay): Erasure | undefined {
+    const erasure = this.erasures.get(keyOf(robot, pad));
+    const grantedAtMs = [...(grant?.acceptors.values() ?? [])].map(({ atMs }) => atMs);
+    return erasure && erasure.atMs >= Math.min(sinceMs, ...grantedAtMs) ? erasure : undefined;
+  }
+
+  /** What the member was told of the stay, including its own grant. */
+  noticesOf({ grant, notices }: Stay, member: Host): Notice[] {
+    const granted = grant?.acceptors.get(member);
+    return [...(granted ? [granted] : []), ...(notices.get(member) ?? [])];
+  }
+
+  onMove(robot: Host): void {
+    const { dockState, pad } = robotBodyOf(robot)!;
+    if (dockState === 'away') {
+      this.stays.delete(robot);
+      return;
+    }
+    const before = this.stays.get(robot);
+    const isSent = dockState === 'approaching' && this.sentTo.get(robot) === pad;
+    const stay: Stay =
+      before?.pad === pad
+        ? before
+        : {
+            robot,
+            pad,
+            sinceMs: robot.nowMs,
+            grant: isSent ? (this.grantOf(robot, pad) ?? null) : null,
+            notices: new Map(),
+            silentWitnesses: new Set(),
+            hasReportedAway: false,
+            isMistaken: before !== undefined || (this.sentTo.get(robot) ?? pad) !== pad,
+          };
+    this.stays.set(robot, stay);
+  }
+
+  onUndock(robot: Host): void {
+    const { swarm } = this;
+    const pad = this.stays.get(robot)?.pad;
+    if (pad === undefined || !swarm.hasSensor(swarm.acceptorsOf(pad)[0]!.index)) return;
+    this.erase(robot, pad, 'left-the-sensor');
+  }
+
+  onDrive(robot: Host, command: BodyCommand): void {
+    if (command.do !== 'approach') this.sentTo.delete(robot);
+    else {
+      this.sentTo.set(robot, command.pad);
+      this.cover(robot, command.pad);
+    }
+  }
+
+  onReport(robot: Host, { place }: BodyReport): void {
+    const stay = this.stays.get(robot);
+    if (stay && place === 'away') stay.hasReportedAway = true;
+  }
+
+  onDown(host: Host): void {
+    this.sentTo.delete(host);
+    for (const pad of this.swarm.roster.pads.keys()) this.endGrant(host, pad);
+  }
+
+  onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'admit' || event.event === 'readmit') {
+      const offer = this.offerOf(event);
+      // A robot's answer to itself is no frame, but waits for the disk all the same.
+      const notice = noticeAt(host, event.robot === host.index ? null : host.disk.saveCount);
+      if (!offer?.acceptors.has(host)) offer?.acceptors.set(host, notice);
+    } else if (event.event === 'exit') this.endGrant(host, event.pad);
+    else if (event.event === 'enter') {
+      const grant = this.offerOf({ ...event, robot: host.index })!;
+      grant.isLive = true;
+      this.grants.set(keyOf(host, event.pad), grant);
+      if (!host.program?.isLost) this.cover(host, event.pad);
+    }
+  }
+
+  private offerOf(entry: { robot: number; pad: number; fence: Fence }): Grant | undefined {
+    const { pad, fence } = entry;
+    const robot = this.swarm.memberAt(entry.robot);
+    if (!robot) return undefined;
+    const offers = this.offers.get(keyOf(robot, pad)) ?? [];
+    const known = offers.find((offer) => isSame(offer.fence, fence));
+    if (known) return known;
+    const { history } = robot;
+    const offer = { fence, history, acceptors: new Map(), witnesses: new Map(), isLive: false };
+    this.offers.set(keyOf(robot, pad), [offer, ...offers.slice(0, KEPT_OFFERS)]);
+    return offer;
+  }
+
+  private endGrant(robot: Host, pad: number): void {
+    const grant = this.grantOf(robot, pad);
+    if (grant) grant.isLive = false;
+  }
+
+  /** A robot withdraws its PRESENT once a lease covers its body. */
+  private cover(robot: Host, pad: number): void {
+    const stay = this.stays.get(robot);
+    const grant = this.grantOf(robot, pad);
+    if (stay?.pad !== pad || !grant || stay.grant === grant) return;
+    stay.grant = grant;
+    stay.notices.clear();
+  }
+
+  onSay(host: Host, message: Message): void {
+    const { kind } = message;
+    if (kind === 'admit') this.notePromise(host, message);
+    if (kind === 'docking')
+      this.stays.get(this.swarm.memberAt(message.robot)!)?.silentWitnesses.delete(host);
+    const stay = this.stays.get(host);
+    if (!stay) return;
+    const { roster } = this.swarm;
+    const named = kind === 'present' ? message.pads : kind === 'enter' ? [message.pad] : [];
+    const isClaim = kind === 'present' || (kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS);
+    if (isClaim && !stay.grant && !named.includes(stay.pad))
+      stay.isMistaken ||= named.some((pad) => roster.pads[pad]);
+    if ((stay.hasReportedAway || stay.isMistaken) && mayReportDeparture(message, stay.pad))
+      this.erase(host, stay.pad, 'false-place');
+  }
+
+  private notePromise(acceptor: Host, admit: Message & { kind: 'admit' }): void {
+    const offer = this.offerOf(admit);
+    const notice = offer?.acceptors.get(acceptor);
+    if (!notice) return;
+    offer!.acceptors.set(acceptor, { ...notice, save: null });
+    this.renewedAtMs.set(`${acceptor.name} ${admit.robot}/${admit.pad}`, acceptor.nowMs);
+  }
+
+  private noteDelivery({ from, to, message, sentAtMs }: Delivery): void {
+    const { swarm } = this;
+    if (message.kind === 'present') {
+      const stay = this.stays.get(from);
+      if (!stay || !message.pads.includes(stay.pad) || isGuess(swarm.roster, message.pads)) return;
+      const isCurrent = sentAtMs >= stay.sinceMs && sentAtMs > (this.erasureOf(stay)?.atMs ?? 0);
+      if (isCurrent && !stay.grant?.isLive) this.tell(stay, to);
+    } else if (message.kind === 'admit') {
+      if (to.isRobot) this.offerOf(message)?.witnesses.set(to, to.incarnation);
+    } else if (message.kind === 'docking') {
+      const stay = this.stays.get(swarm.memberAt(message.robot)!);
+      if (!stay?.grant || stay.pad !== message.pad || this.erasureOf(stay)) return;
+      if (!to.isRobot && isSame(stay.grant.fence, message.fence)) this.tell(stay, to);
+    } else if (message.kind === 'stuck' && message.disk !== 0)
+      for (const stay of this.at(message.pad))
+        if (to !== stay.robot && stay.grant?.witnesses.get(to) === to.incarnation)
+          stay.silentWitnesses.add(to);
+  }
+
+  /** Only an acceptor keeps a record, and only of the robots in its roster. */
+  private tell({ notices, robot, pad }: Stay, member: Host): void {
+    const roster = rosterAfter(member.config.roster, member.history);
+    if (!isRobot(roster, robot.index) || !isAcceptor(roster, member.index, pad)) return;
+    const { disk, incarnation } = member;
+    const notice = noticeAt(member, null);
+    // The member handles the frame after this call, and saves it only if it is news.
+    this.swarm.schedule.after(0, () => {
+      if (member.incarnation !== incarnation) return;
+      const before = notices.get(member) ?? [];
+      notices.set(member, [...before.slice(-KEPT_NOTICES), { ...notice, save: disk.saveCount }]);
+    });
+  }
+
+  /** A person who releases a pad states that the robots which it no longer hears are gone. */
+  onCommand(host: Host, verb: Verb, given?: number): void {
+    const { roster, options, robots } = this.swarm;
+    const pad = padOf(roster, host.index) ?? given;
+    if (verb !== 'release' || pad === undefined) return;
+    if (host.isRobot && host.role?.describe().leader !== host.name) return;
+    const intervalMs = renewAfterMs(options.timing.leaseMs, options.timing);
+    for (const robot of robots) {
+      const renewedAtMs = this.renewedAtMs.get(`${host.name} ${robot.index}/${pad}`) ?? 0;
+      const isHeard = this.grantOf(robot, pad)?.isLive && host.nowMs - renewedAtMs < intervalMs;
+      if (!isHeard) this.erase(robot, pad, 'placed-or-released');
+    }
+  }
+
+  private erase(robot: Host, pad: number, exception: ExceptionName): void {
+    this.erasures.set(keyOf(robot, pad), { exception, atMs: robot.nowMs });
+  }
+}
+
+function keyOf({ name }: Host, pad: number): string {
+  return `${name}/${pad}`;
+}
+
+function noticeAt({ nowMs, lostDisks }: Host, save: number | null): Notice {
+  return { atMs: nowMs, lostDisks, save };
+}
+
+function mayReportDeparture(message: Message, pad: number): boolean {
+  if (message.kind === 'present') return !message.pads.includes(pad);
+  if (message.kind === 'hello') return message.offPad;
+  return ['exit', 'token', 'enter'].includes(message.kind);
+}

@@ -1,0 +1,26 @@
+/** The cases in which a check lets a run continue. docs/inside/simulator.md lists the same names. */
+
+export const EXCEPTIONS = {
+  'placed-or-released':
+    'S10: a robot came without a turn, or a person released its pad, and it could not report that',
+  'false-place': 'S10: a robot reported a false place',
+  'record-lost': "S10: the pad's records were destroyed or out of reach",
+  'no-dock-signal': 'S10: a robot was put on the pad, and its program cannot detect that',
+  'left-the-sensor': "S10: a silent robot left the pad's sensor, but not its lane",
+  'unprotected-pad': 'S10: the pad lacks waitUntilClear, and no sensor detected the robot',
+  'released-lease': 'S1: a person released the pad of a running robot that it could not hear',
+  'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
+  'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
+  'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
+} as const;
+
+export type ExceptionName = keyof typeof EXCEPTIONS;
+export type ExceptionCounts = Readonly<Record<ExceptionName, number>>;
+
+export const EXCEPTION_NAMES = Object.keys(EXCEPTIONS) as ExceptionName[];
+
+export function sumExceptions(all: readonly Partial<ExceptionCounts>[]): ExceptionCounts {
+  return Object.fromEntries(
+    EXCEPTION_NAMES.map((name) => [name, all.reduce((sum, one) => sum + (one[name] ?? 0), 0)]),
+  ) as ExceptionCounts;
+}
