@@ -49,7 +49,9 @@ interface CheckOptions {
 
 /** Starts checking all guarantees that apply to the swarm. */
 export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
-  const exclusion = new MutualExclusion(swarm);
+  const deliveries = new Deliveries(swarm);
+  const stays = new Stays(swarm, deliveries);
+  const exclusion = new MutualExclusion(swarm, stays);
   const checks: Checks = {
     exclusion,
     utilization: new PadUtilization(swarm, exclusion),
@@ -76,8 +78,6 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
     checks.utilization,
   );
-  const deliveries = new Deliveries(swarm);
-  const stays = new Stays(swarm, deliveries);
   swarm.observers.push(deliveries);
   if (options.clocksWithinBound)
     swarm.observers.push(stays, new ClearFloor(swarm, deliveries, stays));

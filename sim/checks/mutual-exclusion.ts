@@ -14,6 +14,7 @@ import type { Host } from '../world/host.ts';
 import { isCharging } from '../world/outcomes.ts';
 import type { Swarm } from '../world/swarm.ts';
 import { type Check, formatFence } from './check.ts';
+import type { Stays } from './stays.ts';
 
 interface Belief {
   readonly host: Host;
@@ -29,6 +30,7 @@ const REACTION_MS = 100;
 export class MutualExclusion implements Check {
   readonly promise = 'S1';
   private readonly swarm: Swarm;
+  private readonly stays: Stays;
   private readonly beliefs: Map<number, Belief>[];
   /** By robot: the fence of its last entry. */
   private readonly entered = new Map<number, Fence>();
@@ -39,7 +41,8 @@ export class MutualExclusion implements Check {
   /** Robots that finish a charge without a lease, which S10 judges instead. */
   private readonly stayers = new Set<Host>();
 
-  constructor(swarm: Swarm) {
+  constructor(swarm: Swarm, stays: Stays) {
+    this.stays = stays;
     this.swarm = swarm;
     this.beliefs = swarm.roster.pads.map(() => new Map());
   }
@@ -59,7 +62,13 @@ export class MutualExclusion implements Check {
     const beliefs = this.beliefs[event.pad]!;
     this.grantedUnder.set(host, host.history);
     for (const other of beliefs.values())
-      if (other.host !== host && isHeld(other) && !this.areApart(event.pad, host, other.host))
+      if (other.host === host || !isHeld(other) || this.areApart(event.pad, host, other.host))
+        continue;
+      else if (this.stays.wasReleased(other.host, event.pad)) {
+        beliefs.delete(other.host.index);
+        this.stayers.add(other.host);
+        this.swarm.countException('released-lease');
+      } else
         this.swarm.fail(
           'S1',
           `${host.name} and ${other.host.name} both held a lease for the same pad, with fencing tokens ` +

@@ -40,6 +40,7 @@ export interface Grant {
   /** The robots that have overheard it, each with its incarnation. */
   readonly witnesses: Map<Host, number>;
   isLive: boolean;
+  isReleased?: true;
 }
 
 export interface Stay {
@@ -95,6 +96,11 @@ export class Stays implements Observer {
   /** The robot's last admission to the pad. */
   grantOf(robot: Host, pad: number): Grant | undefined {
     return this.grants.get(keyOf(robot, pad));
+  }
+
+  /** A person has declared the robot gone during its last lease, on a pad that waits until it is clear. */
+  wasReleased(robot: Host, pad: number): boolean {
+    return !!this.swarm.roster.pads[pad]!.waitUntilClear && !!this.grantOf(robot, pad)?.isReleased;
   }
 
   /** The last erasure that concerns this stay. */
@@ -267,8 +273,14 @@ export class Stays implements Observer {
     const intervalMs = renewAfterMs(options.timing.leaseMs, options.timing);
     for (const robot of robots) {
       const renewedAtMs = this.renewedAtMs.get(`${host.name} ${robot.index}/${pad}`) ?? 0;
-      const isHeard = this.grantOf(robot, pad)?.isLive && host.nowMs - renewedAtMs < intervalMs;
-      if (!isHeard) this.erase(robot, pad, 'placed-or-released');
+      const grant = this.grantOf(robot, pad);
+      const stay = this.stays.get(robot);
+      const announcedAtMs = (stay?.pad === pad && stay.notices.get(host)?.at(-1)?.atMs) || 0;
+      const heardAtMs = grant?.isLive ? renewedAtMs : announcedAtMs;
+      if (heardAtMs > Math.max(host.nowMs - intervalMs, host.awakeSinceMs, robot.awakeSinceMs))
+        continue;
+      if (grant) grant.isReleased = true;
+      this.erase(robot, pad, 'placed-or-released');
     }
   }
 

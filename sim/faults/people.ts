@@ -96,6 +96,7 @@ type Context = FaultContext<Injected>;
 /** A person comes this much less often than a body has a defect. */
 const VISIT_SHARE = 0.3;
 const MISHAP_SHARE = 0.3;
+const MOVE_MISHAP_SHARE = 0.3;
 const MAX_ACTIONS = 5;
 const FAILED_CARD_SHARE = 0.25;
 
@@ -108,7 +109,7 @@ export const PEOPLE_FAULTS = {
         inject(context, { do: 'ignore-alarms', forMs: randomBodyMinutes(context, 5, 180) });
       if (context.random.happens(VISIT_SHARE)) attendTo(context, pickRobot(context));
       else if (context.random.happens(MISHAP_SHARE)) interruptCharge(context);
-      else if (context.random.happens(MISHAP_SHARE)) interruptMove(context);
+      else if (context.random.happens(MOVE_MISHAP_SHARE)) interruptMove(context);
     },
     isOptIn: true,
     inBodyTime: true,

@@ -18,6 +18,9 @@ import type { PadIndex } from './roster.ts';
 /** The ceiling is saved this many counters ahead, so that most ADMITs need no disk write. */
 const CEILING_STEP = 64;
 
+/** Departures refute outdated reports. For an older one, the robot itself has to answer. */
+const DEPARTURES_PER_ROBOT = 2;
+
 const NO_RECORD: AcceptorRecord = { ceiling: NO_FENCE, leaseMs: 0, floorEpoch: 0 };
 
 /** The state that must be on disk before the next ADMIT is sent. */
@@ -54,17 +57,29 @@ export class AcceptorStore {
     return docked?.savedInBoot === this.context.durable.boot - 1 ? docked : null;
   }
 
+  /** The entries under a lease come first, beginning with the occupants and then the most recent. */
   get dockings(): readonly Docking[] {
-    const { dockings, strays } = notesOf(this.context.durable);
-    const last = dockings?.[this.pad];
-    return [...(last ? [last] : []), ...(strays?.[this.pad] ?? [])];
+    const { pad } = this;
+    const { dockings, otherDockings, strays } = notesOf(this.context.durable);
+    const last = dockings?.[pad];
+    return [...(last ? [last] : []), ...(otherDockings?.[pad] ?? []), ...(strays?.[pad] ?? [])];
   }
 
   /** The stored docking that `docking` would replace. */
   counterpartOf(docking: Docking): Docking | undefined {
-    return this.dockings.find((each) =>
-      isStray(docking) ? isStray(each) && each.robot === docking.robot : !isStray(each),
-    );
+    return this.dockings.find((each) => this.replaces(docking, each));
+  }
+
+  /**
+   * A pad that waits until it is clear keeps an entry for each incarnation, because a restarted
+   * robot may release a new grant without knowing where its body is.
+   */
+  private replaces(docking: Docking, stored: Docking): boolean {
+    const isSameRobot = stored.robot === docking.robot;
+    if (isStray(docking) || isStray(stored))
+      return isSameRobot && isStray(docking) === isStray(stored);
+    if (!this.context.roster.pads[this.pad]!.waitUntilClear) return true;
+    return isSameRobot && (stored.boot === docking.boot || isSame(stored.fence, docking.fence));
   }
 
   setDocking(docking: Docking): void {
@@ -77,14 +92,26 @@ export class AcceptorStore {
     if (!docking) return null;
     const { context, pad } = this;
     const before = this.counterpartOf(docking);
-    const { dockings, strays } = notesOf(context.durable);
-    if (isStray(docking)) {
-      const others = strays?.[pad]?.filter((each) => each !== before) ?? [];
-      return withNotes(context.durable, { strays: { ...strays, [pad]: [...others, docking] } });
-    }
-    const isKnown = before?.hasLeft === docking.hasLeft && before.boot === docking.boot;
-    if (isKnown && isSame(before.fence, docking.fence)) return null;
-    return withNotes(context.durable, { dockings: { ...dockings, [pad]: docking } });
+    if (before && isEqual(before, docking)) return null;
+    const { dockings, otherDockings, strays } = notesOf(context.durable);
+    const kept = this.dockings.filter((each) => !this.replaces(docking, each));
+    if (isStray(docking))
+      return withNotes(context.durable, {
+        strays: { ...strays, [pad]: [...kept.filter(isStray), docking] },
+      });
+    const leased = [docking, ...kept.filter((each) => !isStray(each))];
+    const departures = leased.filter(({ hasLeft }) => hasLeft);
+    const isRecent = (one: Docking): boolean =>
+      departures.filter(({ robot }) => robot === one.robot).indexOf(one) < DEPARTURES_PER_ROBOT;
+    const [first, ...others] = [
+      ...leased.filter(({ hasLeft }) => !hasLeft),
+      ...departures.filter(isRecent),
+    ];
+    return withNotes(context.durable, {
+      dockings: { ...dockings, [pad]: first! },
+      otherDockings:
+        others.length > 0 || otherDockings ? { ...otherDockings, [pad]: others } : undefined,
+    });
   }
 
   /** Saves only if the stored record does not already cover these commitments. */
@@ -123,4 +150,9 @@ export class AcceptorStore {
     const { context } = this;
     context.persist({ acceptors: { ...context.durable.acceptors, [this.pad]: record }, ...notes });
   }
+}
+
+function isEqual(one: Docking, other: Docking): boolean {
+  const keys = ['robot', 'boot', 'hasLeft', 'isUnfelt'] as const;
+  return isSame(one.fence, other.fence) && keys.every((key) => one[key] === other[key]);
 }

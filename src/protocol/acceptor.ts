@@ -31,7 +31,8 @@ import {
   type Refuse,
 } from './message.ts';
 import { OccupancyRecord } from './occupancy-record.ts';
-import { isGuess, type Presence } from './presence.ts';
+import { PadSensor } from './pad-sensor.ts';
+import { isGuess, isInFront, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { type Occupant, Revocation } from './revocation.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
@@ -50,6 +51,8 @@ interface Lease extends Occupant {
   readonly docked: boolean;
   /** An operator has revoked the lease. It runs to its end but is not renewed. */
   readonly revoked: boolean;
+  /** When the robot last asked to renew its revoked lease. */
+  readonly refusedAtMs?: number;
   /** The lease was restored from disk, and the robot has not renewed it since. */
   readonly unconfirmed?: true;
 }
@@ -67,18 +70,11 @@ interface SharedLayers {
   readonly presence: Presence;
 }
 
-function dockingOf({ robot, boot, fence, docked }: Lease, hasLeft: boolean): Docking | null {
-  return docked ? { robot, boot, fence, hasLeft } : null;
-}
-
 export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
   readonly record: OccupancyRecord;
-  /** `contact` comes from a sensor that also detects a switched-off robot. */
-  private hasSensor = false;
-  /** The reading of the pad's contact sensor; null without a sensor. */
-  private contact: boolean | null = null;
+  private readonly sensor: PadSensor;
   /** The pad is not safe to use. */
   private faulty = false;
   /** The highest fence that was admitted or released. */
@@ -111,6 +107,7 @@ export class Acceptor {
     this.view = view;
     this.answers = new AdmissionAnswers(context, pad);
     this.revocation = new Revocation(context, pad, view);
+    this.sensor = new PadSensor(context, pad);
     this.store = new AcceptorStore(context, pad);
     this.record = new OccupancyRecord(context, pad, this.store);
     const { timing, now } = context;
@@ -166,14 +163,31 @@ export class Acceptor {
   }
 
   noteSensors(contact: boolean | null, faulty: boolean, hasSensor = false): void {
-    this.contact = contact;
+    const { sensor, lease } = this;
+    const { isClosed: wasClosed } = sensor;
     this.faulty = faulty;
-    this.hasSensor = hasSensor;
-    if (this.isClear) this.record.clear('empty', {}, this.lease?.robot);
+    sensor.update(contact, hasSensor);
+    // The sensor may lag behind the robot's report.
+    if (lease?.docked && sensor.isClosed && !wasClosed) this.record.noteFelt(lease.robot, true);
+    this.clearBySensor();
   }
 
-  private get isClear(): boolean {
-    return this.hasSensor && this.contact === false;
+  clearBySensor(): void {
+    const { sensor, lease } = this;
+    if (sensor.isOpen)
+      this.record.clear((each) => each.robot !== lease?.robot && sensor.showsDeparture(each));
+  }
+
+  /** How to record a robot that reports now. Only a pad that waits until it is clear has a lane. */
+  private feel(claimsContacts: boolean): Pick<Docking, 'isUnfelt'> {
+    const isFelt = claimsContacts && this.sensor.isClosed;
+    return this.waitsUntilClear && !isFelt ? { isUnfelt: true } : {};
+  }
+
+  /** A pad that waits until it is clear records a robot from the grant, and any other once it docks. */
+  private dockingOf({ robot, boot, fence, docked }: Lease, hasLeft: boolean): Docking | null {
+    if (!docked && !this.waitsUntilClear) return null;
+    return { robot, boot, fence, hasLeft, ...(!hasLeft && this.feel(docked)) };
   }
 
   private get waitsUntilClear(): boolean {
@@ -187,10 +201,29 @@ export class Acceptor {
     sequence: number | null,
     pads: readonly PadIndex[],
   ): void {
-    const hasLeft = !pads.includes(this.pad);
-    const isVoid = hasLeft ? this.lease?.robot === robot : this.isClear;
-    if (!isVoid && !isGuess(this.context.roster, pads))
-      this.record.notePresent(robot, boot, sequence, hasLeft);
+    const { context, lease, record, sensor, waitsUntilClear } = this;
+    if (isGuess(context.roster, pads)) return;
+    if (!pads.includes(this.pad)) {
+      if (lease?.robot !== robot || lease.docked || waitsUntilClear)
+        record.notePresent({ robot, boot, hasLeft: true }, sequence);
+      return;
+    }
+    const isInLane = waitsUntilClear && isInFront(context.roster, pads);
+    const felt = this.feel(!isInLane);
+    if (!sensor.isOpen || isInLane)
+      record.notePresent({ robot, boot, hasLeft: false, ...felt }, sequence);
+    if (sensor.isFitted) record.noteFelt(robot, !felt.isUnfelt);
+  }
+
+  /** Handles DOCKING. A robot that still reports to this acceptor has not left. */
+  noteDocking({ robot, boot, fence, hasLeft }: Docking): void {
+    const { lease, record } = this;
+    const isLeased = lease?.robot === robot && isSame(lease.fence, fence);
+    if (hasLeft && isLeased && this.waitsUntilClear) {
+      if (!this.isOverdue(lease)) return;
+      this.endRemovedLease(lease);
+    }
+    record.merge({ robot, boot, fence, hasLeft, ...(!hasLeft && this.feel(true)) });
   }
 
   /** The recorded occupants that neither renew a lease nor, if they had none, announce themselves. */
@@ -207,6 +240,15 @@ export class Acceptor {
   /** A missing occupant whose lease has ended. */
   get leftBehind(): Docking | null {
     return this.missing.find(({ robot }) => robot !== this.lease?.robot) ?? null;
+  }
+
+  /** The robots that only a person can account for: they are silent, and were given time to answer. */
+  get unaccounted(): readonly MemberIndex[] {
+    const { lease, record, sensor, presence, pad } = this;
+    return this.missing
+      .filter((each) => record.isUnanswered(each) && !sensor.hasLost(each))
+      .map(({ robot }) => robot)
+      .filter((robot) => robot !== lease?.robot && !presence.isOn(pad, robot));
   }
 
   get quarantineUntilMs(): number {
@@ -248,20 +290,19 @@ export class Acceptor {
 
   /** Records a robot's answer to this boot's HELLO, which may end the quarantine early. */
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
-    const { lease, pad, context } = this;
-    if (report && !report.pads.includes(pad) && !isGuess(context.roster, report.pads)) {
-      if (lease?.unconfirmed && lease.robot === robot) this.endLease('released');
-      this.noteAway(robot);
-    }
+    const { pad, context } = this;
+    const pads = report?.pads ?? [];
+    if (!pads.includes(pad) && !isGuess(context.roster, pads)) this.noteOlderRobotAway(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
 
-  /** A robot reports that it has no lease for the pad, and is not on it. */
-  noteAway(robot: MemberIndex): void {
-    // Earlier releases report only their leases, and announce separately that they are stuck.
-    if (!this.presence.isOn(this.pad, robot))
-      this.record.clear('away', { robot }, this.lease?.robot);
+  /** Robots before 0.6.0 do not answer DOCKING, so their WELCOME has to count as a departure. */
+  private noteOlderRobotAway(robot: MemberIndex): void {
+    if (this.lease?.unconfirmed && this.lease.robot === robot) this.endLease('released');
+    // Some report only their leases, and announce separately that they are stuck.
+    if (this.lease?.robot !== robot && !this.presence.isOn(this.pad, robot))
+      this.record.clear((each) => each.robot === robot);
   }
 
   /**
@@ -314,6 +355,7 @@ export class Acceptor {
       return;
     }
     if (refusal) {
+      if (refusal.reason === 'released') this.lease = { ...this.lease!, refusedAtMs: now };
       if (refusal.reason === 'stale') this.keepTokensApart(fence);
       context.event({ event: 'refuse', pad, fence, robot: from, reason: refusal.reason });
       // A refusal also waits for the disk, because it reports the fence that the robot must exceed.
@@ -331,7 +373,7 @@ export class Acceptor {
     this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false };
     this.highest = newest(this.highest, fence);
     context.setTimer('lease', untilMs, pad);
-    this.commit(fence, dockingOf(this.lease, false));
+    this.commit(fence, this.dockingOf(this.lease, false));
     const isNew = !before || before.unconfirmed;
     if (isNew) this.grantSave = saves.newestSave;
     const hasDocked = docked && !before?.docked;
@@ -339,13 +381,20 @@ export class Acceptor {
     if (isNew) context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
     this.outputLease();
     this.view.noteLease(from, fence, leaseMs);
-    const reserves = attempt >= DOCKED_ATTEMPTS && (this.hasSensor || this.waitsUntilClear);
+    const reserves = attempt >= DOCKED_ATTEMPTS && (this.sensor.isFitted || this.waitsUntilClear);
     this.sendAdmit({
       kind: 'admit',
       ...answer,
       leaseMs: reserves ? reservedLeaseOf(timing) : leaseMs,
     });
-    if (hasDocked) this.record.clear('docked');
+    if (hasDocked) this.clearUnder(this.lease);
+  }
+
+  /** A docked entry covers its robot's earlier ones. Without `waitUntilClear`, it replaces them all. */
+  private clearUnder({ robot, fence }: Lease): void {
+    const isReplaced = (each: Docking): boolean =>
+      this.waitsUntilClear ? each.robot === robot && !isStray(each) : true;
+    this.record.clear((each) => !isSame(each.fence, fence) && isReplaced(each));
   }
 
   /** A renewal does not wait for a slow or failed disk. It grants only what is already saved (S1). */
@@ -383,18 +432,17 @@ export class Acceptor {
     if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - now) };
     // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
-    return this.isBlockedFor(from, enter) ? { reason: 'contact', waitMs: timing.beatMs } : null;
+    return this.isBlockedFor(from) ? { reason: 'contact', waitMs: timing.beatMs } : null;
   }
 
   /** Without `waitUntilClear`, a recorded occupant counts only for a while after it was last heard. */
-  private isBlockedFor(from: MemberIndex, { attempt }: Enter): boolean {
-    const { presence, pad, contact } = this;
+  private isBlockedFor(from: MemberIndex): boolean {
+    const { presence, pad, sensor } = this;
     const others = this.record.occupants.filter(({ robot }) => robot !== from);
     if (presence.isOccupied(pad, from)) return true;
-    // A robot that is already on the pad proves that a silent one has left.
+    if (this.waitsUntilClear && others.length > 0) return true;
     if (presence.isOnContacts(pad, from)) return false;
-    const waits = this.waitsUntilClear && attempt < DOCKED_ATTEMPTS;
-    return !!contact || others.some(({ robot }) => waits || presence.mayBeOn(pad, robot));
+    return !!sensor.contact || others.some(({ robot }) => presence.mayBeOn(pad, robot));
   }
 
   /**
@@ -453,12 +501,15 @@ export class Acceptor {
   release(from: MemberIndex, fence: Fence): void {
     const { lease } = this;
     // After a repair, old disks could elect a second leader, whose token repeats fences.
-    if (lease && lease.robot !== from && isRepaired(this.context.history)) return;
+    const mayRelease = ({ robot }: Occupant): boolean =>
+      robot === from || !isRepaired(this.context.history);
     const own = lease?.robot === from && lease.fence.epoch === fence.epoch;
     const isSuperseded = own && isNewer(fence, lease.fence) && !this.hasRestarted(lease);
-    if (lease && (isSame(lease.fence, fence) || isSuperseded)) this.endLease('released');
-    this.record.clear('exit', { fence }, this.lease?.robot);
-    this.highest = newest(this.highest, fence);
+    if (!lease || mayRelease(lease)) {
+      if (lease && (isSame(lease.fence, fence) || isSuperseded)) this.endLease('released');
+      this.highest = newest(this.highest, fence);
+    }
+    this.record.clear((each) => isSame(each.fence, fence) && mayRelease(each));
   }
 
   /** The lease is of an earlier incarnation, which may have left the body on the pad. */
@@ -474,7 +525,6 @@ export class Acceptor {
   /** Ends the lease of a robot that has restarted and reports that it is off the pad. */
   releaseOldIncarnation(robot: MemberIndex, boot: number): void {
     if (this.lease?.robot === robot && this.lease.boot < boot) this.endLease('restarted');
-    this.record.clear('restarted', { robot, boot });
   }
 
   /** This robot no longer guards the pad, which says nothing about the robot on it. */
@@ -483,15 +533,15 @@ export class Acceptor {
     this.endLease('released', hasLeft);
   }
 
-  endLease(reason: ReleaseReason, hasLeft = reason !== 'lease-over' || this.isClear): void {
+  endLease(reason: ReleaseReason, hasLeft = reason !== 'lease-over'): void {
     const { context, pad, lease, longLease } = this;
     if (!lease) return;
     this.lease = null;
     // Only a lease that an earlier release has saved has no record of its docking yet.
     const docking =
-      hasLeft || this.store.dockings.every(isStray) ? dockingOf(lease, hasLeft) : null;
+      hasLeft || this.store.dockings.every(isStray) ? this.dockingOf(lease, hasLeft) : null;
     if (longLease || docking) this.commit(NO_FENCE, docking);
-    if (this.isClear) this.record.clear('empty');
+    this.clearBySensor();
     if (this.leftBehind) this.record.hurry();
     context.cancelAnswer('admit', pad);
     this.highest = newest(this.highest, lease.fence);
@@ -545,12 +595,31 @@ export class Acceptor {
    * not, the command confirms that it has been removed.
    */
   releasePad(): void {
-    const { lease, leftBehind, context, pad } = this;
+    const { lease, leftBehind } = this;
     if (!leftBehind || lease?.docked) this.revoke();
-    const silentMs = lease ? lease.lengthMs - (lease.untilMs - context.now) : 0;
-    const isOverdue = lease && silentMs > OVERDUE_AFTER * context.renewAfterMs(lease.lengthMs, pad);
+    const isOverdue = lease !== null && this.isOverdue(lease);
     if (leftBehind || isOverdue)
-      this.record.clear('empty', {}, isOverdue ? undefined : lease?.robot);
+      this.record.clear(({ robot }) => (robot === lease?.robot ? isOverdue : !this.objects(robot)));
+    // The robot would have stayed beyond its lease anyway, so waiting for its end protects nothing.
+    if (isOverdue && this.waitsUntilClear) this.endRemovedLease(lease);
+  }
+
+  /** An ordinary lease runs out within seconds, and its robot may just have stopped renewing it. */
+  private endRemovedLease({ docked, fence }: Lease): void {
+    if (!docked) return;
+    this.endLease('released');
+    this.view.noteOutside(fence);
+  }
+
+  /** The robot is announcing that it still blocks the pad. */
+  private objects(robot: MemberIndex): boolean {
+    return this.waitsUntilClear && this.presence.isOn(this.pad, robot);
+  }
+
+  private isOverdue({ robot, lengthMs, untilMs, refusedAtMs }: Lease): boolean {
+    const { context, pad } = this;
+    const silentMs = context.now - (refusedAtMs ?? untilMs - lengthMs);
+    return silentMs > OVERDUE_AFTER * context.renewAfterMs(lengthMs, pad) && !this.objects(robot);
   }
 
   /**

@@ -121,6 +121,7 @@ function dispatchPadMessage(
   const loss = isOwn ? pad.handleOwnMessage(boot, message) : pad.handleMessage(from, boot, message);
   if (loss === 'pad-lost-disk' && kind === 'stuck') leader.handleEpochRequest(pad, message.disk);
   else if (loss) leader.replaceToken(pad, loss);
+  if (kind === 'docking') pad.reportDepartures(join, [message]);
   if (kind === 'refuse') {
     pad.handleRefuse(from, message);
     layers.services.noteRefusal(message, election.isLeading);

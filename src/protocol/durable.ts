@@ -93,12 +93,14 @@ export interface KeptCharge {
   readonly batteryPercent: number | null;
 }
 
-/** A robot that has been on a pad (occupancy-record.ts). */
+/** A robot that has been on a pad, or on its way there (occupancy-record.ts). */
 export interface Docking {
   readonly robot: MemberIndex;
   readonly boot: number;
   readonly fence: Fence;
   readonly hasLeft: boolean;
+  /** The robot may be where the pad's sensor cannot feel it. This is stored, but never sent. */
+  readonly isUnfelt?: true | undefined;
 }
 
 /** The robot came without a lease. In place of a fence, it has the sequence number of its PRESENT. */
@@ -116,6 +118,8 @@ export interface Notes {
   readonly charge?: KeptCharge | undefined;
   /** The occupancy record: the last docking under a lease, and each robot's last one without. */
   readonly dockings?: Readonly<Record<PadIndex, Docking>> | undefined;
+  /** Further entries under a lease, for which releases before 0.6.0 have no room. */
+  readonly otherDockings?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
   readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
 }
 

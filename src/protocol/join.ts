@@ -78,8 +78,8 @@ export class Join {
   private lostDiskBoot: number | null = null;
   /** The body is known not to be on any pad. */
   offPad = false;
-  /** That rests only on a program which may have forgotten its place. */
-  isOffPadGuessed = false;
+  /** Since the process started, the body has been clear by more than a restarted program's guess. */
+  hasBeenClear = false;
   /** The disk existed before this process started, and has not yet been exposed as a backup. */
   private mayBeBackup: boolean;
   /** The peer records at start. A peer still in the same boot kept running through our restart. */
@@ -123,13 +123,23 @@ export class Join {
   leftPad(isGuessed: boolean): void {
     const { context, pendingAnswers, provisional } = this;
     this.offPad = true;
-    this.isOffPadGuessed = isGuessed;
+    this.hasBeenClear = !isGuessed;
     this.sendHello();
     for (const [to, answer] of provisional)
       if (!pendingAnswers.has(to)) pendingAnswers.set(to, answer);
     provisional.clear();
     if (pendingAnswers.size > 0 && !context.timers.has('welcome'))
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);
+  }
+
+  /**
+   * Whether this process may release the entries of earlier ones. With another disk, it first gives a
+   * duplicate process time to answer (S1).
+   */
+  get mayReleaseEarlierEntries(): boolean {
+    const { durable, now, timing } = this.context;
+    const isUnique = durable.standing === 'member' || now >= this.startedAtMs + timing.stableMs;
+    return this.hasBeenClear && isUnique;
   }
 
   /** `askAll` also asks peers that have already answered, to test whether any is reachable. */
@@ -140,7 +150,7 @@ export class Join {
     this.helloAtMs = context.now;
     const { disk, standing } = context.durable;
     // Only the disk that held a lease can prove that the lease's incarnation has ended (S1).
-    const offPad = this.offPad && !this.isOffPadGuessed && standing === 'member';
+    const offPad = this.offPad && this.hasBeenClear && standing === 'member';
     this.send({ kind: 'hello', nonce, disk, offPad, ...(!askAll && this.unanswered()) });
     context.clearTimer('hello');
     if (this.needsAnswers) this.expectAnswers();
@@ -279,7 +289,8 @@ export class Join {
       if (reports && !this.offPad && guards(answer.to)) this.provisional.set(answer.to, answer);
     }
     const pads = this.offPad ? leased : all;
-    const leases = { version, pads: this.isOffPadGuessed ? asGuess(roster, pads) : pads };
+    // A WELCOME may arrive after a later grant, so it must not change an occupancy record.
+    const leases = { version, pads: asGuess(roster, pads) };
     if (answers.length > 0) this.send({ kind: 'welcome', answers, ...(reports && { leases }) });
     if (pendingAnswers.size > 0)
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);

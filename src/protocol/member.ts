@@ -253,16 +253,16 @@ export class Member {
    * place also reports itself.
    */
   robotToReport(pad: PadIndex): MemberIndex | null {
-    const { context, pads, election, presence, join } = this.layers;
+    const { context, pads, election, join } = this.layers;
     const { acceptor, view } = pads[pad]!;
     if (!acceptor || view.docked) return null;
-    const { leftRobot } = pads[pad]!;
+    const { unaccounted } = acceptor;
     // A leader that claims a new epoch keeps reporting.
     const leads = election.leader?.member === context.self;
-    const isUnsure = !join.offPad || join.isOffPadGuessed;
-    const robot = leftRobot ?? (leads && isUnsure ? acceptor.leftBehind?.robot : undefined);
-    if (robot === undefined || presence.isOn(pad, robot)) return null;
-    if (acceptor.record.isHearsay(robot)) return null;
+    const robot =
+      unaccounted.find((each) => each !== context.self) ??
+      (leads && !join.hasBeenClear ? unaccounted[0] : undefined);
+    if (robot === undefined) return null;
     // The lease may still be live, although it was not restored.
     if (acceptor.quarantine.pendingLeaseMs >= dockedLeaseOf(context.timing)) return null;
     const isController = !isRobot(context.roster, context.self);
@@ -325,7 +325,7 @@ export class Member {
     const { context, join, services, pads, election, membership, rollCall } = this.layers;
     switch (input.type) {
       case 'start':
-        join.isOffPadGuessed = input.isGuessed ?? false;
+        join.hasBeenClear = input.offPad && !input.isGuessed;
         this.start(input.offPad, input.reason);
         break;
       case 'disk':
@@ -370,11 +370,14 @@ export class Member {
         break;
       case 'off-pad':
         join.leftPad(input.isGuessed ?? false);
+        for (const pad of pads) pad.reportDepartures(join);
         break;
       case 'present':
         this.layers.presence.announce(input.pads);
-        for (const { acceptor } of pads)
-          acceptor?.notePresent(context.self, context.durable.boot, null, input.pads);
+        for (const pad of pads) {
+          pad.acceptor?.notePresent(context.self, context.durable.boot, null, input.pads);
+          pad.reportDepartures(join);
+        }
         break;
       case 'contact':
         pads[input.pad]?.acceptor?.noteSensors(input.contact, input.faulty, input.hasSensor);
@@ -434,10 +437,7 @@ export class Member {
       const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));
       acceptor.begin();
       if (offPad && isRobot(roster, self))
-        acceptor.noteReport(self, {
-          version: context.version,
-          pads: join.isOffPadGuessed ? asGuess(roster, []) : [],
-        });
+        acceptor.noteReport(self, { version: context.version, pads: asGuess(roster, []) });
     }
     if (join.becomeMember() || context.votes) election.awaitLeader();
   }

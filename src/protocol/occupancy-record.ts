@@ -1,38 +1,19 @@
 /**
- * An acceptor's durable record of the robots that may be on its pad. Time moves no robot, so only
- * the evidence in `CLEARS` removes one (docs/protocol.md, "The occupancy record").
+ * An acceptor's durable record of the robots that may be on its pad or in its lane. Time moves no
+ * robot, so an entry never expires (docs/protocol.md, "The occupancy record").
  *
  * The acceptors of a passive pad share the record. It only adds refusals, so S1 does not depend on it.
  */
 import type { AcceptorStore } from './acceptor-store.ts';
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
-import { compareFences, type Fence, isSame } from './fence.ts';
+import { compareFences, isNewer } from './fence.ts';
 import { acceptorCount, type MemberIndex, type PadIndex } from './roster.ts';
 import { timerKey } from './timers.ts';
 import { dockedLeaseOf } from './timing.ts';
 
-interface Source {
-  readonly robot?: MemberIndex;
-  readonly boot?: number;
-  readonly fence?: Fence;
-}
-
-/** Which occupants each kind of evidence clears. */
-const CLEARS = {
-  /** A robot has released an entry, which it does only once its body is clear. */
-  exit: (occupant, { fence }) => isSame(occupant.fence, fence!),
-  /** A robot knows that it is not on the pad. */
-  away: (occupant, { robot }) => occupant.robot === robot,
-  /** A robot has been clear of all pads at some time since its start. */
-  restarted: (occupant, { robot, boot }) => occupant.robot === robot && occupant.boot < boot!,
-  /** A robot has docked under a lease, and two bodies do not fit. */
-  docked: isStray,
-  /** A sensor or an operator has found the pad empty. */
-  empty: () => true,
-} satisfies Record<string, (occupant: Docking, source: Source) => boolean>;
-
-type Evidence = keyof typeof CLEARS;
+/** After a roster change, at most this many departures are repeated, to spare a slow channel. */
+const REPEATED_DEPARTURES = 8;
 
 /** The shortest time between two announcements. */
 function minGapMs({ timing, answersMs }: Context): number {
@@ -56,8 +37,8 @@ export class OccupancyRecord {
   private announcedAtMs = Number.NEGATIVE_INFINITY;
   /** Departures that other members may not know of. */
   private news: readonly Docking[] = [];
-  /** The last occupant that only another acceptor has reported, and its time to deny that. */
-  private hearsay: { readonly robot: MemberIndex; readonly untilMs: number } | null = null;
+  /** When each missing occupant was first announced, which asks its robot where it is. */
+  private questions: readonly { readonly docking: Docking; readonly atMs: number }[] = [];
   private readonly context: Context;
   private readonly pad: PadIndex;
   private readonly store: AcceptorStore;
@@ -72,56 +53,80 @@ export class OccupancyRecord {
     return this.store.dockings.filter(({ hasLeft }) => !hasLeft);
   }
 
-  /** The report may come from an acceptor that missed the departure, and the robot may yet answer. */
-  isHearsay(robot: MemberIndex): boolean {
-    return this.hearsay?.robot === robot && this.context.now < this.hearsay.untilMs;
+  /** The robot has had time to answer, so more than a lost EXIT keeps it in the record. */
+  isUnanswered(docking: Docking): boolean {
+    const { context } = this;
+    const question = this.questions.find((each) => isSameEntry(each.docking, docking));
+    return question !== undefined && context.now >= question.atMs + minGapMs(context);
   }
 
-  /** Records and announces the departures that the evidence proves, except that of `spared`. */
-  clear(evidence: Evidence, source: Source = {}, spared?: MemberIndex): void {
-    for (const occupant of this.occupants) {
-      if (occupant.robot === spared || !CLEARS[evidence](occupant, source)) continue;
-      const departure = { ...occupant, hasLeft: true };
+  /** Returns whether the question is new. */
+  private noteQuestion(docking: Docking): boolean {
+    const { questions, occupants, context } = this;
+    if (questions.some((each) => isSameEntry(each.docking, docking))) return false;
+    const open = questions.filter((each) =>
+      occupants.some((one) => isSameEntry(one, each.docking)),
+    );
+    this.questions = [...open, { docking, atMs: context.now }];
+    return true;
+  }
+
+  /** Records and announces the departure of these occupants. */
+  clear(hasLeft: (occupant: Docking) => boolean): void {
+    for (const { robot, boot, fence } of this.occupants.filter(hasLeft)) {
+      const departure = { robot, boot, fence, hasLeft: true };
       this.store.setDocking(departure);
-      this.news = [...this.news, departure];
-      this.schedule(0);
+      this.announceDeparture(departure);
     }
   }
 
+  private announceDeparture(departure: Docking): void {
+    if (!this.news.includes(departure)) this.news = [...this.news, departure];
+    this.schedule(0);
+  }
+
+  /** Records whether the pad's sensor feels the robot. */
+  noteFelt(robot: MemberIndex, isFelt: boolean): void {
+    for (const { isUnfelt = false, ...docking } of this.occupants)
+      if (docking.robot === robot && isUnfelt === isFelt)
+        this.store.setDocking(isFelt ? docking : { ...docking, isUnfelt: true });
+  }
+
   /** Records a PRESENT. Its sequence number orders it; this member's own has none. */
-  notePresent(robot: MemberIndex, boot: number, sequence: number | null, hasLeft: boolean): void {
+  notePresent(present: Omit<Docking, 'fence'>, sequence: number | null): void {
+    const { robot, boot, hasLeft } = present;
     const known = this.store.dockings.find((each) => isStray(each) && each.robot === robot);
     const counter = sequence ?? (known?.boot === boot ? known.fence.counter + 1 : 0);
-    const report = { robot, boot, fence: { epoch: 0, counter }, hasLeft };
+    const report = { ...present, fence: { epoch: 0, counter } };
     // A repetition costs no write.
     const isKnown = (known?.hasLeft ?? true) === hasLeft && (hasLeft || known!.boot === boot);
     if (isKnown || compare(report, known) <= 0) return;
     this.store.setDocking(report);
     if (!hasLeft) this.hurry();
+    else if (this.questions.some(({ docking }) => isSameEntry(docking, known!)))
+      this.announceDeparture(report);
   }
 
   /** Merges another member's DOCKING, and corrects it if it is outdated. */
-  merge({ robot, boot, fence, hasLeft }: Docking): void {
-    const report = { robot, boot, fence, hasLeft };
+  merge(report: Docking): void {
+    const { context, pad } = this;
     const known = this.store.counterpartOf(report);
     const order = compare(report, known);
-    if (order > 0 && !hasLeft && !this.occupants.some((each) => each.robot === robot))
-      this.hearsay = { robot, untilMs: this.context.now + minGapMs(this.context) };
     if (order > 0) this.store.setDocking(report);
-    const isOutdated = order < 0 && !hasLeft;
+    const isOutdated = order < 0 && !report.hasLeft;
     if (order >= 0 || isOutdated) this.news = this.news.filter((each) => each !== known);
     if (isOutdated && known!.hasLeft) this.news = [...this.news, known!];
-    this.announcedAtMs = this.context.now;
-    const hasNews = isOutdated || this.news.length > 0;
-    this.schedule(hasNews ? 0 : dockingIntervalMs(this.context, this.pad));
+    const isNew = order >= 0 && !report.hasLeft && this.noteQuestion(report);
+    this.announcedAtMs = context.now;
+    if (isOutdated || this.news.length > 0) this.schedule(0);
+    else this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
   }
 
-  /** A new acceptor needs the last departure, or it would believe any outdated report. */
-  repeatDeparture(): void {
-    const last = this.store.dockings.find((each) => each.hasLeft && !isStray(each));
-    if (!last || this.news.includes(last)) return;
-    this.news = [...this.news, last];
-    this.schedule(0);
+  /** A new acceptor needs the last departures, or it would believe any outdated report. */
+  repeatDepartures(): void {
+    const departures = this.store.dockings.filter((each) => each.hasLeft && !isStray(each));
+    for (const departure of departures.slice(0, REPEATED_DEPARTURES))
+      this.announceDeparture(departure);
   }
 
   /** Brings the next announcement forward. With `isPatient`, the robot has time to speak first. */
@@ -136,13 +141,23 @@ export class OccupancyRecord {
   /** Broadcasts recent departures, and the `missing` occupants. */
   announce(missing: readonly Docking[]): void {
     const { context, pad } = this;
+    let isNew = false;
     for (const docking of [...this.news, ...missing]) {
-      context.send({ kind: 'docking', pad, ...docking });
+      if (this.wouldHideOccupant(docking)) continue;
+      const { robot, boot, fence, hasLeft } = docking;
+      context.send({ kind: 'docking', pad, robot, boot, fence, hasLeft });
       this.announcedAtMs = context.now;
+      if (!hasLeft && this.noteQuestion(docking)) isNew = true;
     }
     this.news = [];
     if (missing.length > 0 || this.occupants.some(isStray))
-      this.schedule(dockingIntervalMs(context, pad));
+      this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
+  }
+
+  /** Acceptors before 0.6.0 keep only the newest entry, so a minority's grant must not reach them. */
+  private wouldHideOccupant({ fence }: Docking): boolean {
+    if (acceptorCount(this.context.roster, this.pad) === 1) return false;
+    return this.occupants.some((each) => !isStray(each) && isNewer(fence, each.fence));
   }
 
   /** Acceptors announce at random times within this period, and the first one silences the others. */
@@ -156,4 +171,8 @@ export class OccupancyRecord {
     const jitterMs = spreadMs && spreadMs * context.fraction();
     context.setTimer('docking', context.now + waitMs + jitterMs, pad);
   }
+}
+
+function isSameEntry(one: Docking, other: Docking): boolean {
+  return one.robot === other.robot && compare(one, other) === 0;
 }

@@ -1,18 +1,18 @@
 /** What a robot that is no acceptor has overheard of a pad's occupancy record. */
 import type { Context } from './context.ts';
-import type { Docking } from './durable.ts';
+import { type Docking, isStray } from './durable.ts';
 import { type Fence, isSame } from './fence.ts';
 import { DOCKED_ATTEMPTS, type PadMessage } from './message.ts';
 import { dockingIntervalMs } from './occupancy-record.ts';
-import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
+import { isRobot, type PadIndex } from './roster.ts';
 
 /** A DOCKING is forgotten after this many announcements have not come. */
 const MISSED_DOCKINGS = 3.5;
-const NO_ROBOTS: readonly MemberIndex[] = [];
+const NONE: readonly Docking[] = [];
 
 export class OverheardDockings {
   /** The robots that the acceptors are waiting to hear from. */
-  missing: readonly MemberIndex[] = NO_ROBOTS;
+  missing: readonly Docking[] = NONE;
   /** Another robot's docking, in case the controller loses its record. */
   private witnessed: Docking | null = null;
   private readonly context: Context;
@@ -28,28 +28,43 @@ export class OverheardDockings {
     if (!isRobot(context.roster, context.self)) return;
     const { kind } = message;
     if (kind === 'docking') this.noteAnnounced(message);
-    if (kind === 'admit' && message.attempt >= DOCKED_ATTEMPTS) {
-      const { robot, fence } = message;
-      this.missing = NO_ROBOTS;
+    if (kind === 'admit') {
+      const { robot, fence, attempt } = message;
+      if (attempt >= DOCKED_ATTEMPTS) this.missing = NONE;
       this.witness({ robot, boot: context.boots[robot] ?? 0, fence, hasLeft: false });
     }
-    if (!this.witnessed) return;
+    if (!this.witnessed && this.missing.length === 0) return;
     const departed = departureIn(message);
+    if (departed && departed.epoch > 0) this.forget(({ fence }) => isSame(fence, departed));
+    if (!this.witnessed) return;
     if (departed && isSame(departed, this.witnessed.fence)) this.witnessed = null;
     else if (this.isControllerStarting(message))
       context.send({ kind: 'docking', pad, ...this.witnessed });
   }
 
+  forget(isOver: (docking: Docking) => boolean): void {
+    if (!this.missing.some(isOver)) return;
+    this.missing = this.missing.filter((each) => !isOver(each));
+    this.context.news += 1;
+  }
+
   /** The announcements have stopped. */
   expire(): void {
-    this.missing = NO_ROBOTS;
+    this.missing = NONE;
   }
 
   private noteAnnounced({ robot, boot, fence, hasLeft }: Docking): void {
     const { context, pad } = this;
-    const others = this.missing.filter((other) => other !== robot);
-    this.missing = hasLeft ? others : [...others, robot];
-    if (!hasLeft) this.witness({ robot, boot, fence, hasLeft });
+    const docking = { robot, boot, fence, hasLeft };
+    const isSameKind = (other: Docking): boolean =>
+      other.robot === robot && isStray(other) === isStray(docking);
+    this.forget(isSameKind);
+    if (!hasLeft) {
+      this.missing = [...this.missing, docking];
+      // A grant outranks a PRESENT, which its robot may repeat itself.
+      if (!isStray(docking) || !this.witnessed || isStray(this.witnessed)) this.witness(docking);
+    } else if (isStray(docking) && this.witnessed && isSameKind(this.witnessed))
+      this.witnessed = null;
     const forgetsInMs = MISSED_DOCKINGS * dockingIntervalMs(context, pad);
     context.setTimer('docking', context.now + forgetsInMs, pad);
   }

@@ -7,7 +7,8 @@
 import { Acceptor } from './acceptor.ts';
 import type { RosterChange } from './changes.ts';
 import type { Context } from './context.ts';
-import { compareFences, type Fence, isControllerFence } from './fence.ts';
+import { type Docking, isStray } from './durable.ts';
+import { compareFences, type Fence, isControllerFence, isSame } from './fence.ts';
 import type { Join } from './join.ts';
 import { LastResort } from './last-resort.ts';
 import type { Hold, PadMessage, Refuse, Stuck, TokenPass } from './message.ts';
@@ -37,10 +38,12 @@ export interface PadFacts {
   readonly service: Service;
   /** The current lease and occupant; null unless this member is one of the pad's acceptors. */
   readonly acceptor: Readonly<Pick<Acceptor, 'lease' | 'occupant' | 'leftBehind'>> | null;
-  /** Another robot that may still be on the pad, although its docked lease has expired. */
+  /** Another robot that may still be on the pad, although its lease has expired. */
   readonly leftRobot: MemberIndex | null;
   /** The robots, possibly including this one, that the pad has recorded and is waiting to hear from. */
   readonly missing: readonly MemberIndex[];
+  /** The pad's record names this robot, other than for its present grant or announcement. */
+  readonly isSelfRecorded: boolean;
 }
 
 export class Pad implements PadFacts {
@@ -78,10 +81,7 @@ export class Pad implements PadFacts {
     if (message.kind === 'admit' || message.kind === 'refuse')
       return isAcceptor(roster, from, this.index);
     if (message.kind === 'docking')
-      return (
-        isAcceptor(roster, from, this.index) ||
-        (!!this.lastResort && !this.acceptor?.quarantine.isOver)
-      );
+      return isAcceptor(roster, from, this.index) || (!!this.lastResort && !message.hasLeft);
     if (message.kind === 'stuck' && message.disk !== 0)
       return from === controllerOf(roster, this.index);
     if (message.kind === 'token' && from === controllerOf(roster, this.index))
@@ -119,8 +119,8 @@ export class Pad implements PadFacts {
     switch (message.kind) {
       case 'docking':
         context.news += 1;
-        if (message.hasLeft) view.noteCleared();
-        acceptor?.record.merge(message);
+        acceptor?.noteDocking(message);
+        if (message.hasLeft) this.noteCleared(message);
         return null;
       case 'request':
         view.noteRequest(from, requestNumber(boot, message.n), message.urgency);
@@ -213,18 +213,72 @@ export class Pad implements PadFacts {
     if (robot !== asking || service === 'draining') services.dismiss(index, robot);
   }
 
+  /** A robot that was refused because of this occupant need not wait for the end of its lease. */
+  private noteCleared({ fence }: Docking): void {
+    const { view, turn, context, index, acceptor } = this;
+    view.noteCleared();
+    if (!context.roster.pads[index]!.waitUntilClear) return;
+    if (!acceptor?.lease && view.docked && isSame(view.docked.fence, fence))
+      view.noteOutside(fence);
+    if (turn.entry?.untilMs === null) turn.entry.sendEnterBy(context.now + context.answersMs);
+  }
+
   /** Announces the missing occupants, and returns the other robots that must be asked where they are. */
-  onDockingTimer({ offPad, isOffPadGuessed }: Join): readonly MemberIndex[] {
+  onDockingTimer(join: Join): readonly MemberIndex[] {
     const { acceptor, context } = this;
     this.overheard.expire();
     context.news += 1;
-    if (offPad && !isOffPadGuessed && !this.isInOwnUse) acceptor?.noteAway(context.self);
+    this.reportDepartures(join);
     acceptor?.record.announce(acceptor.missing);
     return [...new Set(this.missing)].filter((robot) => robot !== context.self);
   }
 
+  /**
+   * Releases the entries that still name this robot, if its body is clear. Each answer concerns one
+   * entry that is over for good, so a late copy cannot clear a later visit.
+   */
+  reportDepartures(join: Join, dockings = this.missingDockings): void {
+    const { context, index: pad, turn, presence, acceptor } = this;
+    const { self, durable } = context;
+    if (this.isInOwnUse) return;
+    for (const docking of dockings) {
+      const { robot, fence, hasLeft } = docking;
+      const isOpen = turn.entry !== null && isSame(turn.entry.fence, fence);
+      if (robot !== self || hasLeft || isOpen) continue;
+      if (!join.mayReleaseEarlierEntries && !this.isOfThisProcess(docking)) continue;
+      if (isStray(docking)) {
+        const pads = presence.repeat();
+        acceptor?.notePresent(self, durable.boot, null, pads);
+      } else {
+        context.send({ kind: 'exit', pad, fence });
+        acceptor?.release(self, fence);
+      }
+      this.overheard.forget((each) => each.robot === self && isSame(each.fence, fence));
+    }
+  }
+
+  private isOfThisProcess({ boot, fence }: Docking): boolean {
+    const { firstFence } = this.turn;
+    return (
+      boot === this.context.durable.boot && !!firstFence && compareFences(fence, firstFence) >= 0
+    );
+  }
+
+  get isSelfRecorded(): boolean {
+    const { context, acceptor, overheard, presence, index } = this;
+    return (acceptor?.record.occupants ?? overheard.missing).some(
+      (each) =>
+        each.robot === context.self &&
+        !(isStray(each) ? presence.isOn(index, each.robot) : this.isOfThisProcess(each)),
+    );
+  }
+
+  private get missingDockings(): readonly Docking[] {
+    return (this.acceptor ?? this.overheard).missing;
+  }
+
   get missing(): readonly MemberIndex[] {
-    return this.acceptor?.missing.map(({ robot }) => robot) ?? this.overheard.missing;
+    return this.missingDockings.map(({ robot }) => robot);
   }
 
   get leftRobot(): MemberIndex | null {
@@ -341,6 +395,9 @@ export class Pad implements PadFacts {
       case 'lease':
         acceptor?.endLease('lease-over');
         return null;
+      case 'sensor':
+        acceptor?.clearBySensor();
+        return null;
       case 'revoke':
         acceptor?.announceRevoked();
         return null;
@@ -399,7 +456,7 @@ export class Pad implements PadFacts {
     }
     // The acceptors that know of a departure speak first.
     this.acceptor?.askForMissing(true);
-    this.acceptor?.record.repeatDeparture();
+    this.acceptor?.record.repeatDepartures();
     this.formerRosterUntilMs = this.acceptor?.lease?.untilMs ?? 0;
     this.noteEpoch(epoch);
     this.turn.entry?.forgetAnswers();

@@ -52,6 +52,10 @@ export function asInFront(roster: Roster, pads: readonly PadIndex[]): readonly P
   return roster.pads[IN_FRONT] || pads.length === 0 ? pads : [...pads, IN_FRONT];
 }
 
+export function isInFront(roster: Roster, pads: readonly PadIndex[]): boolean {
+  return !roster.pads[IN_FRONT] && pads.includes(IN_FRONT);
+}
+
 export class Presence {
   private sightings: readonly Sighting[] = [];
   private own: Announcement | null = null;
@@ -68,6 +72,13 @@ export class Presence {
     const { now, timing } = this.context;
     const { rememberedUntilMs = now } = this.own ?? {};
     this.send({ pads, sentAtMs: now, gapMs: timing.beatMs, rememberedUntilMs });
+  }
+
+  /** Sends this robot's announcement once more, even if it is on no pad, and returns it. */
+  repeat(): readonly PadIndex[] {
+    const pads = this.own?.pads ?? [];
+    this.context.send({ kind: 'present', pads });
+    return pads;
   }
 
   onTimer(): void {

@@ -53,6 +53,7 @@ export type PadTimer =
   | 'overdue'
   | 'revoke'
   | 'docking'
+  | 'sensor'
   | 'epoch'
   // leader.ts
   | 'holder';

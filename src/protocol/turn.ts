@@ -36,6 +36,8 @@ export class Turn {
    * robot releases no fence, because acceptors take a later one as the end of this entry too.
    */
   unreleased: Fence | null = null;
+  /** On a pad that records each grant, the first entry of this process. */
+  firstFence: Fence | null = null;
   /** The pad's promise for the last admitted entry, which outlasts its lease. */
   isReserved = false;
   /** A finished docked entry whose lease may still be live at an acceptor that missed the EXIT. */
@@ -316,6 +318,7 @@ export class Turn {
     context.clearTimer('request', pad);
     this.requests.noteAnswer();
     const fence = token.advance();
+    if (context.roster.pads[pad]!.waitUntilClear) this.firstFence ??= fence;
     this.entry = new Entry(context, pad, fence, token.held!.released, view.silence.waitedMs);
     view.noteOwnEntry(fence);
     this.entry.sendEnter();

@@ -18,7 +18,13 @@ import {
 } from './shape.ts';
 
 const FENCE = fields({ epoch: WHOLE, counter: WHOLE });
-const DOCKING = fields({ robot: WHOLE, boot: WHOLE, fence: FENCE, hasLeft: oneOf(true, false) });
+const DOCKING = fields({
+  robot: WHOLE,
+  boot: WHOLE,
+  fence: FENCE,
+  hasLeft: oneOf(true, false),
+  isUnfelt: maybe(oneOf(true)),
+});
 
 /** The fields of each kind of roster change (src/protocol/changes.ts). */
 const CHANGES: Readonly<Record<string, Shape>> = {
@@ -67,6 +73,7 @@ export const DURABLE: Shape = fields({
       held: maybe(oneOf(true)),
       parked: maybe(oneOf(true)),
       dockings: maybe(byIndex(DOCKING)),
+      otherDockings: maybe(byIndex(list(DOCKING))),
       strays: maybe(byIndex(list(DOCKING))),
       charge: maybe(
         fields({

@@ -1,7 +1,7 @@
 /** The hardware of "First charge" at real speed, judged by where the bodies really are. */
 import { describe, expect, test } from 'vitest';
-import { Calm } from '../../sim/checks/calm.ts';
 import { ClearFloor } from '../../sim/checks/clear-floor.ts';
+import { Stays } from '../../sim/checks/stays.ts';
 import { LinkCuts } from '../../sim/faults/cuts.ts';
 import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -308,9 +308,6 @@ describe('S10, for a robot that is sent to the pad of a switched-off robot,', ()
     ],
   ] as const)('%s', (_, guard, losers, hasPowerCut, broken) => {
     const { swarm, r1, r2, dock, run, reboot } = makeFloor({ guard, robots: 5 });
-    const calm = new Calm(swarm);
-    const check = new ClearFloor(swarm, calm);
-    swarm.observers.push(calm, check);
     dock(r1);
     run(MINUTE_MS);
     r1.crash('switched off', false);
@@ -318,7 +315,18 @@ describe('S10, for a robot that is sent to the pad of a switched-off robot,', ()
     if (hasPowerCut) reboot(...swarm.robots.slice(1));
     for (const name of losers) swarm.hostOf(name)!.start();
     run(MINUTE_MS);
-    check.onDrive(r2, { do: 'approach', pad: 0 });
+    // The guards admit r2, whatever they know.
+    const entry = { pad: 0, fence: { epoch: 999, counter: 1 } };
+    const judges = swarm.observers.filter(
+      (one) => one instanceof Stays || one instanceof ClearFloor,
+    );
+    for (const judge of judges) {
+      for (const acceptor of swarm.acceptorsOf(0).slice(-3))
+        judge.onEvent(acceptor, { event: 'admit', robot: r2.index, ...entry });
+      judge.onEvent(r2, { event: 'enter', untilMs: 0, ...entry });
+      judge.onDrive(r2, { do: 'approach', pad: 0 });
+    }
+    expect(swarm.exceptions).toEqual(broken ? {} : { 'record-lost': 1 });
     expect(swarm.failure?.promise).toBe(broken);
   });
 });

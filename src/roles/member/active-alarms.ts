@@ -100,7 +100,7 @@ export class ActiveAlarms {
       }
       const robot = memberId(member.facts.roster, index);
       if (this.left.get(pad)?.robot === robot) continue;
-      const reason = `${robot} stopped responding while docked, and may still be on pad ${this.padId(pad)}`;
+      const reason = `${robot} stopped responding, and may still be on pad ${this.padId(pad)} or in front of it`;
       const alarm = { code: 'robot-left-on-pad', reason, pad } as const;
       this.left.set(pad, { ...alarm, robot });
       this.emit({ do: 'event', event: { event: 'alarm', ...alarm } });

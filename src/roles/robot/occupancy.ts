@@ -8,6 +8,7 @@ import {
   type MemberInput,
   type PadIndex,
 } from '../../protocol/index.ts';
+import type { Turn } from './robot-state.ts';
 import type { Sensors } from './sensors.ts';
 
 const NONE: readonly PadIndex[] = [];
@@ -22,6 +23,8 @@ export class Occupancy {
   private isStranded = false;
   /** The body is in the way, but would have to drive to reach the contacts. */
   private isOffContacts = false;
+  /** The body is somewhere between its work and a pad, so it may be in that pad's lane. */
+  private isUnderWay = false;
   private hasBeenAway = false;
   /** The body's destination when it first reported `docked`. A later turn does not change this. */
   private arrivedAt: PadIndex | null = null;
@@ -51,9 +54,10 @@ export class Occupancy {
   }
 
   /** `boundFor` is the pad that the body was sent to, if any. */
-  update({ raw, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
+  update({ raw, filtered, mayBeDocked, wasDocked }: Sensors, boundFor: PadIndex | null): void {
     this.isUnsure = !!raw.isPlaceGuessed && raw.place === 'leaving';
     this.hasKnownPosition ||= raw.fault === null || raw.place === 'away';
+    this.isUnderWay = filtered.place !== 'away' && !raw.isPlaceGuessed && this.hasKnownPosition;
     this.isStranded = !!raw.isStranded;
     this.isOffContacts =
       raw.place !== 'docked' && (this.isStranded || raw.reachablePad !== undefined);
@@ -78,8 +82,7 @@ export class Occupancy {
 
   /** A pad whose record still names this robot. */
   get recordedPad(): PadIndex | null {
-    const { pads, facts } = this.member;
-    return pads.find(({ missing }) => missing.includes(facts.self))?.index ?? null;
+    return this.member.pads.find(({ isSelfRecorded }) => isSelfRecorded)?.index ?? null;
   }
 
   /** Releases a pad whose lease has run out, once the body is clear or docked at another pad. */
@@ -91,18 +94,29 @@ export class Occupancy {
   }
 
   /**
-   * Announces any change of the blocked pads. A lease makes that unnecessary, unless the robot is
-   * stranded: the other robots should then choose another pad.
+   * Announces any change of the blocked pads. `turn` is the robot's current or expired turn, and
+   * `isOverdue` means that the body has not obeyed `leave`.
    */
-  announce(leased: PadIndex | undefined): void {
-    const { pad, announced } = this;
-    const isCovered = pad === leased && !this.isStranded;
-    const { roster } = this.member.facts;
-    const blocked = isCovered ? NONE : this.blocked;
-    const known = this.isOffContacts ? asInFront(roster, blocked) : blocked;
-    const pads = this.isUnsure ? asGuess(roster, this.pads) : known;
-    if (pads.length === announced.length && pads[0] === announced[0]) return;
+  announce(turn: Turn | null, isOverdue: boolean): void {
+    const pads = this.announcement(turn, isOverdue);
+    const { announced } = this;
+    if (pads.length === announced.length && pads.every((pad, at) => pad === announced[at])) return;
     this.announced = pads;
     this.submit({ type: 'present', pads });
+  }
+
+  private announcement(turn: Turn | null, isOverdue: boolean): readonly PadIndex[] {
+    const { roster } = this.member.facts;
+    if (this.isUnsure) return asGuess(roster, this.pads);
+    const hasLane = (pad: PadIndex): boolean => !!roster.pads[pad]!.waitUntilClear;
+    // Without renewals, a pad with a lane would take the next `release` for this robot's removal.
+    const isLeased = turn?.lease === 'live' || (turn?.lease === 'ending' && !hasLane(turn.pad));
+    if (this.isOnPad) {
+      // A stranded robot announces itself anyway, so that the others choose another pad.
+      if (isLeased && this.pad === turn.pad && !this.isStranded) return NONE;
+      return this.isOffContacts ? asInFront(roster, this.blocked) : this.blocked;
+    }
+    if (!this.isUnderWay || isLeased || !(turn || isOverdue)) return NONE;
+    return asInFront(roster, (turn ? [turn.pad] : this.pads).filter(hasLane));
   }
 }

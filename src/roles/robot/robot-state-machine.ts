@@ -169,7 +169,7 @@ export class RobotStateMachine {
     this.stranding.noteReport();
     // Announce a cleared pad before the next request.
     occupancy.releaseVacated(this.report.place === 'docked', motion.isClear(this.nowMs));
-    occupancy.announce(leasedTurnOf(this.state)?.pad);
+    this.announce();
     for (let before = null, rounds = 0; this.phase !== before && !this.isFinished; rounds += 1) {
       this.assert(rounds < MAX_ROUNDS, 'one input leads to a stable phase');
       if (rounds === MAX_ROUNDS) break;
@@ -180,7 +180,12 @@ export class RobotStateMachine {
     if (this.isFinished) return;
     motion.holdStop();
     this.stranding.updateAlarm(leasedTurnOf(this.state));
-    occupancy.announce(leasedTurnOf(this.state)?.pad);
+    this.announce();
+  }
+
+  private announce(): void {
+    const { occupancy, motion } = this.parts;
+    occupancy.announce(this.turn, motion.deadline.repeats > 0);
   }
 
   private act(): void {
@@ -693,7 +698,7 @@ export class RobotStateMachine {
     }
     this.change(staying);
     motion.stop();
-    occupancy.announce(leasedTurnOf(this.state)?.pad);
+    this.announce();
     if (this.stopping !== null) this.finish();
     else if (!charge) {
       const pad = occupancy.pad ?? occupancy.recordedPad;

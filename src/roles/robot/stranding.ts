@@ -86,7 +86,7 @@ export class Stranding {
   private requestLease(): void {
     const { situation, occupancy, submit } = this.parts;
     // Without a pose, the pad that the robot never left is worth a try. It may have been carried to
-    // another one, so it keeps blocking them all. Its own grant hides the record, so the choice stays.
+    // another one, so it keeps blocking them all. An overheard record fades, so the choice stays.
     const near =
       situation.report.place === 'docked'
         ? (occupancy.pad ?? this.asked ?? occupancy.recordedPad)

@@ -124,7 +124,7 @@ export const ADMISSION: readonly Mutant[] = [
     rule: '5: a pad that is physically occupied after the lease has ended stays refused',
     endangers: 'S1',
     file: 'src/protocol/acceptor.ts',
-    find: '!!contact ||',
+    find: '!!sensor.contact ||',
     replace: '',
     hunt: within(10, { ...only('dead-on-pad', 'crash'), speed: 600 }),
     knownSeed: 5,

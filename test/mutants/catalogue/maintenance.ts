@@ -10,8 +10,8 @@ export const MAINTENANCE: readonly Mutant[] = [
     rule: 'with waitUntilClear, a pad admits no robot while another may still be on it',
     endangers: 'S10',
     file: 'src/protocol/acceptor.ts',
-    find: 'waits ||',
-    replace: '',
+    find: 'this.waitsUntilClear && others.length > 0',
+    replace: 'false',
     hunt: within(10, { ...PASSIVE, ...only('dead-on-pad'), speed: 60, waitUntilClear: true }),
   },
   {

@@ -38,7 +38,7 @@ export const OCCUPANCY: readonly Mutant[] = [
     rule: 'the away of a restarted program is no evidence of a departure',
     endangers: 'S10',
     file: 'src/protocol/join.ts',
-    find: 'this.offPad && !this.isOffPadGuessed',
+    find: 'this.offPad && this.hasBeenClear',
     replace: 'this.offPad',
     hunt: PEOPLE,
   },

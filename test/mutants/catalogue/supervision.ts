@@ -68,8 +68,8 @@ export const SUPERVISION: readonly Mutant[] = [
     rule: 'a robot that stands on a pad without a lease tells the swarm',
     endangers: 'S8',
     file: 'src/roles/robot/occupancy.ts',
-    find: 'pad === leased && !this.isStranded;',
-    replace: 'true;',
+    find: 'isLeased && this.pad === turn.pad && !this.isStranded',
+    replace: 'true',
     hunt: within(10, SLOW),
   },
   {
