@@ -46,6 +46,14 @@ export class Forks {
     return this.heard !== null && now - this.heard.atMs < dockedLeaseOf(timing);
   }
 
+  /**
+   * This member's history has a conflict and does not prevail. The other side may use the same
+   * versions and epochs, so those prove nothing about a pending change (S7).
+   */
+  get isDisputed(): boolean {
+    return this.isForked || this.copy !== null;
+  }
+
   /** Of two conflicting histories, at least one has a repair, and its members speak first. */
   private get announces(): boolean {
     return this.hearsConflict || isRepaired(this.context.history);

@@ -47,6 +47,10 @@ export function historyName(history: History, version = history.length): number 
   return hash >>> 0;
 }
 
+export function isSameChange(one: RosterChange, other: RosterChange): boolean {
+  return valuesOf(one).join(' ') === valuesOf(other).join(' ');
+}
+
 function valuesOf(change: RosterChange): readonly (string | number)[] {
   return [
     change.do,

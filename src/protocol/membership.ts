@@ -27,7 +27,7 @@ import type { Standing } from './durable.ts';
 import type { Election } from './election.ts';
 import { claimMs } from './follower.ts';
 import type { Forks } from './forks.ts';
-import { forcedEpoch, type History, isJoin } from './history.ts';
+import { forcedEpoch, type History, isJoin, isSameChange } from './history.ts';
 import type { Leader } from './leader.ts';
 import {
   type Change,
@@ -187,6 +187,7 @@ export class Membership {
     const change = agreed?.change ?? this.wanted;
     if (!change) return;
     context.setTimer('roster', context.now + context.timing.beatMs + context.answersMs);
+    if (this.forks.isDisputed) return;
     if (!agreed) {
       if (this.hasFormerLease) return;
       this.noteHaving(context.self);
@@ -403,15 +404,13 @@ export class Membership {
     this.sendHave();
   }
 
-  sendHave(): void {
+  /**
+   * HAVE names neither a history nor a change, so only the answer to a proposal carries its epoch as
+   * `agreed`. A leader on another side of a fork could count any other for its own proposal (S7).
+   */
+  private sendHave(agreed = 0): void {
     const { context } = this;
-    const { agreed, epoch } = context.durable;
-    const have: Have = {
-      kind: 'have',
-      version: context.version,
-      // Withhold the agreement after moving to a later epoch: the older leader must not count it.
-      agreed: agreed?.epoch === epoch ? epoch : 0,
-    };
+    const have: Have = { kind: 'have', version: context.version, agreed };
     context.answer({ name: 'have', position: context.self, durable: true }, have);
   }
 
@@ -421,6 +420,7 @@ export class Membership {
       this.noteVersion(have.version);
       return;
     }
+    if (this.forks.isDisputed) return;
     if (this.noteHaving(from)) this.advanceChange();
     const { agreed } = context.durable;
     if (have.agreed === 0 && agreed?.change.place === from) this.sendProposal();
@@ -447,7 +447,7 @@ export class Membership {
     const { context } = this;
     const { version, made } = message;
     if (from === context.self) {
-      this.noteAgreed(from);
+      if (!this.forks.isDisputed) this.noteAgreed(from);
       return;
     }
     // Release 0.4.0 forwards a join without vouching for it, which the peer would not follow.
@@ -460,7 +460,7 @@ export class Membership {
       if (made && this.forks.mayFollow(from, message)) {
         this.install(message);
         this.sendHave();
-      } else if (!made && !this.forks.isForked) this.handleProposal(message);
+      } else if (!made && !this.forks.isDisputed) this.handleProposal(message);
     } else if (from === this.election.leader?.member) this.sendHave();
   }
 
@@ -492,7 +492,10 @@ export class Membership {
       context.persist({ epoch, votedFor: null });
       this.stepDown();
     }
-    this.sendHave();
+    const { agreed } = context.durable;
+    // An epoch has two proposals only if it has two leaders, on different sides of a fork.
+    if (agreed?.epoch === epoch && isSameChange(agreed.change, change)) this.sendHave(epoch);
+    else this.forks.noteSuspect();
   }
 
   /** Steps down, because another robot has a newer epoch or proposal. */
@@ -514,6 +517,7 @@ export class Membership {
     this.noteVersion(reported.version);
     if (
       agreed &&
+      !this.forks.isDisputed &&
       reported.agreed === 0 &&
       reported.version === context.version &&
       agreed.epoch < epoch

@@ -55,6 +55,16 @@ export const FORK_MUTANTS: readonly Mutant[] = [
     test: [FORKS, 'do not extend their history with the changes of a longer one'],
   },
   {
+    name: 'foreign-agreement-counted',
+    rule: 'a leader counts no agreement while its history is disputed',
+    endangers: 'S7',
+    file: 'src/protocol/membership.ts',
+    find: 'if (this.forks.isDisputed) return;\n    if (this.noteHaving',
+    replace: 'if (this.noteHaving',
+    hunt: null,
+    test: ['test/src/protocol/repair.test.ts', 'counts no agreement during a conflict'],
+  },
+  {
     name: 'addition-not-awaited',
     rule: 'a robot that is not a member keeps asking for changes',
     endangers: 'L1',

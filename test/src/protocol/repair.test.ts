@@ -1,5 +1,5 @@
 /** Forced roster changes and retired pads (docs/protocol.md, "Repair"). */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
 import { historyName } from '../../../src/protocol/history.ts';
 import { rollCallMs } from '../../../src/protocol/roll-call.ts';
@@ -113,4 +113,68 @@ test('a retired pad is avoided and admits no robot until it returns', () => {
   const pad = Actor.ready(3).hear(1, retire);
   expect(admits(pad)).toBe(false);
   expect(admits(pad.hear(1, made({ do: 'replace', place: 3, disk: 0 }, 2)))).toBe(true);
+});
+
+describe('when two sides of a fork use the same version and epoch', () => {
+  const RANK: RosterChange = { do: 'rank', place: 0, rank: 7 };
+  const proposal = (change: RosterChange) => ({ ...made(change, 2), epoch: 1006, made: false });
+  const conflict = (joinEpoch: number) =>
+    ({
+      kind: 'history',
+      version: 1,
+      name: 1,
+      joinEpoch,
+      conflict: 'none',
+      conflictAgoMs: 0,
+      wants: 0,
+    }) as const;
+  const repaired = (): Actor =>
+    Actor.ready(0, { timing: PASSIVE.timing }).hear(1, { ...made(REMOVE), forced: true });
+  const agreementsOf = (robot: Actor): number[] =>
+    robot.messages('have').map(({ agreed }) => agreed);
+
+  function withAgreement(): Actor {
+    const robot = repaired().hear(1, proposal(RANK));
+    expect(agreementsOf(robot)).toContain(1006);
+    return robot;
+  }
+
+  test.each([0, 2 ** 16])(
+    'a leader counts no agreement during a conflict (join epoch %d)',
+    (joinEpoch) => {
+      const leader = repaired();
+      leader.wait(2000);
+      const { epoch } = leader.disk;
+      const have = { kind: 'have', version: 1, agreed: epoch } as const;
+      leader.hear(1, { kind: 'vote', epoch, candidate: 0, pads: [] }).hear(1, have);
+      leader.step({ type: 'change', change: RANK });
+      expect(leader.disk.agreed).toEqual({ epoch, change: RANK });
+      expect(leader.hear(1, conflict(joinEpoch)).hear(1, have).disk.changes).toHaveLength(1);
+      leader.wait(DOCKED_MS).wait(DOCKED_MS / 2);
+      expect(leader.hear(1, have).disk.changes).toHaveLength(2);
+    },
+  );
+
+  test('a robot does not report its agreement when it asks for changes', () => {
+    const robot = withAgreement().hear(1, { kind: 'have', version: 5, agreed: 0 });
+    expect(agreementsOf(robot)).toEqual([0]);
+  });
+
+  test('a robot confirms only the proposal that it has stored', () => {
+    const robot = withAgreement();
+    expect(agreementsOf(robot.hear(2, proposal({ ...RANK, rank: 8 })))).toEqual([]);
+    expect(agreementsOf(robot.hear(1, proposal(RANK)))).toEqual([1006]);
+  });
+
+  test('a robot agrees to nothing while it copies a prevailing history', () => {
+    const robot = repaired().hear(1, conflict(2 ** 16));
+    expect(robot.hear(1, proposal(RANK)).disk.agreed).toBeUndefined();
+  });
+
+  test("the other side's heartbeat does not cancel an agreement", () => {
+    const robot = withAgreement().hear(1, conflict(0));
+    const roster = { version: 1, agreed: 0 };
+    robot.hear(1, { kind: 'beat', epoch: 1007, idle: true, pads: [], roster });
+    expect(robot.disk.agreed?.change).toEqual(RANK);
+  });
 });
