@@ -3,7 +3,7 @@
  *
  * Reports are trusted, with two exceptions. A report that crossed a command in transit is stale.
  * And a program that restarted while the robot was on a pad may not know that, so the robot is
- * `away` only if the program reports it after a `leave`.
+ * `away` only if the program reports it after a `leave`, or after it has reported `docked`.
  */
 
 import type { DockState } from '../../src/roles/index.ts';
@@ -80,6 +80,8 @@ export class DockStateTracker {
       this.crossingUntilMs = null;
     }
     this.ignored = null;
+    // A robot with a fault gets no `leave`, and would block its pad after it was carried away.
+    if (reported === 'docked') this.inDoubt = false;
     if (reported !== 'away') this.place = reported;
     else if (this.inDoubt && this.commanded !== 'leaving') this.place = 'leaving';
     else {

@@ -205,6 +205,13 @@ describe('a program that dies', () => {
     expect(place()).toBe('away');
   });
 
+  test('is trusted again once its successor has reported the robot docked', async () => {
+    const { saved, hear, place } = robot({ wasAtPad: true });
+    await hear({ place: 'docked', fault: 'a wheel is blocked' });
+    await hear({ place: 'away' });
+    expect([place(), saved]).toEqual(['away', [0]]);
+  });
+
   test('together with Roost: the disk remembers the pad', async () => {
     const { orders, saved, hear, tell: send, place } = robot({ wasAtPad: true });
     await hear({ place: 'away' });
