@@ -188,6 +188,8 @@ export class Robot {
       case 'leave':
         if (!isIdle) running?.end();
         else if (wasCalled) this.isClear();
+        // Without getClear, the robot cannot try, so only its current can keep the pads blocked.
+        else if (order.undock && !this.getClear) queueMicrotask(() => this.isClear());
         else void this.clear(new Error('it had not left the pad when the program last exited'));
         break;
       case 'stop':

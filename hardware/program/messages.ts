@@ -17,7 +17,8 @@ export type RobotOrder =
   /** The robot will be called to `pad` after `ahead` other robots. */
   | { readonly do: 'wait'; readonly pad: string; readonly ahead: number }
   | { readonly do: 'approach'; readonly pad: string }
-  | { readonly do: 'leave' }
+  /** `undock`: the robot may be on a pad, although the program reports `away`. */
+  | { readonly do: 'leave'; readonly undock?: true }
   /** `resume`: an operator has checked the robot, so the program may clear a latched fault. */
   | { readonly do: 'stop'; readonly resume?: true }
   /** Requests a full report. */
@@ -58,6 +59,8 @@ export interface RobotFields {
   readonly need?: number | null;
   /** Whether a charging cable is plugged in. With null, Roost infers that from `charging`. */
   readonly roostCable?: boolean | null;
+  /** `place` comes from a contact switch or a pose, so a current while `away` is not from a pad. */
+  readonly roostDockSensor?: boolean | null;
   /** The program's work is running. Only `roost bench --check` reads this. */
   readonly roostWorking?: boolean | null;
   /** The readings come from simulated motors, so what Roost learns from them is temporary. */

@@ -109,6 +109,7 @@ export class OwnRobot implements Body {
     return {
       place,
       ...(this.tracker.isGuess ? { isPlaceGuessed: true } : {}),
+      ...(!this.reported.values.roostDockSensor && { isPlaceRemembered: true }),
       ...(pad !== null && place !== 'away' ? { pad } : {}),
       batteryPercent: battery === null ? null : Math.round(battery),
       charging,
@@ -222,9 +223,9 @@ export class OwnRobot implements Body {
     if (this.tracker.place === 'away') this.remember(false);
   }
 
-  private leave(): void {
+  private leave(order: RobotOrder = { do: 'leave' }): void {
     this.tracker.leave(this.ports.clock.nowMs());
-    this.send({ do: 'leave' });
+    this.send(order);
   }
 
   /**
@@ -240,6 +241,7 @@ export class OwnRobot implements Body {
     this.isSent = true;
     if (desired.do === 'wait') this.send({ ...desired, pad: this.ports.pads[desired.pad]! });
     else if (desired.do !== 'leave') this.send(desired);
+    else if (desired.undock) this.leave(desired);
     else if (!isAway || (desired.mayBeDocked && this.tracker.isGuess)) this.leave();
   }
 

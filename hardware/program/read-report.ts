@@ -129,6 +129,7 @@ const SHARED_KEYS: readonly string[] = [
   'activity',
   'need',
   'roostCable',
+  'roostDockSensor',
   'roostWorking',
   'roostSimulated',
 ];
@@ -146,6 +147,7 @@ const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   activity: optional(activity),
   need: optional(need),
   roostCable: optional(flag),
+  roostDockSensor: optional(flag),
   roostWorking: optional(flag),
   roostSimulated: optional(flag),
   ...PROBLEMS,

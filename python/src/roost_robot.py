@@ -58,7 +58,7 @@ _WORK_SUSPENDED_S = 1800.0
 
 _STATUS_KEYS = ("fault", "alarm", "paused", "at", "reachMs", "activity", "need")
 # Reported only once status() has returned them, because Roost notes which keys a program uses.
-_OPT_IN_STATUS_KEYS = ("roostCable",)
+_OPT_IN_STATUS_KEYS = ("roostCable", "roostDockSensor")
 _MANUAL = "see docs/reference/python.md"
 
 # A resting cell's millivolts at each of these levels.
@@ -686,6 +686,9 @@ class _Robot:
         self.must_stop |= do == "stop" or (do == "wait" and not is_repeated)
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
+        if do == "leave" and command.get("undock") and self.is_blocking:
+            # Roost has seen a current that contradicts the remembered place.
+            self.memory.place = "leaving"
         self.docking.hear(do)
         if motion is None or motion.cancellation.is_set():
             return
@@ -873,6 +876,8 @@ class _Robot:
             is_idle = job.value is None and job.error is None
             report["activity"] = "busy" if is_busy else "idle" if is_idle else None
             report["need"] = None if is_busy else job.value
+        if self.is_blocking and (contacts := self.sensors.get("docked")):
+            report["roostDockSensor"] = contacts.last_value is not None and not contacts.problem
         if "docked_at" in self.sensors:
             report["pad"] = self.reading("docked_at") if place == "docked" else None
         if "work" in self.functions:

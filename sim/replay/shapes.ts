@@ -74,6 +74,7 @@ const bodyReport = z.object({
   hasRoostKeys: z.boolean().optional(),
   isSimulated: z.boolean().optional(),
   isPlaceGuessed: z.boolean().optional(),
+  isPlaceRemembered: z.boolean().optional(),
   isStranded: z.boolean().optional(),
   reachablePad: count.optional(),
   batteryPercent: z.number().nullable(),

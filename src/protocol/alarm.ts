@@ -214,6 +214,13 @@ const ROBOT = {
     details: 'A robot on hold never drives off by itself after a restart.',
     fix: 'Carry {id} off {pad}, and run `roost release {padId}`. If it is safe for {id} to drive, you can instead run `roost resume {id}`, or `roost release {id}` to keep the hold.',
   },
+  'may-be-on-pad': {
+    severity: 'critical',
+    text: '{id} has charged without a turn, and may be on {pad} or on a cable',
+    details: 'It has no dock sensor, so it stands still, and the other robots keep off.',
+    fix: 'Is {id} on a cable, away from the pads? Then run `roost hold {id}`, and resume it after you unplug it. Otherwise, clear its way and run `roost release {id}`, which undocks it.',
+    see: 'run/supervision.md#robots-without-a-dock-sensor',
+  },
   'docked-out-of-turn': {
     ...WARNING,
     text: '{id} docked at {pad} out of turn, and was told to leave',

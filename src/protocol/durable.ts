@@ -114,6 +114,8 @@ export interface Notes {
   readonly held?: true | undefined;
   /** An operator has parked this robot. */
   readonly parked?: true | undefined;
+  /** This robot has charged without a turn, and may still be on a pad. */
+  readonly mayBeDocked?: true | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
   /** The occupancy record: the last docking under a lease, and each robot's last one without. */

@@ -61,7 +61,11 @@ export type MemberInput =
   /** Asks to renew the lease that the previous incarnation kept. `cancel` withdraws this. */
   | { readonly type: 'continue'; readonly charge: KeptCharge }
   /** Stores an operator's lasting command, or its end. */
-  | { readonly type: 'note'; readonly name: 'held' | 'parked'; readonly isOn: boolean }
+  | {
+      readonly type: 'note';
+      readonly name: 'held' | 'parked' | 'mayBeDocked';
+      readonly isOn: boolean;
+    }
   /** The body has left the pad that it was on when the process started. */
   | { readonly type: 'off-pad'; readonly isGuessed?: boolean }
   /** The body is on one of these pads without a lease. Empty once it has left. */

@@ -41,6 +41,8 @@ export interface BodyReport extends ProblemCodes {
   readonly pad?: PadIndex | undefined;
   /** The body has not reported a position, or may have forgotten it and has not moved since. */
   readonly isPlaceGuessed?: boolean | undefined;
+  /** No sensor is known to back `place`, so it may only follow from the body's last move. */
+  readonly isPlaceRemembered?: boolean | undefined;
   /**
    * The body cannot travel to the pads for now, for example because its navigation is down. It does
    * not leave a pad either, to which it could not return. A `leave` takes effect when this ends.
@@ -96,8 +98,9 @@ export type BodyCommand =
   /**
    * Leave the pad, or abort the approach. May be the first command after a start, when the body can
    * be halfway to a pad without knowing it. With `mayBeDocked`, a pad contradicts its guess of `away`.
+   * With `undock`, a current contradicts the `away` that it remembers.
    */
-  | { readonly do: 'leave'; readonly mayBeDocked?: true }
+  | { readonly do: 'leave'; readonly mayBeDocked?: true; readonly undock?: true }
   /**
    * Motors off until the next command. `resume` means that an operator has checked the robot, which
    * may clear a latched fault.

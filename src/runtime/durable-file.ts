@@ -72,6 +72,7 @@ export const DURABLE: Shape = fields({
       savedInBoot: WHOLE,
       held: maybe(oneOf(true)),
       parked: maybe(oneOf(true)),
+      mayBeDocked: maybe(oneOf(true)),
       dockings: maybe(byIndex(DOCKING)),
       otherDockings: maybe(byIndex(list(DOCKING))),
       strays: maybe(byIndex(list(DOCKING))),

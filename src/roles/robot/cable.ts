@@ -74,7 +74,20 @@ export class Cable {
     return this.isPlugged || (this.session !== null && this.hasLasted);
   }
 
-  update({ raw, filtered: report, wasDocked }: Sensors, isWorking: boolean, nowMs: number): void {
+  get isSignalRefuted(): boolean {
+    return !this.isSignalTrusted && this.distrustedUntilMs !== null;
+  }
+
+  /** What seems to be a cable may be a pad (dock-doubt.ts). No file before 0.6.0 has the setting. */
+  mayBePad({ isPlaceRemembered = false }: BodyReport): boolean {
+    return isPlaceRemembered && this.settings.offDock === 'cable';
+  }
+
+  update(
+    { raw, filtered: report, wasDocked }: Pick<Sensors, 'raw' | 'filtered' | 'wasDocked'>,
+    isWorking: boolean,
+    nowMs: number,
+  ): void {
     const { settings } = this;
     this.dueMs = NEVER;
     this.isPlugged = !!report.isPlugged;
@@ -82,9 +95,14 @@ export class Cable {
     if (raw.place === 'docked' && !wasDocked) return;
     this.judgeSignal(report.place === 'away' ? report.charging : null, isWorking, nowMs);
     const charge = this.readCharge(report, wasDocked, nowMs);
-    const source = report.isPlugged === undefined ? offDockSource(settings, report) : null;
+    const isInferred = report.isPlugged === undefined || this.mayBePad(report);
+    const source = isInferred ? offDockSource(settings, report) : null;
     if (charge === 'steady' && !settings.offDock) this.assumed ??= source;
-    if (charge === null || source !== 'cable') {
+    if (
+      charge === null ||
+      source !== 'cable' ||
+      (charge === 'unread' && report.isPlugged !== undefined)
+    ) {
       this.end();
       return;
     }
@@ -112,7 +130,12 @@ export class Cable {
       return 'unread';
     }
     const isStated = this.settings.offDock === 'cable' && this.distrustedUntilMs === null;
-    if (wasDocked || !(this.isSignalTrusted || isStated)) {
+    if (wasDocked && this.mayBePad(report)) {
+      // A current that outlasts the undocking counts, because the robot may not have moved.
+      detector.update({ ...report, charging: false }, nowMs);
+      return null;
+    }
+    if (wasDocked || report.isPlugged || !(this.isSignalTrusted || isStated)) {
       detector.reset();
       return null;
     }
@@ -140,7 +163,7 @@ export class Cable {
     this.end();
   }
 
-  private end(): void {
+  end(): void {
     this.charge = 'no';
     this.session = null;
     this.hasLasted = false;

@@ -23,7 +23,8 @@ export class Guards {
 
   /** The robot must neither request nor wait for a pad. */
   get mustKeepOff(): boolean {
-    const { sensors, cable, hold, demand } = this.parts;
+    const { sensors, cable, doubt, hold, demand } = this.parts;
+    if (doubt.isOpen) return true;
     if (cable.isAttached || sensors.filtered.alarmCode === 'charging-off-dock') return true;
     return (hold.isOn && demand.current.command !== 'standing') || this.machine.stopping !== null;
   }
@@ -35,7 +36,8 @@ export class Guards {
 
   /** The robot stands still between its turns. */
   get mustStandStill(): boolean {
-    const { sensors, parking, motion, cable, situation } = this.parts;
+    const { sensors, parking, motion, cable, doubt, situation } = this.parts;
+    if (doubt.isOpen) return true;
     const isOnCable = motion.isWorking ? cable.isAttached : cable.mayBeAttached;
     return sensors.hasNoLevel || parking.isOn || isOnCable || situation.battery.needsRest;
   }

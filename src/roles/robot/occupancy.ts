@@ -16,7 +16,8 @@ const NONE: readonly PadIndex[] = [];
 export class Occupancy {
   /** The pad that the body is on or is leaving; null if none or unknown. */
   pad: PadIndex | null = null;
-  isOnPad = false;
+  private suspected = NONE;
+  private isReportedOnPad = false;
   /** A body that starts with a fault may not know its position, and must not block every pad. */
   private hasKnownPosition = false;
   private reportedDocked = false;
@@ -70,13 +71,22 @@ export class Occupancy {
     else if (raw.place === 'docked' && raw.pad !== undefined && this.pads.includes(raw.pad))
       this.pad = raw.pad;
     else if (raw.place === 'leaving' && raw.reachablePad !== undefined) this.pad = raw.reachablePad;
-    else if (!this.isOnPad) this.pad = this.arrivedAt ?? this.onlyPad;
-    this.isOnPad = isOnPad;
+    else if (!this.isReportedOnPad) this.pad = this.arrivedAt ?? this.onlyPad;
+    this.isReportedOnPad = isOnPad;
+  }
+
+  /** Blocks the pads that the body may be on, although it reports none (dock-doubt.ts). */
+  suspect(pads: readonly PadIndex[]): void {
+    this.suspected = pads;
+  }
+
+  get isOnPad(): boolean {
+    return this.isReportedOnPad || this.suspected.length > 0;
   }
 
   /** The pads that the body may be on. */
   get blocked(): readonly PadIndex[] {
-    if (!this.isOnPad) return NONE;
+    if (!this.isReportedOnPad) return this.suspected;
     return this.pad === null ? this.pads : [this.pad];
   }
 

@@ -4,6 +4,7 @@ import type { RoleOutput } from '../role.ts';
 import type { Cable } from './cable.ts';
 import type { ChargeSession } from './charge-session.ts';
 import type { DemandRecord } from './demand.ts';
+import type { DockDoubt } from './dock-doubt.ts';
 import type { DockingAlarms } from './docking-alarms.ts';
 import type { Hold } from './hold.ts';
 import type { LiveSituation } from './live-situation.ts';
@@ -27,6 +28,7 @@ export interface RobotParts {
   readonly occupancy: Occupancy;
   readonly hold: Hold;
   readonly cable: Cable;
+  readonly doubt: DockDoubt;
   readonly alarms: ActiveAlarms;
   /** How long a body may move or dock uncommanded. The robot can claim the turn meanwhile. */
   readonly graceMs: number;

@@ -16,7 +16,7 @@ export function commandsOf(
   machine: RobotStateMachine,
   parts: RobotParts,
 ): OrderedRobot['commands'] {
-  const { situation, sensors, demand, hold, parking, cable, motion } = parts;
+  const { situation, sensors, demand, hold, parking, cable, doubt, motion } = parts;
   return {
     charge() {
       const { fault, alarm } = situation.report;
@@ -53,6 +53,9 @@ export function commandsOf(
     release() {
       if (machine.isAtPad) machine.leave('released');
       else if (situation.report.isPlugged) return 'the robot reports a cable; unplug it';
+      else if (doubt.isOpen && (hold.isOn || machine.phase === 'fault'))
+        return 'the robot is on hold or has a fault, so it cannot undock; resume it first';
+      else if (doubt.isOpen) doubt.undock();
       // A shutdown holds and releases every robot, which says nothing about a cable.
       else if (cable.isAttached && !hold.isOn) cable.dismiss(situation.report, situation.nowMs);
       else if (!machine.endStay()) return whyNotRelease(situation.report);
@@ -62,6 +65,7 @@ export function commandsOf(
     // A turn that has begun continues on hold.
     hold(lasts) {
       hold.begin(lasts, situation.nowMs);
+      if (lasts) doubt.deny();
       const command = machine.isAtPad && demand.current.command ? 'this-turn' : null;
       demand.update({ command, isUnfinished: false });
     },
@@ -76,6 +80,7 @@ export function commandsOf(
       if (machine.phase === 'fault') motion.acknowledgeFault();
       else if (!hold.isOn) parking.endWindow();
       hold.end();
+      doubt.forgetAnswer();
       parking.command(false);
     },
   };

@@ -37,6 +37,7 @@ import { Cable } from './cable.ts';
 import { ChargeSession } from './charge-session.ts';
 import { CorridorRoute } from './corridor-route.ts';
 import { DemandRecord } from './demand.ts';
+import { DockDoubt } from './dock-doubt.ts';
 import { DockingAlarms } from './docking-alarms.ts';
 import { Hold } from './hold.ts';
 import { LiveSituation } from './live-situation.ts';
@@ -62,6 +63,9 @@ export class Robot implements Role {
   private readonly hold: Hold;
   private readonly parking: Parking;
   private readonly cable: Cable;
+  private readonly doubt: DockDoubt;
+  /** The body's last report, before `doubt` has corrected it. */
+  private bodyReport: BodyReport;
   /** Whether the saved battery file trusts the signal of a cable. */
   private detectsCable: boolean;
   private readonly keptCharge: KeptCharge | null;
@@ -126,7 +130,7 @@ export class Robot implements Role {
     this.alarms = new ActiveAlarms(config, emit);
     const { settleMs = SETTLE_MS } = charging;
     const estimator = new Estimator(report.batteryPercent, settleMs, learned);
-    const { held = false, parked = false, charge } = notesOf(durable);
+    const { held = false, parked = false, mayBeDocked = false, charge } = notesOf(durable);
     this.hold = new Hold(held, (isOn) => this.submit({ type: 'note', name: 'held', isOn }));
     this.parking = new Parking(parked, (isOn) =>
       this.submit({ type: 'note', name: 'parked', isOn }),
@@ -158,11 +162,16 @@ export class Robot implements Role {
     const situation = new LiveSituation({ ...shared, estimator, lookout }, charging);
     this.situation = situation;
     this.session = new ChargeSession({ ...shared, situation, failures: lookout.failures });
+    this.bodyReport = report;
+    this.doubt = new DockDoubt({ ...shared, situation, cable, hold }, mayBeDocked, (isOn) =>
+      submit({ type: 'note', name: 'mayBeDocked', isOn }),
+    );
     const parts = {
       ...shared,
       situation,
       hold,
       cable,
+      doubt: this.doubt,
       motion,
       occupancy,
       submit,
@@ -200,6 +209,7 @@ export class Robot implements Role {
     this.recheckAtMs = Math.min(
       sensors.dueMs,
       this.cable.dueMs,
+      this.doubt.dueMs,
       this.rereadAtMs,
       batteryAlarms.dueMs,
       hints.forecastDueMs,
@@ -266,7 +276,7 @@ export class Robot implements Role {
       case 'charging':
         this.submit({ type: 'tick' });
         this.situation.configure(input.charging);
-        this.noteBody(this.sensors.raw);
+        this.noteBody(this.bodyReport);
         break;
       case 'pad-body':
         break;
@@ -302,7 +312,7 @@ export class Robot implements Role {
     this.reviewAtMs = NEVER;
     if (this.queues.hasChanged(nowMs)) this.refreshOutlooks();
     if (!this.isSettled) this.planRecheck();
-    if (nowMs >= this.recheckAtMs || hasParkingChanged) this.noteBody(this.sensors.raw);
+    if (nowMs >= this.recheckAtMs || hasParkingChanged) this.noteBody(this.bodyReport);
     if (!this.isSettled || member.news !== this.seenChanges || nowMs >= this.staleAtMs)
       this.decide();
     else if (nowMs >= this.hints.waitingDueMs) this.sendWaiting();
@@ -364,6 +374,7 @@ export class Robot implements Role {
     this.seenChanges = this.member.news;
     this.isSettled = true;
     this.situation.observePads(this.session.hasGained);
+    this.superviseDoubt();
     this.machine.decide();
     this.saveLearned();
     this.route.settle();
@@ -371,9 +382,7 @@ export class Robot implements Role {
     this.sendForecast();
     const isWorking = this.motion.lastCommand.do === 'work';
     this.batteryAlarms.update(this.sensors.filtered, isWorking, this.nowMs);
-    // A body that knows its pose raises the same alarm, with more detail.
-    const isReported = this.sensors.raw.alarmCode === 'charging-off-dock';
-    this.alarms.set('cable', this.cable.needsAlarm && !isReported ? 'charging-off-dock' : null);
+    this.updateCableAlarm();
     this.membershipAlarm.update(this.nowMs);
     this.alarms.noteMember(this.member);
     this.planRecheck();
@@ -382,6 +391,25 @@ export class Robot implements Role {
     this.dueMs = this.machine.dueMs ?? NEVER;
     this.staleAtMs = Math.min(this.dueMs, this.lookout.staleAtMs(this.nowMs));
     if (this.outputs.length > 0 || !this.machine.isSteady) this.isSettled = false;
+  }
+
+  /** A blind undocking is not repeated on a timer, because the robot may be free, or on a cable. */
+  private superviseDoubt(): void {
+    const { doubt, motion, machine } = this;
+    if (doubt.withholdsAway) motion.deadline.cancel();
+    else if (doubt.mustUndock && machine.phase === 'leaving' && motion.deadline.dueMs === null)
+      motion.vacate();
+  }
+
+  private updateCableAlarm(): void {
+    const { alarms, cable, doubt } = this;
+    // A body that knows its pose raises the same alarm, with more detail.
+    const isReported = this.sensors.raw.alarmCode === 'charging-off-dock';
+    const isOnCable = cable.needsAlarm && !isReported && !doubt.isOpen;
+    if (doubt.needsAnswer) {
+      const pads = this.occupancy.blocked;
+      alarms.set('cable', 'may-be-on-pad', pads.length === 1 ? pads[0] : null);
+    } else alarms.set('cable', isOnCable ? 'charging-off-dock' : null);
   }
 
   private saveLearned(): void {
@@ -412,7 +440,8 @@ export class Robot implements Role {
     if (command.do === 'approach')
       deadline.beginApproach(trips.limitMs(report.reachMs?.[command.pad]), nowMs);
     if (command.do === 'leave') deadline.beginLeave(leaveMs, nowMs);
-    this.outputs.push({ do: 'body', command });
+    const isForced = command.do === 'leave' && this.doubt.mustUndock;
+    this.outputs.push({ do: 'body', command: isForced ? { do: 'leave', undock: true } : command });
   }
 
   /** Passes one of the robot's own requests or notifications to the protocol. */
@@ -484,6 +513,7 @@ export class Robot implements Role {
     }
     if (
       place === 'away' &&
+      !this.doubt.isOpen &&
       (this.isOnPadSinceStart || (this.isClearByGuess && !isGuessed && raw.place === 'away'))
     ) {
       this.isOnPadSinceStart = false;
@@ -493,7 +523,9 @@ export class Robot implements Role {
   }
 
   /** Filters a raw report, passes it to all parts, and returns the filtered report. */
-  private applyReport(raw: BodyReport): BodyReport {
+  private applyReport(given: BodyReport): BodyReport {
+    this.bodyReport = given;
+    const raw = this.doubt.correct(given);
     const { motion, machine, sensors, occupancy, situation, alarms, nowMs } = this;
     const { phase, turn } = machine;
     const { filtered: before } = sensors;
@@ -512,10 +544,7 @@ export class Robot implements Role {
     if (report.place === 'docked') this.route.standsOn(occupancy.pad);
     motion.noteReport(before);
     const { cable } = this;
-    const { assumed } = cable;
-    cable.update(sensors, motion.isWorking, nowMs);
-    if (cable.assumed && !assumed)
-      this.outputs.push({ do: 'assume-source', source: cable.assumed });
+    this.explainCurrent();
     const activity = cable.isAttached ? null : activityOf(report, phase, motion.lastCommand.do);
     this.session.observe(activity);
     situation.observeLevel();
@@ -526,6 +555,20 @@ export class Robot implements Role {
     alarms.set('signal', sensors.isDockErratic ? 'dock-signal-erratic' : null);
     this.refreshOutlooks();
     return report;
+  }
+
+  private explainCurrent(): void {
+    const { cable, doubt, sensors, bodyReport: raw } = this;
+    const { assumed } = cable;
+    // The battery level refutes a stuck signal after a departure as it does anywhere else.
+    const seen = doubt.withholdsAway
+      ? { raw, filtered: { ...sensors.filtered, place: raw.place }, wasDocked: false }
+      : sensors;
+    cable.update(seen, this.motion.isWorking, this.nowMs);
+    if (cable.assumed && !assumed)
+      this.outputs.push({ do: 'assume-source', source: cable.assumed });
+    doubt.update(raw);
+    this.occupancy.suspect(doubt.pads);
   }
 }
 

@@ -153,3 +153,10 @@ test('a program that reports from its work loop may be silent while it waits', a
   await time.pass(7_200_000);
   expect(body.report()).toMatchObject({ batteryPercent: 30, alarm: null });
 });
+
+test.each([1, 0])('leave with undock runs %i getClear handlers, and ends away', async (count) => {
+  let calls = 0;
+  const { body, command } = await libraryRobot(count ? () => calls++ : undefined);
+  await command({ do: 'leave', undock: true });
+  expect({ ...body.report(), calls }).toMatchObject({ place: 'away', fault: null, calls: count });
+});

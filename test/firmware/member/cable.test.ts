@@ -14,7 +14,9 @@ async function withRobot(
   fields: RobotFields,
   scenario: (swarm: VirtualSwarm, program: ScriptedProgram) => Promise<void>,
 ) {
-  const program = Object.assign(new ScriptedProgram(), { pointMs: MINUTE_MS, extraFields: fields });
+  // dock-doubt.test.ts has the robots that cannot tell a cable from a pad.
+  const extraFields = { ...fields, ...(set.includes(CABLE) && { roostDockSensor: true }) };
+  const program = Object.assign(new ScriptedProgram(), { pointMs: MINUTE_MS, extraFields });
   const expectedAlarms = ['charging-off-dock', 'program-unavailable', 'program-fault'] as const;
   const bodies = { r1: program.makeBody };
   const options = { batteries: [50], telemetry: true, set, bodies, expectedAlarms };
@@ -75,7 +77,10 @@ describe('a robot that starts on a cable', () => {
       Object.assign(program, { isSilent: early === null, extraFields: early, battery: 20 });
       await swarm.start('r1');
       await swarm.run(delayMs);
-      Object.assign(program, { isSilent: false, extraFields: { charging: true } });
+      Object.assign(program, {
+        isSilent: false,
+        extraFields: { charging: true, roostDockSensor: true },
+      });
       await swarm.run(20_000);
       expect(commands(program)).toEqual(['stop']);
     }),

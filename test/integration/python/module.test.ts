@@ -506,6 +506,24 @@ describe.concurrent('the place', () => {
     expect(robot.reports.map(({ place }) => place)).not.toContain('docked');
   });
 
+  test.for([
+    ['False', true],
+    ['None', false],
+  ])('if docked() returns %s, roostDockSensor is %s', async ([value, roostDockSensor], context) => {
+    const robot = await start(context, `def docked(): return ${value}`);
+    await robot.shows({ roostDockSensor });
+  });
+
+  test('leave with undock overrides a remembered away', async (context) => {
+    const robot = await start(context);
+    robot.write('undock');
+    robot.send('leave');
+    await robot.called(/\/undock stop/);
+    await robot.shows({ place: 'away' });
+    robot.child.stdin.write('{"do":"leave","undock":true}\n');
+    await robot.called(/\/undock .* undock/);
+  });
+
   test('closed contacts mean docked, from the first report and after undock()', async (context) => {
     const robot = await start(context, 'def docked(): time.sleep(0.3); return True');
     robot.write('undock');
