@@ -1,6 +1,6 @@
 /** Names the robots that stand on a pad without having been admitted, for the page and the terminal. */
 import { waitText } from './format.ts';
-import { cachedPerView, isCurrent, isStrandedAtPad, memberOf } from './members.ts';
+import { cachedPerView, isCurrent, isStrandedAtPad, mayBeOnPad, memberOf } from './members.ts';
 import type { SwarmView, WaitingView } from './view.ts';
 
 export interface Blocker {
@@ -9,13 +9,19 @@ export interface Blocker {
   readonly isCertain: boolean;
 }
 
-const ON_PAD_CODES: readonly string[] = ['blocking-pad', 'docked-out-of-turn', 'held-on-pad'];
+const ON_PAD_CODES: readonly string[] = [
+  'blocking-pad',
+  'docked-out-of-turn',
+  'held-on-pad',
+  'may-be-on-pad',
+];
 
 /** By pad. Robots that have stopped reporting are in the pad's `lost` instead. */
 export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blocker> => {
   const found = new Map<string, Blocker>();
   for (const robot of Object.values(view.robots)) {
-    if ((robot.place ?? 'away') === 'away' || !isCurrent(robot)) continue;
+    const isUnsure = mayBeOnPad(robot);
+    if (((robot.place ?? 'away') === 'away' && !isUnsure) || !isCurrent(robot)) continue;
     const alarm = robot.alarms?.find(({ code }) => ON_PAD_CODES.includes(code));
     const isStranded = isStrandedAtPad(robot);
     if (!alarm && !isStranded && robot.fault === null) continue;
@@ -25,7 +31,7 @@ export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blo
       known ? id === known : zone === robot.zone && !corridor && !retired && contact !== false,
     );
     // A program that has never reported is only assumed to be on a pad.
-    const isCertain = pads.length === 1 && Boolean(known || alarm || isStranded);
+    const isCertain = !isUnsure && pads.length === 1 && Boolean(known || alarm || isStranded);
     for (const { id, occupant } of pads)
       if (occupant === null && !found.get(id)?.isCertain)
         found.set(id, { robot: robot.id, isCertain });

@@ -57,6 +57,11 @@ export function isOnCable({ phase, charging, alarms }: ChargingReport): boolean 
   );
 }
 
+/** Whether the robot asks if its charge comes from a pad or from a cable. */
+export function mayBeOnPad({ alarms }: ChargingReport): boolean {
+  return !!alarms?.some(({ code }) => code === 'may-be-on-pad');
+}
+
 /** With these alarms, a robot can neither drive to a pad nor leave one. */
 export const STRANDED_CODES = ['navigation-unavailable', 'docking-unavailable'] as const;
 

@@ -6,6 +6,7 @@ import {
   isRemoved,
   isStranded,
   isUnheard,
+  mayBeOnPad,
   type NameOf,
   reportedStatusOf,
 } from '../../view/members.ts';
@@ -111,7 +112,26 @@ function offered(texts: Partial<Record<Verb, CommandText | false>>): CommandOpti
   );
 }
 
+/** The answers to the alarm `may-be-on-pad`. */
+function placeAnswers(robot: RobotView, name: string): readonly CommandOption[] {
+  return offered({
+    hold: {
+      title: 'Confirm cable',
+      button: `Put ${name} on hold`,
+      does: `Confirms that ${name} is away from the pads, so that other robots use them again. Resume ${name} after you unplug it.`,
+    },
+    release: !robot.held &&
+      robot.phase !== 'fault' && {
+        title: 'Leave the pad',
+        button: `Send ${name} off the pad`,
+        does: `${name} undocks now. First check that its way is clear, and that nothing is plugged in.`,
+      },
+    resume: resumeText(robot, name),
+  });
+}
+
 function robotCommands(robot: RobotView, name: string): readonly CommandOption[] {
+  if (mayBeOnPad(robot)) return placeAnswers(robot, name);
   return offered({
     resume: resumeText(robot, name),
     charge: canRequest(robot) && {

@@ -141,6 +141,7 @@ function robotAlarm(robot: RobotFacts, alarm: ListedAlarm, zone: ZoneAnalysis): 
   switch (alarm.code) {
     case 'blocking-pad':
     case 'held-on-pad':
+    case 'may-be-on-pad':
     case 'docked-out-of-turn': {
       // A robot stays on its pad while it cannot get the corridor.
       const corridor = waiting && pads.get(waiting.pad);

@@ -34,7 +34,12 @@ export const DEFECT_CODES = ['gauge-stuck', 'contacts-failed'] as const;
 export const FAILED_TURN_CODES = [...SUSPECT_PAD_CODES, ...DEFECT_CODES] as const;
 /** A new card keeps its robot from voting until the swarm has accepted it. */
 export const VOTELESS_CODES = ['state-lost', 'state-unverified', 'join-incomplete'] as const;
-export const BLOCKING_CODES = ['blocking-pad', 'docked-out-of-turn', 'held-on-pad'] as const;
+export const BLOCKING_CODES = [
+  'blocking-pad',
+  'docked-out-of-turn',
+  'held-on-pad',
+  'may-be-on-pad',
+] as const;
 
 /** The member's alarm with one of these codes, according to its state. */
 export function alarmOf(member: MemberFacts, ...codes: AlarmCode[]): ListedAlarm | undefined {

@@ -332,6 +332,7 @@ function blocks(robot: RobotFacts, pad: PadFacts): boolean {
   const alarm = alarmOf(robot, ...BLOCKING_CODES);
   // A robot that does not know which pad it is on keeps the others off all of them.
   const isUnplaced = isStrandedAtPad(robot) ? !robot.ask : alarm && !alarm.pad;
+  if (isUnplaced && alarm?.code === 'may-be-on-pad') return !pad.corridor && !pad.occupant;
   if (isUnplaced && robot.lastPad === null && robot.place === 'docked') return !pad.corridor;
   // A stranded robot requests only the pad at which it stands.
   if (isStrandedAtPad(robot) && robot.ask?.pad === pad.id) return true;

@@ -90,6 +90,15 @@ test("a robot that starts on hold on a pad explains the pad's own alarm", () => 
   ]);
 });
 
+test("a robot that may be on a pad explains the pad's alarm, and offers both answers", () => {
+  const stage = running()
+    .state('r1', { held: false, alarm: 'unsure', alarms: [{ code: 'may-be-on-pad' }] })
+    .state('p1', { alarm: 'blocked', alarms: [{ code: 'pad-blocked' }] });
+  expect(roots(stage.at(1))).toMatchObject([{ code: 'may-be-on-pad', member: 'r1' }]);
+  const verbs = commandsTo(stage.view.robots.r1!, String).map(([verb]) => verb);
+  expect(verbs).toEqual(['hold', 'release']);
+});
+
 test('a docked robot that restarts raises an alarm only if it does not return', () => {
   const lease = { pad: 'p1', fence: [1, 1] };
   const restarting = () =>
