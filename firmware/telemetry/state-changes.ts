@@ -60,7 +60,9 @@ export class StateChanges {
       this.flaps.clear();
     }
     const percent = typeof battery === 'number' ? Math.round(battery) : null;
-    const wait = isFields(waiting) ? { ...waiting, secondsLeft: undefined } : null;
+    const wait = isFields(waiting)
+      ? { ...waiting, secondsLeft: waiting.secondsLeft !== undefined }
+      : null;
     const fields = {
       ...others,
       hasBattery: percent !== null,

@@ -16,6 +16,7 @@ export type WaitReason =
   | 'queue' // other robots come first, or its turn is about to begin
   | 'joining' // its disk is new, and it waits for others to answer
   | 'not-a-member' // it has not been added to the swarm, or was removed
+  | 'members-disagree' // robots guard the pad, and admit no robot during a fork
   | 'pad-starting' // the pad is in quarantine after a start
   | 'occupant-silent' // the docked robot no longer renews, and its lease has to run out
   | 'pad-blocked' // something stands on the pad without a lease
@@ -29,7 +30,7 @@ export interface Wait {
   readonly reason: WaitReason;
   /** The position in the pad's queue; 1 is next. */
   readonly position: number;
-  /** For `pad-starting` and `occupant-silent`: the maximum remaining time. */
+  /** For `pad-starting` and `occupant-silent`: the maximum remaining time, if time ends the wait. */
   readonly secondsLeft?: number;
 }
 

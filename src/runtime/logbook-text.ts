@@ -125,6 +125,7 @@ const WAIT_CAUSES: Readonly<Partial<Record<WaitReason, (pad: string) => string>>
   queue: (pad) => `in the queue for ${pad}`,
   joining: () => 'to join the swarm',
   'not-a-member': () => 'because it has not been added to the swarm',
+  'members-disagree': () => 'because the robots disagree about who belongs to the swarm',
   'pad-starting': (pad) => `for ${pad} to start`,
   'occupant-silent': (pad) => `because the robot on ${pad} is not responding`,
   'pad-blocked': (pad) => `because ${pad} is blocked`,

@@ -37,6 +37,11 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
     hint: 'Pads admit only members. List this robot in the swarm file, and run "roost flash --all" or "roost up".',
     needsAction: true,
   }),
+  'members-disagree': (pad) => ({
+    label: 'members disagree',
+    hint: `${pad} admits no robot while the robots disagree about who belongs to the swarm. Switch on all robots, and run "roost flash --all" or "roost up".`,
+    needsAction: true,
+  }),
   'pad-starting': (pad) => ({
     label: `${pad} starting`,
     hint: `After a start, ${pad} admits no robot until all earlier leases have expired.`,

@@ -92,6 +92,15 @@ describe.each(['lan', 'wifi', 'hc12'] as const)('a fork over %s', (profile) => {
     expect(swarm.failure).toBeNull();
   });
 
+  test('is the reason that a waiting robot reports, without a countdown', () => {
+    const { fork, host, run, runOnly, stateOf } = swarmOf(profile);
+    fork();
+    runOnly('r1', 'r2');
+    host('r1').command('charge');
+    run(DOCKED_MS);
+    expect(stateOf('r1').waiting).toEqual({ pad: 'p1', reason: 'members-disagree', position: 1 });
+  });
+
   test('lets a docked robot finish its charge', () => {
     const { swarm, fork, host, run, admitted, stateOf } = swarmOf(profile);
     fork();

@@ -1,5 +1,5 @@
 /** A waiting robot says why it waits, and a pad waits after its start no longer than it must. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Host } from '../../sim/world/host.ts';
 import { SETTLE_MS } from '../../src/roles/charging/levels.ts';
 import {
@@ -13,6 +13,7 @@ import {
   switchOn,
   visit,
   type Yard,
+  type YardOptions,
 } from './yard.ts';
 
 const waitOf = ({ role }: Host) => role!.describe().waiting as Record<string, unknown> | undefined;
@@ -175,4 +176,89 @@ test('a robot that waits for a corridor says so', () => {
   yard.host('w1').crash('fault', false);
   lineUp(yard, ['r1']);
   expect(waitOf(yard.host('r1'))).toMatchObject({ pad: 'w1', reason: 'pad-unreachable' });
+});
+
+describe('at a pad with waitUntilClear', () => {
+  const INIT = { programs: true, sensorless: true, waitUntilClear: true } as const;
+
+  /** The docked robot dies while all others wait. */
+  function withDeadOccupant(options: YardOptions, dead: string): Yard {
+    const yard = open({ ...options, ...INIT });
+    lineUp(yard, [dead]);
+    for (const robot of yard.swarm.robots) if (robot.name !== dead) bodyOf(robot).carryAway(30);
+    yard.run(20_000);
+    yard.host(dead).crash('fault', false);
+    return yard;
+  }
+
+  /** All reasons and countdowns that the running robots report in this time. */
+  function reportedIn(yard: Yard, seconds: number): unknown[] {
+    const reported = new Set<unknown>();
+    for (let second = 0; second < seconds; second += 1) {
+      yard.run(1000);
+      for (const wait of yard.swarm.robots.filter(({ alive }) => alive).map(waitOf)) {
+        if (wait) reported.add(wait.reason);
+        if (wait?.secondsLeft !== undefined) reported.add('countdown');
+      }
+    }
+    return [...reported];
+  }
+
+  test.each([
+    { seed: 2, robots: 3, guard: 'controller', dead: 'r2' },
+    { seed: 4, robots: 4, guard: 'robots', dead: 'r4' },
+  ] as const)('the lease of a dead occupant has no countdown: %j', ({ dead, ...options }) => {
+    const yard = withDeadOccupant({ ...options, radio: 'wifi' }, dead);
+    yard.run(30_000);
+    expect(reportedIn(yard, 200)).toEqual(['occupant-silent', 'pad-blocked']);
+  });
+
+  test.each([
+    { dead: 'r2', starts: ['r1', 'p1'] },
+    { dead: 'r1', starts: ['p1', 'r3', 'r2'] },
+    { dead: 'r2', starts: ['r1', 'r3', 'p1', 'r4', 'r5'] },
+  ])('a dead occupant remains the reason after a power cut: %j', ({ dead, starts }) => {
+    const yard = withDeadOccupant({ seed: 11, robots: starts.length }, dead);
+    for (const name of starts) yard.host(name).crash('fault', false);
+    for (const name of starts) {
+      yard.host(name).start();
+      expect(reportedIn(yard, 3)).not.toContain('countdown');
+    }
+    expect(reportedIn(yard, 10)).not.toContain('countdown');
+    expect(reportedIn(yard, 200)).toEqual(['pad-blocked']);
+  });
+
+  test('a controller that has named a wait is not unreachable if its DOCKING frames are lost', () => {
+    const yard = withDeadOccupant({ seed: 12, robots: 3 }, 'r1');
+    const survivors = ['p1', 'r2', 'r3'].map(yard.host);
+    for (const host of survivors) restart(yard, host, 0);
+    const role = yard.host('p1').role!;
+    const step = role.step.bind(role);
+    role.step = (input, nowMs) =>
+      step(input, nowMs).filter(
+        (output) => output.do !== 'send' || output.message.kind !== 'docking',
+      );
+    expect(reportedIn(yard, 120)).not.toContain('pad-unreachable');
+  });
+
+  test('a controller that stays off remains unreachable when a robot tries to enter', () => {
+    const yard = withDeadOccupant({ seed: 1, robots: 3 }, 'r1');
+    for (const name of ['p1', 'r2', 'r3']) yard.host(name).crash('fault', false);
+    yard.host('r2').start();
+    yard.run(15_000);
+    yard.host('r3').start();
+    yard.run(5000);
+    expect(waitOf(yard.host('r2'))?.reason).toBe('pad-unreachable');
+  });
+
+  test('a quarantine has a countdown once it is clear that the pad has no occupant', () => {
+    const yard = switchOn({ seed: 2, robots: 3, ...INIT }, ['r1']);
+    bodyOf(yard.host('r2')).carryAway(30);
+    yard.run(MINUTE_MS);
+    const starting = yard
+      .logged('waiting', 'r2')
+      .filter(({ event }) => event.reason === 'pad-starting');
+    expect(starting.map(({ event }) => 'secondsLeft' in event)).toEqual([false, true]);
+    expect(Math.abs(Number(waitOf(yard.host('r2'))!.secondsLeft) - 121)).toBeLessThanOrEqual(2);
+  });
 });

@@ -13,6 +13,7 @@ import {
   type MessageKind,
   type PadIndex,
   padOf,
+  type Refuse,
   type RefuseReason,
   type Timing,
 } from '../../protocol/index.ts';
@@ -21,19 +22,21 @@ import type { PadOutlook } from './outlook.ts';
 
 const REASON_BY_REFUSAL: Readonly<Partial<Record<RefuseReason, WaitReason>>> = {
   quarantine: 'pad-starting',
+  occupied: 'queue',
   contact: 'pad-blocked',
   fault: 'pad-fault',
   held: 'pad-out-of-service',
   draining: 'pad-out-of-service',
 };
 
-/** Reasons that expire after a known time. */
+/** Reasons that may expire after a known time. */
 const TIMED: ReadonlySet<WaitReason> = new Set(['pad-starting', 'occupant-silent']);
 
-/** Message kinds sent only by robots that can act as acceptors. */
+/** Message kinds that robots send as acceptors or voters. */
 const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
   'admit',
   'refuse',
+  'docking',
   'election',
   'answer',
   'claim',
@@ -43,9 +46,14 @@ const VOTER_KINDS: ReadonlySet<MessageKind> = new Set([
 
 /** Longer than a controller waits before it issues a token. */
 const SILENT_BEATS = 30;
+const NEVER = Number.POSITIVE_INFINITY;
 
 interface Refusal {
   readonly reason: WaitReason;
+  /** Another robot has a lease, which this robot may not have overheard. */
+  readonly isForLease: boolean;
+  /** When the pad first gave this reason. */
+  readonly sinceMs: number;
   readonly untilMs: number;
 }
 
@@ -79,17 +87,26 @@ export class WaitStatus {
     if (kind === 'refuse' && message.reason === 'lost-disk' && !this.isController(from)) return;
     if (VOTER_KINDS.has(kind) || kind === 'enter' || this.isController(from))
       this.heardAtMs[from] = nowMs;
-    if (kind !== 'admit' && kind !== 'exit' && kind !== 'refuse') return;
-    const isOver = kind === 'exit' && this.refusals[message.pad]?.reason === 'occupant-silent';
-    if (kind === 'admit' || isOver) this.refusals[message.pad] = null;
-    if (kind !== 'refuse') return;
+    if (kind === 'refuse') this.noteRefusal(message, nowMs);
+    if (kind === 'admit') this.refusals[message.pad] = null;
+    const hasLeft = kind === 'exit' || (kind === 'docking' && message.hasLeft);
+    if (hasLeft && this.refusals[message.pad]?.isForLease) this.refusals[message.pad] = null;
+  }
+
+  private noteRefusal(refuse: Refuse, nowMs: number): void {
+    const { pad, robot, attempt, waitMs } = refuse;
     // A draining pad still serves other robots.
-    if (message.reason === 'draining' && message.robot !== this.member.facts.self) return;
-    const wasOverdue = this.refusals[message.pad]?.reason === 'occupant-silent';
-    const isOverdue = message.reason === 'occupied' && (message.attempt === 0 || wasOverdue);
-    const reason = isOverdue ? 'occupant-silent' : REASON_BY_REFUSAL[message.reason];
-    const lastsMs = reason && TIMED.has(reason) ? message.waitMs : Number.POSITIVE_INFINITY;
-    this.refusals[message.pad] = reason ? { reason, untilMs: nowMs + lastsMs } : null;
+    if (refuse.reason === 'draining' && robot !== this.member.facts.self) return;
+    const last = this.refusals[pad];
+    const isForLease = refuse.reason === 'occupied';
+    const isOverdue = isForLease && (attempt === 0 || last?.reason === 'occupant-silent');
+    const reason = isOverdue ? 'occupant-silent' : REASON_BY_REFUSAL[refuse.reason];
+    const expires = isOverdue
+      ? !this.waitsUntilClear(pad)
+      : isForLease || reason === 'pad-starting';
+    const untilMs = expires ? nowMs + waitMs : NEVER;
+    const sinceMs = last && last.reason === reason && nowMs < last.untilMs ? last.sinceMs : nowMs;
+    this.refusals[pad] = reason ? { reason, isForLease, sinceMs, untilMs } : null;
   }
 
   /** `outlook` is that of the awaited pad or corridor, or null. Emits each change. */
@@ -103,31 +120,48 @@ export class WaitStatus {
     if (before?.pad !== pad) this.sinceMs = nowMs;
     const reason = this.reasonAt(pad, nowMs);
     const position = outlook.before + 1;
-    const isSame = before?.pad === pad && before.reason === reason && before.position === position;
-    if (isSame && before.secondsLeft === undefined) return;
-    const leftMs = (this.refusals[pad]?.untilMs ?? nowMs) - nowMs;
-    const left = TIMED.has(reason) && { secondsLeft: Math.ceil(leftMs / 1000) };
-    this.wait = { pad, reason, position, ...left };
+    const secondsLeft = this.secondsLeftAt(pad, reason, nowMs);
+    const isSame =
+      before?.pad === pad &&
+      before.reason === reason &&
+      before.position === position &&
+      (before.secondsLeft === undefined) === (secondsLeft === null);
+    if (isSame && secondsLeft === null) return;
+    this.wait = { pad, reason, position, ...(secondsLeft !== null && { secondsLeft }) };
     if (!isSame) this.emit(this.wait);
+  }
+
+  /** Null unless time alone is known to end the wait. */
+  private secondsLeftAt(pad: PadIndex, reason: WaitReason, nowMs: number): number | null {
+    const refusal = this.refusals[pad];
+    if (!refusal || !TIMED.has(reason) || refusal.untilMs === NEVER) return null;
+    // A quarantine hides a recorded occupant, which the pad announces once per renewal interval.
+    const intervalMs = this.member.facts.renewAfterMs(dockedLeaseOf(this.timing), pad);
+    if (this.waitsUntilClear(pad) && nowMs - refusal.sinceMs < 2 * intervalMs) return null;
+    return Math.ceil((refusal.untilMs - nowMs) / 1000);
   }
 
   private reasonAt(pad: PadIndex, nowMs: number): WaitReason {
     const { member } = this;
     const { roster } = member.facts;
+    const isPassive = roster.pads[pad]!.guard === 'robots';
+    if (isPassive && member.isForked) return 'members-disagree';
     if (!isMember(roster, member.facts.self)) return 'not-a-member';
-    if (this.isSilent(pad, nowMs))
-      return roster.pads[pad]!.guard === 'robots' ? 'no-majority' : 'pad-unreachable';
+    if (this.isSilent(pad, nowMs)) return isPassive ? 'no-majority' : 'pad-unreachable';
     if (this.waitsForOccupant(pad)) return 'pad-blocked';
     const refusal = this.refusals[pad];
-    if (refusal && nowMs < refusal.untilMs) return refusal.reason;
+    if (refusal && refusal.reason !== 'queue' && nowMs < refusal.untilMs) return refusal.reason;
     return member.isJoining(pad) ? 'joining' : 'queue';
   }
 
   /** The pad's record keeps this robot out, for no known time. */
   private waitsForOccupant(pad: PadIndex): boolean {
     const { pads, facts } = this.member;
-    const { waitUntilClear = false } = facts.roster.pads[pad]!;
-    return waitUntilClear && pads[pad]!.missing.some((robot) => robot !== facts.self);
+    return this.waitsUntilClear(pad) && pads[pad]!.missing.some((robot) => robot !== facts.self);
+  }
+
+  private waitsUntilClear(pad: PadIndex): boolean {
+    return this.member.facts.roster.pads[pad]!.waitUntilClear ?? false;
   }
 
   /** Whether too few of the pad's acceptors were heard recently to admit a robot. */
@@ -139,15 +173,17 @@ export class WaitStatus {
     // While the pad is occupied, acceptors send only at renewals, or after two missed ones.
     const { docked, inside } = member.pads[pad]!.view;
     const isDocked =
-      docked !== null ||
-      member.pads[pad]!.missing.length > 0 ||
-      this.refusals[pad]?.reason === 'occupant-silent';
+      docked !== null || member.pads[pad]!.missing.length > 0 || !!this.refusals[pad]?.isForLease;
     // Silence that was normal during the last charge does not count against the next turn.
-    if (this.wasDocked && !isDocked && this.wait?.reason === 'queue') this.sinceMs = nowMs;
+    const wasSilent =
+      this.wait?.reason === 'pad-unreachable' || this.wait?.reason === 'no-majority';
+    if (this.wasDocked && !isDocked && !wasSilent) this.sinceMs = nowMs;
     this.wasDocked = isDocked;
     const heardAtMs = isControlled ? this.heardAtMs[controllerOf(roster, pad)] : undefined;
     const silentMs = nowMs - Math.max(this.sinceMs, heardAtMs ?? this.sinceMs);
     if (silentMs < usualMs) return false;
+    // An unanswered ENTER would extend the timeout, but is no sign of the controller.
+    if (isControlled && wasSilent) return true;
     const leaseMs = isDocked ? dockedLeaseOf(timing) : timing.leaseMs;
     const timeoutMs =
       usualMs + (isDocked || inside ? 2 * member.facts.renewAfterMs(leaseMs, pad) : 0);

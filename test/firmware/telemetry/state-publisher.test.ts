@@ -138,6 +138,11 @@ test.each([
   expect(change({}, 1000)).toMatchObject([fields]);
 });
 
+test('the start of a countdown is published immediately', () => {
+  const { change } = stage({ initial: { waiting: { ...waiting, secondsLeft: undefined } } });
+  expect(change({ waiting })).toMatchObject([{ waiting }]);
+});
+
 describe.each([
   ['one broker', URLS.slice(0, 1)],
   ['a cluster', URLS],
