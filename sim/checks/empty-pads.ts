@@ -59,6 +59,7 @@ export class EmptyPads implements Check {
 
   /** A prompt operator would hide a false alarm by releasing the pad. */
   onEvent(host: Host, event: TraceEvent): void {
+    if (event.event === 'renew') this.departures.delete(host);
     if (event.event === 'admit') this.departures.delete(this.swarm.memberAt(event.robot)!);
     if (event.event !== 'alarm' || event.code !== 'robot-left-on-pad' || host.disk.lost) return;
     const robot = this.swarm.leftRobotOf(host, event.pad!);

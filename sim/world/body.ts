@@ -301,8 +301,7 @@ export class RobotBody implements SimulatedBody {
   }
 
   private obey(command: BodyCommand): void {
-    const isInFront =
-      (this.lostNavigation || this.options.hasLane) && this.currentDockState() === 'leaving';
+    const isInFront = this.lostNavigation && this.currentDockState() === 'leaving';
     if (command.do === 'approach' && this.onPad === null && !isInFront) this.headFor(command.pad);
     if (command.do === 'approach') this.setPlugged(false);
     this.isSelfDocking &&= command.do !== 'approach';

@@ -116,10 +116,14 @@ export class OccupancyRecord {
     const isOutdated = order < 0 && !report.hasLeft;
     if (order >= 0 || isOutdated) this.news = this.news.filter((each) => each !== known);
     if (isOutdated && known!.hasLeft) this.news = [...this.news, known!];
-    const isNew = order >= 0 && !report.hasLeft && this.noteQuestion(report);
-    this.announcedAtMs = context.now;
     if (isOutdated || this.news.length > 0) this.schedule(0);
-    else this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
+    // Robots ignore a witness's report, so it cannot replace the controller's own announcement.
+    else if (context.roster.pads[pad]!.guard === 'controller') this.hurry(true);
+    else {
+      const isNew = !report.hasLeft && this.noteQuestion(report);
+      this.announcedAtMs = context.now;
+      this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
+    }
   }
 
   /** A new acceptor needs the last departures, or it would believe any outdated report. */

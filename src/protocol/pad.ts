@@ -126,7 +126,7 @@ export class Pad implements PadFacts {
         view.noteRequest(from, requestNumber(boot, message.n), message.urgency);
         turn.proceed();
         turn.handleRequest(from);
-        if (acceptor?.leftBehind) acceptor.record.hurry();
+        acceptor?.askForMissing(false);
         if (acceptor) this.services.turnAway(this.index, from);
         if (view.requestCountOf(from) >= UNHEARD_REQUESTS) this.endStandby(from);
         return null;

@@ -69,6 +69,7 @@ export class VirtualBody {
   private readonly measures: boolean;
   /** The drive between the contacts and the point at which the body is clear. */
   private readonly laneMs: number;
+  private readonly turnsInLane: boolean;
   readonly undockMs: number;
   private dockState: DockState = 'away';
   /** An approach has started since the last call of `reportsSince`. */
@@ -100,6 +101,7 @@ export class VirtualBody {
     const usualUndockMs = virtualUndockMs(options.speed, options.corridors);
     this.undockMs = options.undockMs ?? usualUndockMs;
     const shortened = Math.min(1, this.undockMs / usualUndockMs);
+    this.turnsInLane = !!options.hasLane && !options.corridors;
     const ownLaneMs = options.hasLane ? this.undockMs / 2 : 0;
     this.laneMs = options.corridors ? (shortened * CORRIDOR_MS) / options.speed : ownLaneMs;
     this.nearMs = Math.max(Math.min(nearMs, driveMs) / options.speed, this.laneMs);
@@ -204,7 +206,7 @@ export class VirtualBody {
     this.advance(nowMs);
     this.task = command.do === 'wait' || command.do === 'stop' ? command.do : 'work';
     if (command.do === 'stop') this.stop(nowMs);
-    else if (command.do === 'approach' && this.dockState === 'away') {
+    else if (command.do === 'approach' && this.maySetOut(nowMs)) {
       this.dockState = 'approaching';
       this.hasSetOut = true;
       this.arrivesAtMs = nowMs + this.farMs;
@@ -212,6 +214,11 @@ export class VirtualBody {
       this.arrivesAtMs ??= nowMs + this.farMs;
     else if (command.do === 'leave' && this.dockState === 'approaching') this.turnRound(nowMs);
     else if (command.do === 'leave' && this.dockState !== 'away') this.leave(nowMs);
+  }
+
+  private maySetOut(nowMs: number): boolean {
+    if (this.dockState !== 'leaving') return this.dockState === 'away';
+    return this.turnsInLane && !this.isOnContacts(nowMs);
   }
 
   private stop(nowMs: number): void {

@@ -3,6 +3,7 @@ import {
   asGuess,
   asInFront,
   isCorridor,
+  isGuess,
   isRetired,
   type Member,
   type MemberInput,
@@ -117,8 +118,8 @@ export class Occupancy {
 
   private announcement(turn: Turn | null, isOverdue: boolean): readonly PadIndex[] {
     const { roster } = this.member.facts;
-    if (this.isUnsure) return asGuess(roster, this.pads);
-    const hasLane = (pad: PadIndex): boolean => !!roster.pads[pad]!.waitUntilClear;
+    if (this.isUnsure && !this.isOnPad) return asGuess(roster, this.pads);
+    const hasLane = (pad: PadIndex): boolean => !!roster.pads[pad]?.waitUntilClear;
     // Without renewals, a pad with a lane would take the next `release` for this robot's removal.
     const isLeased = turn?.lease === 'live' || (turn?.lease === 'ending' && !hasLane(turn.pad));
     if (this.isOnPad) {
@@ -126,7 +127,11 @@ export class Occupancy {
       if (isLeased && this.pad === turn.pad && !this.isStranded) return NONE;
       return this.isOffContacts ? asInFront(roster, this.blocked) : this.blocked;
     }
-    if (!this.isUnderWay || isLeased || !(turn || isOverdue)) return NONE;
-    return asInFront(roster, (turn ? [turn.pad] : this.pads).filter(hasLane));
+    if (!this.isUnderWay || isLeased) return NONE;
+    // An announcement is withdrawn only once the body is clear.
+    const announced = isGuess(roster, this.announced) ? NONE : this.announced.filter(hasLane);
+    const unknown = isOverdue ? this.pads : NONE;
+    const near = announced.length > 0 ? announced : turn ? [turn.pad] : unknown;
+    return asInFront(roster, near.filter(hasLane));
   }
 }
