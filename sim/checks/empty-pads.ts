@@ -136,6 +136,7 @@ export class EmptyPads implements Check {
     return (
       !swarm.robots.some(isAtPad) &&
       serves(swarm, pad, host) &&
+      (swarm.roster.pads[pad]!.guard === 'controller' || swarm.members.canElect) &&
       swarm.acceptorsOf(pad).every(isOpen)
     );
   }

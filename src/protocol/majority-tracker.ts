@@ -4,6 +4,7 @@
  * Each claim costs every voter a disk write. A robot that hears no majority therefore sends only
  * ELECTION until enough voters are back (docs/protocol.md, "Leader election").
  */
+import { isQuorum } from './changes.ts';
 import type { Context } from './context.ts';
 import { isMajority, type MemberIndex } from './roster.ts';
 
@@ -64,11 +65,17 @@ export class MajorityTracker {
       this.lateMs = Math.max(this.lateMs, quietMs - (this.claims.get(epoch) ?? quietMs));
   }
 
-  private get hearsMajority(): boolean {
-    const { quietMs: now, roster, self } = this.context;
+  private get heard(): { has(robot: MemberIndex): boolean } {
+    const { quietMs: now, self } = this.context;
     const isHeard = (robot: MemberIndex): boolean =>
       now - (this.heardAtMs.get(robot) ?? Number.NEGATIVE_INFINITY) <= this.windowMs;
-    return isMajority(roster, { has: (robot) => robot === self || isHeard(robot) });
+    return { has: (robot) => robot === self || isHeard(robot) };
+  }
+
+  /** While a roster change is pending, an election needs a majority of the next roster too. */
+  private get hearsMajority(): boolean {
+    const { roster, durable } = this.context;
+    return isQuorum(roster, durable.agreed, this.heard);
   }
 
   /** Called when an election is due after repeated failures. Returns whether to claim an epoch. */
@@ -83,7 +90,9 @@ export class MajorityTracker {
       context.event({ event: 'alarm', code: 'no-majority', reason });
     }
     this.lacksMajority = lacksMajority;
-    if (lacksMajority && now - this.claimedAtMs < CLAIM_BEATS * timing.beatMs) return false;
+    // A robot that is being added answers only claims.
+    const isFutile = lacksMajority && !isMajority(roster, this.heard);
+    if (isFutile && now - this.claimedAtMs < CLAIM_BEATS * timing.beatMs) return false;
     this.claimedAtMs = now;
     return true;
   }
