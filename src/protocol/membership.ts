@@ -447,7 +447,10 @@ export class Membership {
     const { context } = this;
     const { version, made } = message;
     if (from === context.self) {
-      if (!this.forks.isDisputed) this.noteAgreed(from);
+      // Behind a slow disk, an earlier proposal may loop back before the current one is saved.
+      const isCurrent =
+        version === context.version + 1 && message.epoch === context.durable.agreed?.epoch;
+      if (isCurrent && !this.forks.isDisputed) this.noteAgreed(from);
       return;
     }
     // Release 0.4.0 forwards a join without vouching for it, which the peer would not follow.
