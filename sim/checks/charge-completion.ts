@@ -147,8 +147,10 @@ export class ChargeCompletion implements Check {
       if (isOptional || isBusy(host)) return;
       // A slow robot may finish its charge while it is leaving.
       const isUnfinished = typeof battery === 'number' && battery < host.charging.chargeTo;
-      if (!held && isUnfinished && phase === 'working')
-        this.swarm.fail('L4', `${host.name} did not resume its interrupted charge`);
+      if (held || !isUnfinished || phase !== 'working') return;
+      if (this.toppingUp.has(host) && battery > host.charging.requestBelow)
+        this.swarm.countException('gauge-reads-high');
+      else this.swarm.fail('L4', `${host.name} did not resume its interrupted charge`);
     });
   }
 }

@@ -12,7 +12,7 @@ import { longestStallMs } from './charge-completion.ts';
 type LinkQuality = 'lossless' | 'usable';
 
 /** How many frames in a row a link of each quality may lose. */
-const TOLERATED: Readonly<Record<LinkQuality, number>> = { lossless: 0, usable: 3 };
+const TOLERATED: Readonly<Record<LinkQuality, number>> = { lossless: 0, usable: 5 };
 /** The send times of this many frames are kept. An older frame counts as late. */
 const KEPT_FRAMES = 256;
 

@@ -12,6 +12,7 @@ export const EXCEPTIONS = {
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
+  'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
 } as const;
 
 export type ExceptionName = keyof typeof EXCEPTIONS;

@@ -2,6 +2,7 @@
 import { type Mutant, within } from '../mutant.ts';
 
 const FLOOR = 'test/sim/floor.test.ts';
+const BLOCK = 'test/sim/block-working.test.ts';
 
 const PEOPLE = within(60, {
   robots: 3,
@@ -79,5 +80,65 @@ export const OCCUPANCY: readonly Mutant[] = [
     replace: 'false',
     hunt: null,
     test: [FLOOR, 'a controller with a new card'],
+  },
+  {
+    name: 'guess-answers-the-pad',
+    rule: 'a restarted robot releases an earlier entry only once its body has been clear',
+    endangers: 'S10',
+    file: 'src/protocol/join.ts',
+    find: 'this.hasBeenClear && isUnique',
+    replace: 'isUnique',
+    hunt: null,
+    test: [FLOOR, 'a held robot that forgot its place'],
+  },
+  {
+    name: 'left-robot-does-not-answer',
+    rule: 'a robot that is clear releases the entry that a pad announces',
+    endangers: 'L7',
+    file: 'src/protocol/dispatch.ts',
+    find: 'pad.reportDepartures(join, [message])',
+    replace: '',
+    hunt: null,
+    test: [BLOCK, 'a lost EXIT raises no alarm'],
+  },
+  {
+    name: 'lane-not-announced',
+    rule: 'a robot that is stuck in the lane without a lease announces that',
+    endangers: 'S10',
+    file: 'src/roles/robot/occupancy.ts',
+    find: '!this.isUnderWay || isLeased',
+    replace: 'true',
+    hunt: null,
+    test: [BLOCK, 'repeated releases'],
+  },
+  {
+    name: 'robot-clears-another',
+    rule: 'with waitUntilClear, a robot that claims the pad clears no other robot',
+    endangers: 'S10',
+    file: 'src/protocol/acceptor.ts',
+    find: 'const felt = this.feel(!isInLane);',
+    replace: 'const felt = this.feel(!isInLane); record.clear((each) => each.robot !== robot);',
+    hunt: null,
+    test: [BLOCK, 'does not clear the record of a silent one'],
+  },
+  {
+    name: 'sensor-clears-unfelt-robot',
+    rule: 'a sensor clears only a robot that it has felt',
+    endangers: 'S10',
+    file: 'src/protocol/pad-sensor.ts',
+    find: 'this.isOpen && !isUnfelt',
+    replace: 'this.isOpen',
+    hunt: null,
+    test: [BLOCK, 'a robot that dies on its way'],
+  },
+  {
+    name: 'release-ignores-objection',
+    rule: 'a release does not clear a robot that still announces itself',
+    endangers: 'S10',
+    file: 'src/protocol/acceptor.ts',
+    find: 'this.waitsUntilClear && this.presence.isOn(this.pad, robot)',
+    replace: 'false',
+    hunt: null,
+    test: [BLOCK, 'a release leaves a robot'],
   },
 ];

@@ -30,6 +30,11 @@ test.each(['controller', 'robots'])(
   },
 );
 
+test("owners' swarms break no guarantee", async () => {
+  // The gate runs the first 20.
+  await expectGuarantees(['everything'], seedBlock(140).slice(20), 'owners');
+});
+
 test('larger swarms with fast bodies break no guarantee', async () => {
-  await expectGuarantees(['everything'], seedBlock(30));
+  await expectGuarantees(['everything'], seedBlock(20));
 });

@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import { runCampaign } from '../../../bin/commands/sim/campaign.ts';
 import { commitOf } from '../../../bin/commands/sim/commit.ts';
 import { failureText } from '../../../bin/commands/sim/summary-text.ts';
+import type { Mix } from '../../../sim/campaign/mix-owners.ts';
 import { type FaultName, faultsOf } from '../../../sim/faults/faults.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
 import { seedsUpTo } from '../../support/campaign.ts';
@@ -15,14 +16,19 @@ export function seedBlock(count: number): number[] {
 }
 
 /** Fails with the commands that repeat the violations, or if the robots hardly charged. */
-export async function expectGuarantees(faults: readonly (FaultName | 'all')[], seeds: number[]) {
+export async function expectGuarantees(
+  faults: readonly (FaultName | 'all')[],
+  seeds: number[],
+  mix: Mix = 'large',
+) {
   const commit = commitOf(join(import.meta.dirname, '../../..'));
   const summary = await runCampaign({
     task: {
       scenario: scenarioWith({ faults: faultsOf(faults) }),
       given: [],
+      mix,
       commit,
-      command: `bin/roost sim --seeds {seed}..{seed} --faults ${faults.join(',')}`,
+      command: `bin/roost sim --seeds {seed}..{seed} --mix ${mix} --faults ${faults.join(',')}`,
     },
     seeds,
     threads: 2,

@@ -1,0 +1,103 @@
+/** The simulator's checks catch each occupancy mutant on a link that loses frames. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { nodeCrypto } from '../../firmware/platform/crypto.ts';
+import type { Summary } from '../../sim/campaign/summary.ts';
+import { readScenario } from '../../sim/file/read.ts';
+import { run as runScenario } from '../../sim/run/run.ts';
+import { run } from '../bin/run-roost.ts';
+import { scratchFolder } from '../support/scratch.ts';
+import { OCCUPANCY } from './catalogue/occupancy.ts';
+import { mutantNamed } from './catalogue.ts';
+
+const SIM = [
+  '--import',
+  join(import.meta.dirname, 'from-environment.ts'),
+  join(import.meta.dirname, '../../bin/main.ts'),
+  'sim',
+];
+const SITE = {
+  robots: 3,
+  speed: 1,
+  timing: 'wifi',
+  for: '20m',
+  waitUntilClear: true,
+  padSensors: false,
+  padRelays: false,
+  minimalPrograms: true,
+};
+
+const SETS_OUT = '20s, charge-robot: r1';
+const STUCK = [SETS_OUT, '35s, stick: r1, both: true'];
+const DIES_ON_ITS_WAY = [SETS_OUT, '35s, switch-off: r1'];
+const DIES_DOCKED = [SETS_OUT, '80s, switch-off: r1'];
+const PUT_ON_PAD = ['30s, drive-fault: r1', '40s, carry: r1, pad: p1'];
+const FORGETS = [SETS_OUT, '80s, drive-fault: r1', '90s, crash: r1, for: 5s'];
+
+/** The events before r2 needs the pad, and the settings that differ. */
+const CASES: Record<string, [events: string[], settings?: object]> = {
+  'expiry-reported-as-departure': [
+    [...STUCK, '36s, deafen: p1, to: r1', '37s, charge-robot: r2', '2m, switch-off: r1'],
+  ],
+  'guess-blocks-every-pad': [
+    [SETS_OUT, '80s, hold-robot: r1', '90s, switch-off: r1, for: 4m', '100s, carry: r1'],
+  ],
+  'guess-clears-the-record': [['19s, full-disk: r1, for: 72s', ...FORGETS]],
+  'guess-answers-the-pad': [FORGETS],
+  'exit-of-removed-robot-dropped': [[SETS_OUT, '80s, change-members: r1, how: remove']],
+  'reserved-before-saved': [
+    [
+      SETS_OUT,
+      '30s, full-disk: p1, for: 61s',
+      '89s, partition: [r1]',
+      '90s, crash: p1, for: 5s',
+      '96s, charge-robot: r2',
+    ],
+    { waitUntilClear: false },
+  ],
+  'presence-not-recorded': [[...PUT_ON_PAD, '2m, switch-off: r1']],
+  'presence-not-announced': [PUT_ON_PAD],
+  'lane-not-announced': [[...STUCK, '40s, release-pad: p1', '3m, release-pad: p1']],
+  'new-card-learns-nothing': [[...DIES_DOCKED, '90s, lose-disk: p1, for: 5s']],
+  'left-robot-ignored': [DIES_DOCKED],
+  'left-robot-does-not-answer': [
+    [
+      SETS_OUT,
+      '35s, partition: [r1], for: 1m',
+      '36s, release-robot: r1',
+      '37s, hold-robot: r1',
+      '38s, charge-robot: r2',
+    ],
+  ],
+  'robot-clears-another': [[...DIES_ON_ITS_WAY, '2m, carry: r3, pad: p1', '3m, release-robot: r3']],
+  'sensor-clears-unfelt-robot': [DIES_ON_ITS_WAY, { padSensors: true }],
+  'release-ignores-objection': [
+    [...STUCK, '40s, release-pad: p1', '3m, release-pad: p1', '180.1s, switch-off: r1'],
+  ],
+};
+
+const scratch = scratchFolder();
+
+test('every occupancy mutant has a case', () => {
+  expect(OCCUPANCY.filter(({ name }) => !(name in CASES))).toEqual([]);
+});
+
+describe.each([0.01, 0.1])('at a frame loss of %d,', (loss) => {
+  test.each(Object.entries(CASES))('a run fails only with %s', async (name, [events, settings]) => {
+    const file = join(scratch, `${name}-${loss}.yaml`);
+    const start = [`0s, weather: { loss: ${loss} }`, '1s, set-batteries: all, to: 50'];
+    const script = [...start, ...events, '6m, charge-robot: r2'].map(
+      (event) => `\n  - { at: ${event} }`,
+    );
+    const lines = Object.entries({ ...SITE, ...settings, script: script.join('') });
+    writeFileSync(file, lines.map((line) => line.join(': ')).join('\n'));
+    const { stdout } = await run(process.execPath, [...SIM, file, '--json'], {
+      env: { MUTANT: name },
+    });
+    const { failures } = JSON.parse(stdout) as Summary;
+    // Safety or liveness: several checks may be the first to notice.
+    expect(failures.map(({ promise }) => promise[0])).toEqual([mutantNamed(name).endangers[0]]);
+    expect(runScenario(readScenario(file), { crypto: nodeCrypto }).failure).toBeNull();
+  });
+});

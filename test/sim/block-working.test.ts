@@ -1,0 +1,236 @@
+/** A pad with `waitUntilClear` and its lane are occupied from the grant. S10 judges every approach. */
+import { describe, expect, test } from 'vitest';
+import { LinkCuts } from '../../sim/faults/cuts.ts';
+import { robotBodyOf } from '../../sim/world/body.ts';
+import type { Host } from '../../sim/world/host.ts';
+import { WIFI_TIMING } from '../../src/radio/timing.ts';
+import { sample } from '../support/campaign.ts';
+import { DRIVE_MS, EXPIRY_MS, makeLab, phaseOf } from './lab.ts';
+
+/** The ordinary lease, and some time to act on its end. */
+const LEASE_MS = 35_000;
+const LEFT = 'robot-left-on-pad';
+
+function makeFloor(options: Parameters<typeof makeLab>[0]) {
+  const hardware = { waitUntilClear: true, padRelays: false, minimalPrograms: true };
+  const lab = makeLab({ timing: WIFI_TIMING, ...hardware, ...options });
+  const { swarm, r1, r2, run } = lab;
+  const cuts = new LinkCuts(swarm.network, swarm.hosts.length + 1);
+  return {
+    ...lab,
+    cuts,
+    body: robotBodyOf(r1)!,
+    cutOff: ({ station }: Host) => cuts.cut((from, to) => from === station || to === station),
+    setOut(): void {
+      r1.command('charge');
+      run(15_000);
+      expect(robotBodyOf(r1)!.dockState).toBe('approaching');
+    },
+    /** Whether r2, which needs the pad from now on, is sent within this time. */
+    isNextSent(withinMs = EXPIRY_MS + DRIVE_MS): boolean {
+      r2.command('charge');
+      run(withinMs);
+      return lab.moves.includes('r2 approach');
+    },
+  };
+}
+
+type Floor = ReturnType<typeof makeFloor>;
+
+const PADS = [
+  ['a controller', {}],
+  ['no controller', { guard: 'robots' }],
+  ['a controller and a sensor', { hasSensor: true, minimalPrograms: false }],
+  ['no controller, and programs with a memory', { guard: 'robots', remembersPlace: true }],
+] as const;
+
+const STOPS: Record<string, (floor: Floor) => void> = {
+  'before the contacts': ({ setOut }) => setOut(),
+  'after leaving the contacts'({ dock, r1, run, body }) {
+    dock(r1);
+    r1.command('release');
+    run(0.75 * body.undockMs);
+    expect([body.dockState, body.onPad]).toEqual(['leaving', null]);
+  },
+};
+
+const MISHAPS: Record<string, (floor: Floor) => void> = {
+  'an outage'({ cutOff, r1, run }) {
+    const restore = cutOff(r1);
+    run(EXPIRY_MS);
+    restore();
+  },
+  'a reboot': ({ reboot, r1 }) => reboot(r1),
+  'a power cut': ({ reboot, swarm }) => reboot(...swarm.processes),
+  'a new card'({ r1 }) {
+    r1.loseDisk();
+    r1.start();
+  },
+  'repeated releases'({ release, isNextSent }) {
+    for (let count = 0; count < 10; count += 1) {
+      release();
+      isNextSent(25_000);
+    }
+  },
+};
+
+describe.each(sample(PADS, 2))('on a pad with %s,', (_, options) => {
+  describe.each(sample(Object.entries(STOPS)))('a robot that is stuck %s', (_, stop) => {
+    test.each(sample(Object.entries(MISHAPS)))(
+      'keeps the others away through %s, and frees the pad once it can move',
+      (_, mishap) => {
+        const floor = makeFloor(options);
+        stop(floor);
+        floor.body.setDefects({ stuck: 'both' });
+        floor.run(11_000);
+        mishap(floor);
+        expect(floor.isNextSent()).toBe(false);
+        expect(floor.alarms().map(({ code }) => code)).toEqual(
+          expect.arrayContaining(['blocking-pad']),
+        );
+        floor.r1.command('hold');
+        floor.body.setDefects({ stuck: null });
+        expect(floor.isNextSent(15_000)).toBe(true);
+        expect(floor.swarm.exceptions).toEqual({});
+      },
+    );
+  });
+
+  test('a robot that dies on its way raises one alarm, and a release sends the next within 3 s', () => {
+    const floor = makeFloor(options);
+    floor.setOut();
+    floor.r1.crash('battery empty', false);
+    expect([floor.isNextSent(), floor.raised]).toEqual([false, [LEFT]]);
+    floor.carryAway(floor.r1);
+    floor.release();
+    expect([floor.isNextSent(3000), floor.alarms()]).toEqual([true, []]);
+  });
+
+  test.each(sample([30_000, 100_000, EXPIRY_MS]))(
+    'a release %i ms after a docked robot has died sends the next within 3 s',
+    (afterMs) => {
+      const floor = makeFloor(options);
+      floor.dock(floor.r1);
+      floor.r1.crash('switched off', false);
+      expect(floor.isNextSent(afterMs)).toBe(false);
+      floor.carryAway(floor.r1);
+      floor.release();
+      expect(floor.isNextSent(3000)).toBe(true);
+    },
+  );
+
+  test('a robot that reboots on its way leaves, and frees the pad without a person', () => {
+    const floor = makeFloor(options);
+    floor.setOut();
+    floor.r1.crash('fault', false);
+    expect(floor.isNextSent(60_000)).toBe(false);
+    floor.r1.start();
+    expect([floor.isNextSent(5000), floor.alarms()]).toEqual([true, []]);
+  });
+
+  test('a robot that never received its grant frees the pad without moving', () => {
+    const floor = makeFloor(options);
+    const { swarm, r1, run } = floor;
+    let restore: (() => void) | undefined;
+    swarm.observers.push({
+      onEvent(host, { event }) {
+        if (event === 'admit' && host !== r1) restore ??= floor.cutOff(r1);
+      },
+    });
+    r1.command('charge');
+    run(5000);
+    r1.command('hold');
+    expect(floor.isNextSent(2 * LEASE_MS)).toBe(false);
+    restore!();
+    floor.isNextSent(15_000);
+    expect(floor.moves).toEqual(['r2 approach']);
+  });
+
+  test('a robot that is put on the pad does not clear the record of a silent one', () => {
+    const floor = makeFloor(options);
+    floor.setOut();
+    floor.r1.crash('switched off', false);
+    floor.run(LEASE_MS);
+    robotBodyOf(floor.r3)!.putOnPad(0, true);
+    expect(floor.isNextSent()).toBe(false);
+    expect(floor.moves).not.toContain('r3 approach');
+  });
+});
+
+test.each(['controller', 'robots'] as const)(
+  'without waitUntilClear, the guard %s sends the next robot when the lease of a dead one ends',
+  (guard) => {
+    const floor = makeFloor({ guard, waitUntilClear: false });
+    floor.setOut();
+    floor.r1.crash('switched off', false);
+    expect([floor.isNextSent(LEASE_MS), floor.raised]).toEqual([true, []]);
+  },
+);
+
+test('a release leaves a robot in the record while it announces that it is in the way', () => {
+  const floor = makeFloor({});
+  floor.setOut();
+  floor.body.setDefects({ stuck: 'both' });
+  floor.release();
+  floor.run(2 * LEASE_MS);
+  floor.release();
+  floor.r1.crash('battery empty', false);
+  expect(floor.isNextSent()).toBe(false);
+});
+
+test('a lost EXIT raises no alarm if the robot answers the pad', () => {
+  const floor = makeFloor({});
+  floor.setOut();
+  const restore = floor.cutOff(floor.r1);
+  floor.r1.command('release');
+  floor.run(2000);
+  restore();
+  floor.run(2 * LEASE_MS);
+  expect([floor.raised, floor.isNextSent(3000)]).toEqual([[], true]);
+});
+
+test('a sensor frees the pad of a felt robot that was carried away during a power cut', () => {
+  const floor = makeFloor({ hasSensor: true });
+  const [pad] = floor.swarm.padControllers;
+  floor.dock(floor.r1);
+  for (const host of [floor.r1, pad!]) host.crash('switched off', false);
+  floor.carryAway(floor.r1);
+  pad!.start();
+  expect([floor.isNextSent(), floor.raised]).toEqual([true, []]);
+});
+
+test.each([60_000, EXPIRY_MS])(
+  'a parked robot leaves without an alarm after its controller was off for %i ms',
+  (offMs) => {
+    const { swarm, r1, run, dock, raised, body } = makeFloor({});
+    const [pad] = swarm.padControllers;
+    dock(r1);
+    r1.command('park');
+    run(1000);
+    pad!.crash('switched off', false);
+    r1.stop('update', true);
+    run(offMs - 1000);
+    pad!.start();
+    run(1000);
+    r1.start();
+    run(2 * EXPIRY_MS);
+    expect(phaseOf(r1)).toBe('charging');
+    r1.command('release');
+    run(2000);
+    expect(body.onPad).toBeNull();
+    expect(raised).not.toContain(LEFT);
+  },
+);
+
+test('a controller writes its state three times in a turn', () => {
+  const { swarm, r1, r2, dock, run } = makeFloor({});
+  const { disk } = swarm.padControllers[0]!;
+  const flushes = [r1, r2].map((robot) => {
+    dock(robot);
+    robot.command('release');
+    run(5000);
+    return disk.flushes;
+  });
+  // Each write flushes the file and its folder.
+  expect(flushes[1]! - flushes[0]!).toBe(6);
+});
