@@ -15,11 +15,11 @@ const SHARED: ReadonlySet<string> = new Set([
 
 /**
  * Fields that do not affect future steps: each step overwrites `now`, `earliestMs` is a cache of
- * the timer table, and only roles read `news` and `isAdmitted`. The numbers of saves matter only
+ * the timer table, and only roles read `isAdmitted`. The numbers of saves matter only
  * after a disk has failed, and their order then follows from what that disk lacks.
  */
 const IGNORED: ReadonlySet<string> = new Set([
-  ...['config', 'now', 'earliestMs', 'news', 'isAdmitted'],
+  ...['config', 'now', 'earliestMs', 'isAdmitted'],
   ...['newestSave', 'grantSave', 'lengthSave', 'identitySave'],
 ]);
 
@@ -30,6 +30,11 @@ interface FieldRef {
   readonly name: string;
   /** The field's value is never mutated. */
   readonly isShared: boolean;
+}
+
+/** Only roles read the context's counter `news`, but the occupancy record sends its list of that name. */
+function isIgnored({ layer, name }: FieldRef): boolean {
+  return IGNORED.has(name) || (name === 'news' && typeof layer[name] === 'number');
 }
 
 export class Restorable<T extends object> {
@@ -59,9 +64,9 @@ export class Restorable<T extends object> {
         // References between layers are not part of a state, so a step that changes one throws.
         else Object.defineProperty(layer, name, { writable: false });
     }
-    const counts = fields.filter(({ name }) => !IGNORED.has(name));
+    const counts = fields.filter((field) => !isIgnored(field));
     this.width = counts.length;
-    this.#fields = [...counts, ...fields.filter(({ name }) => IGNORED.has(name))];
+    this.#fields = [...counts, ...fields.filter(isIgnored)];
     this.#present = fields.map(() => undefined);
     this.#numbers = new Int32Array(fields.length).fill(-1);
     this.#state = new Int32Array(fields.length);
