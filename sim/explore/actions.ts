@@ -2,7 +2,7 @@
 import { type Fence, type Message, memberId, type Roster } from '../../src/protocol/index.ts';
 
 /**
- * `tick` to `failDisk` apply to one member, and `pass` advances the time. A frame reaches all other
+ * `tick` to `dock` apply to one member, and `pass` advances the time. A frame reaches all other
  * members except those in a mask (`deliver`), all with a duplicate to follow (`double`), or one
  * member only (`late`). A robot forces a `repair` or a `join`, and `wait` lets the swarm run.
  */
@@ -15,13 +15,14 @@ export const ACTION = {
   start: 5,
   release: 6,
   failDisk: 7,
-  pass: 8,
-  deliver: 9,
-  double: 10,
-  late: 11,
-  join: 12,
-  repair: 13,
-  wait: 14,
+  dock: 8,
+  pass: 9,
+  deliver: 10,
+  double: 11,
+  late: 12,
+  join: 13,
+  repair: 14,
+  wait: 15,
 } as const;
 
 const KIND_BITS = 4;
@@ -86,6 +87,7 @@ export function messageText(message: Message, roster: Roster): string {
   if ('attempt' in message) parts.push(`attempt ${message.attempt}`);
   if ('version' in message) parts.push(`version ${message.version}`);
   if (message.kind === 'refuse') parts.push(message.reason);
+  if (message.kind === 'docking') parts.push(message.hasLeft ? 'departed' : 'missing');
   const addressee = addresseeOf(message);
   if (addressee !== null) parts.push(`for ${memberId(roster, addressee)}`);
   return parts.join(' ');
@@ -97,6 +99,7 @@ function addresseeOf(message: Message): number | null {
       return message.to;
     case 'admit':
     case 'refuse':
+    case 'docking':
       return message.robot;
     case 'vote':
       return message.candidate;

@@ -31,18 +31,18 @@ export interface Bounds {
   readonly waits?: number;
   /** Frames that are delivered one by one, outside a wait, 0 to 127. Default: unlimited. */
   readonly deliveries?: number;
-  /** The pad waits until it is clear, and S10 is checked. Needs `dockedLeaseMs`. */
+  /** The pad waits until it is clear, docking is a separate step, and S10 is checked. Needs `dockedLeaseMs`. */
   readonly waitUntilClear?: boolean;
   /** How long a lease lasts, in milliseconds; the leader beats every 300 ms. */
   readonly leaseMs: number;
-  /** If set, a robot docks as soon as it is admitted, and asks for a lease of this length. */
+  /** If set, an admitted robot docks, and asks for a lease of this length. */
   readonly dockedLeaseMs?: number;
   /**
    * Starts where the controller and a leader have each made a token in the same epoch, where r1
-   * has stayed on the pad beyond its docked lease, where r2 has docked without r1's knowledge, or
-   * where r1 and the other robots have removed each other.
+   * has stayed on the pad beyond its docked lease or in the lane beyond its first lease, where r2
+   * has docked without r1's knowledge, or where r1 and the other robots have removed each other.
    */
-  readonly start?: 'two-tokens' | 'occupied' | 'unheard' | 'forked';
+  readonly start?: 'two-tokens' | 'occupied' | 'stalled' | 'unheard' | 'forked';
 }
 
 export const MAX_MODEL_ROBOTS = 6;

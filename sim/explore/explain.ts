@@ -85,6 +85,7 @@ const VERBS = [
   'restarts',
   "receives an operator's release command",
   'can no longer write its disk',
+  'docks',
 ];
 
 /** Describes a join, a repair or a wait. */

@@ -29,7 +29,7 @@ export interface Lasting {
   readonly disk: Durable;
   /** An earlier incarnation has left the body on the pad. */
   readonly onPad: boolean;
-  /** The pad has promised to wait for the body, which has not left since. */
+  /** The body was admitted to a pad that waits until it is clear, and has not left since. */
   readonly stays: boolean;
   /** The robot has received proof of a fork, and must grant no new lease before this time. */
   readonly blockedUntilMs: number;
@@ -116,7 +116,10 @@ export class Incarnation implements Lasting {
           const fact = factOf(self, side, output);
           if (fact) facts.push(fact);
           if (fact?.kind === 'admitted' && nowMs < this.blockedUntilMs) facts.push(BROKEN.fork);
-          if (output.do === 'entered') inputs.push({ type: 'docked', pad: PAD });
+          if (output.do === 'entered') {
+            if (member.facts.roster.pads[PAD]!.waitUntilClear) this.stays = true;
+            else inputs.push({ type: 'docked', pad: PAD });
+          }
           if (output.do === 'prove')
             this.believed[output.peer] = Math.max(this.believed[output.peer] ?? 0, output.boot);
           if (output.do !== 'send') continue;
@@ -127,7 +130,6 @@ export class Incarnation implements Lasting {
     } catch (error) {
       facts.push({ kind: 'broke', what: `crash: ${(error as Error).message}` });
     }
-    this.stays ||= !!this.member.layers.pads[PAD]!.turn.entry?.isReserved;
     return { sends, facts };
   }
 
@@ -162,6 +164,8 @@ export class Incarnation implements Lasting {
         const saved = this.member.layers.context.saves.newestSave;
         return { type: 'disk', report: { saved, isSlow: false, saveMs: 0, error: 'failed' } };
       }
+      case ACTION.dock:
+        return { type: 'docked', pad: PAD };
       case ACTION.leave:
         this.stays = false;
         return { type: this.member.isUnreleased(PAD) ? 'vacated' : 'leave', pad: PAD };

@@ -62,11 +62,12 @@ export const CAN = {
   /** The member can release the pad for an operator. */
   release: 16,
   failDisk: 32,
-  /** The body may stay on the pad, with or without a lease or a process. */
+  /** The body is on the pad or in its lane, with or without a lease or a process. */
   stay: 64,
-  /** The disk names an occupant of the pad. */
-  remember: 128,
+  dock: 128,
   join: 256,
+  /** The disk holds a docked lease, which a restart would restore. */
+  restoreLease: 512,
 } as const;
 
 export class Locals {
@@ -93,6 +94,8 @@ export class Locals {
   readonly tokenEpoch: number[] = [];
   /** By local state: a mask of the other robots that the robot can remove or add by force. */
   readonly repairable: number[] = [];
+  /** By local state: a mask of the robots that the disk names as occupants of the pad. */
+  readonly recorded: number[] = [];
   readonly positions: Position[] = [];
 
   /** By step: the resulting local state. */
@@ -224,19 +227,24 @@ export class Locals {
   #precompute(member: Member | null, { self, onPad, stays, disk }: Local): void {
     const turn = member?.layers.pads[PAD]?.turn;
     const isRobot = member?.facts.roster.robots[self] !== undefined;
-    const canWant = isRobot && !onPad && !turn?.want && !turn?.entry;
+    const hasLane = this.#configs[self]!.roster.pads[PAD]!.waitUntilClear;
+    const canLeave = turn?.entry?.untilMs || turn?.unreleased;
+    // A restarted robot may request the pad without knowing that its body is in the lane.
+    const canWant = isRobot && (hasLane || !onPad) && !turn?.want && !turn?.entry;
     const canRelease = member && whyNotTakePad(member, PAD) === null;
     this.can.push(
       (member ? CAN.live : 0) |
         (canWant ? CAN.want : 0) |
-        (turn?.entry?.untilMs || turn?.unreleased ? CAN.leave : 0) |
+        (canLeave ? CAN.leave : 0) |
         (member && !member.layers.context.saves.haveFailed ? CAN.failDisk : 0) |
+        (disk.acceptors[PAD]?.docked ? CAN.restoreLease : 0) |
         (stays ? CAN.stay : 0) |
-        (notesOf(disk).dockings?.[PAD]?.hasLeft === false ? CAN.remember : 0) |
-        (member && onPad ? CAN.sayOffPad : 0) |
+        (hasLane && turn?.entry?.untilMs && !turn.entry.docked ? CAN.dock : 0) |
+        (member && onPad && !canLeave ? CAN.sayOffPad : 0) |
         (canRelease ? CAN.release : 0) |
         (isRobot && member?.isForked ? CAN.join : 0),
     );
+    this.recorded.push(occupantsOn(disk));
     const timers = member?.layers.context.timers;
     const names = timers?.due(Number.POSITIVE_INFINITY) ?? [];
     const deadlinesMs = names.map((name) => timers!.get(name)!).sort((a, b) => a - b);
@@ -266,6 +274,14 @@ export class Locals {
         mask |= 1 << robot;
     this.repairable.push(mask);
   }
+}
+
+function occupantsOn(disk: Durable): number {
+  const { dockings, otherDockings } = notesOf(disk);
+  let mask = 0;
+  for (const docking of [dockings?.[PAD], ...(otherDockings?.[PAD] ?? [])])
+    if (docking && !docking.hasLeft) mask |= 1 << docking.robot;
+  return mask;
 }
 
 /** The seed depends only on the member and its boot number. */

@@ -22,6 +22,17 @@ const FAULTLESS: Bounds = {
 
 const PROTECTED: Bounds = { ...FAULTLESS, waitUntilClear: true, leaseMs: 20, dockedLeaseMs: 900 };
 
+const STALLED: Bounds = { ...PROTECTED, start: 'stalled', requests: 1, crashes: 1 };
+/** Whole turns, in which a wait outlasts a lease and the replacement of the token. */
+const TURNS: Bounds = {
+  ...PROTECTED,
+  leaseMs: 2410,
+  dockedLeaseMs: 9000,
+  crashes: 1,
+  waits: 2,
+  deliveries: 0,
+};
+
 /** The docked lease outlasts an election, so that only a quarantine keeps a robot from the pad. */
 const REPAIRED: Bounds = { ...FAULTLESS, robots: 2, guard: 'robots', dockedLeaseMs: 9000 };
 const FORKED: Bounds = { ...REPAIRED, start: 'forked', joins: 1 };
@@ -96,6 +107,26 @@ export const ROUNDS: readonly Round[] = [
       crashes: 1,
     },
     depth: 9,
+  },
+  {
+    name: 'lane',
+    bounds: { ...STALLED, timeOuts: 2 },
+    depth: 10,
+  },
+  {
+    name: 'lane-passive',
+    bounds: { ...STALLED, guard: 'robots', losses: 1 },
+    depth: 9,
+  },
+  {
+    name: 'lane-waits',
+    bounds: TURNS,
+    depth: 5,
+  },
+  {
+    name: 'lane-passive-waits',
+    bounds: { ...TURNS, guard: 'robots' },
+    depth: 5,
   },
   {
     name: 'failed-saves',

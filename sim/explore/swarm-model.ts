@@ -151,14 +151,9 @@ export class SwarmModel implements Model {
   }
 
   violation(state: Int32Array): string | null {
-    const { untilMs, tokenEpoch, positions } = this.locals;
-    const nowMs = this.#timesMs[state[AT.time]!]!;
-    let believers = 0;
-    let stayers = 0;
+    const { tokenEpoch, positions } = this.locals;
     for (let robot = 0; robot < this.bounds.robots; robot += 1) {
       const local = state[AT.members + robot]!;
-      if (untilMs[local]! > nowMs) believers += 1;
-      else if (this.locals.can[local]! & CAN.stay) stayers += 1;
       const epoch = tokenEpoch[local]!;
       for (let other = 0; epoch !== 0 && other < robot; other += 1) {
         const rival = state[AT.members + other]!;
@@ -167,15 +162,34 @@ export class SwarmModel implements Model {
           return 'S2: two robots hold the token of one epoch';
       }
     }
-    const isReleased = remainingBudget(state[AT.more]!, RELEASE) < this.bounds.releases;
-    if (believers > 0 && stayers > 0 && !isReleased)
-      return 'S10: a robot is admitted while another is still on the pad';
-    let can = 0;
-    for (let member = 0; member < this.members; member += 1)
-      can |= this.locals.can[state[AT.members + member]!]!;
-    if (can & CAN.stay && !(can & CAN.remember) && !isReleased)
-      return 'S10: a pad is reserved for a robot that no disk names';
-    return this.#histories.broken(state[AT.history]!);
+    const broken = this.#histories.broken(state[AT.history]!);
+    if (broken) return broken;
+    return this.#floorViolation(state) ?? this.#unsavedLease(state);
+  }
+
+  /** The occupancy record would hide a forgotten docked lease from the check of S1. */
+  #unsavedLease(state: Int32Array): string | null {
+    if (!this.bounds.failedDisks) return null;
+    const { can, untilMs } = this.locals;
+    const members = state.subarray(AT.members, AT.members + this.members);
+    const ordinaryUntilMs = this.#timesMs[state[AT.time]!]! + this.bounds.leaseMs;
+    const isReliedOn = members.some((local) => untilMs[local]! > ordinaryUntilMs);
+    if (!isReliedOn || members.some((local) => can[local]! & CAN.restoreLease)) return null;
+    return 'S5: a robot relies on a docked lease that is on no disk';
+  }
+
+  /** Checks S10. After a release, the operator is responsible for the pad being clear. */
+  #floorViolation(state: Int32Array): string | null {
+    if (remainingBudget(state[AT.more]!, RELEASE) < this.bounds.releases) return null;
+    let bodies = 0;
+    let recorded = 0;
+    for (let member = 0; member < this.members; member += 1) {
+      const local = state[AT.members + member]!;
+      if (this.locals.can[local]! & CAN.stay) bodies |= 1 << member;
+      recorded |= this.locals.recorded[local]!;
+    }
+    if (bitCount(bodies) > 1) return 'S10: a robot is admitted while another is still in the way';
+    return bodies & ~recorded ? 'S10: a robot that no disk names is in the way' : null;
   }
 
   successors(state: Int32Array, emit: Emit): void {
@@ -263,6 +277,7 @@ export class SwarmModel implements Model {
         this.#act(state, member, ACTION.tick, 0, 0, emit);
       if ((asleep >> member) & 1) continue;
       if (can & CAN.want && requests > 0) this.#act(state, member, ACTION.want, 0, REQUEST, emit);
+      if (can & CAN.dock) this.#act(state, member, ACTION.dock, 0, 0, emit);
       if (can & CAN.leave) this.#act(state, member, ACTION.leave, 0, 0, emit);
       if (can & CAN.sayOffPad) this.#act(state, member, ACTION.offPad, 0, 0, emit);
       if (can & CAN.failDisk && remainingBudget(state[AT.more]!, FAILED_DISK) > 0)

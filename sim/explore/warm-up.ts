@@ -25,7 +25,8 @@ export function warmedUpModel(bounds: Bounds): SwarmModel {
   const calm = new WarmUp(model);
   calm.settle();
   if (bounds.start === 'two-tokens') calm.splitTokens();
-  if (bounds.start === 'occupied') calm.outstayLease();
+  if (bounds.start === 'occupied') calm.outstayLease([ACTION.want, ACTION.dock]);
+  if (bounds.start === 'stalled') calm.outstayLease([ACTION.want]);
   if (bounds.start === 'unheard') calm.dockUnheard();
   if (bounds.start === 'forked') calm.fork();
   calm.startSearch();
@@ -78,11 +79,13 @@ class WarmUp {
       );
   }
 
-  /** r1 docks, and stays on the pad while its renewals are lost and its lease ends everywhere. */
-  outstayLease(): void {
+  /** r1 takes these actions, and stays while its renewals are lost and its lease ends everywhere. */
+  outstayLease(actions: readonly number[]): void {
     const { locals } = this.#model;
-    this.#step(0, ACTION.want);
-    this.#runUntil(() => this.#inFlight.length === 0);
+    for (const action of actions) {
+      this.#step(0, action);
+      this.#runUntil(() => this.#inFlight.length === 0);
+    }
     this.#reaches = ({ message }) => message.kind !== 'enter';
     const hasNoLease = (local: number): boolean => !locals.member(local)!.pads[0]!.acceptor?.lease;
     this.#runUntil(() => this.#inFlight.length === 0 && this.#members.every(hasNoLease));

@@ -10,6 +10,7 @@ import { WAY } from './catalogue/corridors.ts';
 import { DOCKED } from './catalogue/docked.ts';
 import { FEW_ROBOTS } from './catalogue/few-robots.ts';
 import { FORK_MUTANTS } from './catalogue/forks.ts';
+import { LANE } from './catalogue/lane.ts';
 import { LASTING } from './catalogue/lasting.ts';
 import { LEAD } from './catalogue/lead.ts';
 import { MAINTENANCE } from './catalogue/maintenance.ts';
@@ -48,6 +49,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ADMISSION,
   ...ORDER,
   ...LEAD,
+  ...LANE,
   ...LASTING,
   ...FORK_MUTANTS,
   ...MEMORY,

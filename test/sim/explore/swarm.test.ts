@@ -55,12 +55,19 @@ test('a passive pad that the robots guard violates no guarantee', () => {
   `);
 });
 
-test.each(['occupied', 'occupied-passive', 'failed-saves'])(
+test.each(['occupied', 'occupied-passive', 'lane', 'lane-passive', 'failed-saves'])(
   'the search %s finds no admission onto a robot that stays',
   (name) => {
     const found = counts({ ...round(name), depth: 9 });
     expect(found).toMatchObject({ complete: true, violations: [] });
     expect(found.states).toBeGreaterThan(10_000);
+  },
+);
+
+test.each(['lane-waits', 'lane-passive-waits'])(
+  'the search %s finds no admission onto a robot that fails on its way',
+  (name) => {
+    expect(counts(round(name))).toMatchObject({ complete: true, violations: [] });
   },
 );
 
@@ -188,7 +195,7 @@ test('the model offers only the actions that its bounds allow', () => {
     [
       "10",
       "11",
-      "9",
+      "12",
       "crashes",
       "handles",
       "has",

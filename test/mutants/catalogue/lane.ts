@@ -1,0 +1,32 @@
+/** Mutants that leave a robot unprotected between its grant and the contacts. */
+import type { Mutant } from '../mutant.ts';
+
+export const LANE: readonly Mutant[] = [
+  {
+    name: 'lane-not-recorded',
+    rule: 'a pad that waits until it is clear records a robot from the grant',
+    endangers: 'S10',
+    file: 'src/protocol/acceptor.ts',
+    find: 'if (!docked && !this.waitsUntilClear) return null;',
+    replace: 'if (!docked) return null;',
+    hunt: null,
+  },
+  {
+    name: 'lane-record-ignored',
+    rule: 'a pad that waits until it is clear admits no robot while its record names another',
+    endangers: 'S10',
+    file: 'src/protocol/acceptor.ts',
+    find: 'if (this.waitsUntilClear && others.length > 0) return true;',
+    replace: '',
+    hunt: null,
+  },
+  {
+    name: 'lane-released-by-restart',
+    rule: 'a restarted robot releases an earlier entry only once its body has been clear',
+    endangers: 'S10',
+    file: 'src/protocol/join.ts',
+    find: 'return this.hasBeenClear && isUnique;',
+    replace: 'return isUnique;',
+    hunt: null,
+  },
+];
