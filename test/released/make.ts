@@ -36,6 +36,7 @@ import {
   recordUpdateCheck,
   recordUserSwarms,
 } from './make-parts.ts';
+import { bundleCore } from './mixed/core.ts';
 import { packed } from './packed.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -273,6 +274,8 @@ const recording = { checkout: release, out, scratch };
 const PARTS: Readonly<Record<string, () => unknown>> = {
   names: () => recordNames(recording),
   member: async () => writeFileSync(join(out, 'roost.mjs.br'), packed(await bundleMember(release))),
+  core: async () =>
+    writeFileSync(join(out, 'core.mjs.br'), packed(await bundleCore(release, scratch))),
   frames: async () => writeFileSync(join(out, 'frames.txt'), await framesOf(release)),
   board,
   'update-check': () => recordUpdateCheck(recording),
