@@ -53,6 +53,13 @@ export class OccupancyRecord {
     return this.store.dockings.filter(({ hasLeft }) => !hasLeft);
   }
 
+  /** The robots whose entries have all ended. A robot without any entry may still be anywhere. */
+  get cleared(): readonly MemberIndex[] {
+    const robots = new Set(this.store.dockings.map(({ robot }) => robot));
+    for (const { robot } of this.occupants) robots.delete(robot);
+    return [...robots].sort((one, other) => one - other);
+  }
+
   /** The robot has had time to answer, so more than a lost EXIT keeps it in the record. */
   isUnanswered(docking: Docking): boolean {
     const { context } = this;

@@ -37,7 +37,11 @@ export interface PadFacts {
   /** Whether the pad is in service, as far as this member knows. */
   readonly service: Service;
   /** The current lease and occupant; null unless this member is one of the pad's acceptors. */
-  readonly acceptor: Readonly<Pick<Acceptor, 'lease' | 'occupant' | 'leftBehind'>> | null;
+  readonly acceptor:
+    | (Readonly<Pick<Acceptor, 'lease' | 'occupant' | 'leftBehind'>> & {
+        readonly record: Pick<Acceptor['record'], 'occupants' | 'cleared'>;
+      })
+    | null;
   /** Another robot that may still be on the pad, although its lease has expired. */
   readonly leftRobot: MemberIndex | null;
   /** The robots, possibly including this one, that the pad has recorded and is waiting to hear from. */

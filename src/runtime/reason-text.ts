@@ -49,7 +49,7 @@ const WAITS: Readonly<Record<WaitReason, (pad: string) => WaitText>> = {
   }),
   'occupant-silent': (pad) => ({
     label: `robot on ${pad} not responding`,
-    hint: `The robot on ${pad} no longer renews its lease. No robot is admitted before that lease expires. Check whether the robot is still on the pad.`,
+    hint: `The robot on ${pad} no longer renews its lease. Switch it on, or move it out of the way and run "roost release ${pad}".`,
     needsAction: false,
   }),
   'pad-blocked': (pad) => ({
