@@ -145,6 +145,8 @@ export interface PadReport {
   readonly queue?: readonly string[];
   readonly occupied?: boolean;
   readonly lease?: string | null;
+  /** The robots that have left or were removed. Only with `waitUntilClear`, and from 0.6.0 on. */
+  readonly cleared?: readonly string[];
   /** `open`, `draining` or `held`. Absent if the pad has always been open. */
   readonly service?: string;
 }

@@ -268,9 +268,10 @@ const PAD = {
   'robot-left-on-pad': {
     severity: 'critical',
     isSummary: true,
-    text: 'A robot stopped responding while docked, and may still be on {pad}',
-    details: 'For a pad without a controller, the leader reports this.',
-    fix: 'Switch that robot on. Or move it off {pad}, and run `roost release {padId}`.',
+    text: 'A robot stopped responding during its turn, and may still be on {pad} or in front of it',
+    details:
+      'With `waitUntilClear`, this includes a robot on its way to the pad, and the other robots wait without a time limit. A release counts only once the robot has missed two renewals. For a pad without a controller, the leader reports this.',
+    fix: 'Switch that robot on. Or move it out of the way, and run `roost release {padId}`.',
     see: 'run/supervision.md#a-robot-that-never-left',
   },
   'robot-not-docked': {

@@ -1,9 +1,10 @@
 /**
- * A robot that stopped responding on a pad, as the pad's controller or the leader reports it. The
- * alarm belongs to the pad, so it stays the same when the leader changes.
+ * A robot that stopped responding on a pad or on its way, as the controller or the leader reports it.
+ * The alarm belongs to the pad, so it stays the same when the leader changes.
  */
 
 import { alarmId } from '../alarm-records.ts';
+import type { PadReport } from '../telemetry.ts';
 import { type Condition, condition } from './condition.ts';
 import {
   isAcknowledged,
@@ -17,7 +18,9 @@ import {
   type ZoneFacts,
 } from './facts.ts';
 import type { Registry } from './registry.ts';
+import { setLastPad } from './stays.ts';
 import { LEFT_ON_PAD } from './take-alarms.ts';
+import { isGuard } from './token.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
 
 /** A guard that was away has an outdated record, until the robot that it names has answered. */
@@ -35,7 +38,10 @@ export function settleLeftBehind(registry: Registry, { members, leader }: ZoneFa
     const reporter = [speaker, ...rivals].find((one) => reportOf(one, pad)) ?? speaker;
     const alarm = reportOf(reporter, pad);
     const report = alarm ? { robot: alarm.robot ?? null, reporter } : null;
-    if (report?.robot !== pad.leftBehind?.robot) registry.touch(pad);
+    if (report?.robot !== pad.leftBehind?.robot) {
+      registry.touch(pad);
+      registry.dirtyPads.add(pad);
+    }
     pad.leftBehind = report;
   }
 }
@@ -56,6 +62,31 @@ function reportOf({ id, alarms }: MemberFacts, pad: PadFacts): ListedAlarm | und
   );
 }
 
+/** The reports of the pad's running guards that record a robot from its grant. */
+export function recordsOf(registry: Registry, pad: PadFacts): [guard: string, PadReport][] {
+  return [...(registry.zones.get(pad.zone ?? '')?.members ?? [])]
+    .filter((member) => isGuard(member, pad) && isUp(member))
+    .flatMap(({ id, pads }): [string, PadReport][] => {
+      const report = pads.find((one) => one.pad === pad.id);
+      return report?.cleared ? [[id, report]] : [];
+    });
+}
+
+/** A robot that is down cannot report that a person has removed it, but the pad's guards do. */
+export function forgetCleared(registry: Registry, pad: PadFacts): void {
+  for (const id of pad.lastOn) {
+    const robot = registry.robots.get(id);
+    if (!robot || !isDown(robot) || pad.leftBehind?.robot === id) continue;
+    const records = recordsOf(registry, pad);
+    // A state that lacks the robot's current lease is about its previous turn.
+    const agreeing = records.filter(
+      ([guard, { cleared, lease }]) =>
+        cleared!.includes(id) && (lease === id || pad.grants.get(guard) !== id),
+    );
+    if (agreeing.length * 2 > records.length) setLastPad(registry, robot, null);
+  }
+}
+
 export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null {
   if (pad.leftBehind === null || (isDown(pad) && isAcknowledged(pad))) return null;
   const { id } = pad;
@@ -69,8 +100,8 @@ export function leftBehind(pad: PadFacts, zone: ZoneAnalysis): Condition | null 
     !isKnown &&
     (facts.place === 'away' || facts.stay !== null);
   return condition(LEFT_ON_PAD, pad, {
-    text: `${robot ?? 'A robot'} never reported leaving pad ${id}, and may still be on it`,
-    mend: `Switch ${robot ?? 'that robot'} on, or move it off the pad and run "roost release ${id}".`,
+    text: `${robot ?? 'A robot'} may still be on pad ${id} or in front of it`,
+    mend: `Switch ${robot ?? 'that robot'} on, or move it out of the way and run "roost release ${id}".`,
     effects: zone.waitsUntilClear(pad)
       ? zone.effectsOf([pad], 'until it is clear', facts)
       : [`Robots prefer other pads, but may still be sent to ${id}`],

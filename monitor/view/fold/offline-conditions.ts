@@ -15,6 +15,7 @@ import {
   type RobotFacts,
   type ZoneFacts,
 } from './facts.ts';
+import { recordsOf } from './left-behind.ts';
 import { downSinceMs, gatewayOf, RECOVERY_MS, TOGETHER_MS, wasHeard } from './presence.ts';
 import { isElsewhere } from './stays.ts';
 import type { ZoneAnalysis } from './zone-analysis.ts';
@@ -156,13 +157,11 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
     const hedge = zone.mayStillRun(robot)
       ? [`If ${id} has only lost the broker, it continues normally`]
       : [];
-    const release =
-      pad.leftBehind || mayWait(robot, pad, zone) ? `, run "roost release ${pad.id}",` : '';
     return {
       severity: 'critical',
       pad: pad.id,
       text: `${id} ${state} and may be blocking ${formatList(blocked.map(nameOf))}`,
-      mend: `${fix} If it does not come back, move it out of the way${release} and ${acknowledgeHint(robot)}.`,
+      mend: `${fix} If it does not come back, move it out of the way${afterRemoval(robot, pad, zone)}.`,
       effects: [
         ...zone.effectsOf(blocked, `while ${id} is in the way`, robot),
         ...leaseEffect(robot, pad, zone),
@@ -202,8 +201,22 @@ function robotWording(robot: RobotFacts, zone: ZoneAnalysis): Finding {
   };
 }
 
-/** Whether the pad will stay closed when the lease of this docked robot expires. */
+/** Earlier releases do not report a release, so only an acknowledgment tells the monitor. */
+function afterRemoval(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): string {
+  const release = `run "roost release ${pad.id}"`;
+  if (recordsGrants(pad, zone)) return ` and ${release}`;
+  const needsRelease = pad.leftBehind || mayWait(robot, pad, zone);
+  return `${needsRelease ? `, ${release},` : ''} and ${acknowledgeHint(robot)}`;
+}
+
+function recordsGrants(pad: PadFacts, { context }: ZoneAnalysis): boolean {
+  return recordsOf(context.registry, pad).length > 0;
+}
+
+/** Whether the pad will stay closed when the lease of this robot expires. */
 function mayWait(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): boolean {
+  // A sensor frees the pad of a robot that it has felt.
+  if (recordsGrants(pad, zone)) return !pad.contact;
   const isDocked = pad.occupant?.robot === robot.id && mayBeDocked(robot);
   return isDocked && pad.contact === null && zone.waitsUntilClear(pad);
 }
@@ -218,7 +231,7 @@ function leaseEffect(robot: RobotFacts, pad: PadFacts, zone: ZoneAnalysis): stri
   const { rules } = zone;
   if (mayWait(robot, pad, zone) || (pad.leftBehind && zone.waitsUntilClear(pad)))
     return [`${pad.id} admits no other robot until ${id} reports or you release the pad`];
-  if (pad.occupant?.robot === id) {
+  if (pad.occupant?.robot === id && !recordsGrants(pad, zone)) {
     const leaseMs = mayBeDocked(robot) ? rules?.dockedLeaseMs : rules?.leaseMs;
     const when =
       leaseMs === undefined ? '' : `, about ${formatDuration(leaseMs)} after the last renewal`;

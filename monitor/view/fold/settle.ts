@@ -9,7 +9,7 @@ import {
   type PadFacts,
   type ZoneFacts,
 } from './facts.ts';
-import { settleLeftBehind } from './left-behind.ts';
+import { forgetCleared, settleLeftBehind } from './left-behind.ts';
 import { settleMembership } from './membership.ts';
 import type { Registry } from './registry.ts';
 import { lostOn, occupantOf } from './stays.ts';
@@ -39,6 +39,7 @@ function settlePad(registry: Registry, pad: PadFacts, nowMs: number): void {
     pad.occupant = occupant;
     registry.touch(pad);
   }
+  forgetCleared(registry, pad);
   const lost = lostOn(registry, pad);
   if (lost.join() !== pad.lost.join()) {
     pad.lost = lost;

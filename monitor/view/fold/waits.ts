@@ -132,7 +132,8 @@ function expectedMs(
 ): number | null {
   const stayMs = median(pad.staysMs);
   const admitsNobody = isDown(pad) || pad.fault !== null || pad.service === 'held';
-  if (stayMs === null || admitsNobody || pad.waking || pad.lost.length > 0) return null;
+  const mayBeBlocked = pad.lost.length > 0 || pad.leftBehind !== null;
+  if (stayMs === null || admitsNobody || pad.waking || mayBeBlocked) return null;
   const { occupant } = pad;
   const isCharging = occupant && !registry.robots.get(occupant.robot)?.standby;
   const restMs = isCharging ? restOf(pad.staysMs, nowMs - occupant.sinceMs) : 0;

@@ -120,6 +120,9 @@ function noLeader({ leader, online, members }: ZoneFacts, zone: ZoneAnalysis): C
       : [...zone.radioCauses, ...(lacksVotes ? voteless : [])],
     graceMs: context.isSnapshot && lacksMajority ? 0 : context.leaderGraceMs,
   });
+  // Beneath its cause, an alarm is listed without its fix, and would seem to be a second obstacle.
+  if (guarded.length === 0 && lacksMajority)
+    return { ...common, text: `${common.text}, which does not stop charging` };
   if (guarded.length === 0) return common;
   const names = formatList(guarded.map(nameOf));
   return {

@@ -29,6 +29,8 @@ interface PadStatus {
   readonly service?: Service;
   /** Present only if this member is an acceptor of the pad. */
   readonly lease?: string | null;
+  /** With `waitUntilClear`, the robots that this acceptor knows to have left or been removed. */
+  readonly cleared?: readonly string[];
 }
 
 export interface MemberStatus extends Record<string, unknown> {
@@ -64,6 +66,10 @@ export function describeMember(
       occupied: view.inside !== null || view.docked !== null,
       ...(durable.closures ? { service } : {}),
       ...(acceptor ? { lease: name(acceptor.lease?.robot) } : {}),
+      ...(acceptor &&
+        roster.pads[index]!.waitUntilClear && {
+          cleared: acceptor.record.cleared.flatMap((robot) => robotAt(roster, robot)?.id ?? []),
+        }),
     })),
   };
 }
