@@ -5,6 +5,7 @@ import { type AlarmGroup, groupAlarms } from '../../view/alarm-groups.ts';
 import { formatList, plural } from '../../view/format.ts';
 import { isCurrent, isRemoved } from '../../view/members.ts';
 import type { AlarmView, Severity, SwarmView } from '../../view/view.ts';
+import type { Access } from '../access.ts';
 import { NO_BROKER } from '../live.ts';
 import { AlarmHelp, Fix } from '../manual-link.tsx';
 import { MemberLink } from '../member-name.tsx';
@@ -12,6 +13,8 @@ import type { Store } from '../store.ts';
 import { hasUnlistedCauses } from '../tab-title.ts';
 import { useView } from '../use-view.ts';
 import { Moment } from './ages.tsx';
+import { answersTo } from './command-options.ts';
+import { CommandButtons, TokenPrompt } from './commands.tsx';
 import './alarms.css';
 
 /** Further causes, and further consequences of one cause, are collapsed. */
@@ -23,7 +26,12 @@ const SIGNS: Readonly<Record<Severity, string>> = {
   warning: 'M8 1l7.4 13.6H.6zM7 5.6v4.8h2V5.6zM7 11.4v1.8h2v-1.8z',
 };
 
-export function Alarms({ store }: { readonly store: Store }) {
+interface Props {
+  readonly store: Store;
+  readonly access: Access;
+}
+
+export function Alarms({ store, access }: Props) {
   const groups = groupAlarms(useView(store, (view) => view?.alarms) ?? []);
   const omitted = useView(store, (view) => view?.omittedAlarms ?? 0);
   const expanded = useSignal(false);
@@ -36,7 +44,7 @@ export function Alarms({ store }: { readonly store: Store }) {
       {outage && (
         <section class="alarms current" aria-label="Broker alarm">
           <ul>
-            <Alarm group={outage} store={store} />
+            <Alarm group={outage} store={store} access={access} />
           </ul>
         </section>
       )}
@@ -47,7 +55,7 @@ export function Alarms({ store }: { readonly store: Store }) {
           </h2>
           <ul>
             {(expanded.value ? others : others.slice(0, SHOWN)).map((group) => (
-              <Alarm key={group.cause.id} group={group} store={store} />
+              <Alarm key={group.cause.id} group={group} store={store} access={access} />
             ))}
           </ul>
           {others.length > SHOWN && (
@@ -67,12 +75,11 @@ export function Alarms({ store }: { readonly store: Store }) {
   );
 }
 
-interface GroupProps {
+interface GroupProps extends Props {
   readonly group: AlarmGroup;
-  readonly store: Store;
 }
 
-function Alarm({ group, store }: GroupProps) {
+function Alarm({ group, store, access }: GroupProps) {
   const { severity, code, text, mend, sinceMs } = group.cause;
   return (
     <li class="alarm" data-severity={severity} data-code={code}>
@@ -88,12 +95,31 @@ function Alarm({ group, store }: GroupProps) {
         <p class="alarm-mend">
           <strong>What to do:</strong> <Fix text={mend} /> <AlarmHelp code={code} />
         </p>
+        <Answers group={group} store={store} access={access} />
       </div>
       <p class="alarm-when">
         Since <Moment store={store} atMs={sinceMs} />
         <Where alarm={group.cause} store={store} />
       </p>
     </li>
+  );
+}
+
+/** On a phone, the commands that the fix names cannot be typed. */
+function Answers({ group, store, access }: GroupProps) {
+  // The answers depend on several members, so they are recomputed once a second.
+  void store.nowMs.value;
+  const view = store.view.peek();
+  const answers = view && store.commands.value && answersTo(group.cause, view);
+  if (!answers || answers.choices.length === 0) return null;
+  return (
+    <div class="alarm-answers">
+      {access.token.value === null ? (
+        <TokenPrompt access={access} />
+      ) : (
+        <CommandButtons {...answers} store={store} access={access} />
+      )}
+    </div>
   );
 }
 

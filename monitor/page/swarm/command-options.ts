@@ -7,10 +7,12 @@ import {
   isStranded,
   isUnheard,
   mayBeOnPad,
+  memberOf,
   type NameOf,
+  namesOf,
   reportedStatusOf,
 } from '../../view/members.ts';
-import type { PadView, RobotView } from '../../view/view.ts';
+import type { AlarmView, PadView, RobotView, SwarmView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
 
 export type Verb = CommandRequest['verb'];
@@ -36,6 +38,26 @@ export function commandsTo(member: RobotView | PadView, nameOf: NameOf): readonl
       : [isPad ? dismissCommand(member) : acknowledgeCommand(member)];
   if (isPad) return member.retired ? [] : padCommands(member, nameOf);
   return robotCommands(member, nameOf(member.id));
+}
+
+interface Answers {
+  readonly member: RobotView | PadView;
+  readonly choices: readonly CommandOption[];
+}
+
+/** The commands for an alarm that asks a person where a robot is. Null for other alarms. */
+export function answersTo(alarm: AlarmView, view: SwarmView): Answers | null {
+  const isUnsure = alarm.code === 'may-be-on-pad';
+  const member = memberOf(view, isUnsure ? alarm.member : alarm.pad);
+  if (!member) return null;
+  const choices = commandsTo(member, namesOf(view));
+  if (!('queue' in member)) return mayBeOnPad(member) ? { member, choices } : null;
+  const { occupant, lost } = member;
+  const isLost = alarm.kind === 'member-silent' && lost.includes(alarm.member ?? '');
+  // The same command would end the turn of any other occupant.
+  if (occupant && !lost.includes(occupant.robot)) return null;
+  if (!isLost && alarm.code !== 'robot-left-on-pad') return null;
+  return { member, choices: choices.filter(([verb]) => verb === 'release') };
 }
 
 export interface FleetCommand extends CommandText {
@@ -234,6 +256,7 @@ function padCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
 /** The command that switches the pad's power off or on, if one applies now. */
 function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
   const { id, name = id, occupant, waking, guard, corridor, service } = pad;
+  if (occupant && pad.lost.includes(occupant.robot)) return [clearCommand(pad, nameOf)];
   if (occupant) return [['release', releaseText(pad, nameOf(occupant.robot))]];
   if (waking) {
     const does = `Switches ${name} off, so that it can admit the next robot. First check that the pad is clear.`;
@@ -246,8 +269,11 @@ function powerCommands(pad: PadView, nameOf: NameOf): readonly CommandOption[] {
   return [...release, ['charge', { title: 'Wake a robot', button: `Switch ${name} on`, does }]];
 }
 
-function clearCommand({ id, name = id, leftBehind }: PadView, nameOf: NameOf): CommandOption {
-  const does = `Confirms that ${name} is clear. First move ${leftBehind ? nameOf(leftBehind) : 'the robot'} out of the way, or the next robot could collide with it.`;
+function clearCommand(pad: PadView, nameOf: NameOf): CommandOption {
+  const { id, name = id, occupant, leftBehind } = pad;
+  const robot = occupant?.robot ?? leftBehind;
+  const repeat = occupant ? ' If it has only just gone offline, you may have to repeat this.' : '';
+  const does = `Confirms that ${name} is clear. First move ${robot ? nameOf(robot) : 'the robot'} out of the way, or the next robot could collide with it.${repeat}`;
   return [
     'release',
     { title: 'Confirm the pad is clear', button: `Release ${name}`, does, needsReason: true },

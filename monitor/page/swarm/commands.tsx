@@ -39,10 +39,7 @@ export function Commands({ member, store, access }: Props) {
     return (
       <section class="commands">
         <h3>Commands</h3>
-        <details>
-          <summary>Enter a token to send commands</summary>
-          <TokenForm access={access} onDone={() => {}} />
-        </details>
+        <TokenPrompt access={access} />
       </section>
     );
   }
@@ -54,6 +51,15 @@ export function Commands({ member, store, access }: Props) {
       )}
       <CommandButtons member={member} store={store} access={access} choices={choices} />
     </section>
+  );
+}
+
+export function TokenPrompt({ access }: Pick<Props, 'access'>) {
+  return (
+    <details>
+      <summary>Enter a token to send commands</summary>
+      <TokenForm access={access} onDone={() => {}} />
+    </details>
   );
 }
 

@@ -171,7 +171,7 @@ export function Occupant({ pad, store }: { readonly pad: PadView; readonly store
           <span class="occupant-name">
             <MemberLink store={store} id={id} />
           </span>
-          <strong class="bad">Not reporting, may still be on the pad</strong>
+          <strong class="bad">Not reporting, may be blocking the pad</strong>
         </p>
       ))}
     </>

@@ -5,17 +5,19 @@
 
 import { useSignal } from '@preact/signals';
 import type { Access } from '../access.ts';
+import { Lazy } from '../lazy.tsx';
 import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Alarms, Summary } from './alarms.tsx';
 import { FilterBar } from './filter-bar.tsx';
-import { SwarmMap } from './map.tsx';
 import { MemberPanel } from './member-panel.tsx';
 import { Pads } from './pads.tsx';
 import { Robots } from './robots.tsx';
 import { OutdatedNotice } from './software.tsx';
 import { Statistics } from './statistics.tsx';
 import './swarm.css';
+
+const loadMap = async () => (await import('./map.tsx')).SwarmMap;
 
 interface Props {
   readonly store: Store;
@@ -34,12 +36,12 @@ export function SwarmView({ store, access, member }: Props) {
     <>
       <h1 class="visually-hidden">Swarm status</h1>
       <Summary store={store} />
-      <Alarms store={store} />
+      <Alarms store={store} access={access} />
       <OutdatedNotice store={store} />
       <FilterBar store={store} zone={zone} text={text} phase={phase} />
       <div class="ground">
         <Pads store={store} zone={zone.value} text={text.value} />
-        <SwarmMap store={store} zone={zone.value} />
+        <OptionalMap store={store} zone={zone.value} />
       </div>
       <Robots
         store={store}
@@ -55,4 +57,13 @@ export function SwarmView({ store, access, member }: Props) {
       {member !== null && <MemberPanel key={member} id={member} store={store} access={access} />}
     </>
   );
+}
+
+/** Most swarms report no positions, and never download the map. */
+function OptionalMap(props: { readonly store: Store; readonly zone: string | null }) {
+  // Checking all members once a second costs less than on every delta.
+  void props.store.nowMs.value;
+  const { robots = {}, pads = {} } = props.store.view.peek() ?? {};
+  const hasPositions = [...Object.values(robots), ...Object.values(pads)].some(({ at }) => at);
+  return hasPositions ? <Lazy what="map" load={loadMap} props={props} /> : null;
 }

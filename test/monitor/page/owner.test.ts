@@ -74,7 +74,7 @@ test('an occupant that has never reported is not shown as admitted', async () =>
   const robots = [robot('r1', { online: null, heardAtMs: null })];
   const pads = [pad('p1', { occupant: { robot: 'r1', sinceMs: NOW_MS, fence: null } })];
   expect((await openMonitor(view({ robots, pads }))).texts('.occupant')).toEqual([
-    'r1 Not reporting, may still be on the pad',
+    'r1 Not reporting, may be blocking the pad',
   ]);
 });
 

@@ -131,7 +131,7 @@ describe('the swarm view shows', () => {
       ]
     `);
     expect(page.text('.pad')).toMatchInlineSnapshot(
-      `"p1 r1 Not reporting, may still be on the pad The queue is empty."`,
+      `"p1 r1 Not reporting, may be blocking the pad The queue is empty."`,
     );
     expect(page.texts('.robots [data-silent="yes"] th a')).toEqual(['r1', 'r2']);
     expect([
