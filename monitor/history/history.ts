@@ -178,6 +178,7 @@ export class History {
 
   /** Returns the command's number, with which its outcome is recorded later. */
   command({ atMs, by, verb, member, reason, outcome, error, argument }: HistoryCommand): number {
+    if (verb === 'release') this.stays.revoke(member);
     return this.insert(
       'commands',
       atMs,

@@ -35,6 +35,8 @@ interface Stay {
   hasExited: boolean;
   /** An acceptor has reported that the robot stopped renewing. */
   isLeaseOver?: boolean;
+  /** An operator has released the pad, so the end of the lease is no sign of the robot. */
+  isRevoked?: boolean;
 }
 
 interface Robot {
@@ -161,6 +163,14 @@ export class StayRecorder {
     }
   }
 
+  /** An operator has sent `release` to this member, which may be a pad. */
+  revoke(member: string): void {
+    for (const { stays } of this.robots.values()) {
+      const stay = stays.get(member);
+      if (stay?.reason === 'offline') stay.isRevoked = true;
+    }
+  }
+
   /** Queues the changes. Call before each batch. */
   settle(): void {
     for (const stay of this.changed) {
@@ -252,11 +262,13 @@ export class StayRecorder {
       this.changed.add(stay);
       return;
     }
-    if (reason !== 'restarted') {
+    if (reason === 'restarted') {
+      if (wasOnPad) stay.reason = reason;
+    } else if (!stay.isRevoked) {
       // The robot left by itself. Only its `exit` can tell why.
       stay.reason = null;
       stay.seenMs = nowMs;
-    } else if (wasOnPad) stay.reason = reason;
+    }
     this.end(stay, nowMs);
   }
 

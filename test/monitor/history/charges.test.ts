@@ -211,6 +211,15 @@ const ENDS: Record<string, readonly [outcome: string, end: (swarm: Swarm) => voi
       swarm.release('released');
     },
   ],
+  'an offline robot whose pad an operator releases': [
+    'interrupted offline',
+    (swarm) => {
+      swarm.offline();
+      const command = { verb: 'release', member: 'p1', by: 'ann', reason: null } as const;
+      swarm.it.history.command({ ...command, atMs: swarm.it.nowMs, outcome: 'sent', error: null });
+      swarm.release('released');
+    },
+  ],
   'a missed exit': ['unknown null', (swarm) => swarm.wait(LEASE_MS + 1)],
   'a missed exit, and death at work': [
     'unknown null',
