@@ -7,7 +7,7 @@ import { type ChargingSettings, midpointOf } from '../charging/levels.ts';
 import { SHORT_PAUSE_MS } from './charge-timer.ts';
 import type { Stop } from './full-level.ts';
 import { SAME_LEVEL } from './gauge.ts';
-import type { Visit } from './visit.ts';
+import { hasOnlyRecovered, type Visit } from './visit.ts';
 
 export type ChargeVerdict =
   | 'stay'
@@ -112,13 +112,14 @@ const NOW = Number.NEGATIVE_INFINITY;
 export function endOfCharge(progress: ChargeProgress, purpose: Purpose): Ending {
   const state = { ...progress, ...purpose };
   const { percent, visit, goal, isWanted } = state;
-  if (percent !== null && percent >= goal) return ['full', NOW];
+  const isOverstated = hasOnlyRecovered(visit) && visit.pausedAtPercent! < goal;
+  if (!isOverstated && percent !== null && percent >= goal) return ['full', NOW];
   const { doubtMs } = stallTimes(state);
   // A robot without a gauge stays until an operator or a waiting robot ends the visit.
   if (visit.maxPercent === null)
     return ['no-charge', visit.dryAtMs === null ? Number.POSITIVE_INFINITY : doubtMs];
   // On standby, a charger lets the level sink before it starts again.
-  const isFull = visit.maxPercent >= goal && state.lostPercent <= FAR;
+  const isFull = visit.maxPercent >= goal && state.lostPercent <= FAR && !isOverstated;
   if (isFull || (state.isTimeUp && !visit.isPaused))
     return [percent === null ? 'timed' : 'full', NOW];
   if (visit.isPaused) return ['paused', doubtMs + (isWanted ? 0 : MAX_PAUSE_MS)];

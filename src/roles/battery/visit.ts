@@ -75,6 +75,11 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   const began = text === null ? null : { text, percent };
   const alarm = visit.alarm?.text === text ? visit.alarm : began;
   const pausedAtPercent = paused ? (visit.pausedAtPercent ?? percent) : null;
+  const firstPercent = visit.firstPercent ?? batteryPercent;
+  const { reading = maxPercent, isSettling = false, noise = 0 } = report;
+  const settledPercent = (isSettling ? reading : null) ?? visit.settledPercent ?? reading;
+  const hasRisen = (reading ?? 0) - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
+  const hasGained = visit.hasGained || hasRisen || (reading ?? 0) - (firstPercent ?? 0) >= 2 * JUMP;
   // If the battery has gained during an alarm or a pause, that report is not about charging.
   const hasNoGainSince = (level: number | null = null): boolean =>
     level !== null && percent - level < PROOF_PERCENT;
@@ -84,15 +89,12 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
   const isPaused =
     (paused && (charging === false || hasNoGainSince(pausedAtPercent))) ||
     // A voltage that recovers at rest rises too, although no current has flowed.
+    (paused && charging === null && !hasGained) ||
     (alarm !== null && hasNeverFlowed && !visit.hasGained) ||
     (charging !== true && isSeen && hasNoGainSince(alarm?.percent));
   // After a pause, the charger gets the full timeout to start again.
   const hasResumed = visit.isPaused && !isPaused;
   const dryAtMs = hasResumed ? atMs : (visit.dryAtMs ?? atMs);
-  const firstPercent = visit.firstPercent ?? batteryPercent;
-  const { reading = maxPercent, isSettling = false, noise = 0 } = report;
-  const settledPercent = (isSettling ? reading : null) ?? visit.settledPercent ?? reading;
-  const hasRisen = (reading ?? 0) - (settledPercent ?? 0) >= PROOF_PERCENT + noise;
   const known = batteryPercent ?? visit.percent;
   const hasLost = !visit.hasGained && known !== null && known < firstPercent!;
   return {
@@ -101,7 +103,7 @@ export function updateVisit(visit: Visit, atMs: number, report: ChargeReport): V
     percent: known,
     peakAtMs: visit.percent === visit.maxPercent || known === maxPercent ? atMs : visit.peakAtMs,
     settledPercent,
-    hasGained: visit.hasGained || hasRisen || (reading ?? 0) - (firstPercent ?? 0) >= 2 * JUMP,
+    hasGained,
     isTimed,
     maxPercent,
     gainedAtMs:
@@ -130,6 +132,13 @@ export function excludeInterval(visit: Visit, fromMs: number, toMs: number): Vis
     gainedAtMs: later(gainedAtMs),
     dryAtMs: dryAtMs === null ? null : later(dryAtMs),
   };
+}
+
+/** The reading has risen during a reported pause, but only as a voltage does when the motors stop. */
+export function hasOnlyRecovered(visit: Visit): boolean {
+  const { isPaused, hasGained, pausedAtPercent, maxPercent } = visit;
+  if (!isPaused || hasGained || pausedAtPercent === null) return false;
+  return (maxPercent ?? 0) - pausedAtPercent >= PROOF_PERCENT;
 }
 
 export function hasGainedDuringAlarm({ alarm, maxPercent }: Visit): boolean {
