@@ -39,6 +39,11 @@ export const blockers = cachedPerView((view: SwarmView): ReadonlyMap<string, Blo
   return found;
 });
 
+/** A robot with a fault is never told to leave, so it may not notice that it was carried away. */
+export function removalFix(robot: string, pad: string): string {
+  return `If ${robot} still blocks ${pad} after you have moved it away, switch it off, wait a minute, and run "roost release ${pad}".`;
+}
+
 /** Why a robot waits. It cannot know that a starting pad will still be blocked after the countdown. */
 export function explainWait(
   view: SwarmView | null,

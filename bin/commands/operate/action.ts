@@ -2,6 +2,9 @@
 
 import { loadZones, type SwarmConfig } from '../../../firmware/config/index.ts';
 import { commandFor, onFile } from '../../../firmware/index.ts';
+import { blockers, removalFix } from '../../../monitor/view/blockers.ts';
+import { isCurrent } from '../../../monitor/view/members.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
 import { allRobots } from '../../../src/protocol/index.ts';
 import { ORDERS } from '../../../src/roles/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
@@ -24,7 +27,7 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
   const timeoutMs = command.timeoutMs ?? defaultReplyTimeout(zones);
   const swarm = openCommandConnection(zones, verb, {
     replyWithinMs: timeoutMs,
-    members: [...involvedMembers(zones, target), ...(verb === 'park' ? padIds(zones) : [])],
+    members: [...involvedMembers(zones, target, verb), ...(verb === 'park' ? padIds(zones) : [])],
   });
   try {
     const reply =
@@ -33,9 +36,17 @@ export async function run(typed: string, command: OperatorCommand): Promise<void
     const staysHeld = verb === 'park' && view.robots[target.id]?.held;
     printReply(target, reply, { ...command, accepted: staysHeld ? PARKED_ON_HOLD : accepted });
     if (verb === 'park') for (const text of parkWarnings([target], view, command.config)) say(text);
+    if (verb === 'release' && kind !== 'robot') warnOfFaultyBlocker(target.id, view);
   } finally {
     await swarm.close();
   }
+}
+
+/** A pad accepts a release even if its robot cannot obey. */
+function warnOfFaultyBlocker(pad: string, view: SwarmView): void {
+  const robot = view.robots[(view.pads[pad]?.occupant ?? blockers(view).get(pad))?.robot ?? ''];
+  if (robot && isCurrent(robot) && robot.fault !== null)
+    say(`warning: ${robot.id} has a fault, so it cannot leave. ${removalFix(robot.id, pad)}`);
 }
 
 interface Output extends Pick<OperatorCommand, 'json'> {
@@ -59,12 +70,17 @@ export function printReply(
   if (!json) process.stdout.write(`${label} ${accepted}\n`);
 }
 
-/** The member, its gateway, and the robots that may lead on behalf of a bare pad. */
-function involvedMembers(zones: readonly SwarmConfig[], { id, kind }: Target): string[] {
+/** The member, its gateway, and the robots that may lead on behalf of a bare pad, or block a pad. */
+function involvedMembers(
+  zones: readonly SwarmConfig[],
+  { id, kind }: Target,
+  verb: OperatorCommand['verb'],
+): string[] {
   const gateways = zones.flatMap(({ telemetry }) => telemetry?.gateway ?? []);
   const zone = zones.find(({ roster }) => roster.pads.some((pad) => pad.id === id));
-  const leaders = kind === 'bare pad' ? allRobots(zone!.roster).map((robot) => robot.id) : [];
-  return [id, ...gateways, ...leaders];
+  const needsRobots = kind === 'bare pad' || verb === 'release';
+  const robots = zone && needsRobots ? allRobots(zone.roster).map((robot) => robot.id) : [];
+  return [id, ...gateways, ...robots];
 }
 
 function padIds(zones: readonly SwarmConfig[]): string[] {

@@ -1,6 +1,7 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
 import { alarmRecord } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
+import { removalFix } from '../blockers.ts';
 import { formatList } from '../format.ts';
 import { STRANDED_CODES } from '../members.ts';
 import { type Condition, condition, type Finding } from './condition.ts';
@@ -89,7 +90,7 @@ function robotFault(robot: RobotFacts, { reason, fix }: ListedAlarm, zone: ZoneA
   return {
     pad: blocked[0]!.id,
     text: `${id} has a fault and is blocking ${formatList(blocked.map(nameOf))}: ${reason}`,
-    mend,
+    mend: `${mend} ${removalFix(id, blocked[0]!.id)}`,
     effects: zone.effectsOf(blocked, `while ${id} is in the way`, robot),
   };
 }

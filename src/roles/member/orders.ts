@@ -189,7 +189,12 @@ export function whyNotTakePad(member: Member, pad: PadIndex): string | null {
   const reason = whyNotAsk(member, pad);
   if (reason !== null) return reason;
   const { acceptor } = member.pads[pad]!;
-  return acceptor?.occupant || acceptor?.leftBehind ? null : `${member.padId(pad)} is already free`;
+  if (acceptor?.occupant || acceptor?.leftBehind) return null;
+  const id = member.padId(pad);
+  const [blocker] = acceptor?.record.occupants ?? [];
+  if (!blocker) return `${id} is already free`;
+  const robot = memberId(member.facts.roster, blocker.robot);
+  return `${robot} still reports that it blocks ${id}; if you have moved it away, switch it off, and try again after a minute`;
 }
 
 function setService(service: Service, member: Member, pad: PadIndex): Answer {

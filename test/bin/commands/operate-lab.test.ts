@@ -68,6 +68,17 @@ test.each(['hold --all', 'acknowledge r1'])('%s exits with 4 without a broker', 
   expect((await roost(`${line} --set telemetry.mqtt=${await absentBroker()}`)).code).toBe(4);
 });
 
+test('releasing a pad warns that a robot with a fault keeps blocking it', async () => {
+  const { roost, report } = await openLab();
+  report('r2', 'online', { phase: 'fault', fault: 'stuck', place: 'away' });
+  expect(await roost('release p1')).toMatchObject({ code: 0, stderr: '' });
+  report('r2', 'online', { phase: 'fault', fault: 'stuck', place: 'leaving' });
+  expect(await roost('release p1')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('switch it off'),
+  });
+});
+
 describe('--all', () => {
   test('holds robots before pads, resumes pads first, and can keep an earlier hold', async () => {
     const { roost, sent, report } = await openLab();

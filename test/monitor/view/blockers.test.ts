@@ -57,7 +57,7 @@ test('a robot breaks down on the pad', () => {
       - r2 is waiting for p1
       - r3 is queued for p1 and still working
       > r2 is waiting for pad p1 with only 5 % battery left
-      fix: Check r1 and its log. If the fault remains after you fix the cause, run "roost resume r1"."
+      fix: Check r1 and its log. If the fault remains after you fix the cause, run "roost resume r1". If r1 still blocks p1 after you have moved it away, switch it off, wait a minute, and run "roost release p1"."
   `);
 });
 

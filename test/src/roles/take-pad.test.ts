@@ -38,6 +38,11 @@ describe('a pad that robots guard', () => {
     );
   });
 
+  it('is not called free while a robot announces that it blocks it', () => {
+    const blocked = Actor.ready(1, { guard: 'robots' }).hear(0, { kind: 'present', pads: [0] });
+    expect(whyNotTakePad(led(blocked.member, 1), 0)).toMatch(/^r1 .* switch it off/);
+  });
+
   it('is not taken while it is free', () => {
     const free = Actor.ready(1, { guard: 'robots' }).member;
     expect(whyNotTakePad(led(free, 1), 0)).toMatchInlineSnapshot(`"p1 is already free"`);
