@@ -32,7 +32,7 @@ import {
 } from './message.ts';
 import { OccupancyRecord } from './occupancy-record.ts';
 import { PadSensor } from './pad-sensor.ts';
-import { isGuess, isInFront, type Presence } from './presence.ts';
+import { isGuess, isInFront, isOlderLeaseReport, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { type Occupant, Revocation } from './revocation.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
@@ -186,8 +186,13 @@ export class Acceptor {
 
   /** A pad that waits until it is clear records a robot from the grant, and any other once it docks. */
   private dockingOf({ robot, boot, fence, docked }: Lease, hasLeft: boolean): Docking | null {
-    if (!docked && !this.waitsUntilClear) return null;
+    const isRecorded = this.record.occupants.some((each) => isSame(each.fence, fence));
+    if (!docked && !isRecorded && !this.recordsGrants) return null;
     return { robot, boot, fence, hasLeft, ...(!hasLeft && this.feel(docked)) };
+  }
+
+  private get recordsGrants(): boolean {
+    return this.waitsUntilClear && !this.record.hasOlderGuard;
   }
 
   private get waitsUntilClear(): boolean {
@@ -204,7 +209,7 @@ export class Acceptor {
     const { context, lease, record, sensor, waitsUntilClear } = this;
     if (isGuess(context.roster, pads)) return;
     if (!pads.includes(this.pad)) {
-      if (lease?.robot !== robot || lease.docked || waitsUntilClear)
+      if (lease?.robot !== robot || lease.docked || this.recordsGrants)
         record.notePresent({ robot, boot, hasLeft: true }, sequence);
       return;
     }
@@ -293,6 +298,8 @@ export class Acceptor {
     const { pad, context } = this;
     const pads = report?.pads ?? [];
     if (!pads.includes(pad) && !isGuess(context.roster, pads)) this.noteOlderRobotAway(robot);
+    if (this.waitsUntilClear)
+      this.record.noteRelease(robot, isOlderLeaseReport(context.roster, pads));
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
@@ -393,7 +400,7 @@ export class Acceptor {
   /** A docked entry covers its robot's earlier ones. Without `waitUntilClear`, it replaces them all. */
   private clearUnder({ robot, fence }: Lease): void {
     const isReplaced = (each: Docking): boolean =>
-      this.waitsUntilClear ? each.robot === robot && !isStray(each) : true;
+      this.waitsUntilClear ? each.robot === robot && !(isStray(each) && this.objects(robot)) : true;
     this.record.clear((each) => !isSame(each.fence, fence) && isReplaced(each));
   }
 

@@ -118,10 +118,13 @@ export interface Notes {
   readonly mayBeDocked?: true | undefined;
   /** Only the next incarnation may use this. */
   readonly charge?: KeptCharge | undefined;
-  /** The occupancy record: the last docking under a lease, and each robot's last one without. */
+  /** The occupancy record: the occupant under a lease, or else the last departure. */
   readonly dockings?: Readonly<Record<PadIndex, Docking>> | undefined;
   /** Further entries under a lease, for which releases before 0.6.0 have no room. */
   readonly otherDockings?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
+  /** The guards of passive pads that ran a release before 0.6.0 when they last answered. */
+  readonly olderGuards?: readonly MemberIndex[] | undefined;
+  /** Each robot's last entry without a lease. */
   readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
 }
 

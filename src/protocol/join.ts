@@ -10,7 +10,7 @@ import type { Context } from './context.ts';
 import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
-import { asGuess } from './presence.ts';
+import { asLeaseReport } from './presence.ts';
 import {
   isAcceptor,
   isMember,
@@ -289,8 +289,7 @@ export class Join {
       if (reports && !this.offPad && guards(answer.to)) this.provisional.set(answer.to, answer);
     }
     const pads = this.offPad ? leased : all;
-    // A WELCOME may arrive after a later grant, so it must not change an occupancy record.
-    const leases = { version, pads: asGuess(roster, pads) };
+    const leases = { version, pads: asLeaseReport(roster, pads) };
     if (answers.length > 0) this.send({ kind: 'welcome', answers, ...(reports && { leases }) });
     if (pendingAnswers.size > 0)
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);

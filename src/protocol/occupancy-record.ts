@@ -6,9 +6,9 @@
  */
 import type { AcceptorStore } from './acceptor-store.ts';
 import type { Context } from './context.ts';
-import { type Docking, isStray } from './durable.ts';
-import { compareFences, isNewer } from './fence.ts';
-import { acceptorCount, type MemberIndex, type PadIndex } from './roster.ts';
+import { type Docking, isStray, notesOf, withNotes } from './durable.ts';
+import { compareFences } from './fence.ts';
+import { acceptorCount, isAcceptor, type MemberIndex, type PadIndex } from './roster.ts';
 import { timerKey } from './timers.ts';
 import { dockedLeaseOf } from './timing.ts';
 
@@ -154,7 +154,6 @@ export class OccupancyRecord {
     const { context, pad } = this;
     let isNew = false;
     for (const docking of [...this.news, ...missing]) {
-      if (this.wouldHideOccupant(docking)) continue;
       const { robot, boot, fence, hasLeft } = docking;
       context.send({ kind: 'docking', pad, robot, boot, fence, hasLeft });
       this.announcedAtMs = context.now;
@@ -165,10 +164,19 @@ export class OccupancyRecord {
       this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
   }
 
-  /** Acceptors before 0.6.0 keep only the newest entry, so a minority's grant must not reach them. */
-  private wouldHideOccupant({ fence }: Docking): boolean {
-    if (acceptorCount(this.context.roster, this.pad) === 1) return false;
-    return this.occupants.some((each) => !isStray(each) && isNewer(fence, each.fence));
+  /** Notes from a robot's WELCOME whether it runs a release before 0.6.0. */
+  noteRelease(robot: MemberIndex, isOlder: boolean): void {
+    const { context } = this;
+    const { olderGuards: known = [] } = notesOf(context.durable);
+    if (!isAcceptor(context.roster, robot, this.pad) || known.includes(robot) === isOlder) return;
+    const olderGuards = isOlder ? [...known, robot] : known.filter((each) => each !== robot);
+    context.persist(withNotes(context.durable, { olderGuards }));
+  }
+
+  /** Such an acceptor keeps only the newest entry, so a minority's grant would replace its occupant. */
+  get hasOlderGuard(): boolean {
+    const { roster, durable } = this.context;
+    return !!notesOf(durable).olderGuards?.some((robot) => isAcceptor(roster, robot, this.pad));
   }
 
   /** Acceptors announce at random times within this period, and the first one silences the others. */

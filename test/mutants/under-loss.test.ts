@@ -8,6 +8,7 @@ import { readScenario } from '../../sim/file/read.ts';
 import { run as runScenario } from '../../sim/run/run.ts';
 import { run } from '../bin/run-roost.ts';
 import { scratchFolder } from '../support/scratch.ts';
+import { LANE } from './catalogue/lane.ts';
 import { OCCUPANCY } from './catalogue/occupancy.ts';
 import { mutantNamed } from './catalogue.ts';
 
@@ -44,7 +45,7 @@ const CASES: Record<string, [events: string[], settings?: object]> = {
     [SETS_OUT, '80s, hold-robot: r1', '90s, switch-off: r1, for: 4m', '100s, carry: r1'],
   ],
   'guess-clears-the-record': [['19s, full-disk: r1, for: 72s', ...FORGETS]],
-  'guess-answers-the-pad': [FORGETS],
+  'lane-released-by-restart': [FORGETS],
   'exit-of-removed-robot-dropped': [[SETS_OUT, '80s, change-members: r1, how: remove']],
   'reserved-before-saved': [
     [
@@ -60,12 +61,15 @@ const CASES: Record<string, [events: string[], settings?: object]> = {
   'presence-not-announced': [PUT_ON_PAD],
   'lane-not-announced': [[...STUCK, '40s, release-pad: p1', '3m, release-pad: p1']],
   'new-card-learns-nothing': [[...DIES_DOCKED, '90s, lose-disk: p1, for: 5s']],
+  'lane-not-recorded': [DIES_ON_ITS_WAY],
+  'lane-record-ignored': [DIES_ON_ITS_WAY, { guard: 'robots' }],
   'left-robot-ignored': [DIES_DOCKED],
   'left-robot-does-not-answer': [
     [
       SETS_OUT,
       '35s, partition: [r1], for: 1m',
       '36s, release-robot: r1',
+      '37s, ignore-alarms: all',
       '37s, hold-robot: r1',
       '38s, charge-robot: r2',
     ],
@@ -80,7 +84,7 @@ const CASES: Record<string, [events: string[], settings?: object]> = {
 const scratch = scratchFolder();
 
 test('every occupancy mutant has a case', () => {
-  expect(OCCUPANCY.filter(({ name }) => !(name in CASES))).toEqual([]);
+  expect([...OCCUPANCY, ...LANE].filter(({ name }) => !(name in CASES))).toEqual([]);
 });
 
 describe.each([0.01, 0.1])('at a frame loss of %d,', (loss) => {

@@ -104,7 +104,7 @@ describe.each(RELEASES)('with release $name', (release) => {
     },
   );
 
-  test.each(withNewGuards)(
+  test.each(['old old old new', 'new new new'])(
     'a robot that dies on its way is protected among members that are %s',
     (layout) => {
       expect(outcomeOf(coresOf(layout), (site) => die(site, 'approaching'))).toEqual(PROTECTED);
@@ -127,18 +127,10 @@ describe.each(RELEASES)('with release $name', (release) => {
     site.run(10_000);
   };
 
-  test.each(['old old old', 'new new new'])(
+  test.each(['old old old', 'old old new', 'new new new'])(
     'a dead robot stays protected after a minority grant among guards that are %s',
     (layout) => {
       expect(outcomeOf(coresOf(layout), abandonMinorityGrant)).toEqual(PROTECTED);
-    },
-  );
-
-  // Known defect: the new guard announces its grant, which replaces the old guard's only entry.
-  (isBefore('0.6.0') ? test.fails : test)(
-    "a dead robot stays in an old guard's record after a new guard's minority grant",
-    () => {
-      expect(outcomeOf(coresOf('old old new'), abandonMinorityGrant)).toEqual(PROTECTED);
     },
   );
 

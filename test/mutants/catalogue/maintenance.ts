@@ -16,13 +16,13 @@ export const MAINTENANCE: readonly Mutant[] = [
   },
   {
     name: 'left-robot-not-asked',
-    rule: 'an acceptor asks a robot whose docked lease has expired where it is',
+    rule: 'an acceptor asks a robot of an earlier release, whose lease has expired, where it is',
     endangers: 'L1',
     file: 'src/protocol/member.ts',
     find: 'join.introduce(robots)',
     replace: 'join.introduce()',
     hunt: null,
-    test: [LEFT, 'the pad asks a robot that left during an outage'],
+    test: ['test/released/mixed.campaign.test.ts', '0.5.0.* r2 is served no worse'],
   },
   {
     name: 'kept-charge-reused',

@@ -54,8 +54,8 @@ export const OCCUPANCY: readonly Mutant[] = [
   },
   {
     name: 'reserved-before-saved',
-    rule: 'an acceptor reserves a pad only once the docking is on disk',
-    endangers: 'S10',
+    rule: 'an acceptor grants a docked lease only once that is on disk',
+    endangers: 'S5',
     file: 'src/protocol/acceptor.ts',
     find: 'saves.mayOvertake(this.lengthSave)',
     replace: 'saves.mayOvertake(this.grantSave)',
@@ -80,16 +80,6 @@ export const OCCUPANCY: readonly Mutant[] = [
     replace: 'false',
     hunt: null,
     test: [FLOOR, 'a controller with a new card'],
-  },
-  {
-    name: 'guess-answers-the-pad',
-    rule: 'a restarted robot releases an earlier entry only once its body has been clear',
-    endangers: 'S10',
-    file: 'src/protocol/join.ts',
-    find: 'this.hasBeenClear && isUnique',
-    replace: 'isUnique',
-    hunt: null,
-    test: [FLOOR, 'a held robot that forgot its place'],
   },
   {
     name: 'left-robot-does-not-answer',
