@@ -96,7 +96,7 @@ const pad = z
       .optional()
       .meta({
         description:
-          'If a docked robot stops responding and no sensor shows that the pad is clear, other robots ' +
+          'If a robot stops responding on the pad or on its way there, other robots ' +
           'wait until that robot reports or an operator releases the pad. Defaults to false.',
         examples: [true],
       }),

@@ -62,22 +62,32 @@ export class MutualExclusion implements Check {
     const beliefs = this.beliefs[event.pad]!;
     this.grantedUnder.set(host, host.history);
     for (const other of beliefs.values())
-      if (other.host === host || !isHeld(other) || this.areApart(event.pad, host, other.host))
-        continue;
-      else if (this.stays.wasReleased(other.host, event.pad)) {
-        beliefs.delete(other.host.index);
-        this.stayers.add(other.host);
-        this.swarm.countException('released-lease');
-      } else
-        this.swarm.fail(
-          'S1',
-          `${host.name} and ${other.host.name} both held a lease for the same pad, with fencing tokens ` +
-            `${formatFence(event.fence)} and ${formatFence(other.fence)}`,
-        );
+      if (other.host !== host && isHeld(other)) this.judgeOverlap(host, event, other);
     if (event.event === 'enter') this.checkBodies(host, event.pad);
     const { fence, untilMs } = event;
     this.entered.set(host.index, fence);
     beliefs.set(host.index, { host, incarnation: host.incarnation, fence, untilLocalMs: untilMs });
+  }
+
+  private judgeOverlap(
+    host: Host,
+    { pad, fence }: { pad: number; fence: Fence },
+    other: Belief,
+  ): void {
+    const { swarm } = this;
+    if (this.areApart(pad, host, other.host)) {
+      const isRenewal = this.beliefs[pad]!.has(host.index);
+      if (!isRenewal) swarm.countException('split-swarm');
+    } else if (this.stays.wasReleased(other.host, pad)) {
+      this.beliefs[pad]!.delete(other.host.index);
+      this.stayers.add(other.host);
+      swarm.countException('released-lease');
+    } else
+      swarm.fail(
+        'S1',
+        `${host.name} and ${other.host.name} both held a lease for the same pad, with fencing tokens ` +
+          `${formatFence(fence)} and ${formatFence(other.fence)}`,
+      );
   }
 
   onStart(host: Host): void {

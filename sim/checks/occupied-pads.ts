@@ -121,7 +121,6 @@ export class OccupiedPads implements Check {
     const repeatedMs = 2 * swarm.options.timing.leaseMs + deliveries.transitMs;
     return (
       agoMs >= deliveries.transitMs &&
-      !swarm.members.isSplit &&
       deliveries.contactMs([host, occupant], 'lossless') > repeatedMs
     );
   }

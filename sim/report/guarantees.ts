@@ -65,7 +65,7 @@ const GUARANTEES: Readonly<Record<string, GuaranteeText>> = {
   S10: {
     name: 'a protected pad is clear before a robot is sent',
     meaning:
-      'On a pad with a sensor or waitUntilClear, no robot is sent while another one is on it, even if that robot is off.',
+      'On a pad with a sensor or waitUntilClear, no robot is sent while another one is in the way, even if that robot is off.',
     look: 'The "Faults" lane shows what happened to the robot on the pad. Look for the frame that wrongly reported its departure.',
   },
   L1: {

@@ -9,6 +9,7 @@ export const EXCEPTIONS = {
   'left-the-sensor': "S10: a silent robot left the pad's sensor, but not its lane",
   'unprotected-pad': 'S10: the pad lacks waitUntilClear, and no sensor detected the robot',
   'released-lease': 'S1: a person released the pad of a running robot that it could not hear',
+  'split-swarm': 'S1: separately repaired robots each admitted one to a pad without a controller',
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',

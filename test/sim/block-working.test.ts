@@ -234,3 +234,22 @@ test('a controller writes its state three times in a turn', () => {
   // Each write flushes the file and its folder.
   expect(flushes[1]! - flushes[0]!).toBe(6);
 });
+
+test('a parked robot that restarts with its controller stays, and later leaves without an alarm', () => {
+  const { swarm, r1, run, dock, raised, moves } = makeFloor({});
+  const [pad] = swarm.padControllers;
+  dock(r1);
+  r1.command('park');
+  run(1000);
+  r1.stop('update', true);
+  run(1000);
+  pad!.crash('switched off', false);
+  pad!.start();
+  run(1000);
+  r1.start();
+  run(EXPIRY_MS);
+  expect(moves).toEqual([]);
+  r1.command('release');
+  run(10_000);
+  expect(raised).toEqual([]);
+});

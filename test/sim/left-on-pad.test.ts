@@ -230,3 +230,12 @@ test.each([
   lab.run(EXPIRY_MS);
   expect(lab.raised.filter((code) => code === ALARM.code)).toEqual(alarms);
 });
+
+test('the only voter reports no-majority if the robot that it is adding goes off', () => {
+  const { r1, r2, run, reboot, raised } = makeLab({ guard: 'robots', robots: 2, late: 1 });
+  r2.crash('switched off', false);
+  r1.command('member', undefined, { how: 'add', id: 'r2', place: r2.index, rank: 2 });
+  reboot(r1);
+  run(EXPIRY_MS);
+  expect(raised).toEqual(['no-majority']);
+});

@@ -115,7 +115,7 @@ ${robotLines}
 
 # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
 # or, for a pad that has no controller, a majority of the "robots".
-# If a robot stops responding on a pad and no sensor shows that the pad is clear, waitUntilClear
+# If a robot stops responding on a pad or on its way there, waitUntilClear
 # keeps the others away until that robot reports or you run: roost release p1
 pads:
 ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, waitUntilClear: true`)}

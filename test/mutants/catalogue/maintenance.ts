@@ -1,7 +1,6 @@
 /** Mutants of what a swarm remembers through updates and power cuts. */
 import { type Mutant, only, PASSIVE, within } from '../mutant.ts';
 
-const LEFT = 'test/sim/left-on-pad.test.ts';
 const RESTARTS = 'test/sim/maintenance.test.ts';
 
 export const MAINTENANCE: readonly Mutant[] = [

@@ -1,0 +1,73 @@
+/** Each approach toward another robot that does not fail a run is counted under one name. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
+import { parseScenario } from '../../../sim/file/read.ts';
+import { run } from '../../../sim/run/run.ts';
+import { EXCEPTION_NAMES } from '../../../sim/world/exceptions.ts';
+
+const SITE = {
+  robots: 2,
+  speed: 1,
+  timing: 'wifi',
+  for: '6m',
+  waitUntilClear: true,
+  padSensors: false,
+  padRelays: false,
+};
+const DOCKS = '10s, charge-robot: r1';
+const IS_PUT = ['10s, switch-off: r1', '20s, carry: r1, pad: p1'];
+
+function play(events: readonly string[], settings = {}) {
+  const script = ['1s, set-batteries: all, to: 50', ...events, '2m, charge-robot: r2'];
+  const text = script.map((event) => `\n  - { at: ${event} }`).join('');
+  const lines = Object.entries({ ...SITE, ...settings, script: text }).map((line) =>
+    line.join(': '),
+  );
+  const result = run(parseScenario(lines.join('\n'), 'floor.yaml'), { crypto: nodeCrypto });
+  expect(result.failure).toBeNull();
+  return result;
+}
+
+test.each([
+  ['placed-or-released', IS_PUT, {}],
+  ['placed-or-released', [DOCKS, '20s, switch-off: r1', '90s, release-pad: p1'], {}],
+  [
+    'false-place',
+    [
+      DOCKS,
+      '1m, stick: r1, both: true',
+      '61s, hold-robot: r1',
+      '62s, release-robot: r1',
+      '63s, flicker-dock: r1, for: 5m',
+    ],
+    {},
+  ],
+  [
+    'record-lost',
+    [DOCKS, '20s, switch-off: r1', '30s, crash: r2, for: 5s', '30s, lose-disk: p1, for: 5s'],
+    {},
+  ],
+  ['no-dock-signal', [`${IS_PUT[0]}, for: 20s`, IS_PUT[1]!], { minimalPrograms: true }],
+  [
+    'left-the-sensor',
+    [DOCKS, '1m, release-robot: r1', '60.75s, switch-off: r1'],
+    { padSensors: true, leave: '1s' },
+  ],
+  ['unprotected-pad', IS_PUT, { waitUntilClear: false }],
+] as const)('S10 counts %s after %j', (name, events, settings) => {
+  const { exceptions, outcomes } = play(events, settings);
+  expect(outcomes.sentToOccupiedPad).toBeGreaterThan(0);
+  expect(exceptions[name]).toBe(outcomes.sentToOccupiedPad);
+});
+
+test('S1 counts the lease of a running robot whose pad is released during an outage', () => {
+  const { exceptions } = play([DOCKS, '1m, partition: [r1]', '90s, release-pad: p1']);
+  expect(exceptions['released-lease']).toBe(1);
+});
+
+test('the manual lists exactly the exceptions that the simulator counts', () => {
+  const page = readFileSync(new URL('../../../docs/inside/simulator.md', import.meta.url), 'utf8');
+  const listed = [...page.matchAll(/^\| `([a-z-]+)` \| [SL]\d+ \|/gm)].map(([, name]) => name);
+  expect(listed).toEqual(EXCEPTION_NAMES);
+});
