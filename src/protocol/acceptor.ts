@@ -11,6 +11,7 @@
  */
 import { AcceptorStore } from './acceptor-store.ts';
 import { AdmissionAnswers } from './admission-answers.ts';
+import { Block, type PresentReport } from './block.ts';
 import type { Context } from './context.ts';
 import { type Docking, isStray } from './durable.ts';
 import {
@@ -31,8 +32,7 @@ import {
   type Refuse,
 } from './message.ts';
 import { OccupancyRecord } from './occupancy-record.ts';
-import { PadSensor } from './pad-sensor.ts';
-import { isGuess, isInFront, isOlderLeaseReport, type Presence } from './presence.ts';
+import { isGuess, isOlderLeaseReport, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
 import { type Occupant, Revocation } from './revocation.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
@@ -74,7 +74,7 @@ export class Acceptor {
   lease: Lease | null = null;
   readonly quarantine: Quarantine;
   readonly record: OccupancyRecord;
-  private readonly sensor: PadSensor;
+  private readonly block: Block;
   /** The pad is not safe to use. */
   private faulty = false;
   /** The highest fence that was admitted or released. */
@@ -107,9 +107,9 @@ export class Acceptor {
     this.view = view;
     this.answers = new AdmissionAnswers(context, pad);
     this.revocation = new Revocation(context, pad, view);
-    this.sensor = new PadSensor(context, pad);
     this.store = new AcceptorStore(context, pad);
     this.record = new OccupancyRecord(context, pad, this.store);
+    this.block = new Block(context, presence, pad, this.record);
     const { timing, now } = context;
     const { record, restoredDocked, isEmpty } = this.store;
     this.highest = record.ceiling;
@@ -163,72 +163,27 @@ export class Acceptor {
   }
 
   noteSensors(contact: boolean | null, faulty: boolean, hasSensor = false): void {
-    const { sensor, lease } = this;
-    const { isClosed: wasClosed } = sensor;
     this.faulty = faulty;
-    sensor.update(contact, hasSensor);
-    // The sensor may lag behind the robot's report.
-    if (lease?.docked && sensor.isClosed && !wasClosed) this.record.noteFelt(lease.robot, true);
-    this.clearBySensor();
+    this.block.noteSensor(contact, hasSensor, this.lease);
   }
 
   clearBySensor(): void {
-    const { sensor, lease } = this;
-    if (sensor.isOpen)
-      this.record.clear((each) => each.robot !== lease?.robot && sensor.showsDeparture(each));
+    this.block.clearBySensor(this.lease);
   }
 
-  /** How to record a robot that reports now. Only a pad that waits until it is clear has a lane. */
-  private feel(claimsContacts: boolean): Pick<Docking, 'isUnfelt'> {
-    const isFelt = claimsContacts && this.sensor.isClosed;
-    return this.waitsUntilClear && !isFelt ? { isUnfelt: true } : {};
-  }
-
-  /** A pad that waits until it is clear records a robot from the grant, and any other once it docks. */
-  private dockingOf({ robot, boot, fence, docked }: Lease, hasLeft: boolean): Docking | null {
-    const isRecorded = this.record.occupants.some((each) => isSame(each.fence, fence));
-    if (!docked && !isRecorded && !this.recordsGrants) return null;
-    return { robot, boot, fence, hasLeft, ...(!hasLeft && this.feel(docked)) };
-  }
-
-  private get recordsGrants(): boolean {
-    return this.waitsUntilClear && !this.record.hasOlderGuard;
-  }
-
-  private get waitsUntilClear(): boolean {
-    return this.context.roster.pads[this.pad]!.waitUntilClear ?? false;
-  }
-
-  /** Records a PRESENT. A robot also withdraws it when it gets a lease, which is no departure. */
-  notePresent(
-    robot: MemberIndex,
-    boot: number,
-    sequence: number | null,
-    pads: readonly PadIndex[],
-  ): void {
-    const { context, lease, record, sensor, waitsUntilClear } = this;
-    if (isGuess(context.roster, pads)) return;
-    if (!pads.includes(this.pad)) {
-      if (lease?.robot !== robot || lease.docked || this.recordsGrants)
-        record.notePresent({ robot, boot, hasLeft: true }, sequence);
-      return;
-    }
-    const isInLane = waitsUntilClear && isInFront(context.roster, pads);
-    const felt = this.feel(!isInLane);
-    if (!sensor.isOpen || isInLane)
-      record.notePresent({ robot, boot, hasLeft: false, ...felt }, sequence);
-    if (sensor.isFitted) record.noteFelt(robot, !felt.isUnfelt);
+  notePresent(present: PresentReport): void {
+    this.block.notePresent(present, this.lease);
   }
 
   /** Handles DOCKING. A robot that still reports to this acceptor has not left. */
-  noteDocking({ robot, boot, fence, hasLeft }: Docking): void {
-    const { lease, record } = this;
-    const isLeased = lease?.robot === robot && isSame(lease.fence, fence);
-    if (hasLeft && isLeased && this.waitsUntilClear) {
+  noteDocking(docking: Docking): void {
+    const { lease, block } = this;
+    const isLeased = lease?.robot === docking.robot && isSame(lease.fence, docking.fence);
+    if (docking.hasLeft && isLeased && block.waitsUntilClear) {
       if (!this.isOverdue(lease)) return;
       this.endRemovedLease(lease);
     }
-    record.merge({ robot, boot, fence, hasLeft, ...(!hasLeft && this.feel(true)) });
+    block.merge(docking);
   }
 
   /** The recorded occupants that neither renew a lease nor, if they had none, announce themselves. */
@@ -247,13 +202,11 @@ export class Acceptor {
     return this.missing.find(({ robot }) => robot !== this.lease?.robot) ?? null;
   }
 
-  /** The robots that only a person can account for: they are silent, and were given time to answer. */
+  /** The missing robots that need an operator. */
   get unaccounted(): readonly MemberIndex[] {
-    const { lease, record, sensor, presence, pad } = this;
     return this.missing
-      .filter((each) => record.isUnanswered(each) && !sensor.hasLost(each))
-      .map(({ robot }) => robot)
-      .filter((robot) => robot !== lease?.robot && !presence.isOn(pad, robot));
+      .filter((each) => each.robot !== this.lease?.robot && this.block.needsOperator(each))
+      .map(({ robot }) => robot);
   }
 
   get quarantineUntilMs(): number {
@@ -298,8 +251,8 @@ export class Acceptor {
     const { pad, context } = this;
     const pads = report?.pads ?? [];
     if (!pads.includes(pad) && !isGuess(context.roster, pads)) this.noteOlderRobotAway(robot);
-    if (this.waitsUntilClear)
-      this.record.noteRelease(robot, isOlderLeaseReport(context.roster, pads));
+    if (this.block.waitsUntilClear)
+      this.record.noteGuard(robot, isOlderLeaseReport(context.roster, pads));
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
@@ -380,7 +333,7 @@ export class Acceptor {
     this.lease = { fence, robot: from, boot, untilMs, lengthMs, docked, revoked: false };
     this.highest = newest(this.highest, fence);
     context.setTimer('lease', untilMs, pad);
-    this.commit(fence, this.dockingOf(this.lease, false));
+    this.commit(fence, this.block.dockingOf(this.lease, false));
     const isNew = !before || before.unconfirmed;
     if (isNew) this.grantSave = saves.newestSave;
     const hasDocked = docked && !before?.docked;
@@ -388,20 +341,14 @@ export class Acceptor {
     if (isNew) context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });
     this.outputLease();
     this.view.noteLease(from, fence, leaseMs);
-    const reserves = attempt >= DOCKED_ATTEMPTS && (this.sensor.isFitted || this.waitsUntilClear);
+    const reserves =
+      attempt >= DOCKED_ATTEMPTS && (this.block.sensor.isFitted || this.block.waitsUntilClear);
     this.sendAdmit({
       kind: 'admit',
       ...answer,
       leaseMs: reserves ? reservedLeaseOf(timing) : leaseMs,
     });
-    if (hasDocked) this.clearUnder(this.lease);
-  }
-
-  /** A docked entry covers its robot's earlier ones. Without `waitUntilClear`, it replaces them all. */
-  private clearUnder({ robot, fence }: Lease): void {
-    const isReplaced = (each: Docking): boolean =>
-      this.waitsUntilClear ? each.robot === robot && !(isStray(each) && this.objects(robot)) : true;
-    this.record.clear((each) => !isSame(each.fence, fence) && isReplaced(each));
+    if (hasDocked) this.block.noteDocked(this.lease);
   }
 
   /** A renewal does not wait for a slow or failed disk. It grants only what is already saved (S1). */
@@ -439,17 +386,7 @@ export class Acceptor {
     if (lease) return { reason: 'occupied', waitMs: Math.max(0, lease.untilMs - now) };
     // A fault needs an operator, so the robot can retry slowly.
     if (this.faulty) return { reason: 'fault', waitMs: timing.beatMs * timing.idleFactor };
-    return this.isBlockedFor(from) ? { reason: 'contact', waitMs: timing.beatMs } : null;
-  }
-
-  /** Without `waitUntilClear`, a recorded occupant counts only for a while after it was last heard. */
-  private isBlockedFor(from: MemberIndex): boolean {
-    const { presence, pad, sensor } = this;
-    const others = this.record.occupants.filter(({ robot }) => robot !== from);
-    if (presence.isOccupied(pad, from)) return true;
-    if (this.waitsUntilClear && others.length > 0) return true;
-    if (presence.isOnContacts(pad, from)) return false;
-    return !!sensor.contact || others.some(({ robot }) => presence.mayBeOn(pad, robot));
+    return this.block.keepsOut(from) ? { reason: 'contact', waitMs: timing.beatMs } : null;
   }
 
   /**
@@ -546,7 +483,7 @@ export class Acceptor {
     this.lease = null;
     // Only a lease that an earlier release has saved has no record of its docking yet.
     const docking =
-      hasLeft || this.store.dockings.every(isStray) ? this.dockingOf(lease, hasLeft) : null;
+      hasLeft || this.store.dockings.every(isStray) ? this.block.dockingOf(lease, hasLeft) : null;
     if (longLease || docking) this.commit(NO_FENCE, docking);
     this.clearBySensor();
     if (this.leftBehind) this.record.hurry();
@@ -605,10 +542,9 @@ export class Acceptor {
     const { lease, leftBehind } = this;
     if (!leftBehind || lease?.docked) this.revoke();
     const isOverdue = lease !== null && this.isOverdue(lease);
-    if (leftBehind || isOverdue)
-      this.record.clear(({ robot }) => (robot === lease?.robot ? isOverdue : !this.objects(robot)));
+    if (leftBehind || isOverdue) this.block.clearByOperator(isOverdue ? undefined : lease?.robot);
     // The robot would have stayed beyond its lease anyway, so waiting for its end protects nothing.
-    if (isOverdue && this.waitsUntilClear) this.endRemovedLease(lease);
+    if (isOverdue && this.block.waitsUntilClear) this.endRemovedLease(lease);
   }
 
   /** An ordinary lease runs out within seconds, and its robot may just have stopped renewing it. */
@@ -618,15 +554,13 @@ export class Acceptor {
     this.view.noteOutside(fence);
   }
 
-  /** The robot is announcing that it still blocks the pad. */
-  private objects(robot: MemberIndex): boolean {
-    return this.waitsUntilClear && this.presence.isOn(this.pad, robot);
-  }
-
   private isOverdue({ robot, lengthMs, untilMs, refusedAtMs }: Lease): boolean {
     const { context, pad } = this;
     const silentMs = context.now - (refusedAtMs ?? untilMs - lengthMs);
-    return silentMs > OVERDUE_AFTER * context.renewAfterMs(lengthMs, pad) && !this.objects(robot);
+    return (
+      silentMs > OVERDUE_AFTER * context.renewAfterMs(lengthMs, pad) &&
+      !this.block.isClaimedBy(robot)
+    );
   }
 
   /**

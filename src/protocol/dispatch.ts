@@ -208,7 +208,7 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
       // An alarm could not name a robot that the roster lacks, so it only blocks while it is heard.
       if (!isRobot(context.roster, from)) break;
       for (const { acceptor } of pads)
-        acceptor?.notePresent(from, boot, heard.sequence, message.pads);
+        acceptor?.notePresent({ robot: from, boot, sequence: heard.sequence, pads: message.pads });
       break;
     }
   }

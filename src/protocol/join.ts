@@ -279,8 +279,9 @@ export class Join {
     const { context, pendingAnswers } = this;
     const { roster, self, version } = context;
     const all = roster.pads.map((_, pad) => pad);
+    // Any robot may guard a passive pad by now, and would take a missing report for an older release.
     const guards = (member: MemberIndex): boolean =>
-      all.some((pad) => isAcceptor(roster, member, pad));
+      all.some((pad) => roster.pads[pad]!.guard === 'robots' || isAcceptor(roster, member, pad));
     const reports = isRobot(roster, self) && [...pendingAnswers.keys()].some(guards);
     // The lease report takes the space of one answer.
     const answers = [...pendingAnswers.values()].slice(0, reports ? MAX_ANSWERS - 1 : MAX_ANSWERS);

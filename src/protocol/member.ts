@@ -375,7 +375,7 @@ export class Member {
       case 'present':
         this.layers.presence.announce(input.pads);
         for (const pad of pads) {
-          pad.acceptor?.notePresent(context.self, context.durable.boot, null, input.pads);
+          pad.noteOwnPresent(input.pads);
           pad.reportDepartures(join);
         }
         break;

@@ -165,7 +165,7 @@ export class OccupancyRecord {
   }
 
   /** Notes from a robot's WELCOME whether it runs a release before 0.6.0. */
-  noteRelease(robot: MemberIndex, isOlder: boolean): void {
+  noteGuard(robot: MemberIndex, isOlder: boolean): void {
     const { context } = this;
     const { olderGuards: known = [] } = notesOf(context.durable);
     if (!isAcceptor(context.roster, robot, this.pad) || known.includes(robot) === isOlder) return;

@@ -243,22 +243,25 @@ export class Pad implements PadFacts {
    */
   reportDepartures(join: Join, dockings = this.missingDockings): void {
     const { context, index: pad, turn, presence, acceptor } = this;
-    const { self, durable } = context;
+    const { self } = context;
     if (this.isInOwnUse) return;
     for (const docking of dockings) {
       const { robot, fence, hasLeft } = docking;
       const isOpen = turn.entry !== null && isSame(turn.entry.fence, fence);
       if (robot !== self || hasLeft || isOpen) continue;
       if (!join.mayReleaseEarlierEntries && !this.isOfThisProcess(docking)) continue;
-      if (isStray(docking)) {
-        const pads = presence.repeat();
-        acceptor?.notePresent(self, durable.boot, null, pads);
-      } else {
+      if (isStray(docking)) this.noteOwnPresent(presence.repeat());
+      else {
         context.send({ kind: 'exit', pad, fence });
         acceptor?.release(self, fence);
       }
       this.overheard.forget((each) => each.robot === self && isSame(each.fence, fence));
     }
+  }
+
+  noteOwnPresent(pads: readonly PadIndex[]): void {
+    const { self: robot, durable } = this.context;
+    this.acceptor?.notePresent({ robot, boot: durable.boot, sequence: null, pads });
   }
 
   private isOfThisProcess({ boot, fence }: Docking): boolean {

@@ -123,7 +123,7 @@ export const ADMISSION: readonly Mutant[] = [
     name: 'contact-ignored',
     rule: '5: a pad that is physically occupied after the lease has ended stays refused',
     endangers: 'S1',
-    file: 'src/protocol/acceptor.ts',
+    file: 'src/protocol/block.ts',
     find: '!!sensor.contact ||',
     replace: '',
     hunt: within(10, { ...only('dead-on-pad', 'crash'), speed: 600 }),

@@ -8,7 +8,7 @@ export const MAINTENANCE: readonly Mutant[] = [
     name: 'left-robot-ignored',
     rule: 'with waitUntilClear, a pad admits no robot while another may still be on it',
     endangers: 'S10',
-    file: 'src/protocol/acceptor.ts',
+    file: 'src/protocol/block.ts',
     find: 'this.waitsUntilClear && others.length > 0',
     replace: 'false',
     hunt: within(10, { ...PASSIVE, ...only('dead-on-pad'), speed: 60, waitUntilClear: true }),
@@ -21,7 +21,10 @@ export const MAINTENANCE: readonly Mutant[] = [
     find: 'join.introduce(robots)',
     replace: 'join.introduce()',
     hunt: null,
-    test: ['test/released/mixed.campaign.test.ts', '0.5.0.* r2 is served no worse'],
+    test: [
+      'test/released/mixed.campaign.test.ts',
+      '0.5.0.* r2 is served no worse after r1 (loses|turns)',
+    ],
   },
   {
     name: 'kept-charge-reused',
