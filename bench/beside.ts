@@ -15,7 +15,7 @@ const RUNS = 5;
 
 /** What each is measured by stands in its JSON. They take long enough for the start to weigh little. */
 const COMMANDS = [
-  { of: 'deliveries', command: 'sim --seeds 1..2 --faults all --threads 1' },
+  { of: 'deliveries', command: 'sim --seeds 1..2 --robots 7 --faults all --threads 1' },
   { of: 'deliveries', command: 'sim --robots 16 --for 60m' },
   { of: 'deliveries', command: 'sim --robots 64 --for 20m' },
   { of: 'states', command: 'explore --depth 7' },

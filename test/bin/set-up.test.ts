@@ -106,7 +106,7 @@ describe('init', () => {
 
       # The charging pads. The guard admits one robot at a time. It is either the pad's "controller"
       # or, for a pad that has no controller, a majority of the "robots".
-      # If a robot stops responding on a pad and no sensor shows that the pad is clear, waitUntilClear
+      # If a robot stops responding on a pad or on its way there, waitUntilClear
       # keeps the others away until that robot reports or you run: roost release p1
       pads:
         - { id: p1, board: virtual, guard: controller, waitUntilClear: true }

@@ -95,7 +95,9 @@ describe.each(RELEASES)('with release $name', (release) => {
     });
   });
 
-  const withNewGuards = ['old old old new', 'old old new', 'old new new', 'new new old'];
+  // A robot before 0.3.0 never reports a docking, which is all that mixed guards record.
+  const withOldOccupant = isBefore('0.3.0') ? [] : ['old old new', 'old new new'];
+  const withNewGuards = ['old old old new', 'new new old', ...withOldOccupant];
 
   test.each(hasRecord ? Object.values(LAYOUTS).flat() : withNewGuards)(
     'a robot that dies docked is protected among members that are %s',

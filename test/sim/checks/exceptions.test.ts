@@ -32,17 +32,7 @@ function play(events: readonly string[], settings = {}) {
 test.each([
   ['placed-or-released', IS_PUT, {}],
   ['placed-or-released', [DOCKS, '20s, switch-off: r1', '90s, release-pad: p1'], {}],
-  [
-    'false-place',
-    [
-      DOCKS,
-      '1m, stick: r1, both: true',
-      '61s, hold-robot: r1',
-      '62s, release-robot: r1',
-      '63s, flicker-dock: r1, for: 5m',
-    ],
-    {},
-  ],
+  ['false-place', ['5s, swap-pads: r1, pad: p1, with: p2', DOCKS], { pads: 2 }],
   [
     'record-lost',
     [DOCKS, '20s, switch-off: r1', '30s, crash: r2, for: 5s', '30s, lose-disk: p1, for: 5s'],

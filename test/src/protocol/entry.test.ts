@@ -292,7 +292,9 @@ describe('a robot that may still be on the pad after its lease', () => {
     ['it was stopped', (robot: Actor) => robot.step({ type: 'stop', reason: 'test' })],
   ])('lists the pad in WELCOME after %s', (_, end) => {
     const robot = end(admitted()).hear(PAD, { kind: 'hello', nonce: 7, disk: 1, offPad: false });
-    expect(robot.wait(LAN.beatMs).messages('welcome')).toMatchObject([{ leases: { pads: [0] } }]);
+    expect(robot.wait(LAN.beatMs).messages('welcome')).toMatchObject([
+      { leases: { pads: expect.arrayContaining([0]) } },
+    ]);
   });
 });
 

@@ -79,6 +79,7 @@ describe('a run', () => {
       runsWithoutCharge: expect.toBeOneOf([0, 1]),
       workShare: expect.any(Number),
       failures: [],
+      exceptions: expect.objectContaining({ 'placed-or-released': 0 }),
       entries: expect.any(Number),
       frames: expect.objectContaining({ hello: expect.any(Number), beat: expect.any(Number) }),
       entryFrames: expect.any(Number),
@@ -142,14 +143,14 @@ describe('a run', () => {
 
 describe('a violated guarantee', () => {
   test('exits with 6, and prints the command that repeats it', async () => {
-    const { code, stdout } = await broken('--seeds', '4..6', ...STORM);
+    const { code, stdout } = await broken('--seeds', '4..6', '--mix', 'large', ...STORM);
     expect(code).toBe(6);
     const output =
       /^seed (\d+): S2 at (\S+): .*\n {2}.*\n {2}\w+: roost (.*?)(?: \(commit .*\))?$/m.exec(
         stdout,
       );
     const [, seed, when, command] = output!;
-    expect(command).toBe(`sim --seeds ${seed}..${seed} --for 10s --faults all`);
+    expect(command).toBe(`sim --seeds ${seed}..${seed} --mix large --for 10s --faults all`);
     const [, ...args] = command!.split(' ');
     const again = await broken(...args);
     expect(again.code).toBe(6);
@@ -165,7 +166,7 @@ describe('a violated guarantee', () => {
 
   test('is traced, and shrunk to a scenario that also violates it', async () => {
     const files = ['--shrink', 'small.yaml', '--trace', 'failed.ndjson'];
-    const { code, stderr } = await broken('--seeds', '4..6', ...STORM, ...files);
+    const { code, stderr } = await broken('--seeds', '4..6', '--mix', 'large', ...STORM, ...files);
     expect(code).toBe(6);
     expect(stderr.replaceAll(/\b\d+\b/g, 'N')).toMatchInlineSnapshot(`
       "roost: wrote the trace to failed.ndjson
@@ -236,6 +237,7 @@ describe('a campaign', () => {
 describe('bad input', () => {
   test.each([
     [['--seed', 'seven'], /--seed <number>.*'seven'/],
+    [['--mix', 'owners'], /--mix .*--seeds/],
     [['--seeds', '9..1'], /--seeds <range>.*'9\.\.1'/],
     [['--seeds', '1..4', '--seed', '1'], /--seeds <range>.*--seed <number>/],
     [['--seeds', '1..9', '--shard', '4/3'], /--shard .*'4\/3'/],
