@@ -78,9 +78,8 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
     checks.utilization,
   );
-  swarm.observers.push(deliveries);
-  if (options.clocksWithinBound)
-    swarm.observers.push(stays, new ClearFloor(swarm, deliveries, stays));
+  swarm.observers.push(deliveries, stays);
+  if (options.clocksWithinBound) swarm.observers.push(new ClearFloor(swarm, deliveries, stays));
   if (options.clocksWithinBound && options.faultsAreNoted) {
     swarm.observers.push(new NoticedForks(swarm, deliveries));
     if (swarm.options.imperfectBodies) swarm.observers.push(new StrandedRobots(swarm, deliveries));
@@ -91,7 +90,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
   if (swarm.options.anonymous) swarm.observers.push(new SlotOwnership(swarm));
   if (swarm.options.imperfectBodies)
     swarm.observers.push(
-      new OccupiedPads(swarm, deliveries),
+      new OccupiedPads(swarm, deliveries, stays),
       new StopHolds(swarm),
       new BlockedPads(swarm),
       checks.charged,

@@ -12,7 +12,7 @@ import {
   renewAfterMs,
   rosterAfter,
 } from '../../src/protocol/index.ts';
-import type { BodyCommand, BodyReport, PadReport } from '../../src/roles/index.ts';
+import type { BodyCommand, PadReport } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { ExceptionName } from '../world/exceptions.ts';
@@ -33,21 +33,11 @@ export class ClearFloor implements Check {
   private readonly felt = new Map<number, readonly Stay[]>();
   /** By robot: when it last claimed a pad, or its place or lease changed. */
   private readonly activeAtMs = new Map<Host, number>();
-  /** A driver that starts with a fault may not know its place, and announces none. */
-  private readonly faultySinceStart = new Set<Host>();
 
   constructor(swarm: Swarm, deliveries: Deliveries, stays: Stays) {
     this.swarm = swarm;
     this.deliveries = deliveries;
     this.stays = stays;
-  }
-
-  onStart(host: Host): void {
-    this.faultySinceStart[robotBodyOf(host)?.defects.driveFault ? 'add' : 'delete'](host);
-  }
-
-  onReport(host: Host, { fault }: BodyReport): void {
-    if (fault === null && this.faultySinceStart.delete(host)) this.onMove(host);
   }
 
   onPadReport(host: Host, { contact }: PadReport): void {
@@ -121,9 +111,9 @@ export class ClearFloor implements Check {
   private keepsQuiet({ robot, grant, hasReportedAway }: Stay): boolean {
     const { timing } = this.swarm.options;
     const state = robot.role?.describe();
-    if (!state || grant?.isLive || hasReportedAway || robot.program?.isLost) return false;
+    if (!state || grant?.isLive || hasReportedAway) return false;
     const isDocked = robotBodyOf(robot)!.dockState === 'docked';
-    if (this.faultySinceStart.has(robot) || !(isDocked || state.phase === 'leaving')) return false;
+    if (!this.stays.knowsPlace(robot) || !(isDocked || state.phase === 'leaving')) return false;
     const quietMs = robot.nowMs - (this.activeAtMs.get(robot) ?? 0);
     const intervalMs = renewAfterMs(dockedLeaseOf(timing), timing);
     return (

@@ -6,7 +6,7 @@
 import type { History } from '../../src/protocol/index.ts';
 import type { Verb } from '../../src/roles/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { serves } from '../faults/servable.ts';
+import { ledRobots, serves } from '../faults/servable.ts';
 import { robotBodyOf } from '../world/body.ts';
 import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
@@ -136,7 +136,7 @@ export class EmptyPads implements Check {
     return (
       !swarm.robots.some(isAtPad) &&
       serves(swarm, pad, host) &&
-      (swarm.roster.pads[pad]!.guard === 'controller' || swarm.members.canElect) &&
+      (swarm.roster.pads[pad]!.guard === 'controller' || ledRobots(swarm).includes(host)) &&
       swarm.acceptorsOf(pad).every(isOpen)
     );
   }

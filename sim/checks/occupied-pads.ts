@@ -10,6 +10,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
+import type { Stays } from './stays.ts';
 
 /** A robot treats `docked` within this share of `settleMs` after `away` as signal bounce. */
 const BOUNCE_SHARE = 1 / 6;
@@ -18,6 +19,7 @@ export class OccupiedPads implements Check {
   readonly promise = 'S8';
   private readonly swarm: Swarm;
   private readonly deliveries: Deliveries;
+  private readonly stays: Stays;
   /** By robot: since when its process has known that it is on a pad. */
   private readonly dockedAtMs = new Map<Host, number>();
   private readonly commands = new Map<Host, BodyCommand>();
@@ -28,7 +30,8 @@ export class OccupiedPads implements Check {
   /** By robot: until when its dock signal may make it believe that it has arrived. */
   private readonly misledUntilMs = new Map<Host, number>();
 
-  constructor(swarm: Swarm, deliveries: Deliveries) {
+  constructor(swarm: Swarm, deliveries: Deliveries, stays: Stays) {
+    this.stays = stays;
     this.swarm = swarm;
     this.deliveries = deliveries;
     this.poll();
@@ -44,6 +47,7 @@ export class OccupiedPads implements Check {
   }
 
   onDown(host: Host): void {
+    this.dockedAtMs.delete(host);
     this.commands.delete(host);
     this.expected.delete(host);
   }
@@ -58,6 +62,7 @@ export class OccupiedPads implements Check {
       this.noteFalseDocking(host, place === 'docked');
     } else this.misledUntilMs.delete(host);
     if (body.onPad === null || place !== 'docked' || this.dockedAtMs.has(host)) return;
+    if (!host.alive || !this.stays.knowsPlace(host)) return;
     // A robot that cannot identify its pad assumes, for the whole stay, the one that it was sent to
     // or has just left.
     const isMistaken = pad === undefined && (assumed ?? body.onPad) !== body.onPad;
@@ -115,7 +120,8 @@ export class OccupiedPads implements Check {
 
   private isKnown(host: Host, occupant: Host, body: RobotBody, sinceMs: number): boolean {
     const { swarm, deliveries } = this;
-    if (body.defects.dockInverted || !occupant.role || occupant.program?.isLost) return false;
+    if (body.defects.dockInverted || !occupant.role || this.stays.of(occupant)?.isMistaken)
+      return false;
     const agoMs = swarm.schedule.nowMs - sinceMs;
     // A lost announcement is repeated when the next frame of the approaching robot shows the loss.
     const repeatedMs = 2 * swarm.options.timing.leaseMs + deliveries.transitMs;

@@ -79,6 +79,7 @@ export class Stays implements Observer {
   private readonly renewedAtMs = new Map<string, number>();
   /** By robot: the pad of its last command, if that was `approach`. */
   private readonly sentTo = new Map<Host, number>();
+  private readonly faultySinceStart = new Set<Host>();
 
   constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
@@ -155,7 +156,17 @@ export class Stays implements Observer {
     }
   }
 
-  onReport(robot: Host, { place }: BodyReport): void {
+  /** A driver that starts with a fault does not trust its place, and a program may have forgotten it. */
+  knowsPlace(robot: Host): boolean {
+    return !this.faultySinceStart.has(robot) && !robot.program?.isLost;
+  }
+
+  onStart(host: Host): void {
+    this.faultySinceStart[robotBodyOf(host)?.defects.driveFault ? 'add' : 'delete'](host);
+  }
+
+  onReport(robot: Host, { place, fault }: BodyReport): void {
+    if (fault === null) this.faultySinceStart.delete(robot);
     const stay = this.stays.get(robot);
     if (stay && place === 'away') stay.hasReportedAway = true;
   }

@@ -1,11 +1,13 @@
 /** Computes from global state which robots must be served, after a heal or despite faults. */
 import {
+  applyChange,
   controllerOf,
   isCorridor,
   isMember,
   majority,
   type PadIndex,
   padOf,
+  robotMembers,
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { Host } from '../world/host.ts';
@@ -44,12 +46,12 @@ export function servableAfterHeal(swarm: Swarm): Host[] {
  * The robots connected to a possible leader, directly or through other robots. A possible leader
  * has two-way links to a majority.
  */
-function ledRobots(swarm: Swarm): Host[] {
+export function ledRobots(swarm: Swarm): Host[] {
   const { members } = swarm;
   const voters = members.robots.filter((robot) => isAnswered(swarm, robot));
   const leaders = voters.filter((robot) => {
     const heard = voters.filter((other) => hearEachOther(swarm, robot, other));
-    return heard.length >= majority(members.robots.length);
+    return heard.length >= majority(members.robots.length) && reachesNextRoster(swarm, robot);
   });
   if (!members.canElect || leaders.length === 0) return [];
   const robots = [...members.robots, ...members.visitors].filter(({ alive }) => alive);
@@ -57,6 +59,17 @@ function ledRobots(swarm: Swarm): Host[] {
   for (const host of servable)
     for (const other of robots) if (hearEachOther(swarm, host, other)) servable.add(other);
   return [...servable];
+}
+
+/** While a change is pending, a leader also needs a majority of the roster that it would create. */
+function reachesNextRoster(swarm: Swarm, robot: Host): boolean {
+  const change = robot.disk.stored(swarm.crypto)?.agreed?.change;
+  if (!change) return true;
+  const voters = robotMembers(applyChange(swarm.members.versions.at(-1)!.roster, change));
+  const heard = swarm.robots.filter(
+    (other) => voters.includes(other.index) && hearEachOther(swarm, robot, other),
+  );
+  return heard.length >= majority(voters.length);
 }
 
 /**
