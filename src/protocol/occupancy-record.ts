@@ -60,11 +60,11 @@ export class OccupancyRecord {
     return [...robots].sort((one, other) => one - other);
   }
 
-  /** The robot has had time to answer, so more than a lost EXIT keeps it in the record. */
+  /** The robot had to be asked again, so more than a lost EXIT keeps it in the record. */
   isUnanswered(docking: Docking): boolean {
     const { context } = this;
     const question = this.questions.find((each) => isSameEntry(each.docking, docking));
-    return question !== undefined && context.now >= question.atMs + minGapMs(context);
+    return question !== undefined && this.announcedAtMs >= question.atMs + minGapMs(context);
   }
 
   /** Returns whether the question is new. */
