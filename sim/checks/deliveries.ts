@@ -9,7 +9,8 @@ import type { Swarm } from '../world/swarm.ts';
 import { longestStallMs } from './charge-completion.ts';
 
 /** A `lossless` link delivers every frame. A `usable` one loses too few to defeat a repetition. */
-type LinkQuality = 'lossless' | 'usable';
+const QUALITIES = ['lossless', 'usable'] as const;
+type LinkQuality = (typeof QUALITIES)[number];
 
 /** How many frames in a row a link of each quality may lose. */
 const TOLERATED: Readonly<Record<LinkQuality, number>> = { lossless: 0, usable: 5 };
@@ -90,9 +91,12 @@ export class Deliveries implements Observer {
     this.noteCondition(to);
     if (sentAtMs >= 0) {
       const link = sender!.links[to.station]!;
-      const missed = nowMs - sentAtMs > this.transitMs ? KEPT_FRAMES : sequence - link.sequence - 1;
-      if (missed > TOLERATED.lossless) link.failedAtMs.lossless = nowMs;
-      if (missed > TOLERATED.usable) link.failedAtMs.usable = nowMs;
+      const isLate = nowMs - sentAtMs > this.transitMs;
+      if (isLate || sequence > link.sequence + 1)
+        for (const quality of QUALITIES) {
+          if (isLate) link.failedAtMs[quality] = nowMs;
+          else noteMissed(sender!, link, quality, sequence - 1);
+        }
       link.sequence = Math.max(link.sequence, sequence);
     }
     const listeners = this.listeners[message.kind];
@@ -119,13 +123,12 @@ export class Deliveries implements Observer {
     const { nowMs } = from;
     const sender = this.senders[from.station];
     if (!sender) return 0;
-    const { sequence, failedAtMs } = sender.links[to.station]!;
-    const awaited = sequence + TOLERATED[quality] + 1;
-    const isOverdue =
-      awaited <= sender.sequence && nowMs - sentAtMsOf(sender, awaited) >= this.transitMs;
-    if (isOverdue || !this.swarm.network.reaches(from.station, to.station))
-      failedAtMs[quality] = nowMs;
-    return Math.min(healthyMs, nowMs - failedAtMs[quality]);
+    const link = sender.links[to.station]!;
+    const awaited = link.sequence + TOLERATED[quality] + 1;
+    if (nowMs - sentAtMsOf(sender, awaited) >= this.transitMs)
+      noteMissed(sender, link, quality, sender.sequence);
+    if (!this.swarm.network.reaches(from.station, to.station)) link.failedAtMs[quality] = nowMs;
+    return Math.min(healthyMs, nowMs - link.failedAtMs[quality]);
   }
 
   /** For how long all of these members have been hearing each other. */
@@ -143,6 +146,12 @@ export class Deliveries implements Observer {
     const hosts = new Set([robot, ...running.filter(({ alive }) => alive)]);
     return reachesAcceptors(swarm, pad, robot) ? this.contactMs([...hosts], quality) : 0;
   }
+}
+
+/** A loss dates from when the frame was sent, so a member that stays silent afterward is not excused. */
+function noteMissed(sender: Sender, link: Link, quality: LinkQuality, last: number): void {
+  if (last - link.sequence > TOLERATED[quality])
+    link.failedAtMs[quality] = Math.max(link.failedAtMs[quality], sentAtMsOf(sender, last));
 }
 
 function sentAtMsOf(sender: Sender, sequence: number): number {

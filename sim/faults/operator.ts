@@ -30,7 +30,7 @@ export class Operator {
         if (event.event !== 'alarm') return;
         if (event.code === 'robot-left-on-pad') this.inspect(host, event.pad!);
         if (event.code === 'state-restored') this.restored.add(host);
-        if (OBSTRUCTIONS.includes(event.code)) this.clearPads();
+        if (OBSTRUCTIONS.includes(event.code)) this.removeLostRobotsLater();
       },
     });
   }
@@ -43,22 +43,25 @@ export class Operator {
     this.later(() => {
       const robot = swarm.leftRobotOf(reporter, pad);
       if (!robot) return;
+      // The named robot hears the alarm's question, and must leave by itself.
+      if (!this.isAway) this.removeLostRobots(robot);
       if (!this.isAway && !mayReport(robot) && swarm.robotsInTheWay(pad).every(mayReport))
         reporter.command('release', pad);
       this.inspect(reporter, pad);
     });
   }
 
-  /** Removes the robots that stand at a pad without knowing it. */
-  private clearPads(): void {
-    const lost = this.swarm.robots.filter(({ program }) => program?.isLost);
-    if (lost.length === 0) return;
-    this.later(() => {
-      if (this.isAway) this.clearPads();
-      else
-        for (const robot of lost.filter(({ program }) => program?.isLost))
-          robotBodyOf(robot)!.carryAway(robotBodyOf(robot)!.batteryPercent!);
-    });
+  private removeLostRobotsLater(): void {
+    if (this.swarm.robots.some(({ program }) => program?.isLost))
+      this.later(() => (this.isAway ? this.removeLostRobotsLater() : this.removeLostRobots()));
+  }
+
+  /** Carries away the robots that stand at a pad without knowing it. */
+  private removeLostRobots(except?: Host): void {
+    for (const robot of this.swarm.robots) {
+      const body = robotBodyOf(robot);
+      if (robot !== except && robot.program?.isLost) body?.carryAway(body.batteryPercent!);
+    }
   }
 
   /** A backup may bring back a `park`, `hold` or `drain` that the operator had ended. */

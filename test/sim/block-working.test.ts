@@ -152,6 +152,8 @@ describe.each(sample(PADS, 2))('on a pad with %s,', (_, options) => {
     floor.r1.crash('switched off', false);
     floor.run(LEASE_MS);
     robotBodyOf(floor.r3)!.putOnPad(0, true);
+    floor.run(10_000);
+    floor.r3.command('release');
     expect(floor.isNextSent()).toBe(false);
     expect(floor.moves).not.toContain('r3 approach');
   });
@@ -187,6 +189,16 @@ test('a lost EXIT raises no alarm if the robot answers the pad', () => {
   restore();
   floor.run(2 * LEASE_MS);
   expect([floor.raised, floor.isNextSent(3000)]).toEqual([[], true]);
+});
+
+test('a pad also asks a missing robot with HELLO, which earlier releases answer', () => {
+  const { swarm, r1, setOut, run } = makeFloor({});
+  const asked: unknown[] = [];
+  setOut();
+  r1.crash('switched off', false);
+  swarm.observers.push({ onSay: (_, said) => said.kind === 'hello' && asked.push(said.asks) });
+  run(LEASE_MS);
+  expect(asked).toContainEqual([r1.index]);
 });
 
 test('a sensor frees the pad of a felt robot that was carried away during a power cut', () => {

@@ -21,10 +21,7 @@ export const MAINTENANCE: readonly Mutant[] = [
     find: 'join.introduce(robots)',
     replace: 'join.introduce()',
     hunt: null,
-    test: [
-      'test/released/mixed.campaign.test.ts',
-      '0.5.0.* r2 is served no worse after r1 (loses|turns)',
-    ],
+    test: ['test/sim/block-working.test.ts', 'asks a missing robot with HELLO'],
   },
   {
     name: 'kept-charge-reused',

@@ -41,7 +41,8 @@ export const OCCUPANCY: readonly Mutant[] = [
     file: 'src/protocol/join.ts',
     find: 'this.offPad && this.hasBeenClear',
     replace: 'this.offPad',
-    hunt: PEOPLE,
+    hunt: null,
+    test: [FLOOR, 'a robot that reboots on the pad with a failed card'],
   },
   {
     name: 'exit-of-removed-robot-dropped',
