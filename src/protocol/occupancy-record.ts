@@ -126,6 +126,8 @@ export class OccupancyRecord {
     if (isOutdated || this.news.length > 0) this.schedule(0);
     // Robots ignore a witness's report, so it cannot replace the controller's own announcement.
     else if (context.roster.pads[pad]!.guard === 'controller') this.hurry(true);
+    // The robot may be out of the sender's range, so this guard asks it too.
+    else if (order > 0 && !report.hasLeft) this.schedule(0);
     else {
       const isNew = !report.hasLeft && this.noteQuestion(report);
       this.announcedAtMs = context.now;

@@ -91,6 +91,11 @@ export class Occupancy {
     return this.pad === null ? this.pads : [this.pad];
   }
 
+  /** The robot is keeping the others away, because its body may be in a lane. */
+  get blocksLane(): boolean {
+    return this.isUnderWay && !this.isOnPad && this.announced.length > 0;
+  }
+
   /** A pad whose record still names this robot. */
   get recordedPad(): PadIndex | null {
     return this.member.pads.find(({ isSelfRecorded }) => isSelfRecorded)?.index ?? null;

@@ -627,7 +627,8 @@ export class RobotStateMachine {
     if (!isFree(during) && !isQueued(during)) return false;
     const isDocked = report.place === 'docked';
     // A waiting robot is allowed to move toward the pad.
-    const blocks = isDocked || (report.place === 'leaving' && occupancy.isOnPad);
+    const blocks =
+      isDocked || occupancy.blocksLane || (report.place === 'leaving' && occupancy.isOnPad);
     if (!blocks && (during.name !== 'working' || report.place === 'away')) {
       if (state.name !== 'stray') return false;
       this.change(during);
