@@ -43,6 +43,7 @@ export function robotCharging(config: SwarmConfig, id: string): ChargingSettings
     ...(board?.kind === 'virtual' && { settleMs: SETTLE_MS / board.speed }),
     ...shared,
     ...withoutUndefined(own),
+    ...(predatesCables(config) && { predatesCables: true }),
     ...(pads && {
       pads: roster.pads.flatMap((pad, index) => (pads.includes(pad.id) ? [index] : [])),
     }),

@@ -16,7 +16,7 @@ import { FrameCodec, type FrameHeader } from '../../src/wire/frame.ts';
 import { Link } from '../../src/wire/link.ts';
 import { Repeater } from '../../src/wire/repeater.ts';
 import { ADMINISTRATOR, isServiceFrame, type ServiceFrame } from '../../src/wire/service-frames.ts';
-import { predatesCables, robotCharging } from '../config/defaults.ts';
+import { robotCharging } from '../config/defaults.ts';
 import { memoryFolder, sharedId } from '../config/shared-id.ts';
 import { type BrokerCredentials, memberCredentials } from '../mqtt/broker-access.ts';
 import { nodeCrypto, nodeKeyWrap } from '../platform/crypto.ts';
@@ -497,10 +497,7 @@ function incarnationOf(
 ): Incarnation {
   const { roster, timing, queue } = config;
   const charging = withLevels(
-    {
-      ...robotCharging(config, memberId(roster, self)),
-      ...(predatesCables(config) && { predatesCables: true }),
-    },
+    robotCharging(config, memberId(roster, self)),
     resources.settings.current,
   );
   const { durable, platform, body } = resources;
