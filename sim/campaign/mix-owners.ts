@@ -26,7 +26,7 @@ const PROGRAMS = [
   { minimalPrograms: true },
   { minimalPrograms: true, remembersPlace: true },
 ] as const;
-export const INIT_CHARGING = {
+const INIT_CHARGING = {
   requestBelow: 30,
   topUpBelow: 50,
   chargeTo: 90,
@@ -46,8 +46,8 @@ export function campaignScenario(
 
 /** Options that describe another kind of swarm leave only the large mix. */
 function mixOf(base: Scenario, seed: number, given: ReadonlySet<MixedPart>): Mix {
-  const isGiven = given.has('robots') || given.has('speed') || !hasOwnersTiming(base);
-  const isSpecial = base.anonymous || base.corridors > 0;
+  const isGiven = given.has('robots') || given.has('speed') || given.has('timing');
+  const isSpecial = base.anonymous || base.corridors > 0 || !hasOwnersTiming(base);
   return isGiven || isSpecial || seed % LARGE_EVERY === 0 ? 'large' : 'owners';
 }
 

@@ -69,7 +69,8 @@ export function mixScenario(
     ...(given.has('robots') ? {} : { robots }),
     ...(given.has('guard') ? {} : { guard }),
     ...(given.has('speed') ? {} : { speed }),
-    ...(given.has('timing') ? {} : clocks),
+    // These only add to the timing profile, so they apply to a given one too.
+    ...clocks,
     ...(isImperfect && {
       charging: withApproachLimit(base, seed, given.has('speed') ? base.speed : speed),
     }),

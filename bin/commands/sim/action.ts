@@ -236,5 +236,6 @@ function givenParts(command: SimCommand): MixedPart[] {
   if (command.pads !== undefined) parts.push('pads');
   if (command.guard !== undefined) parts.push('guard');
   if (command.speed !== undefined) parts.push('speed');
+  if (command.timing !== undefined) parts.push('timing');
   return parts;
 }

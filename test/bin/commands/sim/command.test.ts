@@ -53,6 +53,14 @@ describe('a run', () => {
     expect(stdout).toMatch(/\bp1 (9\d|100) %/);
   });
 
+  test('keeps a given --timing in a campaign, even if it is that of the radio', async () => {
+    const hashOf = async (...args: string[]): Promise<string> =>
+      JSON.parse((await sim('--seeds', '3..3', '--for', '10s', '--json', ...args)).stdout)
+        .traceHash;
+    expect(await hashOf('--timing', 'lan')).toBe(await hashOf('--mix', 'large'));
+    expect(await hashOf('--timing', 'lan', '--mix', 'owners')).not.toBe(await hashOf());
+  });
+
   test('with --json prints one document', async () => {
     const args = ['--seed', '3', ...STORM, '--json'];
     const first = await sim(...args);
