@@ -32,8 +32,9 @@ import {
   type Refuse,
 } from './message.ts';
 import { OccupancyRecord } from './occupancy-record.ts';
-import { isGuess, isOlderLeaseReport, type Presence } from './presence.ts';
+import { isGuess, type Presence } from './presence.ts';
 import { Quarantine } from './quarantine.ts';
+import { releaseOf } from './releases.ts';
 import { type Occupant, Revocation } from './revocation.ts';
 import { isRobot, type MemberIndex, type PadIndex } from './roster.ts';
 import type { Services } from './service.ts';
@@ -250,9 +251,8 @@ export class Acceptor {
   noteReport(robot: MemberIndex, report: LeaseReport | undefined): void {
     const { pad, context } = this;
     const pads = report?.pads ?? [];
-    if (!pads.includes(pad) && !isGuess(context.roster, pads)) this.noteOlderRobotAway(robot);
-    if (this.block.waitsUntilClear)
-      this.record.noteGuard(robot, isOlderLeaseReport(context.roster, pads));
+    const isEvidence = releaseOf(context, robot) !== 'current' && !isGuess(context.roster, pads);
+    if (isEvidence && !pads.includes(pad)) this.noteOlderRobotAway(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }

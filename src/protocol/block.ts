@@ -9,7 +9,8 @@ import { isSame } from './fence.ts';
 import type { OccupancyRecord } from './occupancy-record.ts';
 import { PadSensor } from './pad-sensor.ts';
 import { isGuess, isInFront, type Presence } from './presence.ts';
-import type { MemberIndex, PadIndex } from './roster.ts';
+import { releaseOf } from './releases.ts';
+import { isAcceptor, type MemberIndex, type PadIndex, robotMembers } from './roster.ts';
 
 /** The entry that has the acceptor's lease. */
 interface Leased extends Pick<Docking, 'robot' | 'boot' | 'fence'> {
@@ -43,8 +44,12 @@ export class Block {
     return this.context.roster.pads[this.pad]!.waitUntilClear ?? false;
   }
 
+  /** An older guard keeps only the newest entry, so a minority's grant would replace its occupant. */
   private get recordsGrants(): boolean {
-    return this.waitsUntilClear && !this.record.hasOlderGuard;
+    const { context, pad } = this;
+    const isOlderGuard = (robot: MemberIndex): boolean =>
+      isAcceptor(context.roster, robot, pad) && releaseOf(context, robot) === 'older';
+    return this.waitsUntilClear && !robotMembers(context.roster).some(isOlderGuard);
   }
 
   /** Without `waitUntilClear`, a recorded occupant counts only for a while after it was last heard. */

@@ -122,8 +122,6 @@ export interface Notes {
   readonly dockings?: Readonly<Record<PadIndex, Docking>> | undefined;
   /** Further entries under a lease, for which releases before 0.6.0 have no room. */
   readonly otherDockings?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
-  /** The guards of passive pads that ran a release before 0.6.0 when they last answered. */
-  readonly olderGuards?: readonly MemberIndex[] | undefined;
   /** Each robot's last entry without a lease. */
   readonly strays?: Readonly<Record<PadIndex, readonly Docking[]>> | undefined;
 }

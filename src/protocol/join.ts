@@ -10,7 +10,8 @@ import type { Context } from './context.ts';
 import { type Durable, withBoot } from './durable.ts';
 import type { Hello, Welcome, WelcomeAnswer } from './message.ts';
 import { answerTo, hasWitnesses, isWitness, MAX_BOOT, recordPeer, witnessQuorum } from './peers.ts';
-import { asLeaseReport } from './presence.ts';
+import { asGuess } from './presence.ts';
+import { markedNonce } from './releases.ts';
 import {
   isAcceptor,
   isMember,
@@ -98,7 +99,7 @@ export class Join {
   start(offPad: boolean): void {
     const { context } = this;
     this.offPad = offPad;
-    this.nonce = context.uint32();
+    this.nonce = markedNonce(context.durable.boot, context.uint32());
     this.hellosSent = 0;
     this.heardHellos = 0;
     this.witnesses = new Set();
@@ -290,7 +291,8 @@ export class Join {
       if (reports && !this.offPad && guards(answer.to)) this.provisional.set(answer.to, answer);
     }
     const pads = this.offPad ? leased : all;
-    const leases = { version, pads: asLeaseReport(roster, pads) };
+    // The report may arrive after a later grant, so it must not count as a departure.
+    const leases = { version, pads: asGuess(roster, pads) };
     if (answers.length > 0) this.send({ kind: 'welcome', answers, ...(reports && { leases }) });
     if (pendingAnswers.size > 0)
       this.rounds.schedule('welcome', context.now + context.timing.slotMs);

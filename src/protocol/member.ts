@@ -29,7 +29,7 @@ import { maxBackOffMs } from './majority-tracker.ts';
 import { Membership } from './membership.ts';
 import { Pad, type PadFacts } from './pad.ts';
 import { MAX_BOOT } from './peers.ts';
-import { asLeaseReport, Presence } from './presence.ts';
+import { Presence } from './presence.ts';
 import { RollCall } from './roll-call.ts';
 import {
   isAcceptor,
@@ -437,7 +437,7 @@ export class Member {
       const acceptor = pad.becomeAcceptor(cleanPads.has(pad.index));
       acceptor.begin();
       if (offPad && isRobot(roster, self))
-        acceptor.noteReport(self, { version: context.version, pads: asLeaseReport(roster, []) });
+        acceptor.noteReport(self, { version: context.version, pads: [] });
     }
     if (join.becomeMember() || context.votes) election.awaitLeader();
   }

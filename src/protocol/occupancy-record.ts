@@ -6,9 +6,9 @@
  */
 import type { AcceptorStore } from './acceptor-store.ts';
 import type { Context } from './context.ts';
-import { type Docking, isStray, notesOf, withNotes } from './durable.ts';
+import { type Docking, isStray } from './durable.ts';
 import { compareFences } from './fence.ts';
-import { acceptorCount, isAcceptor, type MemberIndex, type PadIndex } from './roster.ts';
+import { acceptorCount, type MemberIndex, type PadIndex } from './roster.ts';
 import { timerKey } from './timers.ts';
 import { dockedLeaseOf } from './timing.ts';
 
@@ -164,21 +164,6 @@ export class OccupancyRecord {
     this.news = [];
     if (missing.length > 0 || this.occupants.some(isStray))
       this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
-  }
-
-  /** Notes from a robot's WELCOME whether it runs a release before 0.6.0. */
-  noteGuard(robot: MemberIndex, isOlder: boolean): void {
-    const { context } = this;
-    const { olderGuards: known = [] } = notesOf(context.durable);
-    if (!isAcceptor(context.roster, robot, this.pad) || known.includes(robot) === isOlder) return;
-    const olderGuards = isOlder ? [...known, robot] : known.filter((each) => each !== robot);
-    context.persist(withNotes(context.durable, { olderGuards }));
-  }
-
-  /** Such an acceptor keeps only the newest entry, so a minority's grant would replace its occupant. */
-  get hasOlderGuard(): boolean {
-    const { roster, durable } = this.context;
-    return !!notesOf(durable).olderGuards?.some((robot) => isAcceptor(roster, robot, this.pad));
   }
 
   /** Acceptors announce at random times within this period, and the first one silences the others. */

@@ -56,18 +56,6 @@ export function isInFront(roster: Roster, pads: readonly PadIndex[]): boolean {
   return !roster.pads[IN_FRONT] && pads.includes(IN_FRONT);
 }
 
-/**
- * Marks the pads in a WELCOME. It may arrive after a later grant, so it counts as a guess. The second
- * mark tells it from the guess of release 0.5.0.
- */
-export function asLeaseReport(roster: Roster, pads: readonly PadIndex[]): readonly PadIndex[] {
-  return asGuess(roster, roster.pads[IN_FRONT] ? pads : [...pads, IN_FRONT]);
-}
-
-export function isOlderLeaseReport(roster: Roster, pads: readonly PadIndex[]): boolean {
-  return !roster.pads[IN_FRONT] && !pads.includes(IN_FRONT);
-}
-
 export class Presence {
   private sightings: readonly Sighting[] = [];
   private own: Announcement | null = null;

@@ -75,7 +75,6 @@ export const DURABLE: Shape = fields({
       mayBeDocked: maybe(oneOf(true)),
       dockings: maybe(byIndex(DOCKING)),
       otherDockings: maybe(byIndex(list(DOCKING))),
-      olderGuards: maybe(list(WHOLE)),
       strays: maybe(byIndex(list(DOCKING))),
       charge: maybe(
         fields({

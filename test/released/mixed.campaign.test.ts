@@ -113,6 +113,15 @@ describe.each(RELEASES)('with release $name', (release) => {
     },
   );
 
+  test('a robot that dies on its way is protected once the guards were updated one by one', () => {
+    const outcome = outcomeOf(coresOf('old old old'), (site) => {
+      for (const machine of site.machines) site.install(machine, current);
+      die(site, 'approaching');
+      expect(notesOf(site.r2.stored).dockings).toMatchObject({ 0: { robot: 0, hasLeft: false } });
+    });
+    expect(outcome).toEqual(PROTECTED);
+  });
+
   if (!hasRecord) return;
 
   /** Only r2 knows that r1 is on the pad, so r3 alone grants r2 an entry, which r2 then abandons. */
@@ -135,6 +144,21 @@ describe.each(RELEASES)('with release $name', (release) => {
       expect(outcomeOf(coresOf(layout), abandonMinorityGrant)).toEqual(PROTECTED);
     },
   );
+
+  test('a guard records only dockings again after another guard was rolled back', () => {
+    const site = new Site(coresOf('new new new'));
+    site.install(site.r2, old);
+    die(site, 'approaching');
+    expect(notesOf(site.mainGuard.stored).dockings).toBeUndefined();
+  });
+
+  test('an updated guard records only dockings while an older guard is switched off', () => {
+    const site = new Site(coresOf('old old old'));
+    site.r2.crash();
+    for (const machine of [site.r1, site.mainGuard]) site.install(machine, current);
+    die(site, 'approaching');
+    expect(notesOf(site.mainGuard.stored).dockings).toBeUndefined();
+  });
 
   describe.each(Object.keys(LAYOUTS))('the state files of members that are %s', (allOld) => {
     /** All stop before any starts, so that only the files carry the record. */

@@ -241,6 +241,13 @@ export class Site {
     this.run(2000);
   }
 
+  install(machine: Machine, core: Core): void {
+    machine.crash();
+    machine.core = core;
+    machine.start();
+    this.run(40_000);
+  }
+
   /** The controller, or else the leader. */
   get mainGuard(): Machine {
     return this.machines.at(-1)!;

@@ -7,8 +7,8 @@ import { Actor, fence, LAN, type StageOptions } from './stage.ts';
 const PAD = 3;
 const DOCKED_MS = 180_000;
 const timing = { ...LAN, dockedLeaseMs: DOCKED_MS };
-/** The bits that keep a lease report out of occupancy records (docs/inside/wire.md). */
-const MARKS = [10, 11];
+/** The bit that keeps a lease report out of occupancy records (docs/inside/wire.md). */
+const MARKS = [11];
 const CLEAR: LeaseReport = { version: 0, pads: [] };
 
 /** The quarantine of a pad with a new disk, after these answers of r1, r2 and so on. */
