@@ -47,6 +47,11 @@ export function historyName(history: History, version = history.length): number 
   return hash >>> 0;
 }
 
+/** Names a proposal together with the history that it extends. No epoch is this high. */
+export function proposalName(history: History, proposal: CommittedChange): number {
+  return ((historyName([...history, proposal]) ^ proposal.epoch) | (1 << 31)) >>> 0;
+}
+
 export function isSameChange(one: RosterChange, other: RosterChange): boolean {
   return valuesOf(one).join(' ') === valuesOf(other).join(' ');
 }

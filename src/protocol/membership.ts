@@ -27,7 +27,7 @@ import type { Standing } from './durable.ts';
 import type { Election } from './election.ts';
 import { claimMs } from './follower.ts';
 import type { Forks } from './forks.ts';
-import { forcedEpoch, type History, isJoin, isSameChange } from './history.ts';
+import { forcedEpoch, type History, isJoin, isSameChange, proposalName } from './history.ts';
 import type { Leader } from './leader.ts';
 import {
   type Change,
@@ -38,6 +38,7 @@ import {
   type RosterState,
 } from './message.ts';
 import type { Pad } from './pad.ts';
+import { releaseOf } from './releases.ts';
 import {
   isMajority,
   isMember,
@@ -404,14 +405,24 @@ export class Membership {
     this.sendHave();
   }
 
-  /**
-   * HAVE names neither a history nor a change, so only the answer to a proposal carries its epoch as
-   * `agreed`. A leader on another side of a fork could count any other for its own proposal (S7).
-   */
-  private sendHave(agreed = 0): void {
+  private sendHave(agreed = 0, name: 'have' | 'agree' = 'have'): void {
     const { context } = this;
     const have: Have = { kind: 'have', version: context.version, agreed };
-    context.answer({ name: 'have', position: context.self, durable: true }, have);
+    context.answer({ name, position: context.self, durable: true }, have);
+  }
+
+  /**
+   * Both sides of a fork may use the same version and epoch, so an agreement names its proposal (S7).
+   * Older releases know only the epoch.
+   */
+  private sendAgreement(proposer: MemberIndex, proposal: CommittedChange): void {
+    if (releaseOf(this.context, proposer) !== 'current') this.sendHave(proposal.epoch);
+    this.sendHave(proposalName(this.context.history, proposal), 'agree');
+  }
+
+  private isAgreement(from: MemberIndex, have: Have, proposal: CommittedChange): boolean {
+    if (have.agreed === proposal.epoch) return releaseOf(this.context, from) !== 'current';
+    return have.agreed === proposalName(this.context.history, proposal);
   }
 
   handleHave(from: MemberIndex, have: Have): void {
@@ -424,7 +435,7 @@ export class Membership {
     if (this.noteHaving(from)) this.advanceChange();
     const { agreed } = context.durable;
     if (have.agreed === 0 && agreed?.change.place === from) this.sendProposal();
-    if (have.agreed !== 0 && have.agreed === this.election.leader?.epoch) this.noteAgreed(from);
+    if (agreed && this.isAgreement(from, have, agreed)) this.noteAgreed(from);
   }
 
   /** Schedules sending `version` to a peer that lacks it: the leader first, the others in turn. */
@@ -463,7 +474,7 @@ export class Membership {
       if (made && this.forks.mayFollow(from, message)) {
         this.install(message);
         this.sendHave();
-      } else if (!made && !this.forks.isDisputed) this.handleProposal(message);
+      } else if (!made && !this.forks.isDisputed) this.handleProposal(from, message);
     } else if (from === this.election.leader?.member) this.sendHave();
   }
 
@@ -473,7 +484,7 @@ export class Membership {
    * Two kinds of robot store a proposal of an older epoch anyway: a candidate, which was refused
    * for lacking it and must propose it again if it wins, and a robot that the change makes a voter.
    */
-  private handleProposal({ epoch, change }: Change): void {
+  private handleProposal(from: MemberIndex, { epoch, change }: Change): void {
     const { context, election } = this;
     const { durable } = context;
     if (!context.mayVote(change)) return;
@@ -497,7 +508,8 @@ export class Membership {
     }
     const { agreed } = context.durable;
     // An epoch has two proposals only if it has two leaders, on different sides of a fork.
-    if (agreed?.epoch === epoch && isSameChange(agreed.change, change)) this.sendHave(epoch);
+    if (agreed?.epoch === epoch && isSameChange(agreed.change, change))
+      this.sendAgreement(from, agreed);
     else this.forks.noteSuspect();
   }
 

@@ -5,7 +5,15 @@
 import type { PadIndex } from './roster.ts';
 
 /** The kinds of staggered answer (context.ts). */
-export type AnswerName = 'vote' | 'refusal' | 'admit' | 'hold' | 'have' | 'history' | 'copy';
+export type AnswerName =
+  | 'vote'
+  | 'refusal'
+  | 'admit'
+  | 'hold'
+  | 'have'
+  | 'agree'
+  | 'history'
+  | 'copy';
 
 export type ZoneTimer =
   // join.ts
@@ -69,7 +77,7 @@ const PAUSABLE: ReadonlySet<string> = new Set<Name>([
   ...(['leader', 'takeover', 'answers', 'reply', 'votes'] as const),
   ...(['request', 'pass', 'carry', 'retry', 'epoch', 'holder'] as const),
   ...(['answer-vote', 'answer-refusal', 'answer-admit', 'answer-have'] as const),
-  ...(['answer-history', 'answer-copy'] as const),
+  ...(['answer-agree', 'answer-history', 'answer-copy'] as const),
 ]);
 const pausableKeys = new Set(PAUSABLE);
 
