@@ -168,8 +168,9 @@ export class Acceptor {
     this.block.noteSensor(contact, hasSensor, this.lease);
   }
 
-  clearBySensor(): void {
-    this.block.clearBySensor(this.lease);
+  /** Returns the robots that must be asked where they are. */
+  onSensorTimer(): readonly MemberIndex[] {
+    return this.block.onSensorTimer(this.lease);
   }
 
   notePresent(present: PresentReport): void {
@@ -252,7 +253,8 @@ export class Acceptor {
     const { pad, context } = this;
     const pads = report?.pads ?? [];
     const isEvidence = releaseOf(context, robot) !== 'current' && !isGuess(context.roster, pads);
-    if (isEvidence && !pads.includes(pad)) this.noteOlderRobotAway(robot);
+    if (pads.includes(pad)) this.block.noteClaim(robot);
+    else if (isEvidence) this.noteOlderRobotAway(robot);
     this.quarantine.noteReport(robot, report);
     this.trackQuarantine();
   }
@@ -485,7 +487,7 @@ export class Acceptor {
     const docking =
       hasLeft || this.store.dockings.every(isStray) ? this.block.dockingOf(lease, hasLeft) : null;
     if (longLease || docking) this.commit(NO_FENCE, docking);
-    this.clearBySensor();
+    this.block.clearBySensor(null);
     if (this.leftBehind) this.record.hurry();
     context.cancelAnswer('admit', pad);
     this.highest = newest(this.highest, lease.fence);

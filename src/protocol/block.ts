@@ -116,6 +116,20 @@ export class Block {
     this.clearBySensor(lease);
   }
 
+  /** Returns the robots to ask, because the sensor cannot tell whether they drove off or were removed. */
+  onSensorTimer(lease: Leased | null): readonly MemberIndex[] {
+    const { sensor, record } = this;
+    this.clearBySensor(lease);
+    if (!sensor.awaitAnswer()) return [];
+    return record.occupants.filter((each) => sensor.hasLost(each)).map(({ robot }) => robot);
+  }
+
+  /** A robot that claims the pad from off its contacts is in the lane, and reports its own departure. */
+  noteClaim(robot: MemberIndex): void {
+    const isFelt = false;
+    if (this.waitsUntilClear && this.sensor.isOpen) this.record.noteFelt(robot, isFelt);
+  }
+
   clearBySensor(lease: Leased | null): void {
     const { sensor } = this;
     if (sensor.isOpen)

@@ -530,9 +530,10 @@ export class Member {
         leader.onHolderTimer(pad);
         continue;
       }
-      if (parsed.timer === 'docking') {
-        const robots = pad.onDockingTimer(join);
-        if (robots.length > 0) join.introduce(robots);
+      if (parsed.timer === 'docking' || parsed.timer === 'sensor') {
+        const robots =
+          parsed.timer === 'docking' ? pad.onDockingTimer(join) : pad.acceptor?.onSensorTimer();
+        if (robots?.length) join.introduce(robots);
         continue;
       }
       const needs = pad.onTimer(parsed.timer);

@@ -11,6 +11,7 @@ export class PadSensor {
   isFitted = false;
   /** When a robot that has left the contacts should be clear of the lane, or have reported again. */
   private clearAtMs = 0;
+  private openedAtMs = 0;
   private readonly context: Context;
   private readonly pad: PadIndex;
 
@@ -32,8 +33,19 @@ export class PadSensor {
     this.contact = contact;
     this.isFitted = isFitted;
     if (wasOpen || !this.isOpen || !context.roster.pads[pad]!.waitUntilClear) return;
+    this.openedAtMs = context.now;
     this.clearAtMs = context.now + dockingIntervalMs(context, pad);
-    context.setTimer('sensor', this.clearAtMs, pad);
+    context.setTimer('sensor', context.now, pad);
+  }
+
+  /** Schedules the next question to a robot that has left the contacts; false once its time is up. */
+  awaitAnswer(): boolean {
+    const { context, pad, clearAtMs } = this;
+    const { now, timing, answersMs } = context;
+    if (!this.isOpen || now >= clearAtMs) return false;
+    const gapMs = Math.max(timing.beatMs + 2 * answersMs, (now - this.openedAtMs) / 2);
+    context.setTimer('sensor', Math.min(clearAtMs, now + gapMs), pad);
+    return true;
   }
 
   /** The sensor has felt this occupant, and no longer does. */

@@ -369,7 +369,9 @@ export class Pad implements PadFacts {
    * Handles one of this pad's timers; `holder` belongs to the leader. Returns any problem that the
    * member must act on.
    */
-  onTimer(timer: Exclude<PadTimer, 'holder' | 'docking'>): TokenLoss | 'no-answer' | null {
+  onTimer(
+    timer: Exclude<PadTimer, 'holder' | 'docking' | 'sensor'>,
+  ): TokenLoss | 'no-answer' | null {
     const { turn, acceptor } = this;
     switch (timer) {
       case 'request':
@@ -401,9 +403,6 @@ export class Pad implements PadFacts {
         return null;
       case 'lease':
         acceptor?.endLease('lease-over');
-        return null;
-      case 'sensor':
-        acceptor?.clearBySensor();
         return null;
       case 'revoke':
         acceptor?.announceRevoked();

@@ -201,6 +201,33 @@ test('a pad also asks a missing robot with HELLO, which earlier releases answer'
   expect(asked).toContainEqual([r1.index]);
 });
 
+test.each([false, true])(
+  'a robot that dies just after leaving the sensor keeps the others away (first question lost: %s)',
+  (isLost) => {
+    const floor = makeFloor({ hasSensor: true, minimalPrograms: false });
+    const { r1, body, run } = floor;
+    floor.dock(r1);
+    const restore = isLost ? floor.cutOff(r1) : null;
+    r1.command('release');
+    run(0.75 * body.undockMs);
+    expect([body.dockState, body.onPad]).toEqual(['leaving', null]);
+    body.setDefects({ stuck: 'both' });
+    restore?.();
+    if (isLost) run(1000);
+    r1.crash('battery empty', false);
+    expect(floor.isNextSent()).toBe(false);
+    expect(floor.raised).toContain(LEFT);
+  },
+);
+
+test('a sensor frees the pad of a robot that is switched off and immediately carried away', () => {
+  const floor = makeFloor({ hasSensor: true });
+  floor.dock(floor.r1);
+  floor.r1.crash('switched off', false);
+  floor.carryAway(floor.r1);
+  expect([floor.isNextSent(), floor.raised]).toEqual([true, []]);
+});
+
 test('a sensor frees the pad of a felt robot that was carried away during a power cut', () => {
   const floor = makeFloor({ hasSensor: true });
   const [pad] = floor.swarm.padControllers;

@@ -41,7 +41,7 @@ test.each([
   ['no-dock-signal', [`${IS_PUT[0]}, for: 20s`, IS_PUT[1]!], { minimalPrograms: true }],
   [
     'left-the-sensor',
-    [DOCKS, '1m, release-robot: r1', '60.75s, switch-off: r1'],
+    [DOCKS, '59s, partition: [r1]', '1m, release-robot: r1', '60.75s, switch-off: r1'],
     { padSensors: true, leave: '1s' },
   ],
   ['unprotected-pad', IS_PUT, { waitUntilClear: false }],
