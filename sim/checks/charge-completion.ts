@@ -8,21 +8,31 @@ import {
   dockedLeaseOf,
   isCorridor,
   type Message,
-  renewAfterMs,
+  type RefuseReason,
   useOfAttempt,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
-import { reconnectMs } from '../faults/site.ts';
 import type { Host } from '../world/host.ts';
 import type { FaultNote, Interruption } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
+import type { Deliveries } from './deliveries.ts';
 import { isBusy, mayWithdraw } from './optional-charges.ts';
 
 const MAX_INTERRUPTIONS = 3;
-/** Events that never disturb a docked robot, and those that do not if its pad has a controller. */
-const HARMLESS = ['heal', 'settle', 'back-up', 'lead', 'remove-sensor', 'step-wall-clock'];
-const HARMLESS_WITH_CONTROLLER = ['pad-coverage', 'switch-off', 'travel'];
+/** An operator, a defect or a roster change can end a lease although its renewals arrive. */
+const FINAL_REFUSALS: readonly RefuseReason[] = [
+  'released',
+  'held',
+  'fault',
+  'lost-disk',
+  'roster',
+];
+
+interface Renewal {
+  readonly pad: number;
+  readonly atMs: number;
+}
 
 export class ChargeCompletion implements Check {
   readonly promise = 'L4';
@@ -30,13 +40,11 @@ export class ChargeCompletion implements Check {
   /** Whether this robot's charges must finish, because no fault prevents it. */
   private watched: (host: Host) => boolean;
   private readonly streaks = new Map<Host, number>();
-  /** All faults since the last heal are ones that a docked robot rides out. */
-  private isCovered: boolean;
-  private readonly faultsAreNoted: boolean;
-  /** When docked robots will have renewed after the last outage. */
-  private recoveredAtMs = 0;
+  private readonly deliveries: Deliveries;
   private readonly dockedAtMs = new Map<Host, number>();
-  /** Robots that have had time to get their docked lease while `isCovered`. */
+  /** By robot: the last renewal of its docked lease that all acceptors have heard. */
+  private readonly renewals = new Map<Host, Renewal>();
+  /** Robots that set off although their lease had time left, or could have been renewed. */
   private readonly covered = new Set<Host>();
   /** Robots that must request a pad again within the current step. */
   private readonly resuming = new Set<Host>();
@@ -44,42 +52,19 @@ export class ChargeCompletion implements Check {
   private readonly toppingUp = new Set<Host>();
 
   /** `undisturbed`: the run has no faults, so all robots are watched. */
-  constructor(swarm: Swarm, undisturbed: boolean, faultsAreNoted: boolean) {
+  constructor(swarm: Swarm, deliveries: Deliveries, undisturbed: boolean) {
     this.swarm = swarm;
-    this.faultsAreNoted = faultsAreNoted;
-    this.isCovered = faultsAreNoted;
+    this.deliveries = deliveries;
     this.watched = () => undisturbed;
   }
 
-  onFault(note: FaultNote): void {
-    if (HARMLESS.includes(note.fault)) return;
+  onFault({ fault }: FaultNote): void {
+    if (fault === 'heal' || fault === 'settle') return;
     this.watched = () => false;
     this.streaks.clear();
-    if (this.isRiddenOut(note)) return;
-    this.isCovered = false;
-    this.covered.clear();
-  }
-
-  private isRiddenOut({ fault, forMs }: FaultNote): boolean {
-    const { options, schedule } = this.swarm;
-    if (fault !== 'router-restart')
-      return options.guard === 'controller' && HARMLESS_WITH_CONTROLLER.includes(fault);
-    const isAlone = schedule.nowMs >= this.recoveredAtMs;
-    const outageMs = (forMs ?? Number.POSITIVE_INFINITY) + reconnectMs(options.timing);
-    this.recoveredAtMs = schedule.nowMs + outageMs + options.timing.leaseMs;
-    return isAlone && this.covers(outageMs);
-  }
-
-  /** The outage may begin just before a renewal, and the robot needs time to retry and to leave. */
-  private covers(outageMs: number): boolean {
-    const { timing } = this.swarm.options;
-    const leaseMs = dockedLeaseOf(timing);
-    const reliableMs = leaseMs * (1 - 4 * timing.drift) - renewAfterMs(leaseMs, timing);
-    return outageMs + timing.leaseMs < reliableMs;
   }
 
   onHeal(servable: readonly Host[]): void {
-    this.isCovered = this.faultsAreNoted;
     this.onSettle(servable);
   }
 
@@ -92,6 +77,8 @@ export class ChargeCompletion implements Check {
   }
 
   onSay(host: Host, message: Message): void {
+    if (message.kind === 'refuse' && FINAL_REFUSALS.includes(message.reason))
+      this.renewals.delete(this.swarm.memberAt(message.robot)!);
     if (message.kind !== 'enter' || isCorridor(this.swarm.roster, message.pad)) return;
     if (useOfAttempt(message.attempt) === 'charge') this.toppingUp.delete(host);
     else this.toppingUp.add(host);
@@ -99,19 +86,48 @@ export class ChargeCompletion implements Check {
 
   onEvent(host: Host, event: TraceEvent): void {
     if (event.event === 'exit') this.forget(host);
-    // A renewal that arrives from now on is too late to save the charge.
-    if (event.event === 'body' && event.phase === 'leaving') this.dockedAtMs.delete(host);
+    if (event.event === 'roster') this.renewals.clear();
+    if (event.event === 'body' && event.phase === 'leaving') this.noteDeparture(host);
     if (event.event === 'stop' || (event.event === 'body' && event.phase === 'requesting'))
       this.resuming.delete(host);
-    if (event.event !== 'renew' || !this.isCovered || !this.covers(longestStallMs(this.swarm)))
-      return;
-    const { schedule, options } = this.swarm;
-    const dockedMs = schedule.nowMs - (this.dockedAtMs.get(host) ?? schedule.nowMs);
-    if (dockedMs > options.timing.leaseMs) this.covered.add(host);
+    if (event.event === 'renew') this.noteRenewal(host, event.pad);
+  }
+
+  private noteRenewal(host: Host, pad: number): void {
+    const { nowMs } = host;
+    const dockedMs = nowMs - (this.dockedAtMs.get(host) ?? nowMs);
+    if (Math.min(dockedMs, this.contactMs(host, pad)) > this.swarm.options.timing.leaseMs)
+      this.renewals.set(host, { pad, atMs: nowMs });
+  }
+
+  private noteDeparture(host: Host): void {
+    const renewal = this.renewals.get(host);
+    // A renewal that arrives from now on is too late to save the charge.
+    this.forget(host);
+    if (renewal && this.covers(host, renewal)) this.covered.add(host);
+  }
+
+  /** A robot needs up to one ordinary lease to renew after an outage, and to leave. */
+  private covers(host: Host, { pad, atMs }: Renewal): boolean {
+    const { swarm, deliveries } = this;
+    const { timing } = swarm.options;
+    const agoMs = host.nowMs - atMs;
+    const members = [host, ...swarm.acceptorsOf(pad)];
+    if (members.some((member) => deliveries.healthyMs(member) < agoMs)) return false;
+    const reliableMs = dockedLeaseOf(timing) * (1 - 4 * timing.drift) - deliveries.transitMs;
+    return agoMs + timing.leaseMs < reliableMs || this.contactMs(host, pad) > timing.leaseMs;
+  }
+
+  private contactMs(host: Host, pad: number): number {
+    const { swarm, deliveries } = this;
+    return Math.min(
+      ...swarm.acceptorsOf(pad).map((one) => deliveries.contactMs([host, one], 'lossless')),
+    );
   }
 
   private forget(host: Host): void {
     this.covered.delete(host);
+    this.renewals.delete(host);
     this.dockedAtMs.delete(host);
   }
 
@@ -153,9 +169,4 @@ export class ChargeCompletion implements Check {
       else this.swarm.fail('L4', `${host.name} did not resume its interrupted charge`);
     });
   }
-}
-
-/** A stall of the robot may be followed by one of its acceptor. */
-export function longestStallMs({ options: { radio } }: Swarm): number {
-  return radio.medium === 'switched' ? 2 * (radio.stalls?.maxMs ?? 0) : 0;
 }

@@ -43,7 +43,7 @@ interface CheckOptions {
   readonly clocksWithinBound: boolean;
   /** The run has no faults. */
   readonly undisturbed: boolean;
-  /** Every fault is announced to the observers, so that L4 knows how long outages last. */
+  /** Every fault is announced to the observers. */
   readonly faultsAreNoted?: boolean;
 }
 
@@ -75,7 +75,7 @@ export function installChecks(swarm: Swarm, options: CheckOptions): Checks {
     checks.served,
     checks.overtaking,
     checks.resumption,
-    new ChargeCompletion(swarm, options.undisturbed, options.faultsAreNoted ?? false),
+    new ChargeCompletion(swarm, deliveries, options.undisturbed),
     checks.utilization,
   );
   swarm.observers.push(deliveries, stays);

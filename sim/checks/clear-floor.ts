@@ -8,8 +8,10 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   admissionQuorum,
   dockedLeaseOf,
+  type History,
   type Message,
   renewAfterMs,
+  robotMembers,
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { BodyCommand, PadReport } from '../../src/roles/index.ts';
@@ -20,7 +22,7 @@ import type { Host } from '../world/host.ts';
 import type { Swarm } from '../world/swarm.ts';
 import type { Check } from './check.ts';
 import type { Deliveries } from './deliveries.ts';
-import type { Grant, Notice, Stay, Stays } from './stays.ts';
+import { type Grant, isKept, type Stay, type Stays } from './stays.ts';
 
 export class ClearFloor implements Check {
   readonly promise = 'S10';
@@ -96,12 +98,8 @@ export class ClearFloor implements Check {
 
   /** Without the acceptors that knew of the stay, the admission would have had no quorum. */
   private wasKnown(sent: Host, { acceptors, history }: Grant, stay: Stay): boolean {
-    const { stays } = this;
-    const erasedAtMs = stays.erasureOf(stay)?.atMs ?? -1;
-    const unaware = [...acceptors].filter(([acceptor, { atMs }]) =>
-      stays
-        .noticesOf(stay, acceptor)
-        .every((one) => one.atMs <= erasedAtMs || one.atMs >= atMs || !isKept(acceptor, one)),
+    const unaware = [...acceptors].filter(
+      ([acceptor, { atMs }]) => !this.stays.isKnownTo(stay, acceptor, atMs),
     );
     const quorum = admissionQuorum(rosterAfter(sent.config.roster, history), stay.pad);
     return unaware.length < Math.min(quorum, acceptors.size);
@@ -121,15 +119,17 @@ export class ClearFloor implements Check {
     );
   }
 
-  /** An acceptor has lost the grant with its disk, or other robots guard the pad by now. */
+  /** An admitting acceptor has lost the grant with its disk, or other robots guard the pad by now. */
   private isRecordLost(admission: Grant, stay: Stay, { acceptors, history }: Grant): boolean {
     if (stay.silentWitnesses.size > 0) return false;
+    const guardsOf = (one: History): readonly number[] =>
+      robotMembers(rosterAfter(stay.robot.config.roster, one));
     const isPassive = this.swarm.roster.pads[stay.pad]!.guard === 'robots';
-    if (isPassive && !isDeepStrictEqual(history, admission.history)) return true;
-    return [...acceptors].some(([acceptor, { lostDisks }]) => acceptor.lostDisks !== lostDisks);
+    if (isPassive && !isDeepStrictEqual(guardsOf(history), guardsOf(admission.history)))
+      return true;
+    return [...acceptors].some(
+      ([acceptor, { lostDisks }]) =>
+        admission.acceptors.has(acceptor) && acceptor.lostDisks !== lostDisks,
+    );
   }
-}
-
-function isKept(member: Host, { lostDisks, save }: Notice): boolean {
-  return member.lostDisks === lostDisks && (save === null || !member.disk.wasAborted(save));
 }

@@ -6,7 +6,6 @@ import { reachesAcceptors } from '../faults/servable.ts';
 import type { Host } from '../world/host.ts';
 import type { Observer } from '../world/observer.ts';
 import type { Swarm } from '../world/swarm.ts';
-import { longestStallMs } from './charge-completion.ts';
 
 /** A `lossless` link delivers every frame. A `usable` one loses too few to defeat a repetition. */
 const QUALITIES = ['lossless', 'usable'] as const;
@@ -157,4 +156,9 @@ function noteMissed(sender: Sender, link: Link, quality: LinkQuality, last: numb
 function sentAtMsOf(sender: Sender, sequence: number): number {
   const age = sender.sequence - sequence;
   return age >= 0 && age < KEPT_FRAMES ? sender.sentAtMs[sequence % KEPT_FRAMES]! : -1;
+}
+
+/** A stall of the robot may be followed by one of its acceptor. */
+function longestStallMs({ options: { radio } }: Swarm): number {
+  return radio.medium === 'switched' ? 2 * (radio.stalls?.maxMs ?? 0) : 0;
 }

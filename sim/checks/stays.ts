@@ -25,7 +25,7 @@ import type { Swarm } from '../world/swarm.ts';
 import type { Deliveries, Delivery } from './deliveries.ts';
 
 /** When a member was told, and what it needs in order to remember that. */
-export interface Notice {
+interface Notice {
   readonly atMs: number;
   readonly lostDisks: number;
   /** The number of the member's save that has to complete. An ADMIT needs none, as it is a promise. */
@@ -79,11 +79,14 @@ export class Stays implements Observer {
   private readonly renewedAtMs = new Map<string, number>();
   /** By robot: the pad of its last command, if that was `approach`. */
   private readonly sentTo = new Map<Host, number>();
+  private readonly reportsDocked = new Set<Host>();
   private readonly faultySinceStart = new Set<Host>();
 
   constructor(swarm: Swarm, deliveries: Deliveries) {
     this.swarm = swarm;
-    deliveries.listen(['present', 'docking', 'admit', 'stuck'], (one) => this.noteDelivery(one));
+    deliveries.listen(['present', 'docking', 'admit', 'stuck', 'welcome'], (one) =>
+      this.noteDelivery(one),
+    );
   }
 
   of(robot: Host): Stay | undefined {
@@ -111,10 +114,13 @@ export class Stays implements Observer {
     return erasure && erasure.atMs >= Math.min(sinceMs, ...grantedAtMs) ? erasure : undefined;
   }
 
-  /** What the member was told of the stay, including its own grant. */
-  noticesOf({ grant, notices }: Stay, member: Host): Notice[] {
-    const granted = grant?.acceptors.get(member);
-    return [...(granted ? [granted] : []), ...(notices.get(member) ?? [])];
+  /** The member had granted the stay or been told of it before `atMs`, and has no excuse to forget. */
+  isKnownTo(stay: Stay, member: Host, atMs = member.nowMs): boolean {
+    const erasedAtMs = this.erasureOf(stay)?.atMs ?? -1;
+    return [stay.grant?.acceptors.get(member), ...(stay.notices.get(member) ?? [])].some(
+      (notice) =>
+        notice && notice.atMs > erasedAtMs && notice.atMs < atMs && isKept(member, notice),
+    );
   }
 
   onMove(robot: Host): void {
@@ -141,11 +147,26 @@ export class Stays implements Observer {
     this.stays.set(robot, stay);
   }
 
+  /** A sensor may clear a robot that it has felt. */
   onUndock(robot: Host): void {
-    const { swarm } = this;
-    const pad = this.stays.get(robot)?.pad;
-    if (pad === undefined || !swarm.hasSensor(swarm.acceptorsOf(pad)[0]!.index)) return;
-    this.erase(robot, pad, 'left-the-sensor');
+    const stay = this.stays.get(robot);
+    if (!stay) return;
+    const controller = this.swarm.acceptorsOf(stay.pad)[0]!;
+    if (this.swarm.hasSensor(controller.index) && this.isKnownTo(stay, controller))
+      this.erase(robot, stay.pad, 'left-the-sensor');
+  }
+
+  /** The sensor is no excuse once the robot has answered that it still has the pad. */
+  private noteAnswer(
+    { from, to, sentAtMs }: Delivery,
+    { answers, leases }: Message & { kind: 'welcome' },
+  ): void {
+    const stay = this.stays.get(from);
+    if (!stay?.grant?.isLive || !leases?.pads.includes(stay.pad)) return;
+    const erasure = this.erasureOf(stay);
+    if (erasure?.exception !== 'left-the-sensor' || sentAtMs <= erasure.atMs) return;
+    const isOpen = this.swarm.robots.every(({ body }) => body?.onPad !== stay.pad);
+    if (isOpen && answers.some((answer) => answer.to === to.index)) this.tell(stay, to);
   }
 
   onDrive(robot: Host, command: BodyCommand): void {
@@ -167,6 +188,7 @@ export class Stays implements Observer {
 
   onReport(robot: Host, { place, fault }: BodyReport): void {
     if (fault === null) this.faultySinceStart.delete(robot);
+    this.reportsDocked[place === 'docked' ? 'add' : 'delete'](robot);
     const stay = this.stays.get(robot);
     if (stay && place === 'away') stay.hasReportedAway = true;
   }
@@ -230,6 +252,9 @@ export class Stays implements Observer {
     const isClaim = kind === 'present' || (kind === 'enter' && message.attempt >= DOCKED_ATTEMPTS);
     if (isClaim && !stay.grant && !named.includes(stay.pad))
       stay.isMistaken ||= named.some((pad) => roster.pads[pad]);
+    // The robot has corrected its false report.
+    if (kind === 'present' && named.includes(stay.pad) && this.reportsDocked.has(host))
+      stay.hasReportedAway = false;
     if ((stay.hasReportedAway || stay.isMistaken) && mayReportDeparture(message, stay.pad))
       this.erase(host, stay.pad, 'false-place');
   }
@@ -242,9 +267,11 @@ export class Stays implements Observer {
     this.renewedAtMs.set(`${acceptor.name} ${admit.robot}/${admit.pad}`, acceptor.nowMs);
   }
 
-  private noteDelivery({ from, to, message, sentAtMs }: Delivery): void {
+  private noteDelivery(delivery: Delivery): void {
     const { swarm } = this;
-    if (message.kind === 'present') {
+    const { from, to, message, sentAtMs } = delivery;
+    if (message.kind === 'welcome') this.noteAnswer(delivery, message);
+    else if (message.kind === 'present') {
       const stay = this.stays.get(from);
       if (!stay || !message.pads.includes(stay.pad) || isGuess(swarm.roster, message.pads)) return;
       const isCurrent = sentAtMs >= stay.sinceMs && sentAtMs > (this.erasureOf(stay)?.atMs ?? 0);
@@ -298,6 +325,10 @@ export class Stays implements Observer {
   private erase(robot: Host, pad: number, exception: ExceptionName): void {
     this.erasures.set(keyOf(robot, pad), { exception, atMs: robot.nowMs });
   }
+}
+
+export function isKept(member: Host, { lostDisks, save }: Notice): boolean {
+  return member.lostDisks === lostDisks && (save === null || !member.disk.wasAborted(save));
 }
 
 function keyOf({ name }: Host, pad: number): string {

@@ -145,23 +145,26 @@ export class FaultEffects {
       this.operator.endRestoredStop(host);
     }
     // A split swarm needs an operator first.
-    swarm.onHeal(swarm.members.isSplit ? [] : servableAfterHeal(swarm).filter(mayRequest));
+    swarm.onHeal(swarm.members.isSplit ? [] : withoutLost(swarm, servableAfterHeal(swarm)));
   }
 
   /** Declares the current faults permanent. Robots that can still be served now need a charge. */
   settle(): void {
     const { swarm, coverage } = this;
-    const servable = coverage
-      .nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited))
-      .filter(mayRequest);
+    const servable = withoutLost(
+      swarm,
+      coverage.nearPads(() => servableDespiteFaults(swarm, !coverage.isLimited)),
+    );
     for (const host of servable) setBattery(host);
     this.swarm.onSettle(servable);
   }
 }
 
 /** A robot that stands on a pad without knowing it may charge there, and never ask for a turn. */
-function mayRequest({ program }: Host): boolean {
-  return !program?.isLost;
+function withoutLost(swarm: Swarm, robots: readonly Host[]): Host[] {
+  const others = robots.filter(({ program }) => !program?.isLost);
+  if (others.length < robots.length) swarm.countException('docked-unaware');
+  return others;
 }
 
 /** Sets the level of a robot that is not in the way at a pad. */

@@ -67,7 +67,7 @@ export class Operator {
   /** A backup may bring back a `park`, `hold` or `drain` that the operator had ended. */
   endRestoredStop(host: Host): void {
     if (host.lostDisks === 0 || !isSuspended(host)) return;
-    if (host.disk.restored && !this.restored.has(host)) this.swarm.countException('stop-restored');
+    if (!this.restored.has(host)) this.swarm.countException('stop-restored');
     host.command('resume');
   }
 

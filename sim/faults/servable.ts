@@ -1,13 +1,12 @@
 /** Computes from global state which robots must be served, after a heal or despite faults. */
 import {
-  applyChange,
   controllerOf,
   isCorridor,
   isMember,
+  isQuorum,
   majority,
   type PadIndex,
   padOf,
-  robotMembers,
   rosterAfter,
 } from '../../src/protocol/index.ts';
 import type { Host } from '../world/host.ts';
@@ -63,13 +62,14 @@ export function ledRobots(swarm: Swarm): Host[] {
 
 /** While a change is pending, a leader also needs a majority of the roster that it would create. */
 function reachesNextRoster(swarm: Swarm, robot: Host): boolean {
-  const change = robot.disk.stored(swarm.crypto)?.agreed?.change;
-  if (!change) return true;
-  const voters = robotMembers(applyChange(swarm.members.versions.at(-1)!.roster, change));
-  const heard = swarm.robots.filter(
-    (other) => voters.includes(other.index) && hearEachOther(swarm, robot, other),
+  const agreed = robot.disk.stored(swarm.crypto)?.agreed;
+  if (!agreed) return true;
+  const heard = swarm.robots.filter((other) => hearEachOther(swarm, robot, other));
+  return isQuorum(
+    swarm.members.versions.at(-1)!.roster,
+    agreed,
+    new Set(heard.map(({ index }) => index)),
   );
-  return heard.length >= majority(voters.length);
 }
 
 /**

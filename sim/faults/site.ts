@@ -16,7 +16,7 @@ import type { MEMBERSHIP_EVENTS } from './membership.ts';
 import { mayLoseDisk, type PROCESS_EVENTS } from './processes.ts';
 
 /** After an outage members reconnect one by one, within this time. */
-export function reconnectMs(timing: Timing): number {
+function reconnectMs(timing: Timing): number {
   return Math.min((RECONNECT_BEATS - 2) * timing.beatMs, dockedLeaseOf(timing) / 10);
 }
 

@@ -6,13 +6,14 @@ export const EXCEPTIONS = {
   'false-place': 'S10: a robot reported a false place',
   'record-lost': "S10: the pad's records were destroyed or out of reach",
   'no-dock-signal': 'S10: a robot was put on the pad, and its program cannot detect that',
-  'left-the-sensor': "S10: a silent robot left the pad's sensor, but not its lane",
+  'left-the-sensor': "S10: a robot without a link left the pad's sensor, but not its lane",
   'unprotected-pad': 'S10: the pad lacks waitUntilClear, and no sensor detected the robot',
   'released-lease': 'S1: a person released the pad of a running robot that it could not hear',
   'split-swarm': 'S1: separately repaired robots each admitted one to a pad without a controller',
   'admitted-in-place': 'S1: a pad admitted the robot that was already on its contacts',
   'hold-not-saved': 'S6: a restart lost a hold that was still waiting for the disk',
   'stop-restored': 'L1: a backup brought back a hold or parking without an alarm',
+  'docked-unaware': 'L1: a robot was owed no turn, because it was at a pad without knowing that',
   'gauge-reads-high': 'L4: a top-up was not resumed, because the gauge hid a low battery',
 } as const;
 

@@ -27,6 +27,7 @@ export {
 export {
   applyChange,
   type CommittedChange,
+  isQuorum,
   type RosterChange,
   rosterAfter,
 } from './changes.ts';

@@ -62,8 +62,7 @@ const CASES: Record<string, [events: string[], settings?: object]> = {
   'lane-not-announced': [[...STUCK, '40s, release-pad: p1', '3m, release-pad: p1']],
   'new-card-learns-nothing': [[...DIES_DOCKED, '90s, lose-disk: p1, for: 5s']],
   'lane-not-recorded': [DIES_ON_ITS_WAY],
-  'lane-record-ignored': [DIES_ON_ITS_WAY, { guard: 'robots' }],
-  'left-robot-ignored': [DIES_DOCKED],
+  'left-robot-ignored': [DIES_ON_ITS_WAY, { guard: 'robots' }],
   'left-robot-does-not-answer': [
     [
       SETS_OUT,
@@ -76,6 +75,10 @@ const CASES: Record<string, [events: string[], settings?: object]> = {
   ],
   'robot-clears-another': [[...DIES_ON_ITS_WAY, '2m, carry: r3, pad: p1', '3m, release-robot: r3']],
   'sensor-clears-unfelt-robot': [DIES_ON_ITS_WAY, { padSensors: true }],
+  'sensor-ignores-answer': [
+    [SETS_OUT, '82s, release-robot: r1', '85.8s, switch-off: r1'],
+    { padSensors: true, leave: '4s' },
+  ],
   'release-ignores-objection': [
     [...STUCK, '40s, release-pad: p1', '3m, release-pad: p1', '180.1s, switch-off: r1'],
   ],

@@ -12,12 +12,12 @@ export const LANE: readonly Mutant[] = [
     hunt: null,
   },
   {
-    name: 'lane-record-ignored',
-    rule: 'a pad that waits until it is clear admits no robot while its record names another',
+    name: 'sensor-ignores-answer',
+    rule: 'a sensor does not clear a robot that has answered from the lane',
     endangers: 'S10',
     file: 'src/protocol/block.ts',
-    find: 'if (this.waitsUntilClear && others.length > 0) return true;',
-    replace: '',
+    find: 'this.waitsUntilClear && this.sensor.isOpen',
+    replace: 'false',
     hunt: null,
   },
   {
