@@ -338,6 +338,7 @@ export class Acceptor {
     this.commit(fence, this.block.dockingOf(this.lease, false));
     const isNew = !before || before.unconfirmed;
     if (isNew) this.grantSave = saves.newestSave;
+    if (isNew) this.record.askAgain(from);
     const hasDocked = docked && !before?.docked;
     if (isNew || hasDocked || lengthMs > before.lengthMs) this.lengthSave = saves.newestSave;
     if (isNew) context.event({ event: before ? 'readmit' : 'admit', pad, fence, robot: from });

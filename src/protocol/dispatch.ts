@@ -204,7 +204,10 @@ function dispatchZoneMessage(layers: Layers, heard: Heard, message: ZoneMessage)
     case 'present': {
       const left = presence.handlePresent(heard, message.pads);
       if (!left) break;
-      for (const pad of left) pads[pad]?.view.noteCleared();
+      for (const pad of left) {
+        pads[pad]?.view.noteCleared();
+        pads[pad]?.acceptor?.record.askAgain(from);
+      }
       // An alarm could not name a robot that the roster lacks, so it only blocks while it is heard.
       if (!isRobot(context.roster, from)) break;
       for (const { acceptor } of pads)

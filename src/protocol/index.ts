@@ -45,7 +45,6 @@ export {
 export { compareFences, type Fence, isControllerFence, isSame, NO_FENCE } from './fence.ts';
 export { type History, historyName, isJoin, isRepaired, joinEpochOf } from './history.ts';
 export { lastResortMs } from './last-resort.ts';
-export { RECONNECT_BEATS } from './leader.ts';
 export { Member } from './member.ts';
 export {
   type Admit,
@@ -144,4 +143,11 @@ export type {
   ReleaseReason,
   Service,
 } from './step.ts';
-export { beliefMs, dockedLeaseOf, quarantineMs, renewAfterMs, type Timing } from './timing.ts';
+export {
+  beliefMs,
+  dockedLeaseOf,
+  quarantineMs,
+  RECONNECT_BEATS,
+  renewAfterMs,
+  type Timing,
+} from './timing.ts';

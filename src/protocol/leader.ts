@@ -16,6 +16,7 @@ import type { Beat, Coordinator, MessageKind } from './message.ts';
 import type { Pad } from './pad.ts';
 import { type MemberIndex, type PadIndex, padOf } from './roster.ts';
 import type { MintReason } from './step.ts';
+import { RECONNECT_BEATS } from './timing.ts';
 import { beatSummary } from './token-summary.ts';
 import type { View } from './view.ts';
 
@@ -39,8 +40,6 @@ const NO_HOLDER = -1;
 const SHOWS_POSSESSION: ReadonlySet<MessageKind> = new Set(['hold', 'enter', 'exit']);
 /** A live occupant has renewed, and been heard to be admitted, within this fraction of a lease. */
 const RENEWED_BY = 2 / 3;
-/** Beats to wait after an outage before replacing tokens. MQTT clients reconnect within 5 s. */
-export const RECONNECT_BEATS = 17;
 const NOTHING_PENDING: ReadonlyMap<PadIndex, PendingMint> = new Map();
 
 export class Leader {

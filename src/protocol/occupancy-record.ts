@@ -10,7 +10,7 @@ import { type Docking, isStray } from './durable.ts';
 import { compareFences } from './fence.ts';
 import { acceptorCount, type MemberIndex, type PadIndex } from './roster.ts';
 import { timerKey } from './timers.ts';
-import { dockedLeaseOf } from './timing.ts';
+import { dockedLeaseOf, RECONNECT_BEATS } from './timing.ts';
 
 /** After a roster change, at most this many departures are repeated, to spare a slow channel. */
 const REPEATED_DEPARTURES = 8;
@@ -39,6 +39,8 @@ export class OccupancyRecord {
   private news: readonly Docking[] = [];
   /** When each missing occupant was first announced, which asks its robot where it is. */
   private questions: readonly { readonly docking: Docking; readonly atMs: number }[] = [];
+  /** After this member's start, robots need time to reconnect and to verify it. */
+  private readonly connectedAtMs: number;
   private readonly context: Context;
   private readonly pad: PadIndex;
   private readonly store: AcceptorStore;
@@ -47,6 +49,7 @@ export class OccupancyRecord {
     this.context = context;
     this.pad = pad;
     this.store = store;
+    this.connectedAtMs = context.now + RECONNECT_BEATS * context.timing.beatMs;
   }
 
   get occupants(): readonly Docking[] {
@@ -67,14 +70,22 @@ export class OccupancyRecord {
     return question !== undefined && this.announcedAtMs >= question.atMs + minGapMs(context);
   }
 
-  /** Returns whether the question is new. */
+  /** A robot releases its entries only once it is clear, so it gets new time to answer when it moves. */
+  askAgain(robot: MemberIndex): void {
+    const others = this.questions.filter(({ docking }) => docking.robot !== robot);
+    if (others.length < this.questions.length) this.hurry();
+    this.questions = others;
+  }
+
+  /** Returns whether the robot still has time to answer. */
   private noteQuestion(docking: Docking): boolean {
     const { questions, occupants, context } = this;
-    if (questions.some((each) => isSameEntry(each.docking, docking))) return false;
+    if (questions.some((each) => isSameEntry(each.docking, docking)))
+      return !this.isUnanswered(docking);
     const open = questions.filter((each) =>
       occupants.some((one) => isSameEntry(one, each.docking)),
     );
-    this.questions = [...open, { docking, atMs: context.now }];
+    this.questions = [...open, { docking, atMs: Math.max(context.now, this.connectedAtMs) }];
     return true;
   }
 
@@ -95,8 +106,10 @@ export class OccupancyRecord {
   /** Records whether the pad's sensor feels the robot. */
   noteFelt(robot: MemberIndex, isFelt: boolean): void {
     for (const { isUnfelt = false, ...docking } of this.occupants)
-      if (docking.robot === robot && isUnfelt === isFelt)
+      if (docking.robot === robot && isUnfelt === isFelt) {
         this.store.setDocking(isFelt ? docking : { ...docking, isUnfelt: true });
+        this.askAgain(robot);
+      }
   }
 
   /** Records a PRESENT. Its sequence number orders it; this member's own has none. */
@@ -129,9 +142,9 @@ export class OccupancyRecord {
     // The robot may be out of the sender's range, so this guard asks it too.
     else if (order > 0 && !report.hasLeft) this.schedule(0);
     else {
-      const isNew = !report.hasLeft && this.noteQuestion(report);
       this.announcedAtMs = context.now;
-      this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
+      const awaitsAnswer = !report.hasLeft && this.noteQuestion(report);
+      this.schedule(awaitsAnswer ? minGapMs(context) : dockingIntervalMs(context, pad));
     }
   }
 
@@ -154,16 +167,16 @@ export class OccupancyRecord {
   /** Broadcasts recent departures, and the `missing` occupants. */
   announce(missing: readonly Docking[]): void {
     const { context, pad } = this;
-    let isNew = false;
+    let awaitsAnswer = false;
     for (const docking of [...this.news, ...missing]) {
       const { robot, boot, fence, hasLeft } = docking;
       context.send({ kind: 'docking', pad, robot, boot, fence, hasLeft });
       this.announcedAtMs = context.now;
-      if (!hasLeft && this.noteQuestion(docking)) isNew = true;
+      if (!hasLeft && this.noteQuestion(docking)) awaitsAnswer = true;
     }
     this.news = [];
     if (missing.length > 0 || this.occupants.some(isStray))
-      this.schedule(isNew ? minGapMs(context) : dockingIntervalMs(context, pad));
+      this.schedule(awaitsAnswer ? minGapMs(context) : dockingIntervalMs(context, pad));
   }
 
   /** Acceptors announce at random times within this period, and the first one silences the others. */

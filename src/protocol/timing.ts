@@ -69,3 +69,6 @@ export function beliefMs(leaseMs: number, drift: number): number {
 export function quarantineMs(leaseMs: number, drift: number): number {
   return (leaseMs * (1 + drift)) / (1 - drift);
 }
+
+/** The beats within which members are back after an outage. MQTT clients reconnect within 5 s. */
+export const RECONNECT_BEATS = 17;

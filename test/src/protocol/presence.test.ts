@@ -126,3 +126,12 @@ describe('the holder of the token', () => {
     expect(robot.pad().want).not.toBeNull();
   });
 });
+
+test("a guard's grant to itself does not hide the record of its earlier process", () => {
+  const guard = Actor.ready(0, { guard: 'robots', offPad: false });
+  const pad = guard.state.pads[0]!;
+  const { boot } = guard.disk;
+  pad.acceptor!.noteDocking({ robot: 0, boot: boot - 1, fence: fence(5, 1), hasLeft: false });
+  guard.hear(0, { kind: 'enter', pad: 0, fence: fence(5, 2), attempt: 1, released: null }, boot);
+  expect([pad.acceptor!.lease?.robot, pad.missing, pad.isSelfRecorded]).toEqual([0, [], true]);
+});
