@@ -9,7 +9,7 @@ const MINUTE_MS = 60_000;
 export const SITES = ['pads: 1', 'guard: robots', 'pads: 2'];
 
 /** What is true now, as `FACT SUBJECT`. */
-function factsOf({ robots, members, roster, hosts, options }: Swarm): Set<string> {
+function factsOf({ robots, members, roster, hosts, options, network }: Swarm): Set<string> {
   const facts = new Set<string>();
   for (const robot of robots) {
     const { name, alive, body, disk } = robot;
@@ -18,6 +18,9 @@ function factsOf({ robots, members, roster, hosts, options }: Swarm): Set<string
       body instanceof RobotBody && body.batteryPercent! <= options.charging.criticalBelow + 1;
     const holds = {
       off: !alive,
+      offline:
+        !alive ||
+        hosts.every((other) => other === robot || !network.reaches(robot.station, other.station)),
       missing: !alive && isMember,
       abandoned: !alive && isMember && body?.onPad != null,
       inert: !alive && body?.onPad != null,
@@ -46,7 +49,7 @@ function factsOf({ robots, members, roster, hosts, options }: Swarm): Set<string
 /** The fact that justifies an alarm. People break no radio, clock or key, so those alarms have none. */
 function factFor({ code, member, pad }: AlarmView): string {
   const facts: Record<string, string> = {
-    'member-offline': `off ${member}`,
+    'member-offline': `offline ${member}`,
     'member-stopped': `off ${member}`,
     'member-removed': `removed ${member}`,
     'zone-offline': 'all-off',
