@@ -9,6 +9,7 @@ import {
   isCorridor,
   type Message,
   type RefuseReason,
+  renewAfterMs,
   useOfAttempt,
 } from '../../src/protocol/index.ts';
 import type { TraceEvent } from '../../src/runtime/trace.ts';
@@ -114,8 +115,13 @@ export class ChargeCompletion implements Check {
     const agoMs = host.nowMs - atMs;
     const members = [host, ...swarm.acceptorsOf(pad)];
     if (members.some((member) => deliveries.healthyMs(member) < agoMs)) return false;
-    const reliableMs = dockedLeaseOf(timing) * (1 - 4 * timing.drift) - deliveries.transitMs;
-    return agoMs + timing.leaseMs < reliableMs || this.contactMs(host, pad) > timing.leaseMs;
+    const reliableMs = dockedLeaseOf(timing) * (1 - 4 * timing.drift);
+    const neededMs = timing.leaseMs + deliveries.transitMs;
+    const renewableMs = Math.min(
+      this.contactMs(host, pad),
+      reliableMs - renewAfterMs(dockedLeaseOf(timing), timing),
+    );
+    return Math.max(reliableMs - agoMs, renewableMs) > neededMs;
   }
 
   private contactMs(host: Host, pad: number): number {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { nodeCrypto } from '../../../firmware/platform/crypto.ts';
 import { ChargeCompletion } from '../../../sim/checks/charge-completion.ts';
+import { Deliveries } from '../../../sim/checks/deliveries.ts';
 import type { ScenarioEvent } from '../../../sim/faults/faults.ts';
 import { run } from '../../../sim/run/run.ts';
 import { scenarioWith } from '../../../sim/scenario/defaults.ts';
@@ -43,7 +44,7 @@ test('Wi-Fi without a docked lease fails, although no robot is ever in danger', 
   );
 });
 
-const RENEW = { event: 'renew' } as TraceEvent;
+const RENEW = { event: 'renew', pad: 0 } as TraceEvent;
 const LEAVE = { event: 'body', phase: 'leaving' } as TraceEvent;
 
 test.each([
@@ -51,7 +52,10 @@ test.each([
   ['while it leaves comes too late', [LEAVE, RENEW], null],
 ])('after an outage, a renewal that reaches a robot %s', (_, events, broken) => {
   const scene = new Scene({ timing: { ...LAN_TIMING, dockedLeaseMs: 180_000 } });
-  const check = new ChargeCompletion(scene.stage.swarm, false, true);
+  const { swarm } = scene.stage;
+  const deliveries = new Deliveries(swarm);
+  swarm.observers.push(deliveries);
+  const check = new ChargeCompletion(swarm, deliveries, false);
   const host = scene.robot(1);
   check.onDock(host);
   scene.stage.run(60_000);
