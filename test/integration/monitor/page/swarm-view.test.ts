@@ -1,6 +1,6 @@
 /** The swarm view in Chromium. Its wording is tested in test/monitor/page/wording.test.ts. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { waitText } from '../../../../monitor/view/format.ts';
 import type { PadView, SwarmView } from '../../../../monitor/view/view.ts';
 import { alarmOf } from '../../../monitor/page/sample.ts';
@@ -260,6 +260,9 @@ describe('a large swarm', () => {
       [Date.now, performance.now] = [() => wallMs, () => monoMs];
     }`);
     onTestFinished(() => page.evaluate<void>('resumeClocks()'));
+    // The hub's pulses set the page's time too, which changes the durations on it.
+    const hubClock = vi.spyOn(Date, 'now').mockReturnValue(Date.now());
+    onTestFinished(() => hubClock.mockRestore());
     await show(large());
     await page.evaluate(`
       window.seen = 0;
