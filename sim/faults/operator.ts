@@ -32,6 +32,11 @@ export class Operator {
         if (event.code === 'state-restored') this.restored.add(host);
         if (OBSTRUCTIONS.includes(event.code)) this.removeLostRobotsLater();
       },
+      // The alarm may date from when the robot was still switched off.
+      onStart: ({ program }) => {
+        if (program?.isLost && swarm.padControllers.some(isObstructed))
+          this.removeLostRobotsLater();
+      },
     });
   }
 
@@ -218,6 +223,10 @@ export class Operator {
   private later(act: () => void): void {
     this.swarm.schedule.after(POLL_BEATS * this.swarm.options.timing.beatMs, act);
   }
+}
+
+function isObstructed({ role }: Host): boolean {
+  return !!role?.describe().alarms?.some(({ code }) => OBSTRUCTIONS.includes(code));
 }
 
 function isUp({ alive, disk }: Host): boolean {
