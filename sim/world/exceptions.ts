@@ -6,7 +6,7 @@ export const EXCEPTIONS = {
   'false-place': 'S10: a robot reported a false place',
   'record-lost': "S10: the pad's records were destroyed or out of reach",
   'no-dock-signal': 'S10: a robot was put on the pad, and its program cannot detect that',
-  'left-the-sensor': "S10: a robot without a link left the pad's sensor, but not its lane",
+  'left-the-sensor': "S10: a robot left the pad's sensor but not its lane, and could not answer",
   'unprotected-pad': 'S10: the pad lacks waitUntilClear, and no sensor detected the robot',
   'released-lease': 'S1: a person released the pad of a running robot that it could not hear',
   'split-swarm': 'S1: separately repaired robots each admitted one to a pad without a controller',

@@ -280,7 +280,7 @@ export class Join {
     const { context, pendingAnswers } = this;
     const { roster, self, version } = context;
     const all = roster.pads.map((_, pad) => pad);
-    // Any robot may guard a passive pad by now, and would take a missing report for an older release.
+    // Any robot may guard a passive pad by now, and could take a missing report for a departure.
     const guards = (member: MemberIndex): boolean =>
       all.some((pad) => roster.pads[pad]!.guard === 'robots' || isAcceptor(roster, member, pad));
     const reports = isRobot(roster, self) && [...pendingAnswers.keys()].some(guards);
