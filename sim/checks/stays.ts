@@ -30,6 +30,8 @@ interface Notice {
   readonly lostDisks: number;
   /** The number of the member's save that has to complete. An ADMIT needs none, as it is a promise. */
   readonly save: number | null;
+  /** Another member sent the report, so it is no sign of life from the robot. */
+  readonly isRelayed?: boolean;
 }
 
 /** A robot's admission to a pad. */
@@ -281,7 +283,8 @@ export class Stays implements Observer {
     } else if (message.kind === 'docking') {
       const stay = this.stays.get(swarm.memberAt(message.robot)!);
       if (!stay?.grant || stay.pad !== message.pad || this.erasureOf(stay)) return;
-      if (!to.isRobot && isSame(stay.grant.fence, message.fence)) this.tell(stay, to);
+      if (!to.isRobot && isSame(stay.grant.fence, message.fence))
+        this.tell(stay, to, { isRelayed: true });
     } else if (message.kind === 'stuck' && message.disk !== 0)
       for (const stay of this.at(message.pad))
         if (to !== stay.robot && stay.grant?.witnesses.get(to) === to.incarnation)
@@ -289,11 +292,11 @@ export class Stays implements Observer {
   }
 
   /** Only an acceptor keeps a record, and only of the robots in its roster. */
-  private tell({ notices, robot, pad }: Stay, member: Host): void {
+  private tell({ notices, robot, pad }: Stay, member: Host, { isRelayed = false } = {}): void {
     const roster = rosterAfter(member.config.roster, member.history);
     if (!isRobot(roster, robot.index) || !isAcceptor(roster, member.index, pad)) return;
     const { disk, incarnation } = member;
-    const notice = noticeAt(member, null);
+    const notice = { ...noticeAt(member, null), isRelayed };
     // The member handles the frame after this call, and saves it only if it is news.
     this.swarm.schedule.after(0, () => {
       if (member.incarnation !== incarnation) return;
@@ -313,7 +316,8 @@ export class Stays implements Observer {
       const renewedAtMs = this.renewedAtMs.get(`${host.name} ${robot.index}/${pad}`) ?? 0;
       const grant = this.grantOf(robot, pad);
       const stay = this.stays.get(robot);
-      const announcedAtMs = (stay?.pad === pad && stay.notices.get(host)?.at(-1)?.atMs) || 0;
+      const notices = (stay?.pad === pad && stay.notices.get(host)) || [];
+      const announcedAtMs = notices.findLast(({ isRelayed }) => !isRelayed)?.atMs ?? 0;
       const heardAtMs = grant?.isLive ? renewedAtMs : announcedAtMs;
       if (heardAtMs > Math.max(host.nowMs - intervalMs, host.awakeSinceMs, robot.awakeSinceMs))
         continue;
