@@ -19,6 +19,7 @@ export const LANE: readonly Mutant[] = [
     find: 'this.waitsUntilClear && this.sensor.isOpen',
     replace: 'false',
     hunt: null,
+    test: ['test/sim/block-working.test.ts', 'a robot that dies just after leaving the sensor'],
   },
   {
     name: 'lane-released-by-restart',
