@@ -135,3 +135,13 @@ test("a guard's grant to itself does not hide the record of its earlier process"
   guard.hear(0, { kind: 'enter', pad: 0, fence: fence(5, 2), attempt: 1, released: null }, boot);
   expect([pad.acceptor!.lease?.robot, pad.missing, pad.isSelfRecorded]).toEqual([0, [], true]);
 });
+
+test('a guard announces the departure of a robot that it had asked for', () => {
+  const guard = Actor.ready(2, { guard: 'robots', timing }).hear(0, present(0));
+  const announced = (): boolean[] => guard.messages('docking').map(({ hasLeft }) => hasLeft);
+  guard.wait(2 * DOCKED_LEASE_MS);
+  expect(new Set(announced())).toEqual(new Set([false]));
+  guard.step({ type: 'message', from: 0, boot: 1, sequence: 2, message: present(), proven: true });
+  guard.wait(LAN.beatMs);
+  expect(announced()).toEqual([true]);
+});
