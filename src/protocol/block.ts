@@ -120,8 +120,8 @@ export class Block {
   onSensorTimer(lease: Leased | null): readonly MemberIndex[] {
     const { sensor, record } = this;
     this.clearBySensor(lease);
-    if (!sensor.awaitAnswer()) return [];
-    return record.occupants.filter((each) => sensor.hasLost(each)).map(({ robot }) => robot);
+    const lost = record.occupants.filter((each) => sensor.hasLost(each)).map(({ robot }) => robot);
+    return lost.length > 0 && sensor.awaitAnswer() ? lost : [];
   }
 
   /** A robot that claims the pad from off its contacts is in the lane, and reports its own departure. */

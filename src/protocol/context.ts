@@ -341,6 +341,11 @@ export class Context {
     return memberCount(this.roster) * this.frameMs;
   }
 
+  /** The time in which every member can announce or answer once. */
+  get roundMs(): number {
+    return this.timing.beatMs + 2 * this.answersMs;
+  }
+
   /** When a lease is renewed. On passive pads, renewals must leave most of the medium free. */
   renewAfterMs(grantedMs: number, pad: PadIndex): number {
     const { pads } = this.roster;

@@ -59,16 +59,11 @@ export class Forks {
     return this.hearsConflict || isRepaired(this.context.history);
   }
 
-  /** The time in which every member can announce once. */
-  private get roundMs(): number {
-    return this.context.timing.beatMs + 2 * this.context.answersMs;
-  }
-
   /** The time between two announcements. */
   get intervalMs(): number {
-    if (this.copy) return this.roundMs;
+    if (this.copy) return this.context.roundMs;
     const count = this.hearsConflict ? ANNOUNCEMENTS.inFork : ANNOUNCEMENTS.usual;
-    return Math.max(2 * this.roundMs, dockedLeaseOf(this.context.timing) / count);
+    return Math.max(2 * this.context.roundMs, dockedLeaseOf(this.context.timing) / count);
   }
 
   /** Whether a change from `peer` may extend this member's history. A join implies a conflict. */
@@ -84,7 +79,8 @@ export class Forks {
 
   /** A peer has sent something that another history would explain. */
   noteSuspect(): void {
-    if (this.announces && !this.hearsConflict) this.schedule(this.announcedAtMs + this.roundMs);
+    if (this.announces && !this.hearsConflict)
+      this.schedule(this.announcedAtMs + this.context.roundMs);
   }
 
   /** A leader that lacks a repair may have a majority of missing robots, which grants leases too. */
@@ -123,7 +119,7 @@ export class Forks {
     const lead = joinEpoch - joinEpochOf(history);
     if (conflict !== 'none') this.block(conflict === 'open' && lead === 0, conflictAgoMs);
     if (wants > 0 && lead < 0) this.sendCopy(wants);
-    if (version > history.length) this.schedule(this.announcedAtMs + this.roundMs);
+    if (version > history.length) this.schedule(this.announcedAtMs + this.context.roundMs);
     else if (name !== historyName(history, version)) {
       this.agreeing.delete(from);
       this.noteConflict(notice, lead);
@@ -147,7 +143,7 @@ export class Forks {
     this.heard = { atMs: now, sinceMs, isOpen };
     this.peerVersion = version;
     this.block(isOpen);
-    const gapMs = lead < 0 ? this.roundMs : this.intervalMs;
+    const gapMs = lead < 0 ? this.context.roundMs : this.intervalMs;
     this.schedule(isNews ? now : this.announcedAtMs + gapMs);
   }
 

@@ -41,9 +41,9 @@ export class PadSensor {
   /** Schedules the next question to a robot that has left the contacts; false once its time is up. */
   awaitAnswer(): boolean {
     const { context, pad, clearAtMs } = this;
-    const { now, timing, answersMs } = context;
-    if (!this.isOpen || now >= clearAtMs) return false;
-    const gapMs = Math.max(timing.beatMs + 2 * answersMs, (now - this.openedAtMs) / 2);
+    const { now, roundMs } = context;
+    if (now >= clearAtMs) return false;
+    const gapMs = Math.max(roundMs, (now - this.openedAtMs) / 2);
     context.setTimer('sensor', Math.min(clearAtMs, now + gapMs), pad);
     return true;
   }

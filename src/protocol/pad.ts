@@ -500,9 +500,9 @@ export class Pad implements PadFacts {
     this.view.forgetOldIncarnation(robot, boot);
     this.turn.token.forgetOldIncarnation(robot, boot);
     // The restarted member knows nothing of the docked lease until it hears a renewal.
-    const { now, timing, answersMs } = this.context;
+    const { now, roundMs } = this.context;
     const { entry } = this.turn;
-    if (entry?.docked) entry.sendEnterBy(now + timing.beatMs + 2 * answersMs);
+    if (entry?.docked) entry.sendEnterBy(now + roundMs);
   }
 
   /** Removes a robot that may no longer use the pad. */
