@@ -21,6 +21,8 @@ import type { Deliveries } from './deliveries.ts';
 import { isBusy, mayWithdraw } from './optional-charges.ts';
 
 const MAX_INTERRUPTIONS = 3;
+/** These script events never excuse repeated interruptions. */
+const ROUTINE = ['heal', 'settle', 'back-up', 'lead', 'remove-sensor', 'step-wall-clock'];
 /** An operator, a defect or a roster change can end a lease although its renewals arrive. */
 const FINAL_REFUSALS: readonly RefuseReason[] = [
   'released',
@@ -60,7 +62,7 @@ export class ChargeCompletion implements Check {
   }
 
   onFault({ fault }: FaultNote): void {
-    if (fault === 'heal' || fault === 'settle') return;
+    if (ROUTINE.includes(fault)) return;
     this.watched = () => false;
     this.streaks.clear();
   }

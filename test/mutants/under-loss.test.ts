@@ -37,7 +37,9 @@ const PUT_ON_PAD = ['30s, drive-fault: r1', '40s, carry: r1, pad: p1'];
 const FORGETS = [SETS_OUT, '80s, drive-fault: r1', '90s, crash: r1, for: 5s'];
 
 /** The events before r2 needs the pad, and the settings that differ. */
-const CASES: Record<string, [events: string[], settings?: object]> = {
+type Case = [events: string[], settings?: object];
+
+const CASES: Record<string, Case> = {
   'expiry-reported-as-departure': [
     [...STUCK, '36s, deafen: p1, to: r1', '37s, charge-robot: r2', '2m, switch-off: r1'],
   ],
@@ -86,12 +88,14 @@ const CASES: Record<string, [events: string[], settings?: object]> = {
 
 const scratch = scratchFolder();
 
+const RUNS: [string, Case][] = [...Object.entries(CASES), ['left-robot-ignored', [DIES_DOCKED]]];
+
 test('every occupancy mutant has a case', () => {
   expect([...OCCUPANCY, ...LANE].filter(({ name }) => !(name in CASES))).toEqual([]);
 });
 
 describe.each([0.01, 0.1])('at a frame loss of %d,', (loss) => {
-  test.each(Object.entries(CASES))('a run fails only with %s', async (name, [events, settings]) => {
+  test.each(RUNS)('run %$ fails only with %s', async (name, [events, settings]) => {
     const file = join(scratch, `${name}-${loss}.yaml`);
     const start = [`0s, weather: { loss: ${loss} }`, '1s, set-batteries: all, to: 50'];
     const script = [...start, ...events, '6m, charge-robot: r2'].map(

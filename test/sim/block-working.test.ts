@@ -5,7 +5,7 @@ import { robotBodyOf } from '../../sim/world/body.ts';
 import type { Host } from '../../sim/world/host.ts';
 import { WIFI_TIMING } from '../../src/radio/timing.ts';
 import { sample } from '../support/campaign.ts';
-import { DRIVE_MS, EXPIRY_MS, makeLab } from './lab.ts';
+import { DRIVE_MS, EXPIRY_MS, makeLab, phaseOf } from './lab.ts';
 
 /** The ordinary lease, and some time to act on its end. */
 const LEASE_MS = 35_000;
@@ -237,6 +237,29 @@ test('a sensor frees the pad of a felt robot that was carried away during a powe
   pad!.start();
   expect([floor.isNextSent(), floor.raised]).toEqual([true, []]);
 });
+
+test.each([60_000, EXPIRY_MS])(
+  'a parked robot leaves without an alarm after its controller was off for %i ms',
+  (offMs) => {
+    const { swarm, r1, run, dock, raised, body } = makeFloor({});
+    const [pad] = swarm.padControllers;
+    dock(r1);
+    r1.command('park');
+    run(1000);
+    pad!.crash('switched off', false);
+    r1.stop('update', true);
+    run(offMs - 1000);
+    pad!.start();
+    run(1000);
+    r1.start();
+    run(2 * EXPIRY_MS);
+    expect(phaseOf(r1)).toBe('charging');
+    r1.command('release');
+    run(2000);
+    expect(body.onPad).toBeNull();
+    expect(raised).not.toContain(LEFT);
+  },
+);
 
 describe.each(sample(PADS, 2))('after a restart of the guard of a pad with %s,', (_, options) => {
   test.each([12_000, EXPIRY_MS])(

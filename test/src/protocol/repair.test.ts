@@ -1,7 +1,7 @@
 /** Forced roster changes and retired pads (docs/protocol.md, "Repair"). */
 import { describe, expect, test } from 'vitest';
 import type { RosterChange } from '../../../src/protocol/changes.ts';
-import { historyName } from '../../../src/protocol/history.ts';
+import { historyName, proposalName } from '../../../src/protocol/history.ts';
 import { markedNonce } from '../../../src/protocol/releases.ts';
 import { rollCallMs } from '../../../src/protocol/roll-call.ts';
 import { Cluster } from './cluster.ts';
@@ -186,7 +186,8 @@ describe('when two sides of a fork use the same version and epoch', () => {
   test('a robot confirms only the proposal that it has stored', () => {
     const robot = withAgreement();
     expect(agreementsOf(robot.hear(2, proposal({ ...RANK, rank: 8 })))).toEqual([]);
-    expect(agreementsOf(robot.hear(1, proposal(RANK)))).toContain(1006);
+    const name = proposalName(robot.disk.changes!, { epoch: 1006, change: RANK });
+    expect(agreementsOf(robot.hear(1, proposal(RANK)))).toEqual([1006, name]);
   });
 
   test('a robot agrees to nothing while it copies a prevailing history', () => {
