@@ -98,12 +98,12 @@ export function serves(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
   return works && reachesAcceptors(swarm, pad, robot) && isRemembered(swarm, robot);
 }
 
-/** An added robot that has lost its disk needs a running member that knows of the addition. */
+/** An added robot that has missed or forgotten its addition needs a member in range that knows of it. */
 function isRemembered(swarm: Swarm, robot: Host): boolean {
   const knows = (other: Host): boolean =>
     hearEachOther(swarm, robot, other) &&
     isMember(rosterAfter(other.config.roster, other.history), robot.index);
-  return !robot.disk.lost || swarm.processes.some(knows);
+  return swarm.processes.some(knows);
 }
 
 export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
