@@ -48,6 +48,8 @@ export class EmptyPads implements Check {
   }
 
   onMove(host: Host): void {
+    // A short approach may fall between two polls.
+    if (robotBodyOf(host)?.dockState === 'approaching') this.waitingSinceMs.clear();
     this.departures.delete(host);
     if (!knowsItIsClear(host)) return;
     this.departures.set(host, {
