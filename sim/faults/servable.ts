@@ -103,7 +103,7 @@ function isRemembered(swarm: Swarm, robot: Host): boolean {
   const knows = (other: Host): boolean =>
     hearEachOther(swarm, robot, other) &&
     isMember(rosterAfter(other.config.roster, other.history), robot.index);
-  return swarm.processes.some(knows);
+  return knows(robot) || swarm.processes.some(knows);
 }
 
 export function reachesAcceptors(swarm: Swarm, pad: PadIndex, robot: Host): boolean {
