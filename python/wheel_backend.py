@@ -23,7 +23,7 @@ def build_wheel(
         f"{info}/METADATA": (
             f"Metadata-Version: 2.1\nName: roost-robot\nVersion: {version}\n"
             "Summary: Connects a robot's Python functions to Roost\n"
-            "License: MIT\nRequires-Python: >=3.9\n"
+            "License: MIT\nRequires-Python: >=3.8\n"
         ).encode(),
         f"{info}/WHEEL": (
             b"Wheel-Version: 1.0\nGenerator: roost\nRoot-Is-Purelib: true\nTag: py3-none-any\n"

@@ -29,7 +29,7 @@ from abc import ABC, abstractmethod
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
-from functools import cache, partial
+from functools import lru_cache, partial
 from pathlib import Path
 from socket import AF_UNIX
 from socket import socket as Socket
@@ -99,7 +99,7 @@ def percent_of_volts(volts: float, chemistry: str, cells: int) -> float | None:
     return _PERCENTS[above - 1] + part * (_PERCENTS[above] - _PERCENTS[above - 1])
 
 
-@cache  # so that the warning appears once
+@lru_cache(maxsize=None)  # so that the warning appears once
 def _curve(chemistry: str) -> tuple[int, ...]:
     if chemistry not in _MILLIVOLTS:
         raise ValueError(f"unknown chemistry {chemistry!r}; use one of {', '.join(_MILLIVOLTS)}")
@@ -994,7 +994,7 @@ class _Link:
             self.last_line = line
 
 
-@cache
+@lru_cache(maxsize=None)
 def _claim_stdio() -> tuple[int, int]:
     """Move the protocol to private descriptors, out of reach of C code and subprocesses too."""
     commands, reports = os.dup(0), os.dup(1)

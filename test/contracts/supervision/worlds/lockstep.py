@@ -1,5 +1,7 @@
 """Runs roost_robot in virtual time: one tick for each line from python.ts, and one thread at a time."""
 
+from __future__ import annotations
+
 import json
 import queue
 import sys
