@@ -1,14 +1,20 @@
 """Roost's module for robot programs.
 
-Write the blocking functions dock(pad), undock(), stop() and battery(), and call run().
+Write the functions dock(pad), undock(), stop() and battery(), and call run() or start().
 See docs/reference/python.md.
 
-The main thread makes every decision, and never runs the robot's functions. Each call gets a thread,
-so a function that blocks cannot delay a report or a stop.
+The runner's thread calls the robot's functions. The supervisor's thread makes every decision and
+talks to Roost, so a function that blocks cannot delay a report or a stop.
+
+Owners copy this file to their robots, so it must not depend on another one.
 """
 
 from __future__ import annotations
 
+import atexit
+import dis
+import errno
+import glob
 import importlib.machinery
 import importlib.util
 import inspect
@@ -17,36 +23,70 @@ import json
 import math
 import os
 import queue
+import re
 import select
 import signal
 import stat
 import sys
+import termios
 import threading
 import time
 import traceback
+import warnings
 import zlib
 from abc import ABC, abstractmethod
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Coroutine, Generator, Iterable, Iterator, Mapping
 from contextlib import suppress
+from contextvars import ContextVar
 from functools import lru_cache, partial
 from pathlib import Path
 from socket import AF_UNIX
 from socket import socket as Socket
 from string import hexdigits
-from typing import Any, NoReturn
+from types import CodeType, FrameType, FunctionType, coroutine
+from typing import TYPE_CHECKING, Any, NoReturn
 
-__all__ = ["Cancelled", "cancelled", "held", "percent_of_volts", "ready", "run", "sleep"]
+if TYPE_CHECKING:
+    import asyncio
+
+__all__ = [
+    "Cancelled",
+    "cancelled",
+    "held",
+    "may_drive",
+    "percent_of_volts",
+    "ready",
+    "run",
+    "sleep",
+    "start",
+]
 
 _POLL_S = 0.1
+# How often a call is examined while it must return or make way.
+_TICK_S = 0.01
 _RECONNECT_S = 0.5
-# Counted from a cancellation: stop() runs beside the function, it is a fault, the program exits.
-_UNWIND_S, _STUCK_S, _RESTART_S = 0.1, 3.0, 20.0
+# Counted from a cancellation: it ends a loop, it ends a wait, and stop() overtakes the function.
+_LOOP_S, _WAIT_S, _UNWIND_S = 0.02, 0.06, 0.14
+# Later, it ends the function anywhere, it is a fault, and the program exits.
+_FORCE_S, _STUCK_S, _RESTART_S = 3.0, 3.5, 20.0
+_MAX_RESTART_S = 600.0
 _REPEAT_STOP_S = 1.0
-# Roost kills the program 2 s after it closes stdin.
-_SHUTDOWN_S, _CLEANUP_S = 1.2, 0.5
-# Calls that may share a bus take turns, unless one takes longer than this.
+# The time for stop(), and for the program's own threads to end.
+_SHUTDOWN_S, _THREADS_S = 1.2, 0.4
+# The time for a whole exit. Roost kills the program 2 s after it closes stdin.
+_EXIT_S, _EXIT_AFTER_EOF_S = 5.0, 1.6
+# A longer wait is not part of an exchange with a device, so other calls may use its bus.
 _TURN_S = 0.5
+# A call that gets no turn runs on another thread: usually, and if that is likely to fail.
+_OVERDUE_S, _LAST_RESORT_S = 2.0, 30.0
+# A reading that takes longer would disturb the steering. It gets some time to finish its exchange.
+_SLOW_SENSOR_S, _FORCE_SENSOR_S = 0.25, 1.0
+_SLOW_POLL_S = 10.0
+# The reply to an interrupted request may arrive this late.
+_LATE_REPLY_S = 5.0
+# A program may still act on may_drive() for this long.
+_PERMISSION_S = 0.2
 _SENSOR_TIMEOUT_S = 5.0
 # A shorter failure of a sensor, the contacts or the disk is a glitch.
 _GLITCH_S = 2.0
@@ -59,6 +99,9 @@ _WORK_SUSPENDED_S = 1800.0
 _STATUS_KEYS = ("fault", "alarm", "paused", "at", "reachMs", "activity", "need")
 # Reported only once status() has returned them, because Roost notes which keys a program uses.
 _OPT_IN_STATUS_KEYS = ("roostCable", "roostDockSensor")
+_MOVES = ("dock", "undock", "drive_to", "back_off")
+_MOTIONS = (*_MOVES, "work")
+_I2C_NO_REPLY = 121  # EREMOTEIO, which only Linux defines
 _MANUAL = "see docs/reference/python.md"
 
 # A resting cell's millivolts at each of these levels.
@@ -71,9 +114,13 @@ _MILLIVOLTS = {
 }
 
 _now = time.monotonic
-# What the main thread does next. Unlike a lock, this queue is safe in a signal handler.
+# What the supervisor does next. Unlike a lock, this queue is safe in a signal handler.
 _events: queue.SimpleQueue[Callable[[], object]] = queue.SimpleQueue()
 _robot: _Robot | None = None
+_calling: ContextVar[_Call | None] = ContextVar("roost_call", default=None)
+# Programs rarely use this signal, and a process without a handler ignores it.
+_INTERRUPT = signal.SIGURG
+_STANDARD_LIBRARY = os.path.dirname(threading.__file__)
 
 
 class Cancelled(BaseException):
@@ -111,22 +158,28 @@ def _curve(chemistry: str) -> tuple[int, ...]:
     return _MILLIVOLTS[chemistry]
 
 
-def sleep(seconds: float) -> None:
-    """Like time.sleep(), but raises Cancelled as soon as the calling function must return."""
-    call = threading.current_thread()
-    if not isinstance(call, _Call):
-        time.sleep(seconds)
-    elif call.is_stuck:
-        # A loop that swallows Cancelled would start the motors again.
-        threading.Event().wait()
-    elif call.cancellation.wait(min(seconds, threading.TIMEOUT_MAX)):
-        raise Cancelled
+def sleep(seconds: float) -> Any:
+    """Like time.sleep(), but reads the sensors, and raises Cancelled if the function must return.
+
+    In a coroutine, await the result.
+    """
+    caller, call = sys._getframe(1), _current_call()
+    if _is_awaiting(caller):
+        return _asyncio().sleep(seconds)
+    if call is None:
+        return time.sleep(seconds)
+    return call.sleep(seconds, caller)
 
 
 def cancelled() -> bool:
     """Whether the calling function must return."""
-    call = threading.current_thread()
-    return isinstance(call, _Call) and call.cancellation.is_set()
+    call = _current_call()
+    return call is not None and call.check_cancellation()
+
+
+def may_drive() -> bool:
+    """Whether the program's own loop may use the motors now. Ask before each motor command."""
+    return _robot is not None and _robot.permission.ask()
 
 
 def held() -> bool:
@@ -145,92 +198,716 @@ def run(functions: object = None, *, socket: str | os.PathLike[str] | None = Non
     `functions` is a module or an object, and defaults to the main script.
     `socket` is the path in `board.socket`. Without it, Roost must have started this program.
     """
-    global _robot
     if _is_imported_by_worker():
         return  # type: ignore[misc]  # as if the script had a __main__ guard
-    if threading.current_thread() is not threading.main_thread():
-        raise RuntimeError("call run() in the main thread, which receives the signals")
-    if socket is None and os.isatty(0):
-        sys.exit("Roost starts this program; to try it, run: roost bench ID")
-    path = None if socket is None else os.path.abspath(socket)
-    source = sys.modules["__main__"] if functions is None else functions
-    robot = _robot = _Robot(source, _data_folder(path), is_started_by_roost=path is None)
-    link = _Link(robot, path)
-    _handle_signals(robot)
-    threading.excepthook = partial(_on_thread_error, robot, threading.excepthook)
+    supervisor = _Supervisor(functions, socket, is_background=False)
     try:
-        while robot.exit_code is None:
-            robot.step()
-            link.send_report()
-            with suppress(queue.Empty):
-                _events.get(timeout=_POLL_S / 2)()
-    finally:
-        robot.shut_down()
-        # Cleanup handlers get their time, but the program's own threads must not keep it alive.
-        timer = threading.Timer(_CLEANUP_S, os._exit, [robot.exit_code or 0])
-        timer.daemon = True
-        timer.start()
-    sys.exit(robot.exit_code)
+        supervisor.runner.serve()
+    except BaseException as error:
+        # One of the program's signal handlers or tasks has raised it. The motors must still stop.
+        supervisor.request_exit(_exit_code(error))
+        supervisor.runner.serve()
+        raise
+    sys.exit(supervisor.robot.exit_code)
+
+
+def start(functions: object = None, *, socket: str | os.PathLike[str] | None = None) -> None:
+    """Like run(), but returns, for a program with its own main loop. See may_drive()."""
+    if _is_imported_by_worker():
+        return
+    if socket is None and os.environ.get("WERKZEUG_RUN_MAIN"):
+        sys.exit("Flask's reloader runs the program twice; pass use_reloader=False to app.run()")
+    supervisor = _Supervisor(functions, socket, is_background=True)
+    _make_waits_interruptible(supervisor.runner)
+    _spawn("roost-runner", supervisor.runner.serve)
+    atexit.register(supervisor.finish)
+
+
+# Where a function can be interrupted
+
+# Python cannot tell that a device owes a reply, so the names in a function have to show it.
+_NAME_KINDS = re.compile(
+    r"_*(?:(?P<w>write|writelines|send|sendall|sendto|put)"
+    r"|(?P<r>read(?:lines?|into|exactly|until|all)?|recv|recvfrom|receive|select)"
+    r"|(?P<g>get)|(?P<j>join|result)|(?P<s>sleep))(?:[_A-Z]\w*)?"
+)
+# At "|", a function writes, reads, or has written and will read next.
+_EXCHANGE = re.compile(r"[wr]\||w[;s]*g\||w[;s]*\|[;s]*r")
+_LOCK, _REENTRANT_LOCK = type(threading.Lock()), type(threading.RLock())
+
+
+@lru_cache(maxsize=1024)
+def _outline(code: CodeType, offset: int) -> str:
+    """The kinds of a function's names in order, with ";" after statements and "|" at `offset`."""
+    before: list[str] = []
+    after: list[str] = []
+    for step in dis.get_instructions(code):
+        part = before if step.offset < offset else after
+        if step.opname.startswith(("POP_", "STORE_", "RETURN_")):
+            part.append(";")
+        elif step.opcode in dis.hasname and (match := _NAME_KINDS.fullmatch(step.argval)):
+            part.append(match.lastgroup or "")
+    return "".join([*before, "|", *after])
+
+
+def _is_awaiting(frame: FrameType) -> bool:
+    """Whether the frame will await the result of its current call."""
+    if not frame.f_code.co_flags & (inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR):
+        return False
+    steps = (step for step in dis.get_instructions(frame.f_code) if step.offset > frame.f_lasti)
+    return next(steps).opname == "GET_AWAITABLE"
+
+
+def _is_standard(frame: FrameType) -> bool:
+    path = frame.f_code.co_filename
+    return path.startswith((_STANDARD_LIBRARY, "<frozen")) and "-packages/" not in path
+
+
+def _is_held(value: Any) -> bool:
+    if type(value) is _REENTRANT_LOCK:
+        return bool(value._is_owned())  # type: ignore[attr-defined]
+    return (
+        type(value) in (_LOCK, getattr(sys.modules.get("asyncio"), "Lock", None)) and value.locked()
+    )
+
+
+def _reachable(frame: FrameType) -> Iterator[object]:
+    """The variables that a function uses, and their attributes that it names."""
+    names = (*frame.f_code.co_names, "_lock")  # which a Condition has
+    for value in map(frame.f_globals.get, names):
+        # A context manager may take the lock for the function.
+        if type(value) is FunctionType and type(inner := inspect.unwrap(value)) is FunctionType:
+            names += () if inner is value else inner.__code__.co_names
+    values = [*frame.f_locals.values(), *map(frame.f_globals.get, names)]
+    for _ in range(3):
+        yield from values
+        owners, values = values, []
+        for owner in owners:
+            # This runs none of the program's properties.
+            with suppress(AttributeError, TypeError):
+                attributes = object.__getattribute__(owner, "__dict__")
+                values += [attributes[name] for name in names if name in attributes]
+
+
+class _Position:
+    """Where a call is: its frames and those that its task awaits, the innermost first."""
+
+    def __init__(self, frame: FrameType | None, task: asyncio.Future[Any] | None = None) -> None:
+        self.task = task
+        self.live: list[FrameType] = []
+        while frame and frame.f_globals is not globals():
+            self.live.append(frame)
+            if frame.f_code.co_name == "run_until_complete" and _is_standard(frame):
+                future = frame.f_locals.get("future")
+                self.task = future if _asyncio().isfuture(future) else task
+            frame = frame.f_back
+        # Otherwise, the thread is in this module, or runs other tasks of the event loop.
+        self.is_running = frame is not None and frame.f_code.co_name in ("invoke", "step_through")
+        if not self.is_running:
+            self.live = []
+        self.awaited = _awaited_frames(self.task)
+        self.frames = [each for each in self.awaited + self.live if not _is_standard(each)]
+
+    @property
+    def is_in_exchange(self) -> bool:
+        return any(_EXCHANGE.search(_outline(each.f_code, each.f_lasti)) for each in self.frames)
+
+    @property
+    def is_joining(self) -> bool:
+        return any("j|" in _outline(each.f_code, each.f_lasti) for each in self.frames)
+
+    @property
+    def holds_lock(self) -> bool:
+        return any(_is_held(value) for frame in self.frames for value in _reachable(frame))
+
+    @property
+    def is_in_async_sleep(self) -> bool:
+        return bool(self.awaited) and self.awaited[0].f_code is _asyncio().sleep.__code__
+
+    @property
+    def survives_signal(self) -> bool:
+        """Python resumes its own waits after a signal, but a library in C may fail."""
+        if not self.live:
+            return False
+        frame = self.live[0]
+        is_sleeping = "s|" in _outline(frame.f_code, frame.f_lasti)
+        values = map(frame.f_globals.get, frame.f_code.co_names)
+        uses_time = any(value is time or value is time.sleep for value in values)
+        return _is_standard(frame) or (is_sleeping and uses_time)
+
+    def mentions(self, name: str) -> bool:
+        return any(name in frame.f_code.co_names for frame in self.frames)
+
+
+def _awaited_frames(task: Any) -> list[FrameType]:
+    """Empty while the task is running."""
+    frames: list[FrameType] = []
+    step: Any = task.get_coro() if hasattr(task, "get_coro") else None
+    while (frame := getattr(step, "cr_frame", None)) and not step.cr_running:
+        if frame.f_globals is globals():
+            step = frame.f_locals["routine"]
+        else:
+            frames.insert(0, frame)
+            step = step.cr_await
+    return frames
+
+
+class _Watch:
+    """Traces a call's frames, to find the end of a loop's iteration or a lasting wait."""
+
+    def __init__(self, on_loop: Callable[[FrameType, float], None]) -> None:
+        self.on_loop = on_loop
+        self.found_at: dict[FrameType, float] = {}
+        # Each frame's latest line, as an offset, and when it began.
+        self.lines: dict[FrameType, tuple[int, float]] = {}
+        self.debugger: Any = None
+
+    def follow(self, frames: list[FrameType]) -> float:
+        """Return how long the innermost frame has been on its line."""
+        if sys.gettrace() is not _trace_nothing:
+            self.debugger = sys.gettrace()
+            sys.settrace(_trace_nothing)
+        self.found_at = {frame: self.found_at.get(frame, _now()) for frame in frames}
+        self.lines = {frame: self.lines.get(frame, (frame.f_lasti, _now())) for frame in frames}
+        for frame in frames:
+            frame.f_trace = self.trace
+        return _now() - self.lines[frames[0]][1]
+
+    def trace(self, frame: FrameType, event: str, _argument: object) -> None:
+        line, found_at = self.lines.get(frame), self.found_at.get(frame)
+        if event != "line" or line is None or found_at is None:
+            return
+        self.lines[frame] = frame.f_lasti, _now()
+        if frame.f_lasti <= line[0]:
+            self.on_loop(frame, _now() - found_at)
+            # Before 3.13, Python would write outdated values back to variables of closures.
+            _ = frame.f_locals
+
+    def end(self) -> None:
+        if self.lines and sys.gettrace() is _trace_nothing:
+            sys.settrace(self.debugger)
+        self.found_at, self.lines = {}, {}
+
+
+def _trace_nothing(_frame: FrameType, _event: str, _argument: object) -> None:
+    """Python traces single frames only while their thread has such a function."""
+
+
+def _serial_ports() -> list[int]:
+    """The program's open terminals, except the user's."""
+    with suppress(OSError):
+        terminals = [number for number in map(int, os.listdir("/dev/fd")) if os.isatty(number)]
+        console = {os.fstat(number).st_rdev for number in terminals if number <= 2}
+        return [number for number in terminals if os.fstat(number).st_rdev not in console]
+    return []
+
+
+def _discard_unread_replies() -> None:
+    """Spares a port whose input another thread is reading."""
+    with suppress(OSError, ValueError, termios.error):
+        ports = _serial_ports()
+        for _ in range(3):
+            ports = select.select(ports, [], [], 0)[0]
+            time.sleep(_TICK_S if ports else 0)
+        for port in ports:
+            termios.tcflush(port, termios.TCIFLUSH)
 
 
 # Calling the robot's functions
 
 
-class _Call(threading.Thread):
-    """One call of a function, which starts immediately."""
+def _spawn(name: str, function: Callable[[], object]) -> None:
+    threading.Thread(target=function, name=name, daemon=True).start()
 
-    def __init__(self, name: str, function: Callable[[], object]) -> None:
-        super().__init__(name=name, daemon=True)
-        self.function = function
-        self.started_at = _now()
-        self.cancelled_at = math.inf
-        self.cancellation = threading.Event()
+
+def _asyncio() -> Any:
+    """Imported on demand, because that is slow on a small board."""
+    return importlib.import_module("asyncio")
+
+
+def _running_loop() -> Any:
+    return _asyncio()._get_running_loop() if "asyncio" in sys.modules else None
+
+
+def _current_call() -> _Call | None:
+    call = _calling.get()
+    return None if call is None or call.is_done else call
+
+
+class _Call:
+    """One call of a function. If the runner has no turn for it in time, it gets its own thread."""
+
+    def __init__(
+        self,
+        name: str,
+        function: Callable[[], object],
+        runner: _Runner,
+        *,
+        patience_s: float = _OVERDUE_S,
+        uses_port: bool = False,
+    ) -> None:
+        self.uses_port = uses_port
+        self.name, self.function, self.runner, self.patience_s = name, function, runner, patience_s
+        self.is_sensor = name in _CONVERSIONS
+        self.is_motion = name in _MOTIONS
+        self.queued_at = _now()
+        self.started_at = self.ended_at = self.cancelled_at = self.force_at = math.inf
+        self.thread = 0
+        self.task: asyncio.Future[Any] | None = None
+        self.cancellation, self.completion = threading.Event(), threading.Event()
+        # The function knows about cancellations, so it gets time to end in its own way.
+        self.is_cooperative = False
         self.is_stuck = False
-        self.has_returned = False
+        # It has run beside another call, so the two may have swapped replies.
+        self.has_overlapped = False
         self.result: object = None
         self.error: BaseException | None = None
-        self.start()
-
-    def run(self) -> None:
-        try:
-            self.result = self.function()
-        except BaseException as error:
-            if not (isinstance(error, Cancelled) and (cancelled() or self.is_stuck)):
-                self.error = error
-        self.has_returned = True
-        _events.put(lambda: None)
+        self.was_interrupted = False
+        runner.submit(self)
 
     @property
     def is_done(self) -> bool:
-        return self.has_returned or not self.is_alive()
+        return self.completion.is_set()
+
+    @property
+    def is_cancelled(self) -> bool:
+        return self.cancellation.is_set()
 
     @property
     def age_s(self) -> float:
-        return _now() - self.started_at
+        return max(0, min(_now(), self.ended_at) - self.started_at)
 
-    def cancel(self) -> None:
+    @property
+    def position(self) -> _Position:
+        return _Position(sys._current_frames().get(self.thread), self.task)
+
+    def run(self) -> None:
+        self.thread, self.started_at = threading.get_ident(), _now()
+        token = _calling.set(self)
+        try:
+            result = None if self.is_cancelled else self.invoke()
+            self.result = self.complete(result) if inspect.iscoroutine(result) else result
+        except BaseException as error:
+            kinds = (Cancelled, getattr(sys.modules.get("asyncio"), "CancelledError", Cancelled))
+            self.was_interrupted = self.is_cancelled and isinstance(error, kinds)
+            self.error = None if self.was_interrupted else error
+        _calling.reset(token)
+        self.ended_at = _now()
+        self.completion.set()
+        _events.put(lambda: None)
+
+    def invoke(self) -> object:
+        """This frame marks where the program's code begins."""
+        return self.function()
+
+    def complete(self, routine: Coroutine[Any, Any, object]) -> object:
+        """Run a coroutine on the lasting event loop."""
+        future = _asyncio().run_coroutine_threadsafe(
+            self.as_task(routine), self.runner.event_loop()
+        )
+        future.add_done_callback(lambda _: self.runner.wake())
+        if self.runner.is_running(self):
+            self.runner.await_task(self, future.done)
+        result, error = future.result()
+        if error is not None:
+            raise error
+        return result
+
+    async def as_task(self, routine: Coroutine[Any, Any, object]) -> tuple[object, object]:
+        self.task = _asyncio().current_task()
+        try:
+            return await self.step_through(routine), None  # type: ignore[misc]
+        except BaseException as error:
+            # SystemExit would otherwise end the event loop.
+            return None, error
+
+    @coroutine
+    def step_through(self, routine: Coroutine[Any, Any, object]) -> Generator[Any, None, object]:
+        """Like `await`, but the coroutine does not resume while another call has its turn."""
+        error: BaseException | None = None
+        while True:
+            try:
+                awaited = routine.send(None) if error is None else routine.throw(error)
+            except StopIteration as end:
+                return end.value
+            try:
+                error = yield awaited
+                while self.runner.must_wait(self):
+                    yield from _asyncio().sleep(_TICK_S / 5)
+            except BaseException as thrown:
+                error = thrown
+
+    def sleep(self, seconds: float, caller: FrameType) -> None:
+        # A loop that swallows Cancelled would start the motors again.
+        if self.is_stuck and self.is_motion:
+            threading.Event().wait()
+        if self.runner.is_running(self):
+            self.runner.pause(self, seconds, _Position(caller))
+        else:
+            self.cancellation.wait(min(seconds, threading.TIMEOUT_MAX))
+        # Sensors and stop() may be in the middle of an exchange.
+        if self.is_cancelled and (self.is_motion or _now() >= self.force_at):
+            self.is_cooperative = True
+            raise Cancelled
+
+    def check_cancellation(self) -> bool:
+        self.is_cooperative = True
+        return self.is_cancelled
+
+    def cancel(self, force_after_s: float = _FORCE_S) -> None:
         self.cancelled_at = min(self.cancelled_at, _now())
+        self.force_at = min(self.force_at, _now() + force_after_s)
         self.cancellation.set()
+        self.runner.wake()
 
-    def interrupt(self) -> None:
-        """Raise Cancelled in the thread once it executes Python code. Only CPython can do this."""
+    def may_end_at(self, position: _Position) -> bool:
+        """Whether Cancelled would spare its exchanges, its locks and its cleanup."""
+        if self.is_cooperative or position.mentions("cancelled"):
+            return False
+        if position.mentions("acquire") and position.holds_lock:
+            return False
+        # A thread that the function is joining would drive on without it.
+        is_busy = position.is_in_exchange or position.is_joining
+        return not is_busy and not isinstance(sys.exc_info()[1], Cancelled)
+
+    def interrupt(self, position: _Position) -> None:
+        """Cancel the task, or raise Cancelled once the function's thread executes Python code."""
+        self.force_at = max(self.force_at, _now() + _SLOW_SENSOR_S)
+        if position.task and position.awaited:
+            self.is_cooperative = True
+            with suppress(RuntimeError):  # the loop has been closed
+                position.task.get_loop().call_soon_threadsafe(position.task.cancel)
+        elif self.thread == threading.get_ident():
+            self.is_cooperative |= position.task is not None
+            raise Cancelled
+        elif position.is_running:
+            with suppress(ImportError):
+                from ctypes import c_ulong, py_object, pythonapi
+
+                pythonapi.PyThreadState_SetAsyncExc(c_ulong(self.thread), py_object(Cancelled))
+
+    def hurry(self) -> None:
+        if self.is_cancelled and not self.is_cooperative:
+            self.cancel(force_after_s=0)
+
+    def mark_stuck(self) -> None:
         self.is_stuck = True
-        with suppress(ImportError):
-            from ctypes import c_ulong, py_object, pythonapi
+        self.cancel(force_after_s=0)
 
-            pythonapi.PyThreadState_SetAsyncExc(c_ulong(self.ident or 0), py_object(Cancelled))
+    def mark_overlap(self) -> None:
+        self.has_overlapped = True
 
     def describe_hang(self) -> str:
-        frame = sys._current_frames().get(self.ident or 0)
-        where = _locate(traceback.extract_stack(frame) if frame else [])
-        text = f"{self.name}() did not return{where}"
+        frame = sys._current_frames().get(self.thread)
+        awaited = [(each, each.f_lineno) for each in reversed(_awaited_frames(self.task))]
+        stack = [
+            *(traceback.extract_stack(frame) if frame else []),
+            *traceback.StackSummary.extract(iter(awaited)),
+        ]
+        text = f"{self.name}() did not return{_locate(stack)}"
         _log(text)
         return text
 
 
+class _Runner:
+    """Runs the calls on one thread. While a motion waits, the sensors and stop() get a turn."""
+
+    def __init__(self) -> None:
+        self.thread = 0
+        self.waiting: list[_Call] = []
+        # A call, and perhaps another one that runs while the first one waits.
+        self.stack: tuple[_Call, ...] = ()
+        # The calls that have their own threads.
+        self.overtaking: list[_Call] = []
+        self.wakeups: queue.SimpleQueue[None] = queue.SimpleQueue()
+        self.loop: asyncio.AbstractEventLoop | None = None
+        self.program_loop = _running_loop()
+        self.is_running_loop = False
+        self.watch = _Watch(self.on_loop)
+        self.sensors_from = self.discard_until = -math.inf
+        self.is_closed = False
+
+    def submit(self, call: _Call) -> None:
+        self.waiting.append(call)
+        self.wake()
+
+    def claim(self, call: _Call) -> bool:
+        """Both threads may want the call, and only one can remove it."""
+        with suppress(ValueError):
+            self.waiting.remove(call)
+            return True
+        return False
+
+    def wake(self) -> None:
+        self.wakeups.put(None)
+        if self.loop and self.is_running_loop:
+            self.loop.call_soon_threadsafe(self.leave_loop)
+
+    def close(self) -> None:
+        self.is_closed = True
+        self.wake()
+
+    def detach(self) -> None:
+        self.thread = 0
+        self.watch.end()
+
+    def is_running(self, call: _Call) -> bool:
+        return threading.get_ident() == self.thread and self.stack[-1:] == (call,)
+
+    def must_wait(self, call: _Call) -> bool:
+        stack = self.stack
+        return call in stack[:-1] and stack[-1].age_s < _TURN_S
+
+    def event_loop(self) -> asyncio.AbstractEventLoop:
+        """The loop that the program has used during its import, or else a new one."""
+        if self.loop is None or self.loop.is_closed():
+            loop, self.program_loop = self.program_loop, None
+            with suppress(RuntimeError), warnings.catch_warnings():
+                warnings.simplefilter("ignore", DeprecationWarning)
+                loop = loop or _asyncio().get_event_loop()
+            self.loop = loop if loop and not loop.is_closed() else _asyncio().new_event_loop()
+            self.wake()
+        return self.loop
+
+    # In the runner's thread
+
+    def serve(self) -> None:
+        self.thread = threading.get_ident()
+        while not self.is_closed:
+            if not self.run_next():
+                self.idle(_TICK_S if self.waiting else _TURN_S)
+
+    def idle(self, seconds: float) -> None:
+        """Run the event loop, if there is one, until the time is over or wake() is called."""
+        loop = self.loop
+        if loop is None or loop.is_closed() or loop.is_running() or _running_loop():
+            with suppress(queue.Empty):
+                self.wakeups.get(timeout=seconds)
+        else:
+            self.is_running_loop = True
+            timer = loop.call_later(seconds if self.wakeups.empty() else 0, self.leave_loop)
+            try:
+                loop.run_forever()
+            finally:
+                self.is_running_loop = False
+                timer.cancel()
+        while not self.wakeups.empty():
+            self.wakeups.get()
+
+    def leave_loop(self) -> None:
+        if self.loop and self.is_running_loop:
+            self.loop.stop()
+
+    def next_call(self) -> _Call | None:
+        for call in sorted(self.waiting, key=lambda each: each.is_sensor):
+            is_held = call.is_sensor and (
+                _now() < self.sensors_from or any(each.is_cancelled for each in self.stack)
+            )
+            if call.patience_s > 0 and not is_held and self.is_bus_free(call):
+                return call
+        return None
+
+    def is_bus_free(self, call: _Call) -> bool:
+        turn_s = _TURN_S if call.is_sensor else _WAIT_S
+        return all(other.is_done or other.age_s >= turn_s for other in self.overtaking)
+
+    def run_next(self) -> bool:
+        call, outer = self.next_call(), self.stack
+        if call is None or not self.claim(call):
+            return False
+        self.stack = (*outer, call)
+        try:
+            if _now() < self.discard_until:
+                _discard_unread_replies()
+            call.run()
+        finally:
+            self.stack = outer
+        if not outer or not self.waiting:
+            self.watch.end()
+        if call.is_motion:
+            # stop() may be about to follow, and must not wait for a sensor.
+            self.sensors_from = max(self.sensors_from, _now() + _LOOP_S)
+        return True
+
+    def may_share(self, call: _Call, position: _Position) -> bool:
+        """Whether another function can run here, without a deadlock or swapped replies."""
+        other = self.next_call()
+        if other is None or not call.is_motion or _running_loop():
+            return False
+        if call.is_cancelled and _now() - call.cancelled_at < _POLL_S:
+            return False  # stop() should come after the function's last motor command
+        return not (position.is_in_exchange or position.holds_lock)
+
+    def share(self, call: _Call, position: _Position) -> None:
+        end_at = _now() + _WAIT_S
+        while _now() < end_at and self.may_share(call, position):
+            self.run_next()
+
+    def pause(self, call: _Call, seconds: float, position: _Position) -> None:
+        """Wait in roost_robot.sleep()."""
+        end_at = _now() + seconds
+        while not (call.is_cancelled and call.is_motion) and _now() < call.force_at:
+            if self.may_share(call, position):
+                self.run_next()
+            else:
+                self.follow(position)
+                self.idle(max(0, min(end_at - _now(), _TICK_S if self.waiting else _POLL_S)))
+            if _now() >= end_at:
+                break
+        if call.is_cancelled and position.is_in_exchange:
+            self.expect_late_reply()
+
+    def await_task(self, call: _Call, is_done: Callable[[], bool]) -> None:
+        while not is_done():
+            self.idle(_TICK_S if self.waiting or call.is_cancelled else _POLL_S)
+            self.examine(None)
+
+    def follow(self, position: _Position) -> float:
+        """Return how long the call has been waiting on one line, while its turn is needed."""
+        call = self.stack[-1]
+        is_needed = call.is_motion and (call.is_cancelled or self.waiting)
+        return self.watch.follow(position.frames) if is_needed and position.frames else 0
+
+    def examine(self, frame: FrameType | None) -> None:
+        """Use the current call's wait, if it is in one. This also runs in a signal handler."""
+        if not self.stack or threading.get_ident() != self.thread:
+            return
+        call = self.stack[-1]
+        position = _Position(frame, call.task)
+        if call.is_done or not (position.is_running if frame else position.awaited):
+            return
+        waited_s = self.follow(position)
+        if _now() >= call.force_at:
+            self.expect_late_reply()
+            call.interrupt(position)
+            return
+        is_long_enough = position.is_in_async_sleep or (call.is_cancelled and waited_s >= _WAIT_S)
+        if waited_s >= _TURN_S or (is_long_enough and not position.holds_lock):
+            self.use_pause(call, position)
+
+    def on_loop(self, frame: FrameType, age_s: float) -> None:
+        """A loop in a function that has only just been called may be part of an exchange."""
+        if not self.stack or threading.get_ident() != self.thread:
+            return
+        call = self.stack[-1]
+        if age_s >= (_LOOP_S if call.is_cancelled else _POLL_S):
+            position = _Position(frame, call.task)
+            if position.is_running:
+                self.use_pause(call, position)
+
+    def use_pause(self, call: _Call, position: _Position) -> None:
+        self.share(call, position)
+        if call.is_cancelled and call.is_motion and call.may_end_at(position):
+            call.interrupt(position)
+
+    def expect_late_reply(self) -> None:
+        if _serial_ports():
+            self.sensors_from, self.discard_until = _now() + _TURN_S, _now() + _LATE_REPLY_S
+
+    # In the supervisor's thread
+
+    def supervise(self) -> bool:
+        """Get the waiting calls started, and the canceled ones ended. Return whether any remain."""
+        self.overtaking = [call for call in self.overtaking if not call.is_done]
+        stack = self.stack
+        for call in list(self.waiting):
+            if self.is_overdue(call, stack) and self.claim(call):
+                self.overtake(call, stack)
+        is_main = self.thread == threading.main_thread().ident
+        for call in (*self.overtaking, *(() if is_main else stack[-1:])):
+            if _now() >= call.force_at:
+                call.interrupt(call.position)
+        if not stack:
+            return bool(self.waiting)
+        call = stack[-1]
+        is_delaying = len(stack) > 1 or any(not each.is_sensor for each in list(self.waiting))
+        if (
+            call.is_sensor
+            and is_delaying
+            and call.age_s >= _SLOW_SENSOR_S
+            and not call.is_cancelled
+        ):
+            call.cancel(_FORCE_SENSOR_S)
+        if is_main and (call.is_cancelled or (call.is_motion and self.waiting)):
+            self.signal(call)
+        return call.is_cancelled or bool(self.waiting)
+
+    def is_overdue(self, call: _Call, stack: tuple[_Call, ...]) -> bool:
+        if call.is_sensor and not self.is_bus_free(call):
+            return False
+        if call.patience_s == 0:
+            return not stack or stack[-1].is_motion or stack[-1].age_s >= _TURN_S
+        if not stack:
+            return False
+        current = stack[-1]
+        if call.name == "stop":
+            return _now() - call.queued_at >= call.patience_s
+        waited_s = min(_now() - call.queued_at, current.age_s)
+        if waited_s < call.patience_s:
+            return False
+        return waited_s >= _LAST_RESORT_S or not (
+            call.uses_port and current.position.is_in_exchange
+        )
+
+    def overtake(self, call: _Call, stack: tuple[_Call, ...]) -> None:
+        if call.name == "stop":
+            for each in (call, *stack[-1:]):
+                each.mark_overlap()
+        self.overtaking = [*self.overtaking, call]
+        with suppress(RuntimeError):  # since 3.12, no thread can start in an exit handler
+            _spawn(call.name, call.run)
+
+    def signal(self, call: _Call) -> None:
+        """Have the main thread run examine(). Only a signal to that thread ends its system call."""
+        position = call.position
+        if not position.is_running:
+            return
+        is_ending = (
+            _now() - call.cancelled_at >= _LOOP_S and call.is_motion and not call.is_cooperative
+        )
+        if (
+            position.survives_signal
+            or _now() >= call.force_at
+            or (is_ending and not position.is_in_exchange)
+        ):
+            signal.pthread_kill(self.thread, _INTERRUPT)
+        else:
+            signal.raise_signal(_INTERRUPT)
+
+
+def _make_waits_interruptible(runner: _Runner) -> None:
+    """No signal reaches a background thread, so the runner's calls wait in short steps instead."""
+    plain_sleep, plain_wait = time.sleep, threading.Event.wait
+
+    def wait_in_steps(wait: Callable[[Any], Any], seconds: float | None) -> Any:
+        if threading.get_ident() != runner.thread:
+            return wait(seconds)
+        end_at = math.inf if seconds is None else _now() + seconds
+        while True:
+            runner.examine(sys._getframe(2))
+            result = wait(max(0, min(_TICK_S, end_at - _now())))
+            if result or _now() >= end_at:
+                return result
+
+    def stepped_sleep(seconds: float) -> None:
+        wait_in_steps(plain_sleep, seconds)
+
+    def stepped_wait(self: threading.Event, timeout: float | None = None) -> bool:
+        return bool(wait_in_steps(partial(plain_wait, self), timeout))
+
+    threading.Event.wait = stepped_wait  # type: ignore[method-assign]
+    # This includes `time` itself, and each module that has run `from time import sleep`.
+    for module in list(sys.modules.values()):
+        if type(module) is type(time) and vars(module).get("sleep") is plain_sleep:
+            vars(module)["sleep"] = stepped_sleep
+
+
+# Errors
+
+
 def _locate(stack: Iterable[traceback.FrameSummary]) -> str:
     """Name the innermost line of the robot's own code, or else of an installed package."""
-    standard = (os.path.dirname(threading.__file__), __file__, "<")
+    standard = (_STANDARD_LIBRARY, __file__, "<")
     frames = list(stack)
     packages = [frame for frame in frames if "-packages/" in frame.filename]
     own = [f for f in frames if f not in packages and not f.filename.startswith(standard)]
@@ -267,6 +944,12 @@ def _log(text: str) -> None:
     _write(2, text)
 
 
+@lru_cache(maxsize=64)
+def _warn(text: str) -> None:
+    """Log each text once."""
+    _log(f"warning: {text}; {_MANUAL}")
+
+
 def _write(descriptor: int, line: str) -> bool:
     """Return False instead of waiting for the reader."""
     with suppress(OSError):
@@ -295,16 +978,81 @@ class _Failure:
         return self.text if _now() < self.retry_at + linger_s else None
 
 
+def _exit_code(error: BaseException) -> int:
+    code = error.code if isinstance(error, SystemExit) else 1
+    return code if isinstance(code, int) else int(code is not None)
+
+
+def _count_usb_ports() -> int:
+    return len(glob.glob("/dev/ttyUSB*") + glob.glob("/dev/ttyACM*"))
+
+
+class _Restarts:
+    """Programs open their devices on import, so only a restart recovers from a lasting error."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.started_at = _now()
+        self.usb_ports = _count_usb_ports()
+        # For each function that keeps failing: since when, until when, and its last error.
+        self.errors: dict[str, tuple[float, float, BaseException]] = {}
+        self.proven: set[str] = set()
+        # The restarts in a row that have led to this run.
+        self.count = 0
+        with suppress(OSError, ValueError):
+            self.count = min(max(0, int(path.read_text())), 10)
+            path.unlink()
+
+    @property
+    def pause_s(self) -> float:
+        return min(_RESTART_S * 2.0**self.count, _MAX_RESTART_S) if self.count else 0
+
+    @property
+    def is_allowed(self) -> bool:
+        return _now() - self.started_at >= self.pause_s
+
+    def note(self, name: str, error: BaseException | None) -> None:
+        if error is None:
+            self.errors.pop(name, None)
+            self.proven.add(name)
+        else:
+            self.errors[name] = self.errors.get(name, (_now(),))[0], _now(), error
+
+    def find_cause(self, *, is_moving: bool, is_in_turn: bool) -> tuple[str, BaseException] | None:
+        for name, (first_at, last_at, error) in self.errors.items():
+            if last_at - first_at < _RESTART_S or _now() - last_at > _MAX_RETRY_S:
+                continue
+            if name == "stop" or (name in (*_MOVES, "place") and not is_moving):
+                return name, error
+            if not is_in_turn and self.may_recover(name, error):
+                return name, error
+        return None
+
+    def may_recover(self, name: str, error: BaseException) -> bool:
+        """The robot can still drive, which it could not if a missing device failed the import."""
+        is_chip_missing = getattr(error, "errno", None) in (errno.ENXIO, _I2C_NO_REPLY)
+        is_port_lost = isinstance(error, (OSError, termios.error)) and not is_chip_missing
+        has_worked = name in self.proven or self.count > 0
+        if name == "battery":
+            return has_worked or is_port_lost
+        return has_worked and is_port_lost and _count_usb_ports() >= self.usb_ports
+
+    def record(self) -> None:
+        has_recovered = _now() - self.started_at > self.pause_s + _MAX_RESTART_S
+        with suppress(OSError):
+            self.path.write_text(str(1 if has_recovered else self.count + 1))
+
+
 # Sensors
 
 
 class _Sensor:
     """Polls a function. The value is None while the function fails or hangs."""
 
-    def __init__(self, name: str, function: Callable[[], object]) -> None:
-        self.name = name
-        self.read = lambda: _CONVERSIONS[name](function())
+    def __init__(self, name: str, function: Callable[[], object], runner: _Runner) -> None:
+        self.name, self.function, self.runner = name, function, runner
         self.call: _Call | None = None
+        self.read_at = -math.inf
         self.outdated_call: _Call | None = None
         self.due_at = -math.inf
         self.last_value: Any = None
@@ -312,6 +1060,8 @@ class _Sensor:
         self.error: str | None = None
         self.failed_at = 0.0
         self.abandon_after_s = 2 * _SENSOR_TIMEOUT_S
+        self.is_slow = self.has_blocked = self.was_overtaking = False
+        self.uses_port = self.needs_runner = False
 
     @property
     def value(self) -> Any:
@@ -327,29 +1077,89 @@ class _Sensor:
 
     def refresh(self) -> None:
         """Wait for a reading that starts after this moment."""
-        self.is_fresh, self.outdated_call, self.due_at = False, self.call, -math.inf
+        has_started = self.call is not None and self.call.started_at <= _now()
+        self.outdated_call = self.call if has_started else None
+        self.is_fresh, self.due_at = False, -math.inf
 
-    def poll(self) -> None:
-        self.call, self.due_at = _Call(self.name, self.read), _now() + _POLL_S
+    def poll(self, moving_since: float | None) -> None:
+        """Start a reading if one is due."""
+        if self.call or _now() < self.due_at:
+            return
+        patience_s = self.choose_patience(is_moving=moving_since is not None)
+        holds_up_motion = self.is_slow and patience_s > 0 and not self.is_pending
+        if (
+            holds_up_motion
+            and moving_since is not None
+            and _now() - max(self.read_at, moving_since) < _SLOW_POLL_S
+        ):
+            return
+        self.call = _Call(
+            self.name, self.function, self.runner, patience_s=patience_s, uses_port=self.uses_port
+        )
 
-    def collect(self) -> None:
+    def choose_patience(self, *, is_moving: bool) -> float:
+        """How long the reading waits for the runner. A slow one would disturb the steering."""
+        is_portable = not (self.uses_port or self.needs_runner)
+        if self.has_blocked and self.error:
+            return 0
+        if is_moving and (self.has_blocked or (self.is_slow and is_portable)):
+            _warn(f"{self.name}() is slow, so it runs on another thread while the robot moves")
+            return 0
+        if self.needs_runner:
+            return _LAST_RESORT_S
+        return _TURN_S if self.was_overtaking else _OVERDUE_S
+
+    def collect(self, on_outcome: Callable[[str, BaseException | None], None]) -> None:
         call = self.call
         if call is None:
             return
-        if call.is_done:
-            self.call = None
-            if call.error is None:
-                self.last_value, self.error = call.result, None
-                self.is_fresh = call is not self.outdated_call
-                self.abandon_after_s = 2 * _SENSOR_TIMEOUT_S
-            elif self.error is None:
-                self.error, self.failed_at = _describe_error(f"{self.name}()", call.error), _now()
-        elif call.age_s >= _SENSOR_TIMEOUT_S and self.error is None:
-            self.error, self.failed_at = call.describe_hang(), call.started_at
-        elif call.age_s >= self.abandon_after_s:
+        if not call.is_done:
+            self.supervise(call)
+            if call.age_s >= _SENSOR_TIMEOUT_S:
+                on_outcome(self.name, TimeoutError(self.error))
+            return
+        self.call = None
+        if self.learn(call):
+            on_outcome(self.name, self.accept(call))
+
+    def supervise(self, call: _Call) -> None:
+        if not self.uses_port and call.position.is_in_exchange:
+            self.uses_port = bool(_serial_ports())
+        if call.age_s >= _SENSOR_TIMEOUT_S and not call.is_stuck:
+            if self.error is None:
+                self.error, self.failed_at = call.describe_hang(), call.started_at
+            if call.thread == self.runner.thread:
+                call.mark_stuck()
+        if call.age_s >= self.abandon_after_s:
             # Doubling keeps the number of abandoned threads small.
             self.call = None
             self.abandon_after_s *= 2
+
+    def learn(self, call: _Call) -> bool:
+        """Note how the function must be called, and return whether its outcome counts."""
+        self.was_overtaking = call.thread != self.runner.thread
+        self.read_at = _now()
+        self.due_at = _now() + min(max(_POLL_S, 2 * call.age_s), _GLITCH_S)
+        if call.error and self.was_overtaking and not (self.error or self.needs_runner):
+            # Its library may work only on the thread that imported it.
+            self.needs_runner, self.has_blocked = True, False
+            return False
+        self.is_slow = call.age_s >= _SLOW_SENSOR_S
+        self.has_blocked |= call.was_interrupted
+        return not (call.was_interrupted or call.has_overlapped)
+
+    def accept(self, call: _Call) -> BaseException | None:
+        try:
+            if call.error is not None:
+                raise call.error
+            self.last_value = _CONVERSIONS[self.name](call.result)
+        except BaseException as error:
+            if self.error is None:
+                self.error, self.failed_at = _describe_error(f"{self.name}()", error), _now()
+            return error
+        self.error, self.is_fresh = None, call is not self.outdated_call
+        self.abandon_after_s = 2 * _SENSOR_TIMEOUT_S
+        return None
 
 
 def _to_percent(value: Any) -> float | None:
@@ -408,7 +1218,7 @@ class _Memory:
         self.path = path
         self.place = "away"
         self.work_hang: str | None = None
-        self.call: _Call | None = None
+        self.saving_since: float | None = None
         try:
             with suppress(FileNotFoundError):
                 place, _, hang = path.read_text("utf-8").partition("\n")
@@ -427,14 +1237,19 @@ class _Memory:
 
     def save(self) -> bool:
         """Return whether the wait is over. A failed disk must not keep a robot from charging."""
-        if self.call and self.call.is_done:
-            if self.call.error:
-                _log(f"cannot save the robot's place in {self.path}: {self.call.error}")
-            self.call = None
-        if self.call is None and self.saved != self.text:
-            self.saved = self.text
-            self.call = _Call("save", partial(self.write, self.text))
-        return self.call is None or self.call.age_s >= _GLITCH_S
+        if self.saving_since is None and self.saved != self.text:
+            self.saved, self.saving_since = self.text, _now()
+            _spawn("roost-memory", self.write_saved)
+        since = self.saving_since
+        return self.saved == self.text if since is None else _now() - since >= _GLITCH_S
+
+    def write_saved(self) -> None:
+        try:
+            self.write(self.saved)
+        except (OSError, ValueError) as error:
+            _log(f"cannot save the robot's place in {self.path}: {error}")
+        self.saving_since = None
+        _events.put(lambda: None)
 
     def write(self, text: str) -> None:
         self.path.parent.mkdir(parents=True, exist_ok=True)
@@ -628,9 +1443,8 @@ def _check_function(name: str, function: Callable[..., object] | None) -> str | 
     usage = f"{name}({', '.join(_parameters(name))})"
     if function is None:
         return f"define the function {usage}"
-    lazy = (inspect.iscoroutinefunction, inspect.isgeneratorfunction, inspect.isasyncgenfunction)
-    if any(is_lazy(function) for is_lazy in lazy):
-        return f"{usage} must block, so remove async or yield, or wrap it in asyncio.run()"
+    if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+        return f"{usage} must return when it is done, so remove yield"
     try:
         # A function that is written in C may have no signature.
         with suppress(ValueError):
@@ -643,17 +1457,43 @@ def _check_function(name: str, function: Callable[..., object] | None) -> str | 
 # Supervision
 
 
-class _Robot:
-    """Turns commands into calls, and calls into reports. Only the main thread changes it."""
+class _Permission:
+    """Whether the program's own loop may drive. Any thread may ask."""
 
-    def __init__(self, source: object, folder: Path, *, is_started_by_roost: bool = False) -> None:
-        self.is_started_by_roost = is_started_by_roost
+    def __init__(self) -> None:
+        self.is_granted = False
+        self.used_at = -math.inf
+
+    def ask(self) -> bool:
+        now = _now()
+        if is_granted := self.is_granted:
+            self.used_at = now
+        return is_granted
+
+    def update(self, *, is_granted: bool) -> None:
+        self.is_granted = is_granted
+
+    def may_be_used_after(self, moment: float) -> bool:
+        return moment < self.used_at + _PERMISSION_S
+
+
+class _Robot:
+    """Turns commands into calls, and calls into reports. Only the supervisor changes it."""
+
+    def __init__(
+        self, source: object, folder: Path, runner: _Runner, *, is_restartable: bool = False
+    ) -> None:
+        self.runner, self.is_restartable = runner, is_restartable
         self.functions = _find_functions(source)
         self.is_simulated = getattr(source, "SIMULATED", False) is True
-        self.sensors = {n: _Sensor(n, f) for n, f in self.functions.items() if n in _CONVERSIONS}
+        self.sensors = {
+            n: _Sensor(n, f, runner) for n, f in self.functions.items() if n in _CONVERSIONS
+        }
         # Roost keeps the value of an omitted key, so a key that status() drops is sent as null.
         self.blank_status = dict.fromkeys(_STATUS_KEYS)
         self.memory = _Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
+        self.restarts = _Restarts(folder / "roost-restarts")
+        self.permission = _Permission()
         self.is_blocking = "dock" in self.functions
         self.docking: _Docking = (
             _TrackedDocking(self.memory, self.sensors.get("docked"))
@@ -667,7 +1507,9 @@ class _Robot:
         # started its work on import, and could not resume it.
         self.must_stop = self.is_blocking
         self.stopped_at = -math.inf
-        self.stop_failing_since = math.inf
+        # The motors may have been switched on since the last stop() began.
+        self.may_be_moving = not self.is_blocking
+        self.moving_since: float | None = None
         self.move_failure, self.stop_failure, self.work_failure = _Failure(), _Failure(), _Failure()
         self.undock_timeout_s = _UNDOCK_TIMEOUT_S
         # work() may leave the motors on between its calls.
@@ -675,6 +1517,7 @@ class _Robot:
         self.is_ready_used = False
         self.started_at = self.work_due_at = self.work_hung_at = _now()
         self.exit_code: int | None = None
+        self.exit_cause: tuple[str, BaseException] | None = None
 
     def hear(self, command: dict[str, Any]) -> None:
         do, motion = command["do"], self.motion
@@ -684,13 +1527,14 @@ class _Robot:
         is_redirected = do == "approach" and command.get("pad") != self.command.get("pad")
         self.command, self.is_ready_used = command, False
         self.must_stop |= do == "stop" or (do == "wait" and not is_repeated)
+        self.may_be_moving |= do == "work"
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
         if do == "leave" and command.get("undock") and self.is_blocking:
             # Roost has seen a current that contradicts the remembered place.
             self.memory.place = "leaving"
         self.docking.hear(do)
-        if motion is None or motion.cancellation.is_set():
+        if motion is None or motion.is_cancelled:
             return
         if is_redirected or motion.name != self.wanted():
             motion.cancel()
@@ -707,7 +1551,18 @@ class _Robot:
         self.halt()
 
     def exit(self, code: int) -> None:
-        self.exit_code = code
+        if self.exit_code is None:
+            self.exit_code = code
+
+    def restart(self, name: str, error: BaseException) -> None:
+        if self.exit_code is None and self.restarts.is_allowed:
+            self.exit_cause = name, error
+            self.exit(_exit_code(error))
+
+    def note_outcome(self, name: str, error: BaseException | None) -> None:
+        self.restarts.note(name, error)
+        if isinstance(error, SystemExit) and self.is_restartable:
+            self.restart(name, error)
 
     def reading(self, name: str) -> Any:
         return self.sensors[name].value if name in self.sensors else None
@@ -716,12 +1571,14 @@ class _Robot:
         """The motion function that should be running."""
         if self.fault():
             return None
-        may_work = self.command["do"] == "work" and self.docking.place() == "away"
-        return "work" if may_work and "work" in self.functions else self.docking.move
+        return "work" if self.may_work() and "work" in self.functions else self.docking.move
+
+    def may_work(self) -> bool:
+        return self.command["do"] == "work" and self.docking.place() == "away" and not self.fault()
 
     def step(self) -> None:
         for sensor in self.sensors.values():
-            sensor.collect()
+            sensor.collect(self.note_outcome)
         self.blank_status.update(dict.fromkeys(self.reading("status") or ()))
         self.collect_motion()
         self.collect_stop()
@@ -729,13 +1586,38 @@ class _Robot:
         if self.docking.place() == "docked" or _now() - self.work_hung_at >= _WORK_SUSPENDED_S:
             self.memory.work_hang = None
         self.supervise_motion()
+        self.supervise_permission()
         self.must_stop |= self.is_port_in_doubt()
-        if self.stopping is None and (self.is_blocking or self.is_bus_free()):
+        self.restart_after_lasting_error()
+        if self.stopping is None and self.exit_code is None:
             self.start_stop_or_motion()
-        due = [s for s in self.sensors.values() if s.call is None and s.due_at <= _now()]
-        if due and self.is_bus_free():
-            min(due, key=lambda sensor: sensor.due_at).poll()
+        self.poll_sensors()
         self.memory.save()
+
+    def poll_sensors(self) -> None:
+        if not (self.motion or self.is_working):
+            self.moving_since = None
+        elif self.moving_since is None:
+            self.moving_since = _now()
+        for sensor in self.sensors.values():
+            sensor.poll(self.moving_since)
+
+    def supervise_permission(self) -> None:
+        """Stop immediately, and again once a last command of the program's loop must have run."""
+        permission, was_granted = self.permission, self.permission.is_granted
+        is_busy = self.must_stop or self.stopping or (self.motion and self.motion.is_cancelled)
+        permission.update(is_granted=self.may_work() and (was_granted or not is_busy))
+        if not permission.is_granted and permission.may_be_used_after(self.stopped_at):
+            self.may_be_moving = True
+            self.must_stop |= was_granted or not permission.may_be_used_after(_now())
+
+    def restart_after_lasting_error(self) -> None:
+        is_moving = self.docking.move is not None
+        is_in_turn = self.docking.place() != "away" or self.command["do"] in ("wait", "approach")
+        is_in_job = "next_job" in self.sensors and self.motion is not None
+        cause = self.restarts.find_cause(is_moving=is_moving, is_in_turn=is_in_turn or is_in_job)
+        if cause and self.is_restartable:
+            self.restart(*cause)
 
     def is_port_in_doubt(self) -> bool:
         """During a charge, only an extra stop() shows whether the motors failed with the gauge."""
@@ -744,54 +1626,58 @@ class _Robot:
         # A nonblocking program does not expect stop() during a charge.
         is_at_rest = self.is_blocking and self.docking.place() == "docked"
         is_due = _now() - max(gauge.failed_at, self.stopped_at) >= _RESTART_S
-        return self.is_started_by_roost and is_lost and is_at_rest and is_due
-
-    def is_bus_free(self) -> bool:
-        """Sensors take turns. So do all nonblocking functions, which expect a single thread."""
-        calls = self.reading_calls()
-        if not self.is_blocking:
-            calls += [self.stopping, self.motion if self.docking.move else None]
-        return all(call is None or call.age_s >= _TURN_S for call in calls)
+        return self.is_restartable and is_lost and is_at_rest and is_due
 
     def collect_motion(self) -> None:
         call = self.motion
         if call is None or not call.is_done:
             return
         self.motion = None
-        is_cancelled = call.cancellation.is_set()
-        self.must_stop |= is_cancelled or call.error is not None or call.name in ("dock", "undock")
+        # An exchange that stop() has overtaken may fail through no fault of the function.
+        error = None if call.has_overlapped and call.is_cancelled else call.error
+        if self.stopping is None or self.stopping.started_at <= call.ended_at:
+            self.must_stop |= (
+                call.is_cancelled or error is not None or call.name in ("dock", "undock")
+            )
+        self.note_outcome(call.name, error)
         if call.name == "work":
-            # A fault would keep the robot from charging, although it can still drive.
-            if call.error is not None:
-                self.is_working = False
-                self.work_failure.note(_describe_error("work()", call.error))
-            if "next_job" in self.sensors:
-                self.is_working, self.must_stop = False, True
-                self.sensors["next_job"].refresh()
-        elif call.error is not None:
-            self.fail(_describe_error(f"{call.name}()", call.error))
-        elif not is_cancelled:
+            self.finish_work(error)
+        elif error is not None:
+            self.fail(_describe_error(f"{call.name}()", error))
+        elif not call.is_cancelled:
             self.docking.finish(has_arrived=call.result is not False)
             if call.name in ("undock", "back_off") and call.age_s < _UNDOCK_TIMEOUT_S:
                 self.undock_timeout_s = _UNDOCK_TIMEOUT_S
+
+    def finish_work(self, error: BaseException | None) -> None:
+        # A fault would keep the robot from charging, although it can still drive.
+        if error is not None:
+            self.is_working = False
+            self.work_failure.note(_describe_error("work()", error))
+        if "next_job" in self.sensors:
+            self.is_working, self.must_stop = False, True
+            self.sensors["next_job"].refresh()
 
     def collect_stop(self) -> None:
         call = self.stopping
         if call is None:
             return
+        if call.has_overlapped and self.motion and (call.error or call.age_s >= _REPEAT_STOP_S):
+            # stop() seems to need the motion's thread, port or lock.
+            self.motion.hurry()
         if not call.is_done:
             self.escalate(call, call.age_s, self.stop_failure)
             return
         self.stopping = None
+        if call.has_overlapped and call.patience_s < _OVERDUE_S:
+            # Only a stop() that has had its own turn is conclusive.
+            self.must_stop |= self.motion is None
+            return
         if call.error is not None:
             self.stop_failure.note(_describe_error("stop()", call.error))
-        if call.error is None and not call.is_stuck:
-            self.stop_failing_since = math.inf
-        elif self.is_started_by_roost:
-            # Programs open their devices on import, so only a restart recovers a lost USB port.
-            # A program on a socket keeps trying instead, because nothing may restart it.
-            self.stop_failing_since = min(self.stop_failing_since, _now())
-            self.restart_if_overdue(_now() - self.stop_failing_since, self.stop_failure)
+        self.note_outcome(
+            "stop", TimeoutError(self.stop_failure.text) if call.is_stuck else call.error
+        )
 
     def supervise_motion(self) -> None:
         call, wanted = self.motion, self.wanted()
@@ -799,9 +1685,9 @@ class _Robot:
             self.is_working, self.must_stop = False, True
         if call and call.name != wanted:
             call.cancel()
-        is_cancelled = call is not None and call.cancellation.is_set()
+        is_cancelled = call is not None and call.is_cancelled
         if call and is_cancelled:
-            self.must_stop |= self.stopped_at <= call.cancelled_at
+            self.must_stop |= self.stopped_at < call.cancelled_at
             self.escalate(call, _now() - call.cancelled_at, self.move_failure)
         if (is_cancelled or self.fault()) and _now() - self.stopped_at >= _REPEAT_STOP_S:
             self.must_stop = True
@@ -811,37 +1697,41 @@ class _Robot:
         if overdue_s < _STUCK_S:
             return
         if not call.is_stuck:
-            hint = "add a timeout" if call is self.stopping else "wait with roost_robot.sleep()"
+            hint = (
+                "add a timeout"
+                if call is self.stopping
+                else "add a timeout, and let Cancelled pass"
+            )
             failure.note(f"{call.describe_hang()}; {hint}")
-            call.interrupt()
+            call.mark_stuck()
             self.halt()
             if call.name == "work":
                 # Otherwise it would hang again at each approach, and the robot would never dock.
                 self.memory.work_hang, self.work_hung_at = failure.text, _now()
         failure.retry_at = _now() + failure.pause_s
-        self.restart_if_overdue(overdue_s, failure)
-
-    def restart_if_overdue(self, overdue_s: float, failure: _Failure) -> None:
-        if overdue_s >= _RESTART_S and self.exit_code is None:
-            _log(f"exiting to be restarted: {failure.text}")
-            # The last stop() must log its traceback, from which Roost takes the cause of the exit.
-            _logged_at.clear()
-            self.exit(1)
+        if overdue_s >= _RESTART_S:
+            self.restart(call.name, TimeoutError(failure.text))
 
     def start_stop_or_motion(self) -> None:
         name = self.wanted()
         if self.must_stop:
-            if self.motion is None or _now() - self.motion.cancelled_at >= _UNWIND_S:
-                self.must_stop, self.stopped_at = False, _now()
-                self.stopping = _Call("stop", self.functions["stop"])
+            self.stopping = self.call_stop()
         elif name and self.motion is None and self.prepare(name):
             arguments = [self.command.get(key) for key in _parameters(name)]
-            self.motion = _Call(name, partial(self.functions[name], *arguments))
+            self.may_be_moving = True
+            self.motion = _Call(name, partial(self.functions[name], *arguments), self.runner)
+
+    def call_stop(self) -> _Call:
+        # Nonblocking functions were written for a single thread, and return soon.
+        urgent_s = _UNWIND_S if self.is_blocking else _TURN_S
+        patience_s = urgent_s if self.may_be_moving else _OVERDUE_S
+        self.must_stop, self.stopped_at, self.may_be_moving = False, _now(), self.motion is not None
+        return _Call("stop", self.functions["stop"], self.runner, patience_s=patience_s)
 
     def prepare(self, name: str) -> bool:
         """Return whether the motion function may start."""
         if name != "work":
-            return self.docking.prepare()
+            return not self.permission.may_be_used_after(self.stopped_at) and self.docking.prepare()
         if _now() < self.work_due_at or self.work_failure.current() or self.memory.work_hang:
             return False
         if job := self.sensors.get("next_job"):
@@ -882,6 +1772,8 @@ class _Robot:
             report["pad"] = self.reading("docked_at") if place == "docked" else None
         if "work" in self.functions:
             report["roostWorking"] = self.is_working or is_in_work
+        elif self.permission.used_at > -math.inf:
+            report["roostWorking"] = self.permission.is_granted
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
         alarms = [sensor.problem for sensor in self.sensors.values()]
@@ -890,28 +1782,46 @@ class _Robot:
         return {**report, "fault": self.fault(), "alarm": _join([*alarms, report.get("alarm")])}
 
     def shut_down(self) -> None:
-        """Stop the motors, and again if a motion function may have restarted them."""
         end_at = _now() + _SHUTDOWN_S
         self.halt()
-        for call in filter(None, [self.motion, self.stopping, *self.reading_calls()]):
-            call.join(_UNWIND_S)
-        running = self.motion if self.motion and not self.motion.is_done else None
-        if running:
-            running.interrupt()
-        stop = _Call("stop", self.functions["stop"])
-        stop.join(_SHUTDOWN_S / 2)
-        if running:
-            running.join(_UNWIND_S)
-        if stop.is_done and (running or stop.error is not None):
-            stop = _Call("stop", self.functions["stop"])
-        stop.join(end_at - _now())
+        self.permission.update(is_granted=False)
+        for sensor in self.sensors.values():
+            if sensor.call:
+                sensor.call.cancel(_UNWIND_S)
+        if self.motion:
+            self.motion.cancel(_POLL_S)
+        self.wait_for(self.stopping, _UNWIND_S)
+        self.stop_for_good(end_at)
+        while not self.memory.save() and _now() < end_at:
+            time.sleep(_TICK_S)
+        if self.exit_cause:
+            self.announce_restart(*self.exit_cause)
+
+    def stop_for_good(self, end_at: float) -> None:
+        """Stop the motors, and again if the program may have restarted them."""
+        for _ in range(2):
+            self.may_be_moving = True
+            stop = self.call_stop()
+            self.wait_for(stop, end_at - _now())
+            is_last = self.motion is None or self.motion.ended_at <= stop.started_at
+            may_be_driven = self.permission.may_be_used_after(self.stopped_at)
+            if not stop.is_done or (is_last and stop.error is None and not may_be_driven):
+                break
+            time.sleep(_PERMISSION_S if may_be_driven else 0)
+            self.wait_for(self.motion, _UNWIND_S)
         if stop.error is not None:
             _describe_error("stop()", stop.error)
-        while not self.memory.save() and _now() < end_at:
-            time.sleep(0.01)
 
-    def reading_calls(self) -> list[_Call | None]:
-        return [sensor.call for sensor in self.sensors.values()]
+    def wait_for(self, call: _Call | None, seconds: float) -> None:
+        end_at = time.monotonic() + seconds
+        while call and not call.completion.wait(_TICK_S) and time.monotonic() < end_at:
+            self.runner.supervise()
+
+    def announce_restart(self, name: str, error: BaseException) -> None:
+        """Roost takes the cause of an exit from the last traceback."""
+        self.restarts.record()
+        _logged_at.clear()
+        _describe_error(f"exiting to be restarted: {name}()", error)
 
 
 def _join(problems: Iterable[object]) -> str | None:
@@ -924,21 +1834,135 @@ def _join(problems: Iterable[object]) -> str | None:
 # The process and its connection
 
 
+class _Supervisor:
+    """Runs the robot and its link in a thread, and ends the process."""
+
+    def __init__(
+        self, functions: object, socket: str | os.PathLike[str] | None, *, is_background: bool
+    ) -> None:
+        global _robot
+        if threading.current_thread() is not threading.main_thread():
+            raise RuntimeError(
+                "call run() or start() in the main thread, which receives the signals"
+            )
+        if _robot is not None and _robot.exit_code is None:
+            raise RuntimeError("Roost is already running; call run() or start() only once")
+        if socket is None and os.isatty(0):
+            sys.exit("Roost starts this program; to try it, run: roost bench ID")
+        path = None if socket is None else os.path.abspath(socket)
+        source = sys.modules["__main__"] if functions is None else functions
+        self.is_background = is_background
+        self.runner = _Runner()
+        # Nothing may restart a program on a socket, so it keeps trying instead.
+        self.robot = _robot = _Robot(
+            source, _data_folder(path), self.runner, is_restartable=path is None
+        )
+        self.link = _Link(self.robot, path)
+        self.stopped = threading.Event()
+        self.is_exiting = False
+        self.handle_signals()
+        os.register_at_fork(after_in_child=self.detach)
+        threading.excepthook = partial(_on_thread_error, self.robot, threading.excepthook)
+        _spawn("roost-supervisor", self.supervise)
+
+    def handle_signals(self) -> None:
+        signal.signal(_INTERRUPT, self.on_interrupt)
+        for number in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGQUIT):
+            previous = signal.getsignal(number)
+            if number == signal.SIGHUP and previous == signal.SIG_IGN:
+                continue  # nohup
+            signal.signal(number, lambda *_: self.request_exit(0))
+            # A child of multiprocessing must still exit on terminate().
+            restore = partial(signal.signal, number, previous or signal.SIG_DFL)
+            os.register_at_fork(after_in_child=restore)
+
+    def on_interrupt(self, _number: int, frame: FrameType | None) -> None:
+        if not self.is_background:
+            self.runner.examine(frame)
+        elif self.stopped.is_set() and not self.is_exiting and not _is_joining_threads():
+            self.is_exiting = True
+            sys.exit(self.robot.exit_code)
+
+    def detach(self) -> None:
+        """A forked worker must not call the robot's functions."""
+        _calling.set(None)
+        self.runner.detach()
+        atexit.unregister(self.finish)
+
+    def request_exit(self, code: int) -> None:
+        _events.put(partial(self.robot.exit, code))
+
+    def finish(self) -> None:
+        """The program's own loop has ended."""
+        self.is_exiting = True
+        self.request_exit(0)
+        self.stopped.wait(_EXIT_S)
+
+    def supervise(self) -> None:
+        try:
+            while self.robot.exit_code is None:
+                self.robot.step()
+                self.link.send_report()
+                is_busy = self.runner.supervise()
+                with suppress(queue.Empty):
+                    _events.get(timeout=_TICK_S if is_busy else _POLL_S / 2)()
+        except Exception as error:
+            _describe_error(__name__, error)
+            self.robot.exit(1)
+        end_at = time.monotonic() + (_EXIT_AFTER_EOF_S if self.link.has_ended else _EXIT_S)
+        try:
+            self.robot.shut_down()
+        finally:
+            self.end_process(end_at)
+
+    def end_process(self, end_at: float) -> None:
+        """Exit handlers get their time, but nothing may keep the process alive."""
+        self.runner.close()
+        self.stopped.set()
+        if self.is_background:
+            signal.pthread_kill(threading.main_thread().ident or 0, _INTERRUPT)
+        is_taken_over = False
+        while (left_s := end_at - time.monotonic()) > 0:
+            time.sleep(min(_THREADS_S, left_s))
+            is_blocked = not self.is_exiting if self.is_background else bool(self.runner.stack)
+            if not is_taken_over and (is_blocked or _is_joining_threads()):
+                is_taken_over = True
+                with suppress(RuntimeError):
+                    _spawn("roost-exit", self.run_exit_handlers)
+        os._exit(self.robot.exit_code or 0)
+
+    def run_exit_handlers(self) -> None:
+        atexit._run_exitfuncs()
+        os._exit(self.robot.exit_code or 0)
+
+
+def _is_joining_threads() -> bool:
+    """Python waits for the program's threads before it runs any exit handler."""
+    frame = sys._current_frames().get(threading.main_thread().ident or 0)
+    stack = traceback.walk_stack(frame) if frame else ()
+    return any(
+        each.f_code.co_name == "_shutdown" and each.f_globals is vars(threading)
+        for each, _ in stack
+    )
+
+
 class _Link:
-    """Reads commands in a thread, and writes reports in the main thread."""
+    """Reads commands in a thread, and writes reports in the supervisor's."""
 
     def __init__(self, robot: _Robot, socket: str | None) -> None:
         self.robot = robot
+        self.has_ended = False
         self.output: int | None = None
         self.last_line: str | None = None
         if socket is None:
             commands, self.output = _claim_stdio()
-            _Call("commands", partial(self.read_stdin, commands))
+            _spawn("roost-commands", partial(self.read_stdin, commands))
         else:
-            _Call("commands", partial(self.read_socket, socket))
+            _spawn("roost-commands", partial(self.read_socket, socket))
 
     def read_stdin(self, descriptor: int) -> None:
         self.read(descriptor)
+        self.has_ended = True
         _events.put(partial(self.robot.exit, 0))
 
     def read_socket(self, path: str) -> None:
@@ -1015,20 +2039,6 @@ class _Output(io.TextIOWrapper):
         with suppress(OSError):
             super().write(text)
         return len(text)
-
-
-def _handle_signals(robot: _Robot) -> None:
-    def on_signal(number: int, _frame: object) -> None:
-        _events.put(partial(robot.exit, 0))
-
-    for number in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGQUIT):
-        previous = signal.getsignal(number)
-        if number == signal.SIGHUP and previous == signal.SIG_IGN:
-            continue  # nohup
-        signal.signal(number, on_signal)
-        # A child of multiprocessing must still exit on terminate().
-        restore = partial(signal.signal, number, previous or signal.SIG_DFL)
-        os.register_at_fork(after_in_child=restore)
 
 
 def _on_thread_error(

@@ -6,16 +6,9 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { describe, expect, type TestContext, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { SEED } from '../../support/seed.ts';
-import { until } from '../../support/until.ts';
-import { BLOCKING, PythonProgram, RECORDER } from './program.ts';
-
-async function start(context: TestContext, code = '', base = BLOCKING): Promise<PythonProgram> {
-  const robot = new PythonProgram(context, `${base}${code}\n`).start();
-  await robot.shows({ place: /./ });
-  return robot;
-}
+import { BLOCKING, PythonProgram, RECORDER, start } from './program.ts';
 
 const MOTIONS = [
   ['work', 'work'],
@@ -146,7 +139,7 @@ describe.concurrent('errors', () => {
     },
   );
 
-  for (const code of ['raise OSError(121)', 'sys.exit()', 'subprocess.check_call("false")'])
+  for (const code of ['raise OSError(121)', 'subprocess.check_call("false")'])
     test.for(MOTIONS)(
       `${code} in %s() stops the motors, and names the line`,
       async ([name, command], context) => {
@@ -190,25 +183,11 @@ def work():
     expect(robot.reports.filter(({ fault }) => fault)).toEqual([]);
   });
 
-  test('a loop that never checks is a fault, is ended, and the robot then docks', async (context) => {
-    const robot = await start(context, loop('time.sleep(0.7)', 'Exception'));
-    robot.send('work');
-    await robot.called(/on/);
-    robot.send('wait');
-    await robot.shows({ fault: /work\(\).*motors\.py:\d/ });
-    await robot.shows({ fault: null });
-    await robot.dock();
-    expect(robot.calls).toMatch(/stop dock \/dock/);
-  });
-
   test.for([
-    ['blocks in C code', loop('time.sleep(1000)', 'Exception')],
+    ['blocks in C code', loop('os.system("while kill -0 $PPID; do sleep 0.1; done")', 'Exception')],
     [
       'swallows every exception',
-      loop(
-        '\n            try: roost.sleep(1)\n            except BaseException: time.sleep(0.01)',
-        'BaseException',
-      ),
+      'def work():\n    note("on")\n    while True:\n        try: roost.sleep(1)\n        except BaseException: pass',
     ],
   ])(
     'a work() that %s exits the program, whose next run charges first',
@@ -218,7 +197,7 @@ def work():
       await robot.called(/on/);
       robot.send('approach');
       await robot.shows({ fault: /work\(\)/ });
-      expect(await robot.exited).toEqual([1, null]);
+      expect(await robot.exits()).toBe(1);
       expect(robot.calls).toMatch(/^[^d]*( stop){3}$/);
       robot.write('calls');
       robot.start().send('work');
@@ -264,12 +243,11 @@ def work():
 
   test.for([
     ['del undock', 'undock()'],
-    ['async def dock(pad): pass', 'async'],
     ['def work(): yield', 'yield'],
     ['def dock(): pass', 'dock(pad)'],
   ])('%s is rejected at the start', async ([code, hint], context) => {
     const robot = new PythonProgram(context, BLOCKING + code).start();
-    expect(await robot.exited).toEqual([1, null]);
+    expect(await robot.exits()).toBe(1);
     expect(robot.log).toMatch(/^motors\.py: .*\n$/);
     expect(robot.log).toContain(hint);
   });
@@ -282,7 +260,8 @@ seconds, step = 0, roost._Robot.step
 def timed_step(robot):
     global seconds
     step(robot)
-    for call in filter(None, [robot.stopping, *robot.reading_calls()]): call.join()
+    for call in filter(None, [robot.stopping, *(each.call for each in robot.sensors.values())]):
+        call.completion.wait()
     seconds += 0.5
     if seconds == 60: note("minute")
 roost._now, roost._Robot.step = lambda: seconds, timed_step
@@ -299,8 +278,7 @@ roost._now, roost._Robot.step = lambda: seconds, timed_step
       await robot.dock();
       robot.write('lost');
       robot.send('stop');
-      await until('the exit', () => robot.child.exitCode !== null);
-      expect(await robot.exited).toEqual([1, null]);
+      expect(await robot.exits()).toBe(1);
       expect(robot.log).toMatch(cause);
       rmSync(join(robot.folder, 'lost'));
       await robot.start().shows({ place: 'docked', fault: null });
@@ -315,17 +293,30 @@ def docked(): return True
   test('a docked robot that loses its gauge and motors exits without a command', async (context) => {
     const robot = new PythonProgram(context, `${LOST_GAUGE}stop = battery`).start();
     await robot.shows({ place: 'docked', fault: /stop\(\)/ });
-    expect(await robot.exited).toEqual([1, null]);
+    expect(await robot.exits()).toBe(1);
   });
 
-  test.for([
-    ['on a pad', '', 'stop stop stop'],
-    ['away', 'del docked', 'stop'],
-  ])('a robot that loses only its gauge %s keeps running', async ([, code, calls], context) => {
-    const robot = new PythonProgram(context, LOST_GAUGE + code).start();
-    await robot.called(new RegExp(`^${calls} minute`));
+  test('a robot that loses only its gauge on a pad keeps running', async (context) => {
+    const robot = new PythonProgram(context, LOST_GAUGE).start();
+    await robot.called(/^stop stop stop minute/);
     expect(await robot.kill('SIGTERM')).toEqual([0, null]);
   });
+
+  const failing = (name: string, errno: number) =>
+    `def ${name}():\n    if seconds > 2: raise OSError(${errno}, "gone")`;
+
+  test.for(['battery', 'docked', 'stop'])(
+    'a lasting error in %s() restarts the program, later each time',
+    async (name, context) => {
+      const code = `${failing(name, 5)}\n__import__("atexit").register(lambda: note(f"at-{seconds}"))`;
+      const faulty = name === 'stop' ? '\ndef status(): return {"fault": "bumper"}' : '';
+      const robot = new PythonProgram(context, BLOCKING + CLOCK + code + faulty);
+      for (let run = 0; run < 3; run += 1) expect(await robot.start().exits()).toBe(1);
+      const tens = robot.calls.match(/(?<=at-)\d+/g)!.map((seconds) => Math.floor(+seconds / 10));
+      expect(tens).toEqual([2, 4, 8]);
+      expect(robot.log).toMatch(/\nOSError.*gone\n$/);
+    },
+  );
 
   test.for([
     ['stop() fails once', 'results = [0]\ndef stop(): results and 1 / results.pop()'],
@@ -333,6 +324,7 @@ def docked(): return True
       'every other stop() fails',
       'results = __import__("itertools").cycle([0, 1])\ndef stop(): 1 / next(results)',
     ],
+    ['an optional I2C chip is lost', failing('charging', 121)],
     ['a sensor always fails', 'def charging(): 1 / 0'],
     [
       'stop() always fails on a socket',

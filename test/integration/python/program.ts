@@ -80,6 +80,12 @@ export class PythonProgram {
     return this.exited;
   }
 
+  /** Waits for the exit code. */
+  async exits(): Promise<unknown> {
+    await this.until('the exit', () => this.child.exitCode !== null);
+    return (await this.exited)[0];
+  }
+
   write(name: string, text = ''): void {
     writeFileSync(join(this.folder, name), text);
   }
@@ -129,4 +135,15 @@ export class PythonProgram {
       );
     });
   }
+}
+
+/** Starts a program, and waits for its first report. */
+export async function start(
+  context: TestContext,
+  code = '',
+  base = BLOCKING,
+): Promise<PythonProgram> {
+  const robot = new PythonProgram(context, `${base}${code}\n`).start();
+  await robot.shows({ place: /./ });
+  return robot;
 }

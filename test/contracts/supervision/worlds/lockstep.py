@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import queue
 import sys
+import threading
 from pathlib import Path
 from typing import Any
 
@@ -16,18 +17,23 @@ paused: list[queue.SimpleQueue[None]] = []
 yielded: queue.SimpleQueue[None] = queue.SimpleQueue()
 
 
-class LockstepCall(roost._Call):
-    def start(self):
+class LockstepRunner(roost._Runner):
+    """Starts each call immediately. styles.test.ts covers the real runner."""
+
+    def submit(self, call):
         # Most calls are readings that return immediately, and a thread for each would be slow.
-        if self.name in roost._CONVERSIONS and self.name not in world["mishaps"]:
-            super().run()
+        if call.is_sensor and call.name not in world["mishaps"]:
+            call.run()
         else:
-            super().start()
+            threading.Thread(target=self.run_call, args=[call], daemon=True).start()
             yielded.get()
 
-    def run(self):
-        super().run()
+    def run_call(self, call):
+        call.run()
         yielded.put(None)
+
+    def wake(self):
+        pass
 
 
 def next_tick():
@@ -42,8 +48,10 @@ def misbehave(name):
     if world["mishaps"].get(name) == "raises":
         raise OSError(121, "Remote I/O error")
     if world["mishaps"].get(name) == "hangs":
-        while True:
+        call = roost._current_call()
+        while not (call and call.is_stuck):
             next_tick()
+        raise roost.Cancelled
 
 
 def move(name, *arguments):
@@ -84,8 +92,8 @@ def stop():
 battery, charging, status = sensor("battery"), sensor("charging"), sensor("status")
 docked, docked_at = sensor("docked"), sensor("docked_at")
 
-vars(roost).update(_Call=LockstepCall, _now=lambda: world["nowMs"] / 1000)
-robot = roost._robot = roost._Robot(sys.modules[__name__], Path(sys.argv[1]))
+vars(roost).update(_spawn=lambda _, function: function(), _now=lambda: world["nowMs"] / 1000)
+robot = roost._robot = roost._Robot(sys.modules[__name__], Path(sys.argv[1]), LockstepRunner())
 ticks, replies = roost._claim_stdio()
 output = open(replies, "w")
 for line in open(ticks):

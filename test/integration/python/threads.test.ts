@@ -1,0 +1,294 @@
+/** On which thread the module calls a program's functions, and how it interrupts them. */
+
+import { describe, expect, test } from 'vitest';
+import { BLOCKING, PythonProgram, start } from './program.ts';
+
+const problems = ({ reports }: PythonProgram) =>
+  reports.filter(({ fault, alarm }) => fault || alarm);
+
+/** Counts its readings, and fails on any other thread. */
+const COUNTING_GAUGE = `
+import asyncio, sqlite3
+database, readings = sqlite3.connect(":memory:"), []
+def battery():
+    database.execute("select 1"); readings.append(1)
+    return min(100, len(readings))
+`;
+
+/** A board that answers each request with its text. A request for 3 takes `delayS`. */
+const serialPort = (delayS: number) => `
+import asyncio, pty, tty
+far, near = pty.openpty(); tty.setraw(near)
+subprocess.Popen('while read a; do [ $a != 3 ] || sleep ${delayS}; echo $a; done', shell=True, stdin=far, stdout=far)
+os.close(far)
+port = open(near, "r+b", buffering=0)
+`;
+
+describe.concurrent('one thread', () => {
+  test.for([
+    'def dock(pad): roost.sleep(1000)',
+    'def dock(pad): time.sleep(1000)',
+    'def dock(pad): threading.Event().wait()',
+    'def dock(pad):\n    while True: time.sleep(0.02)',
+    'def dock(pad):\n    while True:\n        os.getpid()',
+    'async def dock(pad): await asyncio.Event().wait()',
+    'async def dock(pad): await roost.sleep(1000)',
+  ])('reads the sensors during %j, and cancels it without a fault', async (code, context) => {
+    const robot = await start(context, COUNTING_GAUGE + code);
+    robot.send('approach');
+    await robot.shows({ place: 'approaching', battery: /^(1[2-9]|[2-9]\d|100)$/ });
+    robot.send('leave');
+    await robot.called(/stop undock$/);
+    expect(problems(robot)).toEqual([]);
+  });
+
+  test.for([
+    ['that the import has used', 'asyncio.set_event_loop(loop)'],
+    [
+      'that runs in a thread of the program',
+      `asyncio.set_event_loop(loop); threading.Thread(target=loop.run_forever).start()
+asyncio.run_coroutine_threadsafe(asyncio.sleep(0), loop).result()`,
+    ],
+  ])('coroutines run on the loop %s', async ([, code], context) => {
+    const robot = await start(
+      context,
+      `import asyncio
+loop = asyncio.new_event_loop()
+${code}
+async def check(*_): assert asyncio.get_running_loop() is loop; return 61
+battery, stop = check, lambda: check()
+async def dock(pad): await check()`,
+    );
+    await robot.dock();
+    await robot.shows({ battery: 61 });
+    expect(problems(robot)).toEqual([]);
+  });
+
+  test('a sensor that hangs during a move does not keep it from finishing', async (context) => {
+    const robot = await start(
+      context,
+      'def charging():\n    if os.path.exists("dead"): note("hang"); os.read(os.pipe()[0], 1)',
+    );
+    robot.send('approach');
+    await robot.called(/dock/);
+    robot.write('dead');
+    await robot.called(/hang/);
+    robot.write('dock');
+    await robot.shows({ place: 'docked', battery: 50, alarm: /charging\(\)/, fault: null });
+  });
+});
+
+describe.concurrent('a cancellation during an exchange', () => {
+  const ask = (wait: string) => `
+def ask(number):
+    port.write(b"%d\\n" % number)
+    if number == 3: note("asked"); ${wait}
+    return int(port.readline())
+def battery(): return ask(81 if os.path.exists("later") else 80)
+def stop(): ask(0)
+def work():
+    while True: ask(3)`;
+  const ASYNC = `
+streams = []
+async def ask(number):
+    if not streams:
+        streams.append(asyncio.StreamReader())
+        asyncio.get_running_loop().add_reader(near, lambda: streams[0].feed_data(os.read(near, 99)))
+    port.write(b"%d\\n" % number)
+    if number == 3: note("asked")
+    return int(await streams[0].readline())
+async def battery(): return await ask(81 if os.path.exists("later") else 80)
+async def work():
+    while True: await ask(3)`;
+
+  test.for<[string, number, string]>([
+    ['a read', 0.02, ask('pass')],
+    ['a slow read', 0.4, ask('pass')],
+    ['time.sleep()', 0, ask('time.sleep(0.3)')],
+    ['roost.sleep()', 0.1, ask('roost.sleep(0.3)')],
+    ['an awaited read', 0.1, ASYNC],
+  ])('that waits in %s leaves the readings right', async ([, delayS, code], context) => {
+    const robot = await start(context, serialPort(delayS) + code);
+    for (let round = 0; round < 3; round += 1) {
+      robot.write('calls');
+      robot.send('work');
+      await robot.called(/asked asked asked/);
+      robot.send('wait');
+      await robot.shows({ roostWorking: false });
+    }
+    robot.write('later');
+    await robot.shows({ battery: 81 });
+    expect(new Set(robot.reports.map(({ battery }) => battery))).toEqual(new Set([80, 81]));
+    expect(problems(robot)).toEqual([]);
+  });
+});
+
+describe.concurrent('a program for 0.5.0', () => {
+  test.for([
+    ['threading.Lock()', 'lock'],
+    ['threading.RLock()', 'lock'],
+    ['threading.Condition()', 'lock'],
+    ['threading.RLock()', 'bus()'],
+    ['threading.Semaphore()', 'lock'],
+  ])('may sleep while it holds %s through %s', async ([lock, entry], context) => {
+    const robot = await start(
+      context,
+      `lock, level = ${lock}, 50
+@__import__("contextlib").contextmanager
+def bus():
+    with lock: yield
+def battery():
+    with lock: return level
+def dock(pad):
+    global level
+    for _ in range(5):
+        with ${entry}: level = 3; roost.sleep(0.2); level = 50`,
+    );
+    await robot.dock();
+    expect(robot.reports.filter(({ battery }) => battery !== 50)).toEqual([]);
+    expect(problems(robot)).toEqual([]);
+  });
+
+  test.for([
+    ['an event', 'seen.wait()'],
+    ['C code', 'os.system("until [ -e seen ]; do sleep 0.1; done")'],
+    ['its thread', 'thread = threading.Thread(target=seen.wait); thread.start(); thread.join()'],
+    ['asyncio.run()', 'asyncio.run(poll())'],
+  ])('has docked() read while dock() waits in %s', async ([, wait], context) => {
+    const robot = await start(
+      context,
+      `import asyncio
+driving, seen = threading.Event(), threading.Event()
+async def poll():
+    while not seen.is_set(): await asyncio.sleep(0.01)
+def docked():
+    if driving.is_set(): seen.set(); open("seen", "w").close()
+    return asyncio.run(asyncio.sleep(0, seen.is_set()))
+def dock(pad): driving.set(); ${wait}; note("returned")`,
+    );
+    await robot.dock();
+    expect([robot.motions, problems(robot)]).toEqual(['returned', []]);
+  });
+
+  test('gets no signal in a system call of a C library', async (context) => {
+    const code = 'import ctypes\ndef dock(pad): note(str(ctypes.CDLL(None).usleep(900_000)))';
+    const robot = await start(context, code);
+    await robot.dock();
+    expect(robot.motions).toBe('0');
+  });
+
+  test('keeps steering during a slow reading', async (context) => {
+    const robot = await start(
+      context,
+      `steps = []
+def battery():
+    before = len(steps); time.sleep(0.6)
+    return 60 if len(steps) > before else 50
+def work():
+    while True: steps.append(1); roost.sleep(0.01)`,
+    );
+    robot.send('work');
+    await robot.shows({ battery: 60 });
+  });
+
+  test.for([
+    ['a finally clause', 'try: time.sleep(1000)\n    finally: time.sleep(0.3); note("done")'],
+    ['the release of a lock', 'lock.acquire(); time.sleep(0.9); lock.release(); note("done")'],
+    ['the task on its own loop', 'asyncio.new_event_loop().run_until_complete(drive())'],
+  ])('finishes %s after a cancellation', async ([, code], context) => {
+    const robot = await start(
+      context,
+      `import asyncio
+lock = threading.Lock()
+async def drive():
+    try: await asyncio.sleep(1000)
+    except asyncio.CancelledError: note("done"); raise
+def work():
+    note("on")
+    ${code}`,
+    );
+    robot.send('work');
+    await robot.called(/on/);
+    await robot.dock();
+    expect(robot.motions).toMatch(/^(on done )+dock/);
+  });
+});
+
+describe.concurrent('an exit', () => {
+  const HANDLER = '__import__("atexit").register(lambda: (time.sleep(0.7), note("handler")))\n';
+  const THREAD = 'threading.Thread(target=time.sleep, args=[1000]).start()\n';
+
+  test.for(['def work', 'async def work', `${THREAD}def work`])(
+    'sys.exit() in %j stops the motors, and runs the exit handlers',
+    async (head, context) => {
+      const robot = await start(context, `${HANDLER}${head}(): note("on"); sys.exit(3)`);
+      robot.send('work');
+      expect(await robot.exits()).toBe(3);
+      expect(robot.calls).toMatch(/on stop handler$/);
+    },
+  );
+
+  test('a work() that always exits does not keep the robot from docking', async (context) => {
+    const robot = await start(context, 'def work(): sys.exit()');
+    robot.send('work');
+    expect(await robot.exits()).toBe(0);
+    robot.start().send('work');
+    await robot.shows({ alarm: /SystemExit/ });
+    await robot.dock();
+  });
+});
+
+describe.concurrent('a program with its own loop', () => {
+  const withLoop = (code = '') => `${BLOCKING}
+del work
+${code}
+roost.start()
+try:
+    while not os.path.exists("quit"):
+        if roost.may_drive(): time.sleep(0.02); note("on")
+        else: time.sleep(0.02)
+finally: note("end")`;
+  const SCRIPT = ['python3', 'motors.py'];
+
+  test('drives only between turns, and is stopped after its last command', async (context) => {
+    const robot = new PythonProgram(context, withLoop()).start(SCRIPT);
+    robot.send('work');
+    await robot.called(/^stop on/);
+    await robot.dock();
+    expect(robot.calls).toMatch(/on( stop)+ dock \/dock( stop)?$/);
+    robot.write('undock');
+    robot.send('leave');
+    await robot.shows({ place: 'away', roostWorking: false });
+    robot.send('work');
+    await robot.called(/\/undock stop on/);
+    robot.write('quit');
+    expect(await robot.exits()).toBe(0);
+    expect(robot.calls).toMatch(/end( stop)+$/);
+  });
+
+  test.for(['SIGTERM', 'the end of its input'])(
+    'is stopped last after %s',
+    async (cause, context) => {
+      const robot = new PythonProgram(context, withLoop()).start(SCRIPT);
+      robot.send('work');
+      await robot.called(/on/);
+      if (cause === 'SIGTERM') robot.child.kill(cause);
+      else robot.child.stdin.end();
+      expect(await robot.exits()).toBe(0);
+      expect(robot.calls).toMatch(/stop end$/);
+    },
+  );
+
+  test.for(['time.sleep(1000)', 'sleep(1000)', 'threading.Event().wait()'])(
+    'has %s in dock() canceled',
+    async (wait, context) => {
+      const code = `from time import sleep\ndef dock(pad): note("dock"); ${wait}`;
+      const robot = new PythonProgram(context, withLoop(code)).start(SCRIPT);
+      robot.send('approach');
+      await robot.called(/dock/);
+      robot.send('leave');
+      await robot.called(/undock/);
+      expect(problems(robot)).toEqual([]);
+    },
+  );
+});
