@@ -1,10 +1,15 @@
 /** Connects the functions of `Motors` to the handlers of a robot that has joined its swarm. */
 
+import type { RobotFields } from '../../hardware/program/messages.ts';
+import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems } from '../../hardware/program/reported.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
+import { Docking } from './docking.ts';
+import { readReport } from './member.ts';
 import { Motions } from './motions.ts';
 import type { RobotTask, SwarmRobot, Turn } from './robot.ts';
+import { type Sensor, Sensors } from './sensors.ts';
 import type { WatchPorts } from './silence-watch.ts';
 
 export interface Motion {
@@ -29,7 +34,7 @@ export interface Motors {
   battery(): number | null | Promise<number | null>;
   /** Runs between charges, and is called again if it returns. */
   work?(work: Work): unknown;
-  /** Whether the robot is on the contacts when the program starts. */
+  /** Whether the robot is on the contacts. */
   isDocked?(): boolean | Promise<boolean>;
   /** Marks simulated motors, so that nothing learned from them is kept. */
   readonly SIMULATED?: boolean;
@@ -39,7 +44,6 @@ interface DriverPorts extends WatchPorts {
   warn(text: string): void;
 }
 
-const BATTERY_MS = { interval: 200, timeout: 5000, glitch: 2000 };
 const WORK_AGAIN_MS = { afterReturn: 100, afterError: 5000 };
 
 export class MotorDriver {
@@ -47,12 +51,16 @@ export class MotorDriver {
   private readonly robot: SwarmRobot;
   private readonly ports: DriverPorts;
   private readonly motions: Motions;
-  private readonly timers: Record<'work' | 'battery' | 'batteryTimeout', Timer>;
-  /** The last error of each function, until it succeeds. */
-  private readonly errors = new Map<string, string>();
+  private readonly docking: Docking;
+  private readonly sensors: Sensors;
+  private readonly workTimer: Timer;
+  /** The current problem from each source, such as a function's last error until it succeeds. */
+  private readonly problems = {
+    alarm: new Map<string, string>(),
+    fault: new Map<string, string>(),
+  };
+  private readonly warnings = new Set<string>();
   private task: (RobotTask & { do: 'work' }) | null = null;
-  private isStillDocked = false;
-  private batteryFailure: { readonly text: string; readonly alarmAtMs: number } | null = null;
   private state: 'running' | 'closing' | 'closed' = 'running';
 
   constructor(motors: Motors, robot: SwarmRobot, ports: DriverPorts) {
@@ -63,32 +71,55 @@ export class MotorDriver {
       ...ports,
       stopMotors: () => motors.stop(),
       logError: (name, error) => this.logError(name, error),
-      onFault: (fault) => robot.report({ fault }),
+      onFault: (fault) => this.setProblem('fault', 'motions', fault),
     });
-    this.timers = {
-      work: ports.makeTimer(() => void this.work()),
-      battery: ports.makeTimer(() => void this.readBattery()),
-      batteryTimeout: ports.makeTimer(() => this.loseBattery('it does not return', 0)),
-    };
+    this.docking = new Docking({
+      ...ports,
+      driveTo: (pad) => this.drive('driveTo', (signal) => motors.driveTo(pad, { signal })),
+      backOff: () => this.drive('backOff', (signal) => motors.backOff({ signal })),
+      readContacts: async (when) => motors.isDocked && (await this.sensors.read(when)),
+      report: (values) => robot.report(values),
+      setAlarm: (text) => this.setError('docking', text),
+      setFault: (text) => this.setProblem('fault', 'docking', text),
+      warn: (text) => this.warnOnce(text),
+    });
+    this.sensors = new Sensors(
+      [this.gauge(), ...(motors.isDocked ? [this.contacts()] : [])],
+      ports,
+    );
+    this.workTimer = ports.makeTimer(() => void this.work());
   }
 
-  start(isDocked: boolean): void {
-    const { robot, motors } = this;
-    this.isStillDocked = isDocked;
+  /** `isDocked` is null if the motors cannot tell. */
+  start(isDocked: boolean | null): void {
+    const { robot, motors, docking } = this;
+    docking.start(isDocked);
     robot.report({
       roostWorking: false,
       ...(motors.SIMULATED === true && { roostSimulated: true }),
-      ...(isDocked && { place: 'docked' }),
     });
-    void this.readBattery();
-    robot.onStop(() => void this.rest());
+    void this.sensors.read('now');
+    robot.onStop(({ resume }) => {
+      void this.rest();
+      if (resume) docking.forgetFailures();
+    });
     robot.onTask((task) => this.beginTask(task));
     robot.onTurn((turn) => this.takeTurn(turn));
   }
 
-  async backOff(): Promise<void> {
-    await this.drive('backOff', (signal) => this.motors.backOff({ signal }));
-    this.isStillDocked = false;
+  /** Takes a report of the program. The docking rules decide what its `roostDockSensor` is worth. */
+  report(given: RobotFields): void {
+    const { values } = readReport(parseRobotReport, given);
+    const { roostDockSensor, ...rest } = given;
+    try {
+      this.robot.report(roostDockSensor === undefined ? given : rest);
+    } finally {
+      this.docking.hear(values);
+    }
+  }
+
+  backOff(): Promise<void> {
+    return this.docking.leave();
   }
 
   /** Stops the motors. From now on, the robot moves only to leave its pad. */
@@ -101,19 +132,22 @@ export class MotorDriver {
   /** Stops the motors for good. */
   close(): Promise<void> {
     this.state = 'closed';
-    for (const timer of Object.values(this.timers)) timer.set(null);
+    this.workTimer.set(null);
+    this.sensors.close();
+    this.docking.forgetFailures();
     return this.rest();
   }
 
   private rest(): Promise<void> {
     this.task = null;
+    this.docking.halt();
     return this.motions.halt();
   }
 
   private beginTask(task: RobotTask): void {
     if (task.do === 'wait') void this.rest();
-    else if (this.state === 'running' && !this.isStillDocked) {
-      if (this.task === null) this.setTimer('work', 0);
+    else if (this.state === 'running' && !this.docking.isPlacedOnPad) {
+      if (this.task === null) this.planWork(0);
       this.task = task;
     }
   }
@@ -139,65 +173,82 @@ export class MotorDriver {
       }
     };
     try {
-      if (await this.motions.run('work', move)) this.setTimer('work', WORK_AGAIN_MS.afterReturn);
+      if (await this.motions.run('work', move)) this.planWork(WORK_AGAIN_MS.afterReturn);
       this.setError('work', null);
     } catch (error) {
       this.setError('work', this.logError('work', error));
-      this.setTimer('work', WORK_AGAIN_MS.afterError);
+      this.planWork(WORK_AGAIN_MS.afterError);
     }
   }
 
   private async takeTurn(turn: Turn): Promise<void> {
     // The microtask keeps the program's `stop` out of the member's step.
     turn.signal.addEventListener('abort', () => queueMicrotask(() => void this.rest()));
-    await this.drive('driveTo', (signal) => this.motors.driveTo(turn.pad, { signal }));
-    turn.docked();
-    await turn.over;
-    await this.backOff();
+    await this.docking.takeTurn(turn);
   }
 
-  /** Rejects unless the robot has arrived, so that a drive that was cut short never counts. */
-  private async drive(name: string, move: (signal: AbortSignal) => unknown): Promise<void> {
+  /** Resolves to whether the move ran to its end, so that one that was cut short never counts. */
+  private async drive(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
     this.task = null;
-    if (this.state === 'closed') throw new Error('the program is exiting');
-    const hasArrived = await this.motions.run(name, move).catch((error: unknown) => {
+    if (this.state === 'closed') return false;
+    const checked = async (signal: AbortSignal): Promise<void> => {
+      const result = (await move(signal)) ?? true;
+      if (result === true) return;
+      const value = result === false ? 'false' : `a value of type ${typeof result}`;
+      this.warnOnce(
+        `${name}() returned ${value}, which counts as success; throw if the move fails`,
+      );
+    };
+    const hasEnded = await this.motions.run(name, checked).catch((error: unknown) => {
       this.setError(name, this.logError(name, error));
       throw error;
     });
-    if (!hasArrived) throw new Error(`${name}() was interrupted`);
-    this.setError(name, null);
+    if (hasEnded) this.setError(name, null);
+    return hasEnded;
   }
 
-  private async readBattery(): Promise<void> {
-    this.setTimer('batteryTimeout', BATTERY_MS.timeout);
-    try {
-      const battery = (await this.motors.battery()) ?? null;
-      this.robot.report({ battery });
-      this.batteryFailure = null;
-      this.setError('battery', null);
-    } catch (error) {
-      this.loseBattery(error);
-    }
-    this.timers.batteryTimeout.set(null);
-    this.setTimer('battery', BATTERY_MS.interval);
+  private gauge(): Sensor {
+    return {
+      read: async () => {
+        this.report({ battery: (await this.motors.battery()) ?? null });
+        this.setError('battery', null);
+      },
+      onFailure: (text, isLasting) => {
+        this.robot.report({ battery: null });
+        // The alarm is delayed, because it parks a robot whose level is unknown.
+        if (isLasting) this.setError('battery', text);
+      },
+      logError: (error) => this.logError('battery', error),
+    };
   }
 
-  /** The alarm is delayed, because it parks a robot whose level is unknown. */
-  private loseBattery(error: unknown, delayMs = BATTERY_MS.glitch): void {
-    const nowMs = this.ports.clock.nowMs();
-    this.batteryFailure ??= { text: this.logError('battery', error), alarmAtMs: nowMs + delayMs };
-    this.robot.report({ battery: null });
-    if (nowMs >= this.batteryFailure.alarmAtMs) this.setError('battery', this.batteryFailure.text);
+  /** A failure raises no alarm, because a function for 0.5.0 may work only at startup. */
+  private contacts(): Sensor {
+    return {
+      read: async () => this.docking.sense(Boolean(await this.motors.isDocked!())),
+      onFailure: (_text, isLasting) => isLasting && this.docking.sense(null),
+      logError: (error) => this.logError('isDocked', error),
+    };
   }
 
-  private setTimer(name: keyof MotorDriver['timers'], delayMs: number): void {
-    if (this.state !== 'closed') this.timers[name].set(this.ports.clock.nowMs() + delayMs);
+  private planWork(delayMs: number): void {
+    if (this.state !== 'closed') this.workTimer.set(this.ports.clock.nowMs() + delayMs);
   }
 
   private setError(name: string, text: string | null): void {
-    if (text !== null) this.errors.set(name, text);
-    else if (!this.errors.delete(name)) return;
-    this.robot.report({ alarm: joinProblems([...this.errors.values()]) });
+    this.setProblem('alarm', name, text);
+  }
+
+  private setProblem(key: 'alarm' | 'fault', source: string, text: string | null): void {
+    const problems = this.problems[key];
+    if (text !== null) problems.set(source, text);
+    else if (!problems.delete(source)) return;
+    this.robot.report({ [key]: joinProblems([...problems.values()]) });
+  }
+
+  private warnOnce(text: string): void {
+    if (!this.warnings.has(text)) this.ports.warn(text);
+    this.warnings.add(text);
   }
 
   private logError(name: string, error: unknown): string {

@@ -24,7 +24,7 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
     );
   // A program that was killed may have left the motors on.
   await motors.stop();
-  const isDocked = Boolean(await motors.isDocked?.());
+  const isDocked = motors.isDocked ? Boolean(await motors.isDocked()) : null;
   const started = Promise.withResolvers<MotorDriver>();
   // The `await` also lets the handler of an earlier `stop` run first.
   const getClear = async () => (await started.promise).backOff();
@@ -48,7 +48,7 @@ export async function runRobot(motors: Motors, options: JoinOptions = {}): Promi
   };
   const unwatch = watchProcess(close, stop);
   const ended = robot.ended.finally(stop).finally(unwatch);
-  return { report: robot.report, ended, close };
+  return { report: (values) => driver.report(values), ended, close };
 }
 
 /** `close` leaves the pad, and `stop` only stops the motors. Returns a function that undoes this. */

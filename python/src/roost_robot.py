@@ -94,6 +94,10 @@ _FIRST_RETRY_S, _MAX_RETRY_S = 5.0, 60.0
 # dock() may latch or align on the contacts, but must not push against them for long.
 _ON_CONTACTS_S = 10.0
 _UNDOCK_TIMEOUT_S = 30.0
+# In less time, dock() cannot have reached the pad's lane, and undock() has not driven at all.
+_NO_APPROACH_S, _NO_MOVE_S = 0.5, 0.1
+# After this many futile undockings, the next one waits. The wait doubles each time.
+_FREE_SETBACKS, _FIRST_SETBACK_PAUSE_S = 3, 30.0
 _WORK_SUSPENDED_S = 1800.0
 
 _STATUS_KEYS = ("fault", "alarm", "paused", "at", "reachMs", "activity", "need")
@@ -1020,11 +1024,11 @@ class _Restarts:
 
     def find_cause(self, *, is_moving: bool, is_in_turn: bool) -> tuple[str, BaseException] | None:
         for name, (first_at, last_at, error) in self.errors.items():
-            if last_at - first_at < _RESTART_S or _now() - last_at > _MAX_RETRY_S:
+            if last_at - first_at < _RESTART_S:
                 continue
             if name == "stop" or (name in (*_MOVES, "place") and not is_moving):
                 return name, error
-            if not is_in_turn and self.may_recover(name, error):
+            if not is_in_turn and _now() - last_at < _MAX_RETRY_S and self.may_recover(name, error):
                 return name, error
         return None
 
@@ -1273,12 +1277,41 @@ def _data_folder(socket: str | None) -> Path:
     return Path(state, "roost", f"program-{zlib.crc32(os.fsencode(robot)):08x}")
 
 
+class _Setbacks:
+    """Counts undockings that gained nothing, because each may take the robot farther backward."""
+
+    def __init__(self, restarts: int) -> None:
+        # The attempts of earlier runs may have caused the restarts.
+        self.count = min(2 * restarts, 2 * _FREE_SETBACKS)
+        self.cause, self.retry_at = "", -math.inf
+
+    def clear(self) -> None:
+        self.count, self.retry_at = 0, -math.inf
+
+    def note(self, cause: str) -> None:
+        self.count, self.cause = self.count + 1, cause
+        if self.count >= _FREE_SETBACKS:
+            self.retry_at = _now() + _FIRST_SETBACK_PAUSE_S * 2 ** (self.count - _FREE_SETBACKS)
+
+    def end_pause(self) -> None:
+        self.retry_at = -math.inf
+
+    @property
+    def fault(self) -> str | None:
+        if _now() >= self.retry_at:
+            return None
+        return f"{self.cause}, so the robot pauses between attempts; check it, and run roost resume"
+
+
 class _Docking(ABC):
     """Decides which function takes the robot to a pad or off it, and where the robot is."""
 
     do = "stop"
     # The function that is running or must run next.
     move: str | None = None
+    alarm: str | None = None
+    # Whether the place follows a sensor rather than a memory.
+    is_sensed = False
 
     @abstractmethod
     def hear(self, do: str) -> None: ...
@@ -1291,8 +1324,8 @@ class _Docking(ABC):
         """Return whether `move` may start."""
 
     @abstractmethod
-    def finish(self, *, has_arrived: bool) -> None:
-        """`move` has returned without an error or a cancellation."""
+    def finish(self, call: _Call) -> None:
+        """A move has ended, perhaps with an error or a cancellation."""
 
     @abstractmethod
     def place(self) -> str | None: ...
@@ -1301,13 +1334,40 @@ class _Docking(ABC):
 class _TrackedDocking(_Docking):
     """Derives the place from the calls of dock() and undock(), and from the contacts."""
 
-    def __init__(self, memory: _Memory, contacts: _Sensor | None) -> None:
-        self.memory = memory
-        self.contacts = contacts
+    def __init__(
+        self, memory: _Memory, sensors: Mapping[str, _Sensor], setbacks: _Setbacks
+    ) -> None:
+        self.memory, self.setbacks = memory, setbacks
+        self.contacts, self.current = sensors.get("docked"), sensors.get("charging")
         # After a start, Roost may know better than the memory that the robot is on a pad.
         self.is_guess = True
         self.agreed_at = _now()
         self.moved_as: str | None = None
+        self.had_contact = False
+        # The time in dock() since the last undocking, and why that call failed.
+        self.dock_s = 0.0
+        self.miss: str | None = None
+        # undock() has succeeded after a miss, and the robot has not docked since.
+        self.has_backed_off = False
+        self.dock_from = -math.inf
+        # An undock() whose success the contacts have yet to confirm.
+        self.departure: _Call | None = None
+        self.undock_failure = _Failure()
+        self.has_current_outlasted_undock = False
+
+    @property
+    def is_charging(self) -> bool:
+        return self.current is not None and self.current.value is True
+
+    @property
+    def is_pending(self) -> bool:
+        """The sensors have not been read since the last move. A glitch opens no contacts."""
+        contacts = self.contacts
+        if self.departure and self.current and self.current.is_pending and self.is_charging:
+            return True
+        if contacts is None or contacts.is_fresh:
+            return False
+        return contacts.is_pending or bool(contacts.last_value and not contacts.problem)
 
     @property
     def has_contact(self) -> bool:
@@ -1329,47 +1389,127 @@ class _TrackedDocking(_Docking):
         self.is_guess &= self.move is None
 
     def update(self, *, has_fault: bool) -> None:
-        is_pending = self.contacts is not None and self.contacts.is_pending
+        self.follow_contacts(has_fault=has_fault)
+        if self.move is None and not self.is_pending:
+            self.settle()
+        # With a current, open contacts prove nothing. Roost knows whether it can be from a pad.
+        self.has_current_outlasted_undock &= self.is_charging and self.memory.place == "away"
+        contacts = self.contacts
+        is_readable = contacts and contacts.last_value is not None and not contacts.problem
+        self.is_sensed = bool(is_readable) and not self.has_current_outlasted_undock
+
+    def follow_contacts(self, *, has_fault: bool) -> None:
         agrees = self.has_contact == (self.memory.place == "docked")
-        if agrees or self.move == "undock" or is_pending or has_fault:
+        if agrees or self.move == "undock" or self.is_pending or has_fault:
             self.agreed_at = _now()
         elif _now() - self.agreed_at < (_ON_CONTACTS_S if self.move else _GLITCH_S):
             return
         elif self.has_contact:
             self.move, self.memory.place = None, "docked"
+            self.refute_departure()
         elif self.do == "approach":
-            self.give_up()
+            self.give_up("docked() is false after dock()")
 
-    def give_up(self) -> None:
+    def settle(self) -> None:
+        """Draw the conclusions from the readings of a robot at rest."""
+        if self.has_contact != self.had_contact:
+            self.setbacks.end_pause()
+        self.had_contact = self.has_contact
+        if self.has_contact and self.do == "approach":
+            self.setbacks.clear()
+            self.miss, self.alarm, self.has_backed_off = None, None, False
+        elif self.place() == "away":
+            self.confirm_departure()
+        elif (
+            self.alarm
+            and self.do in ("approach", "leave")
+            and not (self.departure or self.undock_failure.current())
+        ):
+            self.move = "undock"
+
+    def confirm_departure(self) -> None:
+        call, self.departure, self.alarm = self.departure, None, None
+        if call is None:
+            return
+        if self.miss and self.dock_s < call.age_s / 2:
+            self.setbacks.note(self.miss)
+        self.has_current_outlasted_undock = self.is_charging
+        self.has_backed_off, self.miss, self.dock_s = self.miss is not None, None, 0.0
+
+    def refute_departure(self) -> None:
+        call, self.departure, self.has_backed_off = self.departure, None, False
+        if call:
+            # Only a current shows that the robot is stuck, and not the switch.
+            self.fail_to_leave(call, "docked() is still true after undock()", is_on_pad=False)
+
+    def fail_to_leave(self, call: _Call, cause: str, *, is_on_pad: bool) -> None:
+        self.has_backed_off = False
+        if call.error is None:
+            self.alarm = f"{cause}; check the contacts and the way behind the robot"
+            self.undock_failure.note(cause)
+        if not (is_on_pad or self.is_charging or call.age_s < _NO_MOVE_S):
+            self.setbacks.note(cause)
+
+    def give_up(self, cause: str) -> None:
         """Roost starts the next attempt when it sees `away`, which must be true by then."""
-        self.move, self.memory.place = "undock", "approaching"
+        _warn(cause)
+        self.miss = cause
+        if self.has_backed_off and self.dock_s < _NO_APPROACH_S:
+            # Roost's pauses follow the duration of the attempts, so these must take some time.
+            self.move, self.memory.place, self.dock_from = None, "away", _now() + _GLITCH_S
+        else:
+            self.move, self.memory.place = "undock", "approaching"
 
     def prepare(self) -> bool:
         if self.move == "undock":
-            return True
+            if self.has_contact:
+                self.refute_departure()
+            return not self.setbacks.fault
+        if _now() < self.dock_from:
+            return False
+        self.departure = None
         self.memory.place = "approaching"
         return self.memory.save()
 
-    def finish(self, *, has_arrived: bool) -> None:
-        self.moved_as = self.place()
-        move, self.move = self.move, None
-        if has_arrived:
-            self.memory.place = "docked" if move == "dock" else "away"
-        elif move == "dock":
-            self.give_up()
-        if self.contacts:
-            self.contacts.refresh()
+    def finish(self, call: _Call) -> None:
+        self.dock_s += call.age_s if call.name == "dock" else 0
+        if call.is_cancelled:
+            return
+        self.moved_as, self.move = self.place(), None
+        cause = _find_failure(call)
+        if cause is None:
+            self.memory.place = "docked" if call.name == "dock" else "away"
+            self.departure = None if call.name == "dock" else call
+        elif call.name == "dock":
+            self.give_up(cause)
+        else:
+            self.fail_to_leave(call, cause, is_on_pad=bool(self.contacts and self.contacts.value))
+        for sensor in filter(None, [self.contacts, self.current]):
+            sensor.refresh()
 
     def place(self) -> str | None:
         moving = "approaching" if self.do == "approach" else "leaving"
         if self.move:
             return moving
-        if self.contacts and self.contacts.is_pending:
+        if self.is_pending:
             return self.moved_as
         if self.has_contact:
             return "docked"
         # A robot that has slipped off the contacts is still in the way.
         return moving if self.memory.place == "docked" else self.memory.place
+
+
+def _find_failure(call: _Call) -> str | None:
+    if call.error is not None:
+        return f"{call.name}() raised {type(call.error).__name__}"
+    if call.result is False:
+        return f"{call.name}() returned False"
+    if call.result is not None and call.result is not True:
+        _warn(
+            f"{call.name}() returned a value of type {type(call.result).__name__}, "
+            "which counts as success; return True or False"
+        )
+    return None
 
 
 class _ReportedDocking(_Docking):
@@ -1392,9 +1532,10 @@ class _ReportedDocking(_Docking):
     def prepare(self) -> bool:
         return True
 
-    def finish(self, *, has_arrived: bool) -> None:
-        self.move = None
-        self.sensor.refresh()
+    def finish(self, call: _Call) -> None:
+        if not call.is_cancelled:
+            self.move = None
+            self.sensor.refresh()
 
     def place(self) -> str | None:
         return self.last_place
@@ -1493,10 +1634,10 @@ class _Robot:
         self.blank_status = dict.fromkeys(_STATUS_KEYS)
         self.memory = _Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
         self.restarts = _Restarts(folder / "roost-restarts")
-        self.permission = _Permission()
+        self.permission, self.setbacks = _Permission(), _Setbacks(self.restarts.count)
         self.is_blocking = "dock" in self.functions
         self.docking: _Docking = (
-            _TrackedDocking(self.memory, self.sensors.get("docked"))
+            _TrackedDocking(self.memory, self.sensors, self.setbacks)
             if self.is_blocking
             else _ReportedDocking(self.sensors["place"])
         )
@@ -1530,6 +1671,7 @@ class _Robot:
         self.may_be_moving |= do == "work"
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
+            self.setbacks.clear()
         if do == "leave" and command.get("undock") and self.is_blocking:
             # Roost has seen a current that contradicts the remembered place.
             self.memory.place = "leaving"
@@ -1616,7 +1758,8 @@ class _Robot:
         is_in_turn = self.docking.place() != "away" or self.command["do"] in ("wait", "approach")
         is_in_job = "next_job" in self.sensors and self.motion is not None
         cause = self.restarts.find_cause(is_moving=is_moving, is_in_turn=is_in_turn or is_in_job)
-        if cause and self.is_restartable:
+        # A restart would end the pause that keeps the robot from walking backward.
+        if cause and self.is_restartable and (cause[0] == "stop" or not self.setbacks.fault):
             self.restart(*cause)
 
     def is_port_in_doubt(self) -> bool:
@@ -1642,12 +1785,16 @@ class _Robot:
         self.note_outcome(call.name, error)
         if call.name == "work":
             self.finish_work(error)
-        elif error is not None:
+            return
+        self.docking.finish(call)
+        if error is not None:
             self.fail(_describe_error(f"{call.name}()", error))
-        elif not call.is_cancelled:
-            self.docking.finish(has_arrived=call.result is not False)
-            if call.name in ("undock", "back_off") and call.age_s < _UNDOCK_TIMEOUT_S:
-                self.undock_timeout_s = _UNDOCK_TIMEOUT_S
+        elif (
+            call.name in ("undock", "back_off")
+            and not call.is_cancelled
+            and call.age_s < _UNDOCK_TIMEOUT_S
+        ):
+            self.undock_timeout_s = _UNDOCK_TIMEOUT_S
 
     def finish_work(self, error: BaseException | None) -> None:
         # A fault would keep the robot from charging, although it can still drive.
@@ -1745,6 +1892,7 @@ class _Robot:
     def fault(self) -> str | None:
         place, status = self.sensors.get("place"), self.sensors.get("status")
         errors = [self.move_failure.current(), self.stop_failure.current(), place and place.problem]
+        errors.append(self.setbacks.fault)
         # A failed status() does not show that the fault has ended.
         return _join([*errors, status and status.last_value and status.last_value.get("fault")])
 
@@ -1766,8 +1914,9 @@ class _Robot:
             is_idle = job.value is None and job.error is None
             report["activity"] = "busy" if is_busy else "idle" if is_idle else None
             report["need"] = None if is_busy else job.value
-        if self.is_blocking and (contacts := self.sensors.get("docked")):
-            report["roostDockSensor"] = contacts.last_value is not None and not contacts.problem
+        is_stated = report.get("roostDockSensor") is not None and "docked" not in self.sensors
+        if self.is_blocking and not is_stated:
+            report["roostDockSensor"] = self.docking.is_sensed
         if "docked_at" in self.sensors:
             report["pad"] = self.reading("docked_at") if place == "docked" else None
         if "work" in self.functions:
@@ -1776,7 +1925,7 @@ class _Robot:
             report["roostWorking"] = self.permission.is_granted
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
-        alarms = [sensor.problem for sensor in self.sensors.values()]
+        alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]
         # The alarm outlasts the pause, so that an error that recurs is one alarm.
         alarms += [self.work_failure.current(linger_s=2 * _FIRST_RETRY_S), self.memory.work_hang]
         return {**report, "fault": self.fault(), "alarm": _join([*alarms, report.get("alarm")])}

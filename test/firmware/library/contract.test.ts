@@ -1,4 +1,7 @@
+import { movesContract } from '../../contracts/moves.ts';
 import { supervisionContract } from '../../contracts/supervision/suite.ts';
 import { openLibraryWorld } from '../../contracts/supervision/worlds/library.ts';
+import { motorsWorld } from '../../contracts/supervision/worlds/motors.ts';
 
 supervisionContract('library', openLibraryWorld);
+movesContract('runRobot', motorsWorld);

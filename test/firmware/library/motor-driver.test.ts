@@ -21,7 +21,10 @@ function fail(): never {
 }
 
 /** A drive takes 1 s. An interrupted motion switches its motor on again, and returns after 50 ms. */
-async function start(changes: Partial<Motors> = {}, { wasAtPad = false, isDocked = false } = {}) {
+async function start(
+  changes: Partial<Motors> = {},
+  { wasAtPad = false, isDocked = null as boolean | null } = {},
+) {
   const time = HandTime.withoutIo();
   const truth = { motor: 'off', running: 0, overlaps: 0, calls: [] as string[] };
   const move = async (name: string, ms: number, signal: AbortSignal): Promise<void> => {
@@ -177,6 +180,41 @@ test.each([{ wasAtPad: true }, { isDocked: true }])(
     expect([body.report().place, truth.motor]).toEqual(['away', 'work']);
   },
 );
+
+test.each([
+  { isDocked: false, ignored: 'driveTo()' },
+  { isDocked: true, ignored: 'backOff()' },
+])('an isDocked that is always $isDocked only causes a warning', async ({ isDocked, ignored }) => {
+  const { body, command, warnings } = await start({ isDocked: () => isDocked }, { isDocked });
+  for (const [next, place] of [
+    [LEAVE, 'away'],
+    [APPROACH, 'docked'],
+    [LEAVE, 'away'],
+  ] as const) {
+    await command(next, 5000);
+    expect(body.report()).toMatchObject({ place, alarm: null, isPlaceRemembered: true });
+  }
+  expect(warnings).toEqual([expect.stringContaining(ignored)]);
+});
+
+test('with roostDockSensor, contacts that have never opened keep the pad', async () => {
+  const { body, driver, command } = await start({ isDocked: () => true }, { isDocked: true });
+  driver.report({ roostDockSensor: true });
+  await command(LEAVE, 5000);
+  expect(body.report()).toMatchObject({
+    place: 'leaving',
+    alarm: expect.stringContaining('isDocked()'),
+  });
+});
+
+test('a drive that returns false counts as success, with a warning', async () => {
+  const { body, command, warnings } = await start({ driveTo: () => false });
+  await command(APPROACH);
+  expect([body.report().place, warnings]).toEqual([
+    'docked',
+    [expect.stringContaining('driveTo()')],
+  ]);
+});
 
 test('a robot that is closing leaves its pad, but does not work again', async () => {
   const { truth, driver, command } = await start();

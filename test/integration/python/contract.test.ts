@@ -1,4 +1,6 @@
+import { movesContract } from '../../contracts/moves.ts';
 import { supervisionContract } from '../../contracts/supervision/suite.ts';
 import { pythonWorld } from '../../contracts/supervision/worlds/python.ts';
 
 supervisionContract('Python', pythonWorld(), (all) => all);
+movesContract('the Python module', (program) => pythonWorld(() => ({}), program));

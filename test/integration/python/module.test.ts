@@ -506,6 +506,20 @@ describe.concurrent('the place', () => {
     await robot.shows({ roostDockSensor });
   });
 
+  test('without docked(), the place is reported as a memory', async (context) => {
+    await (await start(context)).shows({ roostDockSensor: false });
+  });
+
+  test.for(['0', '{"status": "aborted"}'])(
+    'a result of %s is a success, with a warning',
+    async (value, context) => {
+      const robot = await start(context, `def dock(pad): return ${value}`);
+      await robot.dock();
+      await robot.kill('SIGTERM');
+      expect(robot.log).toMatch(/^warning: dock\(\).*\n$/);
+    },
+  );
+
   test('leave with undock overrides a remembered away', async (context) => {
     const robot = await start(context);
     robot.write('undock');

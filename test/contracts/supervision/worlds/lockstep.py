@@ -18,7 +18,7 @@ yielded: queue.SimpleQueue[None] = queue.SimpleQueue()
 
 
 class LockstepRunner(roost._Runner):
-    """Starts each call immediately. styles.test.ts covers the real runner."""
+    """Starts each call immediately. threads.test.ts covers the real runner."""
 
     def submit(self, call):
         # Most calls are readings that return immediately, and a thread for each would be slow.
@@ -72,12 +72,24 @@ def sensor(name):
     return read
 
 
+def attempt(name, goal, *arguments):
+    futile = world.get("futile", {}).get(name)
+    if futile is None:
+        return move(name, *arguments) == goal
+    actions.append(["futile", name])
+    end_ms = world["nowMs"] + futile["forMs"]
+    while world["nowMs"] < end_ms:
+        next_tick()
+        roost.sleep(0)
+    return futile["succeeds"]
+
+
 def dock(pad):
-    return move("dock", pad) == "docked"
+    return attempt("dock", "docked", pad)
 
 
 def undock():
-    return move("undock") == "away"
+    return attempt("undock", "away")
 
 
 def work():

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { onTestFinished } from 'vitest';
 import type { RobotOrder } from '../../../../hardware/program/messages.ts';
+import type { Sloppiness } from '../../moves.ts';
 import type { Defects, OpenWorld, WorldOptions } from '../world.ts';
 import type { Chassis } from './chassis.ts';
 import { openSocketWorld } from './program.ts';
@@ -18,18 +19,21 @@ export type Mishaps = Readonly<Record<string, 'raises' | 'hangs'>>;
 
 interface Reply {
   readonly report: object | null;
-  readonly actions: readonly [name: string, pad: string][];
+  readonly actions: readonly [name: string, argument: string][];
   readonly ready: number | null;
 }
 
 /** Just over the module's polling interval. Without news, the chassis ticks only every second. */
 const FOLLOW_UP_MS = 101;
 
-export function pythonWorld(mishapsOf: (defects: Defects) => Mishaps = () => ({})): OpenWorld {
+export function pythonWorld(
+  mishapsOf: (defects: Defects) => Mishaps = () => ({}),
+  sloppiness: Sloppiness = { calls: [] },
+): OpenWorld {
   return async (options) => {
     let program: PythonProgram;
     const world = await openSocketWorld(options, (chassis, socket) => {
-      program = new PythonProgram(chassis, socket, options, mishapsOf);
+      program = new PythonProgram(chassis, socket, options, mishapsOf, sloppiness);
       return program.tick();
     });
     return { ...world, program: { ...world.program!, ready: () => program.ready } };
@@ -43,6 +47,7 @@ class PythonProgram {
   private readonly socket: Socket;
   private readonly options: WorldOptions;
   private readonly mishapsOf: (defects: Defects) => Mishaps;
+  private readonly sloppiness: Sloppiness;
   private readonly commands: RobotOrder[] = [];
   private lastReport = '';
   private lastState = '';
@@ -53,7 +58,9 @@ class PythonProgram {
     socket: Socket,
     options: WorldOptions,
     mishapsOf: (defects: Defects) => Mishaps,
+    sloppiness: Sloppiness,
   ) {
+    this.sloppiness = sloppiness;
     this.chassis = chassis;
     this.socket = socket;
     this.options = options;
@@ -82,8 +89,10 @@ class PythonProgram {
     this.lastState = JSON.stringify(state);
     const { report, actions, ready } = await this.exchange({ ...state, nowMs: time.nowMs() });
     this.ready = ready ?? undefined;
-    for (const [name, pad] of actions) {
-      if (name === 'dock') chassis.approach(pads.indexOf(pad));
+    for (const [name, argument] of actions) {
+      if (name.endsWith('dock')) this.sloppiness.calls.push(name);
+      if (name === 'futile') this.sloppiness.calls.push(argument);
+      else if (name === 'dock') chassis.approach(pads.indexOf(argument));
       else if (name === 'undock') chassis.leave();
       else if (name === 'work') chassis.setTask({ do: 'work' });
       else chassis.stop();
@@ -104,10 +113,11 @@ class PythonProgram {
     const { chassis } = this;
     const { defects } = chassis;
     const { place, battery, charging, pad, ...status } = chassis.values();
+    const { dock, undock, contacts = place === 'docked' } = this.sloppiness;
     const readings = {
       battery,
       status,
-      docked: place === 'docked',
+      docked: contacts,
       docked_at: pad,
       charging: defects.hasBadField ? 'perhaps' : charging,
     };
@@ -115,7 +125,13 @@ class PythonProgram {
       ...(defects.isGaugeSilent && { battery: 'hangs' }),
       ...this.mishapsOf(defects),
     };
-    return { readings, mishaps, place: chassis.place, isDriving: chassis.truth().isDriving };
+    return {
+      readings,
+      mishaps,
+      futile: { dock, undock },
+      place: chassis.place,
+      isDriving: chassis.truth().isDriving,
+    };
   }
 }
 

@@ -1,0 +1,75 @@
+/** Motor functions that drive a chassis, assembled as `runRobot` does it. */
+
+import { MotorDriver, type Motors } from '../../../../firmware/library/motor-driver.ts';
+import { Robot } from '../../../../firmware/library/robot.ts';
+import { OwnRobot } from '../../../../hardware/program/own-robot.ts';
+import type { Sloppiness } from '../../moves.ts';
+import { OFF_PAD_MEMORY, type OpenWorld, type WorldOptions } from '../world.ts';
+import { Chassis, LEAVE_MS } from './chassis.ts';
+
+export function motorsWorld(program: Sloppiness): OpenWorld {
+  return async (options) => {
+    const { time, pads, onReport } = options;
+    const chassis = new Chassis(options);
+    const ports = {
+      clock: time,
+      makeTimer: time.makeAsyncTimer,
+      onReport,
+      pads,
+      memory: OFF_PAD_MEMORY,
+      leaveMs: LEAVE_MS,
+      maxLeaveMs: 2 * LEAVE_MS,
+      crossingMs: 0,
+      warn() {},
+    };
+    const robot = new Robot(async () => (await driver).backOff());
+    const body = robot.createBody((say) => new OwnRobot(ports, say, 'no report yet'));
+    const close = (): Promise<void> => body.close();
+    const { motors, onChange } = motorsOf(chassis, program, options);
+    const driver: MotorDriver = new MotorDriver(
+      motors,
+      robot.joined({ ended: new Promise(() => {}), close }),
+      ports,
+    );
+    chassis.onChange = () => {
+      driver.report({ charging: chassis.values().charging ?? null });
+      onChange();
+      time.requestFlush();
+    };
+    driver.start(false);
+    return { ...chassis.world, body, close };
+  };
+}
+
+function motorsOf(chassis: Chassis, program: Sloppiness, { time, pads }: WorldOptions) {
+  let onStandstill = (): void => {};
+  const standstill = () =>
+    new Promise<void>((resolve) => {
+      onStandstill = resolve;
+      if (!chassis.truth().isDriving) resolve();
+    });
+  const move = async (name: 'dock' | 'undock', begin: () => unknown): Promise<void> => {
+    program.calls.push(name);
+    const script = program[name];
+    if (script === undefined) {
+      begin();
+      return await standstill();
+    }
+    await new Promise<void>((resolve) =>
+      time.makeAsyncTimer(resolve).set(time.nowMs() + script.forMs),
+    );
+    if (!script.succeeds) throw new Error('blocked');
+  };
+  const motors: Motors = {
+    driveTo: (pad) => move('dock', () => chassis.approach(pads.indexOf(pad))),
+    backOff: () => move('undock', () => chassis.leave()),
+    stop: () => chassis.stop(),
+    battery: () => chassis.values().battery ?? null,
+    isDocked() {
+      const { contacts = chassis.truth().pad !== null } = program;
+      if (contacts === null) throw new Error('no sensor');
+      return contacts;
+    },
+  };
+  return { motors, onChange: () => chassis.truth().isDriving || onStandstill() };
+}
