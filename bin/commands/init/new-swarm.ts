@@ -75,7 +75,7 @@ export function swarmFileText(plan: NewSwarm): string {
   const own = ownProgramOf(board);
   const robotBoard = (number: number): string => {
     if (own && (number === 1 || speed === undefined))
-      return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS} }`;
+      return `{ ${own.board}, leaveMs: ${PROGRAM_LEAVE_MS[speed === undefined ? 'real' : 'sample']} }`;
     return speed === undefined ? boardText(board) : computed(speed);
   };
   // Bare contacts have no board, and a program or ROS 2 applies only to a robot.
@@ -180,15 +180,15 @@ export function boardIds({
 }
 
 /**
- * The time in which the example's robot clears a pad. The file must state it, because leases depend
- * on it.
+ * The time in which a robot clears a pad. The file must state it, because leases depend on it. Fast
+ * simulated robots would run empty during the lease that a real one needs.
  */
-const PROGRAM_LEAVE_MS = 900;
+const PROGRAM_LEAVE_MS = { real: 10_000, sample: 900 };
 
 function timingLines({ radio, board, speed, robots, guard, hub }: NewSwarm): string {
   if (ownProgramOf(board) && speed !== undefined) {
     const sharers = { robots, passive: guard === 'robots', relayed: false };
-    const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS };
+    const pace = { speed, programLeaveMs: PROGRAM_LEAVE_MS.sample };
     return `${SCALED}\ntiming: ${scaledTimingText(profileOf(radio), sharers, pace)}`;
   }
   if (isNetwork(radio) && board === 'turtlebot4') return 'timing: wifi';

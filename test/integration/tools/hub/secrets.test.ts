@@ -83,7 +83,7 @@ test('each board gets only the secrets that it needs, and Git gets none', async 
 
 test('a program with its whole folder takes no secret along, even before notify is set', async () => {
   const lab = await init(...HUB, '--board', 'program');
-  lab.edit('leaveMs: 900', 'leaveMs: 900, files: [.]');
+  lab.edit('leaveMs: 10000', 'leaveMs: 10000, files: [.]');
   const paths = lab.etc('r1').program.files.map(({ path }) => path);
   expect(paths).toContain('motors.py');
   expect(paths.filter((path) => lab.secrets().includes(path))).toEqual([]);

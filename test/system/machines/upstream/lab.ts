@@ -94,8 +94,7 @@ export class Lab {
     // The servers run as different users, and share one certificate.
     await this.run(
       `roost init --robots ${this.#robots.length} --board program --mosquitto broker --broker mqtts://hub.local:8883
-       install -D -m 644 -t /etc/tls broker/ca.crt broker/server.crt broker/server.key
-       sed -i 's/leaveMs: 900/leaveMs: 8000/' swarm.yaml`,
+       install -D -m 644 -t /etc/tls broker/ca.crt broker/server.crt broker/server.key`,
     );
     recordCharges(this);
     this.append('motors.py', STEPPED_BATTERY);
