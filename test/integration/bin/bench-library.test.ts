@@ -84,7 +84,7 @@ test.concurrent.for(Object.entries(MISTAKES))(
 
 test.each([
   { released: [], warnings: [WARNINGS.simulated] },
-  { released: ['motors.ts'], warnings: [WARNINGS.noWork] },
+  { released: ['motors.ts'], warnings: [WARNINGS.noWork, WORDING.noDockSensor] },
   { released: ['rover.ts', 'motors.ts'], warnings: [WARNINGS.ownLeaveMs(900), WORDING.mayNotRest] },
 ])(
   'a project with the released files $released passes, and leaves no state',

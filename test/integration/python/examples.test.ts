@@ -1,8 +1,9 @@
 /** The examples pass `roost bench --check`, also when mixed with the files of earlier releases. */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { LINE_WORDING, MISTAKES, WARNINGS } from '../../../tools/bench/trial/wording.ts';
 import { roost } from '../../bin/run-roost.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 import { BLOCKING, PythonProgram, ROOT } from './program.ts';
@@ -31,9 +32,25 @@ test.concurrent.for<[string, Record<string, string>]>([
   const cwd = join(scratch, name.replace(/\W/g, '-'));
   await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
   for (const [file, text] of Object.entries(files)) writeFileSync(join(cwd, file), text);
-  const argv = ['bench', 'r1', '--check', '--set', 'robots.r1.board.leaveMs=9000'];
-  const { code, stdout, stderr } = await roost(argv, { cwd });
+  const { code, stdout, stderr } = await roost(['bench', 'r1', '--check'], { cwd });
   expect(code, stdout + stderr).toBe(0);
+});
+
+test.concurrent.for<[code: string, exitCode: number, finding: string]>([
+  ['del docked', 0, LINE_WORDING.noDockSensor],
+  ['def charging(): return 1.5', 0, WARNINGS.currentAfterLeaving],
+  ['def status(): return {"at": [1, 2]}', 0, WARNINGS.movedNothing('undocking')],
+  ['def docked(): return False', 5, MISTAKES.contactsStayOpen],
+  ['def docked(): return True', 5, 'docked()'],
+])('the bench finds the mistake in %j', async ([mistake, exitCode, finding]) => {
+  const cwd = join(scratch, mistake.replace(/\W/g, '-'));
+  await roost(['init', cwd, '--swarm', 'yard', '--board', 'program'], { cwd: scratch });
+  appendFileSync(join(cwd, 'motors.py'), mistake);
+  const { code, stdout } = await roost(
+    ['bench', 'r1', '--check', '--set', 'robots.r1.board.leaveMs=3000'],
+    { cwd },
+  );
+  expect([code, stdout]).toEqual([exitCode, expect.stringContaining(finding)]);
 });
 
 test('the sample robot continues to charge after its program restarts on the pad', async (context) => {

@@ -4,6 +4,7 @@
  */
 
 import { forLog } from '../../../hardware/program/messages.ts';
+import { findDoubts, type ObservedMove } from './evidence.ts';
 import { type ProgramHarness, START_MS } from './harness.ts';
 import { MISTAKES, WARNINGS } from './wording.ts';
 
@@ -114,7 +115,10 @@ export const CASES: readonly ConformanceCase[] = [
       harness.send({ do: 'stop', resume: true });
       if (await harness.until(() => harness.dockState !== 'docked', HEARD_MS))
         findings.fail(harness.wording.leavesEarly);
+      const docking = await observeMove(harness, { charging: true });
       await leave(harness, findings, 'while docked');
+      const undocking = await observeMove(harness, { charging: false });
+      for (const doubt of findDoubts(docking, undocking, harness.wording)) findings.warn(doubt);
     },
   },
   {
@@ -163,6 +167,15 @@ const isWorking = ({ state }: ProgramHarness): boolean => state.roostWorking ===
 const isAtPad = ({ dockState }: ProgramHarness): boolean =>
   dockState === 'approaching' || dockState === 'docked';
 
+/** Gives a current sensor time to show the expected value. */
+async function observeMove(
+  harness: ProgramHarness,
+  { charging }: { readonly charging: boolean },
+): Promise<ObservedMove> {
+  await harness.until(() => harness.state.charging !== !charging, MEASURED_MS);
+  return { tookMs: harness.moveMs, state: { ...harness.state } };
+}
+
 async function startsWork(harness: ProgramHarness): Promise<boolean> {
   const { need } = harness.state;
   harness.send({ do: 'work', ...(need && { ready: need }) });
@@ -198,6 +211,8 @@ async function approach(harness: ProgramHarness, pad: string, findings: Findings
   findings.fail(
     `the robot did not dock: ${harness.state.fault ?? `the program reports ${harness.dockState}`}`,
   );
+  if (harness.state.roostDockSensor && !harness.state.fault)
+    findings.fail(MISTAKES.contactsStayOpen);
   if (!isAway(harness)) await leave(harness, findings, 'while approaching');
   throw new CannotContinue();
 }

@@ -53,6 +53,9 @@ export class ProgramHarness {
   dockStates: DockState[] = [];
   /** Work was reported as running since the last command, however briefly. */
   hasWorked = false;
+  /** The time from a command to the latest change of the dock state. */
+  moveMs = 0;
+  private sentAtMs = 0;
   private readonly options: HarnessOptions;
   private reported = new Reported<RobotFields>();
   private program: Program<RobotOrder, RobotFields> | null = null;
@@ -135,6 +138,7 @@ export class ProgramHarness {
     this.lines = [];
     this.dockStates = [];
     this.hasWorked = false;
+    this.sentAtMs = this.options.ports.clock.nowMs();
     this.program!.send(order);
   }
 
@@ -196,6 +200,8 @@ export class ProgramHarness {
       this.options.onNotice(update.alarm.slice(BENCH_MISTAKE.length));
       return;
     }
+    if (update.place && update.place !== this.dockState)
+      this.moveMs = this.options.ports.clock.nowMs() - this.sentAtMs;
     // As in a swarm, an invalid `place` leaves the previous value in effect.
     this.reported.update(
       update,

@@ -16,9 +16,14 @@ export interface Wording {
   readonly keepsRunning: string;
   /** A warning: the program gives no evidence that it rests. */
   readonly mayNotRest: string;
+  /** A warning: the program only remembers its place. */
+  readonly noDockSensor: string;
   /** The fix for a robot that never gets clear of the pad. */
   readonly howToLeave: string;
 }
+
+const UNSENSED =
+  'no sensor confirmed the docking, so another robot may be sent onto this one if it is put on a pad or fails to leave';
 
 /** For a program that reads and writes JSON lines. */
 export const LINE_WORDING: Wording = {
@@ -42,6 +47,7 @@ export const LINE_WORDING: Wording = {
     'the program keeps running after Roost exits: when stdin closes, stop the motors and exit',
   mayNotRest:
     'the program does not show that it rests, and a robot that works while it waits can run empty: use the Python module with a work function, or pause on {"do":"wait"} and {"do":"stop"}, resume on {"do":"work"}, and report "roostWorking" as true or false',
+  noDockSensor: `${UNSENSED}: read the contacts, with the Python module in docked()`,
   howToLeave: 'drive clear of the pad, then report away',
 };
 
@@ -66,11 +72,12 @@ export const LIBRARY_WORDING: Wording = {
     'the program keeps running after SIGTERM: when robot.ended resolves, stop the motors and clear all timers',
   mayNotRest:
     'the program does not show that it rests, and a robot that works while it waits can run empty: use runRobot, or pause and resume in robot.onTask and robot.onStop, and report roostWorking as true or false',
+  noDockSensor: `${UNSENSED}: read the contacts in isDocked(), and check that its result changes`,
   howToLeave:
     'drive clear of the pad and return from the turn handler, and pass getClear to joinSwarm for a restart on the pad',
 };
 
-/** The mistakes that contain a value, and read the same for both interfaces. */
+/** The mistakes that read the same for both interfaces. */
 export const MISTAKES = {
   fraction: (battery: number): string =>
     `the program reports a battery level of ${battery} %, which looks like a fraction: report 61 for 61 %, not 0.61`,
@@ -78,6 +85,8 @@ export const MISTAKES = {
     `the robot was sent to ${pad}, but the program reports the pad "${reported}": use the pad ID from the swarm file`,
   leavesSlowly: (when: string, tookMs: number, leaveMs: number): string =>
     `when told to leave ${when}, the robot took ${tookMs} ms to clear the pad, but leaveMs is ${leaveMs}: set leaveMs to at least ${recommendedLeaveMs(tookMs)} under the robot's board in the swarm file`,
+  contactsStayOpen:
+    'the contacts never closed: if the robot did reach the pad, check its dock sensor, and docked() or isDocked()',
   keepsWorking: (command: string): string =>
     `the robot keeps working after the command ${command}: end the work as soon as it is interrupted`,
   neverResumes: (command: string): string =>
@@ -91,6 +100,12 @@ export const WARNINGS = {
     'the program started no work, so resting and resuming were not tested: if the robot works between charges, do that in a work function',
   simulated:
     'the motors are marked as simulated, so Roost does not save what it learns about the battery: remove SIMULATED (the report key roostSimulated) once they are real',
+  movedNothing: (move: string): string =>
+    `the robot does not seem to have moved during its ${move}: wait until the move has ended before you return or report it`,
+  noCurrent:
+    'the robot reports docked, but no charging current: if the pad has power and the battery is not full, check that the robot reaches the contacts',
+  currentAfterLeaving:
+    'the charging current still flows after undocking: check that the robot leaves the contacts, or set charging.offDock to onboard if it has another source',
   ownLeaveMs: (leaveMs: number): string =>
     `the program reports a leaveMs of ${leaveMs}, which overrides the swarm file: remove it from the program`,
 };

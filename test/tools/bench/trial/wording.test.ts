@@ -37,13 +37,21 @@ test('a mistake about a value names that value and the fix', () => {
     MISTAKES.otherPad('p1', 'north'),
     MISTAKES.leavesSlowly('while docked', 800, 100),
     MISTAKES.neverLeaves('while docked', 'docked', LINE_WORDING),
+    MISTAKES.contactsStayOpen,
     MISTAKES.keepsWorking('wait'),
     MISTAKES.neverResumes('stop'),
   ]).toMatchSnapshot();
 });
 
 test('each warning names its fix', () => {
-  expect([WARNINGS.noWork, WARNINGS.simulated, WARNINGS.ownLeaveMs(900)]).toMatchSnapshot();
+  expect([
+    WARNINGS.noWork,
+    WARNINGS.simulated,
+    WARNINGS.ownLeaveMs(900),
+    WARNINGS.movedNothing('docking'),
+    WARNINGS.noCurrent,
+    WARNINGS.currentAfterLeaving,
+  ]).toMatchSnapshot();
 });
 
 test('the advised leaveMs is 1.5 times the measured time, rounded up to 100 ms', () => {
