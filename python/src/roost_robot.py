@@ -325,6 +325,10 @@ class _Position:
         return any(_is_held(value) for frame in self.frames for value in _reachable(frame))
 
     @property
+    def is_sleeping(self) -> bool:
+        return any("s|" in _outline(each.f_code, each.f_lasti) for each in self.live[:1])
+
+    @property
     def is_in_async_sleep(self) -> bool:
         return bool(self.awaited) and self.awaited[0].f_code is _asyncio().sleep.__code__
 
@@ -334,10 +338,9 @@ class _Position:
         if not self.live:
             return False
         frame = self.live[0]
-        is_sleeping = "s|" in _outline(frame.f_code, frame.f_lasti)
         values = map(frame.f_globals.get, frame.f_code.co_names)
         uses_time = any(value is time or value is time.sleep for value in values)
-        return _is_standard(frame) or (is_sleeping and uses_time)
+        return _is_standard(frame) or (self.is_sleeping and uses_time)
 
     def mentions(self, name: str) -> bool:
         return any(name in frame.f_code.co_names for frame in self.frames)
@@ -412,7 +415,7 @@ def _discard_unread_replies() -> None:
         ports = _serial_ports()
         for _ in range(3):
             ports = select.select(ports, [], [], 0)[0]
-            time.sleep(_TICK_S if ports else 0)
+            time.sleep(_TICK_S / 2 if ports else 0)
         for port in ports:
             termios.tcflush(port, termios.TCIFLUSH)
 
@@ -450,8 +453,9 @@ class _Call:
         patience_s: float = _OVERDUE_S,
         uses_port: bool = False,
     ) -> None:
-        self.uses_port = uses_port
-        self.name, self.function, self.runner, self.patience_s = name, function, runner, patience_s
+        self.name, self.function, self.runner = name, function, runner
+        # How long it waits for its turn. With 0, it never runs on the runner's thread.
+        self.patience_s, self.uses_port = patience_s, uses_port
         self.is_sensor = name in _CONVERSIONS
         self.is_motion = name in _MOTIONS
         self.queued_at = _now()
@@ -802,6 +806,9 @@ class _Runner:
     def use_pause(self, call: _Call, position: _Position) -> None:
         self.share(call, position)
         if call.is_cancelled and call.is_motion and call.may_end_at(position):
+            if position.is_sleeping:
+                # Its names may not have revealed an exchange.
+                _discard_unread_replies()
             call.interrupt(position)
 
     def expect_late_reply(self) -> None:
@@ -1050,6 +1057,56 @@ class _Restarts:
 # Sensors
 
 
+class _Habits:
+    """What the readings of a sensor have shown about where and how often it can be called."""
+
+    def __init__(self) -> None:
+        self.uses_port = self.is_in_exchange = False
+        # None until a reading on another thread has shown whether its library allows that.
+        self.needs_runner: bool | None = None
+        self.was_overtaking = False
+        # It had to be interrupted outside an exchange, so it may have waited for a motion's lock.
+        self.has_blocked = False
+        # Both count readings in a row. One alone may be bad luck, unless it is the first.
+        self.slow_readings, self.timeouts = 1, 0
+
+    @property
+    def is_slow(self) -> bool:
+        return self.slow_readings > 1
+
+    def observe(self, call: _Call) -> None:
+        position = call.position
+        if position.frames:
+            self.is_in_exchange = position.is_in_exchange
+            self.uses_port = self.uses_port or (self.is_in_exchange and bool(_serial_ports()))
+
+    def learn(self, call: _Call, *, was_failing: bool) -> bool:
+        """Return whether the outcome of the finished call counts."""
+        self.was_overtaking = call.thread != call.runner.thread
+        if self.was_overtaking and self.needs_runner is None and not was_failing:
+            self.needs_runner = call.error is not None
+            if self.needs_runner:
+                self.has_blocked, self.timeouts = False, 0
+                return False
+        self.slow_readings += 1
+        if call.was_interrupted:
+            self.has_blocked |= not self.is_in_exchange
+            self.timeouts += 1
+        elif call.age_s < _SLOW_SENSOR_S:
+            self.slow_readings = self.timeouts = 0
+        return not (call.was_interrupted or call.has_overlapped)
+
+    def choose_patience(self, *, is_moving: bool) -> float:
+        """How long a reading waits for the runner. A slow one would disturb the steering."""
+        if self.timeouts > (0 if self.has_blocked else 1):
+            return 0
+        if self.needs_runner:
+            return _LAST_RESORT_S
+        if is_moving and (self.has_blocked or (self.is_slow and not self.uses_port)):
+            return 0
+        return _TURN_S if self.was_overtaking else _OVERDUE_S
+
+
 class _Sensor:
     """Polls a function. The value is None while the function fails or hangs."""
 
@@ -1064,8 +1121,7 @@ class _Sensor:
         self.error: str | None = None
         self.failed_at = 0.0
         self.abandon_after_s = 2 * _SENSOR_TIMEOUT_S
-        self.is_slow = self.has_blocked = self.was_overtaking = False
-        self.uses_port = self.needs_runner = False
+        self.habits = _Habits()
 
     @property
     def value(self) -> Any:
@@ -1089,29 +1145,16 @@ class _Sensor:
         """Start a reading if one is due."""
         if self.call or _now() < self.due_at:
             return
-        patience_s = self.choose_patience(is_moving=moving_since is not None)
-        holds_up_motion = self.is_slow and patience_s > 0 and not self.is_pending
-        if (
-            holds_up_motion
-            and moving_since is not None
-            and _now() - max(self.read_at, moving_since) < _SLOW_POLL_S
-        ):
+        habits = self.habits
+        patience_s = habits.choose_patience(is_moving=moving_since is not None)
+        steered_s = math.inf if moving_since is None else _now() - max(self.read_at, moving_since)
+        if patience_s == 0:
+            _warn(f"{self.name}() is slow, so it runs on another thread")
+        elif habits.is_slow and steered_s < _SLOW_POLL_S and not self.is_pending:
             return
         self.call = _Call(
-            self.name, self.function, self.runner, patience_s=patience_s, uses_port=self.uses_port
+            self.name, self.function, self.runner, patience_s=patience_s, uses_port=habits.uses_port
         )
-
-    def choose_patience(self, *, is_moving: bool) -> float:
-        """How long the reading waits for the runner. A slow one would disturb the steering."""
-        is_portable = not (self.uses_port or self.needs_runner)
-        if self.has_blocked and self.error:
-            return 0
-        if is_moving and (self.has_blocked or (self.is_slow and is_portable)):
-            _warn(f"{self.name}() is slow, so it runs on another thread while the robot moves")
-            return 0
-        if self.needs_runner:
-            return _LAST_RESORT_S
-        return _TURN_S if self.was_overtaking else _OVERDUE_S
 
     def collect(self, on_outcome: Callable[[str, BaseException | None], None]) -> None:
         call = self.call
@@ -1122,13 +1165,13 @@ class _Sensor:
             if call.age_s >= _SENSOR_TIMEOUT_S:
                 on_outcome(self.name, TimeoutError(self.error))
             return
-        self.call = None
-        if self.learn(call):
+        self.call, self.read_at = None, _now()
+        self.due_at = _now() + min(max(_POLL_S, 2 * call.age_s), _GLITCH_S)
+        if self.habits.learn(call, was_failing=self.error is not None):
             on_outcome(self.name, self.accept(call))
 
     def supervise(self, call: _Call) -> None:
-        if not self.uses_port and call.position.is_in_exchange:
-            self.uses_port = bool(_serial_ports())
+        self.habits.observe(call)
         if call.age_s >= _SENSOR_TIMEOUT_S and not call.is_stuck:
             if self.error is None:
                 self.error, self.failed_at = call.describe_hang(), call.started_at
@@ -1138,19 +1181,6 @@ class _Sensor:
             # Doubling keeps the number of abandoned threads small.
             self.call = None
             self.abandon_after_s *= 2
-
-    def learn(self, call: _Call) -> bool:
-        """Note how the function must be called, and return whether its outcome counts."""
-        self.was_overtaking = call.thread != self.runner.thread
-        self.read_at = _now()
-        self.due_at = _now() + min(max(_POLL_S, 2 * call.age_s), _GLITCH_S)
-        if call.error and self.was_overtaking and not (self.error or self.needs_runner):
-            # Its library may work only on the thread that imported it.
-            self.needs_runner, self.has_blocked = True, False
-            return False
-        self.is_slow = call.age_s >= _SLOW_SENSOR_S
-        self.has_blocked |= call.was_interrupted
-        return not (call.was_interrupted or call.has_overlapped)
 
     def accept(self, call: _Call) -> BaseException | None:
         try:
@@ -1668,7 +1698,7 @@ class _Robot:
         is_redirected = do == "approach" and command.get("pad") != self.command.get("pad")
         self.command, self.is_ready_used = command, False
         self.must_stop |= do == "stop" or (do == "wait" and not is_repeated)
-        self.may_be_moving |= do == "work"
+        self.may_be_moving |= do in ("work", "stop")
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
             self.setbacks.clear()

@@ -64,6 +64,15 @@ async def dock(pad): await check()`,
     expect(problems(robot)).toEqual([]);
   });
 
+  test('time.sleep() in a coroutine is canceled, so that an async stop() can run', async (context) => {
+    const code = 'async def work(): note("on"); time.sleep(1000)\nasync def stop(): note("stop")';
+    const robot = await start(context, code);
+    robot.send('work');
+    await robot.called(/on/);
+    await robot.dock();
+    expect([robot.calls, problems(robot)]).toEqual([expect.stringMatching(/on( stop)+ dock/), []]);
+  });
+
   test('a sensor that hangs during a move does not keep it from finishing', async (context) => {
     const robot = await start(
       context,
@@ -106,6 +115,11 @@ async def work():
     ['a slow read', 0.4, ask('pass')],
     ['time.sleep()', 0, ask('time.sleep(0.3)')],
     ['roost.sleep()', 0.1, ask('roost.sleep(0.3)')],
+    [
+      'an exchange with unusual names',
+      0,
+      `tell, hear = port.write, port.readline${ask('time.sleep(0.3)').replace('port.write', 'tell').replace('port.readline', 'hear')}`,
+    ],
     ['an awaited read', 0.1, ASYNC],
   ])('that waits in %s leaves the readings right', async ([, delayS, code], context) => {
     const robot = await start(context, serialPort(delayS) + code);
