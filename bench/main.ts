@@ -38,6 +38,7 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   telemetry: async () => (await import('./telemetry.ts')).telemetry(),
   firmware: async () => (await import('./firmware.ts')).firmware(),
   'link-cpu': async () => (await import('./link-cpu.ts')).linkCpu(),
+  'python-stop': async () => (await import('./python-stop.ts')).pythonStop(),
   locks: async () => (await import('./locks.ts')).locks(),
 };
 

@@ -50,10 +50,12 @@ export class PythonProgram {
     cpSync(join(ROOT, 'examples/drive.py'), join(this.folder, 'drive.py'));
     this.write('motors.py', motors);
     this.write('calls');
-    onTestFinished(async () => {
-      if (this.child) await this.kill();
-      rmSync(this.folder, { recursive: true, force: true });
-    });
+    onTestFinished(() => this.dispose());
+  }
+
+  async dispose(): Promise<void> {
+    if (this.child) await this.kill();
+    rmSync(this.folder, { recursive: true, force: true });
   }
 
   start(program = ['python3', 'drive.py']): this {
