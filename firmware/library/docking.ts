@@ -92,7 +92,7 @@ export class Docking {
     if (charging !== undefined) this.isCharging = charging === true;
     if (typeof battery === 'number') this.isNearlyFull = battery >= NEARLY_FULL_PERCENT;
     if (roostDockSensor !== undefined) this.contacts.noteStatement(roostDockSensor);
-    if (place === 'away' && this.state.is === 'moving') this.noteAway();
+    if (place === 'away' && this.state.is !== 'docked') this.noteAway();
     this.reportSensing();
   }
 

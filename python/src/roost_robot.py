@@ -70,6 +70,7 @@ _RECONNECT_S = 0.5
 _LOOP_S, _WAIT_S, _UNWIND_S = 0.02, 0.06, 0.14
 # Later, it ends the function anywhere, it is a fault, and the program exits.
 _FORCE_S, _STUCK_S, _RESTART_S = 3.0, 3.5, 20.0
+_REPEAT_FORCE_S = 0.25
 _MAX_RESTART_S = 600.0
 _REPEAT_STOP_S = 1.0
 # The time for stop(), and for the program's own threads to end.
@@ -340,7 +341,9 @@ class _Position:
         frame = self.live[0]
         values = map(frame.f_globals.get, frame.f_code.co_names)
         uses_time = any(value is time or value is time.sleep for value in values)
-        return _is_standard(frame) or (self.is_sleeping and uses_time)
+        return _is_standard(frame) or (
+            self.is_sleeping and (uses_time or "time" in frame.f_code.co_names)
+        )
 
     def mentions(self, name: str) -> bool:
         return any(name in frame.f_code.co_names for frame in self.frames)
@@ -580,7 +583,9 @@ class _Call:
 
     def interrupt(self, position: _Position) -> None:
         """Cancel the task, or raise Cancelled once the function's thread executes Python code."""
-        self.force_at = max(self.force_at, _now() + _SLOW_SENSOR_S)
+        if not (position.awaited or position.is_running):
+            return
+        self.force_at = max(self.force_at, _now() + _REPEAT_FORCE_S)
         if position.task and position.awaited:
             self.is_cooperative = True
             with suppress(RuntimeError):  # the loop has been closed
@@ -588,11 +593,13 @@ class _Call:
         elif self.thread == threading.get_ident():
             self.is_cooperative |= position.task is not None
             raise Cancelled
-        elif position.is_running:
+        else:
             with suppress(ImportError):
                 from ctypes import c_ulong, py_object, pythonapi
 
-                pythonapi.PyThreadState_SetAsyncExc(c_ulong(self.thread), py_object(Cancelled))
+                # The function may have returned during the import.
+                if self.position.is_running and not self.is_done:
+                    pythonapi.PyThreadState_SetAsyncExc(c_ulong(self.thread), py_object(Cancelled))
 
     def hurry(self) -> None:
         if self.is_cancelled and not self.is_cooperative:
@@ -707,7 +714,8 @@ class _Runner:
             self.loop.stop()
 
     def next_call(self) -> _Call | None:
-        for call in sorted(self.waiting, key=lambda each: each.is_sensor):
+        # work() waits in line, because its repeated calls would leave the sensors no turn.
+        for call in sorted(self.waiting, key=lambda each: each.is_sensor or each.name == "work"):
             is_held = call.is_sensor and (
                 _now() < self.sensors_from or any(each.is_cancelled for each in self.stack)
             )
@@ -725,22 +733,21 @@ class _Runner:
             return False
         self.stack = (*outer, call)
         try:
-            if _now() < self.discard_until:
+            if not outer and _now() < self.discard_until:
                 _discard_unread_replies()
             call.run()
         finally:
             self.stack = outer
-        if not outer or not self.waiting:
+        if not outer:
             self.watch.end()
-        if call.is_motion:
+        if call.name in _MOVES or (call.is_motion and call.error):
             # stop() may be about to follow, and must not wait for a sensor.
             self.sensors_from = max(self.sensors_from, _now() + _LOOP_S)
         return True
 
     def may_share(self, call: _Call, position: _Position) -> bool:
         """Whether another function can run here, without a deadlock or swapped replies."""
-        other = self.next_call()
-        if other is None or not call.is_motion or _running_loop():
+        if self.next_call() is None or not call.is_motion or _running_loop():
             return False
         if call.is_cancelled and _now() - call.cancelled_at < _POLL_S:
             return False  # stop() should come after the function's last motor command
@@ -762,7 +769,7 @@ class _Runner:
                 self.idle(max(0, min(end_at - _now(), _TICK_S if self.waiting else _POLL_S)))
             if _now() >= end_at:
                 break
-        if call.is_cancelled and position.is_in_exchange:
+        if call.is_cancelled and call.is_motion and position.is_in_exchange:
             self.expect_late_reply()
 
     def await_task(self, call: _Call, is_done: Callable[[], bool]) -> None:
@@ -798,7 +805,9 @@ class _Runner:
         if not self.stack or threading.get_ident() != self.thread:
             return
         call = self.stack[-1]
-        if age_s >= (_LOOP_S if call.is_cancelled else _POLL_S):
+        if not (self.waiting or call.is_cancelled or len(self.stack) > 1):
+            self.watch.end()
+        elif age_s >= (_LOOP_S if call.is_cancelled else _POLL_S):
             position = _Position(frame, call.task)
             if position.is_running:
                 self.use_pause(call, position)
@@ -831,17 +840,20 @@ class _Runner:
         if not stack:
             return bool(self.waiting)
         call = stack[-1]
-        is_delaying = len(stack) > 1 or any(not each.is_sensor for each in list(self.waiting))
-        if (
-            call.is_sensor
-            and is_delaying
-            and call.age_s >= _SLOW_SENSOR_S
-            and not call.is_cancelled
-        ):
-            call.cancel(_FORCE_SENSOR_S)
+        if call.is_sensor:
+            self.limit_reading(call, stack[:-1])
         if is_main and (call.is_cancelled or (call.is_motion and self.waiting)):
             self.signal(call)
         return call.is_cancelled or bool(self.waiting)
+
+    def limit_reading(self, call: _Call, paused: tuple[_Call, ...]) -> None:
+        is_delaying = paused or any(not each.is_sensor for each in list(self.waiting))
+        if is_delaying and call.age_s >= _SLOW_SENSOR_S and not call.is_cancelled:
+            call.cancel(_FORCE_SENSOR_S)
+        for motion in paused:
+            if call.age_s >= _OVERDUE_S and not motion.is_cancelled:
+                # Nothing steers the robot. It stops, and the motion starts again later.
+                motion.cancel()
 
     def is_overdue(self, call: _Call, stack: tuple[_Call, ...]) -> bool:
         if call.is_sensor and not self.is_bus_free(call):
@@ -851,6 +863,8 @@ class _Runner:
         if not stack:
             return False
         current = stack[-1]
+        if current.is_sensor and current.age_s >= _SENSOR_TIMEOUT_S + _TURN_S:
+            return True  # the runner's thread is lost
         if call.name == "stop":
             return _now() - call.queued_at >= call.patience_s
         waited_s = min(_now() - call.queued_at, current.age_s)
@@ -874,7 +888,7 @@ class _Runner:
         if not position.is_running:
             return
         is_ending = (
-            _now() - call.cancelled_at >= _LOOP_S and call.is_motion and not call.is_cooperative
+            _now() - call.cancelled_at >= _TURN_S and call.is_motion and not call.is_cooperative
         )
         if (
             position.survives_signal
@@ -1008,10 +1022,11 @@ class _Restarts:
         # For each function that keeps failing: since when, until when, and its last error.
         self.errors: dict[str, tuple[float, float, BaseException]] = {}
         self.proven: set[str] = set()
-        # The restarts in a row that have led to this run.
-        self.count = 0
+        # The restarts in a row that have led to this run, and the function behind the last one.
+        self.count, self.cause = 0, ""
         with suppress(OSError, ValueError):
-            self.count = min(max(0, int(path.read_text())), 10)
+            count, self.cause = path.read_text().split()
+            self.count = min(max(0, int(count)), 10)
             path.unlink()
 
     @property
@@ -1043,15 +1058,15 @@ class _Restarts:
         """The robot can still drive, which it could not if a missing device failed the import."""
         is_chip_missing = getattr(error, "errno", None) in (errno.ENXIO, _I2C_NO_REPLY)
         is_port_lost = isinstance(error, (OSError, termios.error)) and not is_chip_missing
-        has_worked = name in self.proven or self.count > 0
+        has_worked = name in self.proven or name == self.cause
         if name == "battery":
             return has_worked or is_port_lost
         return has_worked and is_port_lost and _count_usb_ports() >= self.usb_ports
 
-    def record(self) -> None:
+    def record(self, cause: str) -> None:
         has_recovered = _now() - self.started_at > self.pause_s + _MAX_RESTART_S
         with suppress(OSError):
-            self.path.write_text(str(1 if has_recovered else self.count + 1))
+            self.path.write_text(f"{1 if has_recovered else self.count + 1} {cause}")
 
 
 # Sensors
@@ -1310,9 +1325,9 @@ def _data_folder(socket: str | None) -> Path:
 class _Setbacks:
     """Counts undockings that gained nothing, because each may take the robot farther backward."""
 
-    def __init__(self, restarts: int) -> None:
-        # The attempts of earlier runs may have caused the restarts.
-        self.count = min(2 * restarts, 2 * _FREE_SETBACKS)
+    def __init__(self, restarts: _Restarts) -> None:
+        # A restart must not shorten the pauses much.
+        self.count = restarts.count + 1 if restarts.cause == "undock" else 0
         self.cause, self.retry_at = "", -math.inf
 
     def clear(self) -> None:
@@ -1365,7 +1380,11 @@ class _TrackedDocking(_Docking):
     """Derives the place from the calls of dock() and undock(), and from the contacts."""
 
     def __init__(
-        self, memory: _Memory, sensors: Mapping[str, _Sensor], setbacks: _Setbacks
+        self,
+        memory: _Memory,
+        sensors: Mapping[str, _Sensor],
+        setbacks: _Setbacks,
+        restarts: _Restarts,
     ) -> None:
         self.memory, self.setbacks = memory, setbacks
         self.contacts, self.current = sensors.get("docked"), sensors.get("charging")
@@ -1378,7 +1397,7 @@ class _TrackedDocking(_Docking):
         self.dock_s = 0.0
         self.miss: str | None = None
         # undock() has succeeded after a miss, and the robot has not docked since.
-        self.has_backed_off = False
+        self.has_backed_off = restarts.cause == "dock" and memory.place == "away"
         self.dock_from = -math.inf
         # An undock() whose success the contacts have yet to confirm.
         self.departure: _Call | None = None
@@ -1407,8 +1426,8 @@ class _TrackedDocking(_Docking):
     def hear(self, do: str) -> None:
         is_repeated, self.do = do == self.do, do
         if do == "leave":
-            is_sensed = self.has_contact and self.place() == "docked"
-            if self.is_guess or is_sensed or self.memory.place != "away":
+            is_docked = self.has_contact and self.place() == "docked"
+            if self.is_guess or is_docked or self.memory.place != "away":
                 self.move, self.memory.place = "undock", "leaving"
             else:
                 self.move = None
@@ -1438,7 +1457,8 @@ class _TrackedDocking(_Docking):
             self.move, self.memory.place = None, "docked"
             self.refute_departure()
         elif self.do == "approach":
-            self.give_up("docked() is false after dock()")
+            _warn(cause := "docked() is false after dock()")
+            self.give_up(cause)
 
     def settle(self) -> None:
         """Draw the conclusions from the readings of a robot at rest."""
@@ -1482,7 +1502,6 @@ class _TrackedDocking(_Docking):
 
     def give_up(self, cause: str) -> None:
         """Roost starts the next attempt when it sees `away`, which must be true by then."""
-        _warn(cause)
         self.miss = cause
         if self.has_backed_off and self.dock_s < _NO_APPROACH_S:
             # Roost's pauses follow the duration of the attempts, so these must take some time.
@@ -1664,10 +1683,10 @@ class _Robot:
         self.blank_status = dict.fromkeys(_STATUS_KEYS)
         self.memory = _Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
         self.restarts = _Restarts(folder / "roost-restarts")
-        self.permission, self.setbacks = _Permission(), _Setbacks(self.restarts.count)
+        self.permission, self.setbacks = _Permission(), _Setbacks(self.restarts)
         self.is_blocking = "dock" in self.functions
         self.docking: _Docking = (
-            _TrackedDocking(self.memory, self.sensors, self.setbacks)
+            _TrackedDocking(self.memory, self.sensors, self.setbacks, self.restarts)
             if self.is_blocking
             else _ReportedDocking(self.sensors["place"])
         )
@@ -1998,7 +2017,7 @@ class _Robot:
 
     def announce_restart(self, name: str, error: BaseException) -> None:
         """Roost takes the cause of an exit from the last traceback."""
-        self.restarts.record()
+        self.restarts.record(name)
         _logged_at.clear()
         _describe_error(f"exiting to be restarted: {name}()", error)
 

@@ -318,6 +318,23 @@ def docked(): return True
     },
   );
 
+  test('a dock() that keeps raising restarts the program, and the robot reverses only once', async (context) => {
+    const code = `def undock(): note("undock")
+def dock(pad): raise OSError(5, "gone")
+roost._Call.age_s = roost._LOOP_S = 0 # calls take no time
+def step_with_commands(robot):
+    timed_step(robot)
+    if robot.motion: robot.motion.completion.wait()
+    while robot.memory.saving_since is not None: time.sleep(0.001)
+    if not (robot.fault() or robot.docking.move):
+        robot.hear({"do": "approach" if robot.docking.place() == "away" else "leave"})
+roost._Robot.step = step_with_commands`;
+    const robot = new PythonProgram(context, BLOCKING + CLOCK + code);
+    expect([await robot.start().exits(), await robot.start().exits()]).toEqual([1, 1]);
+    expect(robot.reports.find(({ fault }) => fault)).toMatchObject({ place: 'away' });
+    expect(robot.calls.match(/undock/g)).toHaveLength(1);
+  });
+
   test.for([
     ['stop() fails once', 'results = [0]\ndef stop(): results and 1 / results.pop()'],
     [

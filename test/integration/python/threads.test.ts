@@ -73,6 +73,34 @@ async def dock(pad): await check()`,
     expect([robot.calls, problems(robot)]).toEqual([expect.stringMatching(/on( stop)+ dock/), []]);
   });
 
+  test('reads the sensors between short calls of work()', async (context) => {
+    const robot = await start(
+      context,
+      'def work(): note("on"); time.sleep(0.15)\ndef battery(): note("read")',
+    );
+    robot.send('work');
+    await robot.called(/(on (on )?(read )+){10}/);
+  });
+
+  const HANG_IN_C = `def charging():
+    if os.path.exists("dead"): os.system("while [ -e dead ] && kill -0 $PPID; do sleep 0.1; done")`;
+
+  test('the robot stops while a sensor that cannot be interrupted holds up its move', async (context) => {
+    const robot = await start(context, HANG_IN_C);
+    robot.send('approach');
+    await robot.called(/dock/);
+    robot.write('dead');
+    await robot.called(/dock stop/);
+  });
+
+  test('the robot docks although a sensor has taken the main thread for good', async (context) => {
+    const robot = await start(context, HANG_IN_C);
+    robot.write('dead');
+    await robot.shows({ alarm: /charging/ });
+    await robot.dock();
+    await robot.shows({ battery: 50, fault: null });
+  });
+
   test('a sensor that hangs during a move does not keep it from finishing', async (context) => {
     const robot = await start(
       context,
@@ -148,7 +176,8 @@ describe.concurrent('a program for 0.5.0', () => {
     const robot = await start(
       context,
       `lock, level = ${lock}, 50
-@__import__("contextlib").contextmanager
+import contextlib
+@contextlib.contextmanager
 def bus():
     with lock: yield
 def battery():
@@ -280,18 +309,15 @@ finally: note("end")`;
     expect(robot.calls).toMatch(/end( stop)+$/);
   });
 
-  test.for(['SIGTERM', 'the end of its input'])(
-    'is stopped last after %s',
-    async (cause, context) => {
-      const robot = new PythonProgram(context, withLoop()).start(SCRIPT);
-      robot.send('work');
-      await robot.called(/on/);
-      if (cause === 'SIGTERM') robot.child.kill(cause);
-      else robot.child.stdin.end();
-      expect(await robot.exits()).toBe(0);
-      expect(robot.calls).toMatch(/stop end$/);
-    },
-  );
+  test.for(['SIGTERM', 'EOF'])('is stopped last after %s', async (cause, context) => {
+    const robot = new PythonProgram(context, withLoop()).start(SCRIPT);
+    robot.send('work');
+    await robot.called(/on/);
+    if (cause === 'SIGTERM') robot.child.kill(cause);
+    else robot.child.stdin.end();
+    expect(await robot.exits()).toBe(0);
+    expect(robot.calls).toMatch(/stop end$/);
+  });
 
   test.for(['time.sleep(1000)', 'sleep(1000)', 'threading.Event().wait()'])(
     'has %s in dock() canceled',
