@@ -16,9 +16,10 @@ def build_wheel(
     manifest = HERE.parent / "package.json"
     version = json.loads(manifest.read_bytes())["version"] if manifest.exists() else "0"
     info = f"roost_robot-{version}.dist-info"
+    sources = sorted(HERE.glob("src/roost_robot/*.py"))
     files = {
+        **{f"roost_robot/{path.name}": path.read_bytes() for path in sources},
         # Type checkers read the annotations of an installed module only in a marked package.
-        "roost_robot/__init__.py": (HERE / "src/roost_robot.py").read_bytes(),
         "roost_robot/py.typed": b"",
         f"{info}/METADATA": (
             f"Metadata-Version: 2.1\nName: roost-robot\nVersion: {version}\n"

@@ -256,7 +256,8 @@ def work():
 describe.concurrent('a lost port', () => {
   /** Virtual time, in which each call returns within one step. */
   const CLOCK = `
-seconds, step = 0, roost._Robot.step
+from roost_robot._robot import Robot
+seconds, step = 0, Robot.step
 def timed_step(robot):
     global seconds
     step(robot)
@@ -264,7 +265,9 @@ def timed_step(robot):
         call.completion.wait()
     seconds += 0.5
     if seconds == 60: note("minute")
-roost._now, roost._Robot.step = lambda: seconds, timed_step
+Robot.step = timed_step
+for name, module in sys.modules.items():
+    if name.startswith("roost_robot."): module.now = lambda: seconds
 `;
 
   test.for([
@@ -321,14 +324,14 @@ def docked(): return True
   test('a dock() that keeps raising restarts the program, and the robot reverses only once', async (context) => {
     const code = `def undock(): note("undock")
 def dock(pad): raise OSError(5, "gone")
-roost._Call.age_s = roost._LOOP_S = 0 # calls take no time
+roost._runner.Call.age_s = roost._runner.LOOP_S = 0 # calls take no time
 def step_with_commands(robot):
     timed_step(robot)
     if robot.motion: robot.motion.completion.wait()
     while robot.memory.saving_since is not None: time.sleep(0.001)
     if not (robot.fault() or robot.docking.move):
         robot.hear({"do": "approach" if robot.docking.place() == "away" else "leave"})
-roost._Robot.step = step_with_commands`;
+Robot.step = step_with_commands`;
     const robot = new PythonProgram(context, BLOCKING + CLOCK + code);
     expect([await robot.start().exits(), await robot.start().exits()]).toEqual([1, 1]);
     expect(robot.reports.find(({ fault }) => fault)).toMatchObject({ place: 'away' });

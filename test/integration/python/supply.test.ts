@@ -1,11 +1,12 @@
 /** How a program gets roost_robot from Roost. processes/build.test.ts covers the package and pip. */
 
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { BLOCKING, PythonProgram, ROOT } from './program.ts';
 
-const MODULE = readFileSync(join(ROOT, 'python/src/roost_robot.py'), 'utf8');
+const PACKAGE = join(ROOT, 'python/src/roost_robot');
+const MODULE = readFileSync(join(PACKAGE, '__init__.py'), 'utf8');
 
 test.for([
   ['its own module on PYTHONPATH', 'lib', 'OWN = True', 'True'],
@@ -26,12 +27,15 @@ test.for([
 });
 
 test('the module leaves no bytecode in its release', async (context) => {
-  const robot = new PythonProgram(context, 'import roost_robot\nprint(roost_robot.__cached__)');
-  robot.write('roost_robot.py', MODULE);
+  const robot = new PythonProgram(context, 'import roost_robot, later\nprint("imported")');
+  const filter = (path: string): boolean => !path.endsWith('__pycache__');
+  cpSync(PACKAGE, join(robot.folder, 'roost_robot'), { recursive: true, filter });
+  robot.write('later.py');
   await robot
     .start(['env', '-u', 'PYTHONDONTWRITEBYTECODE', 'python3', '-c', 'import motors'])
-    .shows({ line: /pyc$/ });
-  expect(existsSync(String(robot.reports[0]!.line))).toBe(false);
+    .shows({ line: 'imported' });
+  const compiled = globSync('**/*.pyc', { cwd: robot.folder }).map((path) => path.split('.')[0]);
+  expect(compiled.sort()).toEqual(['__pycache__/later', '__pycache__/motors']);
 });
 
 test('drive.py without the module points to the bench and to pip', async (context) => {

@@ -45,6 +45,7 @@ export function assetCopies(assets: readonly string[]): Copy[] {
         ? readdirSync(join(CHECKOUT, asset)).map((name) => asset + name)
         : [asset],
     )
+    .filter((path) => !path.endsWith('/__pycache__'))
     .map((path) => ({ path: `share/${path}`, from: join(CHECKOUT, path) }));
 }
 

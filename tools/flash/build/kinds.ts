@@ -41,7 +41,7 @@ export const ASSETS: readonly string[] = [
   'examples/rosbridge.service',
   'examples/rover.ts',
   'python/pyproject.toml',
-  'python/src/roost_robot.py',
+  'python/src/roost_robot/',
   'python/wheel_backend.py',
   'hardware/boards/',
   'hardware/arduino/roost-firmata.hex',

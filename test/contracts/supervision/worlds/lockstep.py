@@ -10,6 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import roost_robot as roost
+from roost_robot import _api
+from roost_robot._link import claim_stdio
+from roost_robot._robot import Robot
+from roost_robot._runner import Runner, current_call
+from roost_robot._shared import events
 
 world: dict[str, Any] = {"nowMs": 0}
 actions: list[list[object]] = []
@@ -17,7 +22,7 @@ paused: list[queue.SimpleQueue[None]] = []
 yielded: queue.SimpleQueue[None] = queue.SimpleQueue()
 
 
-class LockstepRunner(roost._Runner):
+class LockstepRunner(Runner):
     """Starts each call immediately. threads.test.ts covers the real runner."""
 
     def submit(self, call):
@@ -48,7 +53,7 @@ def misbehave(name):
     if world["mishaps"].get(name) == "raises":
         raise OSError(121, "Remote I/O error")
     if world["mishaps"].get(name) == "hangs":
-        call = roost._current_call()
+        call = current_call()
         while not (call and call.is_stuck):
             next_tick()
         raise roost.Cancelled
@@ -104,9 +109,10 @@ def stop():
 battery, charging, status = sensor("battery"), sensor("charging"), sensor("status")
 docked, docked_at = sensor("docked"), sensor("docked_at")
 
-vars(roost).update(_spawn=lambda _, function: function(), _now=lambda: world["nowMs"] / 1000)
-robot = roost._robot = roost._Robot(sys.modules[__name__], Path(sys.argv[1]), LockstepRunner())
-ticks, replies = roost._claim_stdio()
+for module in [each for name, each in sys.modules.items() if name.startswith("roost_robot.")]:
+    vars(module).update(spawn=lambda _, function: function(), now=lambda: world["nowMs"] / 1000)
+robot = _api._robot = Robot(sys.modules[__name__], Path(sys.argv[1]), LockstepRunner())
+ticks, replies = claim_stdio()
 output = open(replies, "w")
 for line in open(ticks):
     world = json.loads(line)
@@ -120,8 +126,8 @@ for line in open(ticks):
     for each in robot.sensors.values():
         each.due_at = 0
     robot.step()
-    while not roost._events.empty():
-        roost._events.get()()
+    while not events.empty():
+        events.get()()
         robot.step()
     assert robot.exit_code is None
     reply = {"report": robot.report(), "actions": actions, "ready": roost.ready()}

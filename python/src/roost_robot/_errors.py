@@ -1,0 +1,92 @@
+"""Describes and logs the program's errors."""
+
+from __future__ import annotations
+
+import math
+import os
+import select
+import traceback
+from collections.abc import Iterable
+from contextlib import suppress
+from functools import lru_cache
+from string import hexdigits
+
+from ._shared import FIRST_RETRY_S, MANUAL, MAX_RETRY_S, OWN_FOLDER, STANDARD_LIBRARY, now
+
+
+def locate(stack: Iterable[traceback.FrameSummary]) -> str:
+    """Name the innermost line of the robot's own code, or else of an installed package."""
+    standard = (STANDARD_LIBRARY, OWN_FOLDER, "<")
+    frames = list(stack)
+    packages = [frame for frame in frames if "-packages/" in frame.filename]
+    own = [f for f in frames if f not in packages and not f.filename.startswith(standard)]
+    best = own or [frame for frame in packages if not frame.filename.startswith(OWN_FOLDER)]
+    return f" at {os.path.basename(best[-1].filename)}:{best[-1].lineno}" if best else ""
+
+
+_logged_at: dict[str, float] = {}
+
+
+def describe_error(subject: str, error: BaseException, *, must_log: bool = False) -> str:
+    """Return a line for an alarm, and log the traceback unless it is a recent repetition."""
+    what = f"{subject} failed{locate(traceback.extract_tb(error.__traceback__))}"
+    if must_log or now() - _logged_at.get(what, -math.inf) >= MAX_RETRY_S:
+        _logged_at[what] = now()
+        lines = traceback.format_exception(type(error), error, error.__traceback__)
+        log(f"{what}\n{''.join(lines).rstrip()}")
+    summary = "".join(traceback.format_exception_only(type(error), error))
+    return f"{what}: {truncate(' '.join(summary.split()), 200)}"
+
+
+def truncate(text: str, length: int) -> str:
+    """Never cut inside a URL's password or a key, because Roost hides only complete ones."""
+    scheme_end = text.find("://")
+    if 0 <= scheme_end < length <= text.rfind("@"):
+        return f"{text[:scheme_end]}://..."
+    if len(text) > length and text[length] in hexdigits:
+        return text[:length].rstrip(hexdigits) + "..."
+    return text[:length]
+
+
+def log(text: str) -> None:
+    # If Roost has died or stalled, the robot must still be stopped.
+    write_line(2, text)
+
+
+@lru_cache(maxsize=64)
+def warn(text: str) -> None:
+    """Log each text once."""
+    log(f"warning: {text}; {MANUAL}")
+
+
+def write_line(descriptor: int, line: str) -> bool:
+    """Return False instead of waiting for the reader."""
+    with suppress(OSError):
+        if select.select([], [descriptor], [], 0)[1]:
+            return os.write(descriptor, f"{line}\n".encode(errors="replace")) > 0
+    return False
+
+
+class Failure:
+    """The last error of a function, which is retried after a growing pause."""
+
+    def __init__(self) -> None:
+        self.text: str | None = None
+        self.retry_at = -math.inf
+        self.pause_s = FIRST_RETRY_S
+
+    def note(self, text: str) -> None:
+        if now() - self.retry_at > MAX_RETRY_S:
+            self.pause_s = FIRST_RETRY_S
+        elif not self.current():
+            self.pause_s = min(2 * self.pause_s, MAX_RETRY_S)
+        self.text = text
+        self.retry_at = now() + self.pause_s
+
+    def current(self, linger_s: float = 0) -> str | None:
+        return self.text if now() < self.retry_at + linger_s else None
+
+
+def exit_code(error: BaseException) -> int:
+    code = error.code if isinstance(error, SystemExit) else 1
+    return code if isinstance(code, int) else int(code is not None)

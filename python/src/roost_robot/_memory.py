@@ -1,0 +1,74 @@
+"""Saves the robot's place for the next run."""
+
+from __future__ import annotations
+
+import os
+import sys
+import zlib
+from contextlib import suppress
+from pathlib import Path
+
+from ._errors import log
+from ._shared import GLITCH_S, events, now, spawn
+
+
+class Memory:
+    """What the next run must know. A thread saves it, because an SD card may stall."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.place = "away"
+        self.work_hang: str | None = None
+        self.saving_since: float | None = None
+        try:
+            with suppress(FileNotFoundError):
+                place, _, hang = path.read_text("utf-8").partition("\n")
+                self.place = place if place in ("away", "docked") else "leaving"
+                self.work_hang = hang if hang.startswith("work()") else None
+            # A file that cannot be written may be out of date.
+            self.write(self.text)
+        except (OSError, ValueError) as error:
+            log(f"cannot keep the robot's place in {path}: {error}; check ROOST_DATA")
+            self.place = "leaving"
+        self.saved = self.text
+
+    @property
+    def text(self) -> str:
+        return f"{self.place}\n{self.work_hang or ''}"
+
+    def save(self) -> bool:
+        """Return whether the wait is over. A failed disk must not keep a robot from charging."""
+        if self.saving_since is None and self.saved != self.text:
+            self.saved, self.saving_since = self.text, now()
+            spawn("roost-memory", self.write_saved)
+        since = self.saving_since
+        return self.saved == self.text if since is None else now() - since >= GLITCH_S
+
+    def write_saved(self) -> None:
+        try:
+            self.write(self.saved)
+        except (OSError, ValueError) as error:
+            log(f"cannot save the robot's place in {self.path}: {error}")
+        self.saving_since = None
+        events.put(lambda: None)
+
+    def write(self, text: str) -> None:
+        self.path.parent.mkdir(parents=True, exist_ok=True)
+        draft = self.path.with_suffix(".new")
+        with draft.open("w", encoding="utf-8") as file:
+            print(text, end="", file=file, flush=True)
+            os.fsync(file.fileno())
+        draft.replace(self.path)
+        folder = os.open(self.path.parent, os.O_RDONLY)
+        try:
+            os.fsync(folder)
+        finally:
+            os.close(folder)
+
+
+def data_folder(socket: str | None) -> Path:
+    if os.environ.get("ROOST_DATA"):
+        return Path(os.environ["ROOST_DATA"]).absolute()
+    state = os.environ.get("XDG_STATE_HOME") or os.path.expanduser("~/.local/state")
+    robot = socket or " ".join([os.path.abspath(sys.argv[0]), *sys.argv[1:]])
+    return Path(state, "roost", f"program-{zlib.crc32(os.fsencode(robot)):08x}")

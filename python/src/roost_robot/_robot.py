@@ -1,0 +1,419 @@
+"""Decides which function runs, and what Roost is told."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Iterable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from ._docking import Docking, ReportedDocking, Setbacks, TrackedDocking
+from ._errors import Failure, describe_error, exit_code, truncate
+from ._functions import find_functions, parameters
+from ._memory import Memory
+from ._restarts import Restarts
+from ._runner import Call, Runner
+from ._sensors import CONVERSIONS, STATUS_KEYS, Sensor
+from ._shared import (
+    FIRST_RETRY_S,
+    OVERDUE_S,
+    POLL_S,
+    RESTART_S,
+    SENSOR_TIMEOUT_S,
+    STUCK_S,
+    TICK_S,
+    TURN_S,
+    UNWIND_S,
+    now,
+)
+
+_REPEAT_STOP_S = 1.0
+# The time for stop() at an exit.
+_SHUTDOWN_S = 1.2
+# A program may still act on may_drive() for this long.
+_PERMISSION_S = 0.2
+_UNDOCK_TIMEOUT_S = 30.0
+_WORK_SUSPENDED_S = 1800.0
+
+
+class _Permission:
+    """Whether the program's own loop may drive. Any thread may ask."""
+
+    def __init__(self) -> None:
+        self.is_granted = False
+        self.used_at = -math.inf
+
+    def ask(self) -> bool:
+        asked_at = now()
+        if is_granted := self.is_granted:
+            self.used_at = asked_at
+        return is_granted
+
+    def update(self, *, is_granted: bool) -> None:
+        self.is_granted = is_granted
+
+    def may_be_used_after(self, moment: float) -> bool:
+        return moment < self.used_at + _PERMISSION_S
+
+
+class Robot:
+    """Turns commands into calls, and calls into reports. Only the supervisor changes it."""
+
+    def __init__(
+        self, source: object, folder: Path, runner: Runner, *, is_restartable: bool = False
+    ) -> None:
+        self.runner, self.is_restartable = runner, is_restartable
+        self.functions = find_functions(source)
+        self.is_simulated = getattr(source, "SIMULATED", False) is True
+        self.sensors = {
+            n: Sensor(n, f, runner) for n, f in self.functions.items() if n in CONVERSIONS
+        }
+        # Roost keeps the value of an omitted key, so a key that status() drops is sent as null.
+        self.blank_status = dict.fromkeys(STATUS_KEYS)
+        self.memory = Memory(folder / f"roost{'-simulated' if self.is_simulated else ''}-place")
+        self.restarts = Restarts(folder / "roost-restarts")
+        self.permission, self.setbacks = _Permission(), Setbacks(self.restarts)
+        self.is_blocking = "dock" in self.functions
+        self.docking: Docking = (
+            TrackedDocking(self.memory, self.sensors, self.setbacks, self.restarts)
+            if self.is_blocking
+            else ReportedDocking(self.sensors["place"])
+        )
+        self.command: dict[str, Any] = {"do": None}
+        self.motion: Call | None = None
+        self.stopping: Call | None = None
+        # The previous run may have crashed with the motors on. A nonblocking program may have
+        # started its work on import, and could not resume it.
+        self.must_stop = self.is_blocking
+        self.stopped_at = -math.inf
+        # The motors may have been switched on since the last stop() began.
+        self.may_be_moving = not self.is_blocking
+        self.moving_since: float | None = None
+        self.move_failure, self.stop_failure, self.work_failure = Failure(), Failure(), Failure()
+        self.undock_timeout_s = _UNDOCK_TIMEOUT_S
+        # work() may leave the motors on between its calls.
+        self.is_working = False
+        self.is_ready_used = False
+        self.started_at = self.work_due_at = self.work_hung_at = now()
+        self.exit_code: int | None = None
+        self.exit_cause: tuple[str, BaseException] | None = None
+
+    def hear(self, command: dict[str, Any]) -> None:
+        do, motion = command["do"], self.motion
+        if do not in ("work", "wait", "approach", "leave", "stop"):
+            return
+        is_repeated = do == self.command["do"]
+        is_redirected = do == "approach" and command.get("pad") != self.command.get("pad")
+        self.command, self.is_ready_used = command, False
+        self.must_stop |= do == "stop" or (do == "wait" and not is_repeated)
+        self.may_be_moving |= do in ("work", "stop")
+        if command.get("resume"):
+            self.move_failure.retry_at = -math.inf
+            self.setbacks.clear()
+        if do == "leave" and command.get("undock") and self.is_blocking:
+            # Roost has seen a current that contradicts the remembered place.
+            self.memory.place = "leaving"
+        self.docking.hear(do)
+        if motion is None or motion.is_cancelled:
+            return
+        if is_redirected or motion.name != self.wanted():
+            motion.cancel()
+        elif do == "leave" and is_repeated and motion.age_s >= self.undock_timeout_s:
+            # Roost repeats `leave` after leaveMs. The next attempt gets longer, if it is only slow.
+            self.undock_timeout_s *= 2
+            self.fail(motion.describe_hang())
+
+    def halt(self) -> None:
+        self.hear({"do": "stop"})
+
+    def fail(self, text: str) -> None:
+        self.move_failure.note(text)
+        self.halt()
+
+    def exit(self, code: int) -> None:
+        if self.exit_code is None:
+            self.exit_code = code
+
+    def restart(self, name: str, error: BaseException) -> None:
+        if self.exit_code is None and self.restarts.is_allowed:
+            self.exit_cause = name, error
+            self.exit(exit_code(error))
+
+    def note_outcome(self, name: str, error: BaseException | None) -> None:
+        self.restarts.note(name, error)
+        if isinstance(error, SystemExit) and self.is_restartable:
+            self.restart(name, error)
+
+    def reading(self, name: str) -> Any:
+        return self.sensors[name].value if name in self.sensors else None
+
+    def wanted(self) -> str | None:
+        """The motion function that should be running."""
+        if self.fault():
+            return None
+        return "work" if self.may_work() and "work" in self.functions else self.docking.move
+
+    def may_work(self) -> bool:
+        return self.command["do"] == "work" and self.docking.place() == "away" and not self.fault()
+
+    def step(self) -> None:
+        for sensor in self.sensors.values():
+            sensor.collect(self.note_outcome)
+        self.blank_status.update(dict.fromkeys(self.reading("status") or ()))
+        self.collect_motion()
+        self.collect_stop()
+        self.docking.update(has_fault=bool(self.fault()))
+        if self.docking.place() == "docked" or now() - self.work_hung_at >= _WORK_SUSPENDED_S:
+            self.memory.work_hang = None
+        self.supervise_motion()
+        self.supervise_permission()
+        self.must_stop |= self.is_port_in_doubt()
+        self.restart_after_lasting_error()
+        if self.stopping is None and self.exit_code is None:
+            self.start_stop_or_motion()
+        self.poll_sensors()
+        self.memory.save()
+
+    def poll_sensors(self) -> None:
+        if not (self.motion or self.is_working):
+            self.moving_since = None
+        elif self.moving_since is None:
+            self.moving_since = now()
+        for sensor in self.sensors.values():
+            sensor.poll(self.moving_since)
+
+    def supervise_permission(self) -> None:
+        """Stop immediately, and again once a last command of the program's loop must have run."""
+        permission, was_granted = self.permission, self.permission.is_granted
+        is_busy = self.must_stop or self.stopping or (self.motion and self.motion.is_cancelled)
+        permission.update(is_granted=self.may_work() and (was_granted or not is_busy))
+        if not permission.is_granted and permission.may_be_used_after(self.stopped_at):
+            self.may_be_moving = True
+            self.must_stop |= was_granted or not permission.may_be_used_after(now())
+
+    def restart_after_lasting_error(self) -> None:
+        is_moving = self.docking.move is not None
+        is_in_turn = self.docking.place() != "away" or self.command["do"] in ("wait", "approach")
+        is_in_job = "next_job" in self.sensors and self.motion is not None
+        cause = self.restarts.find_cause(is_moving=is_moving, is_in_turn=is_in_turn or is_in_job)
+        # A restart would end the pause that keeps the robot from walking backward.
+        if cause and self.is_restartable and (cause[0] == "stop" or not self.setbacks.fault):
+            self.restart(*cause)
+
+    def is_port_in_doubt(self) -> bool:
+        """During a charge, only an extra stop() shows whether the motors failed with the gauge."""
+        gauge = self.sensors["battery"]
+        is_lost = gauge.error is not None and gauge.last_value is not None
+        # A nonblocking program does not expect stop() during a charge.
+        is_at_rest = self.is_blocking and self.docking.place() == "docked"
+        is_due = now() - max(gauge.failed_at, self.stopped_at) >= RESTART_S
+        return self.is_restartable and is_lost and is_at_rest and is_due
+
+    def collect_motion(self) -> None:
+        call = self.motion
+        if call is None or not call.is_done:
+            return
+        self.motion = None
+        # An exchange that stop() has overtaken may fail through no fault of the function.
+        error = None if call.has_overlapped and call.is_cancelled else call.error
+        if self.stopping is None or self.stopping.started_at <= call.ended_at:
+            self.must_stop |= (
+                call.is_cancelled or error is not None or call.name in ("dock", "undock")
+            )
+        self.note_outcome(call.name, error)
+        if call.name == "work":
+            self.finish_work(error)
+            return
+        self.docking.finish(call)
+        if error is not None:
+            self.fail(describe_error(f"{call.name}()", error))
+        elif (
+            call.name in ("undock", "back_off")
+            and not call.is_cancelled
+            and call.age_s < _UNDOCK_TIMEOUT_S
+        ):
+            self.undock_timeout_s = _UNDOCK_TIMEOUT_S
+
+    def finish_work(self, error: BaseException | None) -> None:
+        # A fault would keep the robot from charging, although it can still drive.
+        if error is not None:
+            self.is_working = False
+            self.work_failure.note(describe_error("work()", error))
+        if "next_job" in self.sensors:
+            self.is_working, self.must_stop = False, True
+            self.sensors["next_job"].refresh()
+
+    def collect_stop(self) -> None:
+        call = self.stopping
+        if call is None:
+            return
+        if call.has_overlapped and self.motion and (call.error or call.age_s >= _REPEAT_STOP_S):
+            # stop() seems to need the motion's thread, port or lock.
+            self.motion.hurry()
+        if not call.is_done:
+            self.escalate(call, call.age_s, self.stop_failure)
+            return
+        self.stopping = None
+        if call.has_overlapped and call.patience_s < OVERDUE_S:
+            # Only a stop() that has had its own turn is conclusive.
+            self.must_stop |= self.motion is None
+            return
+        if call.error is not None:
+            self.stop_failure.note(describe_error("stop()", call.error))
+        self.note_outcome(
+            "stop", TimeoutError(self.stop_failure.text) if call.is_stuck else call.error
+        )
+
+    def supervise_motion(self) -> None:
+        call, wanted = self.motion, self.wanted()
+        if self.is_working and wanted != "work":
+            self.is_working, self.must_stop = False, True
+        if call and call.name != wanted:
+            call.cancel()
+        is_cancelled = call is not None and call.is_cancelled
+        if call and is_cancelled:
+            self.must_stop |= self.stopped_at < call.cancelled_at
+            self.escalate(call, now() - call.cancelled_at, self.move_failure)
+        if (is_cancelled or self.fault()) and now() - self.stopped_at >= _REPEAT_STOP_S:
+            self.must_stop = True
+
+    def escalate(self, call: Call, overdue_s: float, failure: Failure) -> None:
+        """Handle a call that should have returned."""
+        if overdue_s < STUCK_S:
+            return
+        if not call.is_stuck:
+            hint = (
+                "add a timeout"
+                if call is self.stopping
+                else "add a timeout, and let Cancelled pass"
+            )
+            failure.note(f"{call.describe_hang()}; {hint}")
+            call.mark_stuck()
+            self.halt()
+            if call.name == "work":
+                # Otherwise it would hang again at each approach, and the robot would never dock.
+                self.memory.work_hang, self.work_hung_at = failure.text, now()
+        failure.retry_at = now() + failure.pause_s
+        if overdue_s >= RESTART_S:
+            self.restart(call.name, TimeoutError(failure.text))
+
+    def start_stop_or_motion(self) -> None:
+        name = self.wanted()
+        if self.must_stop:
+            self.stopping = self.call_stop()
+        elif name and self.motion is None and self.prepare(name):
+            arguments = [self.command.get(key) for key in parameters(name)]
+            self.may_be_moving = True
+            self.motion = Call(name, partial(self.functions[name], *arguments), self.runner)
+
+    def call_stop(self) -> Call:
+        # Nonblocking functions were written for a single thread, and return soon.
+        urgent_s = UNWIND_S if self.is_blocking else TURN_S
+        patience_s = urgent_s if self.may_be_moving else OVERDUE_S
+        self.must_stop, self.stopped_at, self.may_be_moving = False, now(), self.motion is not None
+        return Call("stop", self.functions["stop"], self.runner, patience_s=patience_s)
+
+    def prepare(self, name: str) -> bool:
+        """Return whether the motion function may start."""
+        if name != "work":
+            return not self.permission.may_be_used_after(self.stopped_at) and self.docking.prepare()
+        if now() < self.work_due_at or self.work_failure.current() or self.memory.work_hang:
+            return False
+        if job := self.sensors.get("next_job"):
+            is_ready = not self.is_ready_used and job.value == self.command.get("ready", 0)
+            if job.is_pending or not (job.value == 0 or is_ready):
+                return False
+        self.is_working = self.is_ready_used = True
+        self.work_due_at = now() + POLL_S
+        return True
+
+    def fault(self) -> str | None:
+        place, status = self.sensors.get("place"), self.sensors.get("status")
+        errors = [self.move_failure.current(), self.stop_failure.current(), place and place.problem]
+        errors.append(self.setbacks.fault)
+        # A failed status() does not show that the fault has ended.
+        return _join([*errors, status and status.last_value and status.last_value.get("fault")])
+
+    def report(self) -> dict[str, object] | None:
+        """None until the sensors have had time for their first readings."""
+        place = self.docking.place()
+        is_starting = self.command["do"] is None and now() - self.started_at < SENSOR_TIMEOUT_S
+        if is_starting and any(sensor.is_pending for sensor in self.sensors.values()):
+            return None
+        if place is None and not self.fault():
+            return None
+        report: dict[str, object] = {} if place is None else {"place": place}
+        report.update(battery=self.reading("battery"), charging=self.reading("charging"))
+        is_in_work = self.motion is not None and self.motion.name == "work"
+        if "status" in self.sensors:
+            report.update(self.blank_status, **(self.reading("status") or {}))
+        if job := self.sensors.get("next_job"):
+            is_busy = is_in_work or job.is_pending
+            is_idle = job.value is None and job.error is None
+            report["activity"] = "busy" if is_busy else "idle" if is_idle else None
+            report["need"] = None if is_busy else job.value
+        is_stated = report.get("roostDockSensor") is not None and "docked" not in self.sensors
+        if self.is_blocking and not is_stated:
+            report["roostDockSensor"] = self.docking.is_sensed
+        if "docked_at" in self.sensors:
+            report["pad"] = self.reading("docked_at") if place == "docked" else None
+        if "work" in self.functions:
+            report["roostWorking"] = self.is_working or is_in_work
+        elif self.permission.used_at > -math.inf:
+            report["roostWorking"] = self.permission.is_granted
+        # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
+        report["roostSimulated"] = self.is_simulated
+        alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]
+        # The alarm outlasts the pause, so that an error that recurs is one alarm.
+        alarms += [self.work_failure.current(linger_s=2 * FIRST_RETRY_S), self.memory.work_hang]
+        return {**report, "fault": self.fault(), "alarm": _join([*alarms, report.get("alarm")])}
+
+    def shut_down(self) -> None:
+        end_at = now() + _SHUTDOWN_S
+        self.halt()
+        self.permission.update(is_granted=False)
+        for sensor in self.sensors.values():
+            if sensor.call:
+                sensor.call.cancel(UNWIND_S)
+        if self.motion:
+            self.motion.cancel(POLL_S)
+        self.wait_for(self.stopping, UNWIND_S)
+        self.stop_for_good(end_at)
+        while not self.memory.save() and now() < end_at:
+            time.sleep(TICK_S)
+        if self.exit_cause:
+            self.announce_restart(*self.exit_cause)
+
+    def stop_for_good(self, end_at: float) -> None:
+        """Stop the motors, and again if the program may have restarted them."""
+        for _ in range(2):
+            self.may_be_moving = True
+            stop = self.call_stop()
+            self.wait_for(stop, end_at - now())
+            is_last = self.motion is None or self.motion.ended_at <= stop.started_at
+            may_be_driven = self.permission.may_be_used_after(self.stopped_at)
+            if not stop.is_done or (is_last and stop.error is None and not may_be_driven):
+                break
+            time.sleep(_PERMISSION_S if may_be_driven else 0)
+            self.wait_for(self.motion, UNWIND_S)
+        if stop.error is not None:
+            describe_error("stop()", stop.error)
+
+    def wait_for(self, call: Call | None, seconds: float) -> None:
+        end_at = time.monotonic() + seconds
+        while call and not call.completion.wait(TICK_S) and time.monotonic() < end_at:
+            self.runner.supervise()
+
+    def announce_restart(self, name: str, error: BaseException) -> None:
+        """Roost takes the cause of an exit from the last traceback."""
+        self.restarts.record(name)
+        describe_error(f"exiting to be restarted: {name}()", error, must_log=True)
+
+
+def _join(problems: Iterable[object]) -> str | None:
+    """Roost reads the omitted words as "no problem"."""
+    texts = [str(problem).strip() for problem in problems if problem]
+    fine = ("", "0", "false", "null", "none", "[]", "{}")
+    return truncate(". ".join(text for text in texts if text.lower() not in fine), 300) or None

@@ -1,0 +1,144 @@
+"""The supervisor's thread, the signals and the exit."""
+
+from __future__ import annotations
+
+import atexit
+import os
+import queue
+import signal
+import sys
+import threading
+import time
+import traceback
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from types import FrameType
+
+from ._errors import describe_error
+from ._link import Link
+from ._memory import data_folder
+from ._robot import Robot
+from ._runner import INTERRUPT, Runner, calling
+from ._shared import POLL_S, TICK_S, events, spawn
+
+# The time for the program's own threads to end.
+_THREADS_S = 0.4
+# The time for a whole exit. Roost kills the program 2 s after it closes stdin.
+_EXIT_S, _EXIT_AFTER_EOF_S = 5.0, 1.6
+
+
+class Supervisor:
+    """Runs the robot and its link in a thread, and ends the process."""
+
+    def __init__(
+        self, functions: object, socket: str | os.PathLike[str] | None, *, is_background: bool
+    ) -> None:
+        path = None if socket is None else os.path.abspath(socket)
+        source = sys.modules["__main__"] if functions is None else functions
+        self.is_background = is_background
+        self.runner = Runner()
+        # Nothing may restart a program on a socket, so it keeps trying instead.
+        self.robot = Robot(source, data_folder(path), self.runner, is_restartable=path is None)
+        self.link = Link(self.robot, path)
+        self.stopped = threading.Event()
+        self.is_exiting = False
+        self.handle_signals()
+        os.register_at_fork(after_in_child=self.detach)
+        threading.excepthook = partial(_on_thread_error, self.robot, threading.excepthook)
+
+    def handle_signals(self) -> None:
+        signal.signal(INTERRUPT, self.on_interrupt)
+        for number in (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGQUIT):
+            previous = signal.getsignal(number)
+            if number == signal.SIGHUP and previous == signal.SIG_IGN:
+                continue  # nohup
+            signal.signal(number, lambda *_: self.request_exit(0))
+            # A child of multiprocessing must still exit on terminate().
+            restore = partial(signal.signal, number, previous or signal.SIG_DFL)
+            os.register_at_fork(after_in_child=restore)
+
+    def on_interrupt(self, _number: int, frame: FrameType | None) -> None:
+        if not self.is_background:
+            self.runner.examine(frame)
+        elif self.stopped.is_set() and not self.is_exiting and not _is_joining_threads():
+            self.is_exiting = True
+            sys.exit(self.robot.exit_code)
+
+    def detach(self) -> None:
+        """A forked worker must not call the robot's functions."""
+        calling.set(None)
+        self.runner.detach()
+        atexit.unregister(self.finish)
+
+    def request_exit(self, code: int) -> None:
+        events.put(partial(self.robot.exit, code))
+
+    def finish(self) -> None:
+        """The program's own loop has ended."""
+        self.is_exiting = True
+        self.request_exit(0)
+        self.stopped.wait(_EXIT_S)
+
+    def supervise(self) -> None:
+        try:
+            while self.robot.exit_code is None:
+                self.robot.step()
+                self.link.send_report()
+                is_busy = self.runner.supervise()
+                with suppress(queue.Empty):
+                    events.get(timeout=TICK_S if is_busy else POLL_S / 2)()
+        except Exception as error:
+            describe_error(__package__, error)
+            self.robot.exit(1)
+        end_at = time.monotonic() + (_EXIT_AFTER_EOF_S if self.link.has_ended else _EXIT_S)
+        try:
+            self.robot.shut_down()
+        finally:
+            self.end_process(end_at)
+
+    def end_process(self, end_at: float) -> None:
+        """Exit handlers get their time, but nothing may keep the process alive."""
+        self.runner.close()
+        self.stopped.set()
+        if self.is_background:
+            signal.pthread_kill(threading.main_thread().ident or 0, INTERRUPT)
+        is_taken_over = False
+        while (left_s := end_at - time.monotonic()) > 0:
+            time.sleep(min(_THREADS_S, left_s))
+            is_blocked = not self.is_exiting if self.is_background else bool(self.runner.stack)
+            if not is_taken_over and (is_blocked or _is_joining_threads()):
+                is_taken_over = True
+                with suppress(RuntimeError):
+                    spawn("roost-exit", self.run_exit_handlers)
+        os._exit(self.robot.exit_code or 0)
+
+    def run_exit_handlers(self) -> None:
+        atexit._run_exitfuncs()
+        os._exit(self.robot.exit_code or 0)
+
+
+def _is_joining_threads() -> bool:
+    """Python waits for the program's threads before it runs any exit handler."""
+    frame = sys._current_frames().get(threading.main_thread().ident or 0)
+    stack = traceback.walk_stack(frame) if frame else ()
+    return any(
+        each.f_code.co_name == "_shutdown" and each.f_globals is vars(threading)
+        for each, _ in stack
+    )
+
+
+def _on_thread_error(
+    robot: Robot,
+    previous: Callable[[threading.ExceptHookArgs], object],
+    arguments: threading.ExceptHookArgs,
+) -> None:
+    """A thread that dies during a move may be the one that steers."""
+
+    def handle(error: Exception) -> None:
+        if robot.docking.place() in ("approaching", "leaving"):
+            robot.fail(describe_error("a thread", error))
+
+    if isinstance(arguments.exc_value, Exception):
+        events.put(partial(handle, arguments.exc_value))
+    previous(arguments)
