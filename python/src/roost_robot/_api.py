@@ -16,7 +16,7 @@ from ._robot import Robot
 from ._runner import current_call
 from ._shared import load_asyncio, spawn
 from ._supervisor import Supervisor
-from ._waits import make_waits_interruptible
+from ._waits import wrap_waits
 
 _robot: Robot | None = None
 
@@ -81,7 +81,6 @@ def start(functions: object = None, *, socket: str | os.PathLike[str] | None = N
     if socket is None and os.environ.get("WERKZEUG_RUN_MAIN"):
         sys.exit("Flask's reloader runs the program twice; pass use_reloader=False to app.run()")
     supervisor = _launch(functions, socket, is_background=True)
-    make_waits_interruptible(supervisor.runner)
     spawn("roost-runner", supervisor.runner.serve)
     atexit.register(supervisor.finish)
 
@@ -98,6 +97,7 @@ def _launch(
         sys.exit("Roost starts this program; to try it, run: roost bench ID")
     supervisor = Supervisor(functions, socket, is_background=is_background)
     _robot = supervisor.robot
+    wrap_waits(supervisor.runner, is_background=is_background)
     spawn("roost-supervisor", supervisor.supervise)
     return supervisor
 

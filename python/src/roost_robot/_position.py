@@ -7,12 +7,11 @@ import inspect
 import re
 import sys
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import lru_cache
 from types import CodeType, FrameType, FunctionType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
 
 from ._shared import OWN_FOLDER, STANDARD_LIBRARY, load_asyncio, now
 
@@ -27,6 +26,7 @@ _NAME_KINDS = re.compile(
 )
 # At "|", a function writes, reads, or has written and will read next.
 _EXCHANGE = re.compile(r"[wr]\||w[;s]*g\||w[;s]*\|[;s]*r")
+_VARIABLE_USES = ("LOAD_GLOBAL", "LOAD_FAST", "LOAD_DEREF", "STORE_")
 _LOCK, _REENTRANT_LOCK = type(threading.Lock()), type(threading.RLock())
 
 
@@ -42,6 +42,25 @@ def _outline(code: CodeType, offset: int) -> str:
         elif step.opcode in dis.hasname and (match := _NAME_KINDS.fullmatch(step.argval)):
             part.append(match.lastgroup or "")
     return "".join([*before, "|", *after])
+
+
+@lru_cache(maxsize=1024)
+def _sequel(code: CodeType, offset: int) -> Literal["statement", "loop", "return"]:
+    """What a function does after the call at `offset`."""
+    starts = dict(dis.findlinestarts(code))
+    line = call_line = 0
+    for step in dis.get_instructions(code):
+        line = starts.get(step.offset) or line
+        if step.offset <= offset:
+            call_line = line
+        elif step.opname.startswith("RETURN_"):
+            break
+        elif "JUMP" in step.opname and step.argval < offset:
+            return "loop"
+        # Some versions repeat a loop's condition at its end, with the earlier line's number.
+        elif line >= call_line and step.opname.startswith(_VARIABLE_USES):
+            return "statement"
+    return "return"
 
 
 def is_awaiting(frame: FrameType) -> bool:
@@ -93,6 +112,10 @@ class Position:
     def __init__(self, frame: FrameType | None, task: asyncio.Future[Any] | None = None) -> None:
         self.task = task
         self.live: list[FrameType] = []
+        # When the time.sleep() that the call is in will end.
+        self.wakes_at: float | None = None
+        if frame and _is_own(frame) and "wakes_at" in frame.f_code.co_varnames:
+            self.wakes_at, frame = frame.f_locals.get("wakes_at"), frame.f_back
         while frame and not _is_own(frame):
             self.live.append(frame)
             if frame.f_code.co_name == "run_until_complete" and _is_standard(frame):
@@ -119,8 +142,10 @@ class Position:
         return any(_is_held(value) for frame in self.frames for value in _reachable(frame))
 
     @property
-    def is_sleeping(self) -> bool:
-        return any("s|" in _outline(each.f_code, each.f_lasti) for each in self.live[:1])
+    def has_next_statement(self) -> bool:
+        """Whether more follows the wait than a return, or a loop's next iteration."""
+        sequels = (_sequel(each.f_code, each.f_lasti) for each in self.frames)
+        return next((each for each in sequels if each != "return"), None) == "statement"
 
     @property
     def is_in_async_sleep(self) -> bool:
@@ -129,14 +154,7 @@ class Position:
     @property
     def survives_signal(self) -> bool:
         """Python resumes its own waits after a signal, but a library in C may fail."""
-        if not self.live:
-            return False
-        frame = self.live[0]
-        values = map(frame.f_globals.get, frame.f_code.co_names)
-        uses_time = any(value is time or value is time.sleep for value in values)
-        return _is_standard(frame) or (
-            self.is_sleeping and (uses_time or "time" in frame.f_code.co_names)
-        )
+        return self.wakes_at is not None or any(map(_is_standard, self.live[:1]))
 
     def mentions(self, name: str) -> bool:
         return any(name in frame.f_code.co_names for frame in self.frames)

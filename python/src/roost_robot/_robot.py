@@ -274,7 +274,7 @@ class Robot:
             call.cancel()
         is_cancelled = call is not None and call.is_cancelled
         if call and is_cancelled:
-            self.must_stop |= self.stopped_at < call.cancelled_at
+            self.must_stop |= self.stopped_at < max(call.cancelled_at, call.stepped_at)
             self.escalate(call, now() - call.cancelled_at, self.move_failure)
         if (is_cancelled or self.fault()) and now() - self.stopped_at >= _REPEAT_STOP_S:
             self.must_stop = True

@@ -83,6 +83,7 @@ class Call:
         self.is_sensor = not self.is_motion and name != "stop"
         self.queued_at = now()
         self.started_at = self.ended_at = self.cancelled_at = self.force_at = math.inf
+        self.stepped_at = -math.inf
         self.thread = 0
         self.task: asyncio.Future[Any] | None = None
         self.cancellation, self.completion = threading.Event(), threading.Event()
@@ -181,6 +182,12 @@ class Call:
             self.is_cooperative = True
             raise Cancelled
 
+    def note_step(self) -> None:
+        """A canceled motion that reaches another sleep may have started the motors again."""
+        if self.is_cancelled and self.is_motion and not self.is_cooperative:
+            self.stepped_at = now()
+            events.put(lambda: None)
+
     def check_cancellation(self) -> bool:
         self.is_cooperative = True
         return self.is_cancelled
@@ -196,6 +203,9 @@ class Call:
         if self.is_cooperative or position.mentions("cancelled"):
             return False
         if position.mentions("acquire") and position.holds_lock:
+            return False
+        # A short sleep may time a valve, which only the next statement closes.
+        if (position.wakes_at or math.inf) < self.force_at and position.has_next_statement:
             return False
         # A thread that the function is joining would drive on without it.
         is_busy = position.is_in_exchange or position.is_joining
@@ -416,7 +426,8 @@ class Runner:
             self.expect_late_reply()
             call.interrupt(position)
             return
-        is_long_enough = position.is_in_async_sleep or (call.is_cancelled and waited_s >= WAIT_S)
+        length_s = waited_s + max(0, (position.wakes_at or 0) - now())
+        is_long_enough = position.is_in_async_sleep or (call.is_cancelled and length_s >= WAIT_S)
         if waited_s >= TURN_S or (is_long_enough and not position.holds_lock):
             self.use_pause(call, position)
 
@@ -435,7 +446,7 @@ class Runner:
     def use_pause(self, call: Call, position: Position) -> None:
         self.share(call, position)
         if call.is_cancelled and call.is_motion and call.may_end_at(position):
-            if position.is_sleeping:
+            if position.wakes_at is not None:
                 # Its names may not have revealed an exchange.
                 discard_unread_replies()
             call.interrupt(position)

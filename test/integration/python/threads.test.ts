@@ -1,6 +1,6 @@
 /** On which thread the module calls a program's functions, and how it interrupts them. */
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, type TestContext, test } from 'vitest';
 import { BLOCKING, PythonProgram, start } from './program.ts';
 
 const problems = ({ reports }: PythonProgram) =>
@@ -256,6 +256,50 @@ def work():
     expect(robot.motions).toMatch(/^(on done )+dock/);
   });
 });
+
+describe.concurrent.for(['roost.run()', 'roost.start(); threading.Event().wait()'])(
+  'under %s, a canceled function',
+  (launch) => {
+    async function cancel(context: TestContext, code: string): Promise<PythonProgram> {
+      // The function sends the command itself, so that it always arrives before the wait ends.
+      const program = `${BLOCKING}
+from time import sleep as nap
+def pause(): nap(0.6)
+def begin():
+    note("open")
+    roost._shared.events.put(lambda: roost._api._robot.hear({"do": "approach"}))
+def work():
+    begin()
+    ${code}
+${launch}`;
+      const robot = new PythonProgram(context, program).start(['python3', 'motors.py']);
+      robot.send('work');
+      await robot.called(/dock/);
+      expect(problems(robot)).toEqual([]);
+      return robot;
+    }
+
+    test.for([
+      'time.sleep(0.6); note("close")',
+      'pause(); note("close"); roost.sleep(1000)',
+      'while True:\n        time.sleep(0.6)\n        note("close")\n        time.sleep(1000)',
+    ])('finishes the pulse in %j while the motors are off', async (code, context) => {
+      expect((await cancel(context, code)).calls).toMatch(/open( stop)+ close( stop)+ dock/);
+    });
+
+    test('has its motors stopped again after each step', async (context) => {
+      const robot = await cancel(context, 'time.sleep(0.4); note("turn"); '.repeat(3));
+      expect(robot.calls).toMatch(/open(( stop)+ turn){3}( stop)+ dock/);
+    });
+
+    test.for([
+      'time.sleep(4); note("late")',
+      'while not note("poll"):\n        time.sleep(2)\n    note("late")',
+    ])('ends in %j', async (code, context) => {
+      expect((await cancel(context, code)).motions).toMatch(/^open (poll )?dock$/);
+    });
+  },
+);
 
 describe.concurrent('an exit', () => {
   const HANDLER = '__import__("atexit").register(lambda: (time.sleep(0.7), note("handler")))\n';
