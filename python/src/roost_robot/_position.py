@@ -27,6 +27,7 @@ _NAME_KINDS = re.compile(
 # At "|", a function writes, reads, or has written and will read next.
 _EXCHANGE = re.compile(r"[wr]\||w[;s]*g\||w[;s]*\|[;s]*r")
 _VARIABLE_USES = ("LOAD_GLOBAL", "LOAD_FAST", "LOAD_DEREF", "STORE_")
+_SHARED_STORES = ("STORE_GLOBAL", "STORE_ATTR", "STORE_DEREF")
 _LOCK, _REENTRANT_LOCK = type(threading.Lock()), type(threading.RLock())
 
 
@@ -61,6 +62,28 @@ def _sequel(code: CodeType, offset: int) -> Literal["statement", "loop", "return
         elif line >= call_line and step.opname.startswith(_VARIABLE_USES):
             return "statement"
     return "return"
+
+
+@lru_cache(maxsize=16)
+def _flags_set_by(code: CodeType) -> frozenset[object]:
+    """The variables, attributes, keys and events that a function changes."""
+    steps = list(dis.get_instructions(code))
+    flags = {step.argval for step in steps if step.opname in _SHARED_STORES}
+    for before, step in zip(steps, steps[1:]):
+        if step.opname == "STORE_SUBSCR" or step.argval in ("set", "clear"):
+            flags.add(before.argval if isinstance(before.argval, str) else "")
+    return frozenset(flags - {""})
+
+
+@lru_cache(maxsize=1024)
+def _names_read_by(code: CodeType) -> frozenset[object]:
+    steps = list(dis.get_instructions(code))
+    loads = (
+        step.argval
+        for step, after in zip(steps, steps[1:])
+        if step.opname.startswith("LOAD_") and after.opname != "STORE_SUBSCR"
+    )
+    return frozenset(name for name in loads if isinstance(name, str))
 
 
 def is_awaiting(frame: FrameType) -> bool:
@@ -155,6 +178,11 @@ class Position:
     def survives_signal(self) -> bool:
         """Python resumes its own waits after a signal, but a library in C may fail."""
         return self.wakes_at is not None or any(map(_is_standard, self.live[:1]))
+
+    def reads_flag_of(self, function: Callable[[], object]) -> bool:
+        code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
+        flags = _flags_set_by(code) if isinstance(code, CodeType) else frozenset()
+        return any(flags & _names_read_by(frame.f_code) for frame in self.frames)
 
     def mentions(self, name: str) -> bool:
         return any(name in frame.f_code.co_names for frame in self.frames)

@@ -83,7 +83,7 @@ class Call:
         self.is_sensor = not self.is_motion and name != "stop"
         self.queued_at = now()
         self.started_at = self.ended_at = self.cancelled_at = self.force_at = math.inf
-        self.stepped_at = -math.inf
+        self.stepped_at, self.sees_stop_at = -math.inf, math.inf
         self.thread = 0
         self.task: asyncio.Future[Any] | None = None
         self.cancellation, self.completion = threading.Event(), threading.Event()
@@ -207,9 +207,20 @@ class Call:
         # A short sleep may time a valve, which only the next statement closes.
         if (position.wakes_at or math.inf) < self.force_at and position.has_next_statement:
             return False
+        if self.may_follow_stop(position):
+            return False
         # A thread that the function is joining would drive on without it.
         is_busy = position.is_in_exchange or position.is_joining
         return not is_busy and not isinstance(sys.exc_info()[1], Cancelled)
+
+    def may_follow_stop(self, position: Position) -> bool:
+        """A function whose loop or wait stop() ends with a flag gets one chance to see that."""
+        stop, wakes_at = self.runner.last_stop, position.wakes_at or now()
+        if stop is None or wakes_at >= self.force_at or not position.reads_flag_of(stop.function):
+            return False
+        if stop.is_done and stop.started_at >= self.cancelled_at:
+            self.sees_stop_at = min(self.sees_stop_at, max(now(), wakes_at) + WAIT_S)
+        return now() < self.sees_stop_at
 
     def interrupt(self, position: Position) -> None:
         """Cancel the task, or raise Cancelled once the function's thread executes Python code."""
@@ -264,6 +275,7 @@ class Runner:
         self.stack: tuple[Call, ...] = ()
         # The calls that have their own threads.
         self.overtaking: list[Call] = []
+        self.last_stop: Call | None = None
         self.wakeups: queue.SimpleQueue[None] = queue.SimpleQueue()
         self.loop: asyncio.AbstractEventLoop | None = None
         self.program_loop = _running_loop()
@@ -273,6 +285,8 @@ class Runner:
         self.is_closed = False
 
     def submit(self, call: Call) -> None:
+        if call.name == "stop":
+            self.last_stop = call
         self.waiting.append(call)
         self.wake()
 
@@ -379,7 +393,10 @@ class Runner:
         """Whether another function can run here, without a deadlock or swapped replies."""
         if self.next_call() is None or not call.is_motion or _running_loop():
             return False
-        if call.is_cancelled and now() - call.cancelled_at < POLL_S:
+        is_unwinding = call.is_cancelled and now() - call.cancelled_at < POLL_S
+        if is_unwinding and not (
+            self.last_stop and position.reads_flag_of(self.last_stop.function)
+        ):
             return False  # stop() should come after the function's last motor command
         return not (position.is_in_exchange or position.holds_lock)
 

@@ -287,6 +287,19 @@ ${launch}`;
       expect((await cancel(context, code)).calls).toMatch(/open( stop)+ close( stop)+ dock/);
     });
 
+    test.for([
+      ['while running:\n        time.sleep(0.3)', 'global running; running = False'],
+      ['while state["on"]:\n        time.sleep(0.3)', 'state["on"] = False'],
+      ['halted.wait()', 'halted.set()'],
+    ])('leaves %j when stop() runs %j', async ([wait, signal], context) => {
+      const code = `${wait}
+    note("close")
+running, state, halted = True, {"on": True}, threading.Event()
+def stop():
+    if os.path.getsize("calls"): ${signal}`;
+      expect((await cancel(context, code)).motions).toBe('open close dock');
+    });
+
     test('has its motors stopped again after each step', async (context) => {
       const robot = await cancel(context, 'time.sleep(0.4); note("turn"); '.repeat(3));
       expect(robot.calls).toMatch(/open(( stop)+ turn){3}( stop)+ dock/);
