@@ -27,7 +27,7 @@ const RETRY_MS = { first: 5000, max: 60_000 };
 const NO_APPROACH_MS = 500;
 const NO_MOVE_MS = 100;
 /** After this many futile undockings, the next one waits. The wait doubles each time. */
-const SETBACKS = { free: 3, firstPauseMs: 30_000 };
+const SETBACKS = { free: 3, firstPauseMs: 30_000, maxPauseMs: 30 * 60_000 };
 /** A sensor of the dock's current opens when the battery is nearly full. */
 const NEARLY_FULL_PERCENT = 90;
 
@@ -265,7 +265,8 @@ class Setbacks {
     const doublings = ++this.count - SETBACKS.free;
     if (doublings < 0) return;
     this.isPausing = true;
-    this.timer.set(this.ports.clock.nowMs() + SETBACKS.firstPauseMs * 2 ** doublings);
+    const pauseMs = Math.min(SETBACKS.firstPauseMs * 2 ** doublings, SETBACKS.maxPauseMs);
+    this.timer.set(this.ports.clock.nowMs() + pauseMs);
     this.ports.setFault(
       `${cause}, so the robot pauses between attempts; check it, and run roost resume`,
     );

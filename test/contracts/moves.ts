@@ -122,6 +122,16 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   'a docking that always fails immediately is followed by one undocking': limitsReversing(0, 1),
   'a docking that always fails early is repeated less and less often': limitsReversing(600, 6),
+  async 'the pause between undockings is capped at 30 minutes'(swarm, program) {
+    await dock(swarm);
+    program.undock = TIMED;
+    program.contacts = true;
+    swarm.r1.world.carry(null);
+    swarm.order(swarm.r1, 'release');
+    await swarm.pass(68 * MINUTE_MS);
+    const before = undockings(program);
+    await swarm.until('r1 tries again', 30 * MINUTE_MS, () => undockings(program) > before);
+  },
   async 'a jammed contact switch pauses the undockings until resume'(swarm, program) {
     await dock(swarm);
     Object.assign(program, { contacts: true, undock: TIMED });

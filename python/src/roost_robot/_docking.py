@@ -18,7 +18,7 @@ _ON_CONTACTS_S = 10.0
 # In less time, dock() cannot have reached the pad's lane, and undock() has not driven at all.
 _NO_APPROACH_S, _NO_MOVE_S = 0.5, 0.1
 # After this many futile undockings, the next one waits. The wait doubles each time.
-_FREE_SETBACKS, _FIRST_SETBACK_PAUSE_S = 3, 30.0
+_FREE_SETBACKS, _FIRST_SETBACK_PAUSE_S, _MAX_SETBACK_PAUSE_S = 3, 30, 1800
 
 
 class Setbacks:
@@ -35,7 +35,8 @@ class Setbacks:
     def note(self, cause: str) -> None:
         self.count, self.cause = self.count + 1, cause
         if self.count >= _FREE_SETBACKS:
-            self.retry_at = now() + _FIRST_SETBACK_PAUSE_S * 2 ** (self.count - _FREE_SETBACKS)
+            pause_s = _FIRST_SETBACK_PAUSE_S * 2 ** (self.count - _FREE_SETBACKS)
+            self.retry_at = now() + min(pause_s, _MAX_SETBACK_PAUSE_S)
 
     def end_pause(self) -> None:
         self.retry_at = -math.inf
