@@ -4,7 +4,15 @@
  */
 
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -41,8 +49,9 @@ export async function packPackage(
   staging: string,
   { checkout = CHECKOUT, buildEnv = process.env } = {},
 ): Promise<string> {
-  for (const path of ['package.json', 'README.md', 'LICENSE', ...manifest.files]) {
-    if (path !== 'dist/') cpSync(join(checkout, path), join(staging, path), { recursive: true });
+  const listed = globSync(manifest.files, { cwd: checkout });
+  for (const path of ['package.json', 'README.md', 'LICENSE', ...listed]) {
+    if (path !== 'dist') cpSync(join(checkout, path), join(staging, path), { recursive: true });
   }
   const builder = JSON.stringify(join(checkout, 'scripts/package/write-program.ts'));
   await run(
