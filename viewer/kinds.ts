@@ -20,6 +20,8 @@ export type KindGroup = (typeof GROUPS)[number]['id'];
 const GROUP_OF: Readonly<Record<MessageKind, KindGroup>> = {
   request: 'asking',
   forecast: 'asking',
+  obstructed: 'asking',
+  resting: 'asking',
   waiting: 'asking',
   token: 'token',
   hold: 'token',

@@ -11,6 +11,7 @@ import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { RobotFields, RobotOrder } from '../../hardware/program/messages.ts';
+import { commandOf } from '../../hardware/program/messages.ts';
 import { OwnRobot, type OwnRobotPorts, type PadMemory } from '../../hardware/program/own-robot.ts';
 import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { ownRobotPorts } from '../body/context.ts';
@@ -166,9 +167,7 @@ class BenchSession {
 
   private obey(order: RobotOrder): void {
     if (order.do === 'stop' && !this.hasStopHandler) this.reportMistake(NO_STOP_HANDLER);
-    if (order.do === 'approach' || order.do === 'wait')
-      this.body.command({ ...order, pad: this.pads.indexOf(order.pad) });
-    else if (order.do !== 'report') this.body.command(order);
+    if (order.do !== 'report') this.body.command(commandOf(order, this.pads));
     this.report();
   }
 
@@ -185,6 +184,7 @@ class BenchSession {
       fault: place === 'approaching' && !this.hasTurnHandler ? NO_TURN_HANDLER : fault,
       ...{ charging, alarm, leaveMs },
       ...(this.usesJobKeys && { activity, need }),
+      ...(report.way && { roostWay: report.way }),
       ...this.markers,
     });
   }

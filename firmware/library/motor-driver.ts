@@ -3,6 +3,7 @@
 import type { RobotFields } from '../../hardware/program/messages.ts';
 import { parseRobotReport } from '../../hardware/program/read-report.ts';
 import { joinProblems } from '../../hardware/program/reported.ts';
+import type { WayPermit } from '../../src/roles/index.ts';
 import { errorMessage } from '../../src/runtime/format.ts';
 import type { Timer } from '../../src/runtime/ports.ts';
 import { Docking } from './docking.ts';
@@ -11,6 +12,7 @@ import { Motions } from './motions.ts';
 import type { RobotTask, SwarmRobot, Turn } from './robot.ts';
 import { type Sensor, Sensors } from './sensors.ts';
 import type { WatchPorts } from './silence-watch.ts';
+import { CALLED_WITHIN_MS, Way } from './way.ts';
 
 export interface Motion {
   /** Once this is aborted, the function must return or throw. Roost has already called `stop`. */
@@ -21,6 +23,11 @@ export interface Motion {
 export interface Work extends Motion {
   readonly held: boolean;
   readonly ready: number | null;
+}
+
+export interface WayMotion extends Motion {
+  /** No robot waits ahead of this one. A function that reads this runs again when it changes. */
+  readonly isNext: boolean;
 }
 
 /** A robot's hardware. Each function may be asynchronous, and none may block the event loop. */
@@ -34,6 +41,8 @@ export interface Motors {
   battery(): number | null | Promise<number | null>;
   /** Runs between charges, and is called again if it returns. */
   work?(work: Work): unknown;
+  /** Returns when the robot is at a resting place, outside every lane. */
+  makeWay?(pad: string, motion: WayMotion): unknown;
   /** Whether the robot is on the contacts. */
   isDocked?(): boolean | Promise<boolean>;
   /** Marks simulated motors, so that nothing learned from them is kept. */
@@ -53,6 +62,8 @@ export class MotorDriver {
   private readonly motions: Motions;
   private readonly docking: Docking;
   private readonly sensors: Sensors;
+  private readonly way: Way | null;
+  private isIdle = false;
   private readonly workTimer: Timer;
   /** The current problem from each source, such as a function's last error until it succeeds. */
   private readonly problems = {
@@ -87,6 +98,7 @@ export class MotorDriver {
       [this.gauge(), ...(motors.isDocked ? [this.contacts()] : [])],
       ports,
     );
+    this.way = typeof motors.makeWay === 'function' ? this.createWay() : null;
     this.workTimer = ports.makeTimer(() => void this.work());
   }
 
@@ -96,11 +108,12 @@ export class MotorDriver {
     docking.start(isDocked);
     robot.report({
       roostWorking: false,
+      ...(this.way && { roostWay: 'unmade' }),
       ...(motors.SIMULATED === true && { roostSimulated: true }),
     });
     void this.sensors.read('now');
-    robot.onStop(({ resume }) => {
-      void this.rest();
+    robot.onStop(({ resume, ...permit }) => {
+      this.restAside(permit, 0);
       if (resume) docking.forgetFailures();
     });
     robot.onTask((task) => this.beginTask(task));
@@ -111,6 +124,8 @@ export class MotorDriver {
   report(given: RobotFields): void {
     const { values } = readReport(parseRobotReport, given);
     const { roostDockSensor, ...rest } = given;
+    if (values.at) this.way?.notePosition(values.at);
+    if (values.activity !== undefined) this.noteIdle(values.activity === 'idle');
     try {
       this.robot.report(roostDockSensor === undefined ? given : rest);
     } finally {
@@ -140,14 +155,48 @@ export class MotorDriver {
 
   private rest(): Promise<void> {
     this.task = null;
+    this.way?.follow({});
     this.docking.halt();
     return this.motions.halt();
   }
 
+  private restAside(permit: WayPermit<string>, delayMs: number): void {
+    this.task = null;
+    if (permit.makeWay === undefined || !this.way?.isMoving) void this.rest();
+    if (this.state === 'running') this.way?.follow(permit, delayMs);
+  }
+
+  private noteIdle(isIdle: boolean): void {
+    this.isIdle = isIdle;
+    if (!isIdle && this.task && this.motors.work) this.way?.noteDrive();
+  }
+
+  private createWay(): Way {
+    return new Way({
+      ...this.ports,
+      move: (pad, isNext) =>
+        this.motions.run('makeWay', async (signal) => {
+          const motion = {
+            signal,
+            get isNext() {
+              return isNext();
+            },
+          };
+          if ((await this.motors.makeWay!(pad, motion)) === false)
+            throw new Error('it returned false');
+        }),
+      halt: () => void this.motions.halt(),
+      onState: (roostWay) => this.robot.report({ roostWay }),
+      logError: (error) => this.logError('makeWay', error),
+    });
+  }
+
   private beginTask(task: RobotTask): void {
-    if (task.do === 'wait') void this.rest();
+    if (task.do === 'wait') this.restAside(task, this.task ? CALLED_WITHIN_MS : 0);
     else if (this.state === 'running' && !this.docking.isPlacedOnPad) {
       if (this.task === null) this.planWork(0);
+      const hasBegunWork = this.task !== null && !this.way?.isBusy;
+      this.way?.follow(this.motors.work && (hasBegunWork || !this.isIdle) ? {} : task);
       this.task = task;
     }
   }
@@ -155,6 +204,8 @@ export class MotorDriver {
   private async work(): Promise<void> {
     const { motors, robot } = this;
     if (this.task === null || !motors.work) return;
+    if (this.way?.isBusy) return this.planWork(WORK_AGAIN_MS.afterReturn);
+    if (!this.isIdle) this.way?.noteDrive();
     const task = () => this.task;
     const move = async (signal: AbortSignal): Promise<void> => {
       robot.report({ roostWorking: true });
@@ -173,7 +224,8 @@ export class MotorDriver {
       }
     };
     try {
-      if (await this.motions.run('work', move)) this.planWork(WORK_AGAIN_MS.afterReturn);
+      const hasReturned = await this.motions.run('work', move);
+      if (hasReturned || this.way?.isMoving) this.planWork(WORK_AGAIN_MS.afterReturn);
       this.setError('work', null);
     } catch (error) {
       this.setError('work', this.logError('work', error));
@@ -191,6 +243,7 @@ export class MotorDriver {
   private async drive(name: string, move: (signal: AbortSignal) => unknown): Promise<boolean> {
     this.task = null;
     if (this.state === 'closed') return false;
+    this.way?.noteDrive();
     const checked = async (signal: AbortSignal): Promise<void> => {
       const result = (await move(signal)) ?? true;
       if (result === true) return;

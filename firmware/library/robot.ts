@@ -38,6 +38,8 @@ export type RobotTask = RobotOrder & { readonly do: 'work' | 'wait' };
 export interface RobotStop {
   /** An operator has checked the robot, so the program may clear a latched fault. */
   readonly resume: boolean;
+  /** A robot that reports `roostWay` may first clear the lane of this pad. */
+  readonly makeWay?: string;
 }
 
 export interface SwarmRobot {
@@ -73,6 +75,10 @@ const CLEAR_BY_HAND = "move it off the pad, and call report({ place: 'away', fau
 const NO_GET_CLEAR =
   "the robot docked outside its turn and must leave; pass getClear to joinSwarm, or move it off the pad and call report({ place: 'away' })";
 
+function stopOf({ resume, makeWay }: RobotOrder & { do: 'stop' }): RobotStop {
+  return { resume: resume === true, ...(makeWay !== undefined && { makeWay }) };
+}
+
 export class Robot {
   private readonly getClear: (() => unknown) | undefined;
   private readonly warn: (text: string) => void;
@@ -89,8 +95,8 @@ export class Robot {
   private begin: (task: RobotTask) => void = () => {};
   private task: RobotTask | null = null;
   private halt: (stop: RobotStop) => void = () => {};
-  /** The last command was `stop`, so nothing may start to drive. */
-  private isStopped = false;
+  /** Set if the last command was `stop`, so that no turn or departure may start. */
+  private stop: RobotStop | null = null;
   /** Where the program has reported the robot outside a turn, unless that is `away`. */
   private ownDockState: Pick<RobotFields, 'place' | 'pad'> | null = null;
   /** Why the last departure failed. It is an alarm, because a fault would prevent a retry. */
@@ -136,7 +142,7 @@ export class Robot {
       },
       onStop: (halt) => {
         this.halt = halt;
-        if (this.isStopped) halt({ resume: false });
+        if (this.stop) halt({ ...this.stop, resume: false });
       },
     };
   }
@@ -176,7 +182,7 @@ export class Robot {
     const { running } = this;
     const wasCalled = this.called !== null;
     const isIdle = running === null && !this.isClearing;
-    this.isStopped = order.do === 'stop';
+    this.stop = order.do === 'stop' ? stopOf(order) : null;
     this.task = null;
     this.called = null;
     // Handlers run in a microtask, outside the member's step, because they may throw.
@@ -195,7 +201,7 @@ export class Robot {
       case 'stop':
         running?.stop();
         if (isIdle && wasCalled) this.isClear();
-        queueMicrotask(() => this.halt({ resume: order.resume === true }));
+        queueMicrotask(() => this.halt(stopOf(order)));
         break;
       case 'work':
       case 'wait':
@@ -262,7 +268,7 @@ export class Robot {
       return;
     }
     // The next `leave` runs getClear.
-    if (this.isStopped) return;
+    if (this.stop) return;
     this.isClearing = true;
     try {
       await this.getClear();

@@ -3,7 +3,7 @@
  * (docs/reference/program.md).
  */
 
-import type { DockState } from '../../src/roles/index.ts';
+import type { BodyCommand, DockState, WayPermit, WayState } from '../../src/roles/index.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
@@ -13,16 +13,34 @@ export type RobotOrder =
    * `ready` repeats the reported `need` once the robot has that charge: its job may start. `held`
    * means that an operator has put the robot on hold, so it requests no pad.
    */
-  | { readonly do: 'work'; readonly ready?: number; readonly held?: true }
+  | ({ readonly do: 'work'; readonly ready?: number; readonly held?: true } & WayPermit<string>)
   /** The robot will be called to `pad` after `ahead` other robots. */
-  | { readonly do: 'wait'; readonly pad: string; readonly ahead: number }
+  | ({ readonly do: 'wait'; readonly pad: string; readonly ahead: number } & WayPermit<string>)
   | { readonly do: 'approach'; readonly pad: string }
   /** `undock`: the robot may be on a pad, although the program reports `away`. */
   | { readonly do: 'leave'; readonly undock?: true }
   /** `resume`: an operator has checked the robot, so the program may clear a latched fault. */
-  | { readonly do: 'stop'; readonly resume?: true }
+  | ({ readonly do: 'stop'; readonly resume?: true } & WayPermit<string>)
   /** Requests a full report. */
   | { readonly do: 'report' };
+
+/** Replaces the indexes of pads with their ids. */
+export function orderOf(command: BodyCommand, pads: readonly string[]): RobotOrder {
+  return {
+    ...command,
+    ...('pad' in command && { pad: pads[command.pad] }),
+    ...('makeWay' in command && { makeWay: pads[command.makeWay] }),
+  } as RobotOrder;
+}
+
+/** The inverse of `orderOf`. */
+export function commandOf(order: Exclude<RobotOrder, { do: 'report' }>, pads: readonly string[]): BodyCommand {
+  return {
+    ...order,
+    ...('pad' in order && { pad: pads.indexOf(order.pad) }),
+    ...('makeWay' in order && { makeWay: pads.indexOf(order.makeWay) }),
+  } as BodyCommand;
+}
 
 /** A command to a pad. */
 export type PadOrder =
@@ -65,6 +83,8 @@ export interface RobotFields {
   readonly roostWorking?: boolean | null;
   /** The readings come from simulated motors, so what Roost learns from them is temporary. */
   readonly roostSimulated?: boolean | null;
+  /** Whether the robot has moved aside to rest. Only a program that reports this gets `makeWay`. */
+  readonly roostWay?: WayState | null;
 }
 
 /** Meters to the right and up, on the map of the pads. */

@@ -13,7 +13,13 @@ import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Store, Timer } from '../../src/runtime/ports.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { CROSSING_MS, DockStateTracker } from './dock-state-tracker.ts';
-import type { BadField, RobotFields, RobotOrder, Spot } from './messages.ts';
+import {
+  type BadField,
+  orderOf,
+  type RobotFields,
+  type RobotOrder,
+  type Spot,
+} from './messages.ts';
 import { NamedPad } from './named-pad.ts';
 import { joinProblems, Reported } from './reported.ts';
 
@@ -96,7 +102,7 @@ export class OwnRobot implements Body {
   }
 
   report(): BodyReport {
-    const { leaveMs, reachMs, roostSimulated, roostCable = null } = this.reported.values;
+    const { leaveMs, reachMs, roostSimulated, roostWay, roostCable = null } = this.reported.values;
     // The measurements and the job of a program that does not answer are not current.
     const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused, activity, need } = current;
@@ -123,6 +129,7 @@ export class OwnRobot implements Body {
       ...(activity ? { activity } : {}),
       ...(need ? { needPercent: need } : {}),
       ...(roostSimulated ? { isSimulated: true } : {}),
+      ...(roostWay && { way: roostWay }),
     };
   }
 
@@ -134,12 +141,12 @@ export class OwnRobot implements Body {
     if (isRepeated && command.do === 'approach' && this.tracker.place === 'approaching') return;
     this.cancelPendingApproach();
     // `resume` is a one-time event, so it is not repeated to a restarted program.
-    this.desired = command.do === 'stop' ? { do: 'stop' } : command;
+    this.desired = command.do === 'stop' && command.resume ? { do: 'stop' } : command;
     if (!isRepeated || command.do === 'leave' || this.tracker.place !== 'away') this.isSent = false;
     if (command.do === 'stop') {
       // Sent to a hung program too: it may still read, or will read this first when it wakes up.
       this.isSent = this.lostReason === null;
-      this.send(command);
+      this.send(orderOf(command, this.ports.pads));
     } else if (this.lostReason === null) {
       const { place } = this.tracker;
       if (command.do === 'approach' && place !== 'docked') this.approach(command.pad);
@@ -239,8 +246,7 @@ export class OwnRobot implements Body {
     const isTask = desired.do === 'work' || desired.do === 'wait';
     if (isTask && (!this.hasRoleStarted || !isAway || this.report().fault !== null)) return;
     this.isSent = true;
-    if (desired.do === 'wait') this.send({ ...desired, pad: this.ports.pads[desired.pad]! });
-    else if (desired.do !== 'leave') this.send(desired);
+    if (desired.do !== 'leave') this.send(orderOf(desired, this.ports.pads));
     else if (desired.undock) this.leave(desired);
     else if (!isAway || (desired.mayBeDocked && this.tracker.isGuess)) this.leave();
   }

@@ -4,7 +4,7 @@
  */
 
 import { inspect } from 'node:util';
-import type { DockState } from '../../src/roles/index.ts';
+import { type DockState, WAY_STATES } from '../../src/roles/index.ts';
 import { parseLooseJson } from './loose-json.ts';
 import {
   type BadField,
@@ -108,6 +108,12 @@ const activity: Rule = (value) => {
   return { fix: 'use "idle", "busy" or null' };
 };
 
+const way: Rule = (value) => {
+  const word = typeof value === 'string' ? value.trim().toLowerCase() : null;
+  if (WAY_STATES.some((state) => state === word)) return { value: word };
+  return { fix: 'use "unmade", "made", "failed" or null' };
+};
+
 const need: Rule = (value) => {
   const percent = toPercent(value);
   if (percent === 0 || isBetween(percent, 1, 100)) return { value: percent || null };
@@ -132,6 +138,7 @@ const SHARED_KEYS: readonly string[] = [
   'roostDockSensor',
   'roostWorking',
   'roostSimulated',
+  'roostWay',
 ];
 
 const PROBLEMS = { fault: problem('a fault'), alarm: problem('an alarm') };
@@ -150,6 +157,7 @@ const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   roostDockSensor: optional(flag),
   roostWorking: optional(flag),
   roostSimulated: optional(flag),
+  roostWay: optional(way),
   ...PROBLEMS,
 };
 const PAD: Readonly<Record<keyof PadFields, Rule>> = { contact: optional(flag), ...PROBLEMS };

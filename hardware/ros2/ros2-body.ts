@@ -9,7 +9,7 @@ import type { OffDockSource } from '../../src/roles/charging/index.ts';
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
-import type { RobotOrder, Spot } from '../program/messages.ts';
+import { orderOf, type Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { BatteryReader, type BatteryReading, UNREAD } from './battery-reader.ts';
@@ -195,8 +195,7 @@ class Ros2Body implements Body {
 
   command(command: BodyCommand): void {
     if (!this.isOpen) return;
-    const order: RobotOrder =
-      'pad' in command ? { ...command, pad: this.ports.pads[command.pad]! } : command;
+    const order = orderOf(command, this.ports.pads);
     if (order.do === 'approach') this.target = order.pad;
     this.bridge.publish(this.named(COMMAND_TOPIC.topic), { data: JSON.stringify(order) });
     this.motion.command(command.do);

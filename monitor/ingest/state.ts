@@ -47,7 +47,13 @@ const waiting = read.fields<WaitReport>(
 
 const alarm = read.fields<NonNullable<MemberState['alarms']>[number]>(
   // A pad with an older swarm file may know a robot only by its number, such as `#4`.
-  { code: read.word, reason: read.text, pad: read.id, robot: (value) => read.id(value) ?? null },
+  {
+    code: read.word,
+    reason: read.text,
+    pad: read.id,
+    robot: (value) => read.id(value) ?? null,
+    resting: read.list(read.id, MAX_ROBOTS),
+  },
   ['code'],
 );
 

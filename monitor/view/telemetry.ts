@@ -84,6 +84,8 @@ export interface MemberState {
     readonly reason?: string;
     readonly pad?: string;
     readonly robot?: string | null;
+    /** Robots that may cause a failed move, because they rest without having made way. */
+    readonly resting?: readonly string[];
   }[];
   readonly held?: boolean;
   readonly parkedBy?: string;

@@ -234,6 +234,8 @@ export interface ReportedAlarm {
   readonly pad?: string | undefined;
   /** The robot that a pad's alarm is about. */
   readonly robot?: string | null | undefined;
+  /** The robots that may stand in the way. */
+  readonly resting?: readonly string[] | undefined;
 }
 
 export interface AlarmView {

@@ -41,7 +41,8 @@ export function campaignScenario(
   given: ReadonlySet<MixedPart>,
   mix: Mix = mixOf(base, seed, given),
 ): Scenario {
-  return mix === 'large' ? mixScenario(base, seed, given) : mixOwnersSwarm(base, seed, given);
+  const mixed = (mix === 'large' ? mixScenario : mixOwnersSwarm)(base, seed, given);
+  return new Chance(seed, 'way').happens(0.5) ? { makesWay: true, ...mixed } : mixed;
 }
 
 /** Options that describe another kind of swarm leave only the large mix. */

@@ -12,7 +12,7 @@ import { isResponsive } from './mutual-exclusion.ts';
 
 /** What one incarnation has been told. */
 interface Knowledge {
-  command: BodyCommand['do'] | null;
+  command: BodyCommand['do'] | 'make way' | null;
   parkedAtMs: number;
   pluggedAtMs: number;
   /** Since when the robot has been away with a working current sensor, which has read "off". */
@@ -79,7 +79,7 @@ export class StandsStill implements Check {
   onDrive(host: Host, command: BodyCommand): void {
     const known = this.known.get(host);
     if (!known) return;
-    known.command = command.do;
+    known.command = command.do === 'stop' && 'makeWay' in command ? 'make way' : command.do;
     this.check(host, known);
   }
 

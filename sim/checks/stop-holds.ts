@@ -15,6 +15,7 @@ import { isResponsive } from './mutual-exclusion.ts';
 interface Knowledge {
   /** The last command of this incarnation. */
   command: BodyCommand['do'] | null;
+  mayMakeWay?: boolean;
   /** Since when each cause has been reported without a break; null while it is not. */
   faultSinceMs: number | null;
   unknownSinceMs: number | null;
@@ -89,6 +90,7 @@ export class StopHolds implements Check {
     const known = this.known.get(host);
     if (!known) return;
     known.command = command.do;
+    known.mayMakeWay = 'makeWay' in command;
     this.check(host, known);
   }
 
@@ -98,10 +100,10 @@ export class StopHolds implements Check {
   }
 
   private check(host: Host, known: Knowledge): void {
-    if (known.command === 'stop' || !isResponsive(host)) return;
+    if ((known.command === 'stop' && !known.mayMakeWay) || !isResponsive(host)) return;
     const cause = this.causeToStop(host, robotBodyOf(host)!, known);
     if (cause === null) return;
-    const command = known.command ?? 'work';
+    const command = known.command === 'stop' ? 'make way' : (known.command ?? 'work');
     this.swarm.fail('S9', `${host.name} was commanded to ${command}, although ${cause}`);
   }
 
@@ -110,7 +112,8 @@ export class StopHolds implements Check {
     const hasLasted = (sinceMs: number | null, forMs: number): boolean =>
       sinceMs !== null && schedule.nowMs > Math.max(sinceMs, host.awakeSinceMs) + forMs;
     if (hasLasted(known.faultSinceMs, 0)) return 'it had a drive fault';
-    // The robot has to clear the pad before it parks.
+    // The robot has to clear the pad and its lane before it parks.
+    if (known.command === 'stop') return null;
     if (known.command === 'leave' || waitsForCorridor(this.swarm, host, known.command)) return null;
     const settledMs = SETTLE_MARGIN * options.charging.settleMs!;
     const mayBridge = this.hadGap.has(host) && !body.defects.gaugeLost;

@@ -145,6 +145,14 @@ const settings = {
         'Whether minimal programs report their last place after a restart, even if the robot was carried. Default: false.',
       examples: [true],
     }),
+  makesWay: z
+    .boolean()
+    .optional()
+    .meta({
+      description:
+        'Whether robots move aside before they rest, which takes no time. Default: false.',
+      examples: [true],
+    }),
   anonymous: z
     .boolean()
     .optional()

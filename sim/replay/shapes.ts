@@ -14,7 +14,7 @@ import {
   POLICY_NAMES,
 } from '../../src/roles/charging/index.ts';
 import type { Learned, RoleInput } from '../../src/roles/index.ts';
-import { VERBS } from '../../src/roles/index.ts';
+import { VERBS, WAY_STATES } from '../../src/roles/index.ts';
 import { LEARNED } from '../../src/runtime/battery-file.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
 import type { Incarnation } from '../../src/runtime/incarnation.ts';
@@ -90,6 +90,7 @@ const bodyReport = z.object({
   leaveMs: duration.optional(),
   activity: z.enum(['idle', 'busy']).optional(),
   needPercent: z.number().optional(),
+  way: z.enum(WAY_STATES).optional(),
 });
 
 const chargingNumbers = Object.fromEntries(

@@ -85,6 +85,10 @@ export function describeMessage(message: Message, participants: Participants): s
       const time = (ms: number): string => (ms === 0 ? 'an unknown time' : `${ms} ms`);
       return `${message.charging ? 'charging' : 'waiting'}, needs the pad for ${time(message.needsMs)}, battery lasts ${time(message.lastsMs)}`;
     }
+    case 'obstructed':
+      return 'keeps failing at a pad, and asks which robots rest';
+    case 'resting':
+      return message.isResting ? 'rests without having made way' : 'has moved on';
     case 'waiting':
       return `waits for ${message.pads.map((one) => participants.pads[one] ?? 'a new pad').join(' or ') || 'no pad'}`;
     case 'docking':

@@ -22,6 +22,8 @@ export const UPKEEP_KINDS: ReadonlySet<MessageKind> = new Set<MessageKind>([
   'closed',
   'forecast',
   'waiting',
+  'obstructed',
+  'resting',
 ]);
 
 export class Tally implements Observer {

@@ -84,6 +84,7 @@ export function makeZone(
     padSensors: scenario.padSensors,
     padRelays: scenario.padRelays,
     minimalPrograms: scenario.minimalPrograms,
+    makesWay: scenario.makesWay,
     remembersPlace: scenario.remembersPlace,
     anonymous: scenario.anonymous,
     radio: linkOf(scenario.radio, scenario),

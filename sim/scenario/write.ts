@@ -54,9 +54,9 @@ function settings(scenario: Scenario): string[] {
     ...(scenario.corridors === 0 ? [] : [`corridors: ${scenario.corridors}`]),
     `guard: ${scenario.guard}`,
     ...(scenario.waitUntilClear ? ['waitUntilClear: true'] : []),
-    ...(['padSensors', 'padRelays', 'minimalPrograms', 'remembersPlace'] as const).flatMap((key) =>
-      scenario[key] === undefined ? [] : `${key}: ${scenario[key]}`,
-    ),
+    ...(
+      ['padSensors', 'padRelays', 'minimalPrograms', 'remembersPlace', 'makesWay'] as const
+    ).flatMap((key) => (scenario[key] === undefined ? [] : `${key}: ${scenario[key]}`)),
     `anonymous: ${scenario.anonymous}`,
     `radio: ${scenario.radio}`,
     ...(scenario.links === undefined ? [] : [`links: ${listText(scenario.links)}`]),

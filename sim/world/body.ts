@@ -2,7 +2,7 @@
  * A simulated robot's body. It outlives the member's process, stays in place while the process is
  * down or frozen, may have defects, and stops when its battery is empty.
  */
-import type { BodyCommand, BodyReport, DockState } from '../../src/roles/index.ts';
+import type { BodyCommand, BodyReport, DockState, WayState } from '../../src/roles/index.ts';
 import { USUAL_PACE, VirtualBody, type VirtualBodyOptions } from '../../src/roles/index.ts';
 import { type SimulatedBattery, type Supply, WEAK_SHARE } from './battery.ts';
 import { type Defects, distort, NO_DEFECTS } from './defects.ts';
@@ -59,6 +59,7 @@ export interface BodyListener {
 export interface RobotBodyOptions extends VirtualBodyOptions {
   /** The body may get defects. It then misses an occupied pad, as bodies behind a corridor do. */
   readonly imperfect?: boolean;
+  readonly makesWay?: boolean;
   /** Default: the body works whenever it may. */
   readonly jobs?: JobProgram | undefined;
   /** Default: a constant charge rate and an exact gauge. */
@@ -162,9 +163,15 @@ export class RobotBody implements SimulatedBody {
     const shown = this.battery ? { ...truth, batteryPercent: this.battery.reading } : truth;
     const sensed = distort(shown, this.defects, isDocked && this.takesCharge);
     const known = this.lostNavigation?.extend(sensed, this.owner.nowMs) ?? sensed;
-    const report = this.jobs?.extend(known) ?? known;
+    const worked = this.jobs?.extend(known) ?? known;
+    const report = this.options.makesWay ? { ...worked, way: this.way } : worked;
     const namesPad = this.namesPad && isDocked && report.place === 'docked';
     return namesPad ? { ...report, pad: this.pad } : report;
+  }
+
+  private get way(): WayState {
+    if (this.goal.do === 'work' || !('makeWay' in this.goal)) return 'unmade';
+    return this.defects.stuck === 'both' ? 'failed' : 'made';
   }
 
   private get takesCharge(): boolean {
@@ -547,6 +554,7 @@ function isSame(one: BodyReport, other: BodyReport): boolean {
     fault === other.fault &&
     alarm === other.alarm &&
     activity === other.activity &&
+    one.way === other.way &&
     one.reachablePad === other.reachablePad &&
     one.needPercent === other.needPercent
   );

@@ -29,6 +29,8 @@ export interface FleetOptions {
   readonly minimalPrograms?: boolean | undefined;
   /** Those programs save their place, as the Python module does. */
   readonly remembersPlace?: boolean | undefined;
+  /** The bodies report `way`, so that their roles tell them when to move aside. */
+  readonly makesWay?: boolean | undefined;
   /** Body time until a person finds a robot with an empty battery. Default: `RESCUE_MS`. */
   readonly rescueMs?: number | undefined;
   /** Robots that differ from the others. `r2` is the second robot, whatever the roster calls it. */

@@ -2,7 +2,7 @@
  * A program like the one that `roost init` writes, behind the firmware's real adapter. It reports no
  * pad and no current, and after a restart it reports `away`, or what it remembers, until the robot moves.
  */
-import type { RobotOrder } from '../../hardware/program/messages.ts';
+import { commandOf, type RobotOrder } from '../../hardware/program/messages.ts';
 import { OwnRobot } from '../../hardware/program/own-robot.ts';
 import type { BodyReport, DockState } from '../../src/roles/index.ts';
 import type { RobotBody } from './body.ts';
@@ -67,7 +67,16 @@ export class MinimalProgram {
     return this.ports.startsDocked && this.isUnsure && !this.isLost;
   }
 
-  hear({ place, batteryPercent, fault, alarm, paused, activity, needPercent }: BodyReport): void {
+  hear({
+    place,
+    batteryPercent,
+    fault,
+    alarm,
+    paused,
+    activity,
+    needPercent,
+    way,
+  }: BodyReport): void {
     if (this.ports.body.dockState !== this.forgotten) this.forgotten = null;
     const isAssumed = this.isLost || (this.forgotten !== null && this.assumed !== 'away');
     const reported = isAssumed ? this.assumed : place;
@@ -82,13 +91,14 @@ export class MinimalProgram {
       paused: paused ?? null,
       activity: activity ?? null,
       need: needPercent ?? null,
+      ...(way && { roostWay: way }),
     });
   }
 
   private obey(order: RobotOrder): void {
     const { schedule, body, pads, act } = this.ports;
     if (order.do === 'report') return;
-    body.command('pad' in order ? { ...order, pad: pads.indexOf(order.pad) } : order);
+    body.command(commandOf(order, pads));
     if (order.do !== 'approach' && order.do !== 'leave') return;
     this.forgotten = null;
     this.isUnsure = false;

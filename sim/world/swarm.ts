@@ -275,6 +275,7 @@ export class Swarm implements HostEnvironment {
     const model = {
       ...bodyOptionsOf(options, profile, host, wallClock),
       imperfect: options.imperfectBodies ?? false,
+      makesWay: options.makesWay ?? false,
       hasLane: this.roster.pads.some((pad) => pad.waitUntilClear),
     };
     return new RobotBody(host, model, {

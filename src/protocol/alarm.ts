@@ -189,6 +189,13 @@ const ROBOT = {
     details: 'It missed in three turns of three attempts each.',
     fix: 'Check the docking aid and the dock contact of {id}. It retries automatically.',
   },
+  'cannot-make-way': {
+    ...WARNING,
+    text: '{id} cannot reach its resting place, and may be in the way of other robots',
+    details: 'It keeps trying, and still takes its turns.',
+    fix: 'Free {id}, and clear its resting place. Its log names the cause.',
+    see: 'start/layout.md#when-a-robot-is-in-the-way',
+  },
   'wrong-pad': {
     ...DETAILED_WARNING,
     text: '{id} was sent to {pad}, but docked at another pad',
@@ -473,6 +480,13 @@ export function alarmRecord(code: string): AlarmRecord {
 
 export function alarmText(code: string, id: string, pad?: string): string {
   return plainText(alarmRecord(code).text, id, pad);
+}
+
+/** Adds the robots that may cause an alarm to its text, once. */
+export function withBystanders(text: string, resting: readonly string[] = []): string {
+  const rest = resting.length === 1 ? 'rests' : 'rest';
+  const cause = `; a possible cause: ${resting.join(', ')} ${rest} without having made way`;
+  return resting.length === 0 || text.includes(cause) ? text : text + cause;
 }
 
 export function alarmFix(code: string, id: string, pad?: string): string {

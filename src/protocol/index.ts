@@ -23,6 +23,7 @@ export {
   alarmFix,
   alarmRecord,
   alarmText,
+  withBystanders,
 } from './alarm.ts';
 export {
   applyChange,

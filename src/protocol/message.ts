@@ -324,6 +324,17 @@ interface Waiting {
   readonly pads: readonly PadIndex[];
 }
 
+/** A hint that the sender's moves at a pad keep failing. The protocol ignores it, and its answer. */
+interface Obstructed {
+  readonly kind: 'obstructed';
+}
+
+interface Resting {
+  readonly kind: 'resting';
+  /** The sender rests without having made way. False withdraws an earlier answer. */
+  readonly isResting: boolean;
+}
+
 export type PadMessage =
   | Request
   | TokenPass
@@ -352,7 +363,9 @@ export type ZoneMessage =
   | ClosedPads
   | Present
   | Forecast
-  | Waiting;
+  | Waiting
+  | Obstructed
+  | Resting;
 
 export type Message = PadMessage | ZoneMessage;
 export type MessageKind = Message['kind'];

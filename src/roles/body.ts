@@ -9,6 +9,24 @@ import type { Alarm, AlarmCode, PadIndex } from '../protocol/index.ts';
 /** The position of a robot relative to a pad. */
 export type DockState = 'away' | 'approaching' | 'docked' | 'leaving';
 
+/**
+ * Whether a body has moved aside to rest. It is `unmade` again once the body works or drives to a
+ * pad. It stays `failed` while the body retries by itself, and the role raises the alarm.
+ */
+export const WAY_STATES = ['unmade', 'made', 'failed'] as const;
+export type WayState = (typeof WAY_STATES)[number];
+
+/**
+ * Only a body that reports `way` gets these keys. When they change, the role sends its last command
+ * again. Without `makeWay`, as in a fault, on a cable or on hold, any move aside ends immediately.
+ */
+export interface WayPermit<Pad = PadIndex> {
+  /** Clear the lanes before resting, especially this pad's. With `work`, only if no work follows. */
+  readonly makeWay?: Pad;
+  /** No other robot waits ahead of this one, so it may line up beside that lane. */
+  readonly next?: true;
+}
+
 /** The codes of a report's `fault` and `alarm`. Each is present only together with its text. */
 interface ProblemCodes {
   readonly faultCode?: AlarmCode | undefined;
@@ -77,6 +95,8 @@ export interface BodyReport extends ProblemCodes {
   readonly needPercent?: number | undefined;
   /** A program's motors are simulated, and may be replaced with real ones at any time. */
   readonly isSimulated?: boolean | undefined;
+  /** Absent if the body cannot make way. */
+  readonly way?: WayState | undefined;
 }
 
 /**
@@ -88,12 +108,12 @@ export type BodyCommand =
    * Work, away from the pads. `ready` repeats the reported `needPercent` once the robot has that
    * charge, or its battery takes no more. `held` means that it will not be called to a pad.
    */
-  | { readonly do: 'work'; readonly ready?: number; readonly held?: true }
+  | ({ readonly do: 'work'; readonly ready?: number; readonly held?: true } & WayPermit)
   /**
    * Save battery until called to the pad, after `ahead` other robots. Waiting near the pad, without
    * blocking it, shortens the handover.
    */
-  | { readonly do: 'wait'; readonly pad: PadIndex; readonly ahead: number }
+  | ({ readonly do: 'wait'; readonly pad: PadIndex; readonly ahead: number } & WayPermit)
   | { readonly do: 'approach'; readonly pad: PadIndex }
   /**
    * Leave the pad, or abort the approach. May be the first command after a start, when the body can
@@ -102,10 +122,10 @@ export type BodyCommand =
    */
   | { readonly do: 'leave'; readonly mayBeDocked?: true; readonly undock?: true }
   /**
-   * Motors off until the next command. `resume` means that an operator has checked the robot, which
-   * may clear a latched fault.
+   * Motors off until the next command, except to make way. `resume` means that an operator has
+   * checked the robot, which may clear a latched fault.
    */
-  | { readonly do: 'stop'; readonly resume?: true };
+  | ({ readonly do: 'stop'; readonly resume?: true } & WayPermit);
 
 /** The state of a pad's sensors. */
 export interface PadReport extends ProblemCodes {

@@ -382,6 +382,12 @@ const MESSAGE_CODECS: { readonly [K in MessageKind]: Codec<Of<K>> } = {
     write: (m) => [m.charging ? 1 : 0, m.lastsMs, m.needsMs],
     read: (f) => ({ kind: 'forecast', charging: f.flag(), lastsMs: f.uint(), needsMs: f.uint() }),
   },
+  obstructed: { number: 41, write: () => [], read: () => ({ kind: 'obstructed' }) },
+  resting: {
+    number: 42,
+    write: (m) => [m.isResting ? 1 : 0],
+    read: (f) => ({ kind: 'resting', isResting: f.flag() }),
+  },
 };
 
 const CODECS = Object.entries({

@@ -66,7 +66,12 @@ function withAlarms(
 }
 
 /** A gateway of release 0.4.0 cannot restore the texts of these alarms. */
-const LATER_CODES: readonly AlarmCode[] = ['gauge-stuck', 'contacts-failed', 'charge-interrupted'];
+const LATER_CODES: readonly AlarmCode[] = [
+  'gauge-stuck',
+  'contacts-failed',
+  'charge-interrupted',
+  'cannot-make-way',
+];
 
 /** The first alarm's text is in `alarm`, and most others follow from the code. */
 function packAlarm(alarm: PlainFields, index: number): PlainFields {

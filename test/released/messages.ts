@@ -125,6 +125,8 @@ export const MESSAGES: Readonly<Record<string, readonly [FrameHeader, Content]>>
   ],
   present: [HEADER, { kind: 'present', pads: [1] }],
   waiting: [HEADER, { kind: 'waiting', pads: [0, 1] }],
+  obstructed: [HEADER, { kind: 'obstructed' }],
+  resting: [HEADER, { kind: 'resting', isResting: true }],
   forecast: [HEADER, { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 }],
   election: [HEADER, { kind: 'election', epoch: 8 }],
   answer: [HEADER, { kind: 'answer', epoch: 8 }],

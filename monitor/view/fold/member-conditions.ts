@@ -1,5 +1,5 @@
 /** Alarm conditions that a member reports itself, and those of its clock. */
-import { alarmRecord } from '../../../src/protocol/index.ts';
+import { alarmRecord, withBystanders } from '../../../src/protocol/index.ts';
 import { type AlarmId, alarmId, REPORTED, subjectFields } from '../alarm-records.ts';
 import { removalFix } from '../blockers.ts';
 import { formatList } from '../format.ts';
@@ -32,6 +32,8 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
     if (id === null || isOver || zone.context.nowMs >= untilMs) return [];
     const isCritical = from === 'fault' || alarmRecord(code).severity === 'critical';
     const finding = wordingOf(member, alarm, zone);
+    // Failed moves may end in a fault, which is then shown as their cause.
+    const obstructed = from === 'fault' ? member.alarms.find(({ resting }) => resting) : alarm;
     return {
       ...REPORTED,
       ...subjectFields(member),
@@ -40,6 +42,7 @@ export function ownAlarms(member: RobotFacts | PadFacts, zone: ZoneAnalysis): Co
       severity: isCritical ? 'critical' : 'warning',
       mode: isUnconfirmed(member) ? 'unconfirmed' : undefined,
       ...finding,
+      text: withBystanders(finding.text, obstructed?.resting),
       graceMs: finding.graceMs ?? REPORTED.graceMs,
     };
   });

@@ -21,7 +21,7 @@ with suppress(OSError):
     os.remove(importlib.util.cache_from_source(__file__))
 _skips_bytecode, sys.dont_write_bytecode = sys.dont_write_bytecode, True
 try:
-    from ._api import cancelled, held, may_drive, ready, run, sleep, start
+    from ._api import cancelled, held, is_next, may_drive, ready, run, sleep, start
     from ._link import claim_stdio as _claim_stdio
     from ._runner import Cancelled
     from ._voltage import percent_of_volts
@@ -32,6 +32,7 @@ __all__ = [
     "Cancelled",
     "cancelled",
     "held",
+    "is_next",
     "may_drive",
     "percent_of_volts",
     "ready",

@@ -50,6 +50,11 @@ def held() -> bool:
     return _robot is not None and _robot.command.get("held") is True
 
 
+def is_next() -> bool:
+    """Whether no robot waits ahead of this one. make_way() runs again when the answer changes."""
+    return _robot is not None and _robot.way.ask_whether_next()
+
+
 def ready() -> float | None:
     """The reported need, in percent, once the robot has that charge and may work."""
     return None if _robot is None else _robot.command.get("ready")

@@ -225,7 +225,7 @@ class TrackedDocking(Docking):
         if call.is_cancelled:
             return
         self.moved_as, self.move = self.place(), None
-        cause = _find_failure(call)
+        cause = find_failure(call)
         if cause is None:
             self.memory.place = "docked" if call.name == "dock" else "away"
             self.departure = None if call.name == "dock" else call
@@ -248,7 +248,7 @@ class TrackedDocking(Docking):
         return moving if self.memory.place == "docked" else self.memory.place
 
 
-def _find_failure(call: Call) -> str | None:
+def find_failure(call: Call) -> str | None:
     if call.error is not None:
         return f"{call.name}() raised {type(call.error).__name__}"
     if call.result is False:

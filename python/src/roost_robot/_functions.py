@@ -8,7 +8,7 @@ import sys
 from collections.abc import Callable
 from contextlib import suppress
 
-from ._errors import log
+from ._errors import log, warn
 from ._shared import MANUAL
 
 _REQUIRED = ("dock", "undock", "stop", "battery")
@@ -19,7 +19,7 @@ _OPTIONAL = ("work", "docked", "docked_at", "charging", "next_job", "status")
 def find_functions(source: object) -> dict[str, Callable[..., object]]:
     """Exit with a message if a function is missing or cannot be called."""
     label = os.path.basename(getattr(source, "__file__", None) or type(source).__name__)
-    known = (*_REQUIRED, *_NONBLOCKING, *_OPTIONAL)
+    known = (*_REQUIRED, *_NONBLOCKING, *_OPTIONAL, "make_way")
     found = {name: getattr(source, name) for name in known if callable(getattr(source, name, None))}
     # A catch-all __getattr__ offers every name, but has no sensors.
     declared = set(found) & set(dir(source))
@@ -34,6 +34,12 @@ def find_functions(source: object) -> dict[str, Callable[..., object]]:
     problems = [problem for name in names if (problem := _check_function(name, found.get(name)))]
     if problems:
         sys.exit(f"{label}: {'; '.join(problems)}; {MANUAL}")
+    if "make_way" in declared:
+        # A program for 0.5.0 may use this name for a function of its own.
+        if problem := _check_function("make_way", found["make_way"]):
+            warn(f"{label}: Roost does not call make_way: {problem}")
+        else:
+            names.append("make_way")
     return {name: found[name] for name in names}
 
 
@@ -46,7 +52,7 @@ def _imports_this_module(source: object) -> bool:
 
 
 def parameters(name: str) -> list[str]:
-    return ["pad"] if name in ("dock", "drive_to") else []
+    return ["pad"] if name in ("dock", "drive_to", "make_way") else []
 
 
 def _check_function(name: str, function: Callable[..., object] | None) -> str | None:

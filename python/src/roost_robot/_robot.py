@@ -28,6 +28,7 @@ from ._shared import (
     UNWIND_S,
     now,
 )
+from ._way import Way
 
 _REPEAT_STOP_S = 1.0
 # The time for stop() at an exit.
@@ -81,6 +82,7 @@ class Robot:
             if self.is_blocking
             else ReportedDocking(self.sensors["place"])
         )
+        self.way = Way()
         self.command: dict[str, Any] = {"do": None}
         self.motion: Call | None = None
         self.stopping: Call | None = None
@@ -107,7 +109,9 @@ class Robot:
         is_repeated = do == self.command["do"]
         is_redirected = do == "approach" and command.get("pad") != self.command.get("pad")
         self.command, self.is_ready_used = command, False
-        self.must_stop |= do == "stop" or (do == "wait" and not is_repeated)
+        self.way.hear(command)
+        if not (motion and motion.name == "make_way" and "makeWay" in command):
+            self.must_stop |= do == "stop" or (do == "wait" and not is_repeated)
         self.may_be_moving |= do in ("work", "stop")
         if command.get("resume"):
             self.move_failure.retry_at = -math.inf
@@ -153,7 +157,22 @@ class Robot:
         """The motion function that should be running."""
         if self.fault():
             return None
+        if self.must_make_way():
+            return "make_way"
         return "work" if self.may_work() and "work" in self.functions else self.docking.move
+
+    def must_make_way(self) -> bool:
+        if not (self.way.is_wanted and "make_way" in self.functions) or self.memory.work_hang:
+            return False
+        has_work = self.command["do"] == "work" and "work" in self.functions and self.has_job()
+        return self.docking.place() == "away" and not has_work
+
+    def has_job(self) -> bool:
+        job = self.sensors.get("next_job")
+        if job is None:
+            return True
+        is_ready = not self.is_ready_used and job.value == self.command.get("ready", 0)
+        return not job.is_pending and (job.value == 0 or is_ready)
 
     def may_work(self) -> bool:
         return self.command["do"] == "work" and self.docking.place() == "away" and not self.fault()
@@ -162,6 +181,7 @@ class Robot:
         for sensor in self.sensors.values():
             sensor.collect(self.note_outcome)
         self.blank_status.update(dict.fromkeys(self.reading("status") or ()))
+        self.way.note_position((self.reading("status") or {}).get("at"))
         self.collect_motion()
         self.collect_stop()
         self.docking.update(has_fault=bool(self.fault()))
@@ -188,7 +208,10 @@ class Robot:
         """Stop immediately, and again once a last command of the program's loop must have run."""
         permission, was_granted = self.permission, self.permission.is_granted
         is_busy = self.must_stop or self.stopping or (self.motion and self.motion.is_cancelled)
-        permission.update(is_granted=self.may_work() and (was_granted or not is_busy))
+        if was_granted and permission.may_be_used_after(now()):
+            self.way.note_drive(is_work=True)
+        is_free = self.may_work() and not self.must_make_way()
+        permission.update(is_granted=is_free and (was_granted or not is_busy))
         if not permission.is_granted and permission.may_be_used_after(self.stopped_at):
             self.may_be_moving = True
             self.must_stop |= was_granted or not permission.may_be_used_after(now())
@@ -220,11 +243,16 @@ class Robot:
         error = None if call.has_overlapped and call.is_cancelled else call.error
         if self.stopping is None or self.stopping.started_at <= call.ended_at:
             self.must_stop |= (
-                call.is_cancelled or error is not None or call.name in ("dock", "undock")
+                call.is_cancelled
+                or error is not None
+                or call.name in ("dock", "undock", "make_way")
             )
         self.note_outcome(call.name, error)
         if call.name == "work":
             self.finish_work(error)
+            return
+        if call.name == "make_way":
+            self.way.finish(call, error)
             return
         self.docking.finish(call)
         if error is not None:
@@ -272,6 +300,8 @@ class Robot:
             self.is_working, self.must_stop = False, True
         if call and call.name != wanted:
             call.cancel()
+        if call and call.name == "make_way" and not call.is_cancelled:
+            self.way.supervise(call)
         is_cancelled = call is not None and call.is_cancelled
         if call and is_cancelled:
             self.must_stop |= self.stopped_at < max(call.cancelled_at, call.stepped_at)
@@ -292,7 +322,7 @@ class Robot:
             failure.note(f"{call.describe_hang()}; {hint}")
             call.mark_stuck()
             self.halt()
-            if call.name == "work":
+            if call.name in ("work", "make_way"):
                 # Otherwise it would hang again at each approach, and the robot would never dock.
                 self.memory.work_hang, self.work_hung_at = failure.text, now()
         failure.retry_at = now() + failure.pause_s
@@ -304,7 +334,10 @@ class Robot:
         if self.must_stop:
             self.stopping = self.call_stop()
         elif name and self.motion is None and self.prepare(name):
-            arguments = [self.command.get(key) for key in parameters(name)]
+            pad = self.command.get("makeWay") or self.command.get("pad")
+            arguments = [pad] * len(parameters(name))
+            if name != "make_way":
+                self.way.note_drive(is_work=name == "work")
             self.may_be_moving = True
             self.motion = Call(name, partial(self.functions[name], *arguments), self.runner)
 
@@ -318,13 +351,12 @@ class Robot:
     def prepare(self, name: str) -> bool:
         """Return whether the motion function may start."""
         if name != "work":
-            return not self.permission.may_be_used_after(self.stopped_at) and self.docking.prepare()
+            mover = self.way if name == "make_way" else self.docking
+            return not self.permission.may_be_used_after(self.stopped_at) and mover.prepare()
         if now() < self.work_due_at or self.work_failure.current() or self.memory.work_hang:
             return False
-        if job := self.sensors.get("next_job"):
-            is_ready = not self.is_ready_used and job.value == self.command.get("ready", 0)
-            if job.is_pending or not (job.value == 0 or is_ready):
-                return False
+        if not self.has_job():
+            return False
         self.is_working = self.is_ready_used = True
         self.work_due_at = now() + POLL_S
         return True
@@ -363,6 +395,8 @@ class Robot:
             report["roostWorking"] = self.is_working or is_in_work
         elif self.permission.used_at > -math.inf:
             report["roostWorking"] = self.permission.is_granted
+        if "make_way" in self.functions:
+            report["roostWay"] = self.way.state
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
         alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]

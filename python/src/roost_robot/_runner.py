@@ -45,7 +45,7 @@ _REPEAT_FORCE_S = 0.25
 _FORCE_SENSOR_S = 1.0
 # The reply to an interrupted request may arrive this late.
 _LATE_REPLY_S = 5.0
-_MOTIONS = (*MOVES, "work")
+_MOTIONS = (*MOVES, "work", "make_way")
 calling: ContextVar[Call | None] = ContextVar("roost_call", default=None)
 # Programs rarely use this signal, and a process without a handler ignores it.
 INTERRUPT = signal.SIGURG

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from typing import Any
 
 POLL_S = 0.1
-# How often a call is examined while it must return or make way.
+# How often a call is examined while it must return or yield.
 TICK_S = 0.01
 # Counted from a cancellation: it ends a loop, it ends a wait, and stop() overtakes the function.
 LOOP_S, WAIT_S, UNWIND_S = 0.02, 0.06, 0.14

@@ -8,6 +8,7 @@ import {
   type MemberConfig,
   memberId,
   type PadIndex,
+  withBystanders,
 } from '../../protocol/index.ts';
 import { type Problems, problemFields, withCode } from '../body.ts';
 import type { RoleOutput } from '../role.ts';
@@ -28,6 +29,7 @@ const TOPICS = [
   'member',
   'map',
   'dock',
+  'way',
   'gauge',
   'signal',
   'wear',
@@ -39,6 +41,17 @@ type Topic = (typeof TOPICS)[number];
 /** A disk is reported after this many saves in a row that took this long. One stall is normal. */
 const SLOW_SAVES = { count: 3, ms: 2000 } as const;
 
+/** Another robot that stands in the lane causes these alarms too. */
+const OBSTRUCTED_CODES: readonly AlarmCode[] = [
+  'blocking-pad',
+  'dock-missed',
+  'approach-timeout',
+  'docking-failed',
+  'undocking-failed',
+];
+/** A state must fit a radio's report, however many robots rest. */
+const MAX_BYSTANDERS = 5;
+
 export class ActiveAlarms {
   private readonly active = new Map<Topic, Alarm & { readonly pad?: PadIndex }>();
   /** By pad: the robot that was left on it. */
@@ -48,6 +61,7 @@ export class ActiveAlarms {
   >();
   /** By code and pad. A lasting alarm is set again at every step. */
   private readonly defaultTexts = new Map<string, string>();
+  private resting: readonly string[] = [];
   private slowSaves = { count: 0, last: 0 };
   private readonly config: MemberConfig;
   private readonly emit: (output: RoleOutput) => void;
@@ -87,6 +101,19 @@ export class ActiveAlarms {
   noteBody({ fault, faultCode = 'other-fault', alarm, alarmCode = 'other-alarm' }: Problems): void {
     this.set('fault', fault == null ? null : faultCode, null, fault);
     this.set('body', alarm == null ? null : alarmCode, null, alarm);
+  }
+
+  /** The robot's moves at a pad keep failing. */
+  get isObstructed(): boolean {
+    const { active } = this;
+    return (
+      active.size > 0 && [...active.values()].some(({ code }) => OBSTRUCTED_CODES.includes(code))
+    );
+  }
+
+  /** Only the state names these robots, because a second event would count as a second alarm. */
+  noteBystanders(resting: readonly string[]): void {
+    this.resting = resting.slice(0, MAX_BYSTANDERS);
   }
 
   /** Raises the alarms that follow from the protocol's state. */
@@ -131,7 +158,11 @@ export class ActiveAlarms {
         topic === 'left' ? [...this.left.values()] : (this.active.get(topic) ?? []),
       )
       .filter(({ reason, code }) => code !== faultCode || reason !== fault)
-      .map(({ pad, ...alarm }) => ({ ...alarm, ...(pad != null && { pad: this.padId(pad)! }) }));
+      .map(({ pad, ...alarm }) => ({
+        ...alarm,
+        ...this.causeOf(alarm),
+        ...(pad != null && { pad: this.padId(pad)! }),
+      }));
     const [first = null] = alarms;
     const about = first?.pad !== undefined && { alarmPad: first.pad };
     return {
@@ -139,6 +170,12 @@ export class ActiveAlarms {
       ...about,
       ...(first && { alarms }),
     };
+  }
+
+  private causeOf({ code, reason }: Alarm): { reason: string; resting: readonly string[] } | null {
+    const { resting } = this;
+    if (resting.length === 0 || !OBSTRUCTED_CODES.includes(code)) return null;
+    return { reason: withBystanders(reason, resting), resting };
   }
 
   private defaultText(code: AlarmCode, pad: PadIndex | null): string {

@@ -36,6 +36,11 @@ export function waitingIntervalMs({ timing, roster }: Member['facts']): number {
   return robotCount(roster) * eachMs;
 }
 
+/** Leaves the channel to other frames, and gives each robot a slot of its own. */
+export function hintDelayMs({ timing, self }: Member['facts'], senders: number): number {
+  return (SLOTS_PER_HINT * senders + self) * timing.slotMs;
+}
+
 /** What another robot's forecast says now, unless it is outdated or for another situation. */
 export function prospectOf(
   heard: DatedForecast | undefined,
@@ -81,7 +86,7 @@ export class HintSender {
     if (this.awaited.length === 0 && phase !== 'waiting') return;
     const hasWithdrawn = phase !== 'approaching' && this.awaited.some((pad) => !pads.includes(pad));
     if (pads.length === 0) this.waitingDueMs = NEVER;
-    else if (this.awaited.length === 0) this.waitingDueMs = nowMs + this.airMs(1);
+    else if (this.awaited.length === 0) this.waitingDueMs = nowMs + hintDelayMs(this.facts, 1);
     this.awaited = pads;
     if (!hasWithdrawn && nowMs < this.waitingDueMs) return;
     if (pads.length > 0) this.waitingDueMs = nowMs + waitingIntervalMs(this.facts);
@@ -101,16 +106,15 @@ export class HintSender {
     const forecast = { kind: 'forecast', charging, lastsMs, needsMs } as const;
     if (this.sent?.forecast.charging !== charging)
       this.sent = { forecast: { ...forecast, lastsMs: 1, needsMs: 1 }, atMs: nowMs };
-    const minMs = Math.max(this.airMs(charging ? 1 : rivals), FORECAST.min * this.settleMs);
+    const minMs = Math.max(
+      hintDelayMs(this.facts, charging ? 1 : rivals),
+      FORECAST.min * this.settleMs,
+    );
     const intervalMs = Math.min(usefulMs(forecast), usefulMs(this.sent.forecast));
     this.forecastDueMs = this.sent.atMs + Math.max(minMs, intervalMs);
     if (nowMs < this.forecastDueMs) return;
     this.sent = { forecast, atMs: nowMs };
     this.forecastDueMs = nowMs + Math.max(minMs, usefulMs(forecast));
     this.send(forecast);
-  }
-
-  private airMs(senders: number): number {
-    return (SLOTS_PER_HINT * senders + this.facts.self) * this.facts.timing.slotMs;
   }
 }

@@ -119,6 +119,13 @@ export class RobotStateMachine {
     return isAtPad(this.state);
   }
 
+  get mayMakeWay(): boolean {
+    const { state } = this;
+    // An approach may still wait for a corridor.
+    const isResting = isFree(state) || isQueued(state) || state.name === 'approaching';
+    return isResting && !this.guards.mustKeepOff && !this.parts.cable.mayBeAttached;
+  }
+
   private get report(): BodyReport {
     return this.parts.sensors.filtered;
   }

@@ -187,6 +187,8 @@ describe('words', () => {
       committed: { epoch: 1002, change: { do: 'remove', place: 1 }, forced: true },
     },
     waiting: { kind: 'waiting', pads: [0] },
+    obstructed: { kind: 'obstructed' },
+    resting: { kind: 'resting', isResting: true },
     forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
     docking: {
       kind: 'docking',

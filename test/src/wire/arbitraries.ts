@@ -193,6 +193,8 @@ export const MESSAGES: { readonly [K in MessageKind]: fc.Arbitrary<Of<K>> } = {
     ),
   }),
   closed: of('closed', { at: fence, held: somePads, draining: somePads }),
+  obstructed: of('obstructed', {}),
+  resting: of('resting', { isResting: fc.boolean() }),
   forecast: of('forecast', { charging: fc.boolean(), lastsMs: uint(), needsMs: uint() }),
   docking: of('docking', { pad, robot, boot: uint(0xffff), fence, hasLeft: fc.boolean() }),
   present: of('present', { pads: somePads }),

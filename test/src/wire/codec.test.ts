@@ -102,6 +102,8 @@ const EXAMPLES: { readonly [K in MessageKind]: Extract<Message, { kind: K }> } =
   },
   closed: { kind: 'closed', at: fence, held: [0], draining: [1] },
   waiting: { kind: 'waiting', pads: [0, 1] },
+  obstructed: { kind: 'obstructed' },
+  resting: { kind: 'resting', isResting: true },
   forecast: { kind: 'forecast', charging: true, lastsMs: 7_200_000, needsMs: 60_000 },
   docking: {
     kind: 'docking',
@@ -142,6 +144,8 @@ const LIMITS: { readonly [K in MessageKind]: readonly (number | null)[] } = {
   docking: [63, 0xffff, U, U, 1],
   present: [null],
   waiting: [null],
+  obstructed: [],
+  resting: [1],
   forecast: [1, 2 ** 32 - 1, 2 ** 32 - 1],
 };
 
@@ -205,10 +209,10 @@ describe.each(KINDS)('%s', (kind) => {
     });
   });
 
-  it('is nothing without its last field', () => {
+  it('is nothing without its last field, if it has any', () => {
     // A BEAT that lacks only one field reads as one with a pad fewer and the roster state.
     const end = kind === 'hold' ? 1 : kind === 'beat' ? -2 : -1;
-    expect(decodeFields(kind, fields.slice(0, end))).toBeNull();
+    expect(decodeFields(kind, fields.slice(0, end))).toEqual(fields.length ? null : EXAMPLES[kind]);
   });
 
   it('is nothing with one field more', () => {
