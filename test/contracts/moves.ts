@@ -21,6 +21,9 @@ interface FutileMove {
 export interface Sloppiness {
   dock?: FutileMove | undefined;
   undock?: FutileMove | undefined;
+  /** The program has this function if the key is set at its start. It logs `aside` and the pad, then `arrived`. */
+  makeWay?: FutileMove & { readonly linesUp?: boolean };
+  at?: readonly [number, number];
   /** What the contacts show, wherever the robot is. With null, they cannot be read. */
   contacts?: boolean | null | undefined;
   readonly calls: string[];

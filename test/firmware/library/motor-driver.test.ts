@@ -23,7 +23,7 @@ function fail(): never {
 /** A drive takes 1 s. An interrupted motion switches its motor on again, and returns after 50 ms. */
 async function start(
   changes: Partial<Motors> = {},
-  { wasAtPad = false, isDocked = null as boolean | null } = {},
+  { wasAtPad = false, makesWay = false, isDocked = null as boolean | null } = {},
 ) {
   const time = HandTime.withoutIo();
   const truth = { motor: 'off', running: 0, overlaps: 0, calls: [] as string[] };
@@ -43,6 +43,7 @@ async function start(
     driveTo: (_pad, { signal }) => move('driveTo', 1000, signal),
     backOff: ({ signal }) => move('backOff', 1000, signal),
     work: ({ signal }) => move('work', 60_000, signal),
+    ...(makesWay && { makeWay: (_pad, { signal }) => move('makeWay', 1000, signal) }),
     stop: () => (truth.motor = 'off'),
     battery: () => 50,
     ...changes,
@@ -91,15 +92,40 @@ test('running work sees a hold and a met need without being restarted', async ()
   expect(seen).toMatchObject([{ held: true, ready: 60, signal: { aborted: false } }]);
 });
 
-test('motions never overlap, and stop always holds, in any order of commands', async () => {
-  const chance = new Chance(SEED, 'commands');
-  const { truth, command } = await start();
-  for (let step = 0; step < 1000; step += 1) {
-    const next = chance.pick([WORK, WAIT, STOP, APPROACH, LEAVE]);
-    await command(next, chance.pick([0, 20, 100, 1200]));
-    if (next === STOP) expect(truth.motor).toBe('off');
-  }
-  expect([truth.overlaps, new Set(truth.calls).size]).toEqual([0, 3]);
+test.each([false, true])(
+  'motions never overlap, and stop always holds, with makeWay: %s',
+  async (makesWay) => {
+    const chance = new Chance(SEED, 'commands');
+    const { truth, command } = await start({}, { makesWay });
+    const permitted = makesWay ? [WORK, WAIT, STOP].map((each) => ({ ...each, makeWay: 0 })) : [];
+    for (let step = 0; step < 1000; step += 1) {
+      const next = chance.pick([WORK, WAIT, STOP, APPROACH, LEAVE, ...permitted]);
+      await command(next, chance.pick([0, 20, 100, 1200]));
+      if (next === STOP) expect(truth.motor).toBe('off');
+    }
+    expect([truth.overlaps, new Set(truth.calls).size]).toEqual([0, makesWay ? 4 : 3]);
+  },
+);
+
+test.each([
+  ['busy', ['work']],
+  ['idle', ['makeWay', 'work']],
+] as const)('a departure of a robot that is %s is followed by %j', async (activity, calls) => {
+  const { truth, command, driver } = await start({}, { makesWay: true });
+  driver.report({ activity });
+  await command(APPROACH, 2000);
+  await command(LEAVE, 2000);
+  truth.calls.length = 0;
+  await command({ ...WORK, makeWay: 0 }, 10_000);
+  expect(truth.calls).toEqual(calls);
+});
+
+test('the work function of an idle robot resumes after each attempt to make way', async () => {
+  const { truth, command, driver, body } = await start({ makeWay: fail });
+  driver.report({ activity: 'idle' });
+  await command(STOP);
+  await command({ ...WORK, makeWay: 0 }, 20_000);
+  expect([truth.motor, body.report().way]).toEqual(['work', 'failed']);
 });
 
 test.each(['work', 'driveTo', 'backOff'] as const)(

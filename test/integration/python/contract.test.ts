@@ -1,6 +1,8 @@
 import { movesContract } from '../../contracts/moves.ts';
 import { supervisionContract } from '../../contracts/supervision/suite.ts';
 import { pythonWorld } from '../../contracts/supervision/worlds/python.ts';
+import { wayContract } from '../../contracts/way.ts';
 
 supervisionContract('Python', pythonWorld(), (all) => all);
 movesContract('the Python module', (program) => pythonWorld(() => ({}), program));
+wayContract('the Python module', (program) => pythonWorld(() => ({}), program));

@@ -1,5 +1,7 @@
 /** The codes of the monitor's alarms: its own, those that members send, and those it derives. */
+
 import { describe, expect, test } from 'vitest';
+import { withBystanders } from '../../../src/protocol/index.ts';
 import { Stage } from './stage.ts';
 
 const LED = { leader: 'r3', epoch: 2, boot: 1 };
@@ -239,4 +241,18 @@ describe('one kind with several problems', () => {
     expect(codes(lead(2).at(26))).toEqual(['two-leaders']);
     expect(codes(lead(3).at(26))).toEqual(['stale-leader']);
   });
+});
+
+test.each([
+  ['blocking-pad', {}],
+  ['dock-missed', {}],
+  ['docking-failed', {}],
+  ['blocking-pad', { fault: 'it pauses', faultCode: 'program-fault' }],
+])('%s with %j names the resting robots once', (code, fault) => {
+  const resting = ['r2', 'r3'];
+  const reason = withBystanders('it fails', resting);
+  const alarms = [{ code, reason, pad: 'p1', resting }];
+  const stage = calm().state('r1', { ...LED, ...fault, alarm: reason, alarmCode: code, alarms });
+  const counts = stage.at(25).view.alarms.map(({ text }) => text.split('r2, r3').length - 1);
+  expect(new Set(counts)).toEqual(new Set([1]));
 });

@@ -81,6 +81,10 @@ def attempt(name, goal, *arguments):
     futile = world.get("futile", {}).get(name)
     if futile is None:
         return move(name, *arguments) == goal
+    return pretend(name, futile)
+
+
+def pretend(name, futile):
     actions.append(["futile", name])
     end_ms = world["nowMs"] + futile["forMs"]
     while world["nowMs"] < end_ms:
@@ -99,6 +103,17 @@ def undock():
 
 def work():
     move("work")
+
+
+def make_way(pad):
+    script = world["futile"]["makeWay"]
+    goal = "line up" if script.get("linesUp") and roost.is_next() else "aside"
+    if has_arrived := pretend(f"{goal} {pad}", script):
+        actions.append(["futile", "arrived"])
+    return has_arrived
+
+
+del globals()["work" if "make-way" in sys.argv else "make_way"]
 
 
 def stop():

@@ -32,7 +32,8 @@ export function motorsWorld(program: Sloppiness): OpenWorld {
       ports,
     );
     chassis.onChange = () => {
-      driver.report({ charging: chassis.values().charging ?? null });
+      const { charging = null, fault = null } = chassis.values();
+      driver.report({ charging, ...(program.makeWay && { fault, at: program.at ?? null }) });
       onChange();
       time.requestFlush();
     };
@@ -60,9 +61,20 @@ function motorsOf(chassis: Chassis, program: Sloppiness, { time, pads }: WorldOp
     );
     if (!script.succeeds) throw new Error('blocked');
   };
+  const makeWay: Motors['makeWay'] = async (pad, motion) => {
+    const { forMs, succeeds, linesUp } = program.makeWay!;
+    program.calls.push(`${linesUp && motion.isNext ? 'line up' : 'aside'} ${pad}`);
+    await new Promise((resolve) => {
+      motion.signal.addEventListener('abort', resolve);
+      time.makeAsyncTimer(() => resolve(null)).set(time.nowMs() + forMs);
+    });
+    if (succeeds && !motion.signal.aborted) program.calls.push('arrived');
+    return succeeds;
+  };
   const motors: Motors = {
     driveTo: (pad) => move('dock', () => chassis.approach(pads.indexOf(pad))),
     backOff: () => move('undock', () => chassis.leave()),
+    ...(program.makeWay && { makeWay }),
     stop: () => chassis.stop(),
     battery: () => chassis.values().battery ?? null,
     isDocked() {

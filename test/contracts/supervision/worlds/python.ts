@@ -42,7 +42,7 @@ export function pythonWorld(
 
 class PythonProgram {
   ready: number | undefined;
-  private readonly exchange = startLockstep();
+  private readonly exchange: ReturnType<typeof startLockstep>;
   private readonly chassis: Chassis;
   private readonly socket: Socket;
   private readonly options: WorldOptions;
@@ -61,6 +61,7 @@ class PythonProgram {
     sloppiness: Sloppiness,
   ) {
     this.sloppiness = sloppiness;
+    this.exchange = startLockstep(sloppiness.makeWay ? ['make-way'] : []);
     this.chassis = chassis;
     this.socket = socket;
     this.options = options;
@@ -113,10 +114,10 @@ class PythonProgram {
     const { chassis } = this;
     const { defects } = chassis;
     const { place, battery, charging, pad, ...status } = chassis.values();
-    const { dock, undock, contacts = place === 'docked' } = this.sloppiness;
+    const { dock, undock, makeWay, at, contacts = place === 'docked' } = this.sloppiness;
     const readings = {
       battery,
-      status,
+      status: { ...status, ...(at && { at }) },
       docked: contacts,
       docked_at: pad,
       charging: defects.hasBadField ? 'perhaps' : charging,
@@ -128,16 +129,16 @@ class PythonProgram {
     return {
       readings,
       mishaps,
-      futile: { dock, undock },
+      futile: { dock, undock, makeWay },
       place: chassis.place,
       isDriving: chassis.truth().isDriving,
     };
   }
 }
 
-function startLockstep(): (tick: object) => Promise<Reply> {
+function startLockstep(options: string[]): (tick: object) => Promise<Reply> {
   const folder = mkdtempSync(join(tmpdir(), 'roost-'));
-  const child = spawn('python3', [join(import.meta.dirname, 'lockstep.py'), folder], {
+  const child = spawn('python3', [join(import.meta.dirname, 'lockstep.py'), folder, ...options], {
     env: { ...process.env, PYTHONPATH: join(import.meta.dirname, '../../../../python/src') },
   });
   const closed = once(child, 'close');
