@@ -1,7 +1,7 @@
 /** Manual test of a robot's own program: sends it typed commands and shows its reports. */
 
 import { createInterface } from 'node:readline';
-import type { RobotOrder } from '../../../hardware/program/messages.ts';
+import type { RobotFields, RobotOrder } from '../../../hardware/program/messages.ts';
 import { type HarnessOptions, ProgramHarness } from '../../../tools/bench/trial/harness.ts';
 import { EXIT, type ExitCode } from '../../errors.ts';
 
@@ -17,7 +17,8 @@ const HELP = [
   'approach     drive to the pad and dock (approach p2 selects another pad)',
   'leave        undock, or turn back if still approaching',
   'stop         stop the motors and stay in place',
-  'wait         wait for a turn and save battery',
+  'wait         make way if the program can, then wait for a turn and save battery',
+  'next         wait as the next robot, which may line up',
   'work         resume normal work',
   'ready        resume work, and confirm that the battery has reached the level that the program needs',
   'report       request a full status report',
@@ -48,7 +49,7 @@ export async function runManualTest(
     const args = line.trim().split(/\s+/);
     if (args[0] === '') continue;
     if (args[0] === 'quit' || args[0] === 'exit') break;
-    const order = orderOf(args, pads, trial.state.need ?? null);
+    const order = orderOf(args, pads, trial.state);
     if (args[0] === 'help') for (const row of HELP) say(row);
     else if (typeof order === 'string') {
       say(`! ${order}`);
@@ -65,15 +66,18 @@ export async function runManualTest(
 function orderOf(
   [verb, pad, ...rest]: readonly string[],
   pads: readonly string[],
-  need: number | null,
+  { need = null, roostWay }: RobotFields,
 ): RobotOrder | string {
   const [first] = pads;
   switch (verb) {
     case 'approach':
+    case 'next':
     case 'wait': {
       const to = pad ?? first!;
       if (!pads.includes(to) || rest.length > 0) return `usage: ${verb} [${pads.join('|')}]`;
-      return verb === 'wait' ? { do: verb, pad: to, ahead: 1 } : { do: verb, pad: to };
+      if (verb === 'approach') return { do: verb, pad: to };
+      const permit = { makeWay: to, ...(verb === 'next' && { next: true as const }) };
+      return { do: 'wait', pad: to, ahead: 1, ...(roostWay && permit) };
     }
     case 'ready':
       if (pad !== undefined) return 'ready takes no arguments';
