@@ -46,7 +46,11 @@ test.each(
 )(
   'half an hour with Nav2 %s (plain client: %s) leaves at most %d threads in an old rosbridge',
   async (how, plainClient, threads) => {
-    const on = await openStage({ ...MODELS['TurtleBot 4 on Humble'], plainClient });
+    const on = await openStage({
+      ...MODELS['TurtleBot 4 on Humble'],
+      rosbridge: '2.0.0',
+      plainClient,
+    });
     await dock(on);
     on.robot.breakNav2(how);
     on.body.command({ do: 'leave' });

@@ -89,7 +89,7 @@ describe.each(['Jazzy', 'Humble'] as const)('the docking server on %s', (name) =
     const on = await openStage(model);
     await approachFor(on, 500);
     on.robot.breakNav2('crashed');
-    await on.pass(20_000);
+    await on.pass(22_000);
     expect(on.body.report().place).toBe('away');
   });
 

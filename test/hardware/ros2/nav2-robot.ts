@@ -75,6 +75,8 @@ export class Nav2Robot implements RosGraph {
   /** AMCL publishes nothing before it has an initial pose. */
   isLocalized = true;
   hasDockingServer = true;
+  /** Actions without a server, although their nodes are active. */
+  missingActions: readonly string[] = [];
   /** The feedback on the way to the staging pose is lost. */
   losesFeedback = false;
   stagingMs = TO_DOCK_MS;
@@ -170,6 +172,7 @@ export class Nav2Robot implements RosGraph {
 
   end(): void {
     this.breakNav2('crashed');
+    this.bridge.cut();
     this.batteryTimer.set(null);
   }
 
@@ -183,6 +186,7 @@ export class Nav2Robot implements RosGraph {
   }
 
   hasServer(action: string): boolean {
+    if (this.missingActions.includes(action)) return false;
     if (action.endsWith('dock_robot') && !this.hasDockingServer) return false;
     return this.nav2 !== 'crashed' && ACTIONS.some((name) => this.named(name) === action);
   }

@@ -1,15 +1,16 @@
-/** rosbridge_suite with its default launch settings, modelled on the sources of three releases. */
+/** rosbridge_suite with its default launch settings, modelled on its sources and on recordings of 2.0.8. */
 
 import type { OpenSocket, SocketListener } from '../../../hardware/ros2/rosbridge.ts';
 import type { Clock, Timer } from '../../../src/runtime/ports.ts';
 
 /**
- * `threads`: a running goal does not block its connection. `sharedGoals`: any connection can cancel
- * a goal by its id. `reportsMissing`: a goal that is rejected or has no server gets an answer.
- * Humble has the 2.0 releases.
+ * `threads`: a running goal or call does not block its connection. `sharedGoals`: any connection
+ * can cancel a goal by its id. `reportsMissing`: a goal that is rejected or has no server gets an
+ * answer. Humble has the 2.0 releases.
  */
 const RELEASES = {
-  '2.0.8': { threads: false, sharedGoals: false, reportsMissing: false },
+  '2.0.0': { threads: false, sharedGoals: false, reportsMissing: false },
+  '2.0.8': { threads: false, sharedGoals: false, reportsMissing: true },
   '2.3.0': { threads: true, sharedGoals: true, reportsMissing: false },
   '2.7.1': { threads: true, sharedGoals: false, reportsMissing: true },
 } as const;
@@ -28,8 +29,10 @@ export interface RosbridgeSettings {
   readonly plainClient?: 'remembers' | 'forgets' | undefined;
   /** The first goal for each action times out before the server is discovered. */
   readonly discoversSlowly?: boolean;
-  /** A service call takes this long. It runs in a thread, so a later goal can overtake it. */
+  /** A service call takes this long. A later goal can overtake it. */
   readonly serviceDelayMs?: number;
+  /** Unlike the known releases, rosbridge destroys the client of a goal that finds no server. */
+  readonly freesClients?: boolean;
   readonly clock: Clock;
   makeTimer(fire: () => void): Timer;
 }
@@ -98,19 +101,25 @@ export interface RosGraph {
 interface Connection {
   readonly listener: SocketListener;
   readonly topics: Set<string>;
-  readonly unread: string[];
+  readonly unread: (() => void)[];
   isBlocked: boolean;
 }
 
 const CANCEL_SERVICE = '/_action/cancel_goal';
+/** How long rosbridge waits for a server to which it has a client. */
+const SERVER_WAIT_MS = 1000;
 
 export class RosbridgeDouble {
   /** Each goal that could move the robot, as it arrived. */
   readonly goals: Message[] = [];
   /** The goals with which Roost only checks a server. */
   readonly trials: Message[] = [];
-  /** By id, the action of each unanswered goal. Each has a client and a polling thread. */
+  /** By id, the action of each goal that is unanswered or has found no server. Each takes 0.45 MB. */
   readonly clients = new Map<string, string>();
+  /** The action of each goal that was cancelled by a request from before it arrived. */
+  readonly lateCancels: string[] = [];
+  serviceDelayMs: number;
+  private readonly timers = new Set<Timer>();
   private readonly discovered = new Set<string>();
   /** What clients have published, by topic. */
   readonly heard = new Map<string, string[]>();
@@ -124,6 +133,7 @@ export class RosbridgeDouble {
     this.graph = graph;
     this.release = RELEASES[settings.rosbridge ?? '2.7.1'];
     this.settings = settings;
+    this.serviceDelayMs = settings.serviceDelayMs ?? 0;
   }
 
   readonly openSocket: OpenSocket = (_url, listener) => {
@@ -136,9 +146,16 @@ export class RosbridgeDouble {
     };
   };
 
+  /** The connections break, and rosbridge keeps running. */
+  disconnect(): void {
+    for (const connection of this.connections) this.drop(connection, 'no rosbridge: cut');
+  }
+
   /** rosbridge restarts and forgets its goals. Nav2 continues with them. */
   cut(): void {
-    for (const connection of this.connections) this.drop(connection, 'no rosbridge: cut');
+    this.disconnect();
+    for (const timer of this.timers) timer.set(null);
+    this.timers.clear();
     this.handles.clear();
     this.clients.clear();
     this.discovered.clear();
@@ -156,12 +173,32 @@ export class RosbridgeDouble {
   }
 
   private receive(text: string, from: Connection): void {
-    if (!this.connections.has(from)) return;
-    if (from.isBlocked) from.unread.push(text);
-    else this.handle(JSON.parse(text), from);
+    const earlier = new Set(this.handles.keys());
+    from.unread.push(() => this.handle(JSON.parse(text), from, earlier));
+    this.read(from);
   }
 
-  private handle(message: Message, from: Connection): void {
+  private read(from: Connection): void {
+    while (this.connections.has(from) && !from.isBlocked && from.unread.length > 0)
+      from.unread.shift()!();
+  }
+
+  private unblock(connection: Connection): void {
+    connection.isBlocked = false;
+    this.read(connection);
+  }
+
+  private after(ms: number, act: () => void): void {
+    const timer = this.settings.makeTimer(() => {
+      this.timers.delete(timer);
+      act();
+    });
+    this.timers.add(timer);
+    timer.set(this.settings.clock.nowMs() + ms);
+  }
+
+  /** `earlier` has the ids of the goals that were running when the message arrived. */
+  private handle(message: Message, from: Connection, earlier: ReadonlySet<string>): void {
     switch (message.op) {
       case 'subscribe':
         from.topics.add(message.topic);
@@ -185,13 +222,9 @@ export class RosbridgeDouble {
           this.graph.cancel((goal) => goal === known?.goal);
         break;
       }
-      case 'call_service': {
-        const { services = true, serviceDelayMs, clock, makeTimer } = this.settings;
-        if (!services) break;
-        if (serviceDelayMs === undefined) this.callService(message, from);
-        else makeTimer(() => this.callService(message, from)).set(clock.nowMs() + serviceDelayMs);
+      case 'call_service':
+        if (this.settings.services !== false) this.beginCall(message, from, earlier);
         break;
-      }
       default:
         throw new Error(`unknown operation ${message.op}`);
     }
@@ -207,8 +240,7 @@ export class RosbridgeDouble {
       this.handles.delete(id);
       this.clients.delete(id);
       this.send(from, { op: 'action_result', id, action, ...fields });
-      from.isBlocked = false;
-      for (const text of from.unread.splice(0)) this.receive(text, from);
+      this.unblock(from);
     };
     const refuse = (values: string): void => answer({ result: false, status: 0, values });
     const fields = this.graph.fieldsOf(type);
@@ -226,7 +258,31 @@ export class RosbridgeDouble {
       };
       this.handles.set(id, { from, goal });
       this.graph.start(goal);
-    } else if (this.release.reportsMissing) refuse('No action server available');
+    } else if (this.release.reportsMissing) {
+      this.after(SERVER_WAIT_MS, () => {
+        refuse('No action server available');
+        if (!this.settings.freesClients) this.clients.set(id, action);
+      });
+    }
+  }
+
+  private beginCall(message: Message, from: Connection, earlier: ReadonlySet<string>): void {
+    const action = message.service.replace(CANCEL_SERVICE, '');
+    const awaitsServer = !this.graph.hasServer(action) && this.hasClient(action);
+    const delayMs = this.serviceDelayMs + (awaitsServer ? SERVER_WAIT_MS : 0);
+    const run = (): void => {
+      const later = [...this.handles.keys()].filter((id) => !earlier.has(id));
+      this.callService(message, from);
+      if (later.some((id) => !this.handles.has(id))) this.lateCancels.push(action);
+      this.unblock(from);
+    };
+    from.isBlocked = !this.release.threads;
+    if (delayMs === 0) run();
+    else this.after(delayMs, run);
+  }
+
+  private hasClient(action: string): boolean {
+    return [...this.clients.values()].includes(action);
   }
 
   /** Returns whether a new client finds the server in time. */
@@ -239,7 +295,7 @@ export class RosbridgeDouble {
   private finds(action: string): boolean {
     const { plainClient } = this.settings;
     if (plainClient === 'remembers') return this.discovered.has(action);
-    return plainClient === undefined || [...this.clients.values()].includes(action);
+    return plainClient === undefined || this.hasClient(action);
   }
 
   /** An empty CancelGoal request cancels every goal of the action, whichever client sent it. */

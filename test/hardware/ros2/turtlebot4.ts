@@ -90,6 +90,7 @@ export class TurtleBot4 extends Nav2Robot {
   /** On Jazzy, a republisher on the Raspberry Pi offers the actions even without the base. */
   override hasServer(action: string): boolean {
     if (!this.isBaseAction(action)) return super.hasServer(action);
+    if (this.missingActions.includes(action)) return false;
     return this.hasRepublisher ? !this.hasRepublisherCrashed : this.isBaseUp;
   }
 
