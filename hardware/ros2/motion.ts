@@ -233,6 +233,12 @@ export class Nav2Motion {
     if (this.zone === 'staging' && goal.drivenMeters >= CLEARANCE_METERS) this.arriveAway();
   }
 
+  /** An earlier cancellation of Roost's has hit the goal, so its end is no failure. */
+  interrupted(): void {
+    // Away from the pads, a work program may have cancelled it instead.
+    if (this.goal !== null && this.where !== 'away') this.goal.isCancelled = true;
+  }
+
   /** With `resend`, the goal never reached the robot, and another interface may take it. */
   ended(outcome: Outcome | 'resend', nowMs: number): void {
     const { goal } = this;

@@ -2,7 +2,7 @@
 
 import type { Pose, Ros2Board } from './board.ts';
 import { type DockingInterface, NO_INTERFACE, ROTATE } from './docking-interfaces.ts';
-import type { Goal, GoalEnd } from './rosbridge.ts';
+import { CANCELED, type Goal, type GoalEnd, SUCCEEDED } from './rosbridge.ts';
 
 /**
  * `turn`: a quarter turn of a base that looks for its dock. `nudge`: the first centimeters out of a
@@ -41,9 +41,6 @@ export const MAX_STAGING_MS = 1_000_000;
 /** Nav2's default. An undocking that is aborted at `leaveMs` would leave the robot in the dock. */
 const MIN_UNDOCKING_MS = 30_000;
 
-/** Values of action_msgs/msg/GoalStatus. */
-const SUCCEEDED = 4;
-const CANCELED = 5;
 /** Values of `state` in DockRobot's feedback. */
 const INITIAL_PERCEPTION = 2;
 const CONTROLLING = 3;

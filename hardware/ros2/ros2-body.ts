@@ -303,6 +303,7 @@ class Ros2Body implements Body {
     if ('failure' in end && !mustResend) this.checkServer();
     if (outcome === 'done' && (usesInterface || drive === 'back-out'))
       this.locator.noteResult(drive === 'dock', nowMs);
+    if (this.bridge.takeStrayCancel(this.named(this.sent.action), end)) this.motion.interrupted();
     this.motion.ended(outcome, nowMs);
     if (!('failure' in end) && isApproach(drive)) this.locator.noteTurn();
     this.update();

@@ -9,6 +9,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import { Retry } from '../link/retry.ts';
+import { type Answer, ServiceCalls } from './service-calls.ts';
 
 export interface Socket {
   send(text: string): void;
@@ -35,9 +36,6 @@ export interface Goal {
 export type GoalEnd =
   | { readonly status: number; readonly values: unknown }
   | { readonly failure: string; readonly lacks?: 'type' | 'server' | undefined };
-
-/** `missing`: rosbridge does not find the service. `none`: it has failed, or has not answered. */
-export type Answer = { readonly values: unknown } | 'missing' | 'none';
 
 interface GoalListener {
   onFeedback(values: unknown): void;
@@ -86,13 +84,17 @@ interface SentGoal {
 
 type Message = Readonly<Record<string, unknown>>;
 
+/** Values of action_msgs/msg/GoalStatus. */
+export const SUCCEEDED = 4;
+export const CANCELED = 5;
+
 const THROTTLE_MS = 1000;
 /** A goal that Nav2 has not accepted yet cannot be cancelled, so the request is repeated. */
 const CANCEL_EVERY_MS = 500;
 /** Without a timeout, a hung server would block the connection on rosbridge before 2.2.0. */
 const SERVICE_TIMEOUT_SECONDS = 1;
-/** rosbridge never answers a call that its `services_glob` excludes. */
-const RESPONSE_TIMEOUT_MS = 2000;
+/** How long a cancellation that no server has confirmed may still take effect. */
+const STRAY_CANCEL_MS = 60_000;
 const INNER_CANCELS = { count: 5, everyMs: 200 } as const;
 /** A CancelGoal request for the goals from before 1970, of which there are none. */
 const NO_GOALS = { goal_info: { stamp: { sec: 0, nanosec: 1 } } };
@@ -101,12 +103,12 @@ export class Rosbridge {
   private readonly options: RosbridgeOptions;
   private readonly retry: Retry;
   private readonly cancelTimer: Timer;
-  private readonly responseTimer: Timer;
   private connections: { readonly talk: Connection; goals: Connection } | null = null;
   private isConnected = false;
   private goal: SentGoal | null = null;
-  /** The unanswered service calls, by id. */
-  private readonly calls = new Map<string, { service: string; onAnswer(answer: Answer): void }>();
+  private readonly calls: ServiceCalls;
+  /** By action, when a cancellation last timed out. */
+  private readonly strayCancelsAtMs = new Map<string, number>();
   /** By action, how many consecutive calls have found no server. Absent while that is unknown. */
   private readonly misses = new Map<string, number>();
   private readonly heardTopics = new Set<string>();
@@ -122,9 +124,7 @@ export class Rosbridge {
       this.cancelOnce(options.nested.inner);
       this.cancelInner(this.innerCancelsLeft - 1);
     });
-    this.responseTimer = makeTimer(() => {
-      for (const id of [...this.calls.keys()]) this.answer(id, 'none');
-    });
+    this.calls = new ServiceCalls(clock, makeTimer, () => options.onReady());
     this.connect();
   }
 
@@ -133,9 +133,9 @@ export class Rosbridge {
     return this.goal !== null;
   }
 
-  /** A goal can be sent. Calls run in parallel, so a pending `cancelAll` could hit a new goal. */
+  /** A goal can be sent. It would overtake a pending `cancelAll`, which would then hit it. */
   get isReady(): boolean {
-    const isCancelling = this.calls.size > 0 || this.innerCancelsLeft > 0;
+    const isCancelling = !this.calls.isIdle || this.innerCancelsLeft > 0;
     return this.isConnected && this.connections!.goals.isOpen && !isCancelling;
   }
 
@@ -150,6 +150,14 @@ export class Rosbridge {
    */
   missesOf(action: string): number | null {
     return this.misses.get(action) ?? null;
+  }
+
+  /** Whether an unconfirmed cancellation of Roost's explains this result. Each explains only one. */
+  takeStrayCancel(action: string, end: GoalEnd): boolean {
+    const atMs = this.strayCancelsAtMs.get(action);
+    if (atMs === undefined || 'failure' in end || end.status !== CANCELED) return false;
+    this.strayCancelsAtMs.delete(action);
+    return this.options.clock.nowMs() < atMs + STRAY_CANCEL_MS;
   }
 
   hasHeard(topic: string): boolean {
@@ -194,8 +202,10 @@ export class Rosbridge {
     const isOwn = this.goal?.action === action;
     this.call(cancelService(action), {}, (answer) => {
       const cancelled = Object(answer).values?.goals_canceling?.length;
-      if (answer === 'none') this.misses.delete(action);
-      else this.misses.set(action, answer === 'missing' ? (this.missesOf(action) ?? 0) + 1 : 0);
+      if (answer === 'none') {
+        this.misses.delete(action);
+        this.strayCancelsAtMs.set(action, this.options.clock.nowMs());
+      } else this.misses.set(action, answer === 'missing' ? (this.missesOf(action) ?? 0) + 1 : 0);
       if (cancelled > 0 && !isOwn && action === this.options.nested.outer)
         this.cancelInner(INNER_CANCELS.count);
       if (this.goal?.action === action) this.goal.isGone = answer === 'missing' || cancelled === 0;
@@ -210,9 +220,8 @@ export class Rosbridge {
   /** `onAnswer` is called once, unless the connection is lost. */
   call(service: string, args: object, onAnswer: (answer: Answer) => void): void {
     const id = newId();
-    this.calls.set(id, { service, onAnswer });
+    this.calls.add(id, service, onAnswer);
     this.sendMessage({ op: 'call_service', id, service, args, timeout: SERVICE_TIMEOUT_SECONDS });
-    this.responseTimer.set(this.options.clock.nowMs() + RESPONSE_TIMEOUT_MS);
   }
 
   /** Gives up on the goal's result, and replaces the connection that the goal may block forever. */
@@ -230,8 +239,7 @@ export class Rosbridge {
   }
 
   private cancelOnce(action: string): void {
-    if (![...this.calls.values()].some(({ service }) => service === cancelService(action)))
-      this.cancelAll(action);
+    if (!this.calls.has(cancelService(action))) this.cancelAll(action);
   }
 
   private cancelInner(times: number): void {
@@ -298,7 +306,6 @@ export class Rosbridge {
     this.calls.clear();
     this.misses.clear();
     this.heardTopics.clear();
-    this.responseTimer.set(null);
     connections?.talk.socket.close();
     connections?.goals.socket.close();
   }
@@ -315,7 +322,8 @@ export class Rosbridge {
       this.heardTopics.add(topic);
       this.options.topics.get(topic)!.hear(message.msg);
     }
-    if (op === 'service_response') this.answer(textOf(id), answerOf(message));
+    if (op === 'service_response')
+      this.calls.answer(textOf(id), textOf(message.service), answerOf(message));
     if (this.goal === null || id !== this.goal.id) return;
     if (op === 'action_feedback') this.goal.listener.onFeedback(values);
     if (op !== 'action_result') return;
@@ -324,16 +332,6 @@ export class Rosbridge {
     listener.onEnd(
       result === false || typeof status !== 'number' ? refusal(textOf(values)) : { status, values },
     );
-  }
-
-  private answer(id: string, answer: Answer): void {
-    const call = this.calls.get(id);
-    if (call === undefined) return;
-    this.calls.delete(id);
-    call.onAnswer(answer);
-    if (this.calls.size > 0) return;
-    this.responseTimer.set(null);
-    this.options.onReady();
   }
 }
 

@@ -6,7 +6,8 @@
  */
 
 import type { Clock } from '../../src/runtime/ports.ts';
-import type { Answer, Goal, GoalEnd, Rosbridge } from './rosbridge.ts';
+import type { Goal, GoalEnd, Rosbridge } from './rosbridge.ts';
+import type { Answer } from './service-calls.ts';
 
 /** An `inactive` server exists, but takes no goals. Nav2 waits like that for the robot's pose. */
 export type ServerStatus = 'available' | 'inactive' | 'missing';
