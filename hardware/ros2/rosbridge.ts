@@ -9,6 +9,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Clock, Timer } from '../../src/runtime/ports.ts';
 import { Retry } from '../link/retry.ts';
+import { GoalBackoff } from './goal-backoff.ts';
 import { type Answer, ServiceCalls } from './service-calls.ts';
 
 export interface Socket {
@@ -79,6 +80,8 @@ interface SentGoal {
   readonly id: string;
   readonly action: string;
   readonly listener: GoalListener;
+  /** `held`: it waits for a lookup of its server, and is `withdrawn` if cancelled meanwhile. */
+  stage: 'held' | 'withdrawn' | 'sent' | 'running';
   isGone: boolean;
 }
 
@@ -111,6 +114,7 @@ export class Rosbridge {
   private readonly strayCancelsAtMs = new Map<string, number>();
   /** By action, how many consecutive calls have found no server. Absent while that is unknown. */
   private readonly misses = new Map<string, number>();
+  private readonly backoffs = new Map<string, GoalBackoff>();
   private readonly heardTopics = new Set<string>();
   private readonly innerTimer: Timer;
   private innerCancelsLeft = 0;
@@ -174,11 +178,43 @@ export class Rosbridge {
     this.sendMessage({ op: 'publish', topic, msg: message, latch: true });
   }
 
-  /** The caller sends one goal at a time, and only while `isReady`. */
-  send({ action, type, args }: Goal, listener: GoalListener = this.options): void {
+  backoffOf(action: string): GoalBackoff {
+    if (!this.backoffs.has(action)) this.backoffs.set(action, new GoalBackoff());
+    return this.backoffs.get(action)!;
+  }
+
+  /**
+   * The caller sends one goal at a time, and only while `isReady`. A goal that the action's backoff
+   * does not admit ends as if it had found no server.
+   */
+  send(goal: Goal): void {
+    const { action } = goal;
+    const backoff = this.backoffOf(action);
+    if (!backoff.hasLeaked) {
+      this.sendAdmitted(goal, this.options);
+      return;
+    }
+    const held: SentGoal = {
+      id: newId(),
+      action,
+      listener: this.options,
+      stage: 'held',
+      isGone: true,
+    };
+    this.goal = held;
+    this.lookUp(action, (listing) => {
+      if (this.goal !== held) return;
+      if (held.stage === 'held' && backoff.admit(listing, this.options.clock.nowMs()))
+        this.sendAdmitted(goal, held.listener);
+      else this.endGoal(refusal(NO_SERVER));
+    });
+  }
+
+  /** Like `send`, for a caller that has asked the backoff itself. */
+  sendAdmitted({ action, type, args }: Goal, listener: GoalListener): void {
     const id = newId();
     const goal = { op: 'send_action_goal', id, action, action_type: type, args, feedback: true };
-    this.goal = { id, action, listener, isGone: false };
+    this.goal = { id, action, listener, stage: 'sent', isGone: false };
     this.sendMessage(goal, 'goals');
   }
 
@@ -188,7 +224,8 @@ export class Rosbridge {
    * only on another one.
    */
   cancel(): void {
-    if (this.goal === null) return;
+    if (this.goal?.stage === 'held') this.goal.stage = 'withdrawn';
+    if (this.goal === null || this.goal.stage === 'withdrawn') return;
     const { id, action } = this.goal;
     this.cancelOnce(action);
     if (action === this.options.nested.outer) this.cancelInner(INNER_CANCELS.count);
@@ -200,6 +237,7 @@ export class Rosbridge {
   /** An empty action_msgs/srv/CancelGoal request cancels the goals of every client. */
   cancelAll(action: string): void {
     const isOwn = this.goal?.action === action;
+    if (isOwn && this.goal?.stage === 'held') this.goal.stage = 'withdrawn';
     this.call(cancelService(action), {}, (answer) => {
       const cancelled = Object(answer).values?.goals_canceling?.length;
       if (answer === 'none') {
@@ -226,7 +264,7 @@ export class Rosbridge {
 
   /** Gives up on the goal's result, and replaces the connection that the goal may block forever. */
   abandon(): void {
-    this.forgetGoal();
+    this.loseGoal();
     if (this.connections === null) return;
     const { socket } = this.connections.goals;
     this.connections.goals = this.open();
@@ -302,12 +340,25 @@ export class Rosbridge {
     const { connections } = this;
     this.connections = null;
     this.isConnected = false;
-    this.forgetGoal();
+    this.loseGoal();
+    for (const backoff of this.backoffs.values()) backoff.disconnect();
     this.calls.clear();
     this.misses.clear();
     this.heardTopics.clear();
     connections?.talk.socket.close();
     connections?.goals.socket.close();
+  }
+
+  private loseGoal(): void {
+    if (this.goal?.stage === 'sent')
+      this.backoffOf(this.goal.action).noteFailure('unanswered', this.options.clock.nowMs());
+    this.forgetGoal();
+  }
+
+  private endGoal(end: GoalEnd): void {
+    const { listener } = this.goal!;
+    this.forgetGoal();
+    listener.onEnd(end);
   }
 
   private forgetGoal(): void {
@@ -317,21 +368,33 @@ export class Rosbridge {
   }
 
   private hear(message: Message): void {
-    const { op, id, result, status, values, topic } = message;
+    const { op, id, topic } = message;
     if (op === 'publish' && typeof topic === 'string' && this.options.topics.has(topic)) {
       this.heardTopics.add(topic);
       this.options.topics.get(topic)!.hear(message.msg);
     }
     if (op === 'service_response')
       this.calls.answer(textOf(id), textOf(message.service), answerOf(message));
-    if (this.goal === null || id !== this.goal.id) return;
-    if (op === 'action_feedback') this.goal.listener.onFeedback(values);
+    if (this.goal !== null && id === this.goal.id) this.hearGoal(this.goal, message);
+  }
+
+  private hearGoal(goal: SentGoal, { op, result, status, values }: Message): void {
+    const backoff = this.backoffOf(goal.action);
+    if (op === 'action_feedback') {
+      goal.stage = 'running';
+      backoff.reset();
+      goal.listener.onFeedback(values);
+    }
     if (op !== 'action_result') return;
-    const { listener } = this.goal;
-    this.forgetGoal();
-    listener.onEnd(
-      result === false || typeof status !== 'number' ? refusal(textOf(values)) : { status, values },
-    );
+    const end =
+      result === false || typeof status !== 'number' ? refusal(textOf(values)) : { status, values };
+    if ('failure' in end)
+      backoff.noteFailure(
+        end.lacks === 'server' ? 'no-server' : 'refused',
+        this.options.clock.nowMs(),
+      );
+    else backoff.reset();
+    this.endGoal(end);
   }
 }
 

@@ -2,15 +2,18 @@
  * Finds out whether one of Nav2's action servers takes goals, and keeps checking while it does not.
  *
  * As an ordinary client of a discovery server, rosbridge finds a service only after it has sent a
- * goal to it. A service that it cannot find therefore proves nothing, and a trial goal decides.
+ * goal to it. A service that it cannot find may therefore exist, and a trial goal decides, as often
+ * as goal-backoff.ts allows.
  */
 
 import type { Clock } from '../../src/runtime/ports.ts';
+import type { GoalBackoff } from './goal-backoff.ts';
 import type { Goal, GoalEnd, Rosbridge } from './rosbridge.ts';
 import type { Answer } from './service-calls.ts';
 
 /** An `inactive` server exists, but takes no goals. Nav2 waits like that for the robot's pose. */
-export type ServerStatus = 'available' | 'inactive' | 'missing';
+type Outage = 'inactive' | 'missing';
+export type ServerStatus = 'available' | Outage;
 
 interface WatchedServer {
   /** The full name of the server's lifecycle node. */
@@ -27,25 +30,15 @@ const CHECK_EVERY_MS = 4000;
 const TRIAL_TIMEOUT_MS = 5000;
 /** rosbridge waits only a second for a server, which a first discovery can exceed. */
 const TRIALS_PER_VERDICT = 2;
-/** Older releases of rosbridge never answer a failed goal, and keep a thread busy with it forever. */
-const MAX_TRIAL_PAUSE_MS = { answered: 30_000, unanswered: 3_600_000 } as const;
-
-/** The trials that have failed in a row. */
-interface Failures {
-  readonly count: number;
-  readonly status: Exclude<ServerStatus, 'available'>;
-  readonly wasAnswered: boolean;
-  /** When the status last changed, and when the last trial ended. */
-  readonly changedAtMs: number;
-  readonly failedAtMs: number;
-}
 
 export class ServerWatch {
   status: ServerStatus = 'available';
   private step: 'idle' | 'must-ask' | 'asking' | 'must-try' | 'trying' = 'idle';
   /** When the next check begins, or the current trial times out. */
   dueAtMs: number | null = null;
-  private failures: Failures | null = null;
+  private failedTrials = 0;
+  /** What the last failed trial suggests. */
+  private suspected: Outage = 'inactive';
   private readonly server: WatchedServer;
   private readonly bridge: Rosbridge;
   private readonly clock: Clock;
@@ -77,7 +70,7 @@ export class ServerWatch {
   disconnect(): void {
     this.step = this.isAvailable ? 'idle' : 'must-ask';
     this.dueAtMs = null;
-    this.failures = null;
+    this.failedTrials = 0;
   }
 
   /** Roost does not need the server after all. */
@@ -92,7 +85,7 @@ export class ServerWatch {
       if (this.step === 'idle') this.check();
       else {
         bridge.abandon();
-        this.fail('inactive', { wasAnswered: false });
+        this.fail('inactive');
       }
     }
     if (!bridge.isReady || bridge.isBusy) return;
@@ -100,36 +93,37 @@ export class ServerWatch {
     else if (this.step === 'must-try') this.sendTrial();
   }
 
+  private get backoff(): GoalBackoff {
+    return this.bridge.backoffOf(this.server.trialGoal().action);
+  }
+
   private ask(): void {
     const { bridge, server } = this;
     this.step = 'asking';
     bridge.call(`${server.node}/get_state`, {}, (answer) => {
       const state: unknown = Object(answer).values?.current_state?.id;
-      if (typeof state === 'number') this.conclude(state === ACTIVE ? 'available' : 'inactive');
-      else if (this.failures === null) this.step = 'must-try';
+      if (typeof state === 'number') this.readState(state);
+      else if (this.backoff.isUninformed) this.step = 'must-try';
       else bridge.lookUp(server.trialGoal().action, (listing) => this.planTrial(listing));
     });
   }
 
-  /** Trials become rarer during an outage, but a server that has just appeared gets one at once. */
+  private readState(state: number): void {
+    this.backoff.noteNode();
+    if (state === ACTIVE && !this.isAvailable) this.backoff.reset();
+    this.conclude(state === ACTIVE ? 'available' : 'inactive');
+  }
+
   private planTrial(listing: Answer): void {
-    // An unanswered goal keeps its client in rosbridge, which then sees the server if there is one.
-    const isAbsent = !this.failures!.wasAnswered && listing === 'missing';
-    if (isAbsent) this.failures = { ...this.failures!, status: 'missing' };
-    const { count, status, wasAnswered, changedAtMs, failedAtMs } = this.failures!;
-    const maxMs = MAX_TRIAL_PAUSE_MS[wasAnswered ? 'answered' : 'unanswered'];
-    const pauseMs = isAbsent ? maxMs : Math.min(maxMs, (failedAtMs - changedAtMs) / 2);
-    const hasAppeared = status === 'missing' && typeof listing === 'object';
-    const isUnconfirmed = count < TRIALS_PER_VERDICT && !isAbsent;
-    if (hasAppeared || isUnconfirmed || this.clock.nowMs() >= failedAtMs + pauseMs)
-      this.step = 'must-try';
-    else this.conclude(status);
+    const { backoff } = this;
+    if (backoff.admit(listing, this.clock.nowMs())) this.step = 'must-try';
+    else this.conclude(backoff.provesAbsence(listing) ? 'missing' : this.suspected);
   }
 
   private sendTrial(): void {
     this.step = 'trying';
     this.dueAtMs = this.clock.nowMs() + TRIAL_TIMEOUT_MS;
-    this.bridge.send(this.server.trialGoal(), {
+    this.bridge.sendAdmitted(this.server.trialGoal(), {
       // Nav2 never runs this goal, but a custom server might.
       onFeedback: () => this.bridge.cancel(),
       onEnd: (end) => {
@@ -143,26 +137,24 @@ export class ServerWatch {
     this.dueAtMs = null;
     if (!('failure' in end)) this.conclude('available');
     else if (end.lacks === 'type' && this.server.noteUnknownType?.()) this.step = 'must-try';
-    else this.fail(end.lacks ? 'missing' : 'inactive', { wasAnswered: true });
+    else this.fail(end.lacks ? 'missing' : 'inactive');
   }
 
-  private fail(status: Failures['status'], { wasAnswered }: { wasAnswered: boolean }): void {
-    const { failures: before } = this;
-    const failedAtMs = this.clock.nowMs();
-    const changedAtMs = before?.status === status ? before.changedAtMs : failedAtMs;
-    const count = (before?.count ?? 0) + 1;
-    this.failures = { count, status, wasAnswered, changedAtMs, failedAtMs };
+  private fail(suspected: Outage): void {
+    this.suspected = suspected;
+    this.failedTrials += 1;
     this.step = 'must-ask';
     this.dueAtMs = null;
     // Silence does not show why a server is unavailable.
-    if (count >= TRIALS_PER_VERDICT)
-      this.conclude(wasAnswered || this.isAvailable ? status : this.status);
+    const keepsStatus = this.backoff.failure === 'unanswered' && !this.isAvailable;
+    if (this.failedTrials >= TRIALS_PER_VERDICT)
+      this.conclude(keepsStatus ? this.status : suspected);
   }
 
   private conclude(status: ServerStatus): void {
     this.status = status;
     this.step = 'idle';
     this.dueAtMs = this.isAvailable ? null : this.clock.nowMs() + CHECK_EVERY_MS;
-    if (this.isAvailable) this.failures = null;
+    if (this.isAvailable) this.failedTrials = 0;
   }
 }
