@@ -110,7 +110,7 @@ export class Rosbridge {
   private isConnected = false;
   private goal: SentGoal | null = null;
   private readonly calls: ServiceCalls;
-  /** By action, when a cancellation last timed out. */
+  /** By action, when a cancellation last timed out or lost its connection. */
   private readonly strayCancelsAtMs = new Map<string, number>();
   /** By action, how many consecutive calls have found no server. Absent while that is unknown. */
   private readonly misses = new Map<string, number>();
@@ -342,6 +342,9 @@ export class Rosbridge {
     this.isConnected = false;
     this.loseGoal();
     for (const backoff of this.backoffs.values()) backoff.disconnect();
+    for (const action of this.misses.keys())
+      if (this.calls.has(cancelService(action)))
+        this.strayCancelsAtMs.set(action, this.options.clock.nowMs());
     this.calls.clear();
     this.misses.clear();
     this.heardTopics.clear();

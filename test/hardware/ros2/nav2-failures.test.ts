@@ -94,10 +94,12 @@ describe('a robot that cannot undock', () => {
   ])('stays on the pad with an alarm when %s', async (_, result) => {
     const robot = await openRobot('docked');
     await robot.command('leave');
-    await robot.finish(result);
+    // This rosbridge confirms no cancellation, so the first one may have been Roost's own.
+    const goals = Array(result === CANCELED ? 2 : 1).fill('/undock_robot');
+    for (const _ of goals) await robot.finish(result);
     expect(robot.body.report()).toMatchObject({ place: 'leaving', fault: null });
     expect(robot.body.report().alarm).toMatchSnapshot();
-    expect(robot.actions()).toEqual(['/undock_robot']);
+    expect(robot.actions()).toEqual(goals);
     expect(robot.saved).toEqual([]);
   });
 

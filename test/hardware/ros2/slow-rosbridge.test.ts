@@ -45,13 +45,19 @@ describe.each(sample(Object.entries(MODELS).reverse(), 2))('%s', (_, model) => {
   });
 });
 
-test('a goal that an abandoned cancellation hits is sent again without an alarm', async () => {
-  const on = await openStage();
-  on.robot.stagingMs = 20_000;
-  on.robot.bridge.serviceDelayMs = 40_000;
-  on.body.command(APPROACH);
-  await on.pass(100);
-  on.robot.bridge.serviceDelayMs = 0;
-  await expectToEnd(on, 'docked');
-  expect(on.robot.bridge.lateCancels).toEqual(['/dock_robot']);
-});
+test.each(['a timeout', 'a reconnection'])(
+  'a goal that a cancellation hits after %s is sent again without an alarm',
+  async (event) => {
+    const on = await openStage();
+    on.robot.stagingMs = 50_000;
+    on.robot.bridge.serviceDelayMs = 40_000;
+    on.body.command(APPROACH);
+    await on.pass(100);
+    on.robot.bridge.serviceDelayMs = 0;
+    if (event === 'a reconnection') on.robot.bridge.disconnect();
+    await on.pass(1000);
+    on.body.command(APPROACH);
+    await expectToEnd(on, 'docked');
+    expect(on.robot.bridge.lateCancels).toEqual(['/dock_robot']);
+  },
+);
