@@ -1,15 +1,18 @@
 /** The body `board: { ros2: URL }`: Nav2 drives the robot, through rosbridge. */
 
 import { CLEARANCE_METERS, defaultRos2LeaveMs } from '../../hardware/ros2/board.ts';
-import { memberId } from '../../src/protocol/index.ts';
+import { listedRobots, memberId } from '../../src/protocol/index.ts';
 import { robotCharging } from '../config/defaults.ts';
 import type { Finding } from '../config/finding.ts';
 import { isMapping, membersAt, type Path, valueAt } from '../config/path.ts';
 import type { SchemaKit } from '../config/schema-kit.ts';
-import type { Ros2BoardConfig } from '../config/swarm-config.ts';
+import type { Ros2BoardConfig, SwarmConfig } from '../config/swarm-config.ts';
 import { ownRobotPorts, usablePads } from './context.ts';
 import type { BodyKind, EntryOf } from './kind.ts';
 import { leaveMsSchema } from './user-program.ts';
+
+/** Nav2 stops up to 0.25 m from a pose, and even a small robot is 0.35 m wide. */
+const MIN_WAITING_GAP_METERS = 0.6;
 
 function schema(kit: SchemaKit) {
   const { z } = kit;
@@ -138,6 +141,7 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
       ),
     );
   },
+  warnings: sharedWaitingPoses,
   defaultLeaveMs: (entry) => defaultRos2LeaveMs('waitingPose' in entry),
   resolve: (entry, { withId }) => ({
     kind: 'ros2',
@@ -168,6 +172,25 @@ export const ros2Body: BodyKind<Ros2BoardConfig, EntryOf<typeof schema> & { leav
     });
   },
 };
+
+/** Reads the resolved boards, because robots may share their settings. */
+function sharedWaitingPoses({ roster, fileRoster = roster, boards }: SwarmConfig): Finding[] {
+  const robots = listedRobots(fileRoster).flatMap(({ id }, index) => {
+    const board = boards.get(id);
+    return board?.kind === 'ros2' && board.waitingPose ? [{ id, index, ...board.waitingPose }] : [];
+  });
+  return robots.flatMap(({ id, index, x, y }): Finding[] => {
+    const centimetersTo = (other: { x: number; y: number }): number =>
+      Math.round(100 * Math.hypot(other.x - x, other.y - y));
+    const first = robots.find((other) => centimetersTo(other) / 100 < MIN_WAITING_GAP_METERS)!;
+    if (first.id === id) return [];
+    const meters = centimetersTo(first) / 100;
+    const poses = meters === 0 ? 'the same waitingPose' : `waiting poses only ${meters} m apart`;
+    const what = `${first.id} and ${id} have ${poses}, so they cannot both wait there`;
+    const hint = `give each robot its own waitingPose, at least ${MIN_WAITING_GAP_METERS} m from the others on the same map`;
+    return [{ path: ['robots', index, 'board', 'waitingPose'], what, mend: hint }];
+  });
+}
 
 /** Dock names for pads that do not exist. */
 function unknownDocks(board: unknown, path: Path, padIds: readonly unknown[]): Finding[] {

@@ -93,3 +93,35 @@ test('each mistake is reported with its location and a fix', () => {
     "
   `);
 });
+
+const boardAt = (x: number, yaw = 0): string =>
+  `{ ros2: "ws://localhost:9090", waitingPose: { x: ${x}, y: 2, yaw: ${yaw} } }`;
+const pair = (first: string, second: string): string =>
+  `[{ id: r1, board: ${first} }, { id: r2, board: ${second} }]`;
+
+function warningsOf(robots: string): readonly string[] {
+  const file = join(folder, 'swarm.yaml');
+  writeFileSync(file, withLines({ robots: `robots: ${robots}`, timing: '' }));
+  return loadSwarm(file, { env: {} }).warnings ?? [];
+}
+
+test.each([
+  ['with different headings', pair(boardAt(0), boardAt(0, 3))],
+  ['through an anchor', pair(`&board ${boardAt(0)}`, '*board')],
+  ['as identical robots', `{ count: 5, board: ${boardAt(0)} }`],
+])('robots that share a waiting pose %s get one warning', (_, robots) => {
+  expect(warningsOf(robots)).toEqual([expect.stringMatching(/swarm\.yaml:5:.*waitingPose/)]);
+});
+
+test('the warning about nearby waiting poses gives their distance', () => {
+  expect(warningsOf(pair(boardAt(0), boardAt(0.3)))[0]).toContain(
+    'r1 and r2 have waiting poses only 0.3 m apart, so they cannot both wait there; give each robot its own waitingPose',
+  );
+});
+
+test.each([
+  ['0.6 m apart', pair(boardAt(1.1), boardAt(1.7))],
+  ['not set', pair('&board { ros2: "ws://localhost:9090" }', '*board')],
+])('waiting poses that are %s get no warning', (_, robots) => {
+  expect(warningsOf(robots)).toEqual([]);
+});
