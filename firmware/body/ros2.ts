@@ -110,7 +110,7 @@ function schema(kit: SchemaKit) {
       .optional()
       .meta({
         description:
-          'Where the ROS 2 robot goes after it leaves a pad, to make room for the next robot.',
+          'Where the ROS 2 robot goes when it leaves a pad, queues or parks, to make room for other robots.',
         examples: [{ x: 0.5, y: 2, yaw: 0 }],
       }),
     detectDocking: z

@@ -28,6 +28,7 @@ import {
   type Point,
 } from './nav2.ts';
 import type { Servers } from './servers.ts';
+import type { Way } from './way.ts';
 
 /**
  * Where the robot is relative to the docks. `staging`: outside, but in the next robot's way.
@@ -96,7 +97,10 @@ const FIRST_ZONES: Partial<Record<Evidence, Zone>> = {
 
 export class Nav2Motion {
   private readonly board: Ros2Board;
-  private wish: 'stay' | 'dock' | 'clear' = 'stay';
+  /** `clear` leaves a pad, and `aside` makes way from anywhere else. */
+  private wish: 'stay' | 'dock' | 'clear' | 'aside' = 'stay';
+  /** Null without a waiting pose. */
+  private readonly way: Way | null;
   private readonly robot: () => RobotState;
   private lastCommand: BodyCommand['do'] | null = null;
   /** Set once the current approach has brought a base in front of the dock. */
@@ -122,7 +126,8 @@ export class Nav2Motion {
   private dockingAlarm: string | null = null;
   private leavingAlarm: string | null = null;
 
-  constructor(board: Ros2Board, zone: Zone, robot: () => RobotState) {
+  constructor(board: Ros2Board, zone: Zone, way: Way | null, robot: () => RobotState) {
+    this.way = way;
     this.robot = robot;
     this.board = board;
     this.zone = zone;
@@ -142,6 +147,14 @@ export class Nav2Motion {
   get reachablePad(): string | null {
     const isBlocked = this.where === 'leaving' && this.leavingAlarm !== null;
     return isBlocked || this.robot().servers.outage ? this.padInReach : null;
+  }
+
+  get isMakingWay(): boolean {
+    return this.wish === 'aside';
+  }
+
+  get isBoundForWaitingPose(): boolean {
+    return this.isMakingWay || (this.wish === 'clear' && this.hasMoved);
   }
 
   get fault(): string | null {
@@ -229,7 +242,9 @@ export class Nav2Motion {
     const { goal } = this;
     goal?.noteNavigation(position, nowMs);
     if (goal?.drive === 'to-staging-pose') this.hasMoved = true;
-    if (goal?.drive !== 'to-waiting-pose' || this.wish !== 'clear') return;
+    if (goal?.drive !== 'to-waiting-pose') return;
+    if (position !== null) this.way?.noteProgress(position, nowMs);
+    if (this.wish !== 'clear') return;
     if (this.zone === 'staging' && goal.drivenMeters >= CLEARANCE_METERS) this.arriveAway();
   }
 
@@ -268,6 +283,7 @@ export class Nav2Motion {
       this.leavingAlarm = null;
     }
     if (nowMs >= (this.leaveAtMs ?? Number.POSITIVE_INFINITY)) this.leave();
+    this.planWay(robot);
     const request = this.goal && this.supervise(this.goal, nowMs, robot);
     if (request !== null) return request;
     if (this.goal !== null || !robot.isReady || this.mayBeOnCable) return this.remember();
@@ -354,6 +370,14 @@ export class Nav2Motion {
     }
   }
 
+  private planWay({ servers, evidence, contact }: RobotState): void {
+    const isWanted = this.way?.wantsDrive && this.where === 'away' && !servers.outage;
+    // Only an undocking may move a robot that has been put into a dock.
+    const mayStart = this.goal === null && !contact && evidence !== 'at-dock' && !this.mayBeOnCable;
+    if (this.wish === 'aside' && !isWanted) this.wish = 'stay';
+    else if (this.wish === 'stay' && isWanted && mayStart) this.wish = 'aside';
+  }
+
   private get isInTheWay(): boolean {
     return this.zone === 'staging' ? this.board.waitingPose !== undefined : this.zone !== 'clear';
   }
@@ -372,7 +396,9 @@ export class Nav2Motion {
       return { do: 'abandon' };
     }
     if (isLate) this.fail(goal.drive, { message: goal.silence, code: null }, nowMs);
-    const isWanted = this.wish === (isApproach(goal.drive) ? 'dock' : 'clear');
+    const isWanted = isApproach(goal.drive)
+      ? this.wish === 'dock'
+      : this.wish === 'clear' || this.isMakingWay;
     if (!isLate && isWanted && goal.docking === robot.servers.docking) return null;
     goal.cancel(nowMs);
     return { do: 'cancel' };
@@ -499,6 +525,8 @@ export class Nav2Motion {
         break;
       case 'to-waiting-pose':
         if (this.zone === 'staging') this.zone = 'clear';
+        if (this.isMakingWay) this.leavingAlarm = null;
+        if (this.wish === 'clear' || this.isMakingWay) this.way?.noteArrival();
         break;
       default:
         this.zone = 'staging';
@@ -517,7 +545,12 @@ export class Nav2Motion {
   }
 
   private fail(drive: Drive, failure: Failure, nowMs: number): void {
-    if (!isApproach(drive)) this.failToLeave(drive, failure, nowMs);
+    if (drive === 'to-waiting-pose') this.way?.noteFailure(failure.message, nowMs);
+    if (this.isMakingWay) {
+      // From here on, the role raises the alarm.
+      this.leavingAlarm = null;
+      this.wish = 'stay';
+    } else if (!isApproach(drive)) this.failToLeave(drive, failure, nowMs);
     else if (this.robot().contact) this.succeed('dock');
     else if (drive === 'to-staging-pose' && failure.code === null && this.isTargetInReach)
       this.beginSearch();

@@ -35,6 +35,11 @@ export interface Point {
 }
 
 export const NAVIGATE_ACTION = 'navigate_to_pose';
+/** Lists the navigation goals of every client. */
+export const NAVIGATION_STATUS = {
+  topic: `${NAVIGATE_ACTION}/_action/status`,
+  type: 'action_msgs/msg/GoalStatusArray',
+} as const;
 const MAP_FRAME = 'map';
 /** Nav2's default. The role's approach deadline normally ends a docking much earlier. */
 export const MAX_STAGING_MS = 1_000_000;
@@ -185,6 +190,14 @@ export function dockingStageOf(feedback: unknown): DockingStage {
   const { state } = Object(feedback);
   if (state >= CONTROLLING) return 'entering';
   return state === INITIAL_PERCEPTION ? 'staging' : 'navigating';
+}
+
+/** The ids of the goals in a GoalStatusArray that have not ended. */
+export function activeGoalsOf(message: unknown): string[] {
+  const { status_list: goals } = Object(message);
+  return (Array.isArray(goals) ? goals : [])
+    .filter((goal) => goal?.status > 0 && goal.status < SUCCEEDED)
+    .map((goal) => String(goal.goal_info?.goal_id?.uuid));
 }
 
 /** The position in a geometry_msgs/msg/PoseStamped or PoseWithCovariance, or null. */

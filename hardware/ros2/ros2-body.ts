@@ -9,27 +9,37 @@ import type { OffDockSource } from '../../src/roles/charging/index.ts';
 import type { BodyCommand, BodyReport } from '../../src/roles/index.ts';
 import { problemFields, withCode } from '../../src/roles/index.ts';
 import type { Body, Clock, Timer } from '../../src/runtime/ports.ts';
-import { orderOf, type Spot } from '../program/messages.ts';
+import type { Spot } from '../program/messages.ts';
 import type { PadMemory } from '../program/own-robot.ts';
 import { ReportQueue } from '../report-queue.ts';
 import { BatteryReader, type BatteryReading, UNREAD } from './battery-reader.ts';
 import { fullName, type Ros2Board } from './board.ts';
+import { COMMAND_TOPIC, CommandTopic } from './command-topic.ts';
 import { CREATE3, DOCK_STATUS, NAV2 } from './docking-interfaces.ts';
 import { JOB_TOPICS, JobState } from './job-state.ts';
 import { Locator } from './locator.ts';
 import { Nav2Motion, type Request, type RobotState, type Zone } from './motion.ts';
 import {
+  activeGoalsOf,
   type Drive,
   dockingStageOf,
   drivingActionsOf,
   goalOf,
   isApproach,
   NAVIGATE_ACTION,
+  NAVIGATION_STATUS,
   outcomeOf,
   positionOf,
 } from './nav2.ts';
-import { type GoalEnd, type OpenSocket, Rosbridge, type Subscription } from './rosbridge.ts';
+import {
+  CANCELED,
+  type GoalEnd,
+  type OpenSocket,
+  Rosbridge,
+  type Subscription,
+} from './rosbridge.ts';
 import { Servers } from './servers.ts';
+import { Way } from './way.ts';
 import { openWebSocket } from './web-socket.ts';
 
 interface Ros2Ports {
@@ -68,10 +78,6 @@ export const SAVED_ZONES = ['clear', 'perhaps', 'inside', 'staging'] as const;
 const BATTERY_STATE = 'sensor_msgs/msg/BatteryState';
 /** The robot's pose on its map, from Nav2's localization. */
 const POSE = { topic: 'amcl_pose', type: 'geometry_msgs/msg/PoseWithCovarianceStamped' } as const;
-/**
- * The topic on which Roost publishes its commands, for the program that drives the robot at work.
- */
-const COMMAND_TOPIC = { topic: 'roost', type: 'std_msgs/msg/String' } as const;
 
 /**
  * Resolves when the battery is known, or after a timeout with a fault in the report. The body keeps
@@ -95,6 +101,10 @@ class Ros2Body implements Body {
   private readonly servers: Servers;
   private readonly locator: Locator;
   private readonly job: JobState;
+  private readonly way: Way | null;
+  private readonly commands: CommandTopic;
+  /** Roost is cancelling its move aside, which would also hit a goal that the program sent now. */
+  private isHandingOver = false;
   private readonly updateTimer: Timer;
   private readonly reportTimer: Timer;
   private readonly batteryTimer: Timer;
@@ -127,7 +137,13 @@ class Ros2Body implements Body {
     const { usablePads = ports.pads } = ports;
     this.target = usablePads[0] ?? '';
     this.locator = new Locator(board, usablePads, ports.offDock);
-    this.motion = new Nav2Motion(board, zoneOf(memory.remembered), () => this.robotState());
+    this.way = board.waitingPose ? new Way(board.waitingPose, ports.onNotice) : null;
+    this.commands = new CommandTopic(ports.pads, (data) =>
+      this.bridge.publish(this.named(COMMAND_TOPIC.topic), { data }),
+    );
+    this.motion = new Nav2Motion(board, zoneOf(memory.remembered), this.way, () =>
+      this.robotState(),
+    );
     this.listenTimer = makeTimer(() => this.missMessages());
     this.job = new JobState(ports, () => this.update());
     this.updateTimer = makeTimer(() => this.update());
@@ -148,6 +164,7 @@ class Ros2Body implements Body {
           this.named(DOCK_STATUS.topic),
           { type: DOCK_STATUS.type, hear: (message) => this.handleDockStatus(message) },
         ],
+        ...this.wayTopics(),
         ...JOB_TOPICS.map(({ key, topic, type }) => {
           const name = this.named(topic);
           const hear = (message: unknown): void => {
@@ -187,6 +204,7 @@ class Ros2Body implements Body {
         alarm ?? withCode('gauge-silent', silent),
       ),
       ...this.job.report(),
+      ...(this.way && { way: place === 'away' ? this.way.state : ('unmade' as const) }),
     };
     if (place !== 'docked') return report;
     const pad = this.foundOn;
@@ -195,10 +213,16 @@ class Ros2Body implements Body {
 
   command(command: BodyCommand): void {
     if (!this.isOpen) return;
-    const order = orderOf(command, this.ports.pads);
-    if (order.do === 'approach') this.target = order.pad;
-    this.bridge.publish(this.named(COMMAND_TOPIC.topic), { data: JSON.stringify(order) });
-    this.motion.command(command.do);
+    const { motion, way, commands } = this;
+    if (command.do === 'approach') this.target = this.ports.pads[command.pad]!;
+    const isNews = commands.add(command);
+    if (motion.fault === null)
+      way?.command(command, motion.isBoundForWaitingPose, this.ports.clock.nowMs());
+    const endsMove = motion.isMakingWay && !way?.wantsDrive;
+    const freesProgram = command.do === 'work' || command.do === 'wait';
+    this.isHandingOver = freesProgram && (this.isHandingOver || endsMove);
+    if (!this.isHandingOver) commands.flush();
+    if (isNews || !('makeWay' in command)) motion.command(command.do);
     // The role must see an approach begin, even if it fails immediately.
     this.reports?.add(this.report());
     this.update();
@@ -224,7 +248,19 @@ class Ros2Body implements Body {
     this.bridge.close();
   }
 
+  private wayTopics(): [string, Subscription][] {
+    const { way } = this;
+    if (way === null) return [];
+    const { topic, type } = NAVIGATION_STATUS;
+    const hear = (message: unknown): void => {
+      way.noteGoals(activeGoalsOf(message));
+      this.update();
+    };
+    return [[this.named(topic), { type, hear, isUnthrottled: true }]];
+  }
+
   private up(): void {
+    this.commands.reset();
     this.ports.onBoard?.(true);
     this.awaitMessages();
     this.servers.connect();
@@ -241,6 +277,7 @@ class Ros2Body implements Body {
     this.listenTimer.set(null);
     this.locator.disconnect();
     this.servers.disconnect();
+    this.way?.disconnect();
     if (this.resolveReady !== null && hadBattery) this.batteryTimer.set(this.ports.clock.nowMs());
     this.motion.down(reason);
     this.update();
@@ -304,6 +341,8 @@ class Ros2Body implements Body {
     if (outcome === 'done' && (usesInterface || drive === 'back-out'))
       this.locator.noteResult(drive === 'dock', nowMs);
     if (this.bridge.takeStrayCancel(this.named(this.sent.action), end)) this.motion.interrupted();
+    else if ('status' in end && end.status === CANCELED && this.motion.isBoundForWaitingPose)
+      this.way?.noteCancellation();
     this.motion.ended(outcome, nowMs);
     if (!('failure' in end) && isApproach(drive)) this.locator.noteTurn();
     this.update();
@@ -397,23 +436,40 @@ class Ros2Body implements Body {
     const wasDocked = this.motion.place === 'docked' && this.reports !== null;
     for (;;) {
       this.servers.advance({ isInformed: this.isInformed, contact: this.locator.contact });
+      this.observeWay();
       const request = this.motion.next(clock.nowMs());
       if (request === null) break;
       this.execute(request);
     }
+    this.isHandingOver &&= this.bridge.isBusy || !this.bridge.isReady;
+    if (!this.isHandingOver) this.commands.flush();
     if (this.motion.place !== 'docked') this.foundOn = null;
     else if (!wasDocked && this.locator.pad !== null)
       this.foundOn = this.ports.pads.indexOf(this.locator.pad);
     const isKnown =
       this.battery !== UNREAD && this.isInformed && (this.bridge.isReady || this.hasWaited);
     if (isKnown || this.isBatterySilent) this.markReady();
-    const times = [...this.motion.dueTimesMs, ...this.servers.dueTimesMs].filter(
-      (ms) => ms !== null,
-    );
+    const times = [
+      ...this.motion.dueTimesMs,
+      ...this.servers.dueTimesMs,
+      this.way?.dueAtMs ?? null,
+    ].filter((ms) => ms !== null);
     this.updateTimer.set(times.length === 0 ? null : Math.min(...times));
     this.reports?.add(this.report());
     // Deferred, so that the role receives the report as a separate input.
     this.reportTimer.set(clock.nowMs());
+  }
+
+  private observeWay(): void {
+    const { way, locator, bridge, job, ports } = this;
+    way?.observe(
+      {
+        position: locator.position,
+        hasGoal: bridge.isBusy,
+        isBusy: job.report().activity === 'busy',
+      },
+      ports.clock.nowMs(),
+    );
   }
 
   private execute(request: Request): void {
@@ -423,6 +479,8 @@ class Ros2Body implements Body {
         break;
       case 'abandon':
         this.bridge.abandon();
+        // A server that has crashed never reports the end of its goals.
+        this.way?.noteGoals([]);
         this.checkServer();
         break;
       case 'cancel-all':

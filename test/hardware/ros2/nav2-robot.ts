@@ -29,6 +29,7 @@ type Motors = 'off' | 'forward' | 'backward';
 
 /** A goal in progress. Its script yields the time to wait and returns the error code. */
 interface Run {
+  readonly id: number;
   readonly goal: GoalHandle;
   readonly script: Script;
   readonly timer: Timer;
@@ -40,7 +41,7 @@ interface Run {
 }
 export type Script = Generator<readonly [Motors, number], number | 'no result'>;
 
-const [SUCCEEDED, CANCELED, ABORTED] = [4, 5, 6];
+const [EXECUTING, SUCCEEDED, CANCELED, ABORTED] = [2, 4, 5, 6];
 /** The default values of the results of DockRobot and UndockRobot. */
 const RESULT = { success: true, error_code: 0, error_msg: '' };
 const BEHAVIOR_FIELDS = ['target', 'speed', 'time_allowance'];
@@ -110,6 +111,7 @@ export class Nav2Robot implements RosGraph {
   /** Nav2 remembers the dock that it detected, and the type that it docked at, until it restarts. */
   private knowsDock = false;
   private dockedType = '';
+  private runCount = 0;
   private percent: number;
   private sinceMs: number;
 
@@ -200,6 +202,8 @@ export class Nav2Robot implements RosGraph {
 
   subscribed(topic: string, type: string): void {
     if (topic === this.named('amcl_pose')) this.moveTo(this.position);
+    for (const run of this.runs)
+      if (topic === `${run.goal.action}/_action/status`) this.publishGoalStatus(run, EXECUTING);
     if (topic !== this.named('battery_state')) return;
     if (type !== 'sensor_msgs/msg/BatteryState') throw new Error(type);
     this.publishBattery();
@@ -218,9 +222,18 @@ export class Nav2Robot implements RosGraph {
     const preempted = this.runs.find((run) => run.goal.action === goal.action);
     if (preempted !== undefined) this.finish(preempted, ABORTED, RESULT);
     const timer = this.options.makeTimer(() => this.advance(run));
-    const run: Run = { goal, script: this.scriptOf(goal), timer, motors: 'off', isStaging: false };
+    this.runCount += 1;
+    const run: Run = {
+      id: this.runCount,
+      goal,
+      script: this.scriptOf(goal),
+      timer,
+      motors: 'off',
+      isStaging: false,
+    };
     const isQueued = usesDockingServer(run) && this.runs.some(usesDockingServer);
     this.runs.push(run);
+    this.publishGoalStatus(run, EXECUTING);
     if (!isQueued) this.advance(run);
   }
 
@@ -268,6 +281,7 @@ export class Nav2Robot implements RosGraph {
 
   protected navigated(): void {
     if (this.where !== 'away') throw new Error('navigation starts inside the dock');
+    this.moveTo(this.position);
   }
 
   protected batteryMessage(percentage: number): object | null {
@@ -309,8 +323,14 @@ export class Nav2Robot implements RosGraph {
     this.runs = this.runs.filter((other) => other !== run);
     run.timer.set(null);
     run.goal.finish(status, this.resultOf(run.goal, values));
+    this.publishGoalStatus(run, status);
     const queued = this.runs.find(usesDockingServer);
     if (hadServer && queued !== undefined) this.advance(queued);
+  }
+
+  private publishGoalStatus({ id, goal }: Run, status: number): void {
+    const entry = { goal_info: { goal_id: { uuid: btoa(String(id)) } }, status };
+    this.bridge.publish(`${goal.action}/_action/status`, { status_list: [entry] });
   }
 
   private hasPlugin(type: string): boolean {
