@@ -245,7 +245,9 @@ function complete(
     roster,
     anonymous,
     relays: repeaters,
-    places: file.pads.flatMap(({ id, place }) => (place ? [[id, place] as const] : [])),
+    places: file.pads.flatMap(({ id, place, lane }): SwarmConfig['places'] =>
+      place ? [lane ? [id, place, lane] : [id, place]] : [],
+    ),
     ...(names.length > 0 && { names }),
     boards,
     charging: resolveCharging(file),

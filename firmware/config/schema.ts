@@ -116,6 +116,24 @@ const pad = z
           'The position of the pad on the map in roost monitor, as [x, y] in meters. x points right and y points up.',
         examples: [[4, 2.5]],
       }),
+    lane: z
+      .strictObject({
+        to: z.tuple([metres, metres]).meta({
+          description: 'The far end of the lane, as [x, y] in meters.',
+          examples: [[4, 3.5]],
+        }),
+        width: z
+          .number()
+          .positive()
+          .max(100)
+          .meta({ description: 'The width of the lane in meters.', examples: [0.4] }),
+      })
+      .optional()
+      .meta({
+        description:
+          'The strip in front of the pad that robots keep clear. Only the map shows it, if the pad has a place.',
+        examples: [{ to: [4, 3.5], width: 0.4 }],
+      }),
     relay: z
       .boolean()
       .optional()

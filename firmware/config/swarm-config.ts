@@ -245,7 +245,11 @@ export interface SwarmConfig {
   /** The ids of the pads that repeat each frame, for members that cannot hear each other. */
   readonly relays: readonly string[];
   /** The positions in metres of the pads that have one. */
-  readonly places: readonly (readonly [id: string, at: readonly [x: number, y: number]])[];
+  readonly places: readonly (readonly [
+    id: string,
+    at: Point,
+    lane?: { readonly to: Point; readonly width: number },
+  ])[];
   /** The display names of the members that have one. Absent if none has. */
   readonly names?: readonly (readonly [id: string, name: string])[];
   /** One for each member, by its id. */
@@ -278,3 +282,5 @@ export interface BatterySetting {
   /** Its location, for messages. */
   readonly where: string;
 }
+
+type Point = readonly [x: number, y: number];

@@ -166,7 +166,8 @@ export async function openResources(options: ResourceOptions): Promise<MemberRes
     const links = learnsLinks ? openLinkMemory({ folder, id, files: disk, timers }, log) : null;
     closers.push(() => links?.close());
 
-    const spot = new PositionFilter(() => listener?.moved());
+    const hasLanes = config.places.some(([, , lane]) => lane);
+    const spot = new PositionFilter(() => listener?.moved(), hasLanes);
     const roleStarted = Promise.withResolvers<void>();
     const body = await openBody(
       {

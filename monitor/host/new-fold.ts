@@ -57,8 +57,8 @@ export function foldOptions(zones: readonly SwarmConfig[], startedAtMs: number):
         .filter(({ visitor, out }) => !visitor && !out)
         .map(({ id }): ExpectedMember => ({ kind: 'robots', id, zone })),
       ...listedPads(roster).map(({ guard, id, corridor }): ExpectedMember => {
-        const at = places.find(([pad]) => pad === id)?.[1];
-        return { kind: 'pads', id, zone, guard, corridor, at };
+        const [, at, lane] = places.find(([pad]) => pad === id) ?? [];
+        return { kind: 'pads', id, zone, guard, corridor, at, lane };
       }),
     ]),
     deleted: zones

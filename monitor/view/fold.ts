@@ -5,6 +5,7 @@
  * or from the time are computed on demand. `changes` visits only the modified records, so its cost
  * depends on the traffic and not on the size of the swarm.
  */
+
 import { AlarmBoard } from './fold/alarm-board.ts';
 import type { AlarmContext, AlarmOptions, ExpiringCertificate } from './fold/alarm-context.ts';
 import { conditionsOf } from './fold/conditions.ts';
@@ -21,7 +22,7 @@ import { markPadsDirty, takeAvailability, takeState } from './fold/take-state.ts
 import { toPadView, toRobotView, toZoneView } from './fold/to-view.ts';
 import { settleWaiting } from './fold/waiting.ts';
 import type { MemberKind, Position, Telemetry } from './telemetry.ts';
-import type { AlarmView, BrokerView, FiguresView, HubView, SwarmView } from './view.ts';
+import type { AlarmView, BrokerView, FiguresView, HubView, PadView, SwarmView } from './view.ts';
 import type { Delta, HistoryFrame } from './wire.ts';
 
 /** A member listed in the swarm file. */
@@ -35,6 +36,7 @@ export interface ExpectedMember {
   readonly corridor?: boolean | undefined;
   /** Pads only: the position. */
   readonly at?: Position | undefined;
+  readonly lane?: PadView['lane'];
 }
 
 export interface FoldOptions extends AlarmOptions, RegistryOptions {
@@ -103,11 +105,19 @@ export class SwarmFold {
       historyBytes: null,
       historySinceMs: null,
     };
-    for (const { kind, id, zone, guard = 'controller', corridor = false, at = null } of expected) {
+    for (const {
+      kind,
+      id,
+      zone,
+      guard = 'controller',
+      corridor = false,
+      at = null,
+      lane,
+    } of expected) {
       const member =
         kind === 'robots' ? this.registry.robot(id, true) : this.registry.pad(id, true);
       if (!member) continue;
-      if (member.kind === 'pads') Object.assign(member, { guard, corridor, at });
+      if (member.kind === 'pads') Object.assign(member, { guard, corridor, at, lane });
       this.registry.moveTo(member, zone);
     }
   }

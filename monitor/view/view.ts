@@ -159,6 +159,8 @@ export interface PadView extends MemberView {
   readonly guard: 'controller' | 'robots' | null;
   /** Robots drive through a corridor and do not charge there. */
   readonly corridor: boolean;
+  /** The strip from `at` that robots keep clear, if the swarm file gives one. */
+  readonly lane?: { readonly to: Position; readonly width: number };
   readonly phase: string | null;
   readonly power: boolean | null;
   readonly contact: boolean | null;

@@ -1,6 +1,6 @@
 /**
- * Lays out the map: pads with a configured position, robots that report theirs, and lines from
- * approaching robots to their pads.
+ * Lays out the map: pads with a configured position, their lanes, robots that report their position,
+ * and lines from approaching robots to their pads.
  *
  * Metres are scaled into a drawing 100 units wide, with north up. A robot that is on a pad and
  * reports no position is drawn at the pad.
@@ -28,7 +28,17 @@ interface MapRoute {
   readonly to: Position;
 }
 
+interface MapLane {
+  readonly pad: string;
+  readonly from: Position;
+  readonly to: Position;
+  readonly width: number;
+}
+
 export interface MapScene {
+  /** Two opposite corners of the area shown, in metres. */
+  readonly corners: readonly Position[];
+  readonly lanes: readonly MapLane[];
   readonly height: number;
   readonly pads: readonly MapItem[];
   readonly robots: readonly MapItem[];
@@ -41,13 +51,20 @@ export interface MapScene {
 
 const WIDTH = 100;
 const MARGIN = 8;
-const HEIGHT = { min: 24, max: 50 } as const;
+const HEIGHT = { min: 24, max: 70 } as const;
 /** More would be unreadable. */
 const MAX_ROBOTS = 300;
 const ROUND = [0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000, 100_000];
 
-/** Null if no pad or robot has a position. */
-export function sceneOf(view: SwarmView, zone: string | null): MapScene | null {
+/** An earlier area is dropped once it is this many times too large, as after a false position. */
+const MAX_SLACK = 4;
+
+/** Null if no pad or robot has a position. Keeping earlier `corners` in view steadies the map. */
+export function sceneOf(
+  view: SwarmView,
+  zone: string | null,
+  corners: readonly Position[] = [],
+): MapScene | null {
   const isHere = (one: PadView | RobotView) => zone === null || one.zone === zone;
   const allPads = Object.values(view.pads).filter(isHere);
   const pads = allPads.filter(({ at, retired }) => at !== null && !retired);
@@ -58,19 +75,32 @@ export function sceneOf(view: SwarmView, zone: string | null): MapScene | null {
     .filter((one): one is { robot: RobotView; at: Position } => one.at !== null)
     .sort((a, b) => compareIds(a.robot.id, b.robot.id))
     .slice(0, MAX_ROBOTS);
-  const spots = [...padSpots.values(), ...robots.map(({ at }) => at)];
+  const spots = [
+    ...padSpots.values(),
+    ...pads.flatMap(({ lane }) => (lane ? [lane.to] : [])),
+    ...robots.map(({ at }) => at),
+  ];
   if (spots.length === 0) return null;
-  const { project, height, perMetre } = frameOf(spots);
+  const [tight, steady] = [frameOf(spots), frameOf([...spots, ...corners])];
+  const frame = tight.perMetre > MAX_SLACK * steady.perMetre ? tight : steady;
+  const { project, height, perMetre } = frame;
+  const line = (from: Position, to: Position): Pick<MapRoute, 'from' | 'to'> => {
+    const [start, end] = [project(from), project(to)];
+    return { from: [start.x, start.y], to: [end.x, end.y] };
+  };
   const metres = ROUND.findLast((one) => one * perMetre <= WIDTH / 4) ?? ROUND[0]!;
   return {
     height,
+    corners: frame.corners,
+    lanes: pads.flatMap(({ id, at, lane }) =>
+      lane ? { pad: id, ...line(at!, lane.to), width: lane.width * perMetre } : [],
+    ),
     pads: pads.map((pad) => ({ ...project(pad.at!), ...padItem(pad, all, namesOf(view)) })),
     robots: robots.map(({ robot, at }) => ({ ...project(at), ...robotItem(robot, namesOf(view)) })),
     ways: robots.flatMap(({ robot, at }) => {
       const to = robot.phase === 'approaching' ? padSpots.get(robot.pad ?? '') : undefined;
       if (to === undefined || robot.at === null) return [];
-      const [start, end] = [project(at), project(to)];
-      return [{ robot: robot.id, from: [start.x, start.y], to: [end.x, end.y] } satisfies MapRoute];
+      return [{ robot: robot.id, ...line(at, to) }];
     }),
     scale: { metres, length: metres * perMetre },
     elsewhere: all.length - robots.length,
@@ -120,6 +150,10 @@ function frameOf(spots: readonly Position[]) {
   return {
     height: round(height),
     perMetre,
+    corners: [
+      [left, bottom],
+      [right, top],
+    ] as const,
     project: ([x, y]: Position) => ({
       x: round(WIDTH / 2 + (x - (left + right) / 2) * perMetre),
       y: round(height / 2 - (y - (bottom + top) / 2) * perMetre),

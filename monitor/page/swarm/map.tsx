@@ -1,4 +1,5 @@
 /** A map of the pads and robots with known positions. Renders nothing if there are none. */
+import { useMemo } from 'preact/hooks';
 import { plural } from '../../view/format.ts';
 import type { Store } from '../store.ts';
 import { type MapItem, type MapScene, sceneOf } from './map-scene.ts';
@@ -13,8 +14,10 @@ export function SwarmMap({ store, zone }: Props) {
   // Re-render once a second, which is enough to show movement.
   void store.nowMs.value;
   const view = store.view.peek();
-  const scene = view === null ? null : sceneOf(view, zone);
+  const shown = useMemo(() => new Map<string | null, MapScene['corners']>(), []);
+  const scene = view === null ? null : sceneOf(view, zone, shown.get(zone));
   if (scene === null) return null;
+  shown.set(zone, scene.corners);
   return (
     <section aria-labelledby="map-title">
       <h2 id="map-title">Map</h2>
@@ -32,10 +35,12 @@ export function SwarmMap({ store, zone }: Props) {
 }
 
 function Drawing({ scene }: { readonly scene: MapScene }) {
-  const { height, pads, robots, ways, scale } = scene;
-  const onPads = new Set(pads.map(({ x, y }) => `${x} ${y}`));
+  const { height, pads, robots, lanes, ways, scale } = scene;
   return (
     <svg class="map" viewBox={`0 0 100 ${height}`} aria-hidden="true">
+      {lanes.map(({ pad, from, to, width }) => (
+        <path key={pad} class="map-lane" d={`M${from}L${to}`} stroke-width={width} />
+      ))}
       {ways.map(({ robot, from, to }) => (
         <line key={robot} class="map-way" x1={from[0]} y1={from[1]} x2={to[0]} y2={to[1]} />
       ))}
@@ -48,7 +53,7 @@ function Drawing({ scene }: { readonly scene: MapScene }) {
         </g>
       ))}
       {robots.map((robot) => (
-        <Robot key={robot.id} robot={robot} isOnPad={onPads.has(`${robot.x} ${robot.y}`)} />
+        <Robot key={robot.id} robot={robot} />
       ))}
       <path class="map-scale" d={`M2 ${height - 2}v1h${scale.length}v-1`} />
       <text class="map-metres" x={3 + scale.length} y={height - 1}>
@@ -58,12 +63,12 @@ function Drawing({ scene }: { readonly scene: MapScene }) {
   );
 }
 
-function Robot({ robot, isOnPad }: { readonly robot: MapItem; readonly isOnPad: boolean }) {
+function Robot({ robot }: { readonly robot: MapItem }) {
   const { name, x, y, look } = robot;
   return (
-    <g class="map-robot" data-look={look}>
-      <circle cx={x} cy={y} r={1.2} />
-      <text x={x} y={y - (isOnPad ? 2 : 1.2)} dy="-0.35em">
+    <g class="map-robot" data-look={look} style={{ transform: `translate(${x}px, ${y}px)` }}>
+      <circle r={1.6} />
+      <text y={-2} dy="-0.35em">
         {name}
       </text>
     </g>

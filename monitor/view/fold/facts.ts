@@ -17,6 +17,7 @@ import type {
 import type {
   HealthView,
   OccupantView,
+  PadView,
   ReportedAlarm,
   SoftwareView,
   WaitingView,
@@ -179,6 +180,7 @@ export interface PadFacts extends MemberFacts {
   readonly kind: 'pads';
   guard: 'controller' | 'robots' | null;
   corridor: boolean;
+  lane?: PadView['lane'];
   phase: string | null;
   power: boolean | null;
   contact: boolean | null;

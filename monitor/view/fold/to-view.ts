@@ -97,6 +97,7 @@ export function toPadView(pad: PadFacts, nameOf: NameOf): PadView {
     ...(!pad.member && { retired: true }),
     guard,
     corridor,
+    ...(pad.lane && { lane: pad.lane }),
     phase,
     power,
     contact,

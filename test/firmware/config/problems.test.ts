@@ -201,7 +201,7 @@ describe('names', () => {
     `);
     expect(about('pads: [{ id: p1, board: virtual, colour: red }]')).toMatchInlineSnapshot(`
       "
-      swarm.yaml:8:34: unknown setting 'colour' in pads.0; use one of: id, name, addedAfter, board, ssh, guard, waitUntilClear, through, place, relay
+      swarm.yaml:8:34: unknown setting 'colour' in pads.0; use one of: id, name, addedAfter, board, ssh, guard, waitUntilClear, through, place, lane, relay
       "
     `);
     expect(complaint(withLines({ x: 'chargign: { chargeTo: 80 }' }))).toMatchInlineSnapshot(`

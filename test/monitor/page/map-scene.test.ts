@@ -28,17 +28,17 @@ function yard(change: Partial<SwarmView> = {}): SwarmView {
 test('north is up, one scale holds for both ways, and who is on a pad stands there', () => {
   const scene = sceneOf(yard(), null)!;
   expect(scene.pads.map(({ id, x, y }) => [id, x, y])).toEqual([
-    ['p1', 16, 42],
-    ['p2', 84, 8],
+    ['p1', 8, 50],
+    ['p2', 92, 8],
   ]);
   expect(scene.robots.map(({ id, x, y, look }) => [id, x, y, look])).toEqual([
-    ['r1', 16, 42, 'robot'],
-    ['r2', 50, 25, 'robot'],
-    ['r4', 84, 8, 'lost'],
+    ['r1', 8, 50, 'robot'],
+    ['r2', 50, 29, 'robot'],
+    ['r4', 92, 8, 'lost'],
   ]);
-  expect(scene.ways).toEqual([{ robot: 'r2', from: [50, 25], to: [84, 8] }]);
+  expect(scene.ways).toEqual([{ robot: 'r2', from: [50, 29], to: [92, 8] }]);
   expect(scene.elsewhere).toBe(1);
-  expect(scene.scale).toEqual({ metres: 5, length: 17 });
+  expect(scene.scale).toEqual({ metres: 5, length: 21 });
 });
 
 test('each thing has a text', () => {
@@ -59,4 +59,20 @@ test('there is none without places, or in another zone; one pad alone has a yard
   expect(sceneOf(yard(), 'west')).toBeNull();
   const alone = sceneOf(yard({ robots: {}, pads: { p1: pad('p1', { at: [1e5, -3] }) } }), null)!;
   expect(alone.pads[0]).toMatchObject({ x: 50, y: alone.height / 2 });
+});
+
+test('a lane is drawn to scale, and fits on the map', () => {
+  const pads = byId([pad('p1', { at: [0, 0], lane: { to: [0, 4], width: 1 } })]);
+  const { lanes, height } = sceneOf(yard({ pads, robots: {} }), null)!;
+  const { from, to, width } = lanes[0]!;
+  expect((from[1] - to[1]) / width).toBeCloseTo(4);
+  expect([to[1] > 0, from[1] < height]).toEqual([true, true]);
+});
+
+test('the map keeps its scale when a robot returns, unless its position was far off', () => {
+  const withRobotAt = (x: number) => yard({ robots: byId([robot('r1', { at: [x, 0] })]) });
+  const after = (x: number) =>
+    sceneOf(withRobotAt(5), null, sceneOf(withRobotAt(x), null)!.corners)!.pads;
+  expect(after(30)).toEqual(sceneOf(withRobotAt(30), null)!.pads);
+  expect(after(3000)).toEqual(after(5));
 });
