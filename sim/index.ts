@@ -7,5 +7,6 @@ export { MEDIA } from './compare/baselines/medium.ts';
 export { MAX_COMPARED, PROFILE_NAMES, TOPICS } from './compare/names.ts';
 export { MAX_BUDGET, MAX_MODEL_ROBOTS } from './explore/bounds.ts';
 export { FAULT_NAMES, type FaultName, faultsOf } from './faults/faults.ts';
+export { FLOOR_LIMITS } from './floor/layout.ts';
 export { LIMITS, type RadioName, type Scenario } from './scenario/scenario.ts';
 export { BATTERY_PRESETS, type Battery } from './world/battery-kinds.ts';

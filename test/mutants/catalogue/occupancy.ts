@@ -1,7 +1,7 @@
 /** Mutants of the occupancy record (protocol.md, "The occupancy record"). */
 import { type Mutant, within } from '../mutant.ts';
 
-const FLOOR = 'test/sim/floor.test.ts';
+const FLOOR = 'test/sim/clear-floor.test.ts';
 const BLOCK = 'test/sim/block-working.test.ts';
 
 const PEOPLE = within(60, {
