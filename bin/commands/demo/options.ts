@@ -1,6 +1,7 @@
 /** Arguments, options and help of `roost demo`. */
 
 import type { Command } from 'commander';
+import { FLOOR_LIMITS } from '../../../sim/index.ts';
 import { MAX_ROBOTS } from '../../../src/protocol/index.ts';
 import { duration, positiveNumber, wholeNumber } from '../../arguments.ts';
 import { guardOption } from '../../shared-options.ts';
@@ -10,6 +11,12 @@ export function addDemoCommand(program: Command): void {
     .command('demo')
     .description('run a temporary swarm of simulated robots')
     .option('--robots <number>', 'number of robots', wholeNumber(1, MAX_ROBOTS), 5)
+    .option('--floor', 'drive the robots in a room with physics (needs Python)')
+    .option(
+      '--pads <number>',
+      'number of docks on the floor (default: 1)',
+      wholeNumber(1, FLOOR_LIMITS.pads),
+    )
     .option(
       '--for <time>',
       'stop after this time (default: run until you press q or Ctrl-C)',
@@ -21,7 +28,7 @@ export function addDemoCommand(program: Command): void {
     .option('--speed <factor>', 'simulation speed, as a multiple of real time', positiveNumber, 600)
     .option(
       '--program <command>',
-      'command that starts your robot program, which controls one extra robot',
+      'command that starts your robot program, which controls one extra robot, or all robots on the floor',
     )
     .option('--http <port>', 'also serve the monitor page on this port', wholeNumber(0, 65_535))
     .option('--trace <folder>', 'write a trace file for each member to this directory')

@@ -183,7 +183,7 @@ export function boardIds({
  * The time in which a robot clears a pad. The file must state it, because leases depend on it. Fast
  * simulated robots would run empty during the lease that a real one needs.
  */
-const PROGRAM_LEAVE_MS = { real: 10_000, sample: 900 };
+export const PROGRAM_LEAVE_MS = { real: 10_000, sample: 900 };
 
 function timingLines({ radio, board, speed, robots, guard, hub }: NewSwarm): string {
   if (ownProgramOf(board) && speed !== undefined) {

@@ -86,7 +86,7 @@ export async function run({
   const end = await runSwarm({ zones, members: here, awaited, logs, note, forMs, json, onStart });
   await page?.close();
   for (const broker of [...brokers, ...ears]) await broker.close();
-  endWith(end, json, { leftOut: Object.fromEntries(leftOut) }, failure);
+  endWith(end, json, { fields: { leftOut: Object.fromEntries(leftOut) }, failure });
 }
 
 async function planMembers(

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { SwarmConfig } from '../../../firmware/config/index.ts';
 import { clockTimer, monotonicClock } from '../../../firmware/index.ts';
 import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import type { SwarmView } from '../../../monitor/view/view.ts';
 import { errorMessage, formatSeconds, plural } from '../../../src/runtime/format.ts';
 import { type Launched, launcher } from '../../../tools/up/launch.ts';
 import { Supervisor } from '../../../tools/up/supervisor.ts';
@@ -33,6 +34,8 @@ interface SwarmRun {
   readonly json?: boolean | undefined;
   /** Work that runs beside the members, and is abandoned when they stop. */
   readonly onStart?: (report: (text: string) => void, stop: () => void) => Promise<void>;
+  /** Called at each redraw. */
+  readonly onView?: ((view: SwarmView) => void) | undefined;
   /** Shown below the title of the screen. */
   readonly note?: string | undefined;
 }
@@ -40,6 +43,13 @@ interface SwarmRun {
 interface SwarmEnd extends Summary {
   /** How often each member was restarted. */
   readonly restarts: Readonly<Record<string, number>>;
+}
+
+/** What a command adds to the summary. */
+export interface Epilogue {
+  readonly fields?: object;
+  readonly text?: string;
+  readonly failure?: ExitError | null;
 }
 
 const MAIN = fileURLToPath(new URL('../../member-main.ts', import.meta.url));
@@ -104,6 +114,7 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   const waitLines = new WaitLines();
   const redraw = setInterval(() => {
     for (const text of awaited.take(watch.view)) report(text);
+    run.onView?.(watch.view());
     if (screen) screen.draw();
     else if (!json)
       for (const line of waitLines.take(watch.view(), awaited.ids)) stdout.write(line);
@@ -131,15 +142,16 @@ export async function runSwarm(run: SwarmRun): Promise<SwarmEnd> {
   return { ...summary, overlaps, restarts: Object.fromEntries(supervisor.restarts) };
 }
 
-/** Prints the summary and exits. `more` appears only in the JSON output. */
+/** Prints the summary and exits. */
 export function endWith(
   end: SwarmEnd,
   json = false,
-  more: object = {},
-  failure: ExitError | null = null,
+  { fields, text = '', failure }: Epilogue = {},
 ): never {
   process.stdout.write(
-    json ? `${JSON.stringify({ schemaVersion: 1, ...end, ...more })}\n` : `\n${summaryText(end)}`,
+    json
+      ? `${JSON.stringify({ schemaVersion: 1, ...end, ...fields })}\n`
+      : `\n${summaryText(end)}${text}`,
   );
   if (failure && !end.overlaps) fail(failure);
   process.exit(end.overlaps ? EXIT.promise : EXIT.done);

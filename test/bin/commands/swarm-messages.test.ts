@@ -1,7 +1,8 @@
 /** Messages that commands print only with running members. test/integration/processes shows when they appear. */
 
 import { expect, test } from 'vitest';
-import { ownRobotText, unusableProgramText } from '../../../bin/commands/demo/action.ts';
+import { unusableProgramText } from '../../../bin/commands/demo/own-program.ts';
+import { ownRobotText } from '../../../bin/commands/demo/virtual-stage.ts';
 import { changeText } from '../../../bin/commands/member/action.ts';
 import { brokerState } from '../../../bin/commands/monitor/action.ts';
 import { duplicateIdText, newcomerHint } from '../../../bin/commands/robot/action.ts';

@@ -209,7 +209,14 @@ describe('the bill of materials', () => {
       ]),
     );
     expect(names().some((name: string) => name.startsWith('node-linux-'))).toBe(true);
-    for (const tool of ['esbuild', 'vite', 'vitest', 'typescript', '@cyclonedx/cyclonedx-library'])
+    for (const tool of [
+      'planck',
+      'esbuild',
+      'vite',
+      'vitest',
+      'typescript',
+      '@cyclonedx/cyclonedx-library',
+    ])
       expect(names(), tool).not.toContain(tool);
   });
 

@@ -1,0 +1,49 @@
+"""The motors and sensors of a robot in `roost demo --floor` (docs/start/floor.md)."""
+
+from __future__ import annotations
+
+import json
+import os
+import socket
+import sys
+import threading
+from typing import Any, NamedTuple
+
+RADIUS = 0.12
+
+
+class Readings(NamedTuple):
+    pose: tuple[float, float, float]  # x and y in meters, and the heading in radians
+    ranges: list[float]  # meters from the hull, counterclockwise from the front
+    pad: str | None  # the dock whose contacts are closed
+    battery: float
+    charging: bool
+
+
+def drive(speed: float, turn: float) -> None:
+    """Keep driving at this speed in m/s, and turning left at this rate in rad/s."""
+    _ask({"drive": [float(speed), float(turn)]})
+
+
+def sense() -> Readings:
+    return Readings(**_ask({}))
+
+
+def _ask(request: dict[str, object]) -> Any:
+    with _lock:
+        _socket.sendall(json.dumps(request).encode() + b"\n")
+        reply = json.loads(_replies.readline())
+    if "error" in reply:
+        raise ValueError(reply["error"])
+    return reply
+
+
+if "FLOOR_SOCKET" not in os.environ:
+    sys.exit('roost_floor needs a floor; run: roost demo --floor --program "python3 FILE"')
+_lock, _socket = threading.RLock(), socket.socket(socket.AF_UNIX)
+_socket.connect(os.environ["FLOOR_SOCKET"])
+_replies = _socket.makefile("rb")
+_plan = json.loads(_replies.readline())
+
+DOCKS: dict[str, float] = _plan["docks"]  # the x coordinate of each dock, on the wall at y = 0
+HOME: tuple[float, float] = tuple(_plan["home"])  # a resting place for this robot alone
