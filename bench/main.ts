@@ -39,11 +39,13 @@ const BENCHES: Readonly<Record<string, () => Promise<Figure[]>>> = {
   firmware: async () => (await import('./firmware.ts')).firmware(),
   'link-cpu': async () => (await import('./link-cpu.ts')).linkCpu(),
   'python-stop': async () => (await import('./python-stop.ts')).pythonStop(),
+  floor: async () => (await import('./floor.ts')).floor(),
+  'floor-handover': async () => (await import('./floor.ts')).floorHandover(),
   locks: async () => (await import('./locks.ts')).locks(),
 };
 
-/** These install other servers, so they run only when they are named. */
-const BY_NAME = ['locks'];
+/** These install other servers or take up to an hour, so they run only when they are named. */
+const BY_NAME = ['locks', 'floor', 'floor-handover'];
 
 const { values } = parseArgs({
   options: {

@@ -60,6 +60,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     integration: ['{tools/flash,firmware/system,firmware/update}/**/*', 'processes/flash-*'],
     system: ['{firmware,released,tools}/**/*'],
   },
+  floor: { integration: ['floor/*'] },
   python: { integration: ['python/*'] },
   processes: { integration: REST },
   kernel: { nightly: ['kernel/*'] },

@@ -28,6 +28,7 @@ jobs:
           - .ci/full machines
           - .ci/full upstream
           - .ci/full flash
+          - .ci/full floor
           - .ci/full python
           - .ci/full processes
           - .ci/full kernel

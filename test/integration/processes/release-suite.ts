@@ -1,18 +1,11 @@
 /** Members of a former release and of this one share a pad, whoever leads, and go on with what the other has stored. */
 
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { useOfAttempt } from '../../../src/protocol/index.ts';
+import { installMember } from '../../released/install-member.ts';
 import { RELEASES, type Release } from '../../released/releases.ts';
 import { startMosquitto } from '../../support/mosquitto.ts';
 import { scratchFolder } from '../../support/scratch.ts';
@@ -30,18 +23,10 @@ const NEWEST_FIRST = RELEASES.toSorted((a, b) =>
 export const NEWEST_RELEASE: Release = NEWEST_FIRST[0]!;
 export const OLDER_RELEASES: readonly Release[] = NEWEST_FIRST.slice(1);
 
-/** Starts members with the program of a release; this checkout lends it the runtime and the packages that it leaves out. */
+/** Starts members with the program of a release. */
 export function programOf(release: Release): Launch {
-  const { name, reportedVersion, unpacked } = release;
-  const folder = mkdtempSync(join(scratch, `${name}-`));
-  mkdirSync(join(folder, 'lib/member'), { recursive: true });
-  const manifest = JSON.stringify({ version: reportedVersion, optionalDependencies: {} });
-  // The first two releases read it one directory above the program, and later ones two.
-  for (const path of ['package.json', 'lib/package.json'])
-    writeFileSync(join(folder, path), manifest);
-  symlinkSync(join(import.meta.dirname, '../../../node_modules'), join(folder, 'node_modules'));
-  const program = join(folder, 'lib/member/roost.mjs');
-  writeFileSync(program, unpacked('roost.mjs.br'));
+  const folder = mkdtempSync(join(scratch, `${release.name}-`));
+  const program = installMember(release, folder);
   return (id, args) =>
     run(id, [
       process.execPath,

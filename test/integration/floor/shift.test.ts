@@ -1,0 +1,64 @@
+/** Real members and the example rover on the floor. `npm run bench -- --only floor` runs longer shifts. */
+
+import { describe, expect, test } from 'vitest';
+import { SEED } from '../../support/seed.ts';
+import { runShift } from './mishaps.ts';
+import { type FloorOptions, type FloorSwarm, onFloor } from './swarm.ts';
+
+const codesOf = ({ floor }: FloorSwarm) => floor.judge.summary.failures.map(({ code }) => code);
+
+/** Runs the scene, and returns the failures until both robots have charged. */
+function judge(options: Partial<FloorOptions>, scene: (swarm: FloorSwarm) => Promise<void>) {
+  return onFloor({ seed: SEED, robots: 2, ...options }, async (swarm) => {
+    await scene(swarm);
+    const isOver = () => codesOf(swarm).length > 0 || swarm.floor.judge.summary.charges >= 2;
+    expect(await swarm.watch(240, isOver)).toBe(true);
+    return codesOf(swarm);
+  });
+}
+
+async function parkAll({ rovers, watch, order, view }: FloorSwarm): Promise<void> {
+  await watch(120, () => rovers.every(({ id }) => view().robots[id]?.phase));
+  for (const { id } of rovers) order(id, 'park');
+}
+
+async function restInTheLane(swarm: FloorSwarm): Promise<void> {
+  const { rovers, watch, floor } = swarm;
+  await parkAll(swarm);
+  const first = await watch(120, () =>
+    rovers.find(({ id }) => floor.intentions.wants.get(id)?.isSent),
+  );
+  rovers.find((rover) => rover !== first)!.place([2.4, 0.6], 0);
+}
+
+async function losePowerInTheLane(swarm: FloorSwarm): Promise<void> {
+  const { rovers, watch } = swarm;
+  await parkAll(swarm);
+  const first = await watch(120, () =>
+    rovers.find(({ lanes, position }) => lanes[0] && position[1] < 0.55),
+  );
+  await swarm.switchOff(first!.id);
+  await watch(70);
+  swarm.switchOn(first!.id);
+}
+
+describe.concurrent('the floor', { timeout: 25 * 60_000 }, () => {
+  test('five rovers share two docks through each kind of mishap, and end parked', async () => {
+    const shift = await onFloor({ seed: SEED, pads: 2 }, (swarm) =>
+      runShift(swarm, { seed: SEED, charges: 10 }),
+    );
+    expect(shift).toMatchObject({ failures: [], isParked: true, mishaps: { length: 5 } });
+  });
+
+  test('a robot that rests in the lane blocks the dock, unless it makes way', async () => {
+    expect(await judge({}, restInTheLane)).toEqual([]);
+    expect(await judge({ rover: 'without make_way' }, restInTheLane)).toEqual([
+      'blocked-without-alarm',
+    ]);
+  });
+
+  test('only release 0.5.0 sends a robot onto one that has lost power in the lane', async () => {
+    expect(await judge({}, losePowerInTheLane)).toEqual([]);
+    expect(await judge({ release: '0.5.0' }, losePowerInTheLane)).toContain('sent-onto-robot');
+  });
+});

@@ -1,0 +1,140 @@
+/** The swarm of `roost demo --floor`, with members that a test can switch off and disconnect. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { connectAsync } from 'mqtt';
+import { parse, stringify } from 'yaml';
+import { floorSwarmFile, intentionsOf } from '../../../bin/commands/demo/floor-swarm.ts';
+import { exampleFile } from '../../../bin/commands/init/example-file.ts';
+import { PROGRAM_LEAVE_MS } from '../../../bin/commands/init/new-swarm.ts';
+import { LIBRARY_URL } from '../../../bin/library-location.ts';
+import { quoted } from '../../../bin/terminal/shell.ts';
+import { loadSwarm, writeNewKey } from '../../../firmware/config/index.ts';
+import { watchSwarm } from '../../../monitor/host/watch-swarm.ts';
+import { Floor, layOut } from '../../../sim/floor/index.ts';
+import { startBroker } from '../../../tools/up/broker.ts';
+import { launcher } from '../../../tools/up/launch.ts';
+import type { MemberProcess } from '../../../tools/up/supervisor.ts';
+import { installMember } from '../../released/install-member.ts';
+import { RELEASES } from '../../released/releases.ts';
+import { startTcpProxy, type TcpProxy } from '../../support/tcp-proxy.ts';
+
+/** Changes to the example's source. */
+const ROVERS = {
+  example: ['', ''],
+  'without lining up': ['roost.is_next()', 'False'],
+  'without make_way': ['def make_way', 'def unused'],
+} as const;
+
+export interface FloorOptions {
+  readonly seed: number;
+  readonly robots?: number;
+  readonly pads?: number;
+  readonly guard?: 'controller' | 'robots';
+  readonly rover?: keyof typeof ROVERS;
+  /** The release that runs every member, instead of this checkout. */
+  readonly release?: string;
+}
+
+export type FloorSwarm = Awaited<ReturnType<typeof startSwarm>>;
+
+const ROOT = join(import.meta.dirname, '../../..');
+
+export async function onFloor<Result>(
+  options: FloorOptions,
+  run: (swarm: FloorSwarm) => Promise<Result>,
+): Promise<Result> {
+  const folder = mkdtempSync(join(tmpdir(), 'roost-floor-'));
+  const swarm = await startSwarm(options, folder);
+  try {
+    return await run(swarm);
+  } finally {
+    await swarm.close();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+function writeFiles(options: FloorOptions, floor: Floor, url: string, folder: string): string {
+  const { guard = 'controller', rover = 'example', release } = options;
+  const [program, config] = [join(folder, 'rover.py'), join(folder, 'swarm.yaml')];
+  const [from, to] = ROVERS[rover];
+  writeFileSync(program, readFileSync(exampleFile('floor/rover.py'), 'utf8').replace(from, to));
+  // The bundle of a release has no Python module.
+  const path = release ? `env PYTHONPATH=${quoted(join(ROOT, 'python/src'))}:"$PYTHONPATH" ` : '';
+  const command = `${path}python3 ${quoted(program)}`;
+  const file = parse(
+    floorSwarmFile(floor, { command, guard, url, leaveMs: PROGRAM_LEAVE_MS.real }),
+  );
+  if (release) {
+    for (const pad of file.pads) delete pad.lane;
+    delete file.charging.offDock;
+  }
+  writeFileSync(config, stringify(file));
+  writeNewKey(join(folder, 'swarm.key'));
+  return config;
+}
+
+async function startSwarm(options: FloorOptions, folder: string) {
+  const { seed, robots = 5, pads = 1, guard, release } = options;
+  const layout = layOut(robots, pads);
+  const floor = await Floor.open({ layout, seed, speed: 600 }, folder);
+  const broker = await startBroker('127.0.0.1', 0);
+  const config = writeFiles(options, floor, broker.url, folder);
+  const ids = [...layout.homes.keys(), ...(guard === 'robots' ? [] : layout.docks.keys())];
+  const links = new Map<string, TcpProxy>();
+  for (const id of ids) links.set(id, await startTcpProxy(Number(new URL(broker.url).port)));
+  const old = RELEASES.find(({ name }) => name === release);
+  const main = release ? installMember(old!, folder) : join(ROOT, 'bin/member-main.ts');
+  const launch = launcher({ main, library: LIBRARY_URL }, join(folder, 'logs'), []);
+  const running = new Map<string, MemberProcess>();
+  const operator = await connectAsync(broker.url);
+  const { view, link } = watchSwarm([loadSwarm(config)], 'floor');
+  const watching = setInterval(() => {
+    floor.intentions = intentionsOf(view());
+  }, 200);
+  const swarm = {
+    ...{ floor, view, links, folder },
+    rovers: [...floor.room.rovers.values()],
+    switchOn(id: string) {
+      const url = `mqtt://127.0.0.1:${links.get(id)!.port}`;
+      const args = [
+        id,
+        '-c',
+        config,
+        '--set',
+        `radio.mqtt=${url}`,
+        '--set',
+        `telemetry.mqtt=${url}`,
+      ];
+      running.set(id, launch({ id, role: layout.homes.has(id) ? 'robot' : 'pad', args }));
+    },
+    async switchOff(id: string) {
+      running.get(id)!.kill('SIGKILL');
+      await running.get(id)!.gone;
+    },
+    order: (id: string, verb: string) =>
+      operator.publish(`roost/demo/robots/${id}/cmd/${verb}`, '{}'),
+    /** Waits for at most this time on the floor, and returns what it has found. */
+    async watch<Found>(seconds: number, find?: () => Found): Promise<Found | undefined> {
+      for (
+        const endMs = floor.room.nowMs + 1000 * seconds;
+        floor.room.nowMs < endMs;
+        await sleep(50)
+      ) {
+        const found = find?.();
+        if (found) return found;
+      }
+      return undefined;
+    },
+    async close() {
+      clearInterval(watching);
+      await Promise.all([...ids.map(swarm.switchOff), link.close(), operator.endAsync()]);
+      await Promise.all([broker, floor, ...links.values()].map((each) => each.close()));
+    },
+  };
+  for (const id of ids) swarm.switchOn(id);
+  floor.start();
+  return swarm;
+}
