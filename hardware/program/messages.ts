@@ -34,7 +34,10 @@ export function orderOf(command: BodyCommand, pads: readonly string[]): RobotOrd
 }
 
 /** The inverse of `orderOf`. */
-export function commandOf(order: Exclude<RobotOrder, { do: 'report' }>, pads: readonly string[]): BodyCommand {
+export function commandOf(
+  order: Exclude<RobotOrder, { do: 'report' }>,
+  pads: readonly string[],
+): BodyCommand {
   return {
     ...order,
     ...('pad' in order && { pad: pads.indexOf(order.pad) }),
