@@ -17,14 +17,14 @@ function judge(options: Partial<FloorOptions>, scene: (swarm: FloorSwarm) => Pro
   });
 }
 
-async function parkAll({ rovers, watch, order, view }: FloorSwarm): Promise<void> {
+async function queueAll({ rovers, watch, order, view }: FloorSwarm): Promise<void> {
   await watch(120, () => rovers.every(({ id }) => view().robots[id]?.phase));
-  for (const { id } of rovers) order(id, 'park');
+  for (const { id } of rovers) for (const verb of ['park', 'charge']) order(id, verb);
 }
 
 async function restInTheLane(swarm: FloorSwarm): Promise<void> {
   const { rovers, watch, floor } = swarm;
-  await parkAll(swarm);
+  await queueAll(swarm);
   const first = await watch(120, () =>
     rovers.find(({ id }) => floor.intentions.wants.get(id)?.isSent),
   );
@@ -33,7 +33,7 @@ async function restInTheLane(swarm: FloorSwarm): Promise<void> {
 
 async function losePowerInTheLane(swarm: FloorSwarm): Promise<void> {
   const { rovers, watch } = swarm;
-  await parkAll(swarm);
+  await queueAll(swarm);
   const first = await watch(120, () =>
     rovers.find(({ lanes, position }) => lanes[0] && position[1] < 0.55),
   );
