@@ -78,13 +78,19 @@ export class Resumption implements Check {
     for (const host of this.servable) if (isBusy(host)) this.deferring.add(host);
     schedule.after(boundMs, () => {
       if (this.sinceMs !== sinceMs) return;
-      if (this.servable.every((host) => this.deferring.has(host))) this.await();
+      if (this.servable.every((host) => this.needsNoTurn(host))) this.await();
       else
         this.swarm.fail(
           'L3',
           `no robot was admitted within ${boundMs.toFixed(0)} ms after the faults ended`,
         );
     });
+  }
+
+  /** A robot that has been on a pad since the heal may be full. */
+  private needsNoTurn(host: Host): boolean {
+    if (this.deferring.has(host)) return true;
+    return !this.offPad.has(host) && host.role?.describe().phase === 'working';
   }
 
   interrupt(): void {
