@@ -17,6 +17,7 @@ export const NPM: BundleKind = {
   replaced: { 'tools/flash/build/prebuilt.ts': 'scripts/package/prebuilt.ts' },
   assets: [
     ...ASSETS,
+    'examples/floor/',
     'LICENSE',
     'firmware/system/debian/',
     ...['basics', 'fleet', 'palette'].map((name) => `sim/report/page/${name}.css`),
