@@ -38,7 +38,8 @@ export async function tryProgram(
     );
   } catch (error) {
     if (!(error instanceof ProgramLost)) throw error;
-    notices.push(error.message);
+    // The user has not typed the shell's part of the command.
+    notices.push(error.message.replace(program.join(' '), 'it'));
   } finally {
     await trial.close();
   }
