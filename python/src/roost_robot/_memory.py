@@ -24,7 +24,7 @@ class Memory:
             with suppress(FileNotFoundError):
                 place, _, hang = path.read_text("utf-8").partition("\n")
                 self.place = place if place in ("away", "docked") else "leaving"
-                self.work_hang = hang if hang.startswith("work()") else None
+                self.work_hang = hang if hang.startswith(("work()", "make_way()")) else None
             # A file that cannot be written may be out of date.
             self.write(self.text)
         except (OSError, ValueError) as error:
