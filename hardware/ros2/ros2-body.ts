@@ -466,7 +466,7 @@ class Ros2Body implements Body {
       {
         position: locator.position,
         hasGoal: bridge.isBusy,
-        isBusy: job.report().activity === 'busy',
+        activity: job.report().activity,
       },
       ports.clock.nowMs(),
     );

@@ -5,15 +5,14 @@
  * therefore moves only a robot that stands still, and leaves it to any other client that drives it.
  */
 
-import type { BodyCommand, WayState } from '../../src/roles/index.ts';
+import type { BodyCommand, BodyReport, WayState } from '../../src/roles/index.ts';
 import { metersBetween, type Point } from './nav2.ts';
 
 interface Observation {
   readonly position: Point | null;
   /** Roost has a goal in progress. */
   readonly hasGoal: boolean;
-  /** The work program reports a job. */
-  readonly isBusy: boolean;
+  readonly activity: BodyReport['activity'];
 }
 
 /** Time for the robot to brake, and for its last pose and goal status to arrive. */
@@ -23,6 +22,8 @@ const WATCH_MS = 3000;
 /** By default, AMCL publishes a pose every 0.25 m, and Nav2 stops that far from its goal. */
 const MOVED_METERS = 0.2;
 const ARRIVED_METERS = 0.3;
+/** A localization jumps once or twice. More steps without a navigation goal are a drive. */
+const DIRECT_STEPS = 3;
 const RETRY_MS = { first: 10_000, max: 300_000 } as const;
 /** A goal that another client has replaced ends like a failed one. */
 const FAILURES_PER_VERDICT = 2;
@@ -44,6 +45,8 @@ export class Way {
   private wasOccupied = false;
   private settledAtMs = 0;
   private restingAt: Point | null = null;
+  /** The steps that the robot has made without a navigation goal since it last drove to a pad. */
+  private direct: { readonly at: Point | null; readonly steps: number } = { at: null, steps: 0 };
   /** Null once the drive is due. */
   dueAtMs: number | null = null;
   private progress: { readonly at: Point; readonly atMs: number } | null = null;
@@ -71,6 +74,7 @@ export class Way {
     const before = this.verb;
     this.verb = command.do;
     this.earlierGoals = this.goals;
+    if (command.do === 'approach') this.direct = { at: null, steps: 0 };
     this.settledAtMs = nowMs + SETTLE_MS;
     if (command.do === 'stop') this.ownGoalsUntilMs = this.settledAtMs;
     this.dueAtMs = isUnderway ? null : this.settledAtMs + WATCH_MS;
@@ -97,8 +101,12 @@ export class Way {
     this.goals = ids;
   }
 
-  observe({ position, hasGoal, isBusy }: Observation, nowMs: number): void {
-    const isWorking = this.verb !== 'stop' && (isBusy || this.goals.length > 0);
+  observe({ position, hasGoal, activity }: Observation, nowMs: number): void {
+    this.noteDirectStep(hasGoal || this.goals.length > 0 ? null : position);
+    const isBusy = activity === 'busy';
+    // Such a program cannot replace Roost's goal, and may only have paused.
+    const mayDriveDirectly = this.direct.steps >= DIRECT_STEPS && activity !== 'idle';
+    const isWorking = this.verb !== 'stop' && (isBusy || mayDriveDirectly || this.goals.length > 0);
     const hasNewGoal = this.goals.some((id) => !this.earlierGoals.includes(id));
     const isOccupied = hasGoal || (isWorking && !hasNewGoal);
     if (isOccupied || this.wasOccupied) this.settledAtMs = nowMs + SETTLE_MS;
@@ -116,6 +124,14 @@ export class Way {
     if (isWorking) this.dueAtMs = Math.max(this.dueAtMs ?? 0, nowMs + SETTLE_MS + WATCH_MS);
     if (this.wantsDrive && position !== null && metersBetween(position, this.pose) < ARRIVED_METERS)
       this.noteArrival();
+  }
+
+  private noteDirectStep(position: Point | null): void {
+    const { at, steps } = this.direct;
+    if (position === null || at === null)
+      this.direct = { at: position, steps: steps < DIRECT_STEPS ? 0 : steps };
+    else if (metersBetween(at, position) > MOVED_METERS)
+      this.direct = { at: position, steps: steps + 1 };
   }
 
   /** Nav2 may keep looking for a path without ever failing. */

@@ -177,6 +177,23 @@ describe.each(sample(Object.entries(MODELS).reverse()))('%s', (_, model) => {
     },
   );
 
+  test.each(['reports idle', 'is parked'])(
+    'leaves a pausing robot that works without navigation goals alone until it %s',
+    async (what) => {
+      const on = await open();
+      on.body.command({ do: 'work' });
+      for (let second = 0; second < 10; second += 1) {
+        on.robot.moveTo({ x: -0.25 * second, y: -1 });
+        await on.pass(1000);
+      }
+      on.body.command(WAIT);
+      await expectRestAt(on, on.robot.position);
+      if (what === 'is parked') on.body.command(PARK);
+      else on.robot.publishJob({ activity: 'idle' });
+      await expectRestAt(on, waitingPose);
+    },
+  );
+
   test('does not cancel the goal with which a program answers work', async () => {
     const on = await onTheWay();
     on.robot.bridge.serviceDelayMs = 700;
