@@ -14,3 +14,9 @@ test('steps of less than half a metre are not worth a state', () => {
   shown.hear([3.123456, 4]);
   expect(shown.at).toEqual([3.12, 4]);
 });
+
+test('a map with lanes gets steps of ten centimetres', () => {
+  const shown = new PositionFilter(() => {}, true);
+  for (const x of [1, 1.15, 1.2]) shown.hear([x, 2]);
+  expect(shown.at).toEqual([1.15, 2]);
+});

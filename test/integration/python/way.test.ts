@@ -40,6 +40,17 @@ describe.concurrent('make_way', () => {
     await robot.dock();
   });
 
+  test('stays suspended after a restart if it has hung, until the robot has docked', async (context) => {
+    const robot = await start(context, MAKE_WAY);
+    await robot.kill();
+    robot.write('data/roost-place', 'away\nmake_way() has not returned');
+    robot.start().send('wait', PERMIT);
+    await robot.shows({ alarm: /^make_way/ });
+    await robot.dock();
+    await robot.shows({ alarm: null });
+    expect(robot.calls).not.toContain('aside');
+  });
+
   test('is left alone if an older program has its own function of that name', async (context) => {
     const robot = await start(context, 'def make_way(): note("own")');
     await robot.dock();
