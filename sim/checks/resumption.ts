@@ -78,18 +78,18 @@ export class Resumption implements Check {
     for (const host of this.servable) if (isBusy(host)) this.deferring.add(host);
     schedule.after(boundMs, () => {
       if (this.sinceMs !== sinceMs) return;
-      if (this.servable.every((host) => this.needsNoTurn(host))) this.await();
-      else
-        this.swarm.fail(
+      const idle = this.servable.filter((host) => !this.deferring.has(host));
+      if (!idle.every((host) => this.mayBeFull(host)))
+        return this.swarm.fail(
           'L3',
           `no robot was admitted within ${boundMs.toFixed(0)} ms after the faults ended`,
         );
+      if (idle.length > 0) this.swarm.countException('already-charged');
+      this.await();
     });
   }
 
-  /** A robot that has been on a pad since the heal may be full. */
-  private needsNoTurn(host: Host): boolean {
-    if (this.deferring.has(host)) return true;
+  private mayBeFull(host: Host): boolean {
     return !this.offPad.has(host) && host.role?.describe().phase === 'working';
   }
 

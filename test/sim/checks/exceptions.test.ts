@@ -56,6 +56,14 @@ test('S1 counts the lease of a running robot whose pad is released during an out
   expect(exceptions['released-lease']).toBe(1);
 });
 
+test('L3 counts a wait in which one robot is full and the other busy', () => {
+  const file = new URL('../regressions/one-full-and-one-busy.yaml', import.meta.url);
+  const result = run(parseScenario(readFileSync(file, 'utf8'), 'busy.yaml'), {
+    crypto: nodeCrypto,
+  });
+  expect(result.exceptions['already-charged']).toBeGreaterThan(0);
+});
+
 test('the manual lists exactly the exceptions that the simulator counts', () => {
   const page = readFileSync(new URL('../../../docs/inside/simulator.md', import.meta.url), 'utf8');
   const listed = [...page.matchAll(/^\| `([a-z-]+)` \| [SL]\d+ \|/gm)].map(([, name]) => name);
