@@ -18,13 +18,14 @@ class Memory:
     def __init__(self, path: Path) -> None:
         self.path = path
         self.place = "away"
-        self.work_hang: str | None = None
+        # A hang of work() or make_way() suspends both, because they drive with the same code.
+        self.suspending_hang: str | None = None
         self.saving_since: float | None = None
         try:
             with suppress(FileNotFoundError):
                 place, _, hang = path.read_text("utf-8").partition("\n")
                 self.place = place if place in ("away", "docked") else "leaving"
-                self.work_hang = hang if hang.startswith(("work()", "make_way()")) else None
+                self.suspending_hang = hang if hang.startswith(("work()", "make_way()")) else None
             # A file that cannot be written may be out of date.
             self.write(self.text)
         except (OSError, ValueError) as error:
@@ -34,7 +35,7 @@ class Memory:
 
     @property
     def text(self) -> str:
-        return f"{self.place}\n{self.work_hang or ''}"
+        return f"{self.place}\n{self.suspending_hang or ''}"
 
     def save(self) -> bool:
         """Return whether the wait is over. A failed disk must not keep a robot from charging."""

@@ -36,7 +36,7 @@ _SHUTDOWN_S = 1.2
 # A program may still act on may_drive() for this long.
 _PERMISSION_S = 0.2
 _UNDOCK_TIMEOUT_S = 30.0
-_WORK_SUSPENDED_S = 1800.0
+_SUSPENSION_S = 1800.0
 
 
 class _Permission:
@@ -98,7 +98,7 @@ class Robot:
         # work() may leave the motors on between its calls.
         self.is_working = False
         self.is_ready_used = False
-        self.started_at = self.work_due_at = self.work_hung_at = now()
+        self.started_at = self.work_due_at = self.suspended_at = now()
         self.exit_code: int | None = None
         self.exit_cause: tuple[str, BaseException] | None = None
 
@@ -162,7 +162,7 @@ class Robot:
         return "work" if self.may_work() and "work" in self.functions else self.docking.move
 
     def must_make_way(self) -> bool:
-        if not (self.way.is_wanted and "make_way" in self.functions) or self.memory.work_hang:
+        if not (self.way.is_wanted and "make_way" in self.functions) or self.memory.suspending_hang:
             return False
         has_work = self.command["do"] == "work" and "work" in self.functions and self.has_job()
         return self.docking.place() == "away" and not has_work
@@ -185,8 +185,8 @@ class Robot:
         self.collect_motion()
         self.collect_stop()
         self.docking.update(has_fault=bool(self.fault()))
-        if self.docking.place() == "docked" or now() - self.work_hung_at >= _WORK_SUSPENDED_S:
-            self.memory.work_hang = None
+        if self.docking.place() == "docked" or now() - self.suspended_at >= _SUSPENSION_S:
+            self.memory.suspending_hang = None
         self.supervise_motion()
         self.supervise_permission()
         self.must_stop |= self.is_port_in_doubt()
@@ -324,7 +324,7 @@ class Robot:
             self.halt()
             if call.name in ("work", "make_way"):
                 # Otherwise it would hang again at each approach, and the robot would never dock.
-                self.memory.work_hang, self.work_hung_at = failure.text, now()
+                self.memory.suspending_hang, self.suspended_at = failure.text, now()
         failure.retry_at = now() + failure.pause_s
         if overdue_s >= RESTART_S:
             self.restart(call.name, TimeoutError(failure.text))
@@ -353,7 +353,7 @@ class Robot:
         if name != "work":
             mover = self.way if name == "make_way" else self.docking
             return not self.permission.may_be_used_after(self.stopped_at) and mover.prepare()
-        if now() < self.work_due_at or self.work_failure.current() or self.memory.work_hang:
+        if now() < self.work_due_at or self.work_failure.current() or self.memory.suspending_hang:
             return False
         if not self.has_job():
             return False
@@ -401,7 +401,10 @@ class Robot:
         report["roostSimulated"] = self.is_simulated
         alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]
         # The alarm outlasts the pause, so that an error that recurs is one alarm.
-        alarms += [self.work_failure.current(linger_s=2 * FIRST_RETRY_S), self.memory.work_hang]
+        alarms += [
+            self.work_failure.current(linger_s=2 * FIRST_RETRY_S),
+            self.memory.suspending_hang,
+        ]
         return {**report, "fault": self.fault(), "alarm": _join([*alarms, report.get("alarm")])}
 
     def shut_down(self) -> None:
