@@ -8,6 +8,8 @@ export type ProgramConnection =
       readonly kind: 'program';
       readonly program: readonly string[];
       readonly folder: string;
+      /** What messages call the program, instead of its command. */
+      readonly name?: string;
       /** Environment variables that the program must not inherit, in addition to Roost's own. */
       readonly hiddenVariables?: readonly string[];
       /** The value of `ROOST_DATA`. */

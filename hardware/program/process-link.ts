@@ -89,7 +89,7 @@ export class ProcessLink implements ProgramLink {
   }
 
   private get name(): string {
-    return this.command.program.join(' ');
+    return this.command.name ?? this.command.program.join(' ');
   }
 
   private start(): void {

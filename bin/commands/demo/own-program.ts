@@ -23,7 +23,8 @@ export async function tryProgram(
   const clock = monotonicClock();
   const notices: string[] = [];
   const trial = new ProgramHarness({
-    connection: { kind: 'program', program, folder: process.cwd() },
+    // The user has not typed the shell's part of the command.
+    connection: { kind: 'program', program, folder: process.cwd(), name: 'it' },
     ports: { clock, makeTimer: (fire) => clockTimer(clock, fire) },
     leaveMs,
     onNotice: (text) => void notices.push(text),
@@ -38,8 +39,7 @@ export async function tryProgram(
     );
   } catch (error) {
     if (!(error instanceof ProgramLost)) throw error;
-    // The user has not typed the shell's part of the command.
-    notices.push(error.message.replace(program.join(' '), 'it'));
+    notices.push(error.message);
   } finally {
     await trial.close();
   }
