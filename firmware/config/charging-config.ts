@@ -7,7 +7,7 @@ import type {
 } from '../../src/roles/charging/index.ts';
 
 export interface ChargingConfig
-  extends Omit<ChargingSettings, 'pads' | 'staleMs' | 'predatesCables'> {
+  extends Omit<ChargingSettings, 'pads' | 'battery' | 'staleMs' | 'predatesCables'> {
   readonly schedule?: readonly ScheduleWindow[] | undefined;
   /** The IANA time zone of the schedule. Absent means that each board uses its own. */
   readonly timeZone?: string | undefined;

@@ -5,6 +5,7 @@
  * change of `place` or `fault`.
  */
 import type { Alarm, AlarmCode, PadIndex } from '../protocol/index.ts';
+import type { GaugeKindName } from './battery/facts.ts';
 
 /** The position of a robot relative to a pad. */
 export type DockState = 'away' | 'approaching' | 'docked' | 'leaving';
@@ -95,6 +96,8 @@ export interface BodyReport extends ProblemCodes {
   readonly needPercent?: number | undefined;
   /** A program's motors are simulated, and may be replaced with real ones at any time. */
   readonly isSimulated?: boolean | undefined;
+  /** Where `batteryPercent` comes from, if the body knows. */
+  readonly gauge?: GaugeKindName | undefined;
   /** Absent if the body cannot make way. */
   readonly way?: WayState | undefined;
 }

@@ -3,6 +3,12 @@
  * pad/pad.ts. The settings have a lighter entry point, charging/index.ts.
  */
 
+export {
+  type BatteryFacts,
+  GAUGE_KINDS,
+  type GaugeKindName,
+  type StatedBattery,
+} from './battery/facts.ts';
 export { isSimulated, type Learned } from './battery/learned.ts';
 export * from './body.ts';
 export type { MemberStatus, RosterStatus } from './member/describe.ts';

@@ -6,6 +6,7 @@ import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
 import { ChargeModel } from './charge-model.ts';
 import { CycleWatch } from './cycle-watch.ts';
+import type { BatteryFacts, StatedBattery } from './facts.ts';
 import type { BatteryForecast } from './forecast.ts';
 import { FullLevel } from './full-level.ts';
 import { Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';
@@ -39,10 +40,18 @@ export class Estimator implements BatteryForecast {
   readonly cycle: CycleWatch;
   readonly trips: Trips;
   readonly lowest: LowestLevel;
+  private readonly stated: StatedBattery;
+  private bodyGauge: BodyReport['gauge'];
   private isBodySimulated = false;
   private readonly settleMs: number;
 
-  constructor(reading: number | null, settleMs: number, learned?: Learned) {
+  constructor(
+    reading: number | null,
+    settleMs: number,
+    learned?: Learned,
+    stated: StatedBattery = {},
+  ) {
+    this.stated = stated;
     this.gauge = new Gauge(reading, settleMs, learned?.gauge, learned);
     this.kind = new GaugeKind(this.gauge, settleMs, learned?.offset);
     this.rates = new Rates(this.gauge, settleMs, { ...learned?.pointMs });
@@ -74,6 +83,18 @@ export class Estimator implements BatteryForecast {
     };
   }
 
+  get facts(): BatteryFacts {
+    const { stated, bodyGauge, kind, model, limit } = this;
+    const gauge =
+      stated.gauge ?? bodyGauge ?? (kind.offset === null ? null : kind.offset ? 'voltage' : 'fuel');
+    return {
+      ...(gauge && { gauge, gaugeFrom: stated.gauge ? 'file' : bodyGauge ? 'body' : 'learned' }),
+      ...(stated.chargeMs && { statedChargeSeconds: Math.ceil(stated.chargeMs / 1000) }),
+      ...(model.isKnown && { estimatedChargeSeconds: Math.ceil(model.percentMs('last') / 10) }),
+      ...(limit && { fullPercent: limit }),
+    };
+  }
+
   /** The readings were simulated, and their program has gone, so real motors may follow. */
   hasSimulationEnded(report: BodyReport): boolean {
     if (this.isBodySimulated) return !report.isSimulated;
@@ -82,7 +103,7 @@ export class Estimator implements BatteryForecast {
 
   /** Copies a new instance, so that no field can be left out. */
   forget(): void {
-    Object.assign(this, new Estimator(null, this.settleMs));
+    Object.assign(this, new Estimator(null, this.settleMs, undefined, this.stated));
   }
 
   get percent(): number | null {
@@ -125,6 +146,7 @@ export class Estimator implements BatteryForecast {
     const { gauge, rates, cycle, settleMs } = this;
     const { batteryPercent: reading, place, fault, alarm } = report;
     this.isBodySimulated = report.isSimulated === true;
+    this.bodyGauge = report.gauge;
     const before = gauge.level;
     const isDocked = place === 'docked';
     const isDriving = !isDocked && place !== 'away';

@@ -1,5 +1,6 @@
 /** The battery thresholds of a swarm, and what they mean for a robot's urgency and parking. */
 import type { PadIndex, Urgency } from '../../protocol/index.ts';
+import type { StatedBattery } from '../battery/facts.ts';
 import { MAX_URGENCY, type PolicyName } from './policy.ts';
 
 /** Longer than contact bounce, and than the voltage sag when motors start. */
@@ -84,6 +85,7 @@ export interface ChargingSettings extends NumbersIn<Scope> {
   readonly offDock?: OffDockSource | undefined;
   /** The swarm file uses nothing from 0.5.0, the first release that stopped robots for a cable. */
   readonly predatesCables?: boolean | undefined;
+  readonly battery?: StatedBattery | undefined;
   /** The body's `staleMs`. A shorter stall may be a hung body, so it says nothing about the pad. */
   readonly staleMs?: number | undefined;
 }
