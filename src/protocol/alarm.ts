@@ -150,6 +150,13 @@ const ROBOT = {
     text: 'The battery level of {id} fell on {pad}, although current flowed',
     fix: 'The charger of {pad} delivers less than {id} uses. Fit a stronger one, or switch consumers off while {id} is docked.',
   },
+  'charge-time-wrong': {
+    ...DETAILED_WARNING,
+    text: 'The charges of {id} do not fit the charging time in the swarm file',
+    details: 'The alarm names a better value. The robot keeps using the stated one.',
+    fix: 'Check the charger and the battery. If both are in order, correct `charge` under `battery`.',
+    see: 'run/batteries.md#state-your-battery',
+  },
   'battery-worn': {
     ...DETAILED_WARNING,
     text: 'The battery of {id} is full below the level that its job needs',
@@ -242,8 +249,8 @@ const ROBOT = {
     ...WARNING,
     text: 'The battery gauge of {id} reads too high on the charger, so charging time is estimated',
     details:
-      'The reading drops by 40 points or more after a charge. The alarm ends once the robot has found its full level.',
-    fix: 'Report the level from a battery monitor instead of the voltage.',
+      'The reading drops by 40 points or more after a charge. The alarm ends once the charging time is stated, or the robot has found its full level.',
+    fix: 'State the charging time in the swarm file, or report the level from a battery monitor.',
     see: 'run/batteries.md#gauges',
   },
   'gauge-erratic': {

@@ -19,7 +19,7 @@ export const LEARNED: Shape = fields({
   workCurve: maybe(list(DURATION)),
   chargesSinceTest: maybe(DURATION),
   sags: maybe(PERCENT),
-  sagDepth: maybe(PERCENT),
+  fastestMs: maybe(TIME),
   tripMs: maybe(DURATION),
   detectsCable: maybe(FLAG),
 });

@@ -35,6 +35,16 @@ export class BatteryAlarms {
     const isFrozen = this.isFrozen(isWorking && report.activity !== 'idle', nowMs);
     this.alarms.set('gauge', isFrozen ? 'gauge-frozen' : this.gaugeProblem(report));
     this.updateWear(report.needPercent);
+    this.updateTime();
+  }
+
+  private updateTime(): void {
+    const { alarms } = this;
+    const { betterMs, statedMs } = this.estimator.time;
+    if (betterMs === null) return alarms.set('time', null);
+    const [better, stated] = [betterMs, statedMs!].map((ms) => Math.ceil(ms / 60_000));
+    const reason = `the charges of ${alarms.id} suggest "charge: ${better}m" for its battery, but the swarm file states ${stated}m`;
+    alarms.set('time', 'charge-time-wrong', null, reason);
   }
 
   private isFrozen(isWorking: boolean, nowMs: number): boolean {
@@ -53,10 +63,13 @@ export class BatteryAlarms {
   }
 
   private gaugeProblem({ alarmCode }: BodyReport): AlarmCode | null {
-    const { gauge, kind, full } = this.estimator;
+    const { gauge, kind, time, full } = this.estimator;
     if (gauge.problem === 'gauge-silent' && GAUGE_FAILURES.includes(alarmCode)) return null;
-    const isBiased = kind.followsVoltage && kind.offset! >= BIASED_PERCENT;
-    return gauge.problem ?? (isBiased && !full.limit && !full.hasTested() ? 'gauge-biased' : null);
+    const isBiased = kind.followsVoltage && kind.lift >= BIASED_PERCENT;
+    return (
+      gauge.problem ??
+      (isBiased && !time.statedMs && !full.limit && !full.hasTested() ? 'gauge-biased' : null)
+    );
   }
 
   /** The alarm stays between jobs, or every job would send a notification. */
@@ -71,7 +84,7 @@ export class BatteryAlarms {
       alarms.set('wear', null);
     }
     // A gauge that reads high on the charger also reads low under load.
-    if (lacking > (limit ?? 100) + (kind.offset ?? 0) && !alarms.has('wear')) {
+    if (lacking > (limit ?? 100) + kind.lift && !alarms.has('wear')) {
       this.unmetPercent = need;
       const reason = `the battery of ${alarms.id} is full at ${Math.round(limit!)} %, but its job needs ${needPercent} %`;
       alarms.set('wear', 'battery-worn', null, reason);

@@ -70,7 +70,11 @@ export class ChargeTimer {
 
   /** The reading has stood still for the last quarter of a long charge, as that of a full battery does. */
   get hasPlateau(): boolean {
-    return 4 * (this.flowedAtMs - this.plateau.atMs) > Math.max(this.flowedMs, SHORT_PAUSE_MS);
+    return 4 * this.plateauMs > Math.max(this.flowedMs, SHORT_PAUSE_MS);
+  }
+
+  get plateauMs(): number {
+    return this.flowedAtMs - this.plateau.atMs;
   }
 
   update({ level, charging, offset }: Sample, nowMs: number): void {

@@ -116,10 +116,7 @@ export class ChargeWatch {
     if (points < JUMP) return full.isAtStop(maxPercent!) ? full.stop!.gain : undefined;
     // A voltage rises suddenly too, but less far, and the current goes on.
     const mayBeLift =
-      kind.offset === null &&
-      dryAtMs === null &&
-      (timer?.sudden ?? 0) >= SUDDEN &&
-      points < 4 * JUMP;
+      kind.name === null && dryAtMs === null && (timer?.sudden ?? 0) >= SUDDEN && points < 4 * JUMP;
     return mayBeLift || 2 * (timer?.jump ?? 0) > points ? undefined : { pointMs: ms / points, ms };
   }
 
@@ -129,13 +126,13 @@ export class ChargeWatch {
     nowMs: number,
   ): ChargeProgress {
     const { estimator } = this;
-    const { percent, uncertainty, limit, gauge, cycle, model, rates } = estimator;
+    const { percent, uncertainty, limit, gauge, cycle, time, rates } = estimator;
     const { stop, highest } = estimator.full;
     const { gain } = this;
     const visit = this.visit!;
     const { pad, maxPercent: top, peakAtMs: atMs } = visit;
     // A voltage shows a slow charge late, so it gets twice the time.
-    const modelMs = estimator.followsVoltage ? 2 * model.percentMs(pad) : null;
+    const modelMs = estimator.followsVoltage ? 2 * time.percentMs(pad) : null;
     return {
       visit,
       percent,

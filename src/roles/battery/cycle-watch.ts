@@ -1,22 +1,15 @@
 /**
  * Follows a battery from docking to docking. Where a charger lifts the reading or hides it, the level
- * comes from the time on the pad, and the settled reading afterwards corrects the model.
+ * comes from the time on the pad, and the settled reading afterwards corrects the estimate.
  */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
-import type { ChargeModel } from './charge-model.ts';
+import type { ChargeTime } from './charge-time.ts';
 import { ChargeTimer } from './charge-timer.ts';
 import type { FullLevel } from './full-level.ts';
-import {
-  FULL_READING,
-  type Gauge,
-  JUMP,
-  LOAD_SETTLES,
-  MAX_RECOVERY,
-  SAME_LEVEL,
-  SUDDEN,
-} from './gauge.ts';
+import { FULL_READING, type Gauge, JUMP, LOAD_SETTLES, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { GaugeKind } from './gauge-kind.ts';
+import { LAG_SETTLES, LevelFilter } from './level-filter.ts';
 import type { Rates } from './rates.ts';
 import { type Cycle, Settling, WARM_UP_SETTLES } from './settling.ts';
 import { type TimedLevel, timedLevel } from './timed-level.ts';
@@ -28,7 +21,7 @@ interface Parts {
   readonly rates: Rates;
   readonly curve: WorkCurve;
   readonly full: FullLevel;
-  readonly model: ChargeModel;
+  readonly time: ChargeTime;
   readonly settleMs: number;
 }
 
@@ -39,6 +32,7 @@ interface Result {
   readonly hasWorked: boolean | null;
 }
 
+const LATE_FALL_SETTLES = 40;
 const MIN_POLL_MS = 100;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -50,8 +44,7 @@ export class CycleWatch {
   timer: ChargeTimer | null = null;
   timed: TimedLevel | null = null;
   private settling: Settling | null = null;
-  /** The level at the end of the last job. */
-  private busyPercent: number | null = null;
+  private filter: LevelFilter | null = null;
   /** The lowest level at work since the last charge. */
   private lowest = 100;
   private hasRisenAtWork = false;
@@ -78,10 +71,21 @@ export class CycleWatch {
     return meanMs ?? rates.pointMs.working ?? null;
   }
 
-  /** A charger lifts the level, or the sag filter has not yet followed the drop after a charge. */
+  /** A charger lifts the reading, or has just done so. */
   get isLifted(): boolean {
-    const isBehind = this.settling !== null && this.parts.gauge.sags.isFalling;
-    return this.isSettling || isBehind || !!this.timed?.isRunning;
+    const isFalling =
+      this.hidesSags && (this.settling?.workedMs ?? NEVER) < WARM_UP_SETTLES * this.parts.settleMs;
+    return this.isSettling || isFalling || !!this.timed?.isRunning;
+  }
+
+  get needsRest(): boolean {
+    return !!this.filter?.needsRest;
+  }
+
+  get hidesSags(): boolean {
+    const { kind, time, settleMs } = this.parts;
+    const isSlow = !!time.statedMs && time.percentMs('last') > 2 * settleMs;
+    return kind.isSagging || (kind.followsVoltage && isSlow);
   }
 
   /** The battery is as slow as a real one. */
@@ -89,15 +93,7 @@ export class CycleWatch {
     return (this.workPointMs ?? 0) > LOAD_SETTLES * this.parts.settleMs;
   }
 
-  /** See `GaugeSample`. A sagging level may fall at three times the rate of work, or as it settles. */
-  fallMs(report: BodyReport): number | null {
-    if (report.place === 'docked' || !this.mayWork(report)) return null;
-    if (!this.parts.kind.isSagging) return 0;
-    if (this.settling) return this.settling.windowMs / 100;
-    return Math.max(3 * this.parts.settleMs, (this.workPointMs ?? 0) / 3);
-  }
-
-  isCharging({ charging, isPlugged }: BodyReport): boolean {
+  private isCharging({ charging, isPlugged }: BodyReport): boolean {
     return !!isPlugged || (!!charging && this.hasBeenOff);
   }
 
@@ -116,14 +112,23 @@ export class CycleWatch {
   }
 
   /** Called after the gauge has read `report`. */
-  update(report: BodyReport, lastCommand: BodyCommand['do'], nowMs: number): void {
+  update(
+    report: BodyReport,
+    lastCommand: BodyCommand['do'],
+    criticalBelow: number,
+    nowMs: number,
+  ): void {
     const { gauge, kind, full } = this.parts;
     const { place, batteryPercent } = report;
     this.hasBeenOff ||= report.charging === false;
+    if (!this.timer) kind.noteBody(report.gauge, { isReal: this.isReal });
     if (!full.hasTested()) kind.ruleOutStep();
-    const workedMs = this.noteWork(lastCommand, nowMs);
+    const mayWork = place === 'away' && this.mayWork(report);
     this.percent = gauge.level;
     this.dueMs = NEVER;
+    this.applyFilter(report, { isLoaded: mayWork && lastCommand === 'work', criticalBelow }, nowMs);
+    const level = this.percent ?? this.last.level;
+    const workedMs = this.noteWork(lastCommand, nowMs);
     if (place === 'docked') this.time(report, nowMs);
     else if (this.timer) this.undock(this.timer, nowMs);
     this.timer?.ramp.note(batteryPercent, nowMs);
@@ -131,29 +136,39 @@ export class CycleWatch {
       this.settling.follow(batteryPercent, place !== 'away', nowMs);
       this.settle(this.settling, report, lastCommand === 'work' || lastCommand === 'leave', nowMs);
     }
-    this.discountRest(report);
-    const mayWork = place === 'away' && this.mayWork(report);
-    this.last = { level: gauge.level ?? this.last.level, atMs: nowMs, mayWork, workedMs };
+    this.last = { level, atMs: nowMs, mayWork, workedMs };
   }
 
-  /** What a voltage regains between two jobs is no charge, and must not make the robot ready. */
-  private discountRest({ activity, needPercent, place, charging }: BodyReport): void {
-    const { percent, busyPercent } = this;
-    const isNew =
-      place === 'docked' || charging || (percent ?? 0) > (busyPercent ?? 100) + MAX_RECOVERY;
-    if (isNew || !this.parts.kind.followsVoltage) this.busyPercent = null;
-    else if (activity === 'busy') this.busyPercent = percent;
-    else if (needPercent === undefined && activity !== 'idle') this.busyPercent = null;
-    else this.percent = this.atWork(percent);
-  }
-
-  private atWork(level: number | null): number | null {
-    return level && Math.min(level, (this.busyPercent ?? 100) + SAME_LEVEL);
+  private applyFilter(
+    report: BodyReport,
+    load: { isLoaded: boolean; criticalBelow: number },
+    nowMs: number,
+  ): void {
+    const { gauge, kind, settleMs } = this.parts;
+    const isDocked = report.place === 'docked';
+    if (gauge.level === null || isDocked) {
+      this.filter = null;
+      return;
+    }
+    // The noise filter must not delay parking.
+    const level = Math.min(
+      gauge.level,
+      gauge.reading! <= load.criticalBelow ? gauge.reading! : 100,
+    );
+    this.percent = level;
+    const isBelieved = kind.name === 'fuel' || settleMs === 0 || this.isCharging(report);
+    if (isBelieved || report.place === 'leaving') this.filter = null;
+    else this.filter ??= new LevelFilter(level, settleMs, nowMs);
+    const { filter, hidesSags } = this;
+    if (!filter) return;
+    filter.update({ ...load, level, followsVoltage: kind.followsVoltage, hidesSags }, nowMs);
+    if (filter.hasSagged) kind.noteSag();
+    [this.percent, this.dueMs] = [filter.percent, filter.dueMs];
   }
 
   /** Returns for how long the robot has worked without a break. */
   private noteWork(lastCommand: BodyCommand['do'], nowMs: number): number {
-    const { gauge, kind, rates, curve, settleMs } = this.parts;
+    const { kind, rates, curve, settleMs } = this.parts;
     const { level, atMs, mayWork, workedMs } = this.last;
     const isWorking = mayWork && (lastCommand === 'work' || rates.activity === 'working');
     if (level === null) return 0;
@@ -164,8 +179,11 @@ export class CycleWatch {
     // For a moment after a rest, the level is still the recovered one.
     const isLoaded = isWorking && workedMs + nowMs - atMs >= LOAD_SETTLES * settleMs;
     if (this.settling)
-      this.settling.pass(level, nowMs - atMs, { isWorking: isLoaded, isSagging: kind.isSagging });
-    else if (isWarm && !this.hasRisenAtWork) curve.note(level, gauge.level ?? level, nowMs - atMs);
+      this.settling.pass(level, nowMs - atMs, {
+        isWorking: isLoaded,
+        lagMs: this.hidesSags ? LAG_SETTLES * settleMs : 0,
+      });
+    else if (isWarm && !this.hasRisenAtWork) curve.note(level, this.percent ?? level, nowMs - atMs);
     return isWorking ? workedMs + nowMs - atMs : 0;
   }
 
@@ -177,11 +195,10 @@ export class CycleWatch {
     this.isSettling = false;
     curve.endDischarge();
     this.learn(nowMs);
-    gauge.sags.fade();
   }
 
   private time({ charging, isStranded = false }: BodyReport, nowMs: number): void {
-    const { gauge, kind, rates, model, full, settleMs } = this.parts;
+    const { gauge, kind, rates, time, full, settleMs } = this.parts;
     const { level } = gauge;
     this.wasStranded ||= isStranded;
     if (!this.timer) {
@@ -189,15 +206,15 @@ export class CycleWatch {
       this.wasStranded = isStranded;
     }
     const isBlind = level === null && !kind.followsVoltage;
-    const from = this.timer?.isBlind ? level : this.atWork(this.last.level ?? level);
+    const from = this.timer?.isBlind ? level : (this.last.level ?? level);
     if (from !== null && this.timer?.isBlind !== isBlind)
       this.timer = new ChargeTimer({ from, isBlind }, settleMs, nowMs);
     const { timer } = this;
     if (!timer) return;
     const isOff = level === null && this.timed !== null && rates.activity !== 'charging';
     if (!this.wasStranded) this.learnKind(() => kind.learnOnPad(timer));
-    timer.update({ level, charging: isOff ? false : charging, offset: kind.offset ?? 0 }, nowMs);
-    const charge = { timer, model, full, pad: rates.pad, level, charging };
+    timer.update({ level, charging: isOff ? false : charging, offset: kind.lift }, nowMs);
+    const charge = { timer, time, full, pad: rates.pad, level, charging };
     this.timed = kind.followsVoltage || isBlind ? timedLevel(charge, nowMs) : null;
     if (this.timed && level !== null) this.percent = this.timed.percent;
     // `isOff` lags by two updates, and without a reading no report may come to cause them.
@@ -206,13 +223,13 @@ export class CycleWatch {
   }
 
   private undock(timer: ChargeTimer, nowMs: number): void {
-    const { kind, curve, model } = this.parts;
+    const { kind, curve, time } = this.parts;
     timer.update({ level: null, charging: false, offset: timer.offset }, nowMs);
-    const end = { expected: this.expectedOf(timer), isFast: model.rampMs !== null };
+    const end = { expected: this.expectedOf(timer), isFast: time.estimate.rampMs !== null };
     this.settling = new Settling(timer, end, curve, nowMs);
     this.lowest = 100;
     this.hasRisenAtWork = false;
-    this.isSettling = kind.followsVoltage || (kind.offset === null && timer.sudden >= SUDDEN);
+    this.isSettling = kind.followsVoltage || (kind.name === null && timer.sudden >= SUDDEN);
     this.timer = this.timed = null;
   }
 
@@ -225,7 +242,8 @@ export class CycleWatch {
     hasPlateau,
   }: ChargeTimer): number | null {
     const { timed, parts } = this;
-    if (timed?.isOver) return Math.max(from, parts.full.top);
+    if (timed?.isRunning && parts.time.statedMs) return timed.percent;
+    if (timed?.isOver) return Math.max(from, parts.time.top);
     if (flowedMs === 0 || !isWhole) return null;
     if (timed) return timed.isRunning ? timed.percent : null;
     if (!hasClimbed || flowedMs < 2 * WARM_UP_SETTLES * parts.settleMs) return null;
@@ -233,18 +251,20 @@ export class CycleWatch {
   }
 
   private settle(settling: Settling, report: BodyReport, isFree: boolean, nowMs: number): void {
-    const { gauge, kind, rates, curve, model, settleMs } = this.parts;
+    const { kind, rates, curve, time, settleMs } = this.parts;
     const { charge, expected, sinceMs, windowMs, usedMs } = settling;
-    const quietMs = this.fallMs(report) ? windowMs : settling.quietMs;
+    const quietMs = kind.isSagging && this.mayWork(report) ? windowMs : settling.quietMs;
     const timedMs = settling.hasWorked ? windowMs : 2 * windowMs;
-    const endMs = sinceMs + (kind.followsVoltage ? timedMs : charge.sudden < SUDDEN ? 0 : quietMs);
-    const isProven = expected !== null && model.isProven[rates.pad];
+    // A program may smooth its reading, or measure only once a minute.
+    const watchMs = Math.max(quietMs, this.isReal ? LATE_FALL_SETTLES * settleMs : 0);
+    const endMs = sinceMs + (kind.followsVoltage ? timedMs : charge.sudden < SUDDEN ? 0 : watchMs);
+    const isProven = expected !== null && time.estimate.isProven[rates.pad];
     const sureAtMs = Math.min(endMs, sinceMs + (isProven ? LOAD_SETTLES * settleMs : quietMs));
     this.isSettling &&= nowMs < sureAtMs;
-    if (nowMs >= endMs) this.conclude(settling, gauge.level!, isFree ? nowMs : null, nowMs);
-    else this.dueMs = this.isSettling ? sureAtMs : endMs;
+    if (nowMs >= endMs) this.conclude(settling, this.percent!, isFree ? nowMs : null, nowMs);
+    else this.dueMs = Math.min(this.dueMs, this.isSettling ? sureAtMs : endMs);
     if (this.settling && kind.followsVoltage && expected !== null)
-      this.percent = Math.min(gauge.level!, Math.round(curve.levelBefore(expected, -usedMs)));
+      this.percent = Math.min(this.percent!, Math.round(curve.levelBefore(expected, -usedMs)));
   }
 
   private conclude(
@@ -253,8 +273,8 @@ export class CycleWatch {
     workedUntilMs: number | null,
     nowMs: number,
   ): void {
-    const { kind, rates, full, model } = this.parts;
-    const { from, peak, offset, isBlind, hasClimbed, mayBeRecovery, flowedMs } = settling.charge;
+    const { kind, rates, full, time } = this.parts;
+    const { from, peak, offset, isBlind, hasClimbed, mayBeRecovery } = settling.charge;
     const { level: to, usedMs } = settling.resultAt(level);
     this.settling = null;
     if (this.wasStranded) return;
@@ -270,11 +290,8 @@ export class CycleWatch {
     // A voltage that settles slowly looks like a ramp too, but loses that gain again.
     const { ramp, jump } = settling.charge;
     const isGained = settling.isEven || to - from >= ramp.points - SAME_LEVEL;
-    if (isReal) model.noteRamp(null);
-    else if (!offset && jump >= JUMP && isGained) model.noteRamp(ramp.pointMs);
-    // A charge that was believed has had no estimate that would cap the reading at rest.
-    if (!offset && kind.followsVoltage && !settling.hasWorked)
-      this.busyPercent = from + Math.floor(flowedMs / model.percentMs(rates.pad));
+    if (isReal) time.estimate.rampMs = null;
+    else if (!offset && jump >= JUMP && isGained) time.estimate.rampMs = ramp.pointMs;
     const cycle = kind.followsVoltage || isBlind ? settling.cycleTo(to, nowMs) : null;
     if (!cycle) return;
     const mayBeDead = isBlind || mayBeRecovery || (!hasClimbed && peak < FULL_READING.worn);
@@ -293,12 +310,12 @@ export class CycleWatch {
   }
 
   private learn(nowMs: number): void {
-    const { model, curve, rates } = this.parts;
+    const { time, curve, rates } = this.parts;
     if (!this.unlearned) return;
     const { to: level, usedMs } = this.unlearned;
     const guess = Math.min(100, level + SUDDEN, level + usedMs / (this.workPointMs ?? NEVER));
     const to = curve.meanMs ? curve.levelBefore(level, usedMs) : guess;
-    model.learn(rates.pad, { ...this.unlearned, to }, nowMs);
+    time.learn(rates.pad, { ...this.unlearned, to }, nowMs);
     this.unlearned = null;
   }
 }

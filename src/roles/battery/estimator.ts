@@ -4,7 +4,7 @@
  */
 import type { PadIndex } from '../../protocol/index.ts';
 import type { BodyCommand, BodyReport } from '../body.ts';
-import { ChargeModel } from './charge-model.ts';
+import { ChargeTime } from './charge-time.ts';
 import { CycleWatch } from './cycle-watch.ts';
 import type { BatteryFacts, StatedBattery } from './facts.ts';
 import type { BatteryForecast } from './forecast.ts';
@@ -12,8 +12,8 @@ import { FullLevel } from './full-level.ts';
 import { Gauge, LOAD_SETTLES, SUDDEN } from './gauge.ts';
 import { GaugeKind } from './gauge-kind.ts';
 import { isSimulated, type Learned } from './learned.ts';
-import { LowestLevel } from './lowest-level.ts';
 import { type Activity, meanChargePointMs, Rates } from './rates.ts';
+import { TimeEstimate } from './time-estimate.ts';
 import { Trips } from './trips.ts';
 import { WorkCurve } from './work-curve.ts';
 
@@ -34,14 +34,13 @@ export class Estimator implements BatteryForecast {
   readonly gauge: Gauge;
   readonly rates: Rates;
   readonly kind: GaugeKind;
+  readonly estimate: TimeEstimate;
   readonly curve: WorkCurve;
   readonly full: FullLevel;
-  readonly model: ChargeModel;
+  readonly time: ChargeTime;
   readonly cycle: CycleWatch;
   readonly trips: Trips;
-  readonly lowest: LowestLevel;
   private readonly stated: StatedBattery;
-  private bodyGauge: BodyReport['gauge'];
   private isBodySimulated = false;
   private readonly settleMs: number;
 
@@ -52,16 +51,16 @@ export class Estimator implements BatteryForecast {
     stated: StatedBattery = {},
   ) {
     this.stated = stated;
-    this.gauge = new Gauge(reading, settleMs, learned?.gauge, learned);
-    this.kind = new GaugeKind(this.gauge, settleMs, learned?.offset);
+    this.gauge = new Gauge(reading, settleMs, learned?.gauge);
+    this.kind = new GaugeKind(this.gauge, settleMs, stated, learned);
     this.rates = new Rates(this.gauge, settleMs, { ...learned?.pointMs });
     this.curve = new WorkCurve(learned?.workCurve);
     this.full = new FullLevel(this.curve, this.kind, learned);
     const { gauge, kind, rates, curve, full } = this;
-    this.model = new ChargeModel({ kind, rates, curve, full }, learned?.timedMs);
-    this.cycle = new CycleWatch({ gauge, kind, rates, curve, full, model: this.model, settleMs });
+    this.estimate = new TimeEstimate({ kind, rates, curve, full }, learned);
+    this.time = new ChargeTime(this.estimate, full, stated.chargeMs);
+    this.cycle = new CycleWatch({ gauge, kind, rates, curve, full, time: this.time, settleMs });
     this.trips = new Trips(learned?.tripMs);
-    this.lowest = new LowestLevel(settleMs);
     this.settleMs = settleMs;
   }
 
@@ -69,14 +68,14 @@ export class Estimator implements BatteryForecast {
     const { gauge, full } = this;
     return {
       gauge: gauge.traits,
-      sags: gauge.sags.count,
-      sagDepth: gauge.sags.depth,
+      sags: this.kind.sags,
       offset: this.kind.offset,
       highest: full.highest,
       limit: full.limit,
       chargesSinceTest: full.chargesSinceTest,
       pointMs: { ...this.rates.pointMs },
-      timedMs: this.model.timedMs,
+      timedMs: this.estimate.timedMs,
+      fastestMs: this.estimate.fastestMs,
       workCurve: this.curve.measured,
       tripMs: this.trips.usualMs ?? undefined,
       ...(this.isBodySimulated && { simulated: true }),
@@ -84,13 +83,13 @@ export class Estimator implements BatteryForecast {
   }
 
   get facts(): BatteryFacts {
-    const { stated, bodyGauge, kind, model, limit } = this;
-    const gauge =
-      stated.gauge ?? bodyGauge ?? (kind.offset === null ? null : kind.offset ? 'voltage' : 'fuel');
+    const { stated, kind, estimate, limit } = this;
     return {
-      ...(gauge && { gauge, gaugeFrom: stated.gauge ? 'file' : bodyGauge ? 'body' : 'learned' }),
+      ...kind.facts,
       ...(stated.chargeMs && { statedChargeSeconds: Math.ceil(stated.chargeMs / 1000) }),
-      ...(model.isKnown && { estimatedChargeSeconds: Math.ceil(model.percentMs('last') / 10) }),
+      ...(estimate.isKnown && {
+        estimatedChargeSeconds: Math.ceil(estimate.percentMs('last') / 10),
+      }),
       ...(limit && { fullPercent: limit }),
     };
   }
@@ -128,7 +127,7 @@ export class Estimator implements BatteryForecast {
 
   /** Only a rest shows whether a low reading is a sag under load. */
   get needsRest(): boolean {
-    return this.gauge.sags.isTesting;
+    return this.cycle.needsRest;
   }
 
   /** When `read` must be called again with the same report. */
@@ -146,55 +145,44 @@ export class Estimator implements BatteryForecast {
     const { gauge, rates, cycle, settleMs } = this;
     const { batteryPercent: reading, place, fault, alarm } = report;
     this.isBodySimulated = report.isSimulated === true;
-    this.bodyGauge = report.gauge;
     const before = gauge.level;
     const isDocked = place === 'docked';
     const isDriving = !isDocked && place !== 'away';
     const { first, max } = BRIDGE_SETTLES;
     const usualMs = SUDDEN * (cycle.workPointMs ?? (first * settleMs) / SUDDEN);
     const bridgeMs = isDocked || alarm !== null ? 0 : Math.min(usualMs, max * settleMs);
-    const fallMs = cycle.fallMs(report);
-    gauge.update(
-      { reading, hasFault: fault !== null, isDriving, bridgeMs, fallMs, criticalBelow },
-      nowMs,
-    );
+    const maySag = !isDocked && cycle.hidesSags;
+    gauge.update({ reading, hasFault: fault !== null, isDriving, bridgeMs, maySag }, nowMs);
     // Noise looks like a very fast charge until the reading falls again.
     const hasFallen = isDocked && gauge.level !== null && gauge.level < (before ?? 0) - 1;
     if (hasFallen && rates.recent.charging.samples < PROVEN_SAMPLES) rates.doubtCharging();
-    cycle.update(report, lastCommand, nowMs);
-    const { percent } = cycle;
-    if (percent === null) return;
-    // A gauge of unknown kind may follow the voltage.
-    const isRiseReal =
-      isDocked || cycle.isCharging(report) || this.kind.offset === 0 || settleMs === 0;
-    // The noise filter must not delay parking.
-    this.lowest.update(
-      percent && Math.min(percent, gauge.reading!),
-      { isRiseReal, isSagging: this.kind.isSagging },
-      nowMs,
-    );
+    cycle.update(report, lastCommand, criticalBelow, nowMs);
   }
 
   /** Learns the rates. Returns whether the gauge has shown a real charge, rather than a jump. */
   learn(activity: Activity, pad: PadIndex | null, nowMs: number): boolean {
     const { rates, cycle, percent } = this;
     const { samples } = rates.recent.charging;
-    const { isLifted } = cycle;
-    rates.learn({ activity, pad, isLifted, mayFollowVoltage: this.kind.offset !== 0 }, nowMs);
+    // The filter would hide what a resting robot uses.
+    const level = cycle.isLifted ? null : activity === 'working' ? percent : this.gauge.level;
+    rates.learn(
+      { activity, pad, percent: level, mayFollowVoltage: this.kind.name !== 'fuel' },
+      nowMs,
+    );
     const isRising = rates.recent.charging.samples > samples;
     if (percent !== null && !this.followsVoltage) this.full.noteLevel(percent, { isRising });
     return isRising;
   }
 
   chargeMs(pad: PadIndex, from: number, to: number): number | null {
-    const { model, rates } = this;
+    const { time, rates } = this;
     const isTimed = this.followsVoltage || this.cycle.timed !== null;
     const shownMs = isTimed ? null : rates.chargeMs(pad, from, Math.min(to, this.limit ?? to));
-    return shownMs ?? (isTimed || model.isKnown ? model.chargeMs(pad, from, to) : null);
+    return shownMs ?? (isTimed || time.isKnown ? time.chargeMs(pad, from, to) : null);
   }
 
   hasChargedOn(pad: PadIndex): boolean {
-    return pad in this.model.timedMs || this.rates.hasChargedOn(pad);
+    return pad in this.estimate.timedMs || this.rates.hasChargedOn(pad);
   }
 
   /** The points used since `mark`. A coarse gauge shows a whole step as soon as one point is gone. */
@@ -237,13 +225,13 @@ export class Estimator implements BatteryForecast {
 
   /** The times for a whole battery, as the state topic shows them. */
   times(emptyAt = 0): { readonly runSeconds?: number; readonly chargeSeconds?: number } {
-    const { model, rates, followsVoltage } = this;
+    const { time, rates, followsVoltage } = this;
     const { top } = this.full;
     const runMs = this.workMs(top, emptyAt);
     const shownMs = (top - emptyAt) * (meanChargePointMs(rates.pointMs) ?? 0);
     const chargeMs =
-      model.isKnown && (followsVoltage || !shownMs)
-        ? model.chargeMs('last', emptyAt, top)
+      time.isKnown && (followsVoltage || !shownMs)
+        ? time.chargeMs('last', emptyAt, time.top)
         : shownMs;
     return {
       ...(runMs && { runSeconds: Math.ceil(runMs / 1000) }),

@@ -1,9 +1,11 @@
 /**
- * Tells a gauge that follows the voltage from a fuel gauge. Its sudden rise on a pad looks like a
- * recalibration until the reading falls back, so the first charge ends early.
+ * Tells a gauge that follows the voltage from a fuel gauge. Unless that is stated, its rise on a pad
+ * looks like a recalibration until the reading falls back, so the first charge ends early.
  */
 import type { ChargeTimer } from './charge-timer.ts';
+import type { BatteryFacts, GaugeKindName, StatedBattery } from './facts.ts';
 import { type Gauge, JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
+import type { Learned } from './learned.ts';
 import type { Settling } from './settling.ts';
 
 /** This many sags show that an unknown gauge follows the voltage. */
@@ -19,25 +21,57 @@ interface Fall {
 export class GaugeKind {
   /** See `Learned`. */
   offset: number | null;
+  sags: number;
+  private fromBody: GaugeKindName | undefined;
+  private readonly stated: StatedBattery;
   private readonly gauge: Gauge;
   private readonly settleMs: number;
 
-  constructor(gauge: Gauge, settleMs: number, offset: number | null = null) {
+  constructor(gauge: Gauge, settleMs: number, stated: StatedBattery, learned?: Learned) {
     this.gauge = gauge;
     this.settleMs = settleMs;
-    this.offset = offset;
+    this.stated = stated;
+    this.offset = learned?.offset ?? null;
+    this.sags = learned?.sags ?? 0;
+  }
+
+  /** Null while it is unknown. */
+  get name(): GaugeKindName | null {
+    const { stated, fromBody, offset } = this;
+    const told = stated.gauge ?? (stated.chargeMs || fromBody === 'fuel' ? fromBody : null);
+    return told ?? (offset === null ? null : offset > 0 ? 'voltage' : 'fuel');
+  }
+
+  get facts(): BatteryFacts {
+    const gauge = this.name ?? this.fromBody;
+    const gaugeFrom = this.stated.gauge ? 'file' : gauge === this.fromBody ? 'body' : 'learned';
+    return gauge ? { gauge, gaugeFrom } : {};
   }
 
   /** Without a settling time, every reading counts as it is. */
   get followsVoltage(): boolean {
-    return !!this.offset && this.settleMs > 0;
+    return this.name === 'voltage' && this.settleMs > 0;
+  }
+
+  /** How far a charger lifts the reading. */
+  get lift(): number {
+    return this.name === 'voltage' ? this.offset || SUDDEN : 0;
   }
 
   get isSagging(): boolean {
-    const count = Math.round(this.gauge.sags.count);
-    if (this.offset !== null) return this.offset > 0 && count > 0;
+    if (this.name !== null) return this.followsVoltage && this.sags >= 1;
     // A level that only jumps is set by hand.
-    return count >= PROVING_SAGS && this.gauge.maxStep < SUDDEN;
+    return this.sags >= PROVING_SAGS && this.gauge.maxStep < SUDDEN;
+  }
+
+  /** A test program may compute a voltage too, and must not wait for the timer of a real battery. */
+  noteBody(name: GaugeKindName | undefined, { isReal }: Pick<Fall, 'isReal'>): void {
+    this.fromBody = name;
+    if (name === 'voltage' && isReal) this.offset ??= SUDDEN;
+  }
+
+  noteSag(): void {
+    this.sags = Math.min(this.sags + 1, PROVING_SAGS);
   }
 
   /** The first step of a coarse gauge, up on the pad and down after it, looks like an offset. */
@@ -53,16 +87,17 @@ export class GaugeKind {
   }
 
   learnAfterCharge({ charge, mirrorsRise }: Settling, { to, isReal, hasLevelled }: Fall): void {
-    const { step, noise, sags } = this.gauge;
+    const { step, noise } = this.gauge;
     const { from, peak, sudden, hasSlowed, hasClimbed, hasPlateau } = charge;
     const drop = Math.round(peak - to);
     // A full battery takes little current, so its reading drops far less than it rose.
     const minDrop = isReal && sudden >= JUMP ? SAME_LEVEL : SUDDEN + 2 * noise;
-    const hasSagged = isReal && step === 1 && sags.count >= PROVING_SAGS;
+    const hasSagged = isReal && step === 1 && this.sags >= PROVING_SAGS;
     const hasDropped = hasSagged || (drop >= minDrop && drop > step);
     const isShaped = hasLevelled || (hasSlowed && (hasClimbed || hasPlateau));
     const mayBeFast = !isReal && (charge.jumps > 2 || !isShaped);
-    const wasBelievable = !this.offset || (drop < SAME_LEVEL && sudden < SUDDEN);
+    const wasBelievable =
+      (!this.offset && this.fromBody !== 'voltage') || (drop < SAME_LEVEL && sudden < SUDDEN);
     if (hasDropped && mirrorsRise && !mayBeFast) this.offset = Math.max(drop, SUDDEN);
     else if (peak - from >= JUMP && wasBelievable) this.offset = 0;
   }

@@ -2,7 +2,6 @@
  * Filters battery readings that spike, jitter or vanish, and learns the gauge's step. All durations
  * are multiples of `settleMs`, so they scale with a fast simulation.
  */
-import { type LearnedSags, SagFilter } from './sag-filter.ts';
 
 /** A change of this many points between two readings is neither noise nor real charge. */
 export const JUMP = 10;
@@ -47,9 +46,8 @@ export interface GaugeSample {
   readonly isDriving: boolean;
   /** How long the last level may stand in for a missing reading of an intermittent gauge. */
   readonly bridgeMs: number;
-  /** The least time in which the level falls by a point; null where the robot has no load. */
-  readonly fallMs: number | null;
-  readonly criticalBelow: number;
+  /** A load peak may explain a jump. */
+  readonly maySag: boolean;
 }
 
 export class Gauge {
@@ -59,9 +57,6 @@ export class Gauge {
   /** The reading without its noise. */
   level: number | null;
   traits: GaugeTraits;
-  readonly sags: SagFilter;
-  /** The reading without its spikes. */
-  private steady: number | null;
   /** A gauge that once worked gives no reading, and no fault explains it. */
   isLost = false;
   /** When `update` must be called again with the same reading. */
@@ -78,9 +73,8 @@ export class Gauge {
   private zigzag: readonly number[] = [];
   private readonly settleMs: number;
 
-  constructor(reading: number | null, settleMs: number, traits?: GaugeTraits, sags?: LearnedSags) {
-    this.reading = this.level = this.steady = reading;
-    this.sags = new SagFilter(settleMs, sags);
+  constructor(reading: number | null, settleMs: number, traits?: GaugeTraits) {
+    this.reading = this.level = reading;
     this.hasWorked = reading !== null || !!traits?.isIntermittent;
     this.settleMs = settleMs;
     this.traits = traits ?? { changes: [], noise: 0, isIntermittent: false };
@@ -119,24 +113,19 @@ export class Gauge {
 
   update(sample: GaugeSample, nowMs: number): void {
     const acceptsAtMs = this.debounce(sample, nowMs);
-    const before = this.steady;
-    if (nowMs >= acceptsAtMs) [this.steady, this.pending] = [sample.reading, null];
-    const { steady, sags } = this;
-    sags.note(sample.fallMs === null ? null : steady, nowMs);
-    const gap = steady === null ? 0 : steady - (this.reading ?? steady);
-    const isCritical = steady !== null && steady <= sample.criticalBelow;
-    const left = sags.follow(gap, sample.fallMs ?? 0, nowMs, { isCritical });
-    if (!this.pending || sample.fallMs) this.accept(steady === null ? null : steady - left, nowMs);
-    if (steady !== before) this.changedAtMs = nowMs;
+    if (nowMs >= acceptsAtMs) {
+      this.pending = null;
+      this.accept(sample.reading, nowMs);
+    }
     const missingDueMs = this.watchMissing(sample, nowMs);
-    this.dueMs = Math.min(this.pending ? acceptsAtMs : NEVER, missingDueMs, sags.dueMs);
+    this.dueMs = Math.min(this.pending ? acceptsAtMs : NEVER, missingDueMs);
   }
 
   /** Returns when the reading counts. */
-  private debounce({ reading, hasFault, bridgeMs, fallMs }: GaugeSample, nowMs: number): number {
+  private debounce({ reading, hasFault, bridgeMs, maySag }: GaugeSample, nowMs: number): number {
     const { pending, settleMs } = this;
     const { isIntermittent } = this.traits;
-    const step = reading === null ? null : reading - (this.steady ?? reading);
+    const step = reading === null ? null : reading - (this.reading ?? reading);
     const isSurprise =
       step === null ? this.reading !== null && !hasFault : Math.abs(step) >= SUDDEN;
     const lasts =
@@ -145,7 +134,7 @@ export class Gauge {
       this.jumpsAtMs = this.jumpsAtMs.filter((atMs) => nowMs - atMs < ERRATIC.settles * settleMs);
     if (pending && !lasts) {
       const size = Math.abs(pending.step ?? (isIntermittent ? 0 : JUMP));
-      if (size >= JUMP && size > this.step && !fallMs)
+      if (size >= JUMP && size > this.step && !maySag)
         this.jumpsAtMs = [...this.jumpsAtMs.slice(1 - 2 * ERRATIC.jumps), nowMs];
     }
     if (!lasts) this.pending = isSurprise ? { sinceMs: nowMs, step } : null;
@@ -159,6 +148,7 @@ export class Gauge {
     const change = reading === null || before === null ? null : reading - before;
     if (change !== null) this.learn(change, nowMs);
     this.reading = reading;
+    this.changedAtMs = nowMs;
     // Each reading bounds the level, so the level moves only as far as the bounds require.
     const noise = change === null || Math.abs(change) >= JUMP ? 0 : this.noise;
     this.level = reading && Math.min(reading + noise, Math.max(reading - noise, level ?? reading));

@@ -1,9 +1,8 @@
 /** What a robot knows about its battery after a restart. */
 import type { GaugeTraits } from './gauge.ts';
 import { meanChargePointMs } from './rates.ts';
-import type { LearnedSags } from './sag-filter.ts';
 
-export interface Learned extends LearnedSags {
+export interface Learned {
   /** The body has declared itself simulated. Ask `isSimulated`, which also recognizes others. */
   readonly simulated?: boolean | undefined;
   readonly gauge: GaugeTraits;
@@ -21,8 +20,12 @@ export interface Learned extends LearnedSags {
   readonly pointMs: Readonly<Record<string, number>>;
   /** The time in which a timed charge adds one percent, by pad and for the `last` one. */
   readonly timedMs?: Readonly<Record<string, number>> | undefined;
+  /** The least time per point that a recent charge has shown. */
+  readonly fastestMs?: number | undefined;
   /** The working time per point, in bands of five points; 0 where it is unknown. */
   readonly workCurve?: readonly number[] | undefined;
+  /** How often the reading has dropped under load and recovered. */
+  readonly sags?: number | undefined;
   readonly tripMs?: number | undefined;
   /** A charge away from the pads means a cable, even if it is reported from the start (cable.ts). */
   readonly detectsCable?: boolean | undefined;

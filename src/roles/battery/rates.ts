@@ -10,8 +10,8 @@ interface Sample {
   readonly activity: Activity;
   /** Where the robot has its turn. */
   readonly pad: PadIndex | null;
-  /** A charger lifts the reading, or has just done so. */
-  readonly isLifted: boolean;
+  /** Null while a charger lifts the reading, or has just done so. */
+  readonly percent: number | null;
   readonly mayFollowVoltage: boolean;
 }
 
@@ -52,7 +52,7 @@ export class Rates {
     const activity = this.hadGap && sample.pad === null ? 'working' : sample.activity;
     this.hadGap = gauge.level === null && this.activity === 'working' && sample.pad === null;
     if (this.hadGap) return;
-    const percent = sample.isLifted ? null : gauge.level;
+    const { percent } = sample;
     this.noteUse(percent, nowMs);
     if (this.activity !== activity) this.activitySinceMs = nowMs;
     this.activity = activity;

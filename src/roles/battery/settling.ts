@@ -1,5 +1,5 @@
 /** Follows the reading after a charge, while a voltage falls back to what it shows under load. */
-import type { ChargeTimer } from './charge-timer.ts';
+import { type ChargeTimer, SHORT_PAUSE_MS } from './charge-timer.ts';
 import { FULL_READING, JUMP, LOAD_SETTLES, SUDDEN } from './gauge.ts';
 import type { WorkCurve } from './work-curve.ts';
 
@@ -13,6 +13,10 @@ export interface Cycle {
   /** The current has probably ended by itself. */
   readonly hasStopped: boolean;
   readonly hasPlateau: boolean;
+  /** For how long the reading has risen. */
+  readonly climbMs: number;
+  /** The reading was still rising at the end, so the battery was not full. */
+  readonly isRising: boolean;
   /** Otherwise the robot has docked again too soon, and `to` may be too high. */
   readonly isSettled: boolean;
 }
@@ -93,8 +97,8 @@ export class Settling {
     return this.hasWorked && this.charge.offset > 0 ? this.underLoad : this.endLevelOf(level);
   }
 
-  private endLevelOf(level: number): EndLevel {
-    const { curve, usedMs } = this;
+  private endLevelOf(level: number, usedMs = this.usedMs): EndLevel {
+    const { curve } = this;
     return { level: curve.levelBefore(level, usedMs), usedMs: curve.meanMs ? 0 : usedMs };
   }
 
@@ -108,22 +112,35 @@ export class Settling {
     // A reading that is back where it began has nothing left to lose.
     const isSettled =
       isBlind || stopsAtMs <= sinceMs || to <= from + 1 || nowMs >= sinceMs + this.quietMs;
+    const { hasClimbed, plateauMs } = this.charge;
+    const isRising = hasClimbed && !hasPlateau && peak < 100;
+    // A reading that reaches 100 within minutes says nothing about the rest of the charge.
+    const climbMs = hasClimbed && ms - plateauMs > SHORT_PAUSE_MS ? ms - plateauMs : ms;
     const isTimed = isBlind || offset > 0;
-    return { from, to, expected, ms, isTimed, hasStopped, hasPlateau, isSettled };
+    return {
+      from,
+      to,
+      expected,
+      ms,
+      isTimed,
+      hasStopped,
+      hasPlateau,
+      climbMs,
+      isRising,
+      isSettled,
+    };
   }
 
-  /** The gauge has shown `level` for `ms`. */
+  /** The filter has shown `level` for `ms`, and follows the battery by `lagMs`. */
   pass(
     level: number,
     ms: number,
-    { isWorking, isSagging }: Record<'isWorking' | 'isSagging', boolean>,
+    { isWorking, lagMs }: { isWorking: boolean; lagMs: number },
   ): void {
     this.usedMs += isWorking ? ms : REST_SHARE * ms;
     if (!isWorking) return;
     this.workedMs += ms;
-    const end = this.endLevelOf(level);
-    const keepsBest = isSagging && this.workedMs > this.windowMs / 2;
-    if (!keepsBest || end.level >= this.underLoad.level) this.underLoad = end;
+    this.underLoad = this.endLevelOf(level, Math.max(0, this.usedMs - lagMs));
   }
 
   follow(reading: number, isDriving: boolean, nowMs: number): void {

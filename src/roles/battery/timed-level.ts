@@ -1,6 +1,6 @@
 /** The level during a charge that the gauge overstates or does not show. */
 import type { PadIndex } from '../../protocol/index.ts';
-import type { ChargeModel } from './charge-model.ts';
+import { type ChargeTime, MAX_STAY } from './charge-time.ts';
 import { type ChargeTimer, SHORT_PAUSE_MS } from './charge-timer.ts';
 import type { FullLevel } from './full-level.ts';
 import { FULL_READING, SUDDEN } from './gauge.ts';
@@ -16,7 +16,7 @@ export interface TimedLevel {
 
 interface Charge {
   readonly timer: ChargeTimer;
-  readonly model: ChargeModel;
+  readonly time: ChargeTime;
   readonly full: FullLevel;
   readonly pad: PadIndex;
   readonly level: number | null;
@@ -26,15 +26,29 @@ interface Charge {
 const NEVER = Number.POSITIVE_INFINITY;
 
 export function timedLevel(charge: Charge, nowMs: number): TimedLevel {
-  const { timer, model, full, pad } = charge;
+  const { timer, time, pad } = charge;
   if (!timer.flows && nowMs >= timer.stopsAtMs) return stoppedLevel(charge, nowMs);
-  const leftMs = (to: number): number => model.chargeMs(pad, timer.from, to) - timer.flowedMs;
+  const leftMs = (to: number): number => time.chargeMs(pad, timer.from, to) - timer.flowedMs;
   let percent = timer.from;
   // The last millisecond may be lost to rounding.
-  while (percent + 1 <= full.top && leftMs(percent + 1) < 1) percent += 1;
-  const isOver = leftMs(percent + 1) < 1;
+  while (percent + 1 <= time.top && leftMs(percent + 1) < 1) percent += 1;
+  const most = ceilingOf(charge);
+  if (percent > most && timer.flows)
+    return { percent: most, isRunning: true, isOver: false, dueMs: nowMs + time.percentMs(pad) };
+  const isOver = leftMs(percent + 1) < 1 || (!!time.statedMs && hasEndedNearFull(charge, percent));
   const nextAtMs = isOver ? NEVER : nowMs + leftMs(percent + 1);
   return { percent, isRunning: true, isOver, dueMs: timer.flows ? nextAtMs : timer.stopsAtMs };
+}
+
+/** Nothing corrects a stated time, so a lifted reading that still rises may prolong the charge. */
+function ceilingOf({ timer, time }: Charge): number {
+  const { from, peak, flowedMs, hasPlateau, isBlind } = timer;
+  const mayLast = flowedMs < MAX_STAY * (time.statedMs ?? 0) && !hasPlateau && !isBlind;
+  return mayLast && peak < 100 ? Math.max(from, peak - SUDDEN) : 100;
+}
+
+function hasEndedNearFull({ charging, level }: Charge, percent: number): boolean {
+  return charging === false && Math.min(percent, level ?? 0) >= FULL_READING.healthy;
 }
 
 function stoppedLevel({ timer, full, level, charging }: Charge, nowMs: number): TimedLevel {

@@ -83,7 +83,7 @@ function reviewRequest(situation: Situation, pad: PadOutlook): Wish {
 
 /** Why the battery or the next job needs a pad; null if neither does. */
 export function needOf(situation: Situation, queuedAt: PadOutlook | null): RequestReason | null {
-  const { battery, levels, report, demand } = situation;
+  const { battery, levels, report } = situation;
   const { percent, gauge } = battery;
   if (percent === null) return null;
   const isBusy = report.activity === 'busy';
@@ -91,10 +91,7 @@ export function needOf(situation: Situation, queuedAt: PadOutlook | null): Reque
   const lowAt = isBusy ? Math.min(reserve, levels.requestBelow) : levels.requestBelow;
   // The next reading of a coarse gauge would already be critical.
   const isLastStep = gauge.step > 1 && percent - gauge.step <= levels.criticalBelow;
-  // A robot that has given up its job would otherwise resume it whenever its voltage recovers.
-  const hasGivenUp = isBusy && queuedAt !== null && demand.reason === 'low';
-  const level = hasGivenUp ? situation.lowestPercent : percent;
-  if (level <= lowAt || isLastStep || situation.isCritical) return 'low';
+  if (percent <= lowAt || isLastStep || situation.isCritical) return 'low';
   // Only the settled reading shows what the last charge has achieved.
   if (!isBusy && !battery.isSettling && lacksCharge(situation)) return 'job';
   const isLate = isLateAt(situation, queuedAt, percent, lowAt);

@@ -60,8 +60,6 @@ export interface Situation {
   readonly targets: Targets;
   readonly battery: BatteryForecast;
   readonly isCritical: boolean;
-  /** The level without what a voltage has regained at rest. */
-  readonly lowestPercent: number;
   /** The robot's gauge or contacts seem to have failed, so it has no priority. */
   readonly defect: 'gauge' | 'contacts' | 'slipping' | null;
   readonly report: Pick<BodyReport, 'isStranded' | 'activity' | 'needPercent' | 'reachMs'>;

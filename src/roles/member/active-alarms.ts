@@ -33,6 +33,7 @@ const TOPICS = [
   'gauge',
   'signal',
   'wear',
+  'time',
   'speed',
 ] as const;
 

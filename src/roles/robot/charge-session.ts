@@ -260,7 +260,8 @@ export class ChargeSession {
       const isAtLimit = record.verdict === 'limit' || percent >= (limit ?? 100) - SAME_LEVEL;
       record.correctLastVisit({ percent, atMs: nowMs }, isAtLimit ? 100 : percent + SAME_LEVEL);
       // A wrong or missing reading has ended the charge far too early.
-      if (record.wasMeantFull && !this.hasEnough && !isAtLimit)
+      const wasPlanned = followsVoltage && this.pending.wasTimed;
+      if (record.wasMeantFull && !this.hasEnough && !isAtLimit && !wasPlanned)
         demand.update({ isUnfinished: true });
     }
     this.pending = null;

@@ -63,11 +63,7 @@ export class LiveSituation implements Situation {
   }
 
   get targets(): Targets {
-    return this.battery.full.scale(this.ownTargets);
-  }
-
-  get lowestPercent(): number {
-    return this.battery.lowest.percent;
+    return this.battery.time.scale(this.ownTargets);
   }
 
   get report(): BodyReport {
@@ -156,7 +152,7 @@ export class LiveSituation implements Situation {
     const { percent, gauge } = this.battery;
     if (percent === null) return;
     const noise = this.isCritical ? gauge.noise : 0;
-    this.isCritical = isCritical(this.lowestPercent - noise, this.levels, this.isCritical);
+    this.isCritical = isCritical(percent - noise, this.levels, this.isCritical);
   }
 
   configure(settings: ChargingSettings): void {

@@ -171,7 +171,7 @@ describe('a gauge that is based on voltage', () => {
   describe('with sags and no work curve', () => {
     const POINT_MS = 2.5 * MINUTE_MS;
     const sagging = () =>
-      new Bench(35, { ...new Bench(35).estimator.learned, offset: 16, sags: 5, sagDepth: 15 });
+      new Bench(35, { ...new Bench(35).estimator.learned, offset: 16, sags: 5 });
 
     /** The charge ends at a reading of 45 under load, and the robot then works down to 35. */
     function cycle(bench: Bench) {
@@ -183,7 +183,7 @@ describe('a gauge that is based on voltage', () => {
 
     test("the filter's fall after a proven charge is not taken for consumption", () => {
       const bench = sagging();
-      bench.estimator.model.isProven[0] = true;
+      bench.estimator.estimate.isProven[0] = true;
       expect(cycle(bench).estimator.learned.pointMs.working! / POINT_MS).toBeCloseTo(1, 1);
     });
 
@@ -334,13 +334,13 @@ test('the time to charge follows the samples of a running charge', () => {
 });
 
 describe('a charge that the gauge did not show', () => {
-  const plannedMs = ({ estimator }: Bench): number => estimator.model.chargeMs(0, 30, 90);
+  const plannedMs = ({ estimator }: Bench): number => estimator.estimate.chargeMs(0, 30, 90);
 
   /** Stays for the time planned for `goal`. Returns whether the pad has worked. */
   function charge(bench: Bench, { from = 30, to = 90, goal = 90 }) {
-    const { model, cycle } = bench.estimator;
+    const { estimate, cycle } = bench.estimator;
     bench.read(from, MINUTE_MS);
-    bench.at('docked').read(null, SETTLE_MS + model.chargeMs(0, from, goal));
+    bench.at('docked').read(null, SETTLE_MS + estimate.chargeMs(0, from, goal));
     bench.at('away').read(to, MINUTE_MS);
     return cycle.takeResult()?.hasWorked;
   }

@@ -3,6 +3,7 @@ import type { PadIndex } from '../../protocol/index.ts';
 import type { FullLevel } from './full-level.ts';
 import { JUMP, SAME_LEVEL, SUDDEN } from './gauge.ts';
 import type { GaugeKind } from './gauge-kind.ts';
+import type { Learned } from './learned.ts';
 import type { Rates } from './rates.ts';
 import type { Cycle } from './settling.ts';
 import type { WorkCurve } from './work-curve.ts';
@@ -23,30 +24,36 @@ const LONGER = 1.25;
 /** One result may come from a sag, which bounds its factor on the time, and its weight if in doubt. */
 const CHANGE = { min: 1 / 3, maxIfProven: 2, weight: 0.7 } as const;
 
+/** A stay grows to the time of so many points at the fastest pace: a multiple of its gain, or a few more. */
+const REACH = { factor: 4, points: 28 } as const;
+
 /** The time to charge from empty, in multiples of the time for the first percent. */
-function effortTo(percent: number): number {
+export function effortTo(percent: number): number {
   const { span, min } = TAPER;
   const room = (100 - percent) / span;
   if (room >= 1) return percent;
   return 100 - span * (Math.log(Math.max(room, min)) + Math.min(1, room / min));
 }
 
-export class ChargeModel {
+export class TimeEstimate {
   /** See `Learned`. */
   timedMs: Readonly<Record<string, number>>;
+  fastestMs: number | undefined;
   /** By pad: the last charge ended as expected. */
   readonly isProven: boolean[] = [];
   /** The first guess for a test program. See `Ramp`. */
   rampMs: number | null = null;
   /** The charges in a row that have filled the battery. */
   private fulls = 0;
+  private last: Cycle | null = null;
   /** A robot that restarts before each result has settled knows only the rate that it has seen. */
   private readonly minGuessMs: number;
   private readonly parts: Parts;
 
-  constructor(parts: Parts, timedMs: ChargeModel['timedMs'] = {}) {
+  constructor(parts: Parts, learned?: Learned) {
     this.parts = parts;
-    this.timedMs = timedMs;
+    this.timedMs = learned?.timedMs ?? {};
+    this.fastestMs = learned?.fastestMs;
     // A saved rate is from the slow end of a charge, and `blind` may be far too long.
     const { charging = 0, blind } = parts.rates.pointMs;
     this.minGuessMs = Math.min(
@@ -57,10 +64,6 @@ export class ChargeModel {
 
   get isKnown(): boolean {
     return 'last' in this.timedMs;
-  }
-
-  noteRamp(pointMs: number | null): void {
-    this.rampMs = pointMs;
   }
 
   /** The time in which the full current adds one percent. */
@@ -103,7 +106,9 @@ export class ChargeModel {
     const isStop = cycle.isSettled && (isTest || isShort) && (mayBeFull || gained >= JUMP);
     const gain = { pointMs: ms / Math.max(1, to - from), ms };
     const isLonger = isTest
-      ? hasStopped || ms >= 2 * TAPER.span * this.percentMs(pad)
+      ? hasStopped ||
+        (ms >= 2 * TAPER.span * this.percentMs(pad) &&
+          gain.pointMs > LONGER * (this.fastestMs ?? 0))
       : gain.pointMs > LONGER * (stop?.gain ?? gain).pointMs;
     const isFull = full.noteResult({ from, percent: to, atMs, gain, isTest, isStop, isLonger });
     this.fulls = isFull && limit ? this.fulls + 1 : 0;
@@ -129,8 +134,27 @@ export class ChargeModel {
       const mean = Math.sqrt((factor * planned) / Math.max(gained, SUDDEN));
       factor = gained > planned - SUDDEN && to < top - 1 ? mean ** CHANGE.weight : mean;
     }
-    this.correct(pad, factor);
+    this.correct(pad, Math.min(factor, this.boundOf(pad, cycle)));
     this.isProven[pad] ||= isTimed && isTest && isFull;
+  }
+
+  /** The largest factor on the time. A stay that has bought little for its length was not too short. */
+  private boundOf(pad: PadIndex, cycle: Cycle): number {
+    const { from, to, ms, isTimed, isRising } = cycle;
+    const { last, fastestMs = Number.POSITIVE_INFINITY } = this;
+    const gain = Math.max(1, to - from);
+    const pointMs = ms / gain;
+    const hasSlowed = !!last && ms < LONGER * last.ms && to < last.to - JUMP;
+    this.fastestMs = isRising || hasSlowed ? pointMs : Math.min(fastestMs, pointMs);
+    this.last = cycle;
+    const points = Math.min(REACH.factor * gain, gain + REACH.points);
+    if (isTimed && !isRising) return Math.max(1, (points * this.fastestMs) / ms);
+    // The next charge may be a test, with the whole taper.
+    const share = Math.min(1, (LONGER * (100 - from)) / (effortTo(100) - from));
+    return Math.max(
+      1,
+      ((this.parts.full.hasTested() ? LONGER : share) * pointMs) / this.percentMs(pad),
+    );
   }
 
   /** The time that a charge took, relative to the time that the model gives for its result. */
