@@ -14,7 +14,7 @@ import type {
   PadBoard,
   RobotBoard,
 } from './board.ts';
-import { CHEMISTRIES, likelyChemistries } from './chemistry.ts';
+import { CHEMISTRIES, chemistryLabeled, likelyChemistries } from './chemistry.ts';
 import type { PadFile, RobotFile } from './schema.ts';
 
 export const DEFAULTS = {
@@ -82,8 +82,10 @@ function contactOf(file: RobotFile['dock']): ContactBoard {
 }
 
 function batteryOf(file: RobotFile['battery']): BatteryBoard {
-  const { volts, current, emptyVolts, fullVolts, capacityAh, chemistry } = file;
-  const highest = Math.max(...likelyChemistries(file).map((name) => CHEMISTRIES[name].highest));
+  const { volts, current, emptyVolts, fullVolts, capacityAh } = file;
+  const chemistry = chemistryLabeled(file.chemistry);
+  const likely = likelyChemistries({ emptyVolts, fullVolts, chemistry });
+  const highest = Math.max(...likely.map((name) => CHEMISTRIES[name].highest));
   return {
     volts: voltsOf(volts),
     current: current ? currentOf(current) : null,

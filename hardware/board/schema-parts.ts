@@ -1,7 +1,7 @@
 /** Schemas for the parts of a board file: contacts, sensors, motors, LEDs and the dead-man. */
 
 import * as z from 'zod';
-import { CHEMISTRY_NAMES } from './chemistry.ts';
+import { CHEMISTRY_SPELLINGS } from './chemistry.ts';
 
 interface Range {
   readonly from: number;
@@ -207,11 +207,11 @@ export const battery = z
       .nullable()
       .optional(),
     chemistry: z
-      .enum(CHEMISTRY_NAMES)
+      .enum(CHEMISTRY_SPELLINGS)
       .optional()
       .meta({
         description:
-          'The battery chemistry. Defaults to lithium-ion, unless the voltages fit only others.',
+          'The battery chemistry. Defaults to lithium-ion, unless the voltages fit only others. li-ion means lithium-ion.',
         examples: ['lithium-ion'],
       }),
     emptyVolts: positive('The resting voltage of the battery when it is empty.', 6.4, 60),

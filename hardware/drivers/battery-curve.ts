@@ -6,18 +6,13 @@
  * board file. A pack without a named chemistry has the lithium-ion curve.
  */
 
-import { type ChemistryName, cellsOf, type Pack } from '../board/chemistry.ts';
-
-const PERCENTS = [0, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100];
-
-/** For each of `PERCENTS`, the fraction of the range from `emptyVolts` to `fullVolts`. */
-const SHARES = {
-  // Between the common cathodes (NMC below, cobalt oxide above), and within ten points of both.
-  'lithium-ion': [0, 0.24, 0.33, 0.43, 0.49, 0.54, 0.6, 0.67, 0.75, 0.83, 0.91, 1],
-  lifepo4: [0, 0.25, 0.48, 0.58, 0.66, 0.7, 0.72, 0.74, 0.77, 0.82, 0.84, 1],
-  nimh: [0, 0.18, 0.28, 0.39, 0.46, 0.5, 0.53, 0.56, 0.59, 0.63, 0.73, 1],
-  'lead-acid': [0, 0.07, 0.14, 0.26, 0.37, 0.47, 0.57, 0.66, 0.75, 0.84, 0.92, 1],
-};
+import {
+  CHEMISTRIES,
+  type ChemistryName,
+  cellsOf,
+  type Pack,
+  RESTING_LEVELS,
+} from '../board/chemistry.ts';
 
 /** A LiFePO4 cell holds almost no charge outside this range, so wider ends would shift its plateau. */
 const LIFEPO4_VOLTS = [3, 3.4] as const;
@@ -26,7 +21,7 @@ const LIFEPO4_VOLTS = [3, 3.4] as const;
 export function percentOfVolts(volts: number, pack: Pack): number {
   if (volts <= pack.emptyVolts) return 0;
   const { empty, full, shares } = curveOf(pack);
-  return interpolate((volts - empty) / (full - empty), shares, PERCENTS);
+  return interpolate((volts - empty) / (full - empty), shares, RESTING_LEVELS);
 }
 
 /** The level on the pack's own curve, and on that of each chemistry that it may have instead. */
@@ -44,11 +39,11 @@ export function percentsOfVolts(
 /** The resting voltage for a state of charge. */
 export function voltsOfPercent(percent: number, pack: Pack): number {
   const { empty, full, shares } = curveOf(pack);
-  return empty + interpolate(percent, PERCENTS, shares) * (full - empty);
+  return empty + interpolate(percent, RESTING_LEVELS, shares) * (full - empty);
 }
 
 function curveOf(pack: Pack): { empty: number; full: number; shares: readonly number[] } {
-  const shares = SHARES[pack.chemistry ?? 'lithium-ion'];
+  const { shares } = CHEMISTRIES[pack.chemistry ?? 'lithium-ion'];
   if (pack.chemistry !== 'lifepo4') return { empty: pack.emptyVolts, full: pack.fullVolts, shares };
   const cells = cellsOf(pack, 'lifepo4');
   return { empty: cells * LIFEPO4_VOLTS[0], full: cells * LIFEPO4_VOLTS[1], shares };

@@ -1,4 +1,5 @@
 /** What the importer of battery logs takes, returns and throws. */
+import type { ChemistryName } from '../../hardware/board/chemistry.ts';
 import type { BatteryRecording } from '../world/battery-recording.ts';
 
 export const ROLES = ['time', 'percent', 'voltage', 'current', 'charging'] as const;
@@ -40,7 +41,7 @@ export interface LogPart {
 }
 
 export interface Pack {
-  readonly chemistry: string;
+  readonly chemistry: ChemistryName;
   readonly cells: number;
   /** The ends of the robot's linear formula. */
   readonly emptyVolts: number;

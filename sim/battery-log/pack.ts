@@ -1,11 +1,14 @@
 /** Recognizes a battery pack by its voltages, and assumes the formula that its robot uses. */
-import { TYPICAL_CELLS, type TypicalCell, WORKING_LEVELS } from '../../hardware/board/chemistry.ts';
-import { chemistryName } from '../world/battery-kinds.ts';
+import {
+  CHEMISTRIES,
+  CHEMISTRY_NAMES,
+  chemistryLabeled,
+  type TypicalCell,
+  WORKING_LEVELS,
+} from '../../hardware/board/chemistry.ts';
 import { LogError, type LogSettings, type Pack } from './log.ts';
 import { highest, interpolate, median, quantile } from './series.ts';
 import type { Part } from './split.ts';
-
-const CELLS: Readonly<Record<string, TypicalCell>> = TYPICAL_CELLS;
 
 /** How a log's readings relate to the true level, and to the percentage that the robot reports. */
 export interface Scale {
@@ -25,7 +28,7 @@ export function percentScale(followsVoltage: boolean): Scale {
 }
 
 export function voltageScale({ chemistry, cells, emptyVolts, fullVolts }: Pack): Scale {
-  const working = CELLS[chemistry]!.working.map((volts) => cells * volts);
+  const working = CHEMISTRIES[chemistry].typical.working.map((volts) => cells * volts);
   const percentOf = (volts: number) => (100 * (volts - emptyVolts)) / (fullVolts - emptyVolts);
   return { working, lift: 0.05 * median(working), percentOf };
 }
@@ -43,22 +46,18 @@ export function packOf(parts: readonly Part[], settings: LogSettings): Pack {
   const top = highest(voltsOf('charge'));
   const charged = top > quantile(working, 0.9) ? top : 0;
   const middle = median(working);
-  const given = Object.entries(CELLS).filter(
-    ([name]) => name === chemistryName(settings.chemistry ?? ''),
-  );
-  const candidates = (given.length > 0 ? given : Object.entries(CELLS)).flatMap(
-    ([chemistry, cell]) => {
-      const usual =
-        given.length > 0 ? [Math.round(middle / median(cell.working)) || 1] : cell.counts;
-      return (settings.cells ? [settings.cells] : usual).map((cells) => ({
-        chemistry,
-        cells,
-        misfit: misfitOf(cell, cells, quartiles, charged),
-      }));
-    },
-  );
+  const given = chemistryLabeled(settings.chemistry);
+  const candidates = (given ? [given] : CHEMISTRY_NAMES).flatMap((chemistry) => {
+    const cell = CHEMISTRIES[chemistry].typical;
+    const usual = given ? [Math.round(middle / median(cell.working)) || 1] : cell.counts;
+    return (settings.cells ? [settings.cells] : usual).map((cells) => ({
+      chemistry,
+      cells,
+      misfit: misfitOf(cell, cells, quartiles, charged),
+    }));
+  });
   const { chemistry, cells } = candidates.sort((a, b) => a.misfit - b.misfit)[0]!;
-  const [empty, full] = CELLS[chemistry]!.formula.map((volts) =>
+  const [empty, full] = CHEMISTRIES[chemistry].typical.formula.map((volts) =>
     Number((cells * volts).toFixed(2)),
   );
   const { emptyVolts = empty!, fullVolts = full! } = settings;

@@ -4,7 +4,7 @@ import { USUAL_PACE } from '../../src/roles/index.ts';
 import { plural } from '../../src/runtime/format.ts';
 import { columns } from '../compare/columns.ts';
 import { formatRoughDuration } from '../scenario/duration.ts';
-import { type Battery, CHEMISTRIES, chemistryName, DEFAULT_STEP } from '../world/battery-kinds.ts';
+import { type Battery, cellModelOf, chemistryName, DEFAULT_STEP } from '../world/battery-kinds.ts';
 import type { FleetPlan, PlannedRobot } from './fleet-plan.ts';
 import {
   type Choice,
@@ -149,7 +149,7 @@ export function batteryText(battery: Battery, restShare = USUAL_PACE.restShare):
     sensor,
     charger = 'steady',
   } = battery;
-  const taper = `slow down over their last ${100 - CHEMISTRIES[chemistry].tapersFrom} points (${chemistryName(chemistry)})`;
+  const taper = `slow down over their last ${100 - cellModelOf(chemistry).tapersFrom} points (${chemistryName(chemistry)})`;
   const modeled = chemistry === 'ideal' ? 'have a constant rate' : taper;
   const kind =
     { stepped: `stepped by ${step}`, voltage: 'based on voltage' }[gauge as string] ?? gauge;

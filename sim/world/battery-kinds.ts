@@ -1,38 +1,41 @@
 /** The batteries, gauges and chargers that can be simulated (docs/inside/simulator.md). */
-import { TYPICAL_CELLS } from '../../hardware/board/chemistry.ts';
+import {
+  CHEMISTRIES,
+  type ChemistryName,
+  type TypicalCell,
+} from '../../hardware/board/chemistry.ts';
 import { type BatteryRecording, meanMs, recordedBattery } from './battery-recording.ts';
 
 const MINUTE_MS = 60_000;
 
-export interface Chemistry {
-  /** Above this level, the current falls linearly toward full. */
-  readonly tapersFrom: number;
-  /** The resting voltage of a cell, by level. */
-  readonly millivolts: readonly (readonly [percent: number, millivolts: number])[];
-  /** How far the full charging current raises the voltage of a new cell. */
-  readonly liftMillivolts: number;
-  /** The further rise toward the end of a charge, whatever the current. It requires `chargerVolts`. */
-  readonly surgeMillivolts: number;
+type CellModel = Pick<
+  TypicalCell,
+  'tapersFrom' | 'liftMillivolts' | 'surgeMillivolts' | 'millivolts'
+>;
+
+const IDEAL: CellModel = {
+  tapersFrom: 100,
+  liftMillivolts: 60,
+  surgeMillivolts: 0,
+  millivolts: [
+    [0, 3300],
+    [100, 4200],
+  ],
+};
+
+/** Users read `lithium-ion`. Its key stays `li-ion`, which released files and JSON have. */
+type ChemistryKey = 'ideal' | 'li-ion' | Exclude<ChemistryName, 'lithium-ion'>;
+
+export function cellModelOf(key: ChemistryKey = 'ideal'): CellModel {
+  const name = chemistryName(key);
+  return name === 'ideal' ? IDEAL : CHEMISTRIES[name].typical;
 }
 
-/** All figures are assumptions that follow the usual shape of each curve. */
-// biome-ignore format: one curve per line is easier to compare.
-export const CHEMISTRIES = {
-  ideal: { tapersFrom: 100, liftMillivolts: 60, surgeMillivolts: 0, millivolts: [[0, 3300], [100, 4200]] },
-  'li-ion': { tapersFrom: 75, liftMillivolts: 70, surgeMillivolts: 0, millivolts: TYPICAL_CELLS['lithium-ion'].millivolts },
-  lifepo4: { tapersFrom: 92, liftMillivolts: 30, surgeMillivolts: 190, millivolts: TYPICAL_CELLS.lifepo4.millivolts },
-  'lead-acid': { tapersFrom: 65, liftMillivolts: 55, surgeMillivolts: 260, millivolts: TYPICAL_CELLS['lead-acid'].millivolts },
-  nimh: { tapersFrom: 95, liftMillivolts: 60, surgeMillivolts: 50, millivolts: TYPICAL_CELLS.nimh.millivolts },
-} as const satisfies Record<string, Chemistry>;
-
-/** Users read and write `lithium-ion`. Its key stays `li-ion`, which released files and JSON have. */
-export function chemistryName(key: string): string {
+export function chemistryName(key: ChemistryKey): ChemistryName | 'ideal' {
   return key === 'li-ion' ? 'lithium-ion' : key;
 }
 
-export function chemistryKey(
-  name: keyof typeof CHEMISTRIES | 'lithium-ion',
-): keyof typeof CHEMISTRIES {
+export function chemistryKey(name: ChemistryKey | ChemistryName): ChemistryKey {
   return name === 'lithium-ion' ? 'li-ion' : name;
 }
 
@@ -41,7 +44,7 @@ export const CHARGERS = ['steady', 'slowing', 'pausing'] as const;
 
 /** Absent values are those of the simple battery. Durations are in body time, and volts per cell. */
 export interface Battery {
-  readonly chemistry?: keyof typeof CHEMISTRIES | undefined;
+  readonly chemistry?: ChemistryKey | undefined;
   /** The working time on a full battery. */
   readonly workMs?: number | undefined;
   /** From empty to full at the full current, that is without the taper. */
@@ -117,8 +120,8 @@ export interface Cell {
 }
 
 export function cellOf(battery: Battery): Cell {
-  const { chemistry = 'ideal', fullAt = 100, chargerVolts } = battery;
-  const { millivolts: curve, liftMillivolts, surgeMillivolts } = CHEMISTRIES[chemistry];
+  const { chemistry, fullAt = 100, chargerVolts } = battery;
+  const { millivolts: curve, liftMillivolts, surgeMillivolts } = cellModelOf(chemistry);
   const given = (volts: number | undefined, usual: number): number =>
     volts === undefined ? usual : 1000 * volts;
   const lift = liftMillivolts * (1 + (100 - fullAt) / WORN_POINTS);
@@ -138,7 +141,7 @@ export function cellOf(battery: Battery): Cell {
 }
 
 /** Looks `value` up in one column of a curve, and returns the matching value of the other. */
-export function interpolate(curve: Chemistry['millivolts'], value: number, column: 0 | 1): number {
+export function interpolate(curve: CellModel['millivolts'], value: number, column: 0 | 1): number {
   const other = column === 0 ? 1 : 0;
   const above = curve.findIndex((point, index) => index > 0 && point[column] >= value);
   const [low, high] = above < 0 ? curve.slice(-2) : curve.slice(above - 1);
@@ -151,10 +154,10 @@ const MIN_TAPER = 0.15;
 
 /** The share of the full charging current that flows at a level. A recording adds its taper. */
 export function currentShareAt(battery: Battery, percent: number): number {
-  const { chemistry = 'ideal', fullAt = 100, recording, chargerVolts } = battery;
+  const { chemistry, fullAt = 100, recording, chargerVolts } = battery;
   if (percent >= fullAt) return 0;
   if (recording) return 1;
-  const span = 100 - CHEMISTRIES[chemistry].tapersFrom;
+  const span = 100 - cellModelOf(chemistry).tapersFrom;
   const cell = chargerVolts ? cellOf(battery) : null;
   const share = cell
     ? (cell.limit - cell.restingAt(percent) - cell.surgeAt(percent)) / cell.lift

@@ -38,6 +38,8 @@ def percent_of_volts(volts: float, chemistry: str, cells: int) -> float | None:
 
 @lru_cache(maxsize=None)  # so that the warning appears once
 def _curve(chemistry: str) -> tuple[int, ...]:
+    if chemistry == "li-ion":
+        chemistry = "lithium-ion"
     if chemistry not in _MILLIVOLTS:
         raise ValueError(f"unknown chemistry {chemistry!r}; use one of {', '.join(_MILLIVOLTS)}")
     if chemistry != "lithium-ion":

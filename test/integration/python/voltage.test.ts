@@ -60,3 +60,7 @@ test.each([
 ])('percent_of_volts(%s) gives no level', (values, result) => {
   expect(python(`percent_of_volts(${values})`)).toMatch(result);
 });
+
+test('percent_of_volts() accepts li-ion for lithium-ion', () => {
+  expect(python('round(percent_of_volts(7.54, "li-ion", 2))')).toBe('50');
+});
