@@ -149,3 +149,8 @@ test('sensors in their shortest forms', () => {
     current: { kind: 'hwmon', chip: 'ina226' },
   });
 });
+
+test('the chemistry li-ion is read as lithium-ion', () => {
+  const text = SHORTEST_ROBOT.replace('capacityAh', 'chemistry: li-ion, capacityAh');
+  expect(robot(text)).toMatchObject({ battery: { chemistry: 'lithium-ion' } });
+});
