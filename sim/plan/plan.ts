@@ -153,8 +153,11 @@ function periodsOf(profile: DutyProfile): { levels: DutyProfile; share: number }
 }
 
 function withOverrides(profile: DutyProfile, overrides: LevelOverrides | null): DutyProfile {
-  const { topUpBelow, chargeTo } = targetsOf({ ...profile, criticalBelow: 0 }, overrides);
-  const { battery, requestBelow } = profile;
+  const { battery, requestBelow, ...levels } = profile;
+  const { topUpBelow, chargeTo } = targetsOf(
+    { ...levels, requestBelow, criticalBelow: 0 },
+    overrides,
+  );
   if (!battery) return { ...profile, topUpBelow, chargeTo };
   const top = Math.max(requestBelow + 1, Math.min(chargeTo, battery.fullAt ?? 100));
   const chargeMs = profile.chargeMs * taperFactor(battery, requestBelow, top);
