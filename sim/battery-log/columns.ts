@@ -22,6 +22,8 @@ export interface Columns {
   readonly date: Column | undefined;
   readonly reading: Column;
   readonly isVoltage: boolean;
+  /** The voltage next to a percentage, which may be computed from it. */
+  readonly voltage: Column | undefined;
   readonly current: Column | undefined;
   readonly charging: Column | undefined;
   readonly robot: Column | undefined;
@@ -61,13 +63,14 @@ export function columnsOf(table: Table, settings: LogSettings, notes: Notes): Co
     reading !== given.percent && (reading === given.voltage || holdsVolts(reading, notes));
   if (!isVoltage && named('voltage').length > 0)
     notes.assumed.push(
-      'the robot reports the percentage, so the voltage is ignored (percent=none)',
+      'the robot reports the percentage, so that is used instead of the voltage (percent=none)',
     );
   return {
     time,
     date,
     reading,
     isVoltage,
+    voltage: isVoltage ? undefined : (given.voltage ?? named('voltage')[0]),
     current:
       given.current ??
       only(
@@ -82,10 +85,10 @@ export function columnsOf(table: Table, settings: LogSettings, notes: Notes): Co
   };
 }
 
-function described({ names, rows }: Table): Column[] {
-  const tried = selection(rows, 500);
+function described({ names, rows, cellsOf }: Table): Column[] {
+  const tried = selection(rows, 500).map(cellsOf);
   return names.map((name, index) => {
-    const examples = tried.map(({ cells }) => cells[index] ?? '').filter((cell) => !isBlank(cell));
+    const examples = tried.map((cells) => cells[index] ?? '').filter((cell) => !isBlank(cell));
     const withUnit = `${name} ${unitIn(examples[examples.length >> 1] ?? '')}`;
     const label = `column ${index + 1}${name && ` ${quotedCell(name)}`}`;
     return { index, name, label, words: wordsOf(withUnit), meaning: meaningOf(withUnit), examples };
@@ -153,7 +156,9 @@ function timeColumn(columns: readonly Column[]): Column | undefined {
     named.find(rises) ??
     named.find((one) => !holds(one, isDate)) ??
     named[0] ??
-    columns.find((one) => one.name === '' && rises(one))
+    columns.find((one) => one.name === '' && rises(one)) ??
+    // Nanoseconds are usually only the fraction of another column.
+    columns.find((one) => /n(ano)?sec/i.test(one.name) && rises(one))
   );
 }
 

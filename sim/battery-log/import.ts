@@ -1,32 +1,26 @@
 /** Imports the text of a battery log, and notes what it found and what it had to assume. */
 
 import type { BatteryRecording } from '../world/battery-recording.ts';
-import { type Columns, columnsOf } from './columns.ts';
+import { type Clock, readWithClock } from './clock.ts';
+import type { Columns } from './columns.ts';
 import { assumedCharge, curveOf } from './curves.ts';
-import {
-  depthOf,
-  gaugeLevels,
-  jumpsOnCharger,
-  type LeveledPart,
-  ofKind,
-  voltageLevels,
-} from './levels.ts';
+import { isComputedFromVoltage } from './gauge.ts';
+import { depthOf, gaugeLevels, type LeveledPart, ofKind, voltageLevels } from './levels.ts';
 import {
   type BatteryLog,
   LogError,
   type LogPart,
   type LogSettings,
-  type Notes,
   type PartKind,
   type Sample,
 } from './log.ts';
 import { packOf, percentScale, type Scale, voltageScale } from './pack.ts';
 import { voltageProgress } from './progress.ts';
-import { rowsOfRobot, samplesOf } from './samples.ts';
+import { outlineOf, samplesOf } from './samples.ts';
 import { highest, selection } from './series.ts';
 import { SETTLE_S, type Split, split } from './split.ts';
-import { tableIn } from './table.ts';
-import { duration, gaugeTexts, levelTexts, partsTexts, readingsText } from './texts.ts';
+import { gaugeTexts, levelTexts, partsTexts, readingsText } from './texts.ts';
+import { type Values, valuesIn } from './values.ts';
 
 const MIN_DEPTH_POINTS = 10;
 /** A voltage recovers by nearly this much without a charger. */
@@ -34,25 +28,23 @@ const MIN_VOLTAGE_CHARGE_POINTS = 20;
 /** The simulator plays this many parts of each kind, from those that are nearly the deepest. */
 const MAX_USED = 4;
 const DEEP_SHARE = 0.75;
-/** A shorter time on a full battery suggests that the log counts minutes or hours. */
-const MIN_LIKELY_WORK_S = 900;
 
 /** `file` only names the log. Throws LogError. */
 export function importLog(text: string, file: string, settings: LogSettings = {}): BatteryLog {
-  const notes: Notes = { found: [], assumed: [] };
-  const table = tableIn(text);
-  const columns = columnsOf(table, settings, notes);
-  const { samples, clock } = samplesOf(
-    rowsOfRobot(table.rows, columns.robot, settings),
-    columns,
-    notes,
-  );
+  const values = valuesIn(text, settings);
+  return readWithClock(values, settings.timeUnit, (clock) => logOf(values, clock, file, settings));
+}
+
+function logOf(values: Values, clock: Clock, file: string, settings: LogSettings): BatteryLog {
+  const { columns, voltages } = values;
+  const notes = structuredClone(values.notes);
+  const samples = samplesOf(values, clock, notes);
   const found = split(samples, columns.isVoltage);
   const durationS = samples.at(-1)!.seconds;
-  if (clock === 'unitless') requireLikely(durationS, columns);
   requireDischarge(found.parts, samples, columns);
   const pack = columns.isVoltage ? packOf(found.parts.map(voltageProgress), settings) : null;
-  const followsVoltage = pack !== null || (settings.followsVoltage ?? jumpsOnCharger(found.parts));
+  const followsVoltage =
+    pack !== null || (settings.followsVoltage ?? isComputedFromVoltage(found.parts, voltages));
   const scale = pack ? voltageScale(pack) : percentScale(followsVoltage);
   const parts = (
     followsVoltage ? voltageLevels(found.parts, scale) : gaugeLevels(found.parts)
@@ -60,8 +52,6 @@ export function importLog(text: string, file: string, settings: LogSettings = {}
   requireDischarge(parts, samples, columns);
   const used = [...deepest(parts, 'discharge'), ...deepest(parts, 'charge')];
   const recording = { ...curvesOf(used, scale), followsVoltage };
-  if (clock === 'unitless')
-    requireLikely(highest(recording.discharges.map((curve) => curve.at(-1)![0])), columns);
   const summary = {
     file,
     readings: samples.length,
@@ -77,21 +67,12 @@ export function importLog(text: string, file: string, settings: LogSettings = {}
   };
   const hasSensor =
     found.by === 'current' || (found.by === 'flag' && columns.charging!.meaning !== 'docked');
-  return { summary, recording, hasSensor, samples };
+  return { summary, recording, hasSensor, samples: outlineOf(samples) };
 }
 
 function isUsable(part: LeveledPart, isVoltage: boolean): boolean {
   const points = isVoltage && part.kind === 'charge' ? MIN_VOLTAGE_CHARGE_POINTS : MIN_DEPTH_POINTS;
   return depthOf(part) >= points && part.seconds.at(-1)! > (isVoltage ? SETTLE_S : 0);
-}
-
-function requireLikely(workS: number, { time }: Columns): void {
-  if (workS >= MIN_LIKELY_WORK_S) return;
-  throw new LogError(
-    'ambiguous-unit',
-    `${time.label} has no unit, and in seconds a discharge would take at most ${duration(workS)}`,
-    'put the unit in the header: "time (s)", "time (min)" or "time (h)"',
-  );
 }
 
 function requireDischarge(

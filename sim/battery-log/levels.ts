@@ -4,7 +4,7 @@ import { WORKING_LEVELS } from '../../hardware/board/chemistry.ts';
 import type { PartKind } from './log.ts';
 import type { Scale } from './pack.ts';
 import { gaugeProgress, type Progress, voltageProgress } from './progress.ts';
-import { differences, highest, indexAt, interpolate, lowest, median, quantile } from './series.ts';
+import { highest, interpolate, lowest, median, quantile } from './series.ts';
 import { DIRECTION, type Part } from './split.ts';
 
 export interface LeveledPart extends Progress {
@@ -15,30 +15,6 @@ export interface LeveledPart extends Progress {
 /** A typical curve is only this accurate, so the log's extremes beyond these are empty and full. */
 const EMPTY_BELOW = 8;
 const FULL_ABOVE = 70;
-const JUMP_S = 120;
-const MIN_JUMP_POINTS = 4;
-
-/** A percentage that is computed from a voltage jumps when a charge starts. */
-export function jumpsOnCharger(parts: readonly Part[]): boolean {
-  const jumps = parts.flatMap(({ kind, samples }, at) => {
-    const before = parts[at - 1];
-    if (kind !== 'charge' || before?.kind !== 'discharge' || samples[0]!.followsGap) return [];
-
-    const start = median(before.samples.slice(-3).map(({ reading }) => reading));
-    // A flag may be set while the robot is still driving to the charger.
-    const last =
-      samples[samples.findIndex(({ trend }) => trend > start + 1) - 1] ?? before.samples.at(-1)!;
-    const times = samples.map(({ seconds }) => seconds - last.seconds);
-    const trend = samples.map((sample) => sample.trend);
-    const soonS = times[indexAt(times, JUMP_S)]!;
-    if (3 * soonS > times.at(-1)!) return [];
-    const [soon, later] = [interpolate(times, trend, soonS), interpolate(times, trend, 3 * soonS)];
-    const steps = differences(before.samples.map(({ reading }) => reading)).filter(Boolean);
-    const resolution = quantile(steps.map(Math.abs), 0.25);
-    return soon - start - (later - soon) / 2 - resolution;
-  });
-  return median(jumps) > MIN_JUMP_POINTS;
-}
 
 export function gaugeLevels(parts: readonly Part[]): LeveledPart[] {
   return parts.map(gaugeProgress).map((part) => ({

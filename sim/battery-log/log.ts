@@ -5,8 +5,12 @@ import type { BatteryRecording } from '../world/battery-recording.ts';
 export const ROLES = ['time', 'percent', 'voltage', 'current', 'charging'] as const;
 export type Role = (typeof ROLES)[number];
 
+export const TIME_UNITS = ['ns', 'us', 'ms', 's', 'min', 'h', 'd'] as const;
+export type TimeUnit = (typeof TIME_UNITS)[number];
+
 /** Overrides what the importer would assume. A role takes a column's name or number, or `none`. */
 export interface LogSettings extends Partial<Record<Role, string | number | undefined>> {
+  readonly timeUnit?: TimeUnit | undefined;
   readonly robot?: string | number | undefined;
   readonly chemistry?: string | undefined;
   readonly cells?: number | undefined;
@@ -24,6 +28,10 @@ export interface Sample {
   /** 1 while charging, and otherwise -1. */
   readonly flag: number;
   readonly followsGap: boolean;
+  /** The index in the log's `Values`. */
+  readonly row: number;
+  /** The reading without noise and load peaks. `split` sets it in place, to save memory. */
+  trend: number;
 }
 
 export type PartKind = 'charge' | 'discharge';
@@ -68,6 +76,7 @@ export interface BatteryLog {
   readonly recording: BatteryRecording;
   /** The log shows that the robot knows whether current flows. */
   readonly hasSensor: boolean;
+  /** Enough of them for a plot. */
   readonly samples: readonly Sample[];
 }
 

@@ -7,7 +7,7 @@ const MEANINGS = [
   ['percent', '%|percent(age)?|perc|pct|soc|state of charge|prozent|ladestand|ladezustand'],
   ['voltage', 'm?v|(milli)?volts?|\\w*voltage|[uv]bat+|bat+v|vin|vbus|vpack|u|\\w*spannung|tensi[oó]ne?|voltaje'],
   ['current', '[muµ]?a|(milli)?amp(ere)?s?|current|curr|ibat+|i|strom|courant|corriente'],
-  ['time', '(date|up|run)?time|(time)?stamp|date|ts?|elapsed|epoch|unix|utc|clock|m?s|(milli)?sec(ond)?s?|millis|micros|min(ute)?s?|h|hours?|days?|last (changed|updated)|(uhr)?zeit(stempel)?|datum|temps|heure|tiempo|hora'],
+  ['time', '(date|up|run)?time|(time)?stamp|date|ts?|elapsed|epoch|unix|utc|clock|[mnuµμ]?s|(m|u|milli|micro|nano)?sec(ond)?s?|millis|micros|nanos|min(ute)?s?|h|hours?|days?|last (changed|updated)|(uhr)?zeit(stempel)?|datum|temps|heure|tiempo|hora'],
   ['charging', '(is|dis)?charging|charger|chr?g|flag|laden|lädt'],
   ['docked', 'dock(ed)?|plugged|ac|on pad'],
   ['robot', '^(robot|device|member|entity|vehicle|host|unit|bot|agv|serial)( ?(id|name|number))?$|^(battery )?(id|name)$'],

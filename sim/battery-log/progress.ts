@@ -1,4 +1,5 @@
 /** Measures how far a charge or discharge has come at each sample, without its rests and gaps. */
+import type { Sample } from './log.ts';
 import {
   differences,
   highest,
@@ -11,7 +12,7 @@ import {
   shareOf,
   sum,
 } from './series.ts';
-import { DIRECTION, type Part, type TrendSample } from './split.ts';
+import { DIRECTION, type Part } from './split.ts';
 
 export interface Progress extends Part {
   /** For each sample, the time spent charging or working, and the share of the part that is done. */
@@ -109,7 +110,7 @@ function stepsOf({ kind, samples }: Part): number[] {
 }
 
 /** As shares of the usual current. Null if the sensor does not see this direction. */
-function measuredFlows(samples: readonly TrendSample[], steps: readonly number[]): number[] | null {
+function measuredFlows(samples: readonly Sample[], steps: readonly number[]): number[] | null {
   const currents = samples.map(({ current }) => current || 0);
   const amounts = currents.map((current, at) => current * steps[at]!);
   const gross = sum(amounts.map(Math.abs));
@@ -123,7 +124,7 @@ function measuredFlows(samples: readonly TrendSample[], steps: readonly number[]
 }
 
 /** The current is constant until the voltage peaks, and then decays to a tenth. */
-function chargerFlows(samples: readonly TrendSample[], steps: readonly number[]): number[] {
+function chargerFlows(samples: readonly Sample[], steps: readonly number[]): number[] {
   const trend = samples.map((sample) => sample.trend);
   const times = runningSums(steps);
   const top = quantile(trend, 0.98);
@@ -138,7 +139,7 @@ function chargerFlows(samples: readonly TrendSample[], steps: readonly number[])
 }
 
 /** The load is constant, except where the voltage stays flat at its top or after a recovery. */
-function workFlows(samples: readonly TrendSample[], steps: readonly number[]): number[] {
+function workFlows(samples: readonly Sample[], steps: readonly number[]): number[] {
   const trend = samples.map((sample) => sample.trend);
   const times = runningSums(steps);
   const range = highest(trend) - lowest(trend);

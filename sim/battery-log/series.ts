@@ -81,3 +81,17 @@ export function withoutPeaks(
     return window[count]!;
   });
 }
+
+/** Pearson's coefficient, which is NaN if either series is constant. */
+export function correlation(xs: readonly number[], ys: readonly number[]): number {
+  return covariance(xs, ys) / Math.sqrt(covariance(xs, xs) * covariance(ys, ys));
+}
+
+export const mean = (values: readonly number[]): number => sum(values) / values.length;
+export const deviation = (values: readonly number[]): number =>
+  Math.sqrt(covariance(values, values));
+
+function covariance(xs: readonly number[], ys: readonly number[]): number {
+  const [meanX, meanY] = [mean(xs), mean(ys)];
+  return mean(xs.map((x, at) => (x - meanX) * (ys[at]! - meanY)));
+}

@@ -13,14 +13,9 @@ import {
   withoutPeaks,
 } from './series.ts';
 
-export interface TrendSample extends Sample {
-  /** The reading without noise and load peaks. */
-  readonly trend: number;
-}
-
 export interface Part {
   readonly kind: PartKind;
-  readonly samples: readonly TrendSample[];
+  readonly samples: readonly Sample[];
 }
 
 export interface Split {
@@ -210,7 +205,8 @@ class Shape {
           this.readings.slice(from, to),
           this.settleS / 2,
         );
-        const samples = trend.map((value, at) => ({ ...this.samples[from + at]!, trend: value }));
+        const samples = this.samples.slice(from, to);
+        for (const [at, sample] of samples.entries()) sample.trend = trend[at]!;
         return samples.length < 2 ? [] : { kind: leg.kind, samples };
       });
     });

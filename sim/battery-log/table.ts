@@ -6,7 +6,7 @@ import { LogError, SHORTEN } from './log.ts';
 import { meaningOf } from './names.ts';
 import { highest, quantile, selection, shareOf } from './series.ts';
 
-export interface Row {
+interface Row {
   readonly line: number;
   readonly cells: readonly string[];
 }
@@ -14,7 +14,11 @@ export interface Row {
 export interface Table {
   /** A column without a header has an empty name. */
   readonly names: readonly string[];
-  readonly rows: readonly Row[];
+  /** The numbers of the lines with data. */
+  readonly rows: readonly number[];
+  /** Both parse on demand, because all cells of a large log do not fit into memory. */
+  cellsOf(row: number): string[];
+  cellOf(row: number, column: number): string;
 }
 
 const MAX_LINES = 500_000;
@@ -37,16 +41,18 @@ export function tableIn(text: string): Table {
       `the log exceeds the limit of ${formatCount(MAX_LINES)} lines`,
       SHORTEN,
     );
-  const cellsOf = splitter(separatorOf(lines));
-  const all = lines.flatMap((line, at) =>
-    /[^\s,;]/.test(line) ? { line: at + 1, cells: cellsOf(line.replace(COMMENT, '')) } : [],
-  );
-  const data = selection(all, 200).filter(({ cells }) => isData(cells));
+  const split = rawSplitter(separatorOf(lines));
+  const rawCellsOf = (row: number) => split(lines[row - 1]!.replace(COMMENT, ''));
+  const cellsOf = (row: number) => rawCellsOf(row).map(cleaned);
+  const parsed = (line: number): Row => ({ line, cells: cellsOf(line) });
+  const all = lines.flatMap((line, at) => (/[^\s,;]/.test(line) ? at + 1 : []));
+  const data = selection(all, 200)
+    .map(parsed)
+    .filter(({ cells }) => isData(cells));
   const width = quantile(data.map(widthOf), 0.75);
-  const { names, line } = headerIn(all.slice(0, MAX_TITLE_ROWS), width);
-  const rows = all.filter(
-    (row) => row.line > line && !COMMENT.test(lines[row.line - 1]!) && row.cells.some(isValue),
-  );
+  const { names, line } = headerIn(all.slice(0, MAX_TITLE_ROWS).map(parsed), width);
+  const hasValue = (row: number) => rawCellsOf(row).some((cell) => isValue(cleaned(cell)));
+  const rows = all.filter((row) => row > line && !COMMENT.test(lines[row - 1]!) && hasValue(row));
   if (names.length > 0 && width > names.length)
     throw new LogError(
       'extra-cells',
@@ -54,11 +60,16 @@ export function tableIn(text: string): Table {
       'name every column; if numbers have decimal commas, separate the columns with semicolons',
       line,
     );
-  return { names: names.length > 0 ? names : Array.from({ length: width }, () => ''), rows };
+  return {
+    names: names.length > 0 ? names : Array.from({ length: width }, () => ''),
+    rows,
+    cellsOf,
+    cellOf: (row, column) => cleaned(rawCellsOf(row)[column] ?? ''),
+  };
 }
 
 /** Each line is parsed separately, so that a stray quote cannot swallow the following ones. */
-function splitter(delimiter: string): (line: string) => string[] {
+function rawSplitter(delimiter: string): (line: string) => string[] {
   const parser = new Papa.Parser({ delimiter, newline: '\n' });
   return (whole) => {
     const line = whole.slice(0, MAX_LINE_CHARACTERS).replaceAll('\u2212', '-');
@@ -66,14 +77,22 @@ function splitter(delimiter: string): (line: string) => string[] {
       delimiter === ' '
         ? line.trim().replace(/\s+/g, ' ').replace(INNER_SPACE, '\u00a0')
         : line.replace(/([,;]) +"/g, '$1"');
-    const cells: string[] = parser.parse(text, 0, false).data[0] ?? [];
-    return cells.map((cell) =>
-      cell
-        .slice(0, MAX_CELL_CHARACTERS)
-        .replace(/["\0\u00a0\u202f]/g, ' ')
-        .trim(),
-    );
+    return text.includes('"')
+      ? (parser.parse(text, 0, false).data[0] ?? [])
+      : text.split(delimiter);
   };
+}
+
+function cleaned(cell: string): string {
+  return cell
+    .slice(0, MAX_CELL_CHARACTERS)
+    .replace(/["\0\u00a0\u202f]/g, ' ')
+    .trim();
+}
+
+function splitter(delimiter: string): (line: string) => string[] {
+  const split = rawSplitter(delimiter);
+  return (line) => split(line).map(cleaned);
 }
 
 function separatorOf(lines: readonly string[]): string {

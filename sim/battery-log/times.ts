@@ -3,74 +3,49 @@ import { plural } from '../../src/runtime/format.ts';
 import { DATE_ORDERS, DAY_S, dayIn, numbersIn, timestampIn } from './cells.ts';
 import type { Column } from './columns.ts';
 import type { Notes } from './log.ts';
-import { differences, highest, median, quantile, shareOf, sum } from './series.ts';
+import { differences, highest, median, shareOf, sum } from './series.ts';
+
+/** A `clock` wraps around, and an `elapsed` time may restart. */
+export type TimeKind = 'dated' | 'clock' | 'elapsed';
 
 export interface Times {
-  /** NaN for an unreadable cell. */
-  readonly seconds: readonly number[];
-  /** A `clock` wraps around. The other two without a date may restart, and `unitless` is a guess. */
-  readonly kind: 'dated' | 'clock' | 'elapsed' | 'unitless';
+  /** Seconds, except for a `counter`, whose unit is not yet known. NaN for an unreadable cell. */
+  readonly values: readonly number[];
+  readonly kind: TimeKind | 'counter';
 }
 
-const HOUR_S = 3600;
-const UNITS = [
-  [/^(ns|nanos(econds)?)$/, 1e-9],
-  [/^([uµ]s|micros(econds)?)$/, 1e-6],
-  [/^(ms|msecs?|millis(econds?)?)$/, 1e-3],
-  [/^(s|sec(ond)?s?)$/, 1],
-  [/^(m|min(ute)?[sn]?)$/, 60],
-  [/^(h|hrs?|hours?)$/, HOUR_S],
-  [/^(d|days?)$/, DAY_S],
-] as const;
+export const HOUR_S = 3600;
 
 export function timesIn(cells: readonly string[], column: Column, notes: Notes): Times {
   return shareOf(column.examples, timestampIn) > 0.5
     ? timestampsIn(cells, column, notes)
-    : countsIn(numbersIn(cells), column, notes);
+    : { values: numbersIn(cells), kind: 'counter' };
 }
 
-function stepsOf(values: readonly number[]): number[] {
+export function stepsOf(values: readonly number[]): number[] {
   return differences(values.filter(Number.isFinite)).filter((step) => step !== 0);
 }
 
-function countsIn(values: readonly number[], { words, label }: Column, notes: Notes): Times {
-  const scaled = (unit: number, kind: Times['kind']): Times => ({
-    seconds: values.map((value) => value * unit),
-    kind,
-  });
-  const middle = median(values);
-  const named = UNITS.find(([name]) => words.some((word) => name.test(word)))?.[1];
-  const isUnixTime = (unit: number) => middle * unit > 9e8 && middle * unit < 5e9;
-  const epoch = (named ? [named] : [1, 1e-3, 1e-6, 1e-9]).find(isUnixTime);
-  if (epoch) return scaled(epoch, 'dated');
-  if (named) return scaled(named, 'elapsed');
-  const step = median(stepsOf(values).map(Math.abs));
-  if (middle > 36_000 && middle < 70_000 && step < 0.05) {
-    notes.assumed.push(`${label} counts days, as a spreadsheet does`);
-    return scaled(DAY_S, 'dated');
-  }
-  const isMs = step >= 20 && quantile(values, 0.99) - quantile(values, 0.01) > 30 * DAY_S;
-  notes.assumed.push(
-    `${label} counts ${isMs ? 'milliseconds' : 'seconds'}; for another unit, use a header such as "time (min)"`,
-  );
-  return scaled(isMs ? 1e-3 : 1, 'unitless');
-}
-
 function timestampsIn(cells: readonly string[], column: Column, notes: Notes): Times {
-  const stamps = cells.map(timestampIn);
-  const dates = [...new Set(stamps.flatMap((stamp) => stamp?.date ?? []))];
-  const days = daysOf(dates, notes);
-  const isDated = shareOf(stamps, (stamp) => stamp?.date) > 0.5;
-  const seconds = stamps.map((stamp) =>
-    stamp ? DAY_S * days.get(stamp.date)! + stamp.seconds : Number.NaN,
-  );
-  if (isDated) return { seconds, kind: 'dated' };
+  const known = new Map<string, string>();
+  const timesOfDay: number[] = [];
+  // Rows share the text of their date, to save memory.
+  const dates = cells.map((cell) => {
+    const stamp = timestampIn(cell);
+    timesOfDay.push(stamp?.seconds ?? Number.NaN);
+    if (stamp && !known.has(stamp.date)) known.set(stamp.date, stamp.date);
+    return stamp ? known.get(stamp.date)! : '';
+  });
+  const days = daysOf([...known.keys()], notes);
+  const isDated = shareOf(dates, Boolean) > 0.5;
+  const seconds = dates.map((date, at) => DAY_S * (days.get(date) ?? 0) + timesOfDay[at]!);
+  if (isDated) return { values: seconds, kind: 'dated' };
   if (column.examples.every((cell) => /^\d+:\d\d$/.test(cell))) {
     if (column.words.includes('ss'))
-      return { seconds: seconds.map((value) => value / 60), kind: 'clock' };
+      return { values: seconds.map((value) => value / 60), kind: 'clock' };
     notes.assumed.push(`${column.label} has hours and minutes; otherwise, name it "time (mm:ss)"`);
   }
-  return { seconds, kind: 'clock' };
+  return { values: seconds, kind: 'clock' };
 }
 
 /** The right order of day and month makes the most dates valid, and puts them closest together. */
@@ -85,33 +60,36 @@ function daysOf(dates: readonly string[], notes: Notes): Map<string, number> {
   return new Map(dates.map((date, at) => [date, best!.days[at]!]));
 }
 
-/** Returns the rows oldest first, on a clock that never runs backward. */
-export function inOrder<Row extends { readonly seconds: number }>(
-  rows: readonly Row[],
-  kind: Times['kind'],
+/** The indexes of the readable times, oldest first, and all times on a clock that never runs backward. */
+export function inOrder(
+  logged: readonly number[],
+  kind: TimeKind,
   notes: Notes,
-): Row[] {
-  const times = rows.map(({ seconds }) => seconds);
+): { rows: number[]; seconds: number[] } {
+  const seconds = [...logged];
+  const rows = [...logged.keys()].filter((row) => !Number.isNaN(logged[row]));
+  const times = rows.map((row) => logged[row]!);
   const steps = stepsOf(times);
   const backward = shareOf(steps, (step) => step < 0);
-  const sorted = (some: readonly Row[]) => some.toSorted((a, b) => a.seconds - b.seconds);
-  if (backward > 0.2 && backward < 0.8) return sorted(rows);
+  const sorted = () => ({ rows: rows.sort((a, b) => seconds[a]! - seconds[b]!), seconds });
+  if (backward > 0.2 && backward < 0.8) return sorted();
   const usual = median(steps.map(Math.abs));
   const period = highest(times) < HOUR_S ? HOUR_S : DAY_S;
   let [offset, resets] = [0, 0];
-  const continued = (backward > 0.5 ? rows.toReversed() : rows).map((row, at, all) => {
-    const back = at === 0 ? 0 : all[at - 1]!.seconds - row.seconds;
+  if (backward > 0.5) rows.reverse();
+  for (const [at, row] of rows.entries()) {
+    const back = at === 0 ? 0 : logged[rows[at - 1]!]! - logged[row]!;
     const endsSummerTime = back <= HOUR_S && back >= HOUR_S - 2 * usual;
     if (kind === 'clock' && back > period / 2 && back < period) offset += period;
     else if (back > 3 * usual && (kind !== 'dated' || endsSummerTime)) {
       offset += back + usual;
       resets += 1;
     }
-    return offset === 0 ? row : { ...row, seconds: row.seconds + offset };
-  });
+    seconds[row]! += offset;
+  }
   if (resets > 0)
     notes.assumed.push(
       `the clock was set back ${plural(resets, 'time')}, and the rows are in order`,
     );
-  return sorted(continued);
+  return sorted();
 }

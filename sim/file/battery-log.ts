@@ -3,6 +3,7 @@
 import { isAbsolute, join } from 'node:path';
 import * as z from 'zod';
 
+import { TIME_UNITS } from '../battery-log/log.ts';
 import type { Battery } from '../world/battery-kinds.ts';
 import { batteryIn, batterySchema } from './battery.ts';
 import { readLog } from './read-log.ts';
@@ -21,6 +22,7 @@ const volts = (percent: number, example: number) =>
 
 const logSettings = {
   time: column('the time'),
+  timeUnit: setting(z.enum(TIME_UNITS), "The log's time unit, if its time is a number.", 'ms'),
   percent: column('the percentage, or none'),
   voltage: column('the voltage'),
   current: column('the current, or none'),

@@ -1,0 +1,196 @@
+/** Finds the unit of a time that is a number: by a setting, by its name, or by the working time. */
+import { DAY_S } from './cells.ts';
+import type { Columns } from './columns.ts';
+import { type BatteryLog, LogError, TIME_UNITS, type TimeUnit } from './log.ts';
+import { highest, median, quantile, shareOf, sum } from './series.ts';
+import { duration } from './texts.ts';
+import { HOUR_S, stepsOf, type TimeKind } from './times.ts';
+import type { Values } from './values.ts';
+
+export interface Clock {
+  readonly unitS: number;
+  readonly kind: TimeKind;
+}
+
+/** Reads the log with a clock. Throws LogError. */
+type Reader = (clock: Clock) => BatteryLog;
+
+/** A column of times, in its own unit. */
+interface Counter {
+  readonly columns: Columns;
+  readonly middle: number;
+  /** The range of the values, the sum of all steps, and that sum without gaps or jumps. */
+  readonly span: number;
+  readonly total: number;
+  readonly length: number;
+  readonly step: number;
+  readonly isRegular: boolean;
+}
+
+const UNITS: Readonly<Record<TimeUnit, { seconds: number; name: string; words: RegExp }>> = {
+  ns: { seconds: 1e-9, name: 'nanoseconds', words: / (ns|nanos(ec(ond)?s?)?|(?<!secs? )nsecs?) / },
+  us: {
+    seconds: 1e-6,
+    name: 'microseconds',
+    words: / ([uµμ]s|micros(ec(ond)?s?)?|(?<!secs? )usecs?) /,
+  },
+  ms: { seconds: 1e-3, name: 'milliseconds', words: / (ms|msecs?|millis(ec(ond)?s?)?) / },
+  s: { seconds: 1, name: 'seconds', words: / (s|sec(ond)?s?) / },
+  min: { seconds: 60, name: 'minutes', words: / (m|min(ute)?[sn]?) / },
+  h: { seconds: HOUR_S, name: 'hours', words: / (h|hrs?|hours?) / },
+  d: { seconds: DAY_S, name: 'days', words: / (d|days?) / },
+};
+const GUESSED_UNITS = ['s', 'ms', 'us', 'ns'] as const;
+export const SPECIFY_UNIT = `specify the time unit with timeUnit=UNIT (${TIME_UNITS.join(', ')})`;
+
+/** Only one of the guessed units gives a working time in this range. */
+const LIKELY_WORK_S = { min: 900, max: 900_000 };
+/** A working time outside this range could also be a real one in the next unit. */
+const USUAL_WORK_S = { min: 180, max: 2 * DAY_S };
+const MAX_WORK_S = 2 * 365 * DAY_S;
+const DEEP_POINTS = 60;
+const LONG_LOG_S = 30 * DAY_S;
+const MAX_DATED_LOG_S = 3 * 365 * DAY_S;
+
+/** Throws LogError if the working time is implausible, unless the unit is `given`. */
+export function readWithClock(
+  { times, columns }: Values,
+  given: TimeUnit | undefined,
+  read: Reader,
+): BatteryLog {
+  if (times.kind !== 'counter') return read({ unitS: 1, kind: times.kind });
+  const counter = counterOf(times.values, columns);
+  const named =
+    given ?? TIME_UNITS.find((one) => UNITS[one].words.test(` ${columns.time.words.join(' ')} `));
+  const unix = (named ? [named] : GUESSED_UNITS).find((one) => isUnixTime(counter, one));
+  const unit = named ?? unix ?? (isSpreadsheetDate(counter) ? 'd' : null);
+  if (unit === null) return readGuessing(counter, read);
+  const log = read({
+    unitS: UNITS[unit].seconds,
+    kind: named && !unix ? 'elapsed' : 'dated',
+  });
+  if (given) return log;
+  const workS = workSecondsOf(log);
+  if (workS > (suggestsFinerUnit(counter, unit) ? LIKELY_WORK_S.max : MAX_WORK_S))
+    throw implausible(counter, unit, workS);
+  const isCertain = (named ?? unix) && isUsual(workS);
+  return isCertain ? log : withAssumption(log, counter, unit);
+}
+
+/** Starts with the coarsest unit in which the log is not both long and sparse. */
+function readGuessing(counter: Counter, read: Reader): BatteryLog {
+  const stepIn = (unit: TimeUnit) => counter.step * UNITS[unit].seconds;
+  const isSparse = (unit: TimeUnit) =>
+    stepIn(unit) >= 20 && counter.span * UNITS[unit].seconds > LONG_LOG_S;
+  const at = GUESSED_UNITS.findIndex((unit) => unit === 'ns' || !isSparse(unit));
+  let refusal: LogError | undefined;
+  const attempt = (unit: TimeUnit | undefined): BatteryLog | undefined => {
+    try {
+      return unit && readIfLikely(counter, unit, read);
+    } catch (error) {
+      if (!(error instanceof LogError)) throw error;
+      refusal ??= error;
+      return undefined;
+    }
+  };
+  const log = attempt(GUESSED_UNITS[at]) ?? attempt(GUESSED_UNITS[at + 1]);
+  // In too fine a unit, months of cycles look like noise on at most one shallow discharge.
+  const coarser = GUESSED_UNITS[at - 1];
+  const mayBeLong = (stepS: number) =>
+    log ? depthIn(log) < DEEP_POINTS && isClockInterval(stepS) : stepS <= HOUR_S;
+  if (coarser && mayBeLong(stepIn(coarser))) {
+    const long = attempt(coarser);
+    const isDoubtful = log !== undefined || suggestsFinerUnit(counter, coarser);
+    if (long && (!isDoubtful || depthIn(long) >= DEEP_POINTS)) return long;
+  }
+  if (log) return log;
+  throw refusal;
+}
+
+function readIfLikely(counter: Counter, unit: TimeUnit, read: Reader): BatteryLog {
+  const unitS = UNITS[unit].seconds;
+  // A log that seems this short may count minutes or hours. One of a few rows has another error.
+  const totalS = counter.total * unitS;
+  if (totalS < LIKELY_WORK_S.min && counter.total >= 3 * counter.step)
+    throw implausible(counter, unit, totalS, 'the log');
+  const log = read({ unitS, kind: 'elapsed' });
+  const workS = workSecondsOf(log);
+  const isSlowLogger = unit === 's' && counter.span <= LONG_LOG_S && isClockInterval(counter.step);
+  const { max } = suggestsFinerUnit(counter, unit) ? USUAL_WORK_S : LIKELY_WORK_S;
+  if (workS < LIKELY_WORK_S.min || (workS > max && !isSlowLogger))
+    throw implausible(counter, unit, workS);
+  return withAssumption(log, counter, unit);
+}
+
+function counterOf(values: readonly number[], columns: Columns): Counter {
+  const steps = stepsOf(values).map(Math.abs);
+  const step = median(steps);
+  return {
+    columns,
+    middle: median(values),
+    span: quantile(values, 0.99) - quantile(values, 0.01),
+    total: sum(steps),
+    length: step * steps.length,
+    step,
+    isRegular: shareOf(steps, (one) => isNear(one, step)) > 0.5,
+  };
+}
+
+/** Half an hour after boot, microseconds look like a Unix time too, but one that covers decades. */
+function isUnixTime({ middle, length }: Counter, unit: TimeUnit): boolean {
+  const { seconds } = UNITS[unit];
+  return middle * seconds > 9e8 && middle * seconds < 5e9 && length * seconds < MAX_DATED_LOG_S;
+}
+
+function isSpreadsheetDate({ middle, step, length }: Counter): boolean {
+  return middle > 36_000 && middle < 70_000 && step < 0.05 && length * DAY_S < MAX_DATED_LOG_S;
+}
+
+/** Loggers write every 100 or 5,000 milliseconds, but not every 100 or 5,000 seconds. */
+function suggestsFinerUnit({ step, isRegular, columns }: Counter, unit: TimeUnit): boolean {
+  const { time, reading, voltage = reading } = columns;
+  // These are the names of PX4, which counts microseconds.
+  if (unit === 'ms' && time.name === 'timestamp' && voltage.name === 'voltage_v') return true;
+  const stepS = step * UNITS[unit].seconds;
+  const isRound = [stepS, 2 * stepS].some((value) => isNear(value, Number(value.toPrecision(1))));
+  return isRegular && isRound && stepS > 48 && !isClockInterval(stepS);
+}
+
+/** The intervals of slow loggers. */
+function isClockInterval(stepS: number): boolean {
+  return [0.5, 1, 1.5, 2, 3, 5, 10, 15, 20, 30, 60, 120, 240, 360, 720, 1440].some((minutes) =>
+    isNear(stepS, 60 * minutes),
+  );
+}
+
+const isNear = (value: number, other: number): boolean => Math.abs(value / other - 1) < 0.03;
+const isUsual = (workS: number): boolean => workS >= USUAL_WORK_S.min && workS <= USUAL_WORK_S.max;
+
+function workSecondsOf({ recording }: BatteryLog): number {
+  return highest(recording.discharges.map((curve) => curve.at(-1)![0]));
+}
+
+/** The points of the deepest discharge. */
+function depthIn({ summary }: BatteryLog): number {
+  return highest(summary.parts.map(({ fromPercent, toPercent }) => fromPercent - toPercent));
+}
+
+function withAssumption(log: BatteryLog, { columns }: Counter, unit: TimeUnit): BatteryLog {
+  const workS = workSecondsOf(log);
+  const doubt = isUsual(workS) ? '' : `, although a full battery then lasts ${duration(workS)}`;
+  const text = `${columns.time.label} counts ${UNITS[unit].name}${doubt} (timeUnit=${unit})`;
+  return { ...log, summary: { ...log.summary, assumed: [text, ...log.summary.assumed] } };
+}
+
+function implausible(
+  { columns }: Counter,
+  unit: TimeUnit,
+  seconds: number,
+  what = 'a full battery',
+): LogError {
+  return new LogError(
+    'ambiguous-unit',
+    `if ${columns.time.label} counts ${UNITS[unit].name}, ${what} lasts ${duration(seconds)}, which is unlikely`,
+    SPECIFY_UNIT,
+  );
+}

@@ -1,0 +1,136 @@
+/** Reads one robot's numbers from the table of a log, one column at a time. */
+import { plural } from '../../src/runtime/format.ts';
+import { flagIn, numbersIn, quotedCell } from './cells.ts';
+import { type Column, type Columns, columnsOf, isBlank, listed } from './columns.ts';
+import { LogError, type LogSettings, type Notes } from './log.ts';
+import { median, quantile } from './series.ts';
+import { type Table, tableIn } from './table.ts';
+import { type Times, timesIn } from './times.ts';
+
+/** Each list has a value or NaN for every row, or is empty if the log has no such column. */
+export interface Values {
+  readonly columns: Columns;
+  readonly notes: Notes;
+  readonly times: Times;
+  readonly readings: readonly number[];
+  readonly voltages: readonly number[];
+  readonly currents: readonly number[];
+  readonly flags: readonly number[];
+}
+
+const MAX_VOLTS = 120;
+
+export function valuesIn(text: string, settings: LogSettings): Values {
+  const notes: Notes = { found: [], assumed: [] };
+  const whole = tableIn(text);
+  const columns = columnsOf(whole, settings, notes);
+  const table = { ...whole, rows: rowsOfRobot(whole, columns.robot, settings) };
+  const read = <T>(column: Column | undefined, parse: (cells: string[]) => T): T =>
+    parse(column ? table.rows.map((row) => table.cellOf(row, column.index)) : []);
+  const times = timesOf(table, columns, notes);
+  requireReadable(
+    table,
+    columns.time,
+    times.values,
+    'a time such as 2025-03-01 14:05:00, or a number of seconds',
+  );
+  const readings = read(columns.reading, (cells) => readingsIn(cells, columns, notes));
+  requireReadable(
+    table,
+    columns.reading,
+    readings,
+    columns.isVoltage ? 'the voltage in V or mV' : 'a percentage from 0 to 100',
+  );
+  const skipped = table.rows.filter((_, at) => Number.isNaN(times.values[at]! + readings[at]!));
+  if (skipped.length > 0)
+    notes.found.push(
+      `${plural(skipped.length, 'row')} without a usable time or reading, first in line ${skipped[0]}`,
+    );
+  return {
+    columns,
+    notes,
+    times,
+    readings,
+    voltages: read(columns.voltage, numbersIn),
+    currents: read(columns.current, numbersIn),
+    flags: read(columns.charging, flagsIn),
+  };
+}
+
+function timesOf({ rows, cellOf }: Table, { time, date }: Columns, notes: Notes): Times {
+  const stamps = rows.map((row) => {
+    const [day, cell] = [date ? cellOf(row, date.index) : '', cellOf(row, time.index)];
+    return cell.includes(day) ? cell : [day, cell].join(' ');
+  });
+  return timesIn(stamps, time, notes);
+}
+
+function rowsOfRobot(
+  { rows, cellOf }: Table,
+  column: Column | undefined,
+  { robot }: LogSettings,
+): readonly number[] {
+  const idOf = (row: number): string => (column ? cellOf(row, column.index) : '');
+  // The last line may have been cut within an ID.
+  const ids = [...new Set(rows.slice(0, -1).map(idOf))].filter((id) => id !== '');
+  const known = listed(ids.map(quotedCell));
+  if (robot === undefined) {
+    if (ids.length <= 1) return rows;
+    const what = `${column!.label} names ${ids.length} robots: ${known}`;
+    throw new LogError('several-robots', what, 'select one with robot=NAME');
+  }
+  const wanted = ids.find((id) => id === String(robot) || Number(id) === robot);
+  if (wanted) return rows.filter((row) => idOf(row) === wanted);
+  throw new LogError(
+    'unknown-robot',
+    `the log has no robot ${quotedCell(String(robot))}`,
+    column
+      ? `select one of ${known}`
+      : 'name the column with the IDs "robot", or omit this setting',
+  );
+}
+
+function requireReadable(
+  { rows, cellOf }: Table,
+  { index, label }: Column,
+  values: readonly number[],
+  expected: string,
+): void {
+  const bad = rows.filter((row, at) => Number.isNaN(values[at]) && !isBlank(cellOf(row, index)));
+  if (bad.length <= values.filter(Number.isFinite).length / 2) return;
+  const line = bad[0]!;
+  const what = `cannot use ${plural(bad.length, 'cell')} of ${label}, such as ${quotedCell(cellOf(line, index))}`;
+  throw new LogError('unreadable-cells', what, `write ${expected}`, line);
+}
+
+/** Sensors report a failure as 0 V, -1 % or 255 %. Such readings become NaN. */
+function readingsIn(
+  cells: readonly string[],
+  { isVoltage, reading }: Columns,
+  notes: Notes,
+): number[] {
+  const values = numbersIn(cells);
+  const within = (divisor: number, low: number, high: number): number[] =>
+    values.map((value) =>
+      value / divisor >= low && value / divisor <= high ? value / divisor : Number.NaN,
+    );
+  if (isVoltage) {
+    const middle = median(values.filter((value) => value > 0));
+    const divisor = [1e6, 1e3].find((unit) => middle > unit) ?? 1;
+    if (divisor > 1 && !reading.words.includes('mv'))
+      notes.assumed.push(`${reading.label} is in ${divisor === 1e3 ? 'milli' : 'micro'}volts`);
+    return within(divisor, middle / divisor / 2, Math.min(MAX_VOLTS, (1.6 * middle) / divisor));
+  }
+  const isFraction = quantile(values, 0.95) <= 1.05;
+  if (isFraction) notes.assumed.push(`${reading.label} is a fraction, where 1 means 100 %`);
+  // A formula that is not clamped exceeds 100 % on the charger.
+  const percents = within(isFraction ? 0.01 : 1, 0, 200);
+  const [before = 0, last = 0] = percents.slice(-2);
+  const isCut = last < before / 5 && cells.at(-1)!.length < cells.at(-2)!.length && last > 0;
+  return isCut ? percents.with(-1, Number.NaN) : percents;
+}
+
+/** A robot has many names for what it does away from the charger. */
+function flagsIn(cells: readonly string[]): number[] {
+  return cells.map((cell) => (isBlank(cell) ? Number.NaN : flagIn(cell) || -1));
+}
