@@ -8,13 +8,30 @@ import type { BatteryLog, Pack, PartKind, Sample } from './log.ts';
 import { highest, lowest } from './series.ts';
 import type { Split } from './split.ts';
 
-export function logText({ summary: { file, found, assumed } }: BatteryLog): string {
+/** `syntax` shows how to correct a setting. */
+export function logText(
+  { summary: { file, found, assumed } }: BatteryLog,
+  syntax = '--battery FILE,SETTING=VALUE',
+): string {
   return [
     [`Found in ${file}:`, ...found],
-    ['Assumed for this log (to correct a setting, use --battery FILE,SETTING=VALUE):', ...assumed],
+    [`Assumed for this log (to correct a setting, use ${syntax}):`, ...assumed],
   ]
     .map((lines) => lines.join('\n- '))
     .join('\n');
+}
+
+/** Why `roost plan` and `roost sim` can give different results for these logs. */
+export function forecastsText(logs: readonly BatteryLog[]): string {
+  const reasons = [
+    'plan gives the long-run average, but sim starts at random levels and includes the first charges (compare with roost sim --for 168h)',
+    'only sim recharges what robots consume while they wait, so it shows less time at work if pads are scarce',
+  ];
+  if (logs.some(({ recording }) => recording.followsVoltage))
+    reasons.push(
+      'plan assumes that robots know their true level and charging time, but in sim they read a voltage, and must estimate that time unless the swarm file states it',
+    );
+  return ['Why roost plan and roost sim can differ:', ...reasons].join('\n- ');
 }
 
 export function duration(seconds: number): string {

@@ -52,7 +52,10 @@ export async function run({ config: path, set, json, compileFor }: Options): Pro
     if (json && error instanceof ConfigError) print(refusal(path, error.problems));
     throw error;
   }
-  if (compileFor === undefined) zones = await Promise.all(zones.map(withCapacityChecked));
+  const logTexts = new Set<string>();
+  if (compileFor === undefined)
+    zones = await Promise.all(zones.map((zone) => withCapacityChecked(zone, logTexts)));
+  if (!json) for (const text of logTexts) process.stdout.write(`${text}\n\n`);
   const config = zones[0]!;
   if (compileFor !== undefined) {
     if (zones.length > 1)
@@ -77,8 +80,12 @@ function withSimulatedChecked(config: SwarmConfig): SwarmConfig {
   return { ...config, warnings: [...(config.warnings ?? []), ...simulatedAmongReal([config])] };
 }
 
-async function withCapacityChecked(config: SwarmConfig): Promise<SwarmConfig> {
-  return { ...config, warnings: [...(config.warnings ?? []), ...(await capacityWarnings(config))] };
+async function withCapacityChecked(
+  config: SwarmConfig,
+  logTexts: Set<string>,
+): Promise<SwarmConfig> {
+  const warnings = await capacityWarnings(config, (text) => logTexts.add(text));
+  return { ...config, warnings: [...(config.warnings ?? []), ...warnings] };
 }
 
 /**

@@ -68,19 +68,20 @@ export async function run(command: PlanCommand): Promise<void> {
     assumptionsText(profile, distance?.typed ?? null, robots),
   );
 
-  const batteryLogs = logs.length > 0 ? logs.map(({ summary }) => summary) : undefined;
+  const batteryLogs = logs?.json;
   const text = json
     ? JSON.stringify({ schemaVersion: 1, zones: made.map(jsonOf), batteryLogs }, withoutCurves)
     : [
+        ...(logs?.before ?? []),
         ...made.map(
           ({ zone, plan }) => `${zone === null ? '' : `Zone ${zone}: `}${fleetPlanText(plan)}`,
         ),
-        ...logs.map(({ text }) => text),
         ...[...assumptions].map(([text, alike]) =>
           assumptions.size === 1
             ? text
             : `Zone ${alike.map(({ zone }) => zone).join(', ')}: ${text}`,
         ),
+        ...(logs?.after ?? []),
         ...(undescribed.length > 0
           ? [`To describe the battery in the swarm file, ${HOW_TO_DESCRIBE}.`]
           : []),
@@ -95,9 +96,9 @@ export async function run(command: PlanCommand): Promise<void> {
 /** By zone and robot. The reader of scenarios is slow to load, and only a battery needs it. */
 async function batteriesIn(zones: readonly Zone[], option: string | undefined) {
   if (option === undefined && !zones.some(({ config }) => config?.batteries))
-    return { batteries: [], logs: [] };
+    return { batteries: [], logs: null };
   const { batteryOf, batteryWarnings, fleetBatteries } = await import('./battery.ts');
-  const { logsOf, logText } = await import('../../../sim/file/index.ts');
+  const { plannedLogs } = await import('./logs.ts');
   const batteries = zones.map(({ config, robots: { length } }) =>
     config
       ? fleetBatteries(config, option, length)
@@ -105,10 +106,7 @@ async function batteriesIn(zones: readonly Zone[], option: string | undefined) {
   );
   const warnings = zones.flatMap(({ config }) => batteryWarnings(config ?? null, option));
   for (const warning of new Set(warnings)) say(`warning: ${warning}`);
-  return {
-    batteries,
-    logs: logsOf(batteries.flat()).map((log) => ({ ...log, text: logText(log) })),
-  };
+  return { batteries, logs: plannedLogs(batteries.flat()) };
 }
 
 /** Every group of pads would repeat a log's thousands of samples. */

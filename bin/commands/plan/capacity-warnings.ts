@@ -12,7 +12,10 @@ import { HOW_TO_DESCRIBE, missingPresetWarnings } from './missing-battery.ts';
 const MAX_LOG_BYTES = 2 ** 20;
 
 /** An invalid `battery` is only a warning, because members ignore it. The planner loads on demand. */
-export async function capacityWarnings(zone: SwarmConfig): Promise<string[]> {
+export async function capacityWarnings(
+  zone: SwarmConfig,
+  onLog?: (assumptions: string) => void,
+): Promise<string[]> {
   const config = asListed(zone);
   const robots = allRobots(config.roster);
   if (!config.batteries) {
@@ -34,6 +37,8 @@ export async function capacityWarnings(zone: SwarmConfig): Promise<string[]> {
         `the number of pads was not checked, because the battery logs exceed 1 MB or are not regular files; run ${planCommand(config)}`,
       ];
     const batteries = fleetBatteries(config, undefined, robots.length);
+    const { checkedLogs } = await import('./logs.ts');
+    for (const text of checkedLogs(batteries)) onLog?.(text);
     return [...batteryWarnings(config, undefined), ...(await shortages(config, batteries))];
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

@@ -6,7 +6,7 @@ import { dirname } from 'node:path';
 import type { Mix, MixedPart, Summary } from '../../../sim/campaign/index.ts';
 import { outcomeWarning, type Shard, seedsOf } from '../../../sim/campaign/index.ts';
 import { ALL_FAULTS } from '../../../sim/faults/index.ts';
-import { type BatteryLog, logsOf, logText } from '../../../sim/file/index.ts';
+import { type BatteryLog, forecastsText, logsOf, logText } from '../../../sim/file/index.ts';
 import { EXIT, ExitError } from '../../errors.ts';
 import { say } from '../../terminal/say.ts';
 import { advise, NO_ADVICE } from './advice/advise.ts';
@@ -211,6 +211,8 @@ function printSummary(
       ? `${JSON.stringify({ ...jsonOf(summary, about), batteryLogs })}\n`
       : summaryText(summary, about),
   );
+  if (!json && about.overview && logs.length > 0)
+    process.stdout.write(`\n${forecastsText(logs)}\n`);
   process.exitCode = summary.failures.length > 0 ? EXIT.promise : EXIT.done;
 }
 

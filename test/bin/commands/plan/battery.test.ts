@@ -101,6 +101,12 @@ test.each([
     });
 });
 
+test('check prints the assumptions of a log before its verdict', async () => {
+  const config = file({ battery: { log, chemistry: 'li-ion' } });
+  expect((await roost('check', '-c', config)).stdout).toMatch(/chemistry=lithium-ion.*is valid/s);
+  expect(await warnings(config)).not.toContain('chemistry');
+});
+
 test('check leaves a large log to plan', async () => {
   writeFileSync(join(folder, 'large.csv'), Buffer.alloc(2 ** 21));
   expect(await warnings(file({ battery: 'large.csv' }))).toContain('was not checked');

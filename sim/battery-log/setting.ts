@@ -1,0 +1,59 @@
+/** The `battery` line for a swarm file, with only what a log has shown. */
+import type { GaugeKindName } from '../../src/roles/index.ts';
+import { recordedBattery } from '../world/battery-recording.ts';
+import type { BatteryLog } from './log.ts';
+
+interface MeasuredSetting {
+  readonly gauge: GaugeKindName;
+  /** From empty to full, without the taper. */
+  readonly charge?: string;
+  readonly work: string;
+  readonly measured: true;
+}
+
+/** A charge that starts higher may show only the taper, and a shorter one is too inexact. */
+const MAX_START_PERCENT = 50;
+const MIN_POINTS = 30;
+
+export function settingOf({ recording, summary }: BatteryLog): MeasuredSetting {
+  const charges = summary.parts
+    .filter(({ kind, isUsed }) => kind === 'charge' && isUsed)
+    .flatMap(({ fromPercent, toPercent }, at) =>
+      fromPercent <= MAX_START_PERCENT && toPercent - fromPercent >= MIN_POINTS
+        ? [recording.charges[at]!]
+        : [],
+    );
+  const { workMs, chargeMs } = recordedBattery({ ...recording, charges });
+  return {
+    gauge: recording.followsVoltage ? 'voltage' : 'fuel',
+    ...(charges.length > 0 && { charge: timeText(chargeMs) }),
+    work: timeText(workMs),
+    measured: true,
+  };
+}
+
+export function settingLine(log: BatteryLog): string {
+  const entries = Object.entries(settingOf(log)).map((entry) => entry.join(': '));
+  return `battery: { ${entries.join(', ')} }`;
+}
+
+export function settingText(log: BatteryLog): string {
+  const { gauge, charge } = settingOf(log);
+  const lines = [
+    `To tell the robots about the battery in ${log.summary.file}, put this line in the swarm file:`,
+    `  ${settingLine(log)}`,
+  ];
+  if (charge === undefined)
+    lines.push(
+      `The line has no charging time. To measure it, log a charge from below ${MAX_START_PERCENT} % to full.`,
+    );
+  if (gauge === 'fuel')
+    lines.push(
+      'If the robot computes its percentage from a voltage, repeat this with --battery FILE,followsVoltage=true.',
+    );
+  return lines.join('\n');
+}
+
+function timeText(ms: number): string {
+  return ms < 600_000 ? `${Math.ceil(ms / 1000)}s` : `${Math.round(ms / 60_000)}m`;
+}
