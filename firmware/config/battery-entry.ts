@@ -1,6 +1,6 @@
 /**
- * The setting `battery`, which only forecasts use. They also validate it, so that no value and no
- * missing log can keep a member from starting.
+ * The setting `battery`. The schema accepts any value, so that no mistake and no missing log can keep
+ * a member from starting. Forecasts validate it, and stated-battery.ts reads the members' part.
  */
 
 import * as z from 'zod';
@@ -16,8 +16,14 @@ export function batteryEntry(whose: string) {
     .meta({
       description:
         `The battery of ${whose}, for roost sim, plan and check: a preset, a CSV log or properties, ` +
-        'as for --battery. Members ignore it.',
-      examples: ['turtlebot4', 'rover', './log.csv', 'work=4h,charge=1h'],
+        'as for --battery. With measured: true, members use its gauge (voltage or fuel) and charge (the time from empty to full).',
+      examples: [
+        'turtlebot4',
+        'rover',
+        './log.csv',
+        'work=4h,charge=1h',
+        { gauge: 'voltage', charge: '90m', measured: true },
+      ],
       anyOf: [{ type: 'string' }, { type: 'object' }],
     });
 }

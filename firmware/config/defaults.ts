@@ -39,10 +39,12 @@ export function robotCharging(config: SwarmConfig, id: string): ChargingSettings
   const { schedule: _schedule, timeZone: _timeZone, robots, ...shared } = charging;
   const { id: _id, pads, ...own } = robots?.find((robot) => robot.id === id) ?? { id };
   const board = boards.get(id);
+  const battery = config.statedBatteries?.find(([robot]) => robot === id)?.[1];
   return {
     ...(board?.kind === 'virtual' && { settleMs: SETTLE_MS / board.speed }),
     ...shared,
     ...withoutUndefined(own),
+    ...(battery && { battery }),
     ...(predatesCables(config) && { predatesCables: true }),
     ...(pads && {
       pads: roster.pads.flatMap((pad, index) => (pads.includes(pad.id) ? [index] : [])),

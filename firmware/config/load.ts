@@ -39,6 +39,7 @@ import type { SwarmFile } from './schema.ts';
 import { applySettings } from './settings.ts';
 import { checkShape } from './shape.ts';
 import type { Source } from './source.ts';
+import { resolveStatedBatteries } from './stated-battery.ts';
 import type { BoardConfig, SwarmConfig } from './swarm-config.ts';
 import { resolveTelemetry } from './telemetry-entry.ts';
 import { addedPads, validateSwarm } from './validate.ts';
@@ -162,9 +163,12 @@ function loadZone(source: Source, path: string, options: LoadOptions): SwarmConf
   const warnings = [...suspicious.map(problemText), ...now.warnings];
   warnings.push(...(numbers?.warnings ?? []));
   const batteries = resolveBatteries(source, settings, locations.folder);
+  const { stated, warnings: mistakes } = resolveStatedBatteries(batteries, config);
+  warnings.push(...mistakes);
   return frozen({
     ...config,
     ...(batteries.length > 0 && { batteries }),
+    ...(stated.length > 0 && { statedBatteries: stated }),
     ...(!isDeepStrictEqual(roster, fileRoster) && { fileRoster }),
     ...(numbers?.known?.isGiven && { givenNumbers: numbers.known.members.length }),
     ...(warnings.length > 0 && { warnings }),

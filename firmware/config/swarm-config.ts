@@ -5,6 +5,7 @@ import type { PlugBoard } from '../../hardware/plug/board.ts';
 import type { Ros2Board } from '../../hardware/ros2/board.ts';
 import type { Roster, Timing } from '../../src/protocol/index.ts';
 import type { TimingProfile } from '../../src/radio/timing.ts';
+import type { StatedBattery } from '../../src/roles/index.ts';
 import type { SerialConfig } from '../radio/serial/config.ts';
 import type { SignedName } from '../telemetry/signed-commands.ts';
 import type { ChargingConfig } from './charging-config.ts';
@@ -257,6 +258,8 @@ export interface SwarmConfig {
   readonly charging: ChargingConfig;
   /** Absent if the file describes no battery. */
   readonly batteries?: readonly BatterySetting[];
+  /** What each robot takes from `batteries`. Absent if none takes anything. */
+  readonly statedBatteries?: readonly (readonly [id: string, battery: StatedBattery])[];
   readonly queue: {
     /** L2: how often a request may be overtaken. */
     readonly maxOvertakes: number;
