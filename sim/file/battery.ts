@@ -1,7 +1,9 @@
 /** The settings of a scenario file that describe batteries and chargers. */
 
 import * as z from 'zod';
+import { GAUGE_NAMES } from '../../firmware/config/index.ts';
 import { CHEMISTRY_NAMES } from '../../hardware/board/chemistry.ts';
+import { GAUGE_KINDS } from '../../src/roles/index.ts';
 import { parseTime } from '../../src/runtime/duration.ts';
 import * as fields from '../scenario/fields.ts';
 import {
@@ -12,7 +14,6 @@ import {
   chemistryKey,
   chemistryName,
   DEFAULT_STEP,
-  GAUGES,
 } from '../world/battery-kinds.ts';
 import { type RecordedPart, recordedBattery } from '../world/battery-recording.ts';
 import { schemaOf } from './event-schemas.ts';
@@ -75,7 +76,7 @@ const recordingSchema = z.strictObject({
 
 /** The voltages must fit the chemistry, so a battery that has them cannot inherit it. */
 function checkVolts(
-  file: Omit<Battery, 'chemistry'> & {
+  file: Omit<Battery, 'chemistry' | 'gauge'> & {
     preset?: string | undefined;
     chemistry?: Battery['chemistry'] | 'lithium-ion';
   },
@@ -131,9 +132,14 @@ export const batterySchema = described(
         12,
       ),
       gauge: described(
-        z.enum(GAUGES),
-        'How the robot measures its level. Default: smooth.',
+        z.enum(GAUGE_NAMES),
+        'How the robot measures its level. Default: smooth. fuel means smooth.',
         'voltage',
+      ),
+      measured: described(
+        z.boolean(),
+        'Whether the robot is told its gauge and charging time. Default: false.',
+        true,
       ),
       step: described(
         z.int().min(1).max(34),
@@ -172,6 +178,30 @@ export const batterySchema = described(
   { chemistry: 'lithium-ion', gauge: 'voltage' },
 );
 
+const statedBattery = described(
+  z.strictObject({
+    gauge: described(z.enum(GAUGE_KINDS), 'The stated kind of gauge.', 'voltage'),
+    chargeMs: described(
+      z.number().positive(),
+      'The stated time from empty to full, in milliseconds. It is not scaled by speed.',
+      5_400_000,
+    ),
+  }),
+  'What the robot is told about its battery, which may be wrong. It overrides battery.measured.',
+  { gauge: 'voltage', chargeMs: 5_400_000 },
+);
+
+/** Adds `battery` to a `charging` of the swarm file. */
+export function withStatedBattery<Shape extends z.ZodRawShape>(
+  charging: z.ZodOptional<z.ZodObject<Shape, z.core.$strict>>,
+) {
+  return charging
+    .unwrap()
+    .extend({ battery: statedBattery })
+    .optional()
+    .meta({ ...charging.unwrap().meta(), ...charging.meta() });
+}
+
 export const chargerSettings = {
   padRates: described(
     z.array(z.number().min(0.01).max(1)),
@@ -185,11 +215,12 @@ export const chargerSettings = {
 };
 
 export function batteryIn(file: NonNullable<z.output<typeof batterySchema>>): Battery {
-  const { preset, chemistry, work, charge, ...others } = file;
+  const { preset, chemistry, gauge, work, charge, ...others } = file;
   return {
     ...(preset !== undefined && BATTERY_PRESETS[preset]),
     ...(file.recording && recordedBattery(file.recording)),
     ...(chemistry && { chemistry: chemistryKey(chemistry) }),
+    ...(gauge && { gauge: gauge === 'fuel' ? 'smooth' : gauge }),
     ...others,
     ...(work !== undefined && { workMs: parseTime(work)! }),
     ...(charge !== undefined && { chargeMs: parseTime(charge)! }),

@@ -9,7 +9,7 @@ import type { MemberCounts } from '../scenario/scenario.ts';
 import { type ValidationIssue, validateMention } from '../scenario/validation.ts';
 import type { FleetOptions, RobotOverrides } from '../world/fleet.ts';
 import type { Jobs } from '../world/jobs.ts';
-import { chargerSettings } from './battery.ts';
+import { chargerSettings, withStatedBattery } from './battery.ts';
 import { loggedBatteryIn, loggedBatterySchema } from './battery-log.ts';
 import { schemaOf } from './event-schemas.ts';
 
@@ -69,7 +69,7 @@ const EXAMPLE_ROBOT = { robot: 'r2', charging: { chargeTo: 80 }, pads: ['p1'] };
 const robotEntry = z
   .strictObject({
     robot: text(fields.robot('The robot that these settings apply to.')),
-    charging: robotChargingSchema,
+    charging: withStatedBattery(robotChargingSchema),
     pads: z
       .array(text(fields.pad('A pad ID.')))
       .min(1)

@@ -9,6 +9,7 @@ import { TIMING_PROFILES } from '../../src/radio/timing.ts';
 import { ALL_FAULTS, FAULT_NAMES, FAULTS } from '../faults/faults.ts';
 import * as fields from '../scenario/fields.ts';
 import { LIMITS, PROMISES } from '../scenario/scenario.ts';
+import { withStatedBattery } from './battery.ts';
 import { EVENT_SCHEMAS, schemaOf } from './event-schemas.ts';
 import { fleetSettings } from './fleet.ts';
 import { linksSchema } from './links.ts';
@@ -229,7 +230,7 @@ const settings = {
       description: 'The maximum clock drift, as a fraction. By default, it equals timing.drift.',
       examples: [0.001],
     }),
-  charging: swarmSchema.shape.charging,
+  charging: withStatedBattery(swarmSchema.shape.charging),
   ...fleetSettings,
   queue: swarmSchema.shape.queue,
   faults,

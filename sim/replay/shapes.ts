@@ -14,7 +14,7 @@ import {
   POLICY_NAMES,
 } from '../../src/roles/charging/index.ts';
 import type { Learned, RoleInput } from '../../src/roles/index.ts';
-import { VERBS, WAY_STATES } from '../../src/roles/index.ts';
+import { GAUGE_KINDS, VERBS, WAY_STATES } from '../../src/roles/index.ts';
 import { LEARNED } from '../../src/runtime/battery-file.ts';
 import { DURABLE } from '../../src/runtime/durable-file.ts';
 import type { Incarnation } from '../../src/runtime/incarnation.ts';
@@ -90,6 +90,7 @@ const bodyReport = z.object({
   leaveMs: duration.optional(),
   activity: z.enum(['idle', 'busy']).optional(),
   needPercent: z.number().optional(),
+  gauge: z.enum(GAUGE_KINDS).optional(),
   way: z.enum(WAY_STATES).optional(),
 });
 
@@ -109,6 +110,9 @@ const charging = z.object({
   standbyPower: z.boolean().optional(),
   offDock: z.enum(OFF_DOCK_SOURCES).optional(),
   predatesCables: z.boolean().optional(),
+  battery: z
+    .object({ gauge: z.enum(GAUGE_KINDS).optional(), chargeMs: duration.optional() })
+    .optional(),
   staleMs: count.optional(),
 });
 const levelOverrides = z.object({ ...chargingNumbers, park: z.boolean().optional() });

@@ -56,6 +56,8 @@ export interface Battery {
   /** The level at which the robot switches itself off. Default: `charging.emptyAt`. */
   readonly emptyAt?: number | undefined;
   readonly gauge?: (typeof GAUGES)[number] | undefined;
+  /** The robot is told its kind of gauge and its charging time. */
+  readonly measured?: boolean | undefined;
   /** The step of a stepped gauge. */
   readonly step?: number | undefined;
   /** The robot reports whether current flows. */

@@ -39,7 +39,9 @@ export interface FleetOptions {
 
 export interface RobotOverrides {
   /** These levels do not change the body, whose pace always refers to the swarm's levels. */
-  readonly charging?: NumbersIn<'window' | 'robot'> | undefined;
+  readonly charging?:
+    | (NumbersIn<'window' | 'robot'> & Pick<ChargingSettings, 'battery'>)
+    | undefined;
   /** The pads that the robot fits. */
   readonly pads?: readonly PadIndex[] | undefined;
   readonly leaveMs?: number | undefined;

@@ -48,6 +48,23 @@ export function bodyOptionsOf(
   };
 }
 
+/** Tells the robot called `name` what is true of a measured battery, unless the scenario states otherwise. */
+export function withMeasuredBattery(
+  options: PaceOptions,
+  profile: RobotProfile,
+  name: string,
+): RobotProfile {
+  const { battery, charging } = profile;
+  if (!battery?.measured) return profile;
+  const isVoltage = battery.gauge ? battery.gauge === 'voltage' : battery.recording?.followsVoltage;
+  const pace = batteryPaceOf(withBattery(bodyModelOf(options, name), battery), options.speed);
+  const {
+    gauge = isVoltage ? 'voltage' : 'fuel',
+    chargeMs = Math.max(1, Math.round(pace.chargeMs)),
+  } = charging.battery ?? {};
+  return { ...profile, charging: { ...charging, battery: { gauge, chargeMs } } };
+}
+
 /** The battery and pace of the robot called `name`, drawn from the seed. */
 export function bodyModelOf(options: PaceOptions, name: string): VirtualBodyOptions {
   const random = new Chance(options.seed, `battery ${name}`);

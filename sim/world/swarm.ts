@@ -9,6 +9,7 @@ import {
   isRobot,
   type MemberIndex,
   memberCount,
+  memberId,
   memberOf,
   padOf,
   type Roster,
@@ -36,7 +37,7 @@ import { Membership } from './membership.ts';
 import { Network } from './network.ts';
 import { type FaultNote, type Interruption, type Observer, ObserverIndex } from './observer.ts';
 import { OutcomeCounter } from './outcomes.ts';
-import { bodyOptionsOf, undockMsOf, withSettleTime } from './pace.ts';
+import { bodyOptionsOf, undockMsOf, withMeasuredBattery, withSettleTime } from './pace.ts';
 import { PadRelay } from './relay.ts';
 import { appendRobots, makeRoster, spareSlots, withWaitingPads } from './rosters.ts';
 import type { Schedule } from './schedule.ts';
@@ -112,7 +113,12 @@ export class Swarm implements HostEnvironment {
     const hasGaps = late + visitors > 0 || (options.roster && (guarded > 0 || this.roster.later));
     const members = hasGaps ? memberCount(this.roster) : robots + guarded;
     const stations = [...Array(members).keys()].filter((index) => isRobot(this.roster, index));
-    this.profiles = new Map(stations.map((station, at) => [station, profileOf(options, at)]));
+    this.profiles = new Map(
+      stations.map((station, at) => [
+        station,
+        withMeasuredBattery(options, profileOf(options, at), memberId(this.roster, station)),
+      ]),
+    );
     const random = new Chance(seed, 'clocks');
     this.hosts = Array.from({ length: members }, (_, self) => {
       const roster = self < memberCount(first) ? first : this.roster;

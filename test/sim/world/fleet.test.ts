@@ -118,3 +118,22 @@ test('every mix of the charging rules is a valid scenario file', () => {
   for (const part of ['topUpBelow', 'schedule', 'pads: [', 'work: 0s', 'idle: 0s', 'need', 'shift'])
     expect(text).toContain(part);
 });
+
+const recording = (followsVoltage: boolean) =>
+  `recording: { charges: [[[0, 0, 0], [3600, 100, 100]]], discharges: [[[0, 100, 100], [7200, 0, 0]]], followsVoltage: ${followsVoltage} }`;
+const MEASURED = 'battery: { gauge: voltage, charge: 1h, measured: true }';
+
+// biome-ignore format: one case per line
+test.each([
+  ['an unmeasured battery', 'battery: { gauge: voltage, charge: 1h }', undefined],
+  ['a measured battery', MEASURED, { gauge: 'voltage', chargeMs: 60_000 }],
+  ['its own fuel gauge', `${MEASURED}, fleet: [{ robot: r1, battery: { gauge: fuel } }]`, { gauge: 'fuel', chargeMs: 60_000 }],
+  ['a recorded voltage', `battery: { ${recording(true)}, measured: true }`, { gauge: 'voltage', chargeMs: 60_000 }],
+  ['a recorded fuel gauge', `battery: { ${recording(false)}, measured: true }`, { gauge: 'fuel', chargeMs: 60_000 }],
+  ['a wrong time', `${MEASURED}, charging: { battery: { chargeMs: 42000 } }`, { gauge: 'voltage', chargeMs: 42_000 }],
+  ['its own statement', 'fleet: [{ robot: r1, charging: { battery: { gauge: fuel } } }]', { gauge: 'fuel' }],
+])('a robot with %s gets the stated values, also from a rewritten file', (_, settings, stated) => {
+  const scenario = parseScenario(`{ speed: 60, bodies: { drive: 1m }, ${settings} }`, 'test');
+  for (const one of [scenario, scenarioText(scenario)])
+    expect(runOf(one).swarm.robots[0]!.charging.battery).toEqual(stated);
+});
