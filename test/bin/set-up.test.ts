@@ -120,6 +120,10 @@ describe('init', () => {
       # Use offDock: onboard for a source such as a solar panel.
       charging: { requestBelow: 30, topUpBelow: 50, chargeTo: 90, criticalBelow: 10, offDock: cable }
 
+      # Your real battery. gauge is voltage if the level is computed from a voltage, and otherwise fuel.
+      # charge is the capacity divided by the charger's current: 3 Ah at 2 A is 90m.
+      # battery: { gauge: voltage, charge: 90m, measured: true }
+
       # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
       queue: { maxOvertakes: 4 }
 

@@ -8,6 +8,7 @@ import {
   shownPath,
   simulatedAmongReal,
   slowestSpeed,
+  unmeasuredBatteryHints,
   zoneSharers,
 } from '../../../firmware/config/index.ts';
 import { ConfigError } from '../../../firmware/index.ts';
@@ -84,8 +85,14 @@ async function withCapacityChecked(
   config: SwarmConfig,
   logTexts: Set<string>,
 ): Promise<SwarmConfig> {
-  const warnings = await capacityWarnings(config, (text) => logTexts.add(text));
-  return { ...config, warnings: [...(config.warnings ?? []), ...warnings] };
+  const { warnings = [], batteries = [] } = config;
+  const isAt = (text: string, where: string): boolean => text.startsWith(`${where}: `);
+  // The forecast would report a measured battery's mistake a second time.
+  const reported = batteries.filter(({ where }) => warnings.some((text) => isAt(text, where)));
+  const forecast = (await capacityWarnings(config, (text) => logTexts.add(text))).filter(
+    (text) => !reported.some(({ where }) => isAt(text, where)),
+  );
+  return { ...config, warnings: [...warnings, ...forecast, ...unmeasuredBatteryHints(config)] };
 }
 
 /**

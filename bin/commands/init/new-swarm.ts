@@ -128,7 +128,7 @@ ${list(pads, (number) => `id: p${number}, board: ${padBoard}, guard: ${guard}, w
 # With offDock: cable, a robot that charges away from the pads stops until you unplug it.
 # Use offDock: onboard for a source such as a solar panel.
 charging: ${flowText({ ...(isTurtleBot ? TURTLEBOT_CHARGING : RECOMMENDED_CHARGING), offDock: 'cable' })}
-${isTurtleBot ? TURTLEBOT_BATTERY : ''}
+${isTurtleBot ? TURTLEBOT_BATTERY : MEASURED_BATTERY}
 # The maximum number of times that a waiting robot can be overtaken by more urgent robots.
 queue: { maxOvertakes: 4 }
 
@@ -137,9 +137,17 @@ state: ./state
 `;
 }
 
+const MEASURED_BATTERY = `
+# Your real battery. gauge is voltage if the level is computed from a voltage, and otherwise fuel.
+# charge is the capacity divided by the charger's current: 3 Ah at 2 A is 90m.
+# battery: { gauge: voltage, charge: 90m, measured: true }
+`;
+
 const TURTLEBOT_BATTERY = `
 # The battery that roost sim, plan and check assume: a preset, or the path of a CSV log.
 battery: turtlebot4
+# To give the robots their gauge and their time from empty to full, use this line instead:
+# battery: { preset: turtlebot4, gauge: fuel, charge: 132m, measured: true }
 `;
 
 function installationLines({ ssh, hub }: NewSwarm): string {
