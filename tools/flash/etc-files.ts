@@ -24,6 +24,7 @@ import {
   robotCharging,
   shownPath,
   simulatedAmongReal,
+  valueAt,
 } from '../../firmware/config/index.ts';
 import { isLoopbackHost, radioBrokerUrls, radioDevice } from '../../firmware/radio/index.ts';
 import { withoutLiveSettings } from '../../firmware/update/index.ts';
@@ -150,7 +151,8 @@ export function etcFilesOf(request: EtcRequest): Etc {
 function cableWarnings(config: SwarmConfig, id: string, copy: string): string[] {
   if (robotCharging(config, id).offDock || predatesCables(config)) return [];
   const { value } = parseSource(copy, SWARM_FILE);
-  if (!predatesCables(config, { batteries: value.battery, hub: value.hub })) return [];
+  const batteries = value.battery ?? valueAt(value, ['zones', config.zone, 'battery']);
+  if (!predatesCables(config, { batteries, hub: value.hub })) return [];
   return [
     'a flashed robot may keep driving with a charging cable plugged in; in the swarm file, set charging.offDock to cable, or to onboard for a source such as a solar panel',
   ];

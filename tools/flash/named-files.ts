@@ -4,13 +4,16 @@
 
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { parseDocument } from 'yaml';
 import type { Source } from '../../firmware/config/index.ts';
 import {
   configError,
   IDENTICAL_ID,
   isWired,
+  measuredEntry,
   notifyPaths,
   type Path,
+  robotCharging,
   type SwarmConfig,
   shownPath,
   valueAt,
@@ -48,7 +51,7 @@ export interface NamedFiles {
   readonly text: string;
   /** How that text differs from the original. */
   readonly changes: readonly Change[];
-  /** The zone as the original swarm file has it, without `battery`. */
+  /** The zone as the original swarm file has it, but with only this robot's measured `battery`. */
   readonly value: Record<string, unknown>;
 }
 
@@ -116,7 +119,18 @@ export function namedFiles(
     if (at !== null) add(at, who, contentOf(board.file), false);
   }
   const text = zone.isWritten ? changedText(file, set, changes) : newText(value, changes);
-  return { files, text, changes, value };
+  const battery = ownBattery(config, id);
+  if (!battery) return { files, text, changes, value };
+  const document = parseDocument(text);
+  document.set('battery', document.createNode(battery, { flow: true }));
+  return { files, text: String(document), changes, value: { ...value, battery } };
+}
+
+/** A board gets only what its robot uses, so that no other change to `battery` restarts it. */
+function ownBattery(config: SwarmConfig, id: string): object | undefined {
+  const robot = config.anonymous && id === IDENTICAL_ID ? config.roster.robots[0]!.id : id;
+  const { battery } = robotCharging(config, robot);
+  return battery && measuredEntry(battery);
 }
 
 /** Each member's board, with its path in the swarm file. */

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { writeNewKey } from '../../../firmware/config/index.ts';
+import { loadZones, robotCharging, writeNewKey } from '../../../firmware/config/index.ts';
 import { etcFilesOf, SWARM_FILE } from '../../../tools/flash/etc-files.ts';
 import { scratchFolder } from '../../support/scratch.ts';
 
@@ -15,10 +15,10 @@ radio: { mqtt: "mqtt://hub" }
 pads: [{ id: p1, board: virtual }]
 `;
 
-function flashed(text: string, set: string[] = []) {
+function flashed(text: string, set: string[] = [], id = 'r1') {
   const config = join(folder, 'swarm.yaml');
   writeFileSync(config, text);
-  const { files, digest, fixedDigest } = etcFilesOf({ config, set, id: 'r1', env: {} });
+  const { files, digest, fixedDigest } = etcFilesOf({ config, set, id, env: {} });
   const copy = files.find(({ path }) => path === SWARM_FILE)!.content.toString();
   return { copy, digest, fixedDigest };
 }
@@ -88,4 +88,35 @@ test.each([
   writeFileSync(config, `${HEAD}zone: main\nrobots: [{ id: r1, board: virtual }]\n${lines}`);
   const { warnings } = etcFilesOf({ config, set: [], id: 'r1', env: {} });
   expect(warnings.some((text) => text.includes('charging.offDock'))).toBe(asks);
+});
+
+const MEASURED = 'missing.csv,gauge=voltage,charge=90.5m,measured=true';
+const REAL = '{ program: [rover] }';
+const TWO = `${HEAD}zone: main\nrobots: [{ ids: r1..2, board: ${REAL} }]\n`;
+
+// biome-ignore format: one case per line
+test.each([
+  ['the file', 'r1', `${TWO}battery: ${MEASURED}`, []],
+  ['--set', 'r1', TWO, [`robots.r1.battery=${MEASURED}`]],
+  ['identical robots', 'robot', `${HEAD}zone: main\nrobots: { count: 2, board: ${REAL} }\nbattery: ${MEASURED}`, []],
+  ["a visitor's zones", 'r1', `${LAYOUTS[3]!.replace(/«.*?»/gs, '').replaceAll('r1, board: virtual', `r1, board: ${REAL}`)}\nbattery: ${MEASURED}`, []],
+])('the measured battery of %s reaches the board, and implies a cable there', (_, id, text, set) => {
+  const { copy } = flashed(text, set, id);
+  const config = join(folder, 'swarm.yaml');
+  expect(etcFilesOf({ config, set, id, env: {} }).warnings.join()).not.toContain('offDock');
+  expect(copy).not.toContain('missing.csv');
+  writeFileSync(config, copy);
+  for (const zone of loadZones(config, { env: {} })) {
+    const charging = robotCharging(zone, zone.anonymous ? 'robot-2' : id);
+    expect(charging.battery).toEqual({ gauge: 'voltage', chargeMs: 5_430_000 });
+    expect(charging.predatesCables).toBeUndefined();
+  }
+});
+
+test('a measured battery restarts only the robots whose values change', () => {
+  const set = [`robots.r1.battery=${MEASURED}`];
+  expect(flashed(TWO, set).fixedDigest).not.toBe(flashed(TWO).fixedDigest);
+  expect(flashed(TWO, [`${set[0]},work=1h`])).toEqual(flashed(TWO, set));
+  expect(flashed(TWO, set, 'r2')).toEqual(flashed(TWO, [], 'r2'));
+  expect(flashed(TWO, [`battery=${MEASURED}`], 'p1')).toEqual(flashed(TWO, [], 'p1'));
 });
