@@ -45,6 +45,7 @@ const state = {
   place: undefined,
   battery: null,
   fault: 'the Arduino is not responding',
+  roostGauge: 'voltage',
   roostWorking: false,
 };
 const report = (changes) => console.log(JSON.stringify(Object.assign(state, changes)));

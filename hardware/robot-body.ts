@@ -125,6 +125,7 @@ class RobotBody implements Body {
       place,
       batteryPercent: battery.percent,
       charging: battery.charging,
+      ...(battery.gauge && { gauge: battery.gauge }),
       ...problemFields(codedFault, alarm),
     };
   }

@@ -5,6 +5,7 @@
  * Half a percent of hysteresis keeps ADC noise from flooding the radio with reports.
  */
 
+import type { GaugeKindName } from '../../src/roles/index.ts';
 import type { BatteryBoard } from '../board/board.ts';
 import { BatteryEstimate } from './battery-estimate.ts';
 import type { BatteryReading } from './battery-sensor.ts';
@@ -17,6 +18,8 @@ interface BatteryState {
   readonly percent: number | null;
   /** Whether current flows into the battery; null without a current reading. */
   readonly charging: boolean | null;
+  /** `fuel` while the charge is counted. Absent before the first valid reading. */
+  readonly gauge?: GaugeKindName;
   /** The sensor's fault, or null. */
   readonly alarm: string | null;
 }
@@ -69,6 +72,7 @@ export class BatteryGauge {
     return {
       percent: broken === null ? this.shown : null,
       charging: broken === null && this.meanAmps !== null ? this.isCharging : null,
+      ...(this.shown !== null && { gauge: this.meanAmps === null ? 'voltage' : 'fuel' }),
       alarm: broken ?? this.driverFault,
     };
   }

@@ -3,7 +3,13 @@
  * (docs/reference/program.md).
  */
 
-import type { BodyCommand, DockState, WayPermit, WayState } from '../../src/roles/index.ts';
+import type {
+  BodyCommand,
+  DockState,
+  GaugeKindName,
+  WayPermit,
+  WayState,
+} from '../../src/roles/index.ts';
 import { hideCredentials } from '../../src/runtime/credentials.ts';
 import { plainLine } from '../../src/runtime/plain-text.ts';
 
@@ -86,6 +92,8 @@ export interface RobotFields {
   readonly roostWorking?: boolean | null;
   /** The readings come from simulated motors, so what Roost learns from them is temporary. */
   readonly roostSimulated?: boolean | null;
+  /** Whether `battery` is computed from a voltage, or comes from a fuel gauge. */
+  readonly roostGauge?: GaugeKindName | null;
   /** Whether the robot has moved aside to rest. Only a program that reports this gets `makeWay`. */
   readonly roostWay?: WayState | null;
 }

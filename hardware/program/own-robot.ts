@@ -102,7 +102,8 @@ export class OwnRobot implements Body {
   }
 
   report(): BodyReport {
-    const { leaveMs, reachMs, roostSimulated, roostWay, roostCable = null } = this.reported.values;
+    const { leaveMs, reachMs } = this.reported.values;
+    const { roostSimulated, roostGauge, roostWay, roostCable = null } = this.reported.values;
     // The measurements and the job of a program that does not answer are not current.
     const current = this.lostReason === null ? this.reported.values : {};
     const { battery = null, charging = null, paused, activity, need } = current;
@@ -129,6 +130,7 @@ export class OwnRobot implements Body {
       ...(activity ? { activity } : {}),
       ...(need ? { needPercent: need } : {}),
       ...(roostSimulated ? { isSimulated: true } : {}),
+      ...(roostGauge && { gauge: roostGauge }),
       ...(roostWay && { way: roostWay }),
     };
   }

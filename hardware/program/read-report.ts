@@ -4,7 +4,7 @@
  */
 
 import { inspect } from 'node:util';
-import { type DockState, WAY_STATES } from '../../src/roles/index.ts';
+import { type DockState, GAUGE_KINDS, WAY_STATES } from '../../src/roles/index.ts';
 import { parseLooseJson } from './loose-json.ts';
 import {
   type BadField,
@@ -108,11 +108,13 @@ const activity: Rule = (value) => {
   return { fix: 'use "idle", "busy" or null' };
 };
 
-const way: Rule = (value) => {
-  const word = typeof value === 'string' ? value.trim().toLowerCase() : null;
-  if (WAY_STATES.some((state) => state === word)) return { value: word };
-  return { fix: 'use "unmade", "made", "failed" or null' };
-};
+const oneOf =
+  (words: readonly string[]): Rule =>
+  (value) => {
+    const word = typeof value === 'string' ? value.trim().toLowerCase() : '';
+    if (words.includes(word)) return { value: word };
+    return { fix: `use ${words.map((one) => `"${one}"`).join(', ')} or null` };
+  };
 
 const need: Rule = (value) => {
   const percent = toPercent(value);
@@ -138,6 +140,7 @@ const SHARED_KEYS: readonly string[] = [
   'roostDockSensor',
   'roostWorking',
   'roostSimulated',
+  'roostGauge',
   'roostWay',
 ];
 
@@ -157,7 +160,8 @@ const ROBOT: Readonly<Record<keyof RobotFields, Rule>> = {
   roostDockSensor: optional(flag),
   roostWorking: optional(flag),
   roostSimulated: optional(flag),
-  roostWay: optional(way),
+  roostGauge: optional(oneOf(GAUGE_KINDS)),
+  roostWay: optional(oneOf(WAY_STATES)),
   ...PROBLEMS,
 };
 const PAD: Readonly<Record<keyof PadFields, Rule>> = { contact: optional(flag), ...PROBLEMS };

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { validateIncarnation, validateInput } from '../../../sim/replay/shapes.ts';
+import { ScriptedProgram } from './scripted-program.ts';
 import { MINUTE_MS, type VirtualSwarm, withSwarm } from './virtual-swarm.ts';
 
 const LEVELS = { requestBelow: 35, chargeTo: 90, criticalBelow: 10 };
@@ -80,5 +81,22 @@ test('a window with only park parks the robot from its start until the window en
     expect(swarm.lines({ phase: 'working' })).toEqual([]);
     await swarm.line({ phase: 'working' });
     expect(swarm.status('r1')).not.toHaveProperty('parkedBy');
+  });
+});
+
+test("a measured battery and a program's gauge reach the role and its replay", async () => {
+  const program = Object.assign(new ScriptedProgram(), { extraFields: { roostGauge: 'voltage' } });
+  const set = ['robots.r1.board=own', 'battery=charge=90m,measured=true'];
+  const bodies = { r1: program.makeBody };
+  await withSwarm({ batteries: [60], traceFrames: true, set, bodies }, async (swarm) => {
+    await swarm.startAll();
+    await swarm.run(5000);
+    const incarnation = validateIncarnation(swarm.lines({ event: 'life', from: 'r1' })[0]!);
+    expect(incarnation).toHaveProperty('value.charging.battery', { chargeMs: 90 * MINUTE_MS });
+    const inputs = swarm
+      .lines({ event: 'input', from: 'r1' })
+      .map((line) => validateInput('input' in line && line.input));
+    const report = expect.objectContaining({ gauge: 'voltage' });
+    expect(inputs).toContainEqual({ value: { type: 'body', report } });
   });
 });

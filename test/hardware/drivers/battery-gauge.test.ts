@@ -38,15 +38,21 @@ class Stage {
 }
 
 describe('the battery gauge', () => {
+  it('is a fuel gauge only while the current sensor works', () => {
+    const stage = new Stage();
+    const gauges = [-0.5, null, -0.5].map((amps) => stage.percent(60, 1000, amps).gauge);
+    expect(gauges).toEqual(['fuel', 'voltage', 'fuel']);
+  });
+
   it('knows nothing and complains of nothing before the first reading', () => {
     const stage = new Stage();
     expect(stage.state()).toEqual({ percent: null, charging: null, alarm: null });
-    expect(stage.percent(57.3, 200)).toEqual({ percent: 57, charging: null, alarm: null });
+    expect(stage.percent(57.3, 200)).toMatchObject({ percent: 57, charging: null, alarm: null });
   });
 
   it('tells an empty battery from a broken sensor', () => {
     const stage = new Stage();
-    expect(stage.volts(6.1, 60_000)).toEqual({ percent: 0, charging: null, alarm: null });
+    expect(stage.volts(6.1, 60_000)).toMatchObject({ percent: 0, charging: null, alarm: null });
     const { percent, alarm } = stage.volts(0.05, 3000);
     expect(percent).toBeNull();
     expect(alarm).toMatch(/0\.1 V.*5.*9 V/);
@@ -57,7 +63,7 @@ describe('the battery gauge', () => {
     stage.percent(70, 5000);
     stage.volts(0, 3000);
     expect(stage.percent(40, 9000).percent).toBeNull();
-    expect(stage.percent(40, 2000)).toEqual({ percent: 40, charging: null, alarm: null });
+    expect(stage.percent(40, 2000)).toMatchObject({ percent: 40, charging: null, alarm: null });
   });
 
   it('says what the driver knows, and that it has heard nothing', () => {
@@ -66,16 +72,20 @@ describe('the battery gauge', () => {
     stage.gauge.note(null, null, 3500);
     expect(stage.state()).toMatchObject({ percent: 70, alarm: null });
     stage.gauge.note(null, 'no INA219 answers', 3600);
-    expect(stage.state()).toEqual({ percent: null, charging: null, alarm: 'no INA219 answers' });
+    expect(stage.state()).toMatchObject({
+      percent: null,
+      charging: null,
+      alarm: 'no INA219 answers',
+    });
   });
 
   it('goes on with the volts when only the current sensor has failed, and says so', () => {
     const stage = new Stage();
     stage.percent(70.5, 5000, 0);
-    expect(stage.state()).toEqual({ percent: 70, charging: false, alarm: null });
+    expect(stage.state()).toMatchObject({ percent: 70, charging: false, alarm: null });
     const reading = { volts: voltsOfPercent(70.5, BATTERY), amps: null, raw: 1, atMs: 5200 };
     stage.gauge.note(reading, 'the current sensor at A1 reads 0 V', 5200);
-    expect(stage.state()).toEqual({
+    expect(stage.state()).toMatchObject({
       percent: 70,
       charging: null,
       alarm: 'the current sensor at A1 reads 0 V',

@@ -1,4 +1,4 @@
-/** `activity`, `need` and `paused` in a program's reports, over JSON lines and through the library. */
+/** `activity`, `need`, `paused` and `roostGauge` in a program's reports, over JSON lines and through the library. */
 
 import { expect, test } from 'vitest';
 import { Robot } from '../../../firmware/library/robot.ts';
@@ -57,6 +57,17 @@ for (const [name, open] of Object.entries(ADAPTERS)) {
     expect(after({ activity: null, need: 72.5 })).toEqual([undefined, 72.5]);
     expect(after({ activity: '', need: null })).toEqual([undefined, undefined]);
     expect(warnings).toEqual([]);
+  });
+
+  test(`${name}: roostGauge states the gauge, and an invalid one counts as null`, () => {
+    const warnings: string[] = [];
+    const { body, report } = open(new HandTime(), warnings);
+    const gauges = [' Voltage', null, 'fuel', 'adc'].map((roostGauge) => {
+      report({ place: 'away', roostGauge });
+      return body.report().gauge;
+    });
+    expect(gauges).toEqual(['voltage', undefined, 'fuel', undefined]);
+    expect(warnings).toHaveLength(1);
   });
 
   test(`${name}: an invalid paused counts as null, with one warning and no alarm`, async () => {

@@ -30,6 +30,7 @@ describe('where it stands at the start', () => {
     withRobot({ batteryPercent: 80 }, async (stage) => {
       expect(stage.reports).toEqual([]);
       expect(stage.report.place).toBe('away');
+      expect(stage.report.gauge).toBe('voltage');
       expect(Math.abs(stage.report.batteryPercent! - 80)).toBeLessThan(10);
     }));
 });
