@@ -12,6 +12,7 @@ from typing import Any
 from ._docking import Docking, ReportedDocking, Setbacks, TrackedDocking
 from ._errors import Failure, describe_error, exit_code, truncate
 from ._functions import find_functions, parameters
+from ._gauge import GaugeDetector
 from ._memory import Memory
 from ._restarts import Restarts
 from ._runner import Call, Runner
@@ -83,6 +84,7 @@ class Robot:
             else ReportedDocking(self.sensors["place"])
         )
         self.way = Way()
+        self.gauge = GaugeDetector()
         self.command: dict[str, Any] = {"do": None}
         self.motion: Call | None = None
         self.stopping: Call | None = None
@@ -181,6 +183,7 @@ class Robot:
         for sensor in self.sensors.values():
             sensor.collect(self.note_outcome)
         self.blank_status.update(dict.fromkeys(self.reading("status") or ()))
+        self.gauge.note(self.reading("battery"), self.sensors["battery"].read_at)
         self.way.note_position((self.reading("status") or {}).get("at"))
         self.collect_motion()
         self.collect_stop()
@@ -397,6 +400,8 @@ class Robot:
             report["roostWorking"] = self.permission.is_granted
         if "make_way" in self.functions:
             report["roostWay"] = self.way.state
+        if self.gauge.readings and report.get("roostGauge") is None:
+            report["roostGauge"] = self.gauge.kind
         # Also sent when false: Roost recognizes a program for 0.5.0 or later by a roost* key.
         report["roostSimulated"] = self.is_simulated
         alarms = [self.docking.alarm, *(sensor.problem for sensor in self.sensors.values())]

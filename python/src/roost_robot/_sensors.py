@@ -25,7 +25,7 @@ from ._shared import (
 _SLOW_POLL_S = 10.0
 STATUS_KEYS = ("fault", "alarm", "paused", "at", "reachMs", "activity", "need")
 # Reported only once status() has returned them, because Roost notes which keys a program uses.
-_OPT_IN_STATUS_KEYS = ("roostCable", "roostDockSensor")
+_OPT_IN_STATUS_KEYS = ("roostCable", "roostDockSensor", "roostGauge")
 
 
 class _Habits:

@@ -7,6 +7,8 @@ import sys
 from bisect import bisect_left
 from functools import lru_cache
 
+from ._gauge import voltage_levels
+
 # A resting cell's millivolts at each of these levels.
 _PERCENTS = (0, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100)
 _MILLIVOLTS = {
@@ -33,7 +35,9 @@ def percent_of_volts(volts: float, chemistry: str, cells: int) -> float | None:
     cell = min(max(cell, curve[0]), curve[-1])
     above = bisect_left(curve, cell, 1)
     part = (cell - curve[above - 1]) / (curve[above] - curve[above - 1])
-    return _PERCENTS[above - 1] + part * (_PERCENTS[above] - _PERCENTS[above - 1])
+    level = _PERCENTS[above - 1] + part * (_PERCENTS[above] - _PERCENTS[above - 1])
+    voltage_levels.append(level)
+    return level
 
 
 @lru_cache(maxsize=None)  # so that the warning appears once
