@@ -8,11 +8,14 @@
 /**
  * - urgent: published immediately.
  * - minor: published when the byte budget allows (state-publisher.ts).
- * - none: only counters or countdowns differ, and they travel with the next state.
+ * - none: only counters, countdowns or estimates differ, and they travel with the next state.
  */
 export type Change = 'urgent' | 'minor' | 'none';
 
 type Fields = Readonly<Record<string, unknown>>;
+
+/** Overrides the fields whose changes are never worth a state of their own, on any link. */
+export const UNTRACKED_FIELDS = { batteryFacts: undefined, chargeSecondsLeft: undefined } as const;
 
 /** Fields that a loose contact, a noisy sensor or a bad link can toggle indefinitely. */
 const FLAPPING_FIELDS: ReadonlySet<string> = new Set([
@@ -65,6 +68,7 @@ export class StateChanges {
       : null;
     const fields = {
       ...others,
+      ...UNTRACKED_FIELDS,
       hasBattery: percent !== null,
       battery: this.stepOf(percent),
       waiting: wait,

@@ -1,6 +1,7 @@
 /** Validates messages on the state topic. Fields that the view does not use are omitted. */
 
 import { MAX_PADS, MAX_ROBOTS } from '../../src/protocol/index.ts';
+import { type BatteryFacts, GAUGE_KINDS } from '../../src/roles/index.ts';
 import { isDisplayName } from '../../src/runtime/display-name.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
@@ -84,6 +85,14 @@ const programError = read.fields<ProgramError>({ text: read.text, atMs: read.tim
   'atMs',
 ]);
 
+const batteryFacts = read.fields<BatteryFacts>({
+  gauge: (value) => GAUGE_KINDS.find((kind) => kind === value),
+  gaugeFrom: (value) => (['file', 'body', 'learned'] as const).find((from) => from === value),
+  statedChargeSeconds: read.count,
+  estimatedChargeSeconds: read.count,
+  fullPercent: read.percent,
+});
+
 function checksum(value: unknown): string | undefined {
   return typeof value === 'string' && /^[0-9a-f]{1,64}$/.test(value) ? value : undefined;
 }
@@ -113,6 +122,8 @@ export const readState = read.fields<MemberState>({
   standby: read.flag,
   runSeconds: read.count,
   chargeSeconds: read.count,
+  batteryFacts: (value) => batteryFacts(value) ?? null,
+  chargeSecondsLeft: read.count,
   working: read.flag,
   restReason: (value) => read.word(value) ?? null,
   waiting: read.orNull(waiting),

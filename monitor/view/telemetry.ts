@@ -1,5 +1,6 @@
 /** Validated telemetry from members: the output of monitor/ingest and the input of the fold. */
 
+import type { BatteryFacts } from '../../src/roles/index.ts';
 import type { WaitReport } from '../../src/runtime/reason-text.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { TraceRecord } from '../../src/runtime/trace.ts';
@@ -93,6 +94,9 @@ export interface MemberState {
   /** The learned times to use up a full battery at work, and to charge an empty one. */
   readonly runSeconds?: number;
   readonly chargeSeconds?: number;
+  /** Null if it is invalid. */
+  readonly batteryFacts?: BatteryFacts | null;
+  readonly chargeSecondsLeft?: number;
   /** The robot is in a queue, but keeps working. */
   readonly working?: boolean;
   /** Why a robot in a queue has stopped working. Null if it is invalid. */

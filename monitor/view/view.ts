@@ -6,6 +6,7 @@
  * milliseconds since 1970 on the hub's clock, so members' clocks are never compared. `null` means
  * unknown.
  */
+import type { BatteryFacts } from '../../src/roles/index.ts';
 import type { ProgramError, Software } from '../../src/runtime/software.ts';
 import type { LinkReport, Position } from './telemetry.ts';
 
@@ -117,6 +118,9 @@ export interface RobotView extends MemberView {
   /** The learned times to use up a full battery at work, and to charge an empty one. */
   readonly runSeconds?: number;
   readonly chargeSeconds?: number;
+  readonly batteryFacts?: BatteryFacts;
+  /** When the robot expects its current charge to end. */
+  readonly chargeEndsAtMs?: number;
   /** Present while the robot is in a queue but keeps working. */
   readonly working?: true;
   /** False if the robot was removed from the swarm or has not been added yet. */

@@ -13,6 +13,7 @@ import {
   type PadIndex,
   type Roster,
 } from '../protocol/index.ts';
+import { packBattery, unpackBattery } from './battery-fields.ts';
 import { type Plain, type PlainFields, plainFields, plainOf } from './report.ts';
 
 const MEMBER_DEFAULTS = { boot: 0, standing: 'member', leader: null, epoch: 0 } as const;
@@ -51,7 +52,7 @@ export function packState(
   member: MemberIndex,
   described: Readonly<Record<string, unknown>>,
 ): PlainFields {
-  const { pads, ...own } = plainFields(described);
+  const { pads, ...own } = plainFields(packBattery(described));
   const packed = without(defaultsOf(roster, member), withAlarms(own, packAlarm));
   if (!Array.isArray(pads) || pads.length !== roster.pads.length) return packed;
   return { ...packed, pads: pads.map((pad, index) => packPad(roster, index, pad)) };
@@ -110,7 +111,7 @@ export function unpackState(
     const text = (index === 0 && own.alarm) || alarmText(code, memberId(roster, member), pad);
     return { code, reason: text, ...alarm };
   });
-  return { ...defaults, ...restored, pads: whole };
+  return { ...defaults, ...unpackBattery(restored), pads: whole };
 }
 
 /** An event received over the radio. */

@@ -22,6 +22,7 @@ import {
 } from '../../../src/wire/report.ts';
 import { packCounts, packEvent, packState } from '../../../src/wire/report-fields.ts';
 import { MAX_PARTS, type Report } from '../../../src/wire/service-frames.ts';
+import { UNTRACKED_FIELDS } from '../state-changes.ts';
 import { EventQueue } from './event-queue.ts';
 import type { ReportTimes } from './times.ts';
 
@@ -130,7 +131,7 @@ export class ReportSource {
     const state = withoutOrdinaryReasons(describe());
     const encode = (fields: typeof state) =>
       this.encode('state', [packState(roster, self, fields)]);
-    const bytes = encode(withoutCountdown(state));
+    const bytes = encode({ ...withoutCountdown(state), ...UNTRACKED_FIELDS });
     const isDue = nowMs >= this.shownAtMs + times.stateEveryMs;
     if (bytes && !isDue && this.shown && equalBytes(bytes, this.shown)) return false;
     this.shown = bytes;

@@ -3,6 +3,7 @@
  * built. Times are on the hub's clock, except those named `mono`, which are on the member's.
  */
 
+import type { BatteryFacts } from '../../../src/roles/index.ts';
 import type { WaitReport } from '../../../src/runtime/reason-text.ts';
 import type { ProgramError } from '../../../src/runtime/software.ts';
 import type { AlarmId } from '../alarm-records.ts';
@@ -125,6 +126,9 @@ export interface RobotFacts extends MemberFacts {
   standby: boolean;
   runSeconds?: number | undefined;
   chargeSeconds?: number | undefined;
+  batteryFacts?: BatteryFacts | undefined;
+  /** The last reported countdown of the current charge, and when it runs out. */
+  chargeEnd?: { readonly secondsLeft: number; readonly atMs: number } | undefined;
   /** It keeps working while it is in a queue. */
   working: boolean;
   stay: Stay | null;

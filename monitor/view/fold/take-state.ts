@@ -191,6 +191,7 @@ function takeRobot(
   robot.parkedBy = state.parkedBy ?? null;
   robot.runSeconds = state.runSeconds;
   robot.chargeSeconds = state.chargeSeconds;
+  robot.batteryFacts = state.batteryFacts ?? undefined;
   robot.working = state.working ?? false;
   const waiting = state.waiting ?? null;
   // The age of a retained countdown is unknown.
@@ -200,6 +201,13 @@ function takeRobot(
   if (phase !== 'parked' || robot.phase !== 'parked') robot.restReason = state.restReason;
   robot.battery = battery;
   setPhase(robot, phase, atMs, !retained && robot.phase !== null);
+  takeChargeEnd(robot, retained ? undefined : state.chargeSecondsLeft, atMs);
+}
+
+/** A gateway repeats its last state, which must not restart the countdown. */
+function takeChargeEnd(robot: RobotFacts, secondsLeft: number | undefined, nowMs: number): void {
+  if (secondsLeft === robot.chargeEnd?.secondsLeft) return;
+  robot.chargeEnd = secondsLeft ? { secondsLeft, atMs: nowMs + 1000 * secondsLeft } : undefined;
 }
 
 /** Whether the state may predate the event that reported the robot's phase. */
@@ -216,6 +224,7 @@ export function setPhase(
 ): void {
   if (robot.phase === phase) return;
   robot.phase = phase;
+  robot.chargeEnd = undefined;
   robot.phaseSinceMs = isNew ? atMs : null;
   robot.phaseSeenAtMs = atMs;
 }

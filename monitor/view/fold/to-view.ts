@@ -80,6 +80,8 @@ export function toRobotView(robot: RobotFacts, nameOf: NameOf): RobotView {
     ...(robot.standby && phase === 'charging' && { standby: true }),
     ...(robot.runSeconds !== undefined && { runSeconds: robot.runSeconds }),
     ...(robot.chargeSeconds !== undefined && { chargeSeconds: robot.chargeSeconds }),
+    ...(robot.batteryFacts && { batteryFacts: robot.batteryFacts }),
+    ...(robot.chargeEnd && !isDown(robot) && { chargeEndsAtMs: robot.chargeEnd.atMs }),
     ...(robot.working && isAsking(robot) && { working: true }),
     member,
     pad: stay?.pad ?? null,
