@@ -164,6 +164,7 @@ const COMMANDS: Readonly<Record<OrderName | 'looked', string>> = {
   cancel: 'charge request canceled',
   park: 'parked',
   quiesce: 'put on hold for a shutdown',
+  relearn: 'told to relearn its battery',
   looked: 'acknowledged as offline',
 };
 

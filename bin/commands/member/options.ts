@@ -4,7 +4,7 @@ import { Argument, type Command } from 'commander';
 import { duration, wholeNumber } from '../../arguments.ts';
 import { addSwarmOptions } from '../../shared-options.ts';
 
-const OPERATIONS = ['add', 'remove', 'replace', 'rank'] as const;
+const OPERATIONS = ['add', 'remove', 'replace', 'rank', 'relearn'] as const;
 const DEFAULT_TIMEOUT_MS = 30_000;
 const MAX_RANK = 2 ** 32 - 1;
 
@@ -14,11 +14,12 @@ Examples:
   roost member add p2 --pad  add the pad p2 to the swarm file
   roost member remove r3     remove r3, or a pad, from the running swarm
   roost member replace r3    let r3 vote again after it has lost its saved state
-  roost member rank r3 9     change the rank of r3 to 9`;
+  roost member rank r3 9     change the rank of r3 to 9
+  roost member relearn r3    make r3 forget what it has learned about its battery`;
 
 export function addMemberCommand(program: Command): void {
   addSwarmOptions(program.command('member'))
-    .description('add or remove a robot or pad, or replace or re-rank a robot')
+    .description('add, remove, replace or re-rank a member, or relearn a battery')
     .addArgument(new Argument('<how>', 'change to make').choices(OPERATIONS))
     .argument('<id>', 'ID of the robot or pad')
     .argument(
@@ -38,13 +39,17 @@ export function addMemberCommand(program: Command): void {
     )
     .option(
       '--patience <time>',
-      'how long to wait for a majority of robots to agree (default: 30s)',
+      'how long to wait for a reply, or for a majority to agree (default: 30s)',
       duration('30s or 2min'),
     )
     .option('--yes', 'confirm the conditions of a repair, if too few robots can agree')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (how, id, rank, { patience: timeoutMs = DEFAULT_TIMEOUT_MS, ...options }) => {
+      if (how === 'relearn') {
+        const { run } = await import('../operate/action.ts');
+        return run(id, { set: [], ...options, verb: how, timeoutMs });
+      }
       const { run } = await import('./action.ts');
       await run({ set: [], ...options, how, id, rank, patience: timeoutMs });
     });

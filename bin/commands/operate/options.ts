@@ -23,7 +23,7 @@ The alarm clears on the monitor's page, in roost top and in notifications. If a 
 on a pad, move it away first. To acknowledge the fault of a running robot, use roost resume.`;
 
 export function addOperatorCommands(program: Command): void {
-  for (const verb of OPERATOR_VERBS) addVerb(program, verb);
+  for (const verb of OPERATOR_VERBS) if (ORDERS[verb].help) addVerb(program, verb);
   addReplyOptions(addSwarmOptions(program.command('acknowledge')))
     .description('clear the alarm about a robot or pad that is off on purpose')
     .argument('<id>', 'ID or name of a robot or pad')

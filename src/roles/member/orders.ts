@@ -26,9 +26,9 @@ interface Order {
   /** Executes the command for a robot. Without it, firmware/telemetry/commands.ts executes it. */
   readonly robot?: (robot: OrderedRobot, change: MemberOrder | undefined) => Answer;
   readonly pad?: (member: Member, pad: PadIndex) => Answer;
-  /** The command line and the HTTP API offer a command that has this description. */
+  /** A command with this description is a top-level command of the command line. */
   readonly help?: string;
-  /** What the accepted command means for each kind of member that it applies to. */
+  /** What the accepted command means for each kind of member. With it, the HTTP API offers it. */
   readonly result?: { readonly robot?: string; readonly pad?: string };
 }
 
@@ -96,6 +96,10 @@ const TABLE = {
   cancel: { robot: ({ commands }) => commands.cancel() },
   /** The hold that precedes a shutdown. It ends with the next start. */
   quiesce: { robot: ({ commands }) => commands.hold(false) },
+  relearn: {
+    robot: ({ relearn }) => relearn(),
+    result: { robot: 'has forgotten what it learned about its battery' },
+  },
 } as const satisfies Record<string, Order>;
 
 export type OrderName = keyof typeof TABLE;
@@ -104,7 +108,7 @@ type NameWith<Key extends string> = {
 }[OrderName];
 /** The commands that a role executes. */
 export type Verb = NameWith<'robot'>;
-export type OperatorVerb = NameWith<'help'>;
+export type OperatorVerb = NameWith<'result'>;
 
 export const ORDERS: Readonly<Record<OrderName, Order>> = TABLE;
 
@@ -115,7 +119,9 @@ const BARE_CONTACTS = 'only a pad controller can switch a pad on; send charge to
 
 export const ORDER_NAMES = Object.keys(ORDERS) as OrderName[];
 export const VERBS = ORDER_NAMES.filter((name): name is Verb => 'robot' in ORDERS[name]);
-export const OPERATOR_VERBS = VERBS.filter((name): name is OperatorVerb => 'help' in ORDERS[name]);
+export const OPERATOR_VERBS = VERBS.filter(
+  (name): name is OperatorVerb => 'result' in ORDERS[name],
+);
 /** The commands that can target a pad. */
 export const PAD_ORDERS = ORDER_NAMES.filter((name) => 'pad' in ORDERS[name]);
 
@@ -137,6 +143,8 @@ interface OrderedPad {
 
 /** The parts of a robot that commands use. */
 export interface OrderedRobot extends OrderedPad {
+  /** Forgets what the robot has learned about its battery. */
+  readonly relearn: () => undefined;
   readonly commands: {
     /** These three return the reason for a refusal, or null. */
     charge(): string | null;
