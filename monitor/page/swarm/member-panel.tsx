@@ -1,7 +1,6 @@
 /** The details panel of a robot or a pad, with its commands. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { formatDuration } from '../../view/format.ts';
 import { isCurrent, statusOf } from '../../view/members.ts';
 import type { LinkReport } from '../../view/telemetry.ts';
 import type { RobotView } from '../../view/view.ts';
@@ -13,6 +12,7 @@ import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected, Heard, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
+import { BatteryKnowledge, ChargeEnd } from './battery-facts.tsx';
 import { Commands } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
 import { MemberMarks } from './member-marks.tsx';
@@ -78,6 +78,7 @@ export function MemberPanel({ id, store, access }: Props) {
       )}
       {member !== null && <SoftwareFacts member={member} store={store} />}
       {member?.links && <Links links={member.links} />}
+      {robot !== null && <BatteryKnowledge robot={robot} />}
       {member !== null && <Commands member={member} store={store} access={access} />}
       {(robot !== null || pad?.corridor === false) && (
         <Lazy
@@ -105,7 +106,7 @@ function NotLive({ store }: { readonly store: Store }) {
 }
 
 function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
-  const { phaseSinceMs, battery, charging, waiting, heardAtMs, runSeconds, chargeSeconds } = robot;
+  const { phaseSinceMs, battery, charging, waiting, heardAtMs } = robot;
   const wait = robot.online === false ? null : robot.wait;
   const reported = useWaitText(store, waiting);
   return (
@@ -123,12 +124,7 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
         <Battery percent={battery} />
         {charging === false && isCurrent(robot) && robot.place === 'docked' && ', not charging'}
       </Fact>
-      {runSeconds !== undefined && (
-        <Fact name="Running time">{formatDuration(1000 * runSeconds)} on a full battery</Fact>
-      )}
-      {chargeSeconds !== undefined && (
-        <Fact name="Charging time">{formatDuration(1000 * chargeSeconds)} from empty to full</Fact>
-      )}
+      <ChargeEnd robot={robot} store={store} />
       {(wait ?? waiting) !== null && (
         <Fact name="Queue">
           <QueuePosition store={store} robot={robot} />

@@ -1,7 +1,8 @@
 /** The text of the monitor's page. Layout, input and accessibility are tested in a browser. */
 
 import { describe, expect, test, vi } from 'vitest';
-import type { SwarmView } from '../../../monitor/view/view.ts';
+import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
+import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import type { CommandAnswer } from '../../../monitor/view/wire.ts';
 import { buildModel } from '../../../sim/report/build-model.ts';
 import { brokenInput } from '../../sim/report/sample.ts';
@@ -275,14 +276,50 @@ describe('the commands of a panel', () => {
   });
 });
 
-test("a robot's panel shows the learned times only once they are known", async () => {
-  const view = swarmOf(2);
-  Object.assign(view.robots.r2!, { runSeconds: 11_280, chargeSeconds: 7920 });
-  const page = await openMonitor(view);
-  await page.goTo('#swarm/r2');
-  expect(page.text('.panel')).toMatch(/Running time 3 h 08 min .* Charging time 2 h 12 min/);
-  await page.goTo('#swarm/r1');
-  expect(page.text('.panel')).not.toContain('Running time');
+describe("a robot's panel", () => {
+  const times = { runSeconds: 11_280, chargeSeconds: 7920 };
+  const estimated = { gauge: 'voltage', gaugeFrom: 'body', estimatedChargeSeconds: 5700 } as const;
+  const stated = { gauge: 'voltage', gaugeFrom: 'file', statedChargeSeconds: 7200 } as const;
+
+  async function panelOf(robot: Partial<RobotView>) {
+    const view = swarmOf(2);
+    Object.assign(view.robots.r1!, robot);
+    const page = await openMonitor(view);
+    await page.goTo('#swarm/r1');
+    return page;
+  }
+
+  test.each<[string, Partial<RobotView>]>([
+    ['a new robot', {}],
+    ['release 0.5.0', times],
+    [
+      'a fuel gauge',
+      {
+        ...times,
+        batteryFacts: { ...estimated, gauge: 'fuel', gaugeFrom: 'learned', fullPercent: 88 },
+      },
+    ],
+    ['an estimated time', { ...times, batteryFacts: estimated }],
+    ['a stated time', { ...times, batteryFacts: stated }],
+    ['both times', { batteryFacts: { ...estimated, ...stated } }],
+  ])('separates stated from learned values for %s', async (_, robot) => {
+    expect((await panelOf(robot)).text('.battery-facts')).toMatchSnapshot();
+  });
+
+  test.each([
+    [1_050_000, 'in about 17 min'],
+    [-1000, 'unknown'],
+  ])('shows a charge that ends in %i ms as "%s"', async (inMs, text) => {
+    const page = await panelOf({ chargeEndsAtMs: NOW_MS + inMs });
+    expect(page.text('.panel')).toContain(`Charge ends ${text}`);
+  });
+
+  test('offers to forget only if something is learned', () => {
+    const verbs = (robot: Partial<RobotView>) =>
+      commandsTo({ ...swarmOf(1).robots.r1!, ...robot }, String).map(([verb]) => verb);
+    expect(verbs(times)).toContain('relearn');
+    expect(verbs({ batteryFacts: stated })).not.toContain('relearn');
+  });
 });
 
 describe('the history', () => {
