@@ -42,7 +42,9 @@ interface ChangeMemberCommand {
   readonly json?: boolean | undefined;
 }
 
-export async function run(command: ChangeMemberCommand): Promise<void> {
+type RelearnCommand = Omit<ChangeMemberCommand, 'how'> & { readonly how: 'relearn' };
+
+export async function run(command: ChangeMemberCommand | RelearnCommand): Promise<void> {
   const { config: path, set, how, id, rank, pad, like, board, address } = command;
   const hasSettings = [like, board, address].some((value) => value !== undefined);
   if (how !== 'add' && (pad || hasSettings))
@@ -52,6 +54,7 @@ export async function run(command: ChangeMemberCommand): Promise<void> {
     );
   if (pad && rank !== undefined)
     throw new ExitError('pads do not have a rank; omit the rank', EXIT.usage);
+  if (command.how === 'relearn') return relearn(command);
   if (how !== 'add') return changeRoster({ ...command, id: resolveMemberId(path, id, set) });
   const listed = zoneListing(path, set, id);
   if (listed === null) return addNewcomer(command);
@@ -62,6 +65,12 @@ export async function run(command: ChangeMemberCommand): Promise<void> {
     );
   if (pad) return repeatPadSteps(listed, command);
   return changeRoster(command);
+}
+
+async function relearn({ id, rank, config, set, json, patience }: RelearnCommand): Promise<void> {
+  if (rank !== undefined) throw new ExitError('relearn takes no rank; omit it', EXIT.usage);
+  const operate = await import('../operate/action.ts');
+  await operate.run(id, { verb: 'relearn', config, set, json, timeoutMs: patience });
 }
 
 /** The zone that lists `id`, or null if the id is new. */

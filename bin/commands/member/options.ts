@@ -46,10 +46,6 @@ export function addMemberCommand(program: Command): void {
     .option('--json', 'print the result as JSON')
     .addHelpText('after', HELP)
     .action(async (how, id, rank, { patience: timeoutMs = DEFAULT_TIMEOUT_MS, ...options }) => {
-      if (how === 'relearn') {
-        const { run } = await import('../operate/action.ts');
-        return run(id, { set: [], ...options, verb: how, timeoutMs });
-      }
       const { run } = await import('./action.ts');
       await run({ set: [], ...options, how, id, rank, patience: timeoutMs });
     });

@@ -38,15 +38,20 @@ async function operate(line: string) {
   return roost(...line.split(' '));
 }
 
-test.each(['hold r1', 'hold p1'])('%s prints what the member will do', async (line) => {
-  const { code, stdout } = await operate(`${line} --patience 1min`);
-  expect(code).toBe(0);
-  expect(stdout).toMatchSnapshot();
-});
+test.each(['hold r1', 'hold p1', 'member relearn r1'])(
+  '%s prints what the member will do',
+  async (line) => {
+    const { code, stdout } = await operate(`${line} --patience 1min`);
+    expect(code).toBe(0);
+    expect(stdout).toMatchSnapshot();
+  },
+);
 
 test.each([
   ['drain r1', 2, null],
   ['lead p1', 2, null],
+  ['member relearn p1', 2, null],
+  ['member relearn r1 5', 2, null],
   ['charge bare', 2, null],
   ['hold r1 --reason a\nb', 2, null],
   ['hold r9', 3, null],
