@@ -1,30 +1,33 @@
 /** The battery's part of a robot's panel. */
-import { formatDuration } from '../../view/format.ts';
-import { statusOf } from '../../view/members.ts';
+import { useRef } from 'preact/hooks';
+import { isCurrent } from '../../view/members.ts';
 import type { RobotView } from '../../view/view.ts';
+import type { Access } from '../access.ts';
 import type { Store } from '../store.ts';
 import { learnedLines, statedLines, suggestedSetting } from './battery-text.ts';
+import type { CommandOption } from './command-options.ts';
+import { CommandButtons } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
 
-export function ChargeEnd({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
-  if (statusOf(robot) !== 'charging' || robot.standby) return null;
-  const leftMs = (robot.chargeEndsAtMs ?? 0) - store.nowMs.value;
-  const isKnown = leftMs > 0 && store.live.value.up;
-  return (
-    <Fact name="Charge ends">
-      {isKnown ? `in about ${formatDuration(leftMs)}` : <span class="unknown">unknown</span>}
-    </Fact>
-  );
+interface Props {
+  readonly robot: RobotView;
+  readonly store: Store;
+  readonly access: Access;
 }
 
-export function BatteryKnowledge({ robot }: { readonly robot: RobotView }) {
+export function BatteryKnowledge({ robot, store, access }: Props) {
+  const learned = learnedLines(robot);
+  // The button stays after its command has worked, to keep the focus and show the outcome.
+  const hasLearned = useRef(false);
+  hasLearned.current ||= learned.length > 0;
+  const mayCommand = store.commands.value && access.token.value !== null && isCurrent(robot);
   const setting = suggestedSetting(robot);
   return (
     <section class="battery-facts">
       <h3>About the battery</h3>
       <PanelFacts>
         <Lines name="Stated" lines={statedLines(robot)} none="nothing" />
-        <Lines name="Learned" lines={learnedLines(robot)} none="nothing yet" />
+        <Lines name="Learned" lines={learned} none="nothing yet" />
       </PanelFacts>
       {setting !== null && (
         <p class="suggestion">
@@ -33,8 +36,21 @@ export function BatteryKnowledge({ robot }: { readonly robot: RobotView }) {
           swarm file: <code>{setting}</code>
         </p>
       )}
+      {mayCommand && hasLearned.current && (
+        <CommandButtons
+          member={robot}
+          store={store}
+          access={access}
+          choices={[relearnCommand(robot)]}
+        />
+      )}
     </section>
   );
+}
+
+function relearnCommand({ id, name = id }: RobotView): CommandOption {
+  const does = `${name} forgets what it has learned about its battery, and relearns it during its next charges. Stated values stay.`;
+  return ['relearn', { title: 'Forget learned values', button: `Let ${name} relearn`, does }];
 }
 
 function Lines({

@@ -14,7 +14,6 @@ import {
 } from '../../view/members.ts';
 import type { AlarmView, PadView, RobotView, SwarmView } from '../../view/view.ts';
 import type { CommandRequest } from '../../view/wire.ts';
-import { learnedLines } from './battery-text.ts';
 
 export type Verb = CommandRequest['verb'];
 
@@ -174,11 +173,6 @@ function robotCommands(robot: RobotView, name: string): readonly CommandOption[]
       title: 'Stop automatic charging',
       button: `Put ${name} on hold`,
       does: `${name} stops requesting pads until you resume it, even after a restart. It parks when its battery is nearly empty.`,
-    },
-    relearn: learnedLines(robot).length > 0 && {
-      title: 'Forget learned values',
-      button: `Let ${name} relearn`,
-      does: `${name} forgets what it has learned about its battery, and relearns it during its next charges. Stated values stay.`,
     },
   });
 }

@@ -1,6 +1,7 @@
 /** The details panel of a robot or a pad, with its commands. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { formatDuration } from '../../view/format.ts';
 import { isCurrent, statusOf } from '../../view/members.ts';
 import type { LinkReport } from '../../view/telemetry.ts';
 import type { RobotView } from '../../view/view.ts';
@@ -12,7 +13,6 @@ import type { Store } from '../store.ts';
 import { useView } from '../use-view.ts';
 import { Age, Expected, Heard, Moment } from './ages.tsx';
 import { Battery } from './battery.tsx';
-import { BatteryKnowledge, ChargeEnd } from './battery-facts.tsx';
 import { Commands } from './commands.tsx';
 import { Fact, PanelFacts } from './facts.tsx';
 import { MemberMarks } from './member-marks.tsx';
@@ -23,6 +23,7 @@ import { useWaitText } from './wait-reason.tsx';
 import './member-history.css';
 import './member-panel.css';
 
+const loadBattery = async () => (await import('./battery-facts.tsx')).BatteryKnowledge;
 const loadDiagnostics = async () => (await import('./member-diagnostics.tsx')).Diagnostics;
 const loadHistory = async () => (await import('./member-history.tsx')).MemberHistory;
 
@@ -78,8 +79,10 @@ export function MemberPanel({ id, store, access }: Props) {
       )}
       {member !== null && <SoftwareFacts member={member} store={store} />}
       {member?.links && <Links links={member.links} />}
-      {robot !== null && <BatteryKnowledge robot={robot} />}
       {member !== null && <Commands member={member} store={store} access={access} />}
+      {robot !== null && (
+        <Lazy what="battery details" load={loadBattery} props={{ robot, store, access }} />
+      )}
       {(robot !== null || pad?.corridor === false) && (
         <Lazy
           what="logbook"
@@ -150,6 +153,17 @@ function RobotFacts({ robot, store }: { readonly robot: RobotView; readonly stor
         <Heard store={store} sinceMs={heardAtMs} />
       </Fact>
     </PanelFacts>
+  );
+}
+
+function ChargeEnd({ robot, store }: { readonly robot: RobotView; readonly store: Store }) {
+  if (statusOf(robot) !== 'charging' || robot.standby) return null;
+  const leftMs = (robot.chargeEndsAtMs ?? 0) - store.nowMs.value;
+  const isKnown = leftMs > 0 && store.live.value.up;
+  return (
+    <Fact name="Charge ends">
+      {isKnown ? `in about ${formatDuration(leftMs)}` : <span class="unknown">unknown</span>}
+    </Fact>
   );
 }
 

@@ -1,7 +1,6 @@
 /** The text of the monitor's page. Layout, input and accessibility are tested in a browser. */
 
 import { describe, expect, test, vi } from 'vitest';
-import { commandsTo } from '../../../monitor/page/swarm/command-options.ts';
 import type { RobotView, SwarmView } from '../../../monitor/view/view.ts';
 import type { CommandAnswer } from '../../../monitor/view/wire.ts';
 import { buildModel } from '../../../sim/report/build-model.ts';
@@ -314,11 +313,15 @@ describe("a robot's panel", () => {
     expect(page.text('.panel')).toContain(`Charge ends ${text}`);
   });
 
-  test('offers to forget only if something is learned', () => {
-    const verbs = (robot: Partial<RobotView>) =>
-      commandsTo({ ...swarmOf(1).robots.r1!, ...robot }, String).map(([verb]) => verb);
-    expect(verbs(times)).toContain('relearn');
-    expect(verbs({ batteryFacts: stated })).not.toContain('relearn');
+  test.each<[Partial<RobotView>, boolean]>([
+    [times, true],
+    [{ ...times, online: false }, false],
+    [{ batteryFacts: stated }, false],
+  ])('with %j offers to forget: %s', async (robot, isOffered) => {
+    const page = await panelOf(robot);
+    await page.fire('.commands input', 'input', { value: 'a'.repeat(48) });
+    await page.fire('.commands form', 'submit');
+    expect(page.texts('[data-verb="relearn"]').length > 0).toBe(isOffered);
   });
 });
 
