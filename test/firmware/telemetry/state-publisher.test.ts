@@ -175,3 +175,10 @@ describe.each([
     },
   );
 });
+
+test('battery facts and the countdown of a charge wait for the next state', () => {
+  const { change } = stage();
+  const fields = { batteryFacts: { gauge: 'fuel' }, chargeSecondsLeft: 60 };
+  expect(change(fields, 25_000)).toEqual([]);
+  expect(change({}, 10_000)).toMatchObject([fields]);
+});

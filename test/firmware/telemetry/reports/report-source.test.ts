@@ -65,6 +65,13 @@ describe('the state', () => {
     expect(sent(169)).toEqual([]);
   });
 
+  it('is not sent again for battery facts or the countdown of a charge', () => {
+    const stage = started();
+    stage.state = stateOf({ batteryFacts: { gauge: 'fuel' }, chargeSecondsLeft: 60 });
+    stage.source.changed();
+    expect(said(stage.run(TIMES.reportEveryMs))).toEqual([]);
+  });
+
   it('has new words as text, because a released gateway drops a report with an unknown number', () => {
     const waiting = { pad: 'p1', reason: 'no-majority', position: 1, secondsLeft: 9 };
     const fields = [{ waiting, waking: true, reason: 'not-renewed' }];
