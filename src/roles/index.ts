@@ -15,6 +15,7 @@ export type { MemberStatus, RosterStatus } from './member/describe.ts';
 export type { MemberOrder } from './member/member-orders.ts';
 export * from './member/orders.ts';
 export { PadController, WAKE_MS } from './pad/pad.ts';
+export { MIN_REAL_VISIT_SETTLES } from './queue/outlook.ts';
 export { Robot } from './robot/robot.ts';
 export { type Phase, TRANSITIONS } from './robot/robot-state.ts';
 export type * from './role.ts';

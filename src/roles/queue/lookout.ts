@@ -14,7 +14,7 @@ import {
 } from '../../protocol/index.ts';
 import { addDuration, typicalMs, UNKNOWN_DURATION } from '../battery/duration-estimate.ts';
 import { type DatedForecast, prospectOf } from './hints.ts';
-import type { PadHealth, PadOutlook, Waiter } from './outlook.ts';
+import { MIN_REAL_VISIT_SETTLES, type PadHealth, type PadOutlook, type Waiter } from './outlook.ts';
 import type { Listed, OverheardQueues } from './overheard-queues.ts';
 import { PadFailures } from './pad-failures.ts';
 
@@ -80,7 +80,9 @@ export class Lookout {
 
   /** Returns whether the sender charges on a pad that has failed this robot. */
   noteForecast(from: MemberIndex, forecast: Forecast, nowMs: number): boolean {
-    this.heard[from] = { forecast, atMs: nowMs };
+    const isSimulated =
+      !forecast.charging && forecast.needsMs > 0 && !this.isReal(forecast.needsMs);
+    this.heard[from] = isSimulated ? undefined : { forecast, atMs: nowMs };
     const pad = this.member.pads.find(({ view }) => view.served === from);
     if (!pad || !forecast.charging || !this.failures.has(pad.index)) return false;
     this.failures.noteOtherSuccess(pad.index);
@@ -110,7 +112,8 @@ export class Lookout {
       if (!isOver && hasDocked) this.spells[pad] = { ...last!, hasDocked };
       if (!isOver) continue;
       // A failed approach says nothing about the length of a visit.
-      if (last?.fence && last.hasDocked) this.turns = addDuration(this.turns, nowMs - last.sinceMs);
+      if (last?.fence && last.hasDocked && this.isReal(nowMs - last.sinceMs))
+        this.turns = addDuration(this.turns, nowMs - last.sinceMs);
       this.spells[pad] = { fence, spare: fence ? null : spare, hasDocked, sinceMs: nowMs };
     }
   }
@@ -131,6 +134,10 @@ export class Lookout {
         if (endMs != null && endMs > nowMs) atMs = Math.min(atMs, endMs);
     }
     return atMs;
+  }
+
+  private isReal(visitMs: number): boolean {
+    return visitMs >= MIN_REAL_VISIT_SETTLES * this.settleMs;
   }
 
   private outlookOf(facts: PadFacts, observer: Observer, nowMs: number): PadOutlook {

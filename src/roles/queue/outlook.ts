@@ -1,6 +1,12 @@
 /** What a robot expects of each pad. Its decisions, its program and its published state all use this. */
 import type { MemberIndex, PadIndex, PadUse, Urgency } from '../../protocol/index.ts';
 
+/**
+ * In multiples of `settleMs`. A shorter visit has charged no real battery, and says nothing about other
+ * visits. No frame tells a robot when another one's sample motors are replaced.
+ */
+export const MIN_REAL_VISIT_SETTLES = 10;
+
 /** From best to worst. */
 export const PAD_HEALTH = [
   'working',

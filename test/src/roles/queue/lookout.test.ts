@@ -98,3 +98,23 @@ test('a failed pad stays suspect for an urgent robot after the suspicion has exp
   expect(listener.after(1).outlook(null).health).toBe('working');
   expect(listener.outlook(null, true).health).toBe('suspect');
 });
+
+test("the visits of another robot's sample motors do not count as turns", () => {
+  const listener = new Listener();
+  for (const counter of [5, 6, 7])
+    listener
+      .admit(counter)
+      .after(1 / 6)
+      .exit(counter);
+  expect(listener.admit(8).after(17).exit(8).lookout.turnMs).toBe(17 * MINUTE_MS);
+});
+
+test("the forecast of a waiting robot's sample motors is ignored", () => {
+  const listener = queued().hear(2, {
+    kind: 'forecast',
+    charging: false,
+    lastsMs: MINUTE_MS,
+    needsMs: 4000,
+  });
+  expect(listener.outlook(null).queue).toMatchObject([{ lastsMs: null, needsMs: null }]);
+});
